@@ -1,4 +1,5 @@
 using Ocf.Cli;
+using Ocf.PostgreSql;
 using Ocf.Real;
 
 if (args is [DiskServer.Argument, var disk, var lockFile, var memory])

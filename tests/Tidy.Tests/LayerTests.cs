@@ -14,7 +14,7 @@ public sealed class LayerTests
         ["Config", "Pacemaker"],
         ["Real"],
         Clients,
-        ["Cli"],
+        ["PostgreSql", "Cli"],
         ["Scenarios", "Sim", "Sim.Coyote", "Lab", "Testing", "Templates", "Testbed"],
     ];
 

@@ -1,0 +1,127 @@
+using System.Diagnostics;
+using Ocf.Client;
+using Ocf.Groups;
+using Ocf.Resources;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>A keeper's view of the replicated state, and its writes. No call waits for the cluster.</summary>
+/// <param name="wake">Called on any thread when something has changed.</param>
+internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
+{
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
+
+    private readonly Dictionary<string, (Task Sent, string Value, ulong? Revision, long At)> _writes = [];
+
+    /// <summary>Null while the node has not shown that it is current.</summary>
+    public DatabaseState? State { get; private set; }
+
+    public Membership Membership { get; private set; } = Membership.Unknown;
+
+    public ReplicationLogin? Login { get; private set; }
+
+    /// <summary>See <see cref="ReplicationSlots.AdvanceOnPrimary"/>.</summary>
+    public string KeptFrom { get; private set; } = "";
+
+    /// <summary>Only administrators read these keys. Unlike attributes they reach no status, alert or report.</summary>
+    private string Own => $"{ClusterEntry.Prefix}postgresql/{resource}/";
+
+    /// <summary>
+    /// Spares an election the wait for a stopped copy. A stop must not depend on quorum, so it may fail.
+    /// </summary>
+    public static async Task ReportDownAsync(Cluster cluster, string key)
+    {
+        using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(1));
+        if (await cluster.State.GetAsync(key, limit.Token) is not { } entry
+            || DatabaseKeys.Parse<CopyReport>(entry.Value) is not { Copy: var last } report)
+            return;
+        var down = new LocalCopy([], last.Data, last.System, last.Id, default, last.Position, last.NewestTimeline);
+        await cluster.State.TrySetAsync(key, (report with { Copy = down }).ToText(), entry.Revision, limit.Token);
+    }
+
+    public void Begin()
+    {
+        _ = RepeatAsync(WatchStateAsync);
+        _ = RepeatAsync(WatchOwnAsync);
+        _ = RepeatAsync(async () =>
+        {
+            await foreach (var now in cluster.WatchMembershipAsync())
+            {
+                Membership = now;
+                wake();
+            }
+        });
+    }
+
+    /// <summary>Sends a write, unless one of that key is under way, or the same one was sent a moment ago.</summary>
+    /// <param name="revision">What that of the entry must be; null for any.</param>
+    public bool TryWrite(string key, string value, ulong? revision = null)
+    {
+        if (_writes.TryGetValue(key, out var last) && (!last.Sent.IsCompleted
+            || ((last.Value, last.Revision) == (value, revision) && Stopwatch.GetElapsedTime(last.At) < Pause)))
+            return false;
+        Task sent = revision is { } expected
+            ? cluster.State.TrySetAsync(key, value, expected)
+            : cluster.State.SetAsync(key, value);
+        _writes[key] = (sent, value, revision, Stopwatch.GetTimestamp());
+        sent.ConfigureAwait(false).GetAwaiter().OnCompleted(wake);
+        if (last.Sent?.Exception?.InnerException is RequestRefusedException refused)
+            ServerLog.Write($"the cluster refuses the agent's writes: {refused.Message}");
+        return true;
+    }
+
+    public void KeepFrom(string position)
+    {
+        if (position != KeptFrom) TryWrite(Own + "kept-from", position);
+    }
+
+    private static async Task RepeatAsync(Func<Task> watch)
+    {
+        for (; ; await Task.Delay(Pause)) await watch().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    /// <summary>
+    /// A node that has restarted may show an older state than before. So this watch, unlike that of the library, ends
+    /// with its connection, and the next begins with a read that has all committed changes.
+    /// </summary>
+    private async Task WatchStateAsync()
+    {
+        try
+        {
+            var none = CancellationToken.None;
+            using var connection = await cluster.WaitForNodeAsync(none);
+            var current = await cluster.State.GetRevisionAsync(none);
+            var (listed, _) = await cluster.CallAsync<AttributesListed>(new GetAttributes(""), none);
+            var state = DatabaseState.In(listed[0].Generation);
+            await connection.AskAsync(new ReadState(DatabaseKeys.PrefixOf(resource), true, false, true, 0), none);
+            while (await connection.ReadAsync(none) is { Answer: StateTold told } && told.Revision >= current)
+            {
+                // A state that is replaced as a whole may be that of another generation.
+                if (told.IsWhole && State is not null) return;
+                foreach (var entry in told.Entries) state = state.With(entry.Key, entry.Value, entry.Changed);
+                foreach (var gone in told.Gone) state = state.With(gone.Key, null, 0);
+                if (told.IsMore) continue;
+                State = state;
+                wake();
+            }
+        }
+        finally
+        {
+            State = null;
+        }
+    }
+
+    private async Task WatchOwnAsync()
+    {
+        var key = Own + "password";
+        await foreach (var update in cluster.State.WatchAsync(Own))
+        {
+            var password = update.Entries.FirstOrDefault(each => each.Key == key)?.Value;
+            if (password is not null) Login = new ReplicationLogin(password);
+            else if (update.IsWhole || update.Removed.Contains(key))
+                await cluster.State.TrySetAsync(key, ReplicationLogin.NewPassword(), 0);
+            KeptFrom = update.Entries.FirstOrDefault(each => each.Key == Own + "kept-from")?.Value ?? KeptFrom;
+            wake();
+        }
+    }
+}

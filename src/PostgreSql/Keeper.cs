@@ -1,0 +1,255 @@
+using System.Diagnostics;
+using Ocf.Client;
+using Ocf.Kernel;
+using Ocf.Real;
+using Ocf.Resources;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>
+/// The process that stays with a copy from its start to its stop. It takes the replicated state, observes the copy,
+/// and does what <see cref="CopyRules"/> say.
+/// </summary>
+internal sealed class Keeper : IDisposable
+{
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250), UpkeepPause = TimeSpan.FromSeconds(5);
+
+    private readonly AutoResetEvent _news = new(false);
+    private readonly Stopwatch _sinceReport = Stopwatch.StartNew(), _sinceStep = Stopwatch.StartNew();
+    private readonly Stopwatch _sinceUpkeep = new();
+    private readonly Dictionary<NodeId, LocalCopy> _asStandby = [];
+    private readonly ServerPaths _paths;
+    private readonly NodeId _self;
+    private readonly string _resource;
+    private readonly KeeperGoal _goal;
+    private readonly ClusterLink _cluster;
+    private readonly ManagedServer _server;
+    private readonly ManagedCopy _copy;
+    private ReplicationLogin? _login;
+    private UpstreamServer? _followed;
+    private string _upkeepFault = "", _loggedFault = "";
+    private bool _isSettled;
+
+    private Keeper(CopyContext context, NodeId self, ServerPaths paths, Cluster cluster)
+    {
+        (_paths, _self, _resource) = (paths, self, context.Resource);
+        _goal = new KeeperGoal(context, Wake);
+        _cluster = new ClusterLink(cluster, _resource, Wake);
+        _server = new ManagedServer(paths, self, () => _goal.Context);
+        _copy = new ManagedCopy(paths, _server, self, Wake);
+    }
+
+    /// <summary>Returns only if the instance has failed.</summary>
+    public static int Run()
+    {
+        var context = CopyContext.OfProcess();
+        if (context.Self is not { } self) return (int)AgentError.InvalidHere;
+        Libc.NameThread("ocf-postgresql");
+        var user = ServiceUser.Become(context.Options.User);
+        var paths = ServerPaths.Find(context);
+        var process = new KeeperProcess(paths);
+        try
+        {
+            Environment.CurrentDirectory = paths.Home;
+            File.AppendAllText(process.LockFile, $"{Environment.ProcessId}\n");
+            using var keeper = new Keeper(context, self.Id, paths, new(context.NodeSocket) { Dial = user.DialAsync });
+            keeper.Loop();
+        }
+        catch (Exception fault) when (fault is ServerEnded || IsOfWorld(fault))
+        {
+            ServerLog.Write(fault.Message);
+            if (Directory.Exists(paths.Home)) File.WriteAllText(process.FailureFile, fault.Message);
+        }
+
+        return (int)AgentError.Failed;
+    }
+
+    /// <summary>Other threads may still set the event.</summary>
+    public void Dispose()
+    {
+        _copy.Dispose();
+        _server.Dispose();
+    }
+
+    private static bool IsOfWorld(Exception fault) => fault is IOException or UnauthorizedAccessException;
+
+    private void Wake() => _news.Set();
+
+    private void Loop()
+    {
+        _cluster.Begin();
+        _goal.Listen();
+        for (var sinceRound = Stopwatch.StartNew(); ;)
+        {
+            try
+            {
+                var pause = RunRound();
+                sinceRound.Restart();
+                _news.WaitOne(pause);
+            }
+            catch (Exception fault) when (IsOfWorld(fault) && sinceRound.Elapsed < ManagedServer.Timeout)
+            {
+                // An administrator may have ended the session. If the server has ended, the next round finds that.
+                Log(fault.Message);
+                Thread.Sleep(Pause);
+            }
+        }
+    }
+
+    /// <returns>How long to wait for news.</returns>
+    private TimeSpan RunRound()
+    {
+        // No action could reach this keeper any more, and the next start would run a second one.
+        if (Libc.IdentityOf(".") != Libc.IdentityOf(_paths.Home)) throw new ServerEnded($"{_paths.Home} was removed");
+        if (_cluster.Login is { } login && login != _login)
+        {
+            login.WriteFile(_paths);
+            _login = login;
+        }
+
+        var (state, members) = (_login is null ? null : _cluster.State, _cluster.Membership.Members);
+        foreach (var report in state?.Reports.Where(each => each.Copy.Server == ServerState.Standby) ?? [])
+            _asStandby[report.Node] = report.Copy;
+        var (local, context) = (Observe(), _goal.Context);
+        var (attempt, age) = _goal.BeginRound(local.Server, _isSettled);
+        var input = new CopyInput(
+            context.Settings, _self, context.NodesWhere(_ => true),
+            context.NodesWhere(name => members.Any(each => each.Name == name)), state, local, attempt, age);
+        var (isPublished, step) = (Publish(input), CopyRules.Decide(input));
+        var isStarting = local.Server == ServerState.Starting;
+        if (!_isSettled && isPublished && !isStarting && step is not CopyStep.Start)
+        {
+            _isSettled = true;
+            Wake();
+        }
+
+        if (TryTake(step, input))
+        {
+            _sinceStep.Restart();
+            return TimeSpan.Zero;
+        }
+
+        // Most waits end within moments of a step, and a replay of hours should not be asked all the time.
+        var isUrgent = isStarting || step is CopyStep.Wait { IsUrgent: true };
+        return TimeSpan.FromMilliseconds(
+            Math.Clamp(_sinceStep.ElapsedMilliseconds / (isUrgent ? 20 : 4), 5, Pause.TotalMilliseconds));
+    }
+
+    private LocalCopy Observe()
+    {
+        var local = _copy.Observe();
+        if (local.Server is not (ServerState.Standby or ServerState.Primary)) _sinceUpkeep.Reset();
+        else if (!_sinceUpkeep.IsRunning || _sinceUpkeep.Elapsed > UpkeepPause) KeepUp(local);
+        var fault = PlainText.Line(local.Fault != "" ? local.Fault : _upkeepFault);
+        Log(fault);
+        return local with { Fault = string.Concat(fault.EnumerateRunes().Take(LocalCopy.MaxFault / 4)) };
+    }
+
+    /// <returns>Whether the cluster knows all that matters of this copy.</returns>
+    private bool Publish(CopyInput input)
+    {
+        if (CopyRules.Report(input) is not { } report) return false;
+        if (!report.IsNewsAfter(input.State?.ReportOf(_self), _sinceReport.Elapsed)) return true;
+        if (_cluster.TryWrite(DatabaseKeys.Report(_resource, _self), report.ToText())) _sinceReport.Restart();
+        return false;
+    }
+
+    /// <returns>False if there is nothing to do now.</returns>
+    private bool TryTake(CopyStep step, CopyInput input)
+    {
+        switch (step)
+        {
+            case CopyStep.Wait:
+                // The upstream's node may have another address by now.
+                return input.Local is { Upstream: { } node, Job: CopyJob.None, IsStreaming: false }
+                    && input.Nodes.Contains(node) && ServerOn(node, input).Connection != _followed?.Connection
+                    && TryTake(new CopyStep.Detach(), input);
+            case CopyStep.Commit(var record):
+                _cluster.TryWrite(DatabaseKeys.Record(_resource), record.ToText(), input.State?.Revision ?? 0);
+                return false;
+            case CopyStep.Rewind or CopyStep.Copy when _copy.IsPausing:
+                return false;
+            default:
+                ServerLog.Write(step, _goal.Context);
+                Take(step, input);
+                return true;
+        }
+    }
+
+    private void Take(CopyStep step, CopyInput input)
+    {
+        try
+        {
+            switch (step)
+            {
+                case CopyStep.Create: _copy.Create(); break;
+                case CopyStep.Start: _copy.Start(); break;
+                case CopyStep.Stop: _copy.Stop(_goal.Context.CleanStop); break;
+                case CopyStep.Follow(var node): _copy.Follow(node, Source(node)); break;
+                case CopyStep.Detach: _copy.Detach(); break;
+                case CopyStep.Rewind(var node): _copy.Begin(CopyJob.Rewind, node, Source(node)); break;
+                case CopyStep.Copy(var node): _copy.Begin(CopyJob.Copy, node, Source(node)); break;
+                case CopyStep.Apply(var rule): _copy.Apply(rule); break;
+                case CopyStep.Decline: _goal.Decline(input.Attempt); break;
+                case CopyStep.Promote(var timeline, var rule):
+                    _copy.Promote(input.Local.Position.Timeline, timeline, rule);
+                    _login?.KeepRole(_server.Query);
+                    _goal.OnPromoted();
+                    break;
+                case CopyStep.Resign:
+                    _copy.Stop(TimeSpan.Zero);
+                    throw new ServerEnded("the cluster's record no longer names this primary");
+                default: throw new UnreachableException($"{step}");
+            }
+        }
+        catch (Exception fault) when (IsOfWorld(fault))
+        {
+            // Nothing is known of a step that is half done, so the manager stops the instance.
+            throw new ServerEnded(fault.Message);
+        }
+
+        UpstreamServer Source(NodeId node) => _followed = ServerOn(node, input);
+    }
+
+    private UpstreamServer ServerOn(NodeId node, CopyInput input) => new(
+        ReplicationLogin.ConnectionTo(
+            Array.Find(_goal.Context.Nodes, each => each.Id == node)
+            ?? throw new IOException("the node of the primary is not among the 'nodes' of this database"),
+            _goal.Context.Options.Port, _paths),
+        input.Local.Data == CopyData.Whole ? input.Local.System : input.State?.Record.System ?? 0,
+        _asStandby.GetValueOrDefault(node) is { } last && last.Id == input.State?.ReportOf(node)?.Copy.Id
+            ? last.Position
+            : null);
+
+    /// <summary>No safety rests on this, so what goes wrong only shows in the status.</summary>
+    private void KeepUp(LocalCopy local)
+    {
+        if (_sinceUpkeep.IsRunning) _server.Reconnect();
+        _sinceUpkeep.Restart();
+        try
+        {
+            var slots = new ReplicationSlots(_server.Query, _self);
+            slots.KeepFor(_goal.Context.NodesWhere(_ => true));
+            if (local.IsStreaming) slots.AdvanceOnStandby(TimelineHistory.LsnOf(_cluster.KeptFrom));
+            if (local.Server == ServerState.Primary)
+            {
+                _login?.KeepRole(_server.Query);
+                _cluster.KeepFrom(slots.AdvanceOnPrimary());
+            }
+
+            _server.KeepRules();
+            new Postmaster(_paths).RotateLog();
+            _upkeepFault = _goal.Context.Settings.Mode == ReplicationMode.Async ? "" : _server.FindWeakCommits();
+        }
+        catch (Exception fault) when (IsOfWorld(fault))
+        {
+            _upkeepFault = fault.Message;
+        }
+    }
+
+    private void Log(string fault)
+    {
+        if (fault != "" && fault != _loggedFault) ServerLog.Write(fault);
+        _loggedFault = fault;
+    }
+}

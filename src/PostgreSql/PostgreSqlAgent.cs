@@ -1,0 +1,163 @@
+using Ocf.Client;
+using Ocf.Real;
+using Ocf.Resources;
+using InstanceState = Ocf.Client.InstanceState;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>
+/// The actions of <c>ocf:ocf:postgresql</c>. They start and stop a <see cref="Keeper"/>, or set its goal.
+/// </summary>
+internal sealed class PostgreSqlAgent() : ResourceAgent(
+    "PostgreSQL with replicas that it creates, rewinds and promotes",
+    [
+        new(DatabaseSettings.ModeKey, "What a commit waits for: sync, strict or async", "sync", IsReloadable: true),
+        new(DatabaseSettings.MaxLagKey, "The most that an asynchronous failover may lose", "16MB", IsReloadable: true),
+        new(DatabaseSettings.NodesKey, "The nodes that hold a copy, if not all do", "", IsReloadable: true),
+        .. ServerOptions.Parameters,
+    ]), IReloadableAgent
+{
+    private static readonly TimeSpan CheckpointTimeout = TimeSpan.FromSeconds(5);
+
+    private readonly CopyContext _context = CopyContext.OfProcess();
+
+    internal override string Name => "postgresql";
+
+    public Task ReloadAsync(AgentContext context)
+    {
+        CheckParameters();
+        return AsUser(paths => Ask(paths, "monitor"));
+    }
+
+    /// <summary>
+    /// Not by <see cref="IPromotableAgent"/>: the manager derives the scores from the keepers' reports.
+    /// </summary>
+    internal override OrderedDictionary<string, Func<AgentContext, Task>> Actions() => new(base.Actions())
+    {
+        ["promote"] = _ => AsUser(paths => Ask(paths, "promote") is not 0 and var code
+            ? throw new AgentException((AgentError)code, "this copy cannot show yet that it has all committed data")
+            : 0),
+        ["demote"] = _ => AsUser(Demote),
+    };
+
+    protected override Task ValidateAsync(AgentContext context)
+    {
+        CheckParameters();
+        return AsUser(paths =>
+        {
+            new Adoption(paths, _context).Check();
+            return paths;
+        });
+    }
+
+    protected override async Task StartAsync(AgentContext context)
+    {
+        if (_context is not { Self: not null, NodeSocket: not null })
+            throw new AgentException(
+                AgentError.InvalidHere, "the agent runs only under a node that is among its 'nodes', and not remote");
+        var (log, held) = await AsUser(paths =>
+        {
+            new Adoption(paths, _context).TakeOver();
+            return (new Postmaster(paths).OpenLog(), new KeeperProcess(paths).Reserve());
+        });
+        using (log)
+        using (held)
+            KeeperProcess.Begin(_context.Resource, log, held);
+        await AsUser(paths =>
+        {
+            var keeper = new KeeperProcess(paths);
+            Postmaster.WaitFor(
+                () => !keeper.HasProcesses || keeper.Ask("monitor", _context) is not null, TimeSpan.MaxValue);
+            return Ask(paths, "start");
+        });
+    }
+
+    protected override async Task StopAsync(AgentContext context)
+    {
+        await IfAdoptedAsync(paths =>
+        {
+            var keeper = new KeeperProcess(paths);
+            keeper.Kill();
+            // A server that the keeper has given up may hang, and the failover waits for this stop.
+            new Postmaster(paths).Stop(File.Exists(keeper.FailureFile) ? CheckpointTimeout : _context.CleanStop);
+            return InstanceState.Stopped;
+        });
+        if (_context is { Self: { } self, NodeSocket: { } socket })
+            await ClusterLink.ReportDownAsync(new Cluster(socket), DatabaseKeys.Report(_context.Resource, self.Id))
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    protected override Task<InstanceState> MonitorAsync(AgentContext context) => IfAdoptedAsync(paths =>
+    {
+        var keeper = new KeeperProcess(paths);
+        if (keeper.Ask("monitor", _context) is { } state) return (InstanceState)state;
+        if (keeper.HasProcesses || new Postmaster(paths).HasProcesses()) throw FailureOf(paths);
+        if (_context.IsRecurring && File.Exists(keeper.FailureFile))
+            Console.Error.WriteLine(AgentRun.ReasonPrefix + FailureOf(paths).Message);
+        return InstanceState.Stopped;
+    });
+
+    private static AgentException FailureOf(ServerPaths paths) => new(
+        AgentError.Failed,
+        ServerFiles.Read(new KeeperProcess(paths).FailureFile) is not "" and var reason
+            ? reason
+            : $"the agent's process ocf-postgresql does not run; see {paths.Log}");
+
+    private void CheckParameters()
+    {
+        _context.Options.Check();
+        DatabaseSettings.Read(_context.Parameter, out var fault);
+        if (fault is var (_, message)) throw new AgentException(AgentError.NotConfigured, message);
+    }
+
+    private int Demote(ServerPaths paths)
+    {
+        try
+        {
+            // Clients still write during this checkpoint, and the one of the stop then has little to do.
+            using var session = SqlSession.Open(new Postmaster(paths).Socket, _context.Options.User, CheckpointTimeout);
+            session.Query("checkpoint");
+        }
+        catch (IOException fault)
+        {
+            Console.Error.WriteLine($"no checkpoint before the demotion: {fault.Message}");
+        }
+
+        return Ask(paths, "demote");
+    }
+
+    private int Ask(ServerPaths paths, string action) =>
+        new KeeperProcess(paths).Ask(action, _context) ?? throw FailureOf(paths);
+
+    /// <summary>
+    /// A server that the agent has never taken over is not the resource. Nor can anything have been started by
+    /// parameters that lead to no folder, and a stop that failed for them would get the node fenced.
+    /// </summary>
+    private async Task<InstanceState> IfAdoptedAsync(Func<ServerPaths, InstanceState> act)
+    {
+        try
+        {
+            return await AsUser(paths =>
+                (paths.Owner == "" ? new Postmaster(paths).IsRunByAgent() : paths.Owner == _context.Resource)
+                    ? act(paths)
+                    : InstanceState.Stopped);
+        }
+        catch (AgentException fault) when (fault.Error != AgentError.Failed)
+        {
+            return InstanceState.Stopped;
+        }
+    }
+
+    private Task<T> AsUser<T>(Func<ServerPaths, T> act)
+    {
+        using var user = ServiceUser.Become(_context.Options.User);
+        try
+        {
+            return Task.FromResult(act(ServerPaths.Find(_context)));
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        {
+            throw new AgentException(AgentError.Failed, fault.Message);
+        }
+    }
+}

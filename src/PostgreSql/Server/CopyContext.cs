@@ -1,0 +1,59 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>A node as the agent knows it.</summary>
+internal sealed record CopyNode(NodeId Id, string Name, string[] Addresses);
+
+/// <summary>
+/// The variables of an action. Each action hands them to the keeper, which so learns of other nodes and parameters.
+/// </summary>
+/// <param name="variables">As <c>NAME=value</c>.</param>
+internal sealed class CopyContext(string[] variables)
+{
+    public string[] Variables => variables;
+
+    public string Resource => Find("OCF_RESOURCE_INSTANCE") ?? "";
+
+    public string? NodeSocket => Find("OCF_SOCKET");
+
+    public ServerOptions Options => field ??= new(each => Parameter(each.Name) ?? each.Default ?? "");
+
+    public DatabaseSettings Settings => field ??= DatabaseSettings.Read(Parameter, out _);
+
+    /// <summary>Those that may hold a copy.</summary>
+    public CopyNode[] Nodes => field ??=
+    [
+        .. from node in (Find("OCF_NODES") ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries)
+           let parts = node.Split(',')
+           where Settings.Admits(parts[1])
+           select new CopyNode(new NodeId((byte)(ServerOptions.NumberOf(parts[0]) ?? 0)), parts[1], parts[2..]),
+    ];
+
+    public CopyNode? Self => Array.Find(Nodes, each => each.Name == Parameter("CRM_meta_on_node"));
+
+    public bool IsRecurring => Parameter("CRM_meta_interval") is not (null or "0");
+
+    /// <summary>The part of the action's time that a clean stop of the server may take.</summary>
+    public TimeSpan CleanStop =>
+        TimeSpan.FromMilliseconds(ServerOptions.NumberOf(Parameter("CRM_meta_timeout") ?? "") ?? 60_000) / 2;
+
+    public static CopyContext OfProcess() => new(
+    [
+        .. from string name in Environment.GetEnvironmentVariables().Keys
+           where name.StartsWith("OCF_", StringComparison.Ordinal)
+           select $"{name}={Environment.GetEnvironmentVariable(name)}",
+    ]);
+
+    public string? Parameter(string name) => Find($"OCF_RESKEY_{name}");
+
+    public NodeSet NodesWhere(Func<string, bool> isMeant) =>
+        Nodes.Where(each => isMeant(each.Name)).Aggregate(NodeSet.Empty, (nodes, each) => nodes + each.Id);
+
+    private string? Find(string name) =>
+        Array.Find(variables, each => each.StartsWith(name + "=", StringComparison.Ordinal))?[(name.Length + 1)..]
+            is { Length: > 0 } value
+            ? value
+            : null;
+}

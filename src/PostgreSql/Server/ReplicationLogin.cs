@@ -1,0 +1,82 @@
+using System.Net;
+using System.Security.Cryptography;
+using System.Text;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>
+/// How copies log in to each other: by SCRAM, as a role that is no superuser. Programs read the password from a file,
+/// and the server gets only its verifier.
+/// </summary>
+internal sealed class ReplicationLogin(string password)
+{
+    public const string Role = "ocf_replicator";
+
+    private const string Mark = " # by Ocf";
+
+    private readonly string _verifier = VerifierOf(Encoding.UTF8.GetBytes(password));
+
+    public static string NewPassword() => RandomNumberGenerator.GetHexString(64, lowercase: true);
+
+    /// <summary>
+    /// Both ends give up a machine that has lost its power. A WAL sender that is ended for its slot would otherwise
+    /// wait for a quarter of an hour to send its last message, and hold up all checkpoints.
+    /// </summary>
+    public static string ConnectionTo(CopyNode node, string port, ServerPaths paths) =>
+        $"host={string.Join(',', node.Addresses)} port={port} user={Role} dbname=postgres gssencmode=disable "
+        + $"passfile={ServerSettings.Quote(paths.InHome("pgpass"))} connect_timeout=5 "
+        + "keepalives_idle=4 keepalives_interval=2 keepalives_count=3 tcp_user_timeout=10000 "
+        + "options=--tcp_user_timeout=20000";
+
+    /// <summary>The first line that matches counts. So the agent's come first, and those for clients last.</summary>
+    public static string WithRules(string rules, CopyContext context)
+    {
+        string[] first =
+        [
+            $"local postgres \"{context.Options.User}\" peer",
+            .. context.Nodes.SelectMany(each => each.Addresses).Select(NetworkOf).Distinct()
+                .Select(each => $"host replication,postgres {Role} {each} scram-sha-256"),
+            $"host replication,all {Role} all reject",
+        ];
+        var own = rules.TrimEnd('\n').Split('\n').Where(line => !line.EndsWith(Mark, StringComparison.Ordinal));
+        var last = context.Options.Clients.Select(each => $"host all all {each} scram-sha-256{Mark}");
+        return string.Join('\n', [.. first.Select(each => each + Mark), .. own, .. last, ""]);
+    }
+
+    public void WriteFile(ServerPaths paths) => ServerFiles.Keep(
+        paths.InHome("pgpass"), $"*:*:*:{Role}:{password.Replace(@"\", @"\\").Replace(":", @"\:")}\n");
+
+    /// <summary>On a primary. The functions are those that the manual of <c>pg_rewind</c> lists.</summary>
+    public void KeepRole(Func<string, List<string[]>> query)
+    {
+        var found =
+            query($"select rolpassword, rolcanlogin and rolreplication from pg_authid where rolname = '{Role}'");
+        if (found is [[var verifier, "t"]] && verifier == _verifier) return;
+        query($"""
+            {(found is [] ? "create" : "alter")} role {Role} login replication password '{_verifier}';
+            alter role {Role} set synchronous_commit = local;
+            alter role {Role} set statement_timeout = 0;
+            grant connect on database postgres to {Role};
+            grant pg_checkpoint to {Role};
+            grant execute on function pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean),
+                pg_read_binary_file(text), pg_read_binary_file(text, bigint, bigint, boolean) to {Role}
+            """);
+    }
+
+    /// <summary>A host name there would make each login depend on reverse DNS.</summary>
+    private static string NetworkOf(string address) =>
+        IPAddress.TryParse(address, out var parsed) ? $"{parsed}/{parsed.GetAddressBytes().Length * 8}" : "all";
+
+    /// <summary>
+    /// RFC 5802. All nodes derive the same salt, so a new primary need not write before it is followed.
+    /// </summary>
+    private static string VerifierOf(byte[] secret)
+    {
+        const int rounds = 4096;
+        var salt = HMACSHA256.HashData(secret, "Salt"u8)[..16];
+        var salted = Rfc2898DeriveBytes.Pbkdf2(secret, salt, rounds, HashAlgorithmName.SHA256, 32);
+        var stored = Convert.ToBase64String(SHA256.HashData(HMACSHA256.HashData(salted, "Client Key"u8)));
+        var server = Convert.ToBase64String(HMACSHA256.HashData(salted, "Server Key"u8));
+        return $"SCRAM-SHA-256${rounds}:{Convert.ToBase64String(salt)}${stored}:{server}";
+    }
+}

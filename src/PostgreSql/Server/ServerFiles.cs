@@ -1,0 +1,58 @@
+using System.Text;
+using Ocf.Real;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>Reads and changes the small files of a server, so that a power loss leaves each old or new.</summary>
+internal static class ServerFiles
+{
+    /// <summary>Empty if there is no such file.</summary>
+    public static string Read(string path, Encoding? encoding = null)
+    {
+        try
+        {
+            return File.ReadAllText(path, encoding ?? Encoding.UTF8);
+        }
+        catch (IOException gone) when (gone is FileNotFoundException or DirectoryNotFoundException)
+        {
+            return "";
+        }
+    }
+
+    /// <summary>Empty also for what this user cannot read. A stop that failed for that would fence the node.</summary>
+    public static string Peek(string path)
+    {
+        try
+        {
+            return File.Exists(path) ? Read(path) : "";
+        }
+        catch (UnauthorizedAccessException)
+        {
+            return "";
+        }
+    }
+
+    /// <returns>Whether the file was different.</returns>
+    public static bool Keep(string path, string text, Encoding? encoding = null)
+    {
+        var exists = File.Exists(path);
+        if (exists && Read(path, encoding) == text) return false;
+        var target = exists ? File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName : null;
+        DurableFile.Replace(target ?? path, (encoding ?? Encoding.UTF8).GetBytes(text));
+        return true;
+    }
+
+    /// <summary>Changes an operator's file. Its other bytes stay, whatever their encoding.</summary>
+    public static bool Edit(string path, Func<string, string> change) =>
+        Keep(path, change(Read(path, Encoding.Latin1)), Encoding.Latin1);
+
+    public static string[] EntriesOf(string folder) =>
+        Directory.Exists(folder) ? Directory.GetFileSystemEntries(folder) : [];
+
+    /// <summary>Follows no link.</summary>
+    public static void Remove(string path)
+    {
+        if (Directory.Exists(path)) Directory.Delete(path, recursive: true);
+        else File.Delete(path);
+    }
+}

@@ -1,0 +1,36 @@
+using System.Text;
+using Ocf.Kernel;
+using Ocf.Real;
+using Ocf.Resources;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>The keeper's lines among those of the server.</summary>
+internal static class ServerLog
+{
+    public static void Write(string line)
+    {
+        // A full disk must not end the keeper, so the result is dropped.
+        var bytes = Encoding.UTF8.GetBytes($"{DateTime.UtcNow:yyyy-MM-dd HH:mm:ss.fff} UTC ocf: {line}\n");
+        _ = Libc.Write(2, bytes, (nuint)bytes.Length);
+    }
+
+    public static void Write(CopyStep step, CopyContext context)
+    {
+        Write(step switch
+        {
+            CopyStep.Follow(var node) => $"follow {NameOf(node)}",
+            CopyStep.Rewind(var node) => $"rewind from {NameOf(node)}",
+            CopyStep.Copy(var node) => $"copy from {NameOf(node)}",
+            CopyStep.Apply(var rule) => Describe(rule),
+            CopyStep.Promote(var timeline, var rule) => $"promote to timeline {timeline}, and {Describe(rule)}",
+            _ => step.GetType().Name.ToLowerInvariant(),
+        });
+
+        string NameOf(NodeId node) => Array.Find(context.Nodes, each => each.Id == node)?.Name ?? "a removed node";
+
+        string Describe(SyncRule rule) => rule.IsAlone ? "commit alone"
+            : rule.Awaited.Count == 0 ? "hold commits"
+            : $"commit with {string.Join(" or ", rule.Awaited.Select(each => NameOf(each.Node)))}";
+    }
+}

@@ -1,0 +1,90 @@
+using System.Globalization;
+using System.Net;
+using System.Text.RegularExpressions;
+using Ocf.Client;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>
+/// The agent's parameters that concern the server. Each is checked when it is read, so a wrong one fails no stop that
+/// has no use for it.
+/// </summary>
+internal sealed partial class ServerOptions(Func<ResourceParameter, string> valueOf)
+{
+    private static readonly ResourceParameter
+        VersionParameter = new("version", "The major version, if several are installed", ""),
+        ProgramsParameter = new("bindir", "The folder of postgres and pg_rewind, if it is not the usual one", ""),
+        DataParameter = new("pgdata", "The data directory, if it is not the usual one", "", IsUnique: true),
+        ConfigParameter = new("config", "The path of postgresql.conf, if it is not the usual one", ""),
+        PortParameter = new("port", "The port of all copies", "5432", IsUnique: true),
+        UserParameter = new("user", "The system user of the server, and its superuser role", "postgres"),
+        SlotParameter = new("slot_size", "The most WAL that is kept for an absent copy", "4GB", IsReloadable: true),
+        ClientsParameter = new("clients", "Networks whose clients may log in by password", "", IsReloadable: true);
+
+    public static ResourceParameter[] Parameters =>
+    [
+        VersionParameter, ProgramsParameter, DataParameter, ConfigParameter, PortParameter, UserParameter,
+        SlotParameter, ClientsParameter,
+    ];
+
+    /// <summary>Null if it is to be found.</summary>
+    public int? Version => NumberOf(Read(
+        VersionParameter, text => text == "" || NumberOf(text) >= ServerPaths.OldestVersion,
+        $"a major version from {ServerPaths.OldestVersion} on"));
+
+    public string? Programs => PathOf(ProgramsParameter);
+
+    public string? Data => PathOf(DataParameter);
+
+    public string? Config => PathOf(ConfigParameter);
+
+    public string Port => Read(PortParameter, text => NumberOf(text) is >= 1 and <= 65535, "a number from 1 to 65535");
+
+    public string User => Read(UserParameter, Name().IsMatch, "the name of a user, such as postgres");
+
+    public string SlotSize => Read(SlotParameter, Size().IsMatch, "a size in MB, GB or TB, such as 4GB");
+
+    public string[] Clients => Split(Read(
+        ClientsParameter, text => Split(text).All(each => IPNetwork.TryParse(each, out _)),
+        "networks with their prefix lengths, such as '10.0.0.0/24 fd00::/64'"));
+
+    public bool AreRight
+    {
+        get
+        {
+            try
+            {
+                Check();
+                return true;
+            }
+            catch (AgentException)
+            {
+                return false;
+            }
+        }
+    }
+
+    public void Check() => _ = (Version, Programs, Data, Config, Port, User, SlotSize, Clients);
+
+    public static int? NumberOf(string text) =>
+        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
+
+    private static string[] Split(string list) => list.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries);
+
+    private string? PathOf(ResourceParameter parameter) =>
+        Read(parameter, text => text is "" or ['/', _, ..] && !text.Any(char.IsControl), "an absolute path")
+            is not "" and var path
+            ? Path.TrimEndingDirectorySeparator(Path.GetFullPath(path))
+            : null;
+
+    private string Read(ResourceParameter parameter, Func<string, bool> isRight, string right) =>
+        valueOf(parameter) is var text && isRight(text)
+            ? text
+            : throw new AgentException(AgentError.NotConfigured, $"the parameter '{parameter.Name}' must be {right}");
+
+    [GeneratedRegex(@"^[\w.-]{1,63}\z")]
+    private static partial Regex Name();
+
+    [GeneratedRegex(@"^[1-9]([0-9]{0,5}[MG]|[0-9]{0,2}T)B\z")]
+    private static partial Regex Size();
+}

@@ -1,0 +1,100 @@
+using System.Text.RegularExpressions;
+using Ocf.Client;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>Where a server's programs and files are, by the parameters and the layouts of Debian and Red Hat.</summary>
+/// <param name="Config">The operator's <c>postgresql.conf</c>.</param>
+internal sealed partial record ServerPaths(string Programs, string Data, string Config)
+{
+    public const int OldestVersion = 15;
+
+    /// <summary>The agent's own files. A rewind or a copy replaces all that is in the data directory.</summary>
+    public string Home => Data + ".ocf";
+
+    public string Wal => InData("pg_wal");
+
+    public string ConfigFolder => Path.GetDirectoryName(Config) ?? "/";
+
+    public string Log => InHome("server.log");
+
+    public string OwnerFile => InHome("resource");
+
+    /// <summary>The resource that has started this copy last; empty if none has.</summary>
+    public string Owner => ServerFiles.Peek(OwnerFile).Trim();
+
+    public bool HasData => File.Exists(InData("PG_VERSION"));
+
+    public string InData(string name) => Path.Combine(Data, name);
+
+    public string InHome(string name) => Path.Combine(Home, name);
+
+    /// <param name="root">What precedes the system's folders.</param>
+    public static ServerPaths Find(CopyContext context, string root = "")
+    {
+        var options = context.Options;
+        var known = Layouts(root).Where(each => (options.Version ?? each.Version) == each.Version || each.Version == 0)
+            .OrderByDescending(each => each.Version).ToList();
+        if (options.Programs is { } programs) known.RemoveAll(each => each.Paths.Programs != programs);
+        var data = options.Data ?? DataNamedIn(options.Config)
+            ?? UsualData(known.ConvertAll(each => each.Paths), context.Resource);
+        var version = VersionIn(data) ?? VersionIn(data + ".ocf");
+        var usual = known.Find(each => each.Paths.Data == data).Paths;
+        programs = options.Programs ?? usual?.Programs
+            ?? known.Find(each => (version ?? each.Version) == each.Version || each.Version == 0).Paths?.Programs
+            ?? known.FirstOrDefault().Paths?.Programs ?? "/usr/bin";
+        var config = options.Config
+            ?? Folders($"{root}/etc/postgresql", "*").SelectMany(each => Folders(each, "*"))
+                .Select(each => $"{each}/postgresql.conf").FirstOrDefault(each => DataNamedIn(each) == data);
+        return new ServerPaths(programs, data, config ?? $"{data}/postgresql.conf");
+    }
+
+    public static int? VersionIn(string folder) =>
+        ServerOptions.NumberOf(ServerFiles.Peek($"{folder}/PG_VERSION").Trim());
+
+    /// <summary>The installation of a newer version must not take the agent away from the data that it runs.</summary>
+    private static string UsualData(List<ServerPaths> known, string resource)
+    {
+        if (known.Count == 0)
+            throw new AgentException(
+                AgentError.NotInstalled, "PostgreSQL is in no usual place: install it, or set 'bindir' and 'pgdata'");
+        if (known.Where(each => each.Owner != "" && each.Owner == resource)
+            .MaxBy(each => File.GetLastWriteTimeUtc(each.OwnerFile)) is { } own)
+            return own.Data;
+        var used = known.FindAll(each => each.HasData);
+        if (used is [var one, var other, ..])
+            throw new AgentException(
+                AgentError.InvalidHere, $"{one.Data} and {other.Data} both have a database: set 'version' or 'pgdata'");
+        return used.FirstOrDefault(known[0]).Data;
+    }
+
+    /// <summary>
+    /// Red Hat's own package has no version in its paths, and gets zero. A server may outlive its package, and a stop
+    /// must find it then.
+    /// </summary>
+    private static IEnumerable<(int Version, ServerPaths Paths)> Layouts(string root)
+    {
+        string[] parents = ["/usr/lib/postgresql", "/var/lib/postgresql", "/var/lib/pgsql"];
+        var versions = parents.SelectMany(each => Folders(root + each, "*")).Concat(Folders($"{root}/usr", "pgsql-*"))
+            .Select(each => ServerOptions.NumberOf(each.Split('/', '-')[^1])).OfType<int>().Distinct();
+        return versions.SelectMany(version => new (int Version, ServerPaths Paths)[]
+            {
+                (version, new($"{root}/usr/lib/postgresql/{version}/bin", DebianData(version), "")),
+                (version, new($"{root}/usr/pgsql-{version}/bin", $"{root}/var/lib/pgsql/{version}/data", "")),
+            })
+            .Append((Version: 0, Paths: new($"{root}/usr/bin", $"{root}/var/lib/pgsql/data", "")))
+            .Where(each => File.Exists($"{each.Paths.Programs}/postgres") || each.Paths.Owner != "");
+
+        string DebianData(int version) => DataNamedIn($"{root}/etc/postgresql/{version}/main/postgresql.conf")
+            ?? $"{root}/var/lib/postgresql/{version}/main";
+    }
+
+    private static string[] Folders(string parent, string pattern) =>
+        Directory.Exists(parent) ? Directory.GetDirectories(parent, pattern, new EnumerationOptions()) : [];
+
+    private static string? DataNamedIn(string? config) =>
+        config is null ? null : DataDirectory().Matches(ServerFiles.Peek(config)).LastOrDefault()?.Groups[1].Value;
+
+    [GeneratedRegex(@"^[ \t]*data_directory[ \t=]*'(/[^']*?)/?'", RegexOptions.Multiline)]
+    private static partial Regex DataDirectory();
+}

@@ -1,0 +1,60 @@
+using System.IO.Pipes;
+using Ocf.Real;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>Runs PostgreSQL's programs, with messages in English and without the variables of the agent.</summary>
+/// <param name="cancellation">Kills the program that runs.</param>
+internal sealed class ServerPrograms(ServerPaths paths, CancellationToken cancellation = default)
+{
+    private const int MaxLines = 1000;
+
+    public static readonly string[] Needed =
+        ["postgres", "initdb", "psql", "pg_basebackup", "pg_controldata", "pg_rewind"];
+
+    /// <param name="command">One of <see cref="Needed"/>, or a program of the system.</param>
+    public Launch LaunchOf(params string[] command) => new(
+        Needed.Contains(command[0]) ? Path.Combine(paths.Programs, command[0]) : Launch.Find(command[0]), command[1..],
+        [$"PATH={paths.Programs}:/usr/local/bin:/usr/bin:/bin", "LANG=C.UTF-8"]);
+
+    /// <returns>The last lines that it has printed.</returns>
+    /// <exception cref="IOException">It has failed.</exception>
+    public List<string> Run(params string[] command) => Run(_ => false, command);
+
+    /// <param name="takes">Gets each line as it comes, and returns whether that is dealt with.</param>
+    public List<string> Run(Func<string, bool> takes, params string[] command)
+    {
+        cancellation.ThrowIfCancellationRequested();
+        var (read, written) = ChildProcess.OpenPipe();
+        using var output = new StreamReader(new AnonymousPipeClientStream(PipeDirection.In, read));
+        var (pipe, lines) = (ChildProcess.NumberOf(written), new List<string>());
+        int child;
+        using (written) child = ChildProcess.Start(LaunchOf(command), (pipe, 1), (pipe, 2));
+        var kill = cancellation.Register(
+            () => ProcessEntry.Signal([child, .. ProcessEntry.Below(child)], ProcessEntry.Kill));
+        while (output.ReadLine() is { } line)
+        {
+            if (lines.Count == MaxLines) lines.RemoveAt(0);
+            if (!takes(line)) lines.Add(line);
+        }
+
+        kill.Dispose();
+        if (ChildProcess.ExitCodeOf(ChildProcess.Collect(child).Status) is not 0 and var code)
+            throw new IOException(
+                lines.Find(each => each.Contains("error: "))
+                ?? $"{command[0]}: {string.Join("; ", lines.TakeLast(2).Select(MessageOf))} (exit code {code})");
+        return lines;
+    }
+
+    /// <summary>A line of the server's log without its time and level, which would fill a status line.</summary>
+    public static string MessageOf(string line) => line.Split(":  ", 2)[^1];
+
+    /// <summary>The fields of the control file, by the labels of <c>pg_controldata</c>.</summary>
+    public Dictionary<string, string> ReadControlFile() =>
+        Run("pg_controldata", paths.Data).Select(line => line.Split(':', 2)).Where(parts => parts.Length == 2)
+            .DistinctBy(parts => parts[0]).ToDictionary(parts => parts[0], parts => parts[1].Trim());
+
+    /// <summary>What the server would make of a setting.</summary>
+    public string ReadSetting(string name, string config) =>
+        Run("postgres", "-C", name, "-D", paths.ConfigFolder, "-c", $"config_file={config}")[^1];
+}

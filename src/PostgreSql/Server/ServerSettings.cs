@@ -1,0 +1,103 @@
+using System.Globalization;
+using System.Text;
+using System.Text.RegularExpressions;
+using Ocf.Kernel;
+using Ocf.Real;
+using Ocf.Resources;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>
+/// The file that the server starts with: the agent's defaults, then the operator's unchanged <c>postgresql.conf</c>,
+/// then what replication depends on.
+/// </summary>
+/// <param name="Upstream">A connection string; empty for none.</param>
+/// <param name="Rule">A standby awaits nobody, so a promotion by hand acknowledges nothing.</param>
+internal sealed partial record ServerSettings(NodeId Self, string Port, string SlotSize, string Upstream, SyncRule Rule)
+{
+    /// <summary>A setting whose value is new with each file, and so shows which one is in force.</summary>
+    public const string Stamp = "ocf.stamp";
+
+    private const string Defaults = """
+        listen_addresses = '*'
+        max_wal_senders = 32
+        max_replication_slots = 80
+        wal_sender_timeout = 10s
+        wal_receiver_timeout = 10s
+        wal_receiver_status_interval = 1s
+        wal_retrieve_retry_interval = 1s
+        """;
+
+    /// <summary>
+    /// A standby needs the values of its last primary at least. The labels are <c>pg_controldata</c>'s.
+    /// </summary>
+    private static readonly (string Name, string Label)[] Limits =
+    [
+        ("max_connections", "max_connections"), ("max_worker_processes", "max_worker_processes"),
+        ("max_wal_senders", "max_wal_senders"), ("max_prepared_transactions", "max_prepared_xacts"),
+        ("max_locks_per_transaction", "max_locks_per_xact"),
+    ];
+
+    public string StandbyNames => Rule.IsAlone ? ""
+        : $"ANY 1 ({string.Join(", ", Rule.Awaited.Select(NameOf).DefaultIfEmpty("ocf_nobody"))})";
+
+    public static string FileOf(ServerPaths paths) => paths.InHome("postgresql.conf");
+
+    public static string SlotOf(NodeId node) => $"ocf_{node.Index}";
+
+    /// <summary>The <c>application_name</c> of a standby.</summary>
+    public static string NameOf(CopyName copy) => $"ocf_{copy.Node.Index}_{copy.Id:x16}";
+
+    public static CopyName? CopyNamed(string name) =>
+        name.Split('_') is ["ocf", var node, var id] && ServerOptions.NumberOf(node) is < NodeSet.Capacity and { } index
+        && ulong.TryParse(id, NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var number)
+            ? new CopyName(new NodeId((byte)index), number)
+            : null;
+
+    /// <summary>The arguments without which this standby refuses to replay the WAL that it has.</summary>
+    public static string[] RaisedLimits(ServerPaths paths)
+    {
+        var programs = new ServerPrograms(paths);
+        var control = programs.ReadControlFile();
+        return
+        [
+            .. from limit in Limits
+               let needed = ServerOptions.NumberOf(control[$"{limit.Label} setting"])
+               where needed > ServerOptions.NumberOf(programs.ReadSetting(limit.Name, FileOf(paths)))
+               select $"--{limit.Name}={needed}",
+        ];
+    }
+
+    /// <summary>The file need not be durable, as each start writes it.</summary>
+    public void Write(ServerPaths paths, string stamp)
+    {
+        (string Name, string Value)[] owned =
+        [
+            ("data_directory", paths.Data), ("port", Port), ("hot_standby", "on"), ("wal_log_hints", "on"),
+            ("fsync", "on"), ("full_page_writes", "on"), ("restart_after_crash", "off"),
+            ("max_slot_wal_keep_size", SlotSize), ("restore_command", ""), ("recovery_min_apply_delay", "0"),
+            ("recovery_target_timeline", "latest"), ("primary_conninfo", Upstream), ("primary_slot_name", SlotOf(Self)),
+            ("synchronous_standby_names", StandbyNames), (Stamp, stamp),
+        ];
+        // The server reads the file of ALTER SYSTEM last. A recovery target would end the replay early, or promote.
+        ServerFiles.Edit(paths.InData("postgresql.auto.conf"), text => Assignment().Replace(text, line =>
+            line.Groups[1].Value.ToLowerInvariant() is var name
+            && (name.StartsWith("recovery_target", StringComparison.Ordinal) || owned.Any(each => each.Name == name))
+                ? $"# Ocf sets this: {line}"
+                : line.Value));
+        string[] lines =
+        [
+            "# Ocf rewrites this file. Put your settings into the one that it includes.", Defaults,
+            $"include {Quote(paths.Config)}", .. owned.Select(each => $"{each.Name} = {Quote(each.Value)}"),
+            // An election waits for the replay, which no query may hold up then.
+            Upstream == "" ? "max_standby_streaming_delay = 0\nmax_standby_archive_delay = 0\n" : "",
+        ];
+        TemporaryFile.Replace(FileOf(paths), file => file.Write(Encoding.UTF8.GetBytes(string.Join('\n', lines))));
+    }
+
+    /// <summary>For a configuration file or a connection string.</summary>
+    public static string Quote(string value) => $"'{value.Replace(@"\", @"\\").Replace("'", @"\'")}'";
+
+    [GeneratedRegex(@"^[ \t]*([\w.]+)", RegexOptions.Multiline)]
+    private static partial Regex Assignment();
+}

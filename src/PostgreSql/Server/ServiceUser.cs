@@ -1,0 +1,89 @@
+using System.Net.Sockets;
+using System.Runtime.InteropServices;
+using Ocf.Client;
+using Ocf.Real;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>
+/// The owner of the database, whose identity the agent takes before it touches a file. That user can replace any of
+/// them by a link, and write any number into the PID file, so root must neither open nor signal by them.
+/// </summary>
+/// <remarks>
+/// Root stays the saved user id, to reach the node. The kernel drops it in every program that is started.
+/// </remarks>
+internal sealed partial class ServiceUser : IDisposable
+{
+    private const uint Unchanged = uint.MaxValue;
+
+    private readonly uint _caller = Libc.EffectiveUser();
+    private readonly uint _id;
+
+    private ServiceUser(uint id) => _id = id;
+
+    public static ServiceUser Become(string name)
+    {
+        const int idAt = 16, groupAt = 20; // In struct passwd.
+        const uint ownerOnly = 0b000_111_111;
+        var entry = Libc.FindUser(name);
+        if (entry == 0)
+            throw new AgentException(AgentError.NotInstalled, $"there is no user '{name}': install PostgreSQL");
+        var (id, group) = unchecked(((uint)Marshal.ReadInt32(entry, idAt), (uint)Marshal.ReadInt32(entry, groupAt)));
+        if (id == 0) throw new AgentException(AgentError.NotConfigured, "'user' is root, which PostgreSQL refuses");
+        var user = new ServiceUser(id);
+        _ = SetMask(ownerOnly);
+        Environment.CurrentDirectory = "/";
+        if (user._caller == id) return user;
+        if (JoinGroups(name, group) != 0 || SetGroups(group, group, group) != 0 || SetUsers(id, id, 0) != 0)
+            throw new AgentException(
+                AgentError.NoPermission, $"the agent cannot become '{name}': run the node as root, or as that user");
+        return user;
+    }
+
+    /// <summary>Connects to the node as the caller. Only this thread is root meanwhile, for one system call.</summary>
+    public Task<ITransport> DialAsync(string path, CancellationToken cancellation)
+    {
+        const int unix = 1, stream = 1;
+        cancellation.ThrowIfCancellationRequested();
+        var address = new UnixDomainSocketEndPoint(path).Serialize();
+        var socket = OpenSocket(unix, stream | Libc.NonBlocking | Libc.CloseOnExec, 0);
+        SwitchThread(_caller);
+        var result = Connect(socket, address.Buffer.Span, address.Size);
+        SwitchThread(_id);
+        if (result == 0 && Libc.SetFlags(socket, Libc.SetStatusFlags, 0) == 0)
+            return Task.FromResult<ITransport>(new SocketTransport(new Socket(new SafeSocketHandle(socket, true))));
+        _ = Libc.Close(socket);
+        return Task.FromException<ITransport>(new NodeUnavailableException($"{path}: no node answers there"));
+    }
+
+    public void Dispose() => _ = SetUsers(_caller, _caller, _caller);
+
+    /// <summary>The C library's function would change all threads.</summary>
+    private static void SwitchThread(uint effective)
+    {
+        var setresuid = RuntimeInformation.ProcessArchitecture == Architecture.X64 ? 117 : 147;
+        if (SystemCall(setresuid, Unchanged, effective, Unchanged) != 0)
+            Environment.FailFast($"cannot become user {effective}");
+    }
+
+    [LibraryImport("libc", EntryPoint = "syscall")]
+    private static partial nint SystemCall(nint number, nuint first, nuint second, nuint third);
+
+    [LibraryImport("libc", EntryPoint = "socket")]
+    private static partial int OpenSocket(int family, int type, int protocol);
+
+    [LibraryImport("libc", EntryPoint = "connect")]
+    private static partial int Connect(int socket, ReadOnlySpan<byte> address, int length);
+
+    [LibraryImport("libc", EntryPoint = "setresuid")]
+    private static partial int SetUsers(uint real, uint effective, uint saved);
+
+    [LibraryImport("libc", EntryPoint = "setresgid")]
+    private static partial int SetGroups(uint real, uint effective, uint saved);
+
+    [LibraryImport("libc", EntryPoint = "initgroups", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int JoinGroups(string user, uint group);
+
+    [LibraryImport("libc", EntryPoint = "umask")]
+    private static partial uint SetMask(uint mask);
+}

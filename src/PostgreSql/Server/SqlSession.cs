@@ -1,0 +1,119 @@
+using System.Buffers.Binary;
+using System.Net.Sockets;
+using System.Text;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>An error that the server has reported.</summary>
+/// <param name="state">Its SQLSTATE.</param>
+internal sealed class SqlFault(string state, string message) : IOException(message)
+{
+    public bool IsTooManyConnections => state == "53300";
+}
+
+/// <summary>
+/// A session with the server on this machine, by the simple query protocol and peer authentication. A start of
+/// <c>psql</c> for each question would cost more than all else that the agent does.
+/// </summary>
+internal sealed class SqlSession : IDisposable
+{
+    private const int MaxMessage = 1 << 20;
+
+    // The defaults of the role or database must not change what the agent's statements mean, or make them wait.
+    private const string Options = "-c search_path=pg_catalog -c synchronous_commit=local -c statement_timeout=0 "
+        + "-c default_transaction_read_only=off -c default_transaction_isolation=read\\ committed "
+        + "-c idle_session_timeout=0 -c log_statement=none -c log_min_error_statement=panic "
+        + "-c log_min_duration_statement=-1 -c log_min_duration_sample=-1 -c log_transaction_sample_rate=0";
+
+    private readonly Socket _socket = new(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+
+    /// <param name="timeout">For each answer.</param>
+    /// <param name="isForReplication">Such a session also takes the commands of the replication protocol.</param>
+    public static SqlSession Open(string socket, string user, TimeSpan timeout, bool isForReplication = false)
+    {
+        var session = new SqlSession();
+        session._socket.ReceiveTimeout = session._socket.SendTimeout = (int)timeout.TotalMilliseconds;
+        try
+        {
+            session._socket.Connect(new UnixDomainSocketEndPoint(socket));
+            session.Send(
+                "", $"\0\u0003\0\0user\0{user}\0database\0postgres\0"
+                + (isForReplication ? "replication\0database\0" : "")
+                + $"application_name\0ocf agent\0options\0{Options}\0\0");
+            session.ReadRows();
+            return session;
+        }
+        catch (Exception fault) when (fault is SocketException or IOException)
+        {
+            session.Dispose();
+            throw fault as IOException ?? new IOException($"{socket}: {fault.Message}");
+        }
+    }
+
+    /// <returns>The rows of all statements. NULL is empty.</returns>
+    public List<string[]> Query(string statements)
+    {
+        Send("Q", statements + "\0");
+        return ReadRows();
+    }
+
+    public void Dispose()
+    {
+        if (_socket.Connected) Send("X", "");
+        _socket.Dispose();
+    }
+
+    /// <summary>The next read reports a broken connection, with the server's last words.</summary>
+    private void Send(string kind, string body)
+    {
+        var message = Encoding.UTF8.GetBytes($"{kind}\0\0\0\0{body}");
+        BinaryPrimitives.WriteInt32BigEndian(message.AsSpan(kind.Length), message.Length - kind.Length);
+        _socket.Send(message, SocketFlags.None, out _);
+    }
+
+    private List<string[]> ReadRows()
+    {
+        var rows = new List<string[]>();
+        SqlFault? fault = null;
+        while (Read(5) is { } header && Read(BinaryPrimitives.ReadInt32BigEndian(header.AsSpan(1)) - 4) is { } body)
+        {
+            if (header[0] == 'Z') return fault is null ? rows : throw fault;
+            if (header[0] == 'D') rows.Add(RowOf(body));
+            if (header[0] == 'E') fault = FaultOf(Encoding.UTF8.GetString(body).Split('\0'));
+            if (header[0] == 'R' && body is not [0, 0, 0, 0])
+                throw new IOException("the server asks the agent for a password: keep Ocf's lines in pg_hba.conf");
+        }
+
+        throw fault ?? new IOException("the server does not answer");
+    }
+
+    private byte[]? Read(int count)
+    {
+        if (count is < 0 or > MaxMessage) return null;
+        var bytes = new byte[count];
+        for (int at = 0, read; at < count; at += read)
+            if ((read = _socket.Receive(bytes.AsSpan(at), SocketFlags.None, out _)) <= 0)
+                return null;
+        return bytes;
+    }
+
+    private static string[] RowOf(ReadOnlySpan<byte> body)
+    {
+        var row = new string[BinaryPrimitives.ReadUInt16BigEndian(body)];
+        for (int i = 0, at = 2; i < row.Length; i++)
+        {
+            var length = Math.Max(0, BinaryPrimitives.ReadInt32BigEndian(body[at..]));
+            row[i] = Encoding.UTF8.GetString(body.Slice(at + 4, length));
+            at += 4 + length;
+        }
+
+        return row;
+    }
+
+    private static SqlFault FaultOf(string[] fields)
+    {
+        return new SqlFault(Field('C'), Field('M'));
+
+        string Field(char code) => Array.Find(fields, each => each.StartsWith(code))?[1..] ?? "";
+    }
+}

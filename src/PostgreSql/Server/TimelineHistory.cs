@@ -1,0 +1,42 @@
+using System.Globalization;
+using Ocf.Resources;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>A timeline and its ancestors, each with the position at which this history leaves it.</summary>
+internal sealed record TimelineHistory(IReadOnlyList<WalPosition> Ends)
+{
+    /// <param name="text">The history file of the last timeline. The first has none.</param>
+    /// <param name="end">Where the last timeline ends.</param>
+    public static TimelineHistory Parse(string text, WalPosition end) => new(
+    [
+        .. from line in text.Split('\n')
+           let fields = line.Split('\t')
+           let timeline = ServerOptions.NumberOf(fields[0]) ?? 0
+           where timeline > 0 && fields.Length > 1
+           select new WalPosition(timeline, LsnOf(fields[1])),
+        end,
+    ]);
+
+    /// <summary>Reads a position such as <c>16/B374D848</c>. NULL is zero.</summary>
+    public static ulong LsnOf(string text) => text.Split('/') is [var high, var low] ? Hex(high) << 32 | Hex(low) : 0;
+
+    public static ulong Hex(string digits) =>
+        ulong.TryParse(digits, NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var number) ? number : 0;
+
+    public bool Has(int timeline) => Ends.Any(each => each.Timeline == timeline);
+
+    /// <summary>From where on this history has WAL that the other lacks; null if it has none.</summary>
+    public ulong? ForkFrom(TimelineHistory other)
+    {
+        var shared = 0UL;
+        foreach (var (own, theirs) in Ends.Zip(other.Ends))
+        {
+            if (own.Timeline != theirs.Timeline) break;
+            shared = Math.Min(own.Lsn, theirs.Lsn);
+            if (own.Lsn != theirs.Lsn) break;
+        }
+
+        return shared < Ends[^1].Lsn ? shared : null;
+    }
+}

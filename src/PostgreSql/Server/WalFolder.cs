@@ -1,0 +1,63 @@
+using Ocf.Real;
+using Ocf.Resources;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>The segments and history files in <c>pg_wal</c>.</summary>
+internal sealed class WalFolder(string path)
+{
+    public int NewestTimeline => Names("????????.history").Select(TimelineOf).DefaultIfEmpty(1).Max();
+
+    private IEnumerable<string> Segments => Names(new string('?', 24)).Where(name => name.All(char.IsAsciiHexDigit));
+
+    public static string HistoryName(int timeline) => $"{timeline:X8}.history";
+
+    /// <summary>What follows the timeline in the name of the segment with that position.</summary>
+    public static string SegmentOf(ulong lsn, ulong size) => $"{lsn >> 32:X8}{(lsn & uint.MaxValue) / size:X8}";
+
+    public TimelineHistory HistoryUpTo(WalPosition end) =>
+        TimelineHistory.Parse(ServerFiles.Read(At(HistoryName(end.Timeline))), end);
+
+    /// <summary>
+    /// A promotion takes the first timeline without a history file, and another node may have used that one unseen.
+    /// The files that fill the gap must stay, because a standby fetches each one in between.
+    /// </summary>
+    public void SkipTimelines(int own, int next)
+    {
+        for (var timeline = own + 1; timeline < next; timeline++)
+            if (!File.Exists(At(HistoryName(timeline))))
+                ServerFiles.Keep(At(HistoryName(timeline)), "# Ocf has skipped this timeline.\n");
+    }
+
+    /// <summary>A standby heads for the newest timeline, and does not start if that is none of its future.</summary>
+    /// <param name="timeline">Null for the newest that has WAL here.</param>
+    public void ForgetTimelinesAfter(int? timeline)
+    {
+        timeline ??= Segments.Select(TimelineOf).DefaultIfEmpty(int.MaxValue).Max();
+        while (NewestTimeline is > 1 and var newest && newest > timeline)
+        {
+            File.Delete(Names("????????.history").Where(each => TimelineOf(each) == newest).Select(At).First());
+            DurableFile.SyncEntry(At(HistoryName(newest)));
+        }
+    }
+
+    /// <summary>The files that have the WAL between two positions; null if some of it is gone.</summary>
+    public string[]? FilesBetween(ulong from, ulong to, ulong segmentSize)
+    {
+        var (files, found) = (Segments.ToLookup(name => name[8..]), Names("????????.history").ToList());
+        for (var at = from - from % segmentSize; at < to; at += segmentSize)
+        {
+            if (!files.Contains(SegmentOf(at, segmentSize))) return null;
+            found.AddRange(files[SegmentOf(at, segmentSize)]);
+        }
+
+        return [.. found.Select(At)];
+    }
+
+    private static int TimelineOf(string name) => int.CreateSaturating(TimelineHistory.Hex(name[..8]));
+
+    private string At(string name) => Path.Combine(path, name);
+
+    private IEnumerable<string> Names(string pattern) =>
+        Directory.EnumerateFiles(path, pattern, new EnumerationOptions()).Select(each => Path.GetFileName(each));
+}

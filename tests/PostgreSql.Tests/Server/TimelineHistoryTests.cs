@@ -1,0 +1,23 @@
+using Ocf.PostgreSql;
+
+namespace Ocf.Tests;
+
+public sealed class TimelineHistoryTests
+{
+    private static readonly TimelineHistory Upstream =
+        TimelineHistory.Parse("1\t0/100\treason\n\n# comment\n3\t0/300\treason\n", new(5, 0x500));
+
+    [Theory]
+    [InlineData("", 1, 0x80, null)]
+    [InlineData("", 1, 0x100, null)]
+    [InlineData("", 1, 0x108, 0x100UL)]
+    [InlineData("1\t0/80\t", 2, 0x90, 0x80UL)]
+    [InlineData("1\t0/100\t", 2, 0x110, 0x100UL)]
+    [InlineData("1\t0/100\t", 3, 0x300, null)]
+    [InlineData("1\t0/F0\t", 3, 0x200, 0xF0UL)]
+    [InlineData("1\t0/100\t\n3\t0/300\t", 5, 0x400, null)]
+    [InlineData("1\t0/100\t\n3\t0/300\t", 5, 0x600, 0x500UL)]
+    [InlineData("1\t0/100\t\n3\t0/300\t\n5\t0/400\t", 6, 0x410, 0x400UL)]
+    public void A_copy_forks_where_its_wal_leaves_the_upstreams(string history, int timeline, ulong end, ulong? fork) =>
+        Assert.Equal(fork, TimelineHistory.Parse(history, new(timeline, end)).ForkFrom(Upstream));
+}
