@@ -83,4 +83,6 @@ internal static class FeatureLevel
     public const int UnfencingAgents = 4; // Members share which fence agents ask for unfencing
     public const int RememberedNodes = 4; // Without startup fencing, a restart forgets no node that was seen
     public const int Databases = 4; // The agent `ocf:ocf:postgresql`
+
+    public const int CopyConditions = 5; // A copy of a database reports that it is incomplete, unreachable or replaying
 }

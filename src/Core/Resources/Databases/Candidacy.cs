@@ -14,6 +14,9 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
     /// <summary>How long a candidate waits for answers that its proof does not need.</summary>
     private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(2);
 
+    /// <summary>How long a forced candidate waits for copies that run, and could spare it the loss.</summary>
+    private static readonly TimeSpan ForcedTimeout = TimeSpan.FromSeconds(10);
+
     /// <summary>The manager may repeat a declined promotion at once.</summary>
     private static readonly TimeSpan ShortestAttempt = TimeSpan.FromSeconds(1);
 
@@ -45,16 +48,37 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
 
         // This copy counts at once, since it is frozen itself before it wins.
         var answered = Reachable.Those(HasAnswered) + input.Self;
+        if (Record.Forced == input.Self && input.Age >= ForcedTimeout && !Local.IsStreaming)
+            answered -= answered.Those(IsAhead);
+        var usable = Succession.WithinReach(_state, answered, input.Self);
         var isForced = Succession.IsForced(_state, input.Nodes, answered, input.Self);
-        var lacksProof = !isForced && !Succession.Missing(_state, input.Nodes, answered).IsEmpty;
-        if (lacksProof || (input.Age < AnswerTimeout && !(Reachable - answered).Those(MayBeAhead).IsEmpty))
+        if (input.Age >= AnswerTimeout && Record.Forced != input.Self && IsAnotherBetter(answered, usable))
+            return GiveUp(input);
+        var mayGetProof = input.Age < ForcedTimeout && IsProof(answered | Reachable.Those(Runs));
+        if ((!IsProof(usable) && (!isForced || mayGetProof))
+            || (input.Age < AnswerTimeout && !(Reachable - usable).Those(MayBeAhead).IsEmpty))
             return StandbyRules.Freeze(Local) ?? new CopyStep.Wait();
         if (!isForced && Succession.IsAmbiguous(_state, answered)) return GiveUp(input);
-        if (Local.Data == CopyData.Whole) return CatchUp(answered, isForced);
+        if (Local.Data == CopyData.Whole) return CatchUp(usable, isForced);
         return _state.ReportsOf(answered).All(each => each.Copy.Data == CopyData.None)
             ? StandbyRules.Freeze(Local) ?? new CopyStep.Create()
             : GiveUp(input);
     }
+
+    private bool IsProof(NodeSet copies) => Succession.Missing(_state, input.Nodes, copies).IsEmpty;
+
+    private bool Runs(NodeId node) => _state.ReportOf(node) is { Copy.Server: not ServerState.Down };
+
+    private bool IsAhead(NodeId node) =>
+        _state.ReportOf(node) is { Copy.Position: var end } && Local.Position.IsBehind(end);
+
+    /// <summary>
+    /// The manager chose before the copies had answered. They may show that this one cannot get the WAL that it needs,
+    /// or that another has nothing left to replay.
+    /// </summary>
+    private bool IsAnotherBetter(NodeSet answered, NodeSet usable) => (IsProof(answered) && !IsProof(usable))
+        || (Local is { IsReplaying: true, Upstream: null } && _state.ReportsOf(answered)
+            .Any(each => each.Copy is { Data: CopyData.Whole, IsReplaying: false, IsUnreachable: false }));
 
     /// <summary>A position from before the election may have grown since, by writes that were acknowledged.</summary>
     private bool HasAnswered(NodeId node) =>
@@ -82,9 +106,14 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
         if (others is not [var best, ..] || !Local.Position.IsBehind(best.Copy.Position)
             || (isForced && Local.Obstacle != FollowObstacle.None))
             return StandbyRules.Freeze(Local) ?? new CopyStep.Commit(Win(others, isForced));
+        // A copy that is ahead of all sources seems within reach only until this one is final.
+        var source = Array.Find(others, each => each.Copy.IsSource && IsAhead(each.Node))?.Node;
         // Until it is frozen, a copy may only seem to be behind.
-        if (Local.Upstream != best.Node) return StandbyRules.Freeze(Local) ?? new CopyStep.Follow(best.Node);
-        return Local.CannotFollow(best.Node) ? GiveUp(input) : new CopyStep.Wait(IsUrgent: true);
+        if (Local.Upstream != source && StandbyRules.Freeze(Local) is { } freeze) return freeze;
+        if (source is not { } node) return StandbyRules.Freeze(Local) ?? GiveUp(input);
+        return Local.CannotFollow(node)
+            ? GiveUp(input)
+            : UpstreamRules.Follow(input, _state, node) ?? new CopyStep.Wait(IsUrgent: true);
     }
 
     /// <summary>It names holders at once, so that this node may be lost before any standby follows.</summary>

@@ -6,24 +6,50 @@ namespace Ocf.Resources;
 /// </summary>
 internal static class CopyRules
 {
+    /// <summary>An election may wait for a detached standby, so one that stands still is restarted soon.</summary>
+    private static readonly TimeSpan StallTimeout = TimeSpan.FromSeconds(3);
+
     /// <summary>
-    /// What the keeper publishes before it takes the step; null while the state is unknown. A server that is about to
+    /// What the keeper publishes before it takes the step; null if nothing may be published. A server that is about to
     /// start does not show as down, or an election would not wait for it.
     /// </summary>
     public static CopyReport? Report(CopyInput input)
     {
-        if (input is not { State.Record: var record, Local: var local }) return null;
-        var isStarting = local is { Data: CopyData.Whole, Server: ServerState.Down } && !record.IsForeign(local);
-        return new(input.Self, record.Election, isStarting ? local with { Server = ServerState.Starting } : local);
+        if (input is not { State: { Record: var record } state, Local: var local } || IsRolledBack(input)) return null;
+        // The part that is missing may come back in an older state, which only the last position would show.
+        if (local.IsIncomplete && state.ReportOf(input.Self) is { Copy: var last })
+            local = local with { System = last.System, Id = last.Id, Position = last.Position, Forks = last.Forks };
+        if (local is { Data: CopyData.Whole, Server: ServerState.Down } && !record.IsForeign(local))
+            local = local with { Server = ServerState.Starting, IsReplaying = true };
+        return new(input.Self, record.Election, local);
     }
 
     public static CopyStep Decide(CopyInput input)
     {
-        var isPrimary = input.Local.Server == ServerState.Primary;
+        var (local, isPrimary) = (input.Local, input.Local.Server == ServerState.Primary);
+        if (isPrimary && local.IsIncomplete) return new CopyStep.Resign(Resignation.Incomplete);
         if (isPrimary && input.Attempt == 0) return new CopyStep.Stop();
-        if (input.State is not { } state)
+        if (!isPrimary && MustBeKilled(input)) return new CopyStep.Kill();
+        if (local is { IsIncomplete: true, Upstream: not null }) return new CopyStep.Detach();
+        if (input.State is not { } state || local.IsIncomplete)
             return isPrimary || input.Attempt == 0 ? new CopyStep.Wait() : Candidacy.GiveUp(input);
         if (isPrimary) return PrimaryRules.Decide(input, state);
+        if (IsRolledBack(input)) return new CopyStep.Renew();
         return input.Attempt == 0 ? StandbyRules.Decide(input, state) : new Candidacy(input, state).Decide();
     }
+
+    /// <summary>A stop needs no help from the server, and leaves the copy frozen.</summary>
+    private static bool MustBeKilled(CopyInput input) => input.Local is { Server: not ServerState.Down } local
+        && local.Job == CopyJob.None
+        && (local.IsIncomplete
+            || (input.Details is { IsAttached: false } details && (details.IsMisled || details.Stall > StallTimeout)));
+
+    /// <summary>
+    /// A snapshot, or a backup that is restored in place, keeps the id. It shows by having less WAL than that id has
+    /// reported, and must not answer for the writes that it has lost.
+    /// </summary>
+    private static bool IsRolledBack(CopyInput input) =>
+        input.Local is { Data: CopyData.Whole, Server: ServerState.Down, IsFinal: true, Position: var end }
+        && input.State?.ReportOf(input.Self) is { } last && last.Name == input.Name
+        && (end with { Lsn = end.Lsn + input.Details.TornBytes }).IsBehind(last.Copy.Position);
 }

@@ -11,9 +11,18 @@ namespace Ocf.Resources;
 /// <param name="Age">Since that promotion began, and then since the server became the primary.</param>
 internal sealed record CopyInput(
     DatabaseSettings Settings, NodeId Self, NodeSet Nodes, NodeSet Members, DatabaseState? State, LocalCopy Local,
-    ulong Attempt, TimeSpan Age)
+    CopyDetails Details, ulong Attempt, TimeSpan Age)
 {
     public CopyName Name => new(Self, Local.Id);
+}
+
+/// <summary>Why a primary gives up its role.</summary>
+internal enum Resignation
+{
+    /// <summary>The record no longer names it.</summary>
+    Replaced,
+    Incomplete,
+    CannotFlush,
 }
 
 /// <summary>What a keeper does next. It then observes, and decides again.</summary>
@@ -30,8 +39,28 @@ internal abstract record CopyStep
 
     public sealed record Stop : CopyStep;
 
+    /// <summary>Stops the server at once, without its help, and drops the upstream.</summary>
+    public sealed record Kill : CopyStep;
+
+    /// <summary>Gives the copy another id, and leaves its data as it is.</summary>
+    public sealed record Renew : CopyStep;
+
+    /// <summary>Chooses the upstream, and forgets obstacles and checks. The server is not attached yet.</summary>
     /// <param name="Node">It may run a standby too.</param>
     public sealed record Follow(NodeId Node) : CopyStep;
+
+    /// <summary>Asks the upstream's server about its WAL, in the background.</summary>
+    public sealed record Check : CopyStep;
+
+    /// <summary>Lets the server stream from the upstream.</summary>
+    public sealed record Attach : CopyStep;
+
+    /// <summary>Notes that the copy cannot follow the upstream.</summary>
+    /// <param name="Fork">From where on it has WAL that the upstream lacks; null if it has none.</param>
+    public sealed record Reject(ulong? Fork) : CopyStep
+    {
+        public FollowObstacle Obstacle => Fork is null ? FollowObstacle.WalMissing : FollowObstacle.Diverged;
+    }
 
     /// <summary>Drops the upstream, and cancels a job.</summary>
     public sealed record Detach : CopyStep;
@@ -47,12 +76,14 @@ internal abstract record CopyStep
 
     public sealed record Apply(SyncRule Rule) : CopyStep;
 
-    /// <summary>Applies the rule, and only then promotes the server to exactly that timeline.</summary>
+    /// <summary>
+    /// Promotes the server to exactly that timeline. Until it has loaded the rule, it acknowledges nothing.
+    /// </summary>
     public sealed record Promote(int Timeline, SyncRule Rule) : CopyStep;
 
     /// <summary>Ends the attempt, and its action with <see cref="DatabaseSettings.Declined"/>.</summary>
     public sealed record Decline : CopyStep;
 
-    /// <summary>The record no longer names this primary: stops the server, and lets the instance fail.</summary>
-    public sealed record Resign : CopyStep;
+    /// <summary>Kills the server of a primary, and lets the instance fail.</summary>
+    public sealed record Resign(Resignation Reason) : CopyStep;
 }

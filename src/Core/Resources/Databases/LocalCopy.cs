@@ -7,7 +7,7 @@ internal enum CopyData
 {
     None,
 
-    /// <summary>A rewind or a copy has begun, and the data is not consistent yet.</summary>
+    /// <summary>A rewind or a copy has begun, and the data is not consistent yet; or a part is missing.</summary>
     Partial,
     Whole,
 }
@@ -17,7 +17,7 @@ internal enum ServerState
 {
     Down,
 
-    /// <summary>It runs as a standby, and accepts no connection yet.</summary>
+    /// <summary>It runs as a standby, and admits no session. It can still stream, and be promoted.</summary>
     Starting,
     Standby,
     Primary,
@@ -64,13 +64,21 @@ internal readonly partial record struct WalStream(CopyName Copy, ulong Flushed, 
 /// <param name="Id">See <see cref="CopyName"/>.</param>
 /// <param name="NewestTimeline">The highest of which it has a history file.</param>
 /// <param name="IsFinal">
-/// A standby without an upstream or a WAL receiver has replayed all its WAL. Until then its position may be too low.
+/// Its WAL cannot grow, because the server is down, or is a standby that is not attached and has no WAL receiver. The
+/// position is then the end of the WAL on its disk, replayed or not. Otherwise it may be too low.
 /// </param>
 /// <param name="Upstream">The node that it is set to follow, or from which its job reads.</param>
 /// <param name="Obstacle">Found with the last upstream. It outlasts a detach.</param>
 /// <param name="Fault">What has gone wrong last, for an operator.</param>
 /// <param name="Rule">Of a primary: the one that was applied last.</param>
 /// <param name="Barrier">The primary's position at some time after that rule was in force; absent until then.</param>
+/// <param name="IsReplaying">A promotion would have to wait for WAL that the standby has, and has not replayed.</param>
+/// <param name="IsUnreachable">Its server listens on none of its node's addresses.</param>
+/// <param name="IsIncomplete">
+/// A part of its data is out of reach, such as a tablespace. The data counts as partial, and is left alone: a new copy
+/// would fill the folder on which the missing disk is to be mounted.
+/// </param>
+/// <param name="Forks">Those that lead to its position.</param>
 [Wire]
 internal sealed partial record LocalCopy(
     [Max(NodeSet.Capacity)] IReadOnlyList<WalStream> Streams, CopyData Data = CopyData.None,
@@ -78,12 +86,18 @@ internal sealed partial record LocalCopy(
     WalPosition Position = default, int NewestTimeline = 0, bool IsFinal = false, NodeId? Upstream = null,
     bool IsStreaming = false, FollowObstacle Obstacle = FollowObstacle.None, CopyJob Job = CopyJob.None,
     [Max(100)] int Percent = 0, [Max(LocalCopy.MaxFault)] string Fault = "", SyncRule? Rule = null,
-    ulong? Barrier = null)
+    ulong? Barrier = null, [Since(FeatureLevel.CopyConditions)] bool IsReplaying = false,
+    [Since(FeatureLevel.CopyConditions)] bool IsUnreachable = false,
+    [Since(FeatureLevel.CopyConditions)] bool IsIncomplete = false,
+    [Since(FeatureLevel.CopyConditions)] TimelineForks? Forks = null)
 {
     /// <summary>In bytes.</summary>
     public const int MaxFault = 1024;
 
     public static LocalCopy Empty { get; } = new(Streams: []);
+
+    /// <summary>Whether another copy can fetch WAL from it, which takes a session.</summary>
+    public bool IsSource => Server >= ServerState.Standby && !IsUnreachable;
 
     public bool CannotFollow(NodeId node) => Upstream == node && Obstacle != FollowObstacle.None;
 }

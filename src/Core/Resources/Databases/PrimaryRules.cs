@@ -9,10 +9,22 @@ internal static class PrimaryRules
     /// <summary>The standbys of a new primary have this long to connect, before it goes on without them.</summary>
     public static readonly TimeSpan Grace = TimeSpan.FromSeconds(5);
 
+    /// <summary>A primary whose disk takes no WAL for this long has failed.</summary>
+    public static readonly TimeSpan FlushTimeout = TimeSpan.FromSeconds(30);
+
+    /// <summary>From then on a flush counts as hanging.</summary>
+    public static readonly TimeSpan SlowFlush = TimeSpan.FromSeconds(5);
+
     public static CopyStep Decide(CopyInput input, DatabaseState state)
     {
         var (local, record) = (input.Local, state.Record);
-        if (record.IsElecting || record.Attempt != input.Attempt) return new CopyStep.Resign();
+        if (record.IsElecting || record.Attempt != input.Attempt) return new CopyStep.Resign(Resignation.Replaced);
+        // Its streams may break for the same reason. If it dropped their standbys, none of them could replace it.
+        if (input.Details.Stall > SlowFlush)
+            return input.Details.Stall > FlushTimeout
+                && Succession.Missing(state, input.Nodes, input.Members - input.Self).IsEmpty
+                    ? new CopyStep.Resign(Resignation.CannotFlush)
+                    : new CopyStep.Wait();
         if (local.Rule != record.Rule) return new CopyStep.Apply(record.Rule);
 
         WalStream[] streams =

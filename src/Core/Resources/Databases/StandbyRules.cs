@@ -20,25 +20,31 @@ internal static class StandbyRules
             return new CopyStep.Start();
         if (state.Serving is null) return new CopyStep.Wait();
         if (local.Data != CopyData.Whole || local.CannotFollow(primary)) return Repair(input, record, primary);
-        return local.Upstream is null ? new CopyStep.Follow(primary) : new CopyStep.Wait();
+        return UpstreamRules.Follow(input, state, primary) ?? new CopyStep.Wait();
     }
 
     /// <summary>Whether the copy acknowledges nothing to any primary, and shows all that it has.</summary>
     public static bool IsFrozen(LocalCopy local) => local is { Upstream: null, Job: CopyJob.None }
-        && (local.Data != CopyData.Whole || local is { Server: ServerState.Standby, IsFinal: true });
+        && (local.Data != CopyData.Whole || local.IsFinal);
 
-    /// <summary>The next step towards <see cref="IsFrozen"/>; null if it is reached.</summary>
-    public static CopyStep? Freeze(LocalCopy local) => IsFrozen(local) ? null
-        : local.Upstream is not null || local.Job != CopyJob.None ? new CopyStep.Detach()
+    /// <summary>
+    /// The next step towards a frozen copy whose server has replayed all its WAL, and so could be promoted; null if
+    /// that is reached.
+    /// </summary>
+    public static CopyStep? Freeze(LocalCopy local) =>
+        local.Upstream is not null || local.Job != CopyJob.None ? new CopyStep.Detach()
+        : local.Data != CopyData.Whole ? null
         : local.Server == ServerState.Down ? new CopyStep.Start()
+        : local is { IsFinal: true, IsReplaying: false } ? null
         : new CopyStep.Wait(IsUrgent: true);
 
     /// <summary>
     /// The primary may just have died, and a holder may then have the only copy of a write. So it keeps its data until
-    /// the primary has committed a record without it.
+    /// the primary has committed a record without it. A rewind undoes only WAL that was replayed.
     /// </summary>
     private static CopyStep Repair(CopyInput input, DatabaseRecord record, NodeId primary) =>
         record.Holders.Contains(input.Name) || !input.Members.Contains(primary) ? new CopyStep.Wait()
-        : input.Local is { Data: CopyData.Whole, Obstacle: FollowObstacle.Diverged } ? new CopyStep.Rewind(primary)
-        : new CopyStep.Copy(primary);
+        : input.Local is not { Data: CopyData.Whole, Obstacle: FollowObstacle.Diverged } ? new CopyStep.Copy(primary)
+        : input.Local.IsReplaying ? new CopyStep.Wait()
+        : new CopyStep.Rewind(primary);
 }

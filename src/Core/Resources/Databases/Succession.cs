@@ -11,7 +11,8 @@ internal static class Succession
     /// <summary>The promotion score of an instance that has the role, or is taking it.</summary>
     public const int PrimaryScore = 1000;
 
-    private const int ForcedScore = 500, CompleteScore = 100, HolderScore = 50, StandbyScore = 10, ReplayingScore = 1;
+    private const int ForcedScore = 500, CompleteScore = 100, HolderScore = 50, StandbyScore = 10;
+    private const int FetchingScore = 3, ReplayingScore = 2, UnreachableScore = 1;
 
     /// <summary>
     /// The nodes whose copies are waited for; empty if those present have every acknowledged write between them. The
@@ -20,7 +21,8 @@ internal static class Succession
     public static NodeSet Missing(DatabaseState state, NodeSet nodes, NodeSet present)
     {
         var record = state.Record;
-        if (record.Primary is not { } primary) return nodes - present;
+        if (record.Primary is not { } primary)
+            return nodes - present.Those(node => state.ReportOf(node) is not { Copy.IsIncomplete: true });
         if (IsPresent(primary) || (record.Holders.Count > 0 && record.Holders.All(IsPresent))
             || record.Near.Any(IsPresent))
             return NodeSet.Empty;
@@ -38,6 +40,18 @@ internal static class Succession
         ? CopiesOn(state, present).Select(each => each.System).Distinct().Count() > 1
         : CopiesOn(state, present).Any(each => each.Position.Timeline > state.Record.Timeline);
 
+    /// <summary>
+    /// Those present whose WAL that node has, or can fetch. A copy that is ahead and admits no session sends nothing.
+    /// It counts as absent, so it must be promoted itself if the proof needs it.
+    /// </summary>
+    public static NodeSet WithinReach(DatabaseState state, NodeSet present, NodeId node)
+    {
+        if (state.ReportOf(node) is not { Copy: { IsFinal: true } own }) return present;
+        var reach = CopiesOn(state, present).Where(each => each.IsSource).Append(own).Max(each => each.Position.Rank);
+        return present.Those(each => state.ReportOf(each) is not { Copy: { IsFinal: true } copy }
+            || copy.Position.Rank.CompareTo(reach) <= 0);
+    }
+
     /// <summary>Whether the node may win although nothing proves it right. A proof goes before the command.</summary>
     public static bool IsForced(DatabaseState state, NodeSet nodes, NodeSet present, NodeId node) =>
         state.Record.Forced == node && !IsProvable(state, nodes, present, node);
@@ -53,14 +67,18 @@ internal static class Succession
         var isBehind = CopiesOn(state, present).Any(each => own.Position.IsBehind(each.Position));
         var name = new CopyName(node, own.Id);
         return isBehind && own.Obstacle != FollowObstacle.None ? Score.MinusInfinity
-            : own.Server == ServerState.Starting ? ReplayingScore
+            : record.Forced == node ? ForcedScore
+            : own.IsUnreachable ? UnreachableScore
+            : own is { IsReplaying: true } or { Server: ServerState.Starting, IsFinal: false } ? ReplayingScore
+            // An election that is still open was declined, perhaps because a firewall kept the candidate from the WAL.
+            : record.IsElecting && isBehind ? FetchingScore
             : (record.Primary is null ? !isBehind : record.Primary == name) ? CompleteScore
             : record.Rule.Awaited.Contains(name) || record.Near.Contains(name) ? HolderScore
             : StandbyScore;
     }
 
     private static bool IsProvable(DatabaseState state, NodeSet nodes, NodeSet present, NodeId node) =>
-        Missing(state, nodes, present).IsEmpty && !IsAmbiguous(state, present)
+        Missing(state, nodes, WithinReach(state, present, node)).IsEmpty && !IsAmbiguous(state, present)
         && !state.Record.IsForeign(state.ReportOf(node)?.Copy ?? LocalCopy.Empty);
 
     private static IEnumerable<LocalCopy> CopiesOn(DatabaseState state, NodeSet nodes) =>

@@ -1,0 +1,44 @@
+namespace Ocf.Resources;
+
+/// <summary>What a keeper observes besides <see cref="LocalCopy"/>, and does not publish (paper 4.4.4).</summary>
+internal sealed record CopyDetails
+{
+    /// <summary>Up to the position of a copy that is final.</summary>
+    public TimelineHistory? History { get; init; }
+
+    /// <summary>
+    /// The bytes of an unfinished record after the final position. A primary may have reported them as flushed.
+    /// </summary>
+    public ulong TornBytes { get; init; }
+
+    /// <summary>
+    /// How long the server has made no progress with work that is due. A primary has WAL to flush. A standby has WAL
+    /// to replay, or is detached and has yet to end its WAL receiver.
+    /// </summary>
+    public TimeSpan Stall { get; init; }
+
+    /// <summary>
+    /// The standby has fetched the history of a timeline, and none of its WAL. If that timeline is abandoned, the
+    /// server follows no other until it restarts.
+    /// </summary>
+    public bool IsMisled { get; init; }
+
+    /// <summary>The server may connect to its upstream, and so acknowledge commits.</summary>
+    public bool IsAttached { get; init; }
+
+    /// <summary>An earlier attachment has ended without a stream, and there has been none since.</summary>
+    public bool HasFailedToStream { get; init; }
+
+    /// <summary>How long an attached standby has neither streamed nor replayed.</summary>
+    public TimeSpan Silence { get; init; }
+
+    /// <summary>Null before the first check of this upstream, and zero while one runs.</summary>
+    public TimeSpan? SinceCheck { get; init; }
+
+    /// <summary>The result of the last check of this upstream; null unless it has ended and succeeded.</summary>
+    public UpstreamWal? Checked { get; init; }
+}
+
+/// <summary>The WAL of an upstream, as its server describes it.</summary>
+/// <param name="HasSegment">It still has the segment from which the standby would stream.</param>
+internal sealed record UpstreamWal(TimelineHistory History, bool HasSegment);

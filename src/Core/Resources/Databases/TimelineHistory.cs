@@ -1,0 +1,33 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>A timeline and its ancestors, each with the position at which this history leaves it.</summary>
+internal sealed record TimelineHistory(IReadOnlyList<WalPosition> Ends)
+{
+    public WalPosition End => Ends[^1];
+
+    public TimelineForks LastForks => new([.. Ends.SkipLast(1).TakeLast(TimelineForks.Capacity)]);
+
+    /// <summary>From where on this history has WAL that the other lacks; null if it has none.</summary>
+    public ulong? ForkFrom(TimelineHistory other)
+    {
+        var shared = 0UL;
+        foreach (var (own, theirs) in Ends.Zip(other.Ends))
+        {
+            if (own.Timeline != theirs.Timeline) break;
+            shared = Math.Min(own.Lsn, theirs.Lsn);
+            if (own.Lsn != theirs.Lsn) break;
+        }
+
+        return shared < End.Lsn ? shared : null;
+    }
+}
+
+/// <summary>Where the WAL of a copy has left its last timelines, the oldest first.</summary>
+[Wire, Since(FeatureLevel.CopyConditions)]
+internal sealed partial record TimelineForks([Max(TimelineForks.Capacity)] IReadOnlyList<WalPosition> Ends)
+{
+    /// <summary>Each promotion adds one to the history, and each report is a commit on all nodes.</summary>
+    public const int Capacity = 8;
+}

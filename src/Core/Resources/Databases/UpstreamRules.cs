@@ -1,0 +1,43 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// A standby attaches to its upstream only when all its WAL is known to be in that one's history (paper 4.4.4). A WAL
+/// receiver begins by reporting the end of its own WAL as flushed, so a diverged one could acknowledge commits that it
+/// lacks.
+/// </summary>
+internal static class UpstreamRules
+{
+    private static readonly TimeSpan CheckPause = TimeSpan.FromSeconds(1), FirstSilence = TimeSpan.FromSeconds(3);
+
+    /// <summary>A receiver may need this long to get past the dead addresses of its upstream.</summary>
+    private static readonly TimeSpan LaterSilence = TimeSpan.FromSeconds(30);
+
+    /// <summary>The next step towards a stream from that node; null if there is none to take now.</summary>
+    public static CopyStep? Follow(CopyInput input, DatabaseState state, NodeId upstream)
+    {
+        var (local, details) = (input.Local, input.Details);
+        if (local.Upstream != upstream) return new CopyStep.Follow(upstream);
+        // The upstream may have removed WAL or got another address. Only a final position can be checked again.
+        if (details.IsAttached)
+            return details.Silence > (details.HasFailedToStream ? LaterSilence : FirstSilence)
+                ? new CopyStep.Detach()
+                : null;
+        if (!local.IsFinal || details.History is not { } own) return null;
+
+        // Commits wait for the first standby, and one that ends where the new timeline begins needs no check.
+        var primary = state.Serving is { } serving && serving.Node == upstream ? serving.Copy : null;
+        if (!details.HasFailedToStream && primary?.Forks is { Ends: [.., var fork] } && fork == own.End)
+            return new CopyStep.Attach();
+
+        var step = details.Checked is { } theirs ? Judge(own, theirs, isPrimary: primary is not null) : null;
+        return step ?? (details.SinceCheck < CheckPause ? null : new CopyStep.Check());
+    }
+
+    /// <summary>Null for a standby that seems to be behind: after a restart it shows only what it has replayed.</summary>
+    private static CopyStep? Judge(TimelineHistory own, UpstreamWal theirs, bool isPrimary) =>
+        own.ForkFrom(theirs.History) is not { } fork
+            ? theirs.HasSegment ? new CopyStep.Attach() : new CopyStep.Reject(Fork: null)
+            : isPrimary || theirs.History.ForkFrom(own) is not null ? new CopyStep.Reject(fork) : null;
+}
