@@ -5,7 +5,7 @@ using Ocf.Real;
 if (args is [DiskServer.Argument, var disk, var lockFile, var memory])
     return DiskServer.Run(disk, lockFile, locksMemory: memory != "");
 if (args is [AgentName.BuiltInArgument, .. var action]) return await new PostgreSqlAgent().RunAsync(action);
-if (args is [KeeperProcess.Argument, _]) return Keeper.Run();
+if (args is [KeeperProcess.Argument, ..]) return Keeper.Run();
 var terminal = Terminal.OfProcess();
 if (Processors.Refusal is { } refusal)
 {

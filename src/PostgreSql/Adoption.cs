@@ -29,6 +29,9 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
         else if (ServerFiles.EntriesOf(paths.Data) is [var entry, ..])
             throw Refusal(
                 $"{paths.Data} has {Path.GetFileName(entry)}, but no database: set 'pgdata' to an empty folder");
+        else if (KeeperProcess.KeepersOf(context.Resource).Values.FirstOrDefault(it => it != paths.Data) is { } used)
+            throw Refusal($"{paths.Data} has no database that '{context.Options.User}' can read, and this one runs in "
+                + $"{used}: correct 'pgdata' or 'user', or disable the resource and move its data first");
     }
 
     public void TakeOver()
@@ -61,8 +64,10 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
             throw Refusal($"{paths.Data} is of PostgreSQL {made}, and the programs of {Version}: set 'version'");
         if (File.Exists(paths.InData("recovery.signal")))
             throw Refusal($"{paths.Data} has recovery.signal: let PostgreSQL finish that recovery first");
+        var settings = new OperatorSettings(paths);
+        if (settings.IsSaved) settings.Check();
         if (context.Parameter("port") is null && File.Exists(paths.Config)
-            && _programs.ReadSetting("port", paths.Config) is var port && port != context.Options.Port)
+            && _programs.ReadSetting("port", settings.Usable) is var port && port != context.Options.Port)
             throw Refusal($"{paths.Config} has the port {port}: set the parameter 'port', which all copies then use");
         if (File.Exists(paths.InData(DataFolder.IdName)) || File.Exists(paths.InData("standby.signal"))) return;
         // Each start as a standby resets an unlogged relation to its init fork.

@@ -35,7 +35,9 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
         if (await cluster.State.GetAsync(key, limit.Token) is not { } entry
             || DatabaseKeys.Parse<CopyReport>(entry.Value) is not { Copy: var last } report)
             return;
-        var down = new LocalCopy([], last.Data, last.System, last.Id, default, last.Position, last.NewestTimeline);
+        var down = new LocalCopy(
+            [], last.Data, last.System, last.Id, default, last.Position, last.NewestTimeline,
+            IsIncomplete: last.IsIncomplete, Forks: last.Forks);
         await cluster.State.TrySetAsync(key, (report with { Copy = down }).ToText(), entry.Revision, limit.Token);
     }
 

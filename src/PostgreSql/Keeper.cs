@@ -12,12 +12,10 @@ namespace Ocf.PostgreSql;
 /// </summary>
 internal sealed class Keeper : IDisposable
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250), UpkeepPause = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250);
 
     private readonly AutoResetEvent _news = new(false);
     private readonly Stopwatch _sinceReport = Stopwatch.StartNew(), _sinceStep = Stopwatch.StartNew();
-    private readonly Stopwatch _sinceUpkeep = new();
-    private readonly Dictionary<NodeId, LocalCopy> _asStandby = [];
     private readonly ServerPaths _paths;
     private readonly NodeId _self;
     private readonly string _resource;
@@ -25,9 +23,10 @@ internal sealed class Keeper : IDisposable
     private readonly ClusterLink _cluster;
     private readonly ManagedServer _server;
     private readonly ManagedCopy _copy;
+    private readonly Upkeep _upkeep;
+    private readonly Reachability _reachability;
     private ReplicationLogin? _login;
-    private UpstreamServer? _followed;
-    private string _upkeepFault = "", _loggedFault = "";
+    private string _loggedFault = "";
     private bool _isSettled;
 
     private Keeper(CopyContext context, NodeId self, ServerPaths paths, Cluster cluster)
@@ -37,6 +36,7 @@ internal sealed class Keeper : IDisposable
         _cluster = new ClusterLink(cluster, _resource, Wake);
         _server = new ManagedServer(paths, self, () => _goal.Context);
         _copy = new ManagedCopy(paths, _server, self, Wake);
+        (_upkeep, _reachability) = (new Upkeep(paths, _server, _cluster, self), new Reachability(self));
     }
 
     /// <summary>Returns only if the instance has failed.</summary>
@@ -108,14 +108,14 @@ internal sealed class Keeper : IDisposable
         }
 
         var (state, members) = (_login is null ? null : _cluster.State, _cluster.Membership.Members);
-        foreach (var report in state?.Reports.Where(each => each.Copy.Server == ServerState.Standby) ?? [])
-            _asStandby[report.Node] = report.Copy;
-        var (local, context) = (Observe(), _goal.Context);
+        var ((local, details), context) = (Observe(), _goal.Context);
         var (attempt, age) = _goal.BeginRound(local.Server, _isSettled);
         var input = new CopyInput(
             context.Settings, _self, context.NodesWhere(_ => true),
-            context.NodesWhere(name => members.Any(each => each.Name == name)), state, local, attempt, age);
+            context.NodesWhere(name => members.Any(each => each.Name == name)), state, local, details, attempt, age);
         var (isPublished, step) = (Publish(input), CopyRules.Decide(input));
+        // After the report, because the log may be on the disk that hangs.
+        if (isPublished || state is null) Log(local.Fault);
         var isStarting = local.Server == ServerState.Starting;
         if (!_isSettled && isPublished && !isStarting && step is not CopyStep.Start)
         {
@@ -135,14 +135,15 @@ internal sealed class Keeper : IDisposable
             Math.Clamp(_sinceStep.ElapsedMilliseconds / (isUrgent ? 20 : 4), 5, Pause.TotalMilliseconds));
     }
 
-    private LocalCopy Observe()
+    private (LocalCopy, CopyDetails) Observe()
     {
-        var local = _copy.Observe();
-        if (local.Server is not (ServerState.Standby or ServerState.Primary)) _sinceUpkeep.Reset();
-        else if (!_sinceUpkeep.IsRunning || _sinceUpkeep.Elapsed > UpkeepPause) KeepUp(local);
-        var fault = PlainText.Line(local.Fault != "" ? local.Fault : _upkeepFault);
-        Log(fault);
-        return local with { Fault = string.Concat(fault.EnumerateRunes().Take(LocalCopy.MaxFault / 4)) };
+        var (local, details) = _copy.Observe();
+        // The chores would hang with a primary's disk.
+        if (local.Server != ServerState.Primary || details.Stall < Pause)
+            _upkeep.RunIfDue(local, _goal.Context, _login);
+        local = _reachability.AddTo(local, _goal.Context);
+        var fault = PlainText.Line(local.Fault != "" ? local.Fault : _upkeep.Fault);
+        return (local with { Fault = string.Concat(fault.EnumerateRunes().Take(LocalCopy.MaxFault / 4)) }, details);
     }
 
     /// <returns>Whether the cluster knows all that matters of this copy.</returns>
@@ -159,14 +160,14 @@ internal sealed class Keeper : IDisposable
     {
         switch (step)
         {
-            case CopyStep.Wait:
-                // The upstream's node may have another address by now.
-                return input.Local is { Upstream: { } node, Job: CopyJob.None, IsStreaming: false }
-                    && input.Nodes.Contains(node) && ServerOn(node, input).Connection != _followed?.Connection
-                    && TryTake(new CopyStep.Detach(), input);
             case CopyStep.Commit(var record):
                 _cluster.TryWrite(DatabaseKeys.Record(_resource), record.ToText(), input.State?.Revision ?? 0);
                 return false;
+            case CopyStep.Check when input.Local.Upstream is { } node:
+                _copy.Check(ServerOn(node, input), input.Local.Position);
+                return false;
+            case CopyStep.Wait:
+            case CopyStep.Start when _server.IsArchiving:
             case CopyStep.Rewind or CopyStep.Copy when _copy.IsPausing:
                 return false;
             default:
@@ -185,20 +186,26 @@ internal sealed class Keeper : IDisposable
                 case CopyStep.Create: _copy.Create(); break;
                 case CopyStep.Start: _copy.Start(); break;
                 case CopyStep.Stop: _copy.Stop(_goal.Context.CleanStop); break;
-                case CopyStep.Follow(var node): _copy.Follow(node, Source(node)); break;
+                case CopyStep.Kill: _copy.Stop(TimeSpan.Zero); break;
+                case CopyStep.Renew: _copy.Renew(); break;
+                case CopyStep.Follow(var node): _copy.Follow(node); break;
+                case CopyStep.Attach when input.Local.Upstream is { } node: _copy.Attach(Source(node)); break;
+                case CopyStep.Reject reject: _copy.Reject(reject, input.Local.Position); break;
                 case CopyStep.Detach: _copy.Detach(); break;
                 case CopyStep.Rewind(var node): _copy.Begin(CopyJob.Rewind, node, Source(node)); break;
                 case CopyStep.Copy(var node): _copy.Begin(CopyJob.Copy, node, Source(node)); break;
                 case CopyStep.Apply(var rule): _copy.Apply(rule); break;
                 case CopyStep.Decline: _goal.Decline(input.Attempt); break;
                 case CopyStep.Promote(var timeline, var rule):
-                    _copy.Promote(input.Local.Position.Timeline, timeline, rule);
-                    _login?.KeepRole(_server.Query);
+                    _copy.Promote(input.Local.Position, timeline, rule);
+                    _upkeep.AdmitStandbys(_goal.Context, _login);
                     _goal.OnPromoted();
                     break;
-                case CopyStep.Resign:
+                case CopyStep.Resign(var reason):
                     _copy.Stop(TimeSpan.Zero);
-                    throw new ServerEnded("the cluster's record no longer names this primary");
+                    throw new ServerEnded(reason == Resignation.Replaced
+                        ? "the cluster's record no longer names this primary"
+                        : input.Local.Fault);
                 default: throw new UnreachableException($"{step}");
             }
         }
@@ -208,7 +215,7 @@ internal sealed class Keeper : IDisposable
             throw new ServerEnded(fault.Message);
         }
 
-        UpstreamServer Source(NodeId node) => _followed = ServerOn(node, input);
+        UpstreamServer Source(NodeId node) => ServerOn(node, input);
     }
 
     private UpstreamServer ServerOn(NodeId node, CopyInput input) => new(
@@ -216,36 +223,7 @@ internal sealed class Keeper : IDisposable
             Array.Find(_goal.Context.Nodes, each => each.Id == node)
             ?? throw new IOException("the node of the primary is not among the 'nodes' of this database"),
             _goal.Context.Options.Port, _paths),
-        input.Local.Data == CopyData.Whole ? input.Local.System : input.State?.Record.System ?? 0,
-        _asStandby.GetValueOrDefault(node) is { } last && last.Id == input.State?.ReportOf(node)?.Copy.Id
-            ? last.Position
-            : null);
-
-    /// <summary>No safety rests on this, so what goes wrong only shows in the status.</summary>
-    private void KeepUp(LocalCopy local)
-    {
-        if (_sinceUpkeep.IsRunning) _server.Reconnect();
-        _sinceUpkeep.Restart();
-        try
-        {
-            var slots = new ReplicationSlots(_server.Query, _self);
-            slots.KeepFor(_goal.Context.NodesWhere(_ => true));
-            if (local.IsStreaming) slots.AdvanceOnStandby(TimelineHistory.LsnOf(_cluster.KeptFrom));
-            if (local.Server == ServerState.Primary)
-            {
-                _login?.KeepRole(_server.Query);
-                _cluster.KeepFrom(slots.AdvanceOnPrimary());
-            }
-
-            _server.KeepRules();
-            new Postmaster(_paths).RotateLog();
-            _upkeepFault = _goal.Context.Settings.Mode == ReplicationMode.Async ? "" : _server.FindWeakCommits();
-        }
-        catch (Exception fault) when (IsOfWorld(fault))
-        {
-            _upkeepFault = fault.Message;
-        }
-    }
+        input.Local.Data == CopyData.Whole ? input.Local.System : input.State?.Record.System ?? 0);
 
     private void Log(string fault)
     {

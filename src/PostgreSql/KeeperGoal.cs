@@ -13,8 +13,11 @@ internal sealed class KeeperGoal(CopyContext first, Action wake)
     /// <summary>A start does not wait longer for a server that replays WAL, which may take hours.</summary>
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(5);
 
+    /// <summary>Longer than any call to the server, so the keeper itself hangs, as on its disk.</summary>
+    private static readonly TimeSpan RoundTimeout = ManagedServer.Timeout * 1.5;
+
     private readonly object _gate = new();
-    private readonly Stopwatch _age = new();
+    private readonly Stopwatch _age = new(), _sinceRound = new();
     private ulong _attempt;
     private (ulong Attempt, ServerState Server, bool IsSettled) _round;
 
@@ -45,6 +48,7 @@ internal sealed class KeeperGoal(CopyContext first, Action wake)
         lock (_gate)
         {
             _round = (_attempt, server, isSettled);
+            _sinceRound.Restart();
             System.Threading.Monitor.PulseAll(_gate);
             return (_attempt, _age.Elapsed);
         }
@@ -79,6 +83,10 @@ internal sealed class KeeperGoal(CopyContext first, Action wake)
 
     private int Answer(string action, Socket caller)
     {
+        // The wait spares a machine that was only suspended.
+        if (_attempt != 0 && _round.Server == ServerState.Primary && _sinceRound.Elapsed > RoundTimeout
+            && !System.Threading.Monitor.Wait(_gate, StartTimeout))
+            return KeeperProcess.Hangs;
         switch (action)
         {
             case "start":

@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using Microsoft.Win32.SafeHandles;
+using Ocf.Client;
 using Ocf.Real;
 using static Ocf.Real.ChildProcess;
 
@@ -16,6 +17,9 @@ internal sealed class KeeperProcess(ServerPaths paths)
     /// <summary>Relative to <see cref="ServerPaths.Home"/>, whose path may be too long for a socket.</summary>
     public const string SocketName = "keeper.sock";
 
+    /// <summary>The answer of a keeper that no longer gets to observe its primary.</summary>
+    public const int Hangs = byte.MaxValue;
+
     public string LockFile => paths.InHome("keeper.pid");
 
     /// <summary>Has the reason for which the last keeper has ended by itself.</summary>
@@ -25,18 +29,32 @@ internal sealed class KeeperProcess(ServerPaths paths)
     {
         get
         {
-            if (!File.Exists(LockFile)) return false;
+            if (!IsLockUsable) return KeepersOf(paths.Owner).ContainsValue(paths.Data);
             using var held = TryLock();
             return held is null;
         }
     }
 
+    /// <summary>Root may have taken the file over. A stop that failed for that would get the node fenced.</summary>
+    private bool IsLockUsable =>
+        Libc.Open(LockFile, Libc.ReadAndWrite | Libc.CloseOnExec) is >= 0 and var file && Libc.Close(file) == 0;
+
+    /// <summary>The data directories in which keepers of that resource run on this machine, by their ids.</summary>
+    public static Dictionary<int, string> KeepersOf(string resource)
+    {
+        Dictionary<int, string> keepers = [];
+        foreach (var process in ProcessEntry.All())
+            if (new ServerProcess(process.Id).Arguments is [_, Argument, var owner, var data] && owner == resource)
+                keepers[process.Id] = data;
+        return keepers;
+    }
+
     /// <summary>To be called as the caller, so that the keeper can reach the node.</summary>
-    public static void Begin(string resource, SafeFileHandle log, SafeFileHandle held)
+    public void Begin(string resource, SafeFileHandle log, SafeFileHandle held)
     {
         using var nothing = File.OpenHandle("/dev/null", share: FileShare.ReadWrite);
         var launch = Launch.Of(
-            [AgentCommands.Program, Argument, resource], ("DOTNET_EnableDiagnostics", "0"),
+            [AgentCommands.Program, Argument, resource, paths.Data], ("DOTNET_EnableDiagnostics", "0"),
             ("DOTNET_GCgen0size", "400000"));
         if (Spawn.Detached(launch, NumberOf(nothing), NumberOf(log), NumberOf(log), NumberOf(held)) < 0)
             throw new IOException($"{launch.Path} cannot be run");
@@ -45,6 +63,7 @@ internal sealed class KeeperProcess(ServerPaths paths)
     /// <summary>Takes the lock for the next keeper, which a stop then waits for even before it has run.</summary>
     public SafeFileHandle Reserve()
     {
+        if (!IsLockUsable) File.Delete(LockFile);
         File.AppendAllText(LockFile, "");
         var held = TryLock() ?? throw new IOException($"another agent uses {paths.Data}");
         RandomAccess.SetLength(held, 0);
@@ -62,7 +81,12 @@ internal sealed class KeeperProcess(ServerPaths paths)
             socket.Connect(new UnixDomainSocketEndPoint(SocketName));
             using var stream = new NetworkStream(socket);
             new BinaryWriter(stream).Write(string.Join('\0', [action, .. context.Variables]));
-            return stream.ReadByte() is >= 0 and var code ? code : null;
+            return stream.ReadByte() switch
+            {
+                Hangs =>
+                    throw new AgentException(AgentError.Failed, $"the agent hangs: check the disk of {paths.Home}"),
+                var code => code < 0 ? null : code,
+            };
         }
         catch (Exception fault) when (fault is SocketException or IOException)
         {
@@ -75,7 +99,8 @@ internal sealed class KeeperProcess(ServerPaths paths)
     {
         for (; HasProcesses; Thread.Sleep(5))
         {
-            var session = ServerOptions.NumberOf(ServerFiles.Read(LockFile).Trim());
+            var session = ServerOptions.NumberOf(ServerFiles.Peek(LockFile).Trim())
+                ?? KeepersOf(paths.Owner).Where(each => each.Value == paths.Data).Max(each => (int?)each.Key);
             ProcessEntry.Signal(
                 ProcessEntry.All().Where(each => each.Session == session).Select(each => each.Id), ProcessEntry.Kill);
         }

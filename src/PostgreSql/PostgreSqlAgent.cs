@@ -55,17 +55,17 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
         if (_context is not { Self: not null, NodeSocket: not null })
             throw new AgentException(
                 AgentError.InvalidHere, "the agent runs only under a node that is among its 'nodes', and not remote");
-        var (log, held) = await AsUser(paths =>
+        var (keeper, log, held) = await AsUser(paths =>
         {
             new Adoption(paths, _context).TakeOver();
-            return (new Postmaster(paths).OpenLog(), new KeeperProcess(paths).Reserve());
+            var process = new KeeperProcess(paths);
+            return (process, new Postmaster(paths).OpenLog(), process.Reserve());
         });
         using (log)
         using (held)
-            KeeperProcess.Begin(_context.Resource, log, held);
+            keeper.Begin(_context.Resource, log, held);
         await AsUser(paths =>
         {
-            var keeper = new KeeperProcess(paths);
             Postmaster.WaitFor(
                 () => !keeper.HasProcesses || keeper.Ask("monitor", _context) is not null, TimeSpan.MaxValue);
             return Ask(paths, "start");
@@ -80,6 +80,7 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
             keeper.Kill();
             // A server that the keeper has given up may hang, and the failover waits for this stop.
             new Postmaster(paths).Stop(File.Exists(keeper.FailureFile) ? CheckpointTimeout : _context.CleanStop);
+            RemoveLimits(paths);
             return InstanceState.Stopped;
         });
         if (_context is { Self: { } self, NodeSocket: { } socket })
@@ -102,6 +103,19 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
         ServerFiles.Read(new KeeperProcess(paths).FailureFile) is not "" and var reason
             ? reason
             : $"the agent's process ocf-postgresql does not run; see {paths.Log}");
+
+    /// <summary>They would keep an operator from lowering one. The next start removes them if this fails.</summary>
+    private static void RemoveLimits(ServerPaths paths)
+    {
+        try
+        {
+            ServerLimits.RemoveNote(paths);
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        {
+            Console.Error.WriteLine(fault.Message);
+        }
+    }
 
     private void CheckParameters()
     {

@@ -4,7 +4,9 @@ using Ocf.Resources;
 
 namespace Ocf.PostgreSql;
 
-/// <summary>What the data directory holds while no server runs, and which copy that is.</summary>
+/// <summary>
+/// What the data directory holds, and which copy that is. It reads the WAL once, so each stop needs a new one.
+/// </summary>
 internal sealed class DataFolder(ServerPaths paths)
 {
     public const string IdName = "ocf.id";
@@ -12,21 +14,27 @@ internal sealed class DataFolder(ServerPaths paths)
     /// <summary>Each table, role and database that a user creates has this OID or a higher one.</summary>
     private const int FirstUserOid = 16384;
 
-    private (DateTime Written, Dictionary<string, string> Fields) _control = (default, []);
+    private readonly DataParts _parts = new(paths);
+    private (DateTime Written, ControlFile? File) _control;
+    private (ControlFile? For, WalEnd? End) _wal;
+    private bool _mayHaveProcesses = true, _isRenewed;
 
-    public ulong SegmentSize => NumberOf("Bytes per WAL segment");
+    public ulong SegmentSize => Control.SegmentSize;
+
+    /// <summary>As last observed; null if the WAL does not suffice.</summary>
+    public WalEnd? End => _wal.End;
 
     /// <summary>
     /// A restored backup has the same file and older data, and must not pass for the copy that has acknowledged a
     /// write. So the file's birth is part of the id.
     /// </summary>
-    public ulong Id => TimelineHistory.Hex(ServerFiles.Read(IdFile).Trim()) ^ Libc.BirthOf(IdFile);
+    public ulong Id => WalText.Hex(ServerFiles.Read(IdFile).Trim()) ^ Libc.BirthOf(IdFile);
 
     /// <summary>
     /// As Debian's package leaves one on each node. Only after a clean stop is the control file current.
     /// </summary>
-    public bool IsPristine => paths.HasData && !File.Exists(IdFile) && Control["Database cluster state"] == "shut down"
-        && NumberOf("Latest checkpoint's NextOID") < FirstUserOid && HasOnlyTemplates;
+    public bool IsPristine => paths.HasData && !File.Exists(IdFile) && Control.State == "shut down"
+        && Control.NumberOf("Latest checkpoint's NextOID") < FirstUserOid && HasOnlyTemplates;
 
     /// <summary>What is created in single-user mode gets a low OID, and shows only by its files.</summary>
     private bool HasOnlyTemplates => Numbered(paths.InData("base")) is [var first, _, _] databases
@@ -34,38 +42,66 @@ internal sealed class DataFolder(ServerPaths paths)
 
     private string IdFile => paths.InData(IdName);
 
-    private Dictionary<string, string> Control
+    /// <summary>Has the id of a copy that has replayed WAL while a part of it was missing.</summary>
+    private string SpoiledFile => paths.InHome("spoiled");
+
+    private ControlFile Control
     {
         get
         {
             var written = File.GetLastWriteTimeUtc(paths.InData("global/pg_control"));
-            if (written != _control.Written) _control = (written, new ServerPrograms(paths).ReadControlFile());
-            return _control.Fields;
+            if (written != _control.Written) _control = (written, null);
+            return _control.File ??= ControlFile.Read(paths);
         }
     }
 
     public LocalCopy Observe()
     {
+        _mayHaveProcesses = _mayHaveProcesses && new Postmaster(paths).HasHungProcesses();
+        if (_mayHaveProcesses)
+            return Incomplete("a disk hangs, and processes of its last server wait for it: repair that");
         if (RebuildMark.Read(paths) is { } mark)
             return new LocalCopy([], mark.Stage == RebuildStage.Creating ? CopyData.None : CopyData.Partial);
-        if (!paths.HasData || IsPristine) return LocalCopy.Empty;
-        if (!File.Exists(IdFile)) RenewId();
+        if (!paths.HasData || IsPristine)
+            return _parts.FindUnmounted() is { } unmounted ? Incomplete(unmounted) : LocalCopy.Empty;
+        // A restore may write into the files that are there, and so keep the birth of the id.
+        if (!File.Exists(IdFile) || (!_isRenewed && File.Exists(paths.InData("backup_label")))) RenewId();
+        if (_parts.FindMissing(Id) is { } missing) return Incomplete(missing);
+        if (ServerFiles.Read(SpoiledFile) == $"{Id:x16}")
+            return Partial("it has replayed WAL while a disk was missing, and needs a new copy");
+        if (_wal.For != Control || End is null) _wal = (Control, WalEnd.Find(paths));
+        if (End is not { Position: var end }) return Partial($"WAL that it needs is missing in {paths.Wal}");
+        var wal = new WalFolder(paths.Wal);
         return LocalCopy.Empty with
         {
-            Data = CopyData.Whole, System = NumberOf("Database system identifier"), Id = Id,
-            NewestTimeline = new WalFolder(paths.Wal).NewestTimeline,
-            Position = new WalPosition(
-                (int)NumberOf("Latest checkpoint's TimeLineID"),
-                TimelineHistory.LsnOf(Control["Latest checkpoint location"])),
+            Data = CopyData.Whole, System = Control.System, Id = Id, NewestTimeline = wal.NewestTimeline,
+            Position = end, IsFinal = true, Forks = wal.HistoryUpTo(end).LastForks,
         };
     }
 
-    public void RenewId() => ServerFiles.Keep(IdFile, RandomNumberGenerator.GetHexString(16) + "\n");
+    /// <summary>
+    /// Null while the copy under a running server has all its parts. A primary's writes to a missing part fail, but a
+    /// standby's go to new files, and are lost to the part when it returns.
+    /// </summary>
+    public LocalCopy? ObserveLoss(bool isPrimary)
+    {
+        // DROP TABLESPACE removes the folder a moment before its link.
+        string? missing = null;
+        if (Postmaster.WaitFor(() => (missing = _parts.FindMissing(Id)) is null, TimeSpan.FromSeconds(1))) return null;
+        if (!isPrimary) ServerFiles.Keep(SpoiledFile, $"{Id:x16}");
+        return Incomplete(missing ?? "") with { Server = isPrimary ? ServerState.Primary : ServerState.Starting };
+    }
+
+    public void RenewId()
+    {
+        ServerFiles.Keep(IdFile, RandomNumberGenerator.GetHexString(16) + "\n");
+        _isRenewed = true;
+    }
+
+    private static LocalCopy Partial(string fault) => new([], CopyData.Partial, Fault: fault);
+
+    private static LocalCopy Incomplete(string fault) => Partial(fault) with { IsIncomplete = true };
 
     private static string[] Numbered(string folder) =>
         Array.FindAll(ServerFiles.EntriesOf(folder), each => Path.GetFileName(each).All(char.IsAsciiDigit));
-
-    private ulong NumberOf(string label) => ulong.TryParse(Control.GetValueOrDefault(label), out var number)
-        ? number
-        : throw new IOException($"pg_controldata shows no '{label}' for {paths.Data}");
 }

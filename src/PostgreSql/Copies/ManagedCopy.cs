@@ -12,67 +12,97 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
 {
     private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(1);
 
-    private readonly DataFolder _data = new(paths);
     private readonly WalFolder _wal = new(paths.Wal);
     private readonly Stopwatch _sinceFailure = Stopwatch.StartNew();
+    private DataFolder _data = new(paths);
     private LocalCopy _stored = LocalCopy.Empty;
     private StandbyRole? _standby;
     private PrimaryRole? _primary;
-    private UpstreamLink? _link;
+    private UpstreamCheck? _check;
     private RunningJob? _job;
     private NodeId? _upstream;
     private FollowObstacle _obstacle;
     private (WalPosition End, ulong Fork)? _divergence;
     private TimeSpan _pause;
-    private string _jobFault = "";
+    private string _jobFault = "", _checkFault = "";
+    private bool _hasStreamed, _hasFailedToStream;
 
     /// <summary>A job has failed, and the next is to wait.</summary>
     public bool IsPausing => _sinceFailure.Elapsed < _pause;
 
-    public LocalCopy Observe()
+    public (LocalCopy Copy, CopyDetails Details) Observe()
     {
         if (_job is { Work.IsCompleted: true }) EndJob();
-        var copy = _job is { } job
-            ? LocalCopy.Empty with { Data = CopyData.Partial, Job = job.Kind, Percent = job.Steps.Percent }
+        var (copy, details) = _job is { } job
+            ? (new LocalCopy([], CopyData.Partial, Job: job.Kind, Percent: job.Steps.Percent), new CopyDetails())
             : server.IsStarted ? ObserveServer()
-            : _stored = _data.Observe();
-        return copy with
+            : (_stored = _data.Observe(), new CopyDetails { TornBytes = _data.End?.TornBytes ?? 0 });
+        if (copy.IsStreaming) (_jobFault, _hasStreamed, _hasFailedToStream) = ("", true, false);
+        _checkFault = _check?.Fault ?? _checkFault;
+        string[] faults =
+        [
+            copy is { Data: CopyData.Partial, IsIncomplete: false } ? _jobFault : "", copy.Fault, _checkFault,
+            _jobFault, _hasFailedToStream && details.IsAttached ? $"it does not stream; see {paths.Log}" : "",
+        ];
+        copy = copy with
         {
-            Upstream = _upstream, IsFinal = copy.IsFinal && _upstream is null,
-            Obstacle = _job is null ? _obstacle : FollowObstacle.None,
-            Fault = new[] { copy.Fault, _link?.Fault ?? "", _jobFault }.FirstOrDefault(each => each != "", ""),
+            Upstream = _upstream, Obstacle = _job is null ? _obstacle : FollowObstacle.None,
+            Fault = faults.FirstOrDefault(each => each != "", ""),
         };
+        return (copy, (_check?.AddTo(details) ?? details) with { HasFailedToStream = _hasFailedToStream });
     }
 
     public void Create() => new RebuildJob(paths, server, self, CancellationToken.None).Create();
 
+    public void Renew() => _data.RenewId();
+
     public void Start()
     {
         Detach();
-        _standby = null;
+        _wal.ForgetTimelinesAfter(_data.End?.Target);
+        _standby = new StandbyRole(paths, server, _data.End);
         server.Start();
     }
 
+    /// <param name="cleanly">Zero kills it.</param>
     public void Stop(TimeSpan cleanly)
     {
         Detach();
-        server.Stop(cleanly);
-        _primary = null;
+        if (cleanly > TimeSpan.Zero) server.ShutDown(cleanly);
+        else server.Stop(cleanly);
+        (_primary, _data) = (null, new DataFolder(paths));
     }
 
-    public void Follow(NodeId node, UpstreamServer upstream)
+    public void Follow(NodeId node)
     {
         Detach();
         (_upstream, _obstacle, _divergence) = (node, FollowObstacle.None, null);
-        _link = new UpstreamLink(paths, server, upstream, self, wake);
     }
+
+    public void Check(UpstreamServer upstream, WalPosition end)
+    {
+        Dispose();
+        _check = new UpstreamCheck(paths, upstream, end.Lsn, _data.SegmentSize, wake);
+    }
+
+    public void Attach(UpstreamServer upstream)
+    {
+        Dispose();
+        (_checkFault, _hasStreamed) = ("", false);
+        server.Attach(upstream.StreamFor(new(self, _stored.Id)));
+    }
+
+    public void Reject(CopyStep.Reject step, WalPosition end) =>
+        (_obstacle, _divergence) = (step.Obstacle, step.Fork is { } fork ? (end, fork) : null);
 
     public void Detach()
     {
         _job?.Cancellation.Cancel();
         EndJob();
         Dispose();
-        (_upstream, server.Upstream) = (null, "");
+        _hasFailedToStream |= server.IsAttached && !_hasStreamed;
+        (_upstream, _checkFault) = (null, "");
+        server.Detach();
     }
 
     public void Begin(CopyJob kind, NodeId node, UpstreamServer source)
@@ -84,65 +114,65 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         var steps = new RebuildJob(paths, server, self, cancellation.Token);
         (_upstream, _job) = (node, new RunningJob(kind, steps, Background.Run(Work, wake), cancellation));
 
-        UpstreamServer Work()
+        void Work()
         {
             if (kind == CopyJob.Rewind && divergence is var (end, fork)) steps.Rewind(source, end, fork);
             else steps.Copy(source, isOnlyBehind: isWhole && divergence is null);
-            return source;
         }
     }
 
     public void Apply(SyncRule rule) => _primary?.Apply(rule);
 
-    /// <param name="from">The timeline of the standby.</param>
-    public void Promote(int from, int timeline, SyncRule rule)
+    /// <param name="end">The final position of the standby.</param>
+    public void Promote(WalPosition end, int timeline, SyncRule rule)
     {
         server.Rule = rule;
-        if (!Postmaster.WaitFor(server.TryApply, ManagedServer.Timeout)) throw new IOException(NotReloaded);
-        _wal.SkipTimelines(from, timeline);
-        server.Query("select pg_promote(false)");
-        Postmaster.WaitFor(() => server.Query("select pg_is_in_recovery()") is [["f"]], TimeSpan.MaxValue);
-        if (_wal.NewestTimeline != timeline)
-            throw new IOException($"the server has begun timeline {_wal.NewestTimeline}, not {timeline}");
-        server.KeepStandbySignal();
-        (_primary, _obstacle, _jobFault) = (new PrimaryRole(server, timeline), FollowObstacle.None, "");
+        server.TryApply();
+        _wal.SkipTimelines(end.Timeline, timeline);
+        server.Promote();
+        var history = _wal.HistoryUpTo(new(_wal.NewestTimeline, ulong.MaxValue));
+        if (history.End.Timeline != timeline || history.Ends is not [.., var fork, _] || fork.Lsn < end.Lsn)
+            throw new IOException($"the server has not begun timeline {timeline} at {CopyWords.Lsn(end.Lsn)}");
+        (_primary, _obstacle, _jobFault) = (new PrimaryRole(server, history), FollowObstacle.None, "");
+        _hasFailedToStream = false;
     }
 
-    /// <summary>Ends the checks of the upstream.</summary>
+    /// <summary>Ends the check of the upstream.</summary>
     public void Dispose()
     {
-        _link?.Dispose();
-        _link = null;
+        _check?.Dispose();
+        _check = null;
     }
 
-    private string NotReloaded => $"the server does not reload its settings: fix the error that {paths.Log} names";
+    private string ServerFault =>
+        server.OwnSettings.Error is not "" and var error ? $"its configuration does not load, so fix this: {error}"
+        : server.IgnoresReloads ? $"the server does not reload its settings: fix the error that {paths.Log} names"
+        : server.Sessions.Refusal is not "" and var refusal ? $"it admits no session: {refusal}"
+        : "";
 
-    private LocalCopy ObserveServer()
+    private (LocalCopy, CopyDetails) ObserveServer()
     {
-        if (!server.IsReady()) return _stored with { Server = ServerState.Starting };
         // A server goes on for a minute with files that are deleted, and must not pass for a copy meanwhile.
         if (_data.Id != _stored.Id) throw new ServerEnded($"{paths.Data} was removed or replaced under the server");
+        if (_data.ObserveLoss(_primary is not null) is { } incomplete) return (incomplete, new CopyDetails());
+        if (server.IsReady()) server.Sessions.Probe();
+        if (server.Sessions.Refusal != "") server.KeepRules();
         var isApplied = server.TryApply();
-        var copy = _stored with { Fault = isApplied ? "" : NotReloaded };
-        if (_primary is not null) return _primary.Observe(copy, isApplied);
-        copy = (_standby ??= new StandbyRole(server, _wal)).Observe(copy, isApplied);
-        if (copy.IsStreaming) _jobFault = "";
-        if (_link?.Advance(copy) is not { } check) return copy;
-        (_obstacle, _divergence) = (check.Obstacle, check.Fork is { } fork ? (copy.Position, fork) : null);
-        Dispose();
-        return copy;
+        var copy = _stored with { Fault = ServerFault };
+        if (_primary is not null) return (_primary.Observe(copy, isApplied), _primary.Details);
+        _standby ??= new StandbyRole(paths, server, stored: null);
+        return (_standby.Observe(copy), _standby.Details);
     }
 
     private void EndJob()
     {
         if (_job is not { } job) return;
         Task.WaitAny(job.Work);
-        (_job, _standby) = (null, null);
+        (_job, _standby, _data) = (null, null, new DataFolder(paths));
         using var cancellation = job.Cancellation;
         if (job.Work.IsCompletedSuccessfully)
         {
             (_obstacle, _divergence, _pause, _jobFault) = (FollowObstacle.None, null, TimeSpan.Zero, "");
-            _link = new UpstreamLink(paths, server, job.Work.Result, self, wake);
         }
         else
         {
@@ -162,6 +192,5 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         _sinceFailure.Restart();
     }
 
-    private sealed record RunningJob(
-        CopyJob Kind, RebuildJob Steps, Task<UpstreamServer> Work, CancellationTokenSource Cancellation);
+    private sealed record RunningJob(CopyJob Kind, RebuildJob Steps, Task Work, CancellationTokenSource Cancellation);
 }

@@ -4,15 +4,19 @@ using Ocf.Resources;
 
 namespace Ocf.PostgreSql;
 
-/// <summary>Observes a primary: its standbys, and from when on its rule is in force.</summary>
-internal sealed class PrimaryRole(ManagedServer server, int timeline)
+/// <summary>Observes a primary: its standbys, from when on its rule is in force, and whether it flushes.</summary>
+internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
 {
     private static readonly TimeSpan CheckpointDelay = TimeSpan.FromSeconds(1);
 
     private readonly Stopwatch _withoutCheckpoint = Stopwatch.StartNew();
+    private readonly Stopwatch _stall = new();
+    private ulong _flushed;
     private ulong? _barrier;
     private bool _wasAlone;
     private int _overrides = server.Overrides;
+
+    public CopyDetails Details => new() { Stall = _stall.Elapsed };
 
     public void Apply(SyncRule rule)
     {
@@ -24,13 +28,16 @@ internal sealed class PrimaryRole(ManagedServer server, int timeline)
     public LocalCopy Observe(LocalCopy copy, bool isApplied)
     {
         if (_overrides != server.Overrides) (_overrides, _barrier, _wasAlone) = (server.Overrides, null, true);
+        // The view pg_stat_replication would wait for a lock on pg_authid.
         var senders = server.Query($"""
             select application_name, flush_lsn, sync_priority > 0,
-                state = 'streaming' and usename = '{ReplicationLogin.Role}' and flush_lsn <= sent_lsn, replay_lsn
-            from pg_stat_replication
+                sender.state = 'streaming' and pg_get_userbyid(usesysid) = '{ReplicationLogin.Role}'
+                    and flush_lsn <= sent_lsn,
+                replay_lsn
+            from pg_stat_get_wal_senders() sender join pg_stat_get_activity(null) using (pid)
             """);
         var isInForce = _barrier is null && isApplied && (server.Rule.IsAlone || IsObeyedBy(senders));
-        var flushed = TimelineHistory.LsnOf(server.Query("select pg_current_wal_flush_lsn()")[0][0]);
+        var (flushed, timeline) = (ReadFlushed(), history.End.Timeline);
         if (isInForce) (_barrier, _wasAlone) = (flushed, false);
         if (_barrier is not null && _withoutCheckpoint.Elapsed > CheckpointDelay) HurryCheckpoint();
         var streams =
@@ -38,12 +45,30 @@ internal sealed class PrimaryRole(ManagedServer server, int timeline)
             let name = ServerSettings.CopyNamed(sender[0])
             where name is not null && sender[3] == "t"
             orderby name.Value.Node.Index
-            select new WalStream(name.Value, TimelineHistory.LsnOf(sender[1]), TimelineHistory.LsnOf(sender[4]));
+            select new WalStream(name.Value, WalText.LsnOf(sender[1]), WalText.LsnOf(sender[4]));
         return copy with
         {
             Server = ServerState.Primary, Position = new(timeline, flushed), NewestTimeline = timeline,
             Rule = server.Rule, Barrier = _barrier, Streams = [.. streams.Take(NodeSet.Capacity)],
+            IsFinal = false, Forks = history.LastForks,
+            Fault = _stall.Elapsed > PrimaryRules.SlowFlush ? "a write to its disk hangs, so commits wait" : copy.Fault,
         };
+    }
+
+    /// <summary>
+    /// The server has stalled while it flushes nothing, and some process is always in a write. Unflushed WAL alone
+    /// shows nothing, since that of an open transaction may stay in memory.
+    /// </summary>
+    private ulong ReadFlushed()
+    {
+        var row = server.Query("""
+            select pg_current_wal_flush_lsn(), exists (select from pg_stat_get_activity(null)
+                where lower(wait_event) in ('walwrite', 'walsync', 'walinitwrite', 'walinitsync'))
+            """)[0];
+        var flushed = WalText.LsnOf(row[0]);
+        if (flushed == _flushed && row[1] == "t") _stall.Start();
+        else _stall.Reset();
+        return _flushed = flushed;
     }
 
     /// <summary>
@@ -53,8 +78,11 @@ internal sealed class PrimaryRole(ManagedServer server, int timeline)
     private void HurryCheckpoint()
     {
         _withoutCheckpoint.Reset();
-        var session = server.Connect(ManagedServer.Timeout);
-        _ = Background.Run(() => session.Query("checkpoint"), session.Dispose);
+        _ = Background.Run(() =>
+        {
+            using var session = server.Sessions.Connect(ManagedServer.Timeout);
+            session.Query("checkpoint");
+        });
     }
 
     /// <summary>Each WAL sender reads the rule for itself, and releases commits by the old one until then.</summary>
@@ -68,9 +96,9 @@ internal sealed class PrimaryRole(ManagedServer server, int timeline)
     /// </summary>
     private bool HasCheckpointerReloaded()
     {
-        const string resting = "select pid from pg_stat_activity where backend_type = 'checkpointer' "
+        const string resting = "select pid from pg_stat_get_activity(null) where backend_type = 'checkpointer' "
             + "and wait_event in ('CheckpointerMain', 'CheckpointWriteDelay')";
-        return server.Query(resting) is [[var process]] && SleepingProcess.HasLooped(process)
-            && server.Query(resting) is [_];
+        return server.Query(resting) is [[var process]] && ServerOptions.NumberOf(process) is { } id
+            && new ServerProcess(id).HasLooped() && server.Query(resting) is [_];
     }
 }

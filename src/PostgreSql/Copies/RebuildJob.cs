@@ -47,8 +47,8 @@ internal sealed partial class RebuildJob(
             throw GiveUp(source, "the diverged WAL is not complete");
         Former.SetWalAside(diverged, end.Timeline, fork);
         // Only a stop that finds no new checkpoint notes the very end of the WAL, by which pg_rewind judges.
-        if (server.IsStarted)
-            using (var session = server.Connect(CheckpointTimeout))
+        if (server.IsStarted && server.Sessions.IsOpen)
+            using (var session = server.Sessions.Connect(CheckpointTimeout))
                 session.Query("checkpoint");
         server.Stop(CheckpointTimeout);
         Former.SaveOwnFiles();
@@ -75,7 +75,7 @@ internal sealed partial class RebuildJob(
         var spaces = source.Query(_programs, "select pg_tablespace_location(oid) from pg_tablespace")
             .FindAll(each => each.StartsWith('/'));
         server.Stop(ManagedServer.Timeout);
-        if (_data.Observe().Data == CopyData.Whole) Former.SaveOwnFiles();
+        if (RebuildMark.Read(paths) is null && paths.HasData && !_data.IsPristine) Former.SaveOwnFiles();
         var mark = Former.Clear(isOnlyBehind);
         if (spaces.Find(each => ServerFiles.EntriesOf(each) is not []) is { } used)
             throw new IOException($"the primary has a tablespace in {used}, which is not empty here: move that away");
@@ -126,12 +126,12 @@ internal sealed partial class RebuildJob(
         _data.RenewId();
         // That point may lie just after the last record of an idle source, so it writes another.
         source.Query(_programs, "select pg_current_xact_id()");
-        server.Start($"{source.Connection} application_name={ServerSettings.NameOf(new(self, _data.Id))}");
+        server.Start(source.StreamFor(new(self, _data.Id)));
         while (!Postmaster.WaitFor(
-            () => cancellation.IsCancellationRequested || server.IsReady(), ManagedServer.Timeout))
+            () => cancellation.IsCancellationRequested || server.IsConsistent(), ManagedServer.Timeout))
             if (new Postmaster(paths).LastWords is var words && words.Contains("has already been removed"))
                 throw new IOException(words);
-        if (!server.IsReady()) cancellation.ThrowIfCancellationRequested();
+        if (!server.IsConsistent()) cancellation.ThrowIfCancellationRequested();
         Former.Release();
     }
 

@@ -1,59 +1,144 @@
+using System.Diagnostics;
 using Ocf.Resources;
 
 namespace Ocf.PostgreSql;
 
-/// <summary>Observes a standby: where its WAL ends, and whether that is final.</summary>
-internal sealed class StandbyRole(ManagedServer server, WalFolder wal)
+/// <summary>
+/// Observes a standby: where its WAL ends, whether that is final, and whether its replay goes on. A session makes that
+/// cheaper, but the files and the processes tell it too.
+/// </summary>
+/// <param name="stored">The end of the WAL at the start of the server; null if it has started attached.</param>
+internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEnd? stored)
 {
-    private WalPosition _position;
-    private bool _isFinal, _wasPaused;
+    /// <summary>A streaming standby with more WAL to replay is a slow candidate.</summary>
+    private const ulong LongBacklog = 256 << 20;
 
-    /// <param name="isApplied">See <see cref="ManagedServer.TryApply"/>.</param>
-    public LocalCopy Observe(LocalCopy copy, bool isApplied)
+    /// <summary>By default a query may hold up the replay for 30 s.</summary>
+    private static readonly TimeSpan StuckReplay = TimeSpan.FromSeconds(40);
+
+    private static readonly TimeSpan ReadPause = TimeSpan.FromSeconds(1);
+
+    private readonly WalFolder _wal = new(paths.Wal);
+    private readonly Stopwatch _stall = new(), _silence = new(), _sinceRead = Stopwatch.StartNew();
+    private WalEnd? _end = stored;
+    private WalPosition _position = stored?.Position ?? default;
+    private ServerProcess? _receiver;
+    private ulong _replayed;
+    private bool _wasPaused, _wasAttached, _isReceiving;
+
+    public CopyDetails Details { get; private set; } = new();
+
+    public LocalCopy Observe(LocalCopy copy)
     {
-        var (replay, newest) = (Read(), wal.NewestTimeline);
-        var hasMoved = replay.Lsn != _position.Lsn;
-        _position = new(hasMoved && _position.Timeline != newest ? ReadTimeline() : _position.Timeline, replay.Lsn);
-        var isDetached = isApplied && server.Upstream == "" && replay.Receiver == "";
-        _isFinal = isDetached && ((_isFinal && !hasMoved) || HasEnded(replay));
-        // The server pauses by itself when the primary has raised a limit.
-        var hasRestarted = replay.IsPaused && !_wasPaused && server.TryRaiseLimits();
-        _wasPaused = replay.IsPaused && !hasRestarted;
-        if (_wasPaused && isDetached) server.Query("select pg_wal_replay_resume()");
+        var (isAttached, replay) = (server.IsAttached, ReadReplay());
+        if (isAttached != _wasAttached) _stall.Reset();
+        _wasAttached = isAttached;
+        if (isAttached || replay?.Lsn > _end?.Position.Lsn) _end = null;
+        var hasMoved = replay is not null && TakeProgress(replay.Lsn);
+        var isStreaming = isAttached && (replay?.IsStreaming ?? IsReceiving());
+        if (!isAttached) _end ??= TryFreeze();
+        _position = _end?.Position ?? _position;
+
+        var hasWork = replay is null || replay.Lsn < (_end?.Position.Lsn ?? replay.Received);
+        var startup = hasMoved || (!hasWork && isStreaming) ? null : StartupOf(replay);
+        var (isBusy, isOutOfWal) = (hasMoved || startup is { IsBusy: true }, startup is { IsOutOfWal: true });
+        if (replay is null) hasWork = !isAttached && !isOutOfWal;
+        // The startup process may have gone to sleep without the last WAL of its receiver.
+        else if (hasWork && isOutOfWal && _end is not null) startup?.Signal(Postmaster.Reload);
+        Time(_stall, (!isAttached && _end is null) || (hasWork && startup is not null && !isBusy));
+        Time(_silence, isAttached && !isStreaming && !isBusy);
+
+        var (newest, history) = (_wal.NewestTimeline, _wal.HistoryUpTo(_position));
+        Details = new CopyDetails
+        {
+            History = history, Stall = _stall.Elapsed, Silence = _silence.Elapsed, IsAttached = isAttached,
+            IsMisled = newest > _end?.Target,
+        };
+        var (isPaused, isStuck) = (IsPaused(replay), _stall.Elapsed > StuckReplay);
         return copy with
         {
-            Server = hasRestarted ? ServerState.Starting : ServerState.Standby, Position = _position,
-            NewestTimeline = newest, IsFinal = _isFinal, IsStreaming = replay.Receiver == "streaming",
-            Fault = replay.IsPaused ? "its replay is paused: restart it, or call pg_wal_replay_resume()" : copy.Fault,
+            Server = server.Sessions.IsOpen ? ServerState.Standby : ServerState.Starting, Position = _position,
+            NewestTimeline = newest, Forks = history.LastForks, IsFinal = _end is not null, IsStreaming = isStreaming,
+            IsReplaying = isAttached ? isStuck || replay?.Received > replay?.Lsn + LongBacklog : hasWork,
+            Fault = isPaused ? "its replay is paused: restart it, or call pg_wal_replay_resume()"
+                : isStuck ? "its replay stands still: end the query that holds it up, or restart it"
+                : copy.Fault,
         };
     }
 
+    private static void Time(Stopwatch watch, bool isOn)
+    {
+        if (isOn) watch.Start();
+        else watch.Reset();
+    }
+
+    /// <returns>Whether the replay has moved.</returns>
+    private bool TakeProgress(ulong replayed)
+    {
+        // No function of SQL gives the timeline of the last record that was replayed.
+        if (replayed > _position.Lsn && _position.Timeline == _wal.NewestTimeline)
+            _position = _position with { Lsn = replayed };
+        else if (replayed > _position.Lsn) ReadWal();
+        (var before, _replayed) = (_replayed, replayed);
+        return replayed != before;
+    }
+
+    private void ReadWal() => _position = WalEnd.Find(paths, _position)?.Position ?? _position;
+
+    /// <summary>Without a session. A receiver that is refused ends at once, so one that stays has a stream.</summary>
+    private bool IsReceiving()
+    {
+        if (_sinceRead.Elapsed < ReadPause) return _isReceiving;
+        (var before, _receiver) = (_receiver, server.Processes[ServerProcess.Receiver].FirstOrDefault());
+        ReadWal();
+        _sinceRead.Restart();
+        return _isReceiving = _receiver is not null && _receiver == before;
+    }
+
     /// <summary>
-    /// The startup process may go to sleep without the last WAL of a receiver that it has ended. What is left after
-    /// another round is a part of a record.
+    /// The detach has taken the password from future receivers, so the WAL is final once none is left. That the
+    /// startup process is found shows that a receiver would be.
     /// </summary>
-    private bool HasEnded(Replay replay) => replay.Waiting != ""
-        && (replay.Lsn >= replay.Received || SleepingProcess.HasLooped(replay.Waiting)) && Read() == replay;
-
-    private Replay Read()
+    private WalEnd? TryFreeze()
     {
-        var row = server.Query("""
+        const int terminate = 15;
+        var processes = server.Processes;
+        foreach (var receiver in processes[ServerProcess.Receiver]) receiver.Signal(terminate);
+        _isReceiving = false;
+        return processes.Contains(ServerProcess.Receiver) || !processes.Contains(ServerProcess.Startup)
+            ? null
+            : WalEnd.Find(paths, _position);
+    }
+
+    private ServerProcess? StartupOf(Replay? replay) => replay?.Startup is { } id
+        ? new ServerProcess(id)
+        : server.Processes[ServerProcess.Startup].FirstOrDefault();
+
+    /// <summary>
+    /// The server pauses by itself when the primary has raised a limit. An operator's pause ends with the stream, since
+    /// an election may wait for the replay.
+    /// </summary>
+    private bool IsPaused(Replay? replay)
+    {
+        _wasPaused = replay is { IsPaused: true } && (_wasPaused || !server.TryRaiseLimits());
+        if (_wasPaused && !server.IsAttached) server.Sessions.TryQuery("select pg_wal_replay_resume()");
+        return _wasPaused;
+    }
+
+    /// <summary>The view <c>pg_stat_activity</c> would wait for locks on shared catalogs.</summary>
+    private Replay? ReadReplay()
+    {
+        var rows = server.Sessions.TryQuery("""
             select pg_last_wal_replay_lsn(), pg_last_wal_receive_lsn(), (select status from pg_stat_wal_receiver),
-                (select pid from pg_stat_activity
-                    where backend_type = 'startup' and wait_event = 'RecoveryRetrieveRetryInterval'),
+                (select pid from pg_stat_get_activity(null) where backend_type = 'startup'),
                 case when pg_is_in_recovery() then pg_is_wal_replay_paused() end
-            """)[0];
+            """);
+        if (rows is not [var row]) return null;
         if (row[4] == "") throw new ServerEnded("the server was promoted, but not by the cluster");
-        return new Replay(TimelineHistory.LsnOf(row[0]), TimelineHistory.LsnOf(row[1]), row[2], row[3], row[4] == "t");
+        return new Replay(
+            WalText.LsnOf(row[0]), WalText.LsnOf(row[1]), row[2] == "streaming", ServerOptions.NumberOf(row[3]),
+            row[4] == "t");
     }
 
-    /// <summary>No function of SQL gives the timeline of the last record that was replayed.</summary>
-    private int ReadTimeline()
-    {
-        using var session = server.Connect(ManagedServer.Timeout, isForReplication: true);
-        return ServerOptions.NumberOf(session.Query("IDENTIFY_SYSTEM")[0][1]) ?? 0;
-    }
-
-    /// <param name="Waiting">The startup process, if it has found no more WAL.</param>
-    private sealed record Replay(ulong Lsn, ulong Received, string Receiver, string Waiting, bool IsPaused);
+    private sealed record Replay(ulong Lsn, ulong Received, bool IsStreaming, int? Startup, bool IsPaused);
 }

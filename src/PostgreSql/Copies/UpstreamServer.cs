@@ -3,19 +3,13 @@ using Ocf.Resources;
 
 namespace Ocf.PostgreSql;
 
-/// <summary>What an upstream has of the WAL that a standby needs.</summary>
-/// <param name="Fork">From where on the standby has WAL that the upstream lacks; null if it has none.</param>
-internal sealed record UpstreamCheck(TimelineHistory History, ulong? Fork, bool HasWal)
-{
-    public FollowObstacle Obstacle =>
-        Fork is not null ? FollowObstacle.Diverged : HasWal ? FollowObstacle.None : FollowObstacle.WalMissing;
-}
-
 /// <summary>The server on another node. A call may hang, so the keeper's own thread makes none.</summary>
 /// <param name="System">The system identifier that its keeper has reported.</param>
-/// <param name="Passed">A position that this very copy has had as a standby, if one is known.</param>
-internal sealed record UpstreamServer(string Connection, ulong System, WalPosition? Passed)
+internal sealed record UpstreamServer(string Connection, ulong System)
 {
+    /// <summary>The connection string by which that copy streams.</summary>
+    public string StreamFor(CopyName copy) => $"{Connection} application_name={ServerSettings.NameOf(copy)}";
+
     public List<string> Query(ServerPrograms programs, params string[] statements) =>
         Run(programs, Connection, statements);
 
@@ -27,24 +21,23 @@ internal sealed record UpstreamServer(string Connection, ulong System, WalPositi
             throw new IOException("the source is not the primary of this database");
     }
 
-    public UpstreamCheck Check(ServerPrograms programs, TimelineHistory own, ulong segmentSize)
+    /// <param name="end">Where the WAL of the standby ends.</param>
+    public UpstreamWal ReadWal(ServerPrograms programs, ulong end, ulong segmentSize)
     {
-        var end = own.Ends[^1];
         // psql reads no variables in its arguments, so the server sends the newest history files, of which one counts.
         var rows = Run(programs, Connection + " replication=database", "IDENTIFY_SYSTEM", $"""
             select name, case when name like '%y' then encode(pg_read_binary_file('pg_wal/' || name), 'hex') end
             from pg_ls_dir('pg_wal', false, false) name
-            where name like '________{WalFolder.SegmentOf(end.Lsn, segmentSize)}' or name like '________.history'
+            where name like '________{WalFolder.SegmentOf(end, segmentSize)}' or name like '________.history'
             order by length(name) desc, name desc limit 100
             """).ConvertAll(line => line.Split('|'));
         if (rows.Find(row => row[0] == $"{System}") is not [_, var number, var lsn, _])
             throw new IOException("the server at that address has another database");
-        var last = new WalPosition(ServerOptions.NumberOf(number) ?? 0, TimelineHistory.LsnOf(lsn));
+        var last = new WalPosition(ServerOptions.NumberOf(number) ?? 0, WalText.LsnOf(lsn));
         var file = rows.Find(row => row[0] == WalFolder.HistoryName(last.Timeline))?[1]
             ?? (last.Timeline == 1 ? "" : throw new IOException($"its timeline {number} has no history"));
-        var history = TimelineHistory.Parse(Encoding.UTF8.GetString(Convert.FromHexString(file)), last);
-        var hasWal = last.Lsn <= end.Lsn || rows.Exists(row => row is [{ Length: 24 }, ""]);
-        return new UpstreamCheck(history, own.ForkFrom(history), hasWal);
+        var history = WalText.HistoryOf(Encoding.UTF8.GetString(Convert.FromHexString(file)), last);
+        return new UpstreamWal(history, last.Lsn <= end || rows.Exists(row => row is [{ Length: 24 }, ""]));
     }
 
     private static List<string> Run(ServerPrograms programs, string connection, params string[] statements) =>

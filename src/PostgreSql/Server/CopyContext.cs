@@ -35,9 +35,11 @@ internal sealed class CopyContext(string[] variables)
 
     public bool IsRecurring => Parameter("CRM_meta_interval") is not (null or "0");
 
+    public TimeSpan ActionTimeout =>
+        TimeSpan.FromMilliseconds(ServerOptions.NumberOf(Parameter("CRM_meta_timeout") ?? "") ?? 60_000);
+
     /// <summary>The part of the action's time that a clean stop of the server may take.</summary>
-    public TimeSpan CleanStop =>
-        TimeSpan.FromMilliseconds(ServerOptions.NumberOf(Parameter("CRM_meta_timeout") ?? "") ?? 60_000) / 2;
+    public TimeSpan CleanStop => ActionTimeout / 2;
 
     public static CopyContext OfProcess() => new(
     [

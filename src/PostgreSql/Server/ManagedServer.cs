@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Ocf.Kernel;
 using Ocf.Real;
 using Ocf.Resources;
@@ -12,36 +13,58 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     /// <summary>A server that answers nothing for this long has failed.</summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 
-    private static readonly TimeSpan ReloadTimeout = TimeSpan.FromSeconds(1);
+    private const string PasswordLink = "pgpass.stream-";
+
+    private static readonly TimeSpan ReloadTimeout = TimeSpan.FromSeconds(1), ReloadPause = TimeSpan.FromSeconds(5);
 
     private readonly Postmaster _postmaster = new(paths);
-    private SqlSession? _session;
+    private readonly Stopwatch _sinceReload = new(), _sinceShutdown = new();
     private ServerSettings? _written;
     private string[] _raised = [];
-    private string _stamp = "", _rulesFile = "";
+    private string _stamp = "", _rulesFile = "", _upstream = "", _passwordFile = "";
     private bool _isInForce, _wasReady;
     private int _process;
 
-    /// <inheritdoc cref="ServerSettings.Upstream"/>
-    public string Upstream { get; set; } = "";
+    public ServerSessions Sessions => field ??= new(_postmaster, (timeout, isForReplication) =>
+        SqlSession.Open(_postmaster.Socket, context().Options.User, timeout, isForReplication));
+
+    public OperatorSettings OwnSettings { get; } = new(paths);
 
     public SyncRule Rule { get; set; } = SyncRule.Never;
 
-    public bool IsStarted => _process != 0;
+    public bool IsStarted => _process != 0 && !_sinceShutdown.IsRunning;
+
+    /// <summary>It has shut down, and its archiver gets a moment to finish.</summary>
+    public bool IsArchiving => _sinceShutdown.IsRunning && _sinceShutdown.Elapsed < Postmaster.ArchiverTimeout
+        && ProcessEntry.Find(_process) is not null;
+
+    public bool IsAttached => _upstream != "";
+
+    /// <summary>A session has shown that the server has not taken the agent's settings.</summary>
+    public bool IgnoresReloads { get; private set; }
 
     /// <summary>How often somebody else has changed what the agent has set.</summary>
     public int Overrides { get; private set; }
 
-    private ServerSettings Wanted => new(self, context().Options.Port, context().Options.SlotSize, Upstream, Rule);
+    public ILookup<string, ServerProcess> Processes => ServerProcess.Below(_process);
+
+    private ServerSettings Wanted => new(
+        self, context().Options.Port, context().Options.SlotSize, OwnSettings.Usable,
+        IsAttached ? $"{_upstream} passfile={ServerSettings.Quote(_passwordFile)}" : "", Rule);
 
     /// <summary>Starts it as a standby.</summary>
     public void Start(string upstream = "")
     {
-        (Upstream, Rule, _wasReady) = (upstream, SyncRule.Never, false);
+        if (_process != 0) Stop(TimeSpan.Zero);
+        (Rule, _wasReady, IgnoresReloads) = (SyncRule.Never, false, false);
+        Attach(upstream);
         KeepStandbySignal();
         // A copy from a server with Debian's layout has no configuration.
-        if (!File.Exists(paths.Config)) ServerFiles.Keep(paths.Config, "");
+        if (!File.Exists(paths.Config) && (paths.ConfigFolder == paths.Data || !OwnSettings.IsSaved))
+            ServerFiles.Keep(paths.Config, "");
         new WalFolder(paths.Wal).ForgetTimelinesAfter(null);
+        ServerLimits.RemoveNote(paths);
+        OwnSettings.Check();
         WriteSettings();
         _rulesFile = new ServerPrograms(paths).ReadSetting("hba_file", ServerSettings.FileOf(paths));
         WriteRules();
@@ -49,133 +72,139 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
             ["-D", paths.ConfigFolder, "-c", $"config_file={ServerSettings.FileOf(paths)}", .. _raised]);
     }
 
+    /// <summary>
+    /// Each attachment reads the password by a link of its own. Without it no new WAL receiver can log in to that
+    /// upstream, even if the server never reloads its settings.
+    /// </summary>
+    /// <param name="upstream">A connection string; empty for none.</param>
+    public void Attach(string upstream)
+    {
+        Array.ForEach(Directory.GetFiles(paths.Home, PasswordLink + "*"), File.Delete);
+        (_upstream, _passwordFile) = (upstream, paths.InHome($"{PasswordLink}{Guid.NewGuid():N}"));
+        if (IsAttached) File.CreateSymbolicLink(_passwordFile, "pgpass");
+    }
+
+    public void Detach()
+    {
+        if (IsAttached) Attach("");
+    }
+
     /// <summary>A primary has the file too, so whoever starts it after a crash gets no second primary.</summary>
     public void KeepStandbySignal() => ServerFiles.Keep(paths.InData("standby.signal"), "");
+
+    /// <summary>As <c>pg_ctl promote</c> does it, which works also for a server that admits no session.</summary>
+    public void Promote()
+    {
+        const int userSignal = 10;
+        File.WriteAllText(paths.InData("promote"), "");
+        _postmaster.Signal(userSignal);
+        if (!Postmaster.WaitFor(HasEndedRecovery, context().ActionTimeout))
+            throw new IOException($"the server does not end its recovery; see {paths.Log}");
+        KeepStandbySignal();
+
+        bool HasEndedRecovery() => IsReady() && !File.Exists(paths.InData("standby.signal"))
+            && Query("select pg_is_in_recovery()") is [["f"]];
+    }
+
+    /// <summary>Returns as soon as the standbys have all WAL. See <see cref="IsArchiving"/>.</summary>
+    public void ShutDown(TimeSpan cleanly)
+    {
+        Dispose();
+        if (_postmaster.TryShutDown(cleanly) && _postmaster.Id is not null) _sinceShutdown.Restart();
+        else Stop(TimeSpan.Zero);
+    }
 
     public void Stop(TimeSpan cleanly)
     {
         Dispose();
         _postmaster.Stop(cleanly);
-        if (IsStarted) ChildProcess.Collect(_process);
-        (_process, Upstream) = (0, "");
+        if (_process != 0 && Postmaster.WaitFor(() => ProcessEntry.Find(_process) is null, Postmaster.KillTimeout))
+            ChildProcess.Collect(_process);
+        _process = 0;
+        _sinceShutdown.Reset();
+        Detach();
     }
 
-    /// <summary>Whether it has begun to take connections.</summary>
+    /// <summary>
+    /// Whether it has begun to take connections. A standby does not while it cannot tell which transactions run, as
+    /// when one with more than 64 subtransactions was open at its last checkpoint.
+    /// </summary>
     /// <exception cref="ServerEnded">It does not run any more.</exception>
     public bool IsReady()
     {
         if (ProcessEntry.Find(_process) is not null) return _wasReady = _wasReady || _postmaster.IsReady;
-        if (_wasReady) throw new ServerEnded($"the server has ended; see {paths.Log}");
-        return TryRaiseLimits() ? false : throw new ServerEnded($"the server does not start: {_postmaster.LastWords}");
+        var words = _postmaster.LastWords;
+        if (_wasReady) throw new ServerEnded($"the server has ended: {words}; see {paths.Log}");
+        return TryRaiseLimits() ? false : throw new ServerEnded($"the server does not start: {words}");
     }
+
+    /// <summary>Whether the data of a rewind or a backup needs no more WAL than it has. It takes no session.</summary>
+    public bool IsConsistent() => IsReady()
+        || (!File.Exists(paths.InData("backup_label")) && !ControlFile.Read(paths).IsInBackup
+            && WalEnd.Find(paths) is not null);
 
     /// <summary>Restarts a standby whose primary has had higher limits.</summary>
     public bool TryRaiseLimits()
     {
-        var (raised, upstream) = (ServerSettings.RaisedLimits(paths), Upstream);
+        var (raised, upstream) = (ServerLimits.Raised(paths), _upstream);
         if (!raised.Except(_raised).Any()) return false;
-        _raised = raised;
+        // Of two arguments for one setting the last counts.
+        _raised = [.. _raised, .. raised];
         Stop(Timeout);
         Start(upstream);
         return true;
     }
 
-    /// <summary>Returns true once each process of the server has been signalled to take the wanted settings.</summary>
+    /// <summary>
+    /// Has the server reload the wanted settings. Returns true once a session shows them, and each process has been
+    /// signalled to take them.
+    /// </summary>
     public bool TryApply()
     {
-        if (_written == Wanted && _isInForce)
+        var isNew = _written != Wanted;
+        var shows = isNew ? false : ShowsSettings();
+        if (shows == false && (isNew || _isInForce || _sinceReload.Elapsed > ReloadPause))
         {
-            if (ShowsSettings()) return true;
-            Overrides++;
-        }
-
-        if (_written != Wanted || !ShowsSettings())
-        {
+            if (!isNew && _isInForce) Overrides++;
             WriteSettings();
             _postmaster.Signal(Postmaster.Reload);
-            if (!Postmaster.WaitFor(ShowsSettings, ReloadTimeout)) return false;
+            IgnoresReloads = !Postmaster.WaitFor(() => (shows = ShowsSettings()) != false, ReloadTimeout) && !isNew;
+            if (shows != true) OwnSettings.Check();
         }
 
-        // The postmaster answers only after it has signalled the last of its children.
-        Reconnect();
+        if (shows != true) return false;
+        // The postmaster answers only after it has signalled the last of its children. Only a rule depends on that.
+        if (!_isInForce && Rule != SyncRule.Never) SqlSession.Ping(_postmaster.Socket, Timeout);
+        IgnoresReloads = false;
         return _isInForce = true;
     }
 
-    /// <summary>A warning if the operator's configuration lets commits return before a standby has them.</summary>
-    public string FindWeakCommits() => Query("""
-        select lower(setting) from pg_file_settings where lower(name) = 'synchronous_commit' order by seqno desc limit 1
-        """) is [[not ("on" or "true" or "yes" or "1" or "remote_apply") and var weak]]
-        ? $"synchronous_commit is {weak}, so a failover can lose commits: set it to on, or use 'replication: async'"
-        : "";
-
+    /// <summary>Configuration management may replace <c>pg_hba.conf</c>, which must cause no failover.</summary>
     public void KeepRules()
     {
         if (WriteRules()) _postmaster.Signal(Postmaster.Reload);
     }
 
-    /// <summary>
-    /// Shows that the postmaster works. A flood of clients is no failure, so the old session stays then.
-    /// </summary>
-    public void Reconnect()
-    {
-        try
-        {
-            var next = Connect(Timeout);
-            Dispose();
-            _session = next;
-        }
-        catch (SqlFault fault) when (fault.IsTooManyConnections && _session is not null)
-        {
-            // That was an answer too.
-        }
-    }
-
-    public SqlSession Connect(TimeSpan timeout, bool isForReplication = false)
-    {
-        try
-        {
-            return SqlSession.Open(_postmaster.Socket, context().Options.User, timeout, isForReplication);
-        }
-        catch (IOException)
-        {
-            // Configuration management may have replaced pg_hba.conf, which must cause no failover.
-            KeepRules();
-            throw;
-        }
-    }
-
-    public List<string[]> Query(string statements)
-    {
-        try
-        {
-            return (_session ??= Connect(Timeout)).Query(statements);
-        }
-        catch (IOException)
-        {
-            Dispose();
-            throw;
-        }
-    }
+    public List<string[]> Query(string statements) => Sessions.Query(statements, Timeout);
 
     /// <summary>Closes the session.</summary>
-    public void Dispose()
-    {
-        _session?.Dispose();
-        _session = null;
-    }
+    public void Dispose() => Sessions.Dispose();
 
     private void WriteSettings()
     {
         var wanted = Wanted;
         if (wanted != _written) _stamp = $"{Guid.NewGuid():N}";
-        (_written, _isInForce) = (wanted, false);
+        (_written, _isInForce) = (null, false);
         wanted.Write(paths, _stamp);
+        _written = wanted;
+        _sinceReload.Restart();
     }
 
     private bool WriteRules() => ServerFiles.Edit(_rulesFile, text => ReplicationLogin.WithRules(text, context()));
 
-    private bool ShowsSettings() => Query($"""
+    /// <summary>Null without a session.</summary>
+    private bool? ShowsSettings() => Sessions.TryQuery($"""
         select current_setting('{ServerSettings.Stamp}'), current_setting('synchronous_standby_names'),
             current_setting('primary_conninfo')
-        """)[0].SequenceEqual([_stamp, Wanted.StandbyNames, Upstream]);
+        """)?[0].SequenceEqual([_stamp, Wanted.StandbyNames, Wanted.Upstream]);
 }

@@ -14,7 +14,12 @@ internal sealed class Postmaster(ServerPaths paths)
     private const int FastStop = 2, ImmediateStop = 3;
     private const long MaxLog = 64 << 20;
 
-    private static readonly TimeSpan KillTimeout = TimeSpan.FromSeconds(5);
+    public static readonly TimeSpan KillTimeout = TimeSpan.FromSeconds(5);
+
+    /// <summary>How long a server that has shut down may go on archiving.</summary>
+    public static readonly TimeSpan ArchiverTimeout = TimeSpan.FromSeconds(5);
+
+    private static readonly TimeSpan UsualStop = TimeSpan.FromMilliseconds(500);
 
     private string PidFile => paths.InData("postmaster.pid");
 
@@ -34,10 +39,12 @@ internal sealed class Postmaster(ServerPaths paths)
     {
         get
         {
-            using var log = new FileStream(paths.Log, FileMode.OpenOrCreate, FileAccess.Read, FileShare.ReadWrite);
-            log.Position = Math.Max(0, log.Length - 2000);
-            var lines = new StreamReader(log).ReadToEnd().TrimEnd().Split('\n');
-            var fatal = Array.FindLast(lines, each => (each.Contains("FATAL:") || each.Contains("PANIC:"))
+            var lines = TailOf(paths.Log);
+            // With logging_collector the rest goes to a file that the server names.
+            if (Array.FindLast(lines, each => !each.Contains(" ocf: "))?.Contains("Future log output") == true
+                && ServerFiles.Peek(paths.InData("current_logfiles")).Split('\n')[0].Split(' ', 2) is [_, var file])
+                lines = TailOf(paths.InData(file));
+            var fatal = Array.FindLast(lines, each => (each.Contains("FATAL") || each.Contains("PANIC"))
                 && !each.Contains("the database system is"));
             return ServerPrograms.MessageOf(fatal ?? lines[^1]);
         }
@@ -69,23 +76,39 @@ internal sealed class Postmaster(ServerPaths paths)
         if (Id is { } id) _ = Libc.Signal(id, signal);
     }
 
+    /// <summary>
+    /// Whether a clean stop has ended in time, or has only its archiver left. The server would wait for that one for
+    /// as long as the archive hangs, although the standbys have all WAL by then.
+    /// </summary>
+    public bool TryShutDown(TimeSpan timeout)
+    {
+        if (Id is not { } id) return true;
+        Signal(FastStop);
+        Signal(Libc.Continue);
+        var waited = Stopwatch.StartNew();
+        return WaitFor(() => !IsOfServer(id) || (waited.Elapsed > UsualStop && HasOnlyArchiverLeft(id)), timeout);
+    }
+
     /// <summary>Also ends the sessions of a postmaster that was killed, which may still commit.</summary>
     /// <param name="cleanly">How long a clean stop may take, which sends all WAL to the standbys.</param>
     public void Stop(TimeSpan cleanly)
     {
         if (Id is { } id)
         {
-            Signal(FastStop);
+            if (cleanly > TimeSpan.Zero && TryShutDown(cleanly)) WaitFor(() => !IsOfServer(id), ArchiverTimeout);
+            Signal(ImmediateStop);
             Signal(Libc.Continue);
-            if (!WaitFor(() => !IsOfServer(id), cleanly)) Signal(ImmediateStop);
-            WaitFor(() => !IsOfServer(id), KillTimeout);
+            WaitFor(() => !IsOfServer(id), UsualStop);
         }
 
         KillAll();
         if (File.Exists(PidFile)) File.Delete(PidFile);
     }
 
-    public bool HasProcesses() => ProcessEntry.All().Exists(each => IsOfServer(each.Id));
+    public bool HasProcesses() => Processes().Any(each => !each.IsKilled);
+
+    /// <summary>Whether processes that were killed still wait for a disk.</summary>
+    public bool HasHungProcesses() => Processes().Any(each => each.IsKilled);
 
     /// <summary>Whether a server runs that a keeper has started, even if all its files are gone.</summary>
     public bool IsRunByAgent() => ProcessEntry.All().Exists(each => IsOfServer(each.Id, byFolder: false));
@@ -97,14 +120,43 @@ internal sealed class Postmaster(ServerPaths paths)
         File.WriteAllText(paths.Log, "");
     }
 
+    /// <summary>
+    /// A process that waits for a hung disk does not die, but it never runs again, and so acknowledges nothing. The
+    /// failover need not wait for it.
+    /// </summary>
     private void KillAll()
     {
-        // A process that waits for its disk dies late. The timeout of the action is the limit.
-        while (ProcessEntry.All().FindAll(each => IsOfServer(each.Id)) is [_, ..] left)
+        for (var waited = Stopwatch.StartNew(); Processes().ToList() is [_, ..] left; Thread.Sleep(10))
         {
+            if (waited.Elapsed > KillTimeout && left.TrueForAll(each => each.IsKilled)) return;
             ProcessEntry.Signal(left.Select(each => each.Id), ProcessEntry.Kill);
-            Thread.Sleep(10);
         }
+    }
+
+    private IEnumerable<ServerProcess> Processes() =>
+        ProcessEntry.All().Where(each => IsOfServer(each.Id)).Select(each => new ServerProcess(each.Id));
+
+    private bool HasOnlyArchiverLeft(int id)
+    {
+        try
+        {
+            return ServerProcess.Below(id) is var left && left.Contains(ServerProcess.Archiver)
+                && !left.Contains(ServerProcess.Sender)
+                && ControlFile.Read(paths).State is "shut down" or "shut down in recovery";
+        }
+        catch (IOException)
+        {
+            // A stop that failed for a missing file would get the node fenced.
+            return false;
+        }
+    }
+
+    private static string[] TailOf(string file)
+    {
+        if (!File.Exists(file)) return [""];
+        using var log = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
+        log.Position = Math.Max(0, log.Length - 4000);
+        return new StreamReader(log).ReadToEnd().TrimEnd().Split('\n');
     }
 
     /// <summary>Asks often at first, because a failover waits.</summary>

@@ -16,6 +16,9 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
 
     public string ConfigFolder => Path.GetDirectoryName(Config) ?? "/";
 
+    /// <summary>The file of <c>ALTER SYSTEM</c>, which the server reads last.</summary>
+    public string AutoConfig => InData("postgresql.auto.conf");
+
     public string Log => InHome("server.log");
 
     public string OwnerFile => InHome("resource");

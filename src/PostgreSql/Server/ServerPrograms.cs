@@ -49,11 +49,6 @@ internal sealed class ServerPrograms(ServerPaths paths, CancellationToken cancel
     /// <summary>A line of the server's log without its time and level, which would fill a status line.</summary>
     public static string MessageOf(string line) => line.Split(":  ", 2)[^1];
 
-    /// <summary>The fields of the control file, by the labels of <c>pg_controldata</c>.</summary>
-    public Dictionary<string, string> ReadControlFile() =>
-        Run("pg_controldata", paths.Data).Select(line => line.Split(':', 2)).Where(parts => parts.Length == 2)
-            .DistinctBy(parts => parts[0]).ToDictionary(parts => parts[0], parts => parts[1].Trim());
-
     /// <summary>What the server would make of a setting.</summary>
     public string ReadSetting(string name, string config) =>
         Run("postgres", "-C", name, "-D", paths.ConfigFolder, "-c", $"config_file={config}")[^1];

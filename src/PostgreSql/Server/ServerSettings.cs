@@ -11,9 +11,11 @@ namespace Ocf.PostgreSql;
 /// The file that the server starts with: the agent's defaults, then the operator's unchanged <c>postgresql.conf</c>,
 /// then what replication depends on.
 /// </summary>
+/// <param name="Included">See <see cref="OperatorSettings.Usable"/>.</param>
 /// <param name="Upstream">A connection string; empty for none.</param>
 /// <param name="Rule">A standby awaits nobody, so a promotion by hand acknowledges nothing.</param>
-internal sealed partial record ServerSettings(NodeId Self, string Port, string SlotSize, string Upstream, SyncRule Rule)
+internal sealed partial record ServerSettings(
+    NodeId Self, string Port, string SlotSize, string Included, string Upstream, SyncRule Rule)
 {
     /// <summary>A setting whose value is new with each file, and so shows which one is in force.</summary>
     public const string Stamp = "ocf.stamp";
@@ -24,18 +26,17 @@ internal sealed partial record ServerSettings(NodeId Self, string Port, string S
         max_replication_slots = 80
         wal_sender_timeout = 10s
         wal_receiver_timeout = 10s
-        wal_receiver_status_interval = 1s
         wal_retrieve_retry_interval = 1s
         """;
 
     /// <summary>
-    /// A standby needs the values of its last primary at least. The labels are <c>pg_controldata</c>'s.
+    /// A primary ignores these, so they are often left over from a restore. But the agent starts each server as a
+    /// standby, which they would make stop short of its acknowledged WAL, promote itself, or clean up the archive.
     /// </summary>
-    private static readonly (string Name, string Label)[] Limits =
+    private static readonly string[] Emptied =
     [
-        ("max_connections", "max_connections"), ("max_worker_processes", "max_worker_processes"),
-        ("max_wal_senders", "max_wal_senders"), ("max_prepared_transactions", "max_prepared_xacts"),
-        ("max_locks_per_transaction", "max_locks_per_xact"),
+        "recovery_target", "recovery_target_lsn", "recovery_target_name", "recovery_target_time", "recovery_target_xid",
+        "restore_command", "archive_cleanup_command",
     ];
 
     public string StandbyNames => Rule.IsAlone ? ""
@@ -54,20 +55,6 @@ internal sealed partial record ServerSettings(NodeId Self, string Port, string S
             ? new CopyName(new NodeId((byte)index), number)
             : null;
 
-    /// <summary>The arguments without which this standby refuses to replay the WAL that it has.</summary>
-    public static string[] RaisedLimits(ServerPaths paths)
-    {
-        var programs = new ServerPrograms(paths);
-        var control = programs.ReadControlFile();
-        return
-        [
-            .. from limit in Limits
-               let needed = ServerOptions.NumberOf(control[$"{limit.Label} setting"])
-               where needed > ServerOptions.NumberOf(programs.ReadSetting(limit.Name, FileOf(paths)))
-               select $"--{limit.Name}={needed}",
-        ];
-    }
-
     /// <summary>The file need not be durable, as each start writes it.</summary>
     public void Write(ServerPaths paths, string stamp)
     {
@@ -75,20 +62,20 @@ internal sealed partial record ServerSettings(NodeId Self, string Port, string S
         [
             ("data_directory", paths.Data), ("port", Port), ("hot_standby", "on"), ("wal_log_hints", "on"),
             ("fsync", "on"), ("full_page_writes", "on"), ("restart_after_crash", "off"),
-            ("max_slot_wal_keep_size", SlotSize), ("restore_command", ""), ("recovery_min_apply_delay", "0"),
+            ("max_slot_wal_keep_size", SlotSize), ("ignore_invalid_pages", "off"), ("recovery_min_apply_delay", "0"),
             ("recovery_target_timeline", "latest"), ("primary_conninfo", Upstream), ("primary_slot_name", SlotOf(Self)),
-            ("synchronous_standby_names", StandbyNames), (Stamp, stamp),
+            ("synchronous_standby_names", StandbyNames), ("wal_receiver_status_interval", "1s"), (Stamp, stamp),
+            .. Emptied.Concat(ServerPaths.VersionIn(paths.Data) < 16 ? ["promote_trigger_file"] : [])
+                .Select(name => (name, "")),
         ];
-        // The server reads the file of ALTER SYSTEM last. A recovery target would end the replay early, or promote.
-        ServerFiles.Edit(paths.InData("postgresql.auto.conf"), text => Assignment().Replace(text, line =>
-            line.Groups[1].Value.ToLowerInvariant() is var name
-            && (name.StartsWith("recovery_target", StringComparison.Ordinal) || owned.Any(each => each.Name == name))
+        ServerFiles.Edit(paths.AutoConfig, text => Assignment().Replace(text, line =>
+            owned.Any(each => each.Name.Equals(line.Groups[1].Value, StringComparison.OrdinalIgnoreCase))
                 ? $"# Ocf sets this: {line}"
                 : line.Value));
         string[] lines =
         [
             "# Ocf rewrites this file. Put your settings into the one that it includes.", Defaults,
-            $"include {Quote(paths.Config)}", .. owned.Select(each => $"{each.Name} = {Quote(each.Value)}"),
+            $"include {Quote(Included)}", .. owned.Select(each => $"{each.Name} = {Quote(each.Value)}"),
             // An election waits for the replay, which no query may hold up then.
             Upstream == "" ? "max_standby_streaming_delay = 0\nmax_standby_archive_delay = 0\n" : "",
         ];

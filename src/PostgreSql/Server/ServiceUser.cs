@@ -27,7 +27,8 @@ internal sealed partial class ServiceUser : IDisposable
         const uint ownerOnly = 0b000_111_111;
         var entry = Libc.FindUser(name);
         if (entry == 0)
-            throw new AgentException(AgentError.NotInstalled, $"there is no user '{name}': install PostgreSQL");
+            throw new AgentException(
+                AgentError.NotInstalled, $"there is no user '{name}': correct 'user', or install PostgreSQL");
         var (id, group) = unchecked(((uint)Marshal.ReadInt32(entry, idAt), (uint)Marshal.ReadInt32(entry, groupAt)));
         if (id == 0) throw new AgentException(AgentError.NotConfigured, "'user' is root, which PostgreSQL refuses");
         var user = new ServiceUser(id);

@@ -22,20 +22,37 @@ internal sealed class SqlSession : IDisposable
     // The defaults of the role or database must not change what the agent's statements mean, or make them wait.
     private const string Options = "-c search_path=pg_catalog -c synchronous_commit=local -c statement_timeout=0 "
         + "-c default_transaction_read_only=off -c default_transaction_isolation=read\\ committed "
-        + "-c idle_session_timeout=0 -c log_statement=none -c log_min_error_statement=panic "
+        + "-c lock_timeout=1s -c idle_session_timeout=0 -c log_statement=none -c log_min_error_statement=panic "
         + "-c log_min_duration_statement=-1 -c log_min_duration_sample=-1 -c log_transaction_sample_rate=0";
 
     private readonly Socket _socket = new(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
 
-    /// <param name="timeout">For each answer.</param>
-    /// <param name="isForReplication">Such a session also takes the commands of the replication protocol.</param>
+    /// <summary>The last answer has come whole, also if it was an error.</summary>
+    public bool IsReady { get; private set; }
+
+    /// <summary>For each answer.</summary>
+    public TimeSpan Timeout
+    {
+        get => TimeSpan.FromMilliseconds(_socket.ReceiveTimeout);
+        set => _socket.ReceiveTimeout = _socket.SendTimeout = (int)value.TotalMilliseconds;
+    }
+
+    /// <summary>Asks for TLS, which a new child of the postmaster declines before it reads any catalog.</summary>
+    public static void Ping(string socket, TimeSpan timeout)
+    {
+        using var session = new SqlSession { Timeout = timeout };
+        session.Connect(socket);
+        session._socket.Send([0, 0, 0, 8, 0x04, 0xd2, 0x16, 0x2f], SocketFlags.None, out _);
+        if (session.Read(1) is null) throw new IOException("the server does not answer");
+    }
+
+    /// <param name="isForReplication">Such a session is a WAL sender.</param>
     public static SqlSession Open(string socket, string user, TimeSpan timeout, bool isForReplication = false)
     {
-        var session = new SqlSession();
-        session._socket.ReceiveTimeout = session._socket.SendTimeout = (int)timeout.TotalMilliseconds;
+        var session = new SqlSession { Timeout = timeout };
         try
         {
-            session._socket.Connect(new UnixDomainSocketEndPoint(socket));
+            session.Connect(socket);
             session.Send(
                 "", $"\0\u0003\0\0user\0{user}\0database\0postgres\0"
                 + (isForReplication ? "replication\0database\0" : "")
@@ -43,24 +60,37 @@ internal sealed class SqlSession : IDisposable
             session.ReadRows();
             return session;
         }
-        catch (Exception fault) when (fault is SocketException or IOException)
+        catch (IOException)
         {
             session.Dispose();
-            throw fault as IOException ?? new IOException($"{socket}: {fault.Message}");
+            throw;
         }
     }
 
     /// <returns>The rows of all statements. NULL is empty.</returns>
     public List<string[]> Query(string statements)
     {
+        IsReady = false;
         Send("Q", statements + "\0");
         return ReadRows();
     }
 
     public void Dispose()
     {
-        if (_socket.Connected) Send("X", "");
+        if (IsReady && _socket.Connected) Send("X", "");
         _socket.Dispose();
+    }
+
+    private void Connect(string socket)
+    {
+        try
+        {
+            _socket.Connect(new UnixDomainSocketEndPoint(socket));
+        }
+        catch (SocketException fault)
+        {
+            throw new IOException($"{socket}: {fault.Message}");
+        }
     }
 
     /// <summary>The next read reports a broken connection, with the server's last words.</summary>
@@ -77,7 +107,8 @@ internal sealed class SqlSession : IDisposable
         SqlFault? fault = null;
         while (Read(5) is { } header && Read(BinaryPrimitives.ReadInt32BigEndian(header.AsSpan(1)) - 4) is { } body)
         {
-            if (header[0] == 'Z') return fault is null ? rows : throw fault;
+            IsReady = header[0] == 'Z';
+            if (IsReady) return fault is null ? rows : throw fault;
             if (header[0] == 'D') rows.Add(RowOf(body));
             if (header[0] == 'E') fault = FaultOf(Encoding.UTF8.GetString(body).Split('\0'));
             if (header[0] == 'R' && body is not [0, 0, 0, 0])

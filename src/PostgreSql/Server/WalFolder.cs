@@ -8,7 +8,11 @@ internal sealed class WalFolder(string path)
 {
     public int NewestTimeline => Names("????????.history").Select(TimelineOf).DefaultIfEmpty(1).Max();
 
-    private IEnumerable<string> Segments => Names(new string('?', 24)).Where(name => name.All(char.IsAsciiHexDigit));
+    public bool HasSegments => Directory.Exists(path) && Segments.Any();
+
+    private IEnumerable<string> Segments => Names("*").Where(IsSegment);
+
+    public static bool IsSegment(string name) => name.Length == 24 && name.All(char.IsAsciiHexDigit);
 
     public static string HistoryName(int timeline) => $"{timeline:X8}.history";
 
@@ -16,7 +20,13 @@ internal sealed class WalFolder(string path)
     public static string SegmentOf(ulong lsn, ulong size) => $"{lsn >> 32:X8}{(lsn & uint.MaxValue) / size:X8}";
 
     public TimelineHistory HistoryUpTo(WalPosition end) =>
-        TimelineHistory.Parse(ServerFiles.Read(At(HistoryName(end.Timeline))), end);
+        WalText.HistoryOf(ServerFiles.Read(At(HistoryName(end.Timeline))), end);
+
+    /// <summary>Those of the timelines that continue the WAL from that position, the newest first.</summary>
+    public IEnumerable<TimelineHistory> HistoriesThrough(WalPosition position) =>
+        Names("????????.history").Select(TimelineOf).Where(each => each > position.Timeline).OrderDescending()
+            .Append(position.Timeline).Select(each => HistoryUpTo(new(each, ulong.MaxValue)))
+            .Where(each => each.Ends.Any(end => end.Timeline == position.Timeline && end.Lsn >= position.Lsn));
 
     /// <summary>
     /// A promotion takes the first timeline without a history file, and another node may have used that one unseen.
@@ -54,7 +64,7 @@ internal sealed class WalFolder(string path)
         return [.. found.Select(At)];
     }
 
-    private static int TimelineOf(string name) => int.CreateSaturating(TimelineHistory.Hex(name[..8]));
+    private static int TimelineOf(string name) => int.CreateSaturating(WalText.Hex(name[..8]));
 
     private string At(string name) => Path.Combine(path, name);
 

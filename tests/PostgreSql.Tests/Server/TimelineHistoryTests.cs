@@ -1,11 +1,12 @@
 using Ocf.PostgreSql;
+using Ocf.Resources;
 
 namespace Ocf.Tests;
 
 public sealed class TimelineHistoryTests
 {
     private static readonly TimelineHistory Upstream =
-        TimelineHistory.Parse("1\t0/100\treason\n\n# comment\n3\t0/300\treason\n", new(5, 0x500));
+        WalText.HistoryOf("1\t0/100\treason\n\n# comment\n3\t0/300\treason\n", new(5, 0x500));
 
     [Theory]
     [InlineData("", 1, 0x80, null)]
@@ -19,5 +20,5 @@ public sealed class TimelineHistoryTests
     [InlineData("1\t0/100\t\n3\t0/300\t", 5, 0x600, 0x500UL)]
     [InlineData("1\t0/100\t\n3\t0/300\t\n5\t0/400\t", 6, 0x410, 0x400UL)]
     public void A_copy_forks_where_its_wal_leaves_the_upstreams(string history, int timeline, ulong end, ulong? fork) =>
-        Assert.Equal(fork, TimelineHistory.Parse(history, new(timeline, end)).ForkFrom(Upstream));
+        Assert.Equal(fork, WalText.HistoryOf(history, new(timeline, end)).ForkFrom(Upstream));
 }

@@ -3,12 +3,12 @@ using Ocf.Resources;
 
 namespace Ocf.PostgreSql;
 
-/// <summary>A timeline and its ancestors, each with the position at which this history leaves it.</summary>
-internal sealed record TimelineHistory(IReadOnlyList<WalPosition> Ends)
+/// <summary>Reads positions and histories as PostgreSQL writes them.</summary>
+internal static class WalText
 {
     /// <param name="text">The history file of the last timeline. The first has none.</param>
     /// <param name="end">Where the last timeline ends.</param>
-    public static TimelineHistory Parse(string text, WalPosition end) => new(
+    public static TimelineHistory HistoryOf(string text, WalPosition end) => new(
     [
         .. from line in text.Split('\n')
            let fields = line.Split('\t')
@@ -23,20 +23,4 @@ internal sealed record TimelineHistory(IReadOnlyList<WalPosition> Ends)
 
     public static ulong Hex(string digits) =>
         ulong.TryParse(digits, NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var number) ? number : 0;
-
-    public bool Has(int timeline) => Ends.Any(each => each.Timeline == timeline);
-
-    /// <summary>From where on this history has WAL that the other lacks; null if it has none.</summary>
-    public ulong? ForkFrom(TimelineHistory other)
-    {
-        var shared = 0UL;
-        foreach (var (own, theirs) in Ends.Zip(other.Ends))
-        {
-            if (own.Timeline != theirs.Timeline) break;
-            shared = Math.Min(own.Lsn, theirs.Lsn);
-            if (own.Lsn != theirs.Lsn) break;
-        }
-
-        return shared < Ends[^1].Lsn ? shared : null;
-    }
 }

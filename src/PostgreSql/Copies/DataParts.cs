@@ -1,0 +1,65 @@
+using Ocf.Real;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>
+/// The folders of a copy that may be on disks of their own. PostgreSQL does not notice that one is not mounted: a
+/// standby makes the folder anew, and replays into empty files. The mount point may also have stale files of its own.
+/// So the agent remembers each folder by its birth.
+/// </summary>
+internal sealed class DataParts(ServerPaths paths)
+{
+    /// <summary>The line that says that the data directory is on a disk of its own.</summary>
+    private const string Mounted = "mounted";
+
+    private string ListFile => paths.InHome("parts");
+
+    private string[] Listed => ServerFiles.Read(ListFile).Split('\n');
+
+    private bool IsMounted => Libc.IdentityOf(paths.Data)?.Device is { } device
+        && device != Libc.IdentityOf(paths.Home)?.Device;
+
+    /// <summary>Of an empty data directory: null, or why a new copy would go to the wrong disk.</summary>
+    public string? FindUnmounted() => Listed.Contains(Mounted) && !IsMounted
+        ? $"{paths.Data} is no longer on a disk of its own: mount that, or delete {ListFile} for a new copy there"
+        : null;
+
+    /// <summary>Null, or what is missing with the remedy. If nothing is, the folders are remembered.</summary>
+    /// <param name="id">That of the copy. The folders of another copy mean nothing.</param>
+    public string? FindMissing(ulong id)
+    {
+        if (!Directory.Exists(Path.Combine(paths.Wal, "archive_status")) && !new WalFolder(paths.Wal).HasSegments)
+            return Missing(paths.Wal);
+        var known = Listed is [var owner, .. var rest] && owner == $"{id:x16}" ? rest : [];
+        List<string> lines = [$"{id:x16}", IsMounted ? Mounted : ""];
+        foreach (var (place, folder) in Parts())
+        {
+            if (folder is null) return Missing(place);
+            var name = $"{Path.GetFileName(place)} ";
+            lines.Add($"{name}{Libc.BirthOf(folder)}");
+            if (Array.Exists(known, each => each.StartsWith(name, StringComparison.Ordinal) && each != lines[^1]))
+                return $"{TargetOf(place)} is not the folder that this copy has used: mount its disk, or delete "
+                    + $"{ListFile} if you have moved it there whole";
+        }
+
+        ServerFiles.Keep(ListFile, string.Join('\n', lines));
+        return null;
+    }
+
+    private IEnumerable<(string Place, string? Folder)> Parts()
+    {
+        var databases = paths.InData("base");
+        yield return (databases, ServerFiles.EntriesOf(databases) is [] ? null : databases);
+        var own = $"PG_{ServerPaths.VersionIn(paths.Data)}_*";
+        foreach (var link in ServerFiles.EntriesOf(paths.InData("pg_tblspc")).Order(StringComparer.Ordinal))
+            if (new FileInfo(link).LinkTarget is not null)
+                yield return (link, Directory.Exists(link)
+                    ? Directory.GetDirectories(link, own, new EnumerationOptions()).Max(StringComparer.Ordinal)
+                    : null);
+    }
+
+    private static string TargetOf(string place) => new FileInfo(place).LinkTarget ?? place;
+
+    private string Missing(string place) =>
+        $"its files in {TargetOf(place)} are missing: mount that disk, or move {paths.Data} away for a new copy";
+}

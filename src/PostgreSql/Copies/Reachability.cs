@@ -1,0 +1,59 @@
+using System.Diagnostics;
+using System.Net.Sockets;
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>
+/// Connects to the port of this copy, and from a primary to those of its standbys. A standby streams by a connection
+/// of its own, so a wrong <c>listen_addresses</c> or a firewall would show only after the failover.
+/// </summary>
+internal sealed class Reachability(NodeId self)
+{
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(15), Timeout = TimeSpan.FromSeconds(5);
+
+    private readonly Stopwatch _sinceProbe = new();
+    private Task<CopyNode[]>? _probe;
+    private CopyNode[] _unreached = [];
+    private NodeSet _probed;
+
+    public LocalCopy AddTo(LocalCopy copy, CopyContext context)
+    {
+        // A single copy may be meant for local clients.
+        var nodes = copy.Server < ServerState.Standby || context.Nodes.Length < 2
+            ? NodeSet.Empty
+            : copy.Streams.Aggregate(NodeSet.Of(self), (all, each) => all + each.Copy.Node);
+        if (nodes != _probed || _sinceProbe.Elapsed > Pause)
+        {
+            (_probed, _unreached) = (nodes, Array.FindAll(_unreached, each => nodes.Contains(each.Id)));
+            _probe = FindUnreachedAsync(
+                Array.FindAll(context.Nodes, each => nodes.Contains(each.Id)),
+                ServerOptions.NumberOf(context.Options.Port) ?? 0);
+            _sinceProbe.Restart();
+        }
+
+        if (_probe is { IsCompletedSuccessfully: true }) _unreached = _probe.Result;
+        if (_unreached.MaxBy(each => each.Id == self) is not { } node) return copy;
+        var fault = $"{(node.Id == self ? "it" : $"its standby on {node.Name}")} cannot be reached at "
+            + $"{string.Join(" or ", node.Addresses)}, port {context.Options.Port}: correct listen_addresses there "
+            + "and restart that copy, or open the firewall";
+        return copy with { IsUnreachable = node.Id == self, Fault = copy.Fault == "" ? fault : copy.Fault };
+    }
+
+    private static async Task<CopyNode[]> FindUnreachedAsync(CopyNode[] nodes, int port)
+    {
+        var answers = await Task.WhenAll(
+            nodes.Select(node => Task.WhenAll(node.Addresses.Select(address => AcceptsAsync(address, port)))));
+        return [.. nodes.Where((_, index) => !answers[index].Contains(true))];
+    }
+
+    private static async Task<bool> AcceptsAsync(string address, int port)
+    {
+        using var limit = new CancellationTokenSource(Timeout);
+        using var client = new TcpClient();
+        await client.ConnectAsync(address, port, limit.Token).AsTask()
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return client.Connected;
+    }
+}

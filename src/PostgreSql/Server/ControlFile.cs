@@ -1,0 +1,43 @@
+using Ocf.Resources;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>The fields of <c>pg_control</c>, by the labels of <c>pg_controldata</c>.</summary>
+internal sealed class ControlFile(Dictionary<string, string> fields)
+{
+    public ulong System => NumberOf("Database system identifier");
+
+    public ulong SegmentSize => NumberOf("Bytes per WAL segment");
+
+    public int PageSize => (int)NumberOf("WAL block size");
+
+    public string State => TextOf("Database cluster state");
+
+    /// <summary>Where the record of the last checkpoint begins. The server removes no WAL from there on.</summary>
+    public WalPosition Checkpoint =>
+        new((int)NumberOf("Latest checkpoint's TimeLineID"), WalText.LsnOf(TextOf("Latest checkpoint location")));
+
+    /// <summary>The data files of a standby may have changes up to here, so it needs its WAL that far.</summary>
+    public ulong ConsistentFrom => WalText.LsnOf(TextOf("Minimum recovery ending location"));
+
+    /// <summary>The server has begun to replay a backup, and has not reached its end.</summary>
+    public bool IsInBackup => WalText.LsnOf(TextOf("Backup start location")) != 0;
+
+    /// <summary>A read beside a write of the server can be torn, which only a warning shows.</summary>
+    public static ControlFile Read(ServerPaths paths)
+    {
+        for (var attempt = 0; attempt < 5; attempt++)
+            if (new ServerPrograms(paths).Run("pg_controldata", paths.Data) is var lines
+                && !lines.Exists(line => line.Contains("CRC checksum")))
+                return new ControlFile(lines.Select(line => line.Split(':', 2)).Where(parts => parts.Length == 2)
+                    .DistinctBy(parts => parts[0]).ToDictionary(parts => parts[0], parts => parts[1].Trim()));
+        throw new IOException($"{paths.InData("global/pg_control")} is damaged: move {paths.Data} away for a new copy");
+    }
+
+    public ulong NumberOf(string label) =>
+        ulong.TryParse(TextOf(label), out var number) ? number : throw Lacks(label);
+
+    private string TextOf(string label) => fields.GetValueOrDefault(label) ?? throw Lacks(label);
+
+    private static IOException Lacks(string label) => new($"pg_controldata shows no '{label}'");
+}

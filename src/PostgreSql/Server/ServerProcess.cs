@@ -1,0 +1,85 @@
+using System.Text.RegularExpressions;
+using Ocf.Real;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>A process of the server as the kernel shows it, which works without a session.</summary>
+internal sealed partial record ServerProcess(int Id)
+{
+    public const string Startup = "startup", Receiver = "walreceiver", Sender = "walsender", Archiver = "archiver";
+
+    private static readonly TimeSpan WakeTimeout = TimeSpan.FromMilliseconds(200);
+
+    /// <summary>The first word of its title. Empty for a session, whose title begins with the name of a role.</summary>
+    public string Kind => Title().Match(Read("cmdline")).Groups is var parts
+        && (parts["kind"].Value == Sender || !parts["client"].Success)
+            ? parts["kind"].Value
+            : "";
+
+    public string[] Arguments => Read("cmdline").TrimEnd('\0').Split('\0');
+
+    /// <summary>It computes, or waits for a disk.</summary>
+    public bool IsBusy => Field("State") is ['R' or 'D', ..];
+
+    /// <summary>It ends as soon as its system call returns.</summary>
+    public bool IsKilled => (WalText.Hex(Field("ShdPnd")) & 1UL << (ProcessEntry.Kill - 1)) != 0;
+
+    /// <summary>Of the startup process, which closes its segment when it finds no further record.</summary>
+    public bool IsOutOfWal => IsAsleep && !HasSegmentOpen() && IsAsleep;
+
+    private bool IsAsleep => Field("State") is ['S', ..];
+
+    private long Sleeps => long.TryParse(Field("voluntary_ctxt_switches"), out var count) ? count : 0;
+
+    /// <summary>The children of a postmaster, by their <see cref="Kind"/>.</summary>
+    public static ILookup<string, ServerProcess> Below(int postmaster) => ProcessEntry.All()
+        .Where(each => each.Parent == postmaster).Select(each => new ServerProcess(each.Id))
+        .ToLookup(each => each.Kind);
+
+    public bool Signal(int signal) => Libc.Signal(Id, signal) == 0;
+
+    /// <summary>
+    /// Wakes it until it has left the wait event that it shows, since it may not have had a processor after an earlier
+    /// signal. It shows the event before it sleeps, so the first sleep proves nothing.
+    /// </summary>
+    public bool HasLooped()
+    {
+        var before = Sleeps;
+        return WakeUntil(before + 1) && WakeUntil(before + 2);
+
+        bool WakeUntil(long sleeps) =>
+            Signal(Postmaster.Reload) && Postmaster.WaitFor(() => Sleeps >= sleeps, WakeTimeout);
+    }
+
+    private bool HasSegmentOpen()
+    {
+        try
+        {
+            return new DirectoryInfo($"/proc/{Id}/fd").EnumerateFileSystemInfos()
+                .Any(each => WalFolder.IsSegment(Path.GetFileName(each.LinkTarget) ?? ""));
+        }
+        catch (Exception gone) when (gone is IOException or UnauthorizedAccessException)
+        {
+            return true;
+        }
+    }
+
+    private string Field(string name) =>
+        Read("status").Split($"\n{name}:") is [_, var rest] ? rest.Split('\n', 2)[0].Trim() : "";
+
+    private string Read(string file)
+    {
+        try
+        {
+            return File.ReadAllText($"/proc/{Id}/{file}");
+        }
+        catch (Exception gone) when (gone is IOException or UnauthorizedAccessException)
+        {
+            return "";
+        }
+    }
+
+    /// <summary>Such as <c>postgres: 15/main: walreceiver streaming 0/3000148</c>.</summary>
+    [GeneratedRegex(@"^postgres: (.*: )?(?<kind>\w+)(?<client>.*(\[local\]|\(\d+\)))?")]
+    private static partial Regex Title();
+}

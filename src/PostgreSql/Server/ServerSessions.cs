@@ -1,0 +1,123 @@
+using System.Diagnostics;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>
+/// The keeper's session, and whether the server admits new ones. A login waits for as long as a catalog is locked,
+/// which on a standby may be until its promotion. So logins are tried in the background.
+/// </summary>
+/// <param name="open">Opens a session with that timeout, as a WAL sender if asked.</param>
+internal sealed class ServerSessions(Postmaster postmaster, Func<TimeSpan, bool, SqlSession> open) : IDisposable
+{
+    private static readonly TimeSpan ProbePause = TimeSpan.FromSeconds(5), RetryPause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan SlowAnswer = TimeSpan.FromSeconds(3), LoginTimeout = TimeSpan.FromSeconds(10);
+
+    private readonly Stopwatch _sinceProbe = new();
+    private SqlSession? _session;
+    private Task<SqlSession>? _probe;
+    private string _lastRefusal = "";
+    private long? _silentSince;
+
+    /// <summary>Why the server admits no session; empty if that is not known to be so.</summary>
+    public string Refusal => _probe is { IsCompleted: false } && _sinceProbe.Elapsed > SlowAnswer
+        ? "a login hangs, as when a catalog is locked"
+        : _lastRefusal;
+
+    public bool IsOpen => _session is not null && Refusal == "";
+
+    /// <summary>Takes the result of the last probe, and begins the next when it is due.</summary>
+    /// <exception cref="ServerEnded">Not even the postmaster answers.</exception>
+    public void Probe()
+    {
+        if (_probe is { IsCompleted: true } probe)
+        {
+            (_probe, _lastRefusal) = (null, probe.Exception?.InnerException?.Message ?? "");
+            if (probe.Exception?.InnerException is ServerEnded ended) throw ended;
+            // The older session has its catalogs cached, and so outlasts more locks.
+            if (probe.IsCompletedSuccessfully && (_session ??= probe.Result) != probe.Result) probe.Result.Dispose();
+        }
+
+        if (_probe is not null || (_sinceProbe.IsRunning && _sinceProbe.Elapsed < (IsOpen ? ProbePause : RetryPause)))
+            return;
+        _sinceProbe.Restart();
+        _probe = Background.Run(PingAndConnect);
+    }
+
+    /// <summary>Clients may use up the ordinary connections. A WAL sender takes SQL too, and has its own.</summary>
+    public SqlSession Connect(TimeSpan timeout)
+    {
+        try
+        {
+            return open(timeout, false);
+        }
+        catch (SqlFault fault) when (fault.IsTooManyConnections)
+        {
+            return open(timeout, true);
+        }
+    }
+
+    public List<string[]> Query(string statements, TimeSpan timeout)
+    {
+        try
+        {
+            _session ??= Connect(timeout);
+            _session.Timeout = timeout;
+            return _session.Query(statements);
+        }
+        catch (IOException) when (_session is { IsReady: false })
+        {
+            Close();
+            throw;
+        }
+    }
+
+    /// <summary>For a standby, whose keeper must stay ready to answer an election.</summary>
+    public List<string[]> QueryBriefly(string statements) => Query(statements, SlowAnswer);
+
+    /// <returns>Null if there is no session, or it gives no prompt answer.</returns>
+    public List<string[]>? TryQuery(string statements)
+    {
+        try
+        {
+            return _session is null ? null : QueryBriefly(statements);
+        }
+        catch (IOException)
+        {
+            Close();
+            return null;
+        }
+    }
+
+    /// <summary>Forgets the server.</summary>
+    public void Dispose()
+    {
+        Close();
+        _ = _probe?.ContinueWith(
+            late => late.Result.Dispose(), CancellationToken.None, TaskContinuationOptions.OnlyOnRanToCompletion,
+            TaskScheduler.Default);
+        (_probe, _lastRefusal, _silentSince) = (null, "", null);
+        _sinceProbe.Reset();
+    }
+
+    private void Close()
+    {
+        _session?.Dispose();
+        _session = null;
+    }
+
+    private SqlSession PingAndConnect()
+    {
+        var since = _silentSince ??= Stopwatch.GetTimestamp();
+        try
+        {
+            SqlSession.Ping(postmaster.Socket, LoginTimeout);
+        }
+        catch (IOException fault) when (Stopwatch.GetElapsedTime(since) >= ManagedServer.Timeout)
+        {
+            throw new ServerEnded(fault.Message);
+        }
+
+        _silentSince = null;
+        return Connect(LoginTimeout);
+    }
+}

@@ -1,0 +1,64 @@
+using Ocf.Resources;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>What harms clients now or at the next failover, although the server runs and replicates.</summary>
+internal sealed class ServerWarnings(Func<string, List<string[]>> query, CopyContext context, bool isPrimary)
+{
+    private const string Safe = "('on', 'true', 'yes', '1', 'remote_apply')";
+
+    /// <summary>The first one; empty if there is none.</summary>
+    public string Find() => WeakCommits() ?? WrongRule() ?? UnfitSetting() ?? FullConnections() ?? "";
+
+    /// <summary>The settings of databases and roles are the same on all copies, so one reports them.</summary>
+    private string? WeakCommits()
+    {
+        if (context.Settings.Mode == ReplicationMode.Async) return null;
+        var found = query($"""
+            select lower(setting), '' from (
+                select setting from pg_file_settings where lower(name) = 'synchronous_commit'
+                order by seqno desc limit 1) last
+            where lower(setting) not in {Safe}
+            """);
+        if (found is [] && isPrimary)
+            found = query($"""
+                select lower(option_value), concat(' for the role ' || rolname, ' in the database ' || datname)
+                from pg_db_role_setting cross join pg_options_to_table(setconfig)
+                    left join pg_authid role on role.oid = setrole left join pg_database db on db.oid = setdatabase
+                where lower(option_name) = 'synchronous_commit' and lower(option_value) not in {Safe}
+                    and rolname is distinct from '{ReplicationLogin.Role}'
+                order by 2 limit 1
+                """);
+        return found is [[var value, var place]]
+            ? $"synchronous_commit is {value}{place}, so a failover can lose commits: set it to on, or use "
+                + "'replication: async'"
+            : null;
+    }
+
+    private string? WrongRule() =>
+        query("select line_number, error from pg_hba_file_rules where type is null and error is not null limit 1")
+            is [[var line, var error]]
+            ? $"pg_hba.conf does not load, so the next start would fail: fix line {line}, {error}"
+            : null;
+
+    /// <summary>A new copy takes two WAL senders.</summary>
+    private string? UnfitSetting()
+    {
+        var needed = 2 * (context.Nodes.Length - 1);
+        var row = query("select current_setting('max_wal_senders'), current_setting('wal_sender_timeout')")[0];
+        return ServerOptions.NumberOf(row[0]) < needed
+            ? $"max_wal_senders is {row[0]}, too few for the other copies: raise it to {needed}, and restart"
+            : row[1] == "0" && context.Settings.Mode == ReplicationMode.Sync && needed > 0
+                ? "wal_sender_timeout is 0, so a standby that hangs can hold up all commits: give it a limit"
+                : null;
+    }
+
+    private string? FullConnections() => query("""
+        select count(*) >= current_setting('max_connections')::int
+            - current_setting('superuser_reserved_connections')::int
+            - coalesce(current_setting('reserved_connections', true)::int, 0)
+        from pg_stat_get_activity(null) where backend_type = 'client backend'
+        """) is [["t"]]
+        ? "all connections are in use, so it refuses clients: end sessions, or raise max_connections"
+        : null;
+}

@@ -1,0 +1,136 @@
+using System.Numerics;
+using System.Runtime.InteropServices;
+using Microsoft.Win32.SafeHandles;
+using Ocf.Resources;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>
+/// Walks the records in <c>pg_wal</c> as the recovery does, and reads only their frames. <c>pg_waldump</c> follows no
+/// switch of timelines, and ends with the same error at the end of the WAL as at a file that it cannot read.
+/// </summary>
+/// <param name="target">The history of the timeline to head for.</param>
+internal sealed class WalReader(string folder, ControlFile control, TimelineHistory target) : IDisposable
+{
+    // The header of a page: its flags, its own position, and the rest of a record that it continues.
+    private const int FlagsAt = 2, AddressAt = 8, RestAt = 16, PageHeader = 24, FirstPageHeader = 40;
+    private const int Continues = 1, Overwrites = 8;
+
+    // The header of a record: its length, the position of the one before, its kind, and its CRC-32C.
+    private const int PreviousAt = 8, KindAt = 16, ManagerAt = 17, ChecksumAt = 20, RecordHeader = 24;
+    private const int SwitchKind = 0x40, Alignment = 8;
+
+    private readonly byte[] _page = new byte[control.PageSize], _header = new byte[RecordHeader];
+    private readonly ulong _segmentSize = control.SegmentSize;
+    private (ulong Segment, int Timeline, SafeFileHandle Handle)? _file;
+    private ulong _pageAt, _reach;
+
+    private ulong PageSize => (ulong)_page.Length;
+
+    /// <param name="start">The last checkpoint, or the end of a record.</param>
+    public WalEnd ReadFrom(WalPosition start)
+    {
+        var (end, last, checkpoint) = (start, (ulong?)null, control.Checkpoint);
+        while (ReadRecord(end.Lsn) is { } record
+            && (last is null ? start == checkpoint || EndsAt(record.Previous, start.Lsn) : record.Previous == last))
+            (end, last) = (new WalPosition(TimelineAt(record.Start), record.End), record.Start);
+        return new WalEnd(end, Math.Max(_reach, end.Lsn) - end.Lsn, target.End.Timeline);
+    }
+
+    /// <summary>A process that was killed may not have flushed what was read, and the position is a promise.</summary>
+    public void Dispose()
+    {
+        using var handle = _file?.Handle;
+        _file = null;
+        if (handle is not null) RandomAccess.FlushToDisk(handle);
+    }
+
+    /// <summary>
+    /// A WAL receiver writes parts of pages into recycled segments, so an old record with a right checksum may follow
+    /// the last new one. Such a record points back by more than a segment.
+    /// </summary>
+    private bool EndsAt(ulong record, ulong end) =>
+        record < end && (end - record <= _segmentSize - FirstPageHeader || ReadRecord(record)?.End == end);
+
+    private (ulong Start, ulong Previous, ulong End)? ReadRecord(ulong at)
+    {
+        _reach = at;
+        if (!TryLoadPage(at) || _file?.Timeline < TimelineAt(at)) return null;
+        if (at == _pageAt && HasFlag(Continues)) return null;
+        var start = at = Math.Max(at, FirstByte);
+        var (length, checksum) = (BitConverter.ToUInt32(_page, (int)(at - _pageAt)), uint.MaxValue);
+        if (length < RecordHeader) return null;
+        for (var done = 0L; done < length;)
+        {
+            if (at == _pageAt + PageSize)
+            {
+                _reach = at;
+                if (!TryLoadPage(at)) return null;
+                // After a crash the server has given up the record that it had not finished.
+                if (HasFlag(Overwrites)) return ReadRecord(at);
+                if (!HasFlag(Continues) || BitConverter.ToUInt32(_page, RestAt) != length - done) return null;
+                at = FirstByte;
+            }
+
+            var part = _page.AsSpan((int)(at - _pageAt));
+            part = part[..(int)Math.Min(part.Length, (done < RecordHeader ? RecordHeader : length) - done)];
+            if (done < RecordHeader) part.CopyTo(_header.AsSpan((int)done));
+            else checksum = Checksum(checksum, part);
+            (done, at) = (done + part.Length, at + (ulong)part.Length);
+        }
+
+        if (~Checksum(checksum, _header.AsSpan(0, ChecksumAt)) != BitConverter.ToUInt32(_header, ChecksumAt))
+            return null;
+        var unit = _header[ManagerAt] == 0 && (_header[KindAt] & 0xf0) == SwitchKind ? _segmentSize : Alignment;
+        return (start, BitConverter.ToUInt64(_header, PreviousAt), (at + unit - 1) / unit * unit);
+    }
+
+    private ulong FirstByte => _pageAt + (ulong)(_pageAt % _segmentSize == 0 ? FirstPageHeader : PageHeader);
+
+    private bool HasFlag(int flag) => (BitConverter.ToUInt16(_page, FlagsAt) & flag) != 0;
+
+    private int TimelineAt(ulong lsn)
+    {
+        var index = target.Ends.Count - 1;
+        while (index > 0 && lsn < target.Ends[index - 1].Lsn) index--;
+        return target.Ends[index].Timeline;
+    }
+
+    /// <summary>A page of a recycled segment still has its former position.</summary>
+    private bool TryLoadPage(ulong lsn)
+    {
+        var at = lsn - lsn % PageSize;
+        if (at == _pageAt) return at != 0;
+        var isValid = Open(at / _segmentSize) is { } file
+            && RandomAccess.Read(file, _page, (long)(at % _segmentSize)) == _page.Length
+            && BitConverter.ToUInt64(_page, AddressAt) == at;
+        _pageAt = isValid ? at : 0;
+        return isValid;
+    }
+
+    /// <summary>The first segment of a timeline repeats the end of its parent, and the server prefers it.</summary>
+    private SafeFileHandle? Open(ulong segment)
+    {
+        if (_file?.Segment == segment) return _file.Value.Handle;
+        Dispose();
+        var at = segment * _segmentSize;
+        var (oldest, newest) = (TimelineAt(at), TimelineAt(at + _segmentSize - 1));
+        foreach (var (timeline, _) in target.Ends.Reverse())
+        {
+            var path = Path.Combine(folder, $"{timeline:X8}{WalFolder.SegmentOf(at, _segmentSize)}");
+            if (timeline < oldest || timeline > newest || !File.Exists(path)) continue;
+            _file = (segment, timeline, File.OpenHandle(path, share: FileShare.ReadWrite));
+            break;
+        }
+
+        return _file?.Handle;
+    }
+
+    private static uint Checksum(uint sum, ReadOnlySpan<byte> bytes)
+    {
+        var words = MemoryMarshal.Cast<byte, ulong>(bytes);
+        foreach (var word in words) sum = BitOperations.Crc32C(sum, word);
+        foreach (var rest in bytes[(words.Length * sizeof(ulong))..]) sum = BitOperations.Crc32C(sum, rest);
+        return sum;
+    }
+}
