@@ -12,7 +12,7 @@ namespace Ocf.PostgreSql;
 /// </summary>
 internal sealed class Keeper : IDisposable
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250), OpenTime = TimeSpan.FromSeconds(1);
 
     private readonly AutoResetEvent _news = new(false);
     private readonly Stopwatch _sinceReport = Stopwatch.StartNew(), _sinceStep = Stopwatch.StartNew();
@@ -116,7 +116,8 @@ internal sealed class Keeper : IDisposable
         var (isPublished, step) = (Publish(input), CopyRules.Decide(input));
         // After the report, because the log may be on the disk that hangs.
         if (isPublished || state is null) Log(local.Fault);
-        var isStarting = local.Server == ServerState.Starting;
+        // A server that has nothing to replay opens within moments, or not before it streams or is promoted.
+        var isStarting = local.Server == ServerState.Starting && (local.IsReplaying || _sinceStep.Elapsed < OpenTime);
         if (!_isSettled && isPublished && !isStarting && step is not CopyStep.Start)
         {
             _isSettled = true;
