@@ -18,7 +18,8 @@ public sealed class OneProtocolTests
     [Fact]
     public void The_command_line_speaks_no_json_lines_and_opens_no_socket_of_its_own()
     {
-        var uses = SourceTree.Product.Where(source => source.Path.StartsWith("src/Cli/"))
+        var uses = SourceTree.Product
+            .Where(source => source.Path.StartsWith("src/Cli/") || source.Path.StartsWith("src/PostgreSql/"))
             .Where(source => !OtherSockets.Contains(Path.GetFileName(source.Path)))
             .SelectMany(source => source.Syntax.DescendantNodes().OfType<IdentifierNameSyntax>()
                 .Where(name => OtherWays.Contains(name.Identifier.Text)).Select(name => (source.Path, Name: name)))
