@@ -5,7 +5,7 @@ namespace Ocf.PostgreSql;
 /// <summary>
 /// The folders of a copy that may be on disks of their own. PostgreSQL does not notice that one is not mounted: a
 /// standby makes the folder anew, and replays into empty files. The mount point may also have stale files of its own.
-/// So the agent remembers each folder by its birth.
+/// So the agent remembers each folder by its birth and its inode.
 /// </summary>
 internal sealed class DataParts(ServerPaths paths)
 {
@@ -36,7 +36,7 @@ internal sealed class DataParts(ServerPaths paths)
         {
             if (folder is null) return Missing(place);
             var name = $"{Path.GetFileName(place)} ";
-            lines.Add($"{name}{Libc.BirthOf(folder)}");
+            lines.Add($"{name}{Libc.BirthOf(folder)} {Libc.IdentityOf(folder)?.Inode}");
             if (Array.Exists(known, each => each.StartsWith(name, StringComparison.Ordinal) && each != lines[^1]))
                 return $"{TargetOf(place)} is not the folder that this copy has used: mount its disk, or delete "
                     + $"{ListFile} if you have moved it there whole";

@@ -157,11 +157,27 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         if (_data.ObserveLoss(_primary is not null) is { } incomplete) return (incomplete, new CopyDetails());
         if (server.IsReady()) server.Sessions.Probe();
         if (server.Sessions.Refusal != "") server.KeepRules();
-        var isApplied = server.TryApply();
-        var copy = _stored with { Fault = ServerFault };
+        var isApplied = TryApply(out var fault);
+        var copy = _stored with { Fault = fault };
         if (_primary is not null) return (_primary.Observe(copy, isApplied), _primary.Details);
         _standby ??= new StandbyRole(paths, server, stored: null);
         return (_standby.Observe(copy), _standby.Details);
+    }
+
+    /// <summary>A standby whose disk is too full for its settings must still answer an election.</summary>
+    private bool TryApply(out string fault)
+    {
+        try
+        {
+            var isApplied = server.TryApply();
+            fault = ServerFault;
+            return isApplied;
+        }
+        catch (IOException failure) when (_primary is null)
+        {
+            fault = failure.Message;
+            return false;
+        }
     }
 
     private void EndJob()

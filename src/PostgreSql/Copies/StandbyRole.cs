@@ -101,9 +101,8 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     /// </summary>
     private WalEnd? TryFreeze()
     {
-        const int terminate = 15;
         var processes = server.Processes;
-        foreach (var receiver in processes[ServerProcess.Receiver]) receiver.Signal(terminate);
+        foreach (var receiver in processes[ServerProcess.Receiver]) receiver.Signal(Postmaster.Terminate);
         _isReceiving = false;
         return processes.Contains(ServerProcess.Receiver) || !processes.Contains(ServerProcess.Startup)
             ? null

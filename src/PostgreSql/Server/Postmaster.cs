@@ -9,7 +9,7 @@ namespace Ocf.PostgreSql;
 /// <summary>The processes of the server on this machine.</summary>
 internal sealed class Postmaster(ServerPaths paths)
 {
-    public const int Reload = 1;
+    public const int Reload = 1, Terminate = 15;
 
     private const int FastStop = 2, ImmediateStop = 3;
     private const long MaxLog = 64 << 20;
@@ -19,6 +19,7 @@ internal sealed class Postmaster(ServerPaths paths)
     /// <summary>How long a server that has shut down may go on archiving.</summary>
     public static readonly TimeSpan ArchiverTimeout = TimeSpan.FromSeconds(5);
 
+    private static readonly TimeSpan ConsumerTimeout = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan UsualStop = TimeSpan.FromMilliseconds(500);
 
     private string PidFile => paths.InData("postmaster.pid");
@@ -86,7 +87,13 @@ internal sealed class Postmaster(ServerPaths paths)
         Signal(FastStop);
         Signal(Libc.Continue);
         var waited = Stopwatch.StartNew();
-        return WaitFor(() => !IsOfServer(id) || (waited.Elapsed > UsualStop && HasOnlyArchiverLeft(id)), timeout);
+        return WaitFor(HasShutDown, timeout);
+
+        bool HasShutDown()
+        {
+            if (waited.Elapsed > ConsumerTimeout) EndConsumers(id);
+            return !IsOfServer(id) || (waited.Elapsed > UsualStop && HasOnlyArchiverLeft(id));
+        }
     }
 
     /// <summary>Also ends the sessions of a postmaster that was killed, which may still commit.</summary>
@@ -135,6 +142,17 @@ internal sealed class Postmaster(ServerPaths paths)
 
     private IEnumerable<ServerProcess> Processes() =>
         ProcessEntry.All().Where(each => IsOfServer(each.Id)).Select(each => new ServerProcess(each.Id));
+
+    /// <summary>
+    /// A clean stop waits until each consumer of WAL has confirmed all of it, which a logical one may never do. Clients
+    /// have no primary meanwhile.
+    /// </summary>
+    private static void EndConsumers(int id)
+    {
+        foreach (var sender in ServerProcess.Below(id)[ServerProcess.Sender])
+            if (!sender.Arguments[0].Contains($"{ServerProcess.Sender} {ReplicationLogin.Role} "))
+                sender.Signal(Terminate);
+    }
 
     private bool HasOnlyArchiverLeft(int id)
     {
