@@ -26,7 +26,7 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
             throw Refusal($"{paths.Config} is missing: create it, or correct 'config'");
         if (RebuildMark.Read(paths) is not null) return;
         if (paths.HasData) CheckData();
-        else if (ServerFiles.EntriesOf(paths.Data) is [var entry, ..])
+        else if (ServerFiles.EntriesOf(paths.Data).FirstOrDefault(each => !IsOfEmptyFolder(each)) is { } entry)
             throw Refusal(
                 $"{paths.Data} has {Path.GetFileName(entry)}, but no database: set 'pgdata' to an empty folder");
         else if (KeeperProcess.KeepersOf(context.Resource).Values.FirstOrDefault(it => it != paths.Data) is { } used)
@@ -77,6 +77,10 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
             throw Refusal("the database has unlogged tables with rows, which each start by the cluster empties: "
                 + "use ALTER TABLE SET LOGGED, or TRUNCATE them");
     }
+
+    /// <summary>The data directory may be a mount point, and the place of the WAL may be prepared.</summary>
+    private static bool IsOfEmptyFolder(string entry) =>
+        Path.GetFileName(entry) is RepairAccess.LostAndFound or "pg_wal" or Disks.KeptName;
 
     private static AgentException Refusal(string message) => new(AgentError.InvalidHere, message);
 

@@ -23,6 +23,9 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
     /// <summary>See <see cref="ReplicationSlots.AdvanceOnPrimary"/>.</summary>
     public string KeptFrom { get; private set; } = "";
 
+    /// <summary>The primary's <see cref="ArchivedRange"/>.</summary>
+    public string Archived { get; private set; } = "";
+
     /// <summary>Only administrators read these keys. Unlike attributes they reach no status, alert or report.</summary>
     private string Own => $"{ClusterEntry.Prefix}postgresql/{resource}/";
 
@@ -70,6 +73,11 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
         if (last.Sent?.Exception?.InnerException is RequestRefusedException refused)
             ServerLog.Write($"the cluster refuses the agent's writes: {refused.Message}");
         return true;
+    }
+
+    public void NoteArchived(string range)
+    {
+        if (range != Archived) TryWrite(Own + "archived", range);
     }
 
     public void KeepFrom(string position)
@@ -123,6 +131,7 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
             else if (update.IsWhole || update.Removed.Contains(key))
                 await cluster.State.TrySetAsync(key, ReplicationLogin.NewPassword(), 0);
             KeptFrom = update.Entries.FirstOrDefault(each => each.Key == Own + "kept-from")?.Value ?? KeptFrom;
+            Archived = update.Entries.FirstOrDefault(each => each.Key == Own + "archived")?.Value ?? Archived;
             wake();
         }
     }

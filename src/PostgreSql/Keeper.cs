@@ -68,6 +68,7 @@ internal sealed class Keeper : IDisposable
     public void Dispose()
     {
         _copy.Dispose();
+        _upkeep.Dispose();
         _server.Dispose();
     }
 

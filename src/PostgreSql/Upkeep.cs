@@ -8,11 +8,12 @@ namespace Ocf.PostgreSql;
 /// The keeper's chores and checks on a server that runs. No safety rests on them, so what goes wrong only shows in the
 /// status.
 /// </summary>
-internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLink cluster, NodeId self)
+internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLink cluster, NodeId self) : IDisposable
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
 
     private readonly Stopwatch _sinceRun = Stopwatch.StartNew();
+    private readonly WalArchive _archive = new(paths);
     private ServerState _last;
 
     public string Fault { get; private set; } = "";
@@ -23,6 +24,7 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
         var hasOpened = _last < ServerState.Standby && local.Server >= ServerState.Standby;
         _last = local.Server;
         if (local.Server == ServerState.Down) Fault = "";
+        if (local.Server == ServerState.Down) Dispose();
         if (local.Server == ServerState.Down || (!hasOpened && _sinceRun.Elapsed < Pause)) return;
         Try(() =>
         {
@@ -39,6 +41,9 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
         new ReplicationSlots(server.Query, self).KeepFor(context.NodesWhere(_ => true));
         login?.KeepRole(server.Query);
     });
+
+    /// <summary>Ends the archiving.</summary>
+    public void Dispose() => _archive.Dispose();
 
     private void Try(Action chores)
     {
@@ -59,14 +64,19 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
         var slots = new ReplicationSlots(query, self);
         slots.KeepFor(context.NodesWhere(_ => true));
         if (local.IsStreaming) slots.AdvanceOnStandby(WalText.LsnOf(cluster.KeptFrom));
+        var members = context.NodesWhere(name => cluster.Membership.Members.Any(each => each.Name == name));
+        var access = new RepairAccess(paths, [.. cluster.State?.ReportsOf(members).Select(each => each.Copy) ?? []]);
+        if (isPrimary) login?.KeepRole(query, access.NeedsSuperuser(query));
+        access.KeepLostAndFound(isPrimary);
+        _archive.Advance(query, local, cluster.Archived);
         if (isPrimary)
         {
-            cluster.KeepFrom(slots.AdvanceOnPrimary());
-            login?.KeepRole(query);
+            cluster.NoteArchived($"{_archive.Range}");
+            cluster.KeepFrom(slots.AdvanceOnPrimary(_archive.KeptFrom));
         }
 
         ServerLimits.NoteForBackups(paths, query);
         server.OwnSettings.Refresh(query);
-        return new ServerWarnings(query, context, isPrimary).Find();
+        return _archive.Fault ?? new ServerWarnings(query, context, isPrimary).Find();
     }
 }

@@ -6,18 +6,19 @@ namespace Ocf.PostgreSql;
 /// <summary>Saves what a rewind or a copy would destroy. Each method can be repeated after a power loss.</summary>
 internal sealed class FormerData(ServerPaths paths, ServerPrograms programs)
 {
-    private static readonly string[] ServersOwn =
-    [
-        "base", "global", "PG_VERSION", "postmaster.pid", "postmaster.opts", "current_logfiles", "backup_label",
-        "backup_label.old", "backup_manifest", "tablespace_map", "tablespace_map.old", "standby.signal",
-        "recovery.signal", DataFolder.IdName,
-    ];
+    private const string Outdated = "outdated", SetAside = "set-aside";
+
+    private static readonly string[] Configuration =
+        ["postgresql.conf", "postgresql.auto.conf", "pg_hba.conf", "pg_ident.conf"];
 
     public string WalLink =>
         new DirectoryInfo(paths.Wal).LinkTarget is { } target ? Path.Combine(paths.Data, target) : "";
 
-    private string Outdated => paths.InHome("outdated");
+    /// <summary>The folders that are this copy's, by its links or by the mark.</summary>
+    public string[] Tablespaces =>
+        [.. OwnedFiles.TablespacesOf(paths.Data).Values.Union(RebuildMark.Read(paths)?.Tablespaces ?? [])];
 
+    /// <summary>Where release 0.3.0 has saved the operator's files during a repair.</summary>
     private string OwnFiles => paths.InHome("own-files");
 
     private static string Now => $"{DateTime.UtcNow:yyyyMMdd'T'HHmmss.fff}Z";
@@ -25,74 +26,113 @@ internal sealed class FormerData(ServerPaths paths, ServerPrograms programs)
     /// <summary>The name depends only on the WAL, so attempts that fail do not fill the disk.</summary>
     public void SetWalAside(string[] files, int timeline, ulong fork)
     {
-        var folder = paths.InHome($"set-aside/wal-{timeline}-{CopyWords.Lsn(fork).Replace('/', '-')}");
+        var inHome = paths.InHome($"{SetAside}/wal-{timeline}-{CopyWords.Lsn(fork).Replace('/', '-')}");
+        string[] places = [Disks.Near(paths.Wal, paths, inHome), inHome];
+        var folder = Array.Find(places, each => ShortageIn(each) is null) ?? throw new IOException(ShortageIn(inHome));
         CopyInto(folder, files);
         ServerLog.Write($"the WAL that only this copy has is in {folder}");
+
+        string? ShortageIn(string place) =>
+            Disks.FindShortage((place, files.Sum(Libc.AllocatedBytesOf) - OwnedFiles.Wal(place).Bytes));
     }
 
-    /// <summary>Both programs bring the source's configuration, certificates and logs along.</summary>
-    public void SaveOwnFiles()
+    /// <summary>What <c>initdb</c> wrote for an unused database gives way to the primary's configuration.</summary>
+    public void SetConfigurationAside() => new OwnedFiles(paths.Data, name => Configuration.Contains(name))
+        .MoveTo(Disks.Near(paths.Data, paths, paths.InHome($"{SetAside}/configuration-{Now}")));
+
+    /// <summary>Undoes what release 0.3.0 has taken from the data directory in a repair that it did not end.</summary>
+    public void RestoreOwnFiles()
     {
-        ServerFiles.Remove(OwnFiles);
-        CopyInto(OwnFiles, ServerFiles.EntriesOf(paths.Data).Where(each => Path.GetFileName(each) is var name
-            && !ServersOwn.Contains(name) && !(name is ['p', 'g', '_', ..] && Directory.Exists(each))));
+        if (RebuildMark.Read(paths) is { } mark)
+        {
+            CopyInto(paths.Data, ServerFiles.EntriesOf(OwnFiles));
+            if (mark.WalLink != "" && !Path.Exists(paths.Wal)) File.CreateSymbolicLink(paths.Wal, mark.WalLink);
+        }
+
+        if (!Directory.Exists(OwnFiles)) return;
+        DurableFile.CreateDirectory(paths.InHome(SetAside));
+        Disks.Rename(OwnFiles, paths.InHome($"{SetAside}/files-{Now}"));
+        Disks.Sync(paths.Home);
     }
 
-    public void RestoreOwnFiles() => CopyInto(paths.Data, ServerFiles.EntriesOf(OwnFiles));
-
-    /// <summary>Empties the data directory, and the folders that its links lead to.</summary>
+    /// <summary>Takes all that PostgreSQL owns out of the data directory, the WAL folder and the tablespaces.</summary>
     /// <param name="isOnlyBehind">
     /// Whole data may go once the new copy is consistent. Any other is never deleted.
     /// </param>
     public RebuildMark Clear(bool isOnlyBehind)
     {
-        var (mark, aside) = (RebuildMark.Read(paths), paths.InHome($"set-aside/data-{Now}"));
-        mark = mark switch
+        var (mark, aside) = (RebuildMark.Read(paths), paths.InHome($"{SetAside}/data-{Now}"));
+        aside = mark switch
         {
-            null => new(RebuildStage.Clearing, isOnlyBehind ? Path.Combine(Outdated, Now) : aside, WalLink, []),
-            { Stage: RebuildStage.Clearing } => mark,
-            // A copy gets its control file last, so data that has one may be an operator's.
-            { Stage: not RebuildStage.Repairing } when File.Exists(paths.InData("global/pg_control")) =>
-                mark with { Stage = RebuildStage.Clearing, Aside = aside },
-            _ => mark with { Stage = RebuildStage.Clearing, Aside = "" },
+            null => isOnlyBehind ? paths.InHome($"{Outdated}/{Now}") : aside,
+            { Stage: RebuildStage.Clearing } => mark.Aside,
+            // New data has no control file here before it is complete, so data that has one may be an operator's.
+            { Stage: not RebuildStage.Repairing } when File.Exists(paths.InData("global/pg_control")) => aside,
+            _ => "",
         };
+        mark = new RebuildMark(RebuildStage.Clearing, aside, WalLink, Tablespaces);
         mark.Write(paths);
-        var own = $"PG_{ServerPaths.VersionIn(paths.Home)}_*";
-        foreach (var space in ServerFiles.EntriesOf(paths.InData("pg_tblspc")).Concat(mark.Tablespaces))
-            if (Directory.Exists(space))
-                Move(Directory.GetDirectories(space, own), $"tablespace-{Path.GetFileName(space)}");
-        Move(ServerFiles.EntriesOf(mark.WalLink), "wal");
         // Without this file the rest is no database, also to the mark.
-        Move(paths.HasData ? [paths.InData("PG_VERSION")] : [], "data");
-        Move(ServerFiles.EntriesOf(paths.Data), "data");
-        if (Directory.Exists(mark.Aside)) ServerLog.Write($"the former data is in {mark.Aside}");
-        return mark with { Aside = "", Tablespaces = [] };
+        Move(OwnedFiles.Data(paths.Data).Only("PG_VERSION"), "data");
+        var links = OwnedFiles.TablespacesOf(paths.Data);
+        foreach (var (index, folder) in mark.Tablespaces.Index())
+            Move(
+                OwnedFiles.Tablespace(folder, paths),
+                $"tablespace-{links.FirstOrDefault(each => each.Value == folder).Key ?? $"{index}"}");
+        Move(OwnedFiles.Wal(paths.Wal), WalLink == "" ? "data/pg_wal" : "wal");
+        Move(OwnedFiles.Data(paths.Data), "data");
+        return mark with { Aside = "" };
 
-        void Move(string[] entries, string part)
+        void Move(OwnedFiles part, string name)
         {
-            if (entries is []) return;
-            if (mark.Aside == "") Array.ForEach(entries, ServerFiles.Remove);
-            else MoveInto(Path.Combine(mark.Aside, part), entries);
-            DurableFile.SyncEntry(entries[0]);
+            StagedData.Discard(part.Folder);
+            if (aside == "" || !part.HasFiles)
+            {
+                part.Delete();
+                return;
+            }
+
+            var place = Disks.Near(part.Folder, paths, aside);
+            if (!Directory.Exists(place)) ServerLog.Write($"the former data of {part.Folder} goes to {place}");
+            part.MoveTo(Path.Combine(place, name));
         }
     }
 
-    /// <summary>The new data is consistent.</summary>
+    /// <summary>The new data is consistent. The mark goes first, as a power loss must leave one whole copy.</summary>
     public void Release()
     {
+        string[] folders = [.. Tablespaces, paths.Wal, paths.Data];
         RebuildMark.Remove(paths);
-        ServerFiles.Remove(OwnFiles);
-        ServerFiles.Remove(Outdated);
+        foreach (var folder in folders)
+        {
+            DeleteOutdated(Disks.KeptIn(folder, Outdated));
+            Disks.RemoveIfEmpty(Path.Combine(folder, Disks.KeptName));
+        }
+
+        DeleteOutdated(paths.InHome(Outdated));
     }
 
-    /// <summary>Between file systems the original goes only when its copy is durable.</summary>
-    private void MoveInto(string folder, string[] entries)
+    /// <summary>Release 0.3.0 has moved the operator's files there too, and those stay.</summary>
+    private void DeleteOutdated(string outdated)
     {
-        DurableFile.CreateDirectory(folder);
-        var left = Array.FindAll(entries, each => Libc.Rename(each, Path.Combine(folder, Path.GetFileName(each))) != 0);
-        CopyInto(folder, left);
-        DurableFile.SyncEntry(Path.Combine(folder, "any"));
-        Array.ForEach(left, ServerFiles.Remove);
+        foreach (var copy in ServerFiles.EntriesOf(outdated))
+        {
+            OwnedFiles[] parts =
+            [
+                OwnedFiles.Wal($"{copy}/wal"), OwnedFiles.Wal($"{copy}/data/pg_wal"), OwnedFiles.Data($"{copy}/data"),
+                .. ServerFiles.EntriesOf(copy).Select(each => OwnedFiles.Tablespace(each, paths)),
+            ];
+            // A link that was moved there still leads to the folder that now has the new WAL.
+            foreach (var part in parts.Where(each => Disks.IsFolder(each.Folder)))
+            {
+                part.Delete();
+                Disks.RemoveIfEmpty(part.Folder);
+            }
+
+            Disks.RemoveIfEmpty(copy);
+        }
+
+        Disks.RemoveIfEmpty(outdated);
     }
 
     private void CopyInto(string folder, IEnumerable<string> entries)

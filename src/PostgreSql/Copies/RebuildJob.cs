@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Text.RegularExpressions;
 using Ocf.Kernel;
 using Ocf.Real;
@@ -11,10 +12,16 @@ namespace Ocf.PostgreSql;
 internal sealed partial class RebuildJob(
     ServerPaths paths, ManagedServer server, NodeId self, CancellationToken cancellation)
 {
-    private static readonly TimeSpan CheckpointTimeout = TimeSpan.FromMinutes(10);
+    /// <summary>A program shows no progress during a checkpoint, while it reads WAL, or in its last sync.</summary>
+    private static readonly TimeSpan SilenceTimeout = TimeSpan.FromMinutes(15);
+
+    private static readonly TimeSpan ConnectionTimeout = TimeSpan.FromSeconds(20), Pause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ReplayTimeout = TimeSpan.FromMinutes(1);
 
     private readonly ServerPrograms _programs = new(paths, cancellation);
     private readonly DataFolder _data = new(paths);
+    private readonly ArchiveQueue _unarchived = new(paths);
+    private bool _hasProgress;
 
     public int Percent { get; private set; }
 
@@ -26,120 +33,252 @@ internal sealed partial class RebuildJob(
     /// <summary>A database that the package has made is kept, because its configuration names its locale.</summary>
     public void Create()
     {
+        Former.RestoreOwnFiles();
         if (RebuildMark.Read(paths) is not null || !_data.IsPristine)
         {
-            var mark = ServerFiles.EntriesOf(paths.Data) is [] ? Repairing : Former.Clear(isOnlyBehind: false);
-            (mark with { Stage = RebuildStage.Creating }).Write(paths);
+            var staged = new StagedData(paths, []);
+            staged.Check();
+            // A mark of any other stage would pass for a part of a database, and prevent the next attempt.
+            var isEmpty = !OwnedFiles.Data(paths.Data).HasFiles && !OwnedFiles.Wal(paths.Wal).HasFiles;
+            if (!isEmpty) Former.Clear(isOnlyBehind: false);
+            var mark = Mark(RebuildStage.Creating, []);
             _programs.Run(
-                "initdb", "--data-checksums", "--auth-local=peer", "--auth-host=scram-sha-256", "-D", paths.Data);
+                "initdb", "--data-checksums", "--auth-local=peer", "--auth-host=scram-sha-256", "-D", staged.Data,
+                $"--waldir={staged.Wal}");
+            InstallNew(staged, mark);
         }
 
         _data.RenewId();
         RebuildMark.Remove(paths);
     }
 
-    public void Rewind(UpstreamServer source, WalPosition end, ulong fork)
+    public void Rewind(UpstreamServer upstream, WalPosition end, ulong fork)
     {
+        var source = new RepairSource(paths, upstream, cancellation);
+        source.CheckIsPrimary();
         // Before version 16 pg_rewind takes the source's timeline from its last checkpoint.
-        source.CheckIsPrimary(_programs);
-        source.Query(_programs, "checkpoint");
+        source.Checkpoint();
+        Former.RestoreOwnFiles();
+        var spaces = OwnedFiles.TablespacesOf(paths.Data).UnionBy(source.Tablespaces, each => each.Key).ToDictionary();
+        var staged = CheckFolders(spaces);
+        if (FindRewindObstacle(source, spaces) is { } obstacle) throw GiveUp(source, obstacle);
         if (new WalFolder(paths.Wal).FilesBetween(fork, end.Lsn, _data.SegmentSize) is not { } diverged)
             throw GiveUp(source, "the diverged WAL is not complete");
         Former.SetWalAside(diverged, end.Timeline, fork);
-        // Only a stop that finds no new checkpoint notes the very end of the WAL, by which pg_rewind judges.
-        if (server.IsStarted && server.Sessions.IsOpen)
-            using (var session = server.Sessions.Connect(CheckpointTimeout))
-                session.Query("checkpoint");
-        server.Stop(CheckpointTimeout);
-        Former.SaveOwnFiles();
-        Repairing.Write(paths);
-        if (RunRewind(source) is { } why)
+        if (!TryStopPast(fork)) throw GiveUp(source, $"the server does not stop cleanly; see {paths.Log}");
+        _unarchived.TakeReady();
+        if (!_unarchived.IsEmpty) _unarchived.Unshare(source.WalNames());
+        for (var waiting = Stopwatch.StartNew(); ; cancellation.WaitHandle.WaitOne(Pause))
         {
-            RebuildMark.Remove(paths);
-            throw GiveUp(source, why);
+            if ((source.FindRefusal() ?? RunRewind(upstream, staged, spaces)) is not { } why) break;
+            if (!why.Contains("connection to server") || waiting.Elapsed > ConnectionTimeout) throw GiveUp(source, why);
         }
 
-        Finish(source);
+        Finish(upstream, source);
     }
 
     /// <param name="isOnlyBehind">The source has everything that the present data has.</param>
-    public void Copy(UpstreamServer source, bool isOnlyBehind)
+    public void Copy(UpstreamServer upstream, bool isOnlyBehind)
     {
-        source.CheckIsPrimary(_programs);
-        // A copy on which the server cannot start would be fetched again and again.
-        if (source.Query(_programs, "select current_setting('server_version_num')::int / 10000")[^1] is var version
-            && version != $"{ServerPaths.VersionIn(paths.Home)}")
-            throw new IOException($"the primary runs PostgreSQL {version}: install that here, and set 'version'");
+        var source = new RepairSource(paths, upstream, cancellation);
+        source.CheckIsPrimary();
+        source.CheckVersion();
         DurableFile.CreateDirectory(paths.Data);
-        if (paths.ConfigFolder != paths.Data) _programs.ReadSetting("port", paths.Config);
-        var spaces = source.Query(_programs, "select pg_tablespace_location(oid) from pg_tablespace")
-            .FindAll(each => each.StartsWith('/'));
+        if (paths.ConfigFolder != paths.Data && !server.OwnSettings.IsSaved)
+            _programs.ReadSetting("port", paths.Config);
+        Former.RestoreOwnFiles();
+        // What an earlier attempt has left takes the room of this one.
+        var isResumed = RebuildMark.Read(paths) is not null;
+        if (isResumed) Former.Clear(isOnlyBehind);
+        var staged = CheckFolders(source.Tablespaces);
+        CheckRoomForCopy(source);
         server.Stop(ManagedServer.Timeout);
-        if (RebuildMark.Read(paths) is null && paths.HasData && !_data.IsPristine) Former.SaveOwnFiles();
-        var mark = Former.Clear(isOnlyBehind);
-        if (spaces.Find(each => ServerFiles.EntriesOf(each) is not []) is { } used)
-            throw new IOException($"the primary has a tablespace in {used}, which is not empty here: move that away");
-        (mark with { Stage = RebuildStage.Copying, Tablespaces = [.. spaces] }).Write(paths);
-        _programs.Run(TakesProgress,
+        if (!isResumed)
+        {
+            _unarchived.TakeReady();
+            if (_data.IsPristine) Former.SetConfigurationAside();
+            Former.Clear(isOnlyBehind);
+        }
+
+        Mark(RebuildStage.Copying, source.Tablespaces);
+        RunWithProgress(
         [
             "pg_basebackup", "--progress", "--checkpoint=fast", "--no-manifest", "--no-password",
-            $"--slot={ServerSettings.SlotOf(self)}", "-D", paths.Data, "-d", source.Connection,
-            .. mark.WalLink == "" ? [] : new[] { $"--waldir={mark.WalLink}" },
+            $"--slot={ServerSettings.SlotOf(self)}", "-D", staged.Data, $"--waldir={staged.Wal}", .. staged.Mappings,
+            "-d", upstream.Connection,
         ]);
-        Repairing.Write(paths);
-        // The server refuses a directory that others can read, as one from mkdir.
-        _programs.Run("chmod", "g-w,o=", paths.Data);
-        Finish(source);
+        InstallNew(staged, Mark(RebuildStage.Repairing, source.Tablespaces));
+        Finish(upstream, source);
     }
 
-    private RebuildMark Repairing => new(RebuildStage.Repairing, "", Former.WalLink, []);
-
-    /// <returns>Why it has left the data untouched; null if it has rewound it.</returns>
-    private string? RunRewind(UpstreamServer source)
+    private RebuildMark Mark(RebuildStage stage, Dictionary<string, string> spaces)
     {
-        // It prints its progress once before it changes the first file.
-        var hasBegun = false;
+        var mark = new RebuildMark(stage, "", Former.WalLink, [.. Former.Tablespaces.Union(spaces.Values)]);
+        mark.Write(paths);
+        return mark;
+    }
+
+    /// <summary>Another server of this version may have its tablespace where the primary has ours.</summary>
+    private StagedData CheckFolders(Dictionary<string, string> spaces)
+    {
+        var own = Array.ConvertAll(Former.Tablespaces, Libc.IdentityOf);
+        foreach (var folder in spaces.Values)
+            if (!own.Contains(Libc.IdentityOf(folder)) && OwnedFiles.Tablespace(folder, paths).HasFiles)
+                throw new IOException($"the primary has a tablespace in {folder}, which has other data here: "
+                    + $"move its PG_{ServerPaths.VersionIn(paths.Home)}_* away");
+        var staged = new StagedData(paths, spaces);
+        staged.Check();
+        return staged;
+    }
+
+    private void CheckRoomForCopy(RepairSource source)
+    {
+        var needs = source.Sizes(isForRewind: false)
+            .Select(each => (PartOf(each.Key, source.Tablespaces).Folder, each.Value));
+        if (Disks.FindShortage(needs) is { } shortage) throw new IOException(shortage);
+    }
+
+    private string? FindRewindObstacle(RepairSource source, Dictionary<string, string> spaces)
+    {
         try
         {
-            var lines = _programs.Run(
-                line => TakesProgress(line) && (hasBegun = true), "pg_rewind", "--progress", "--no-ensure-shutdown",
-                "-D", paths.Data, $"--source-server={source.Connection}");
-            return lines.Find(each => each.EndsWith("no rewind required", StringComparison.Ordinal));
+            return Disks.FindShortage(
+                from size in source.Sizes(isForRewind: true)
+                let part = PartOf(size.Key, spaces)
+                select (part.Folder, size.Value - part.Bytes));
         }
-        catch (IOException fault) when (!hasBegun)
+        catch (IOException fault)
         {
-            return fault.Message;
+            return $"the primary cannot read all its files: {fault.Message}";
         }
     }
 
-    private IOException GiveUp(UpstreamServer source, string why)
+    private OwnedFiles PartOf(string name, Dictionary<string, string> spaces) =>
+        spaces.TryGetValue(name, out var folder) ? OwnedFiles.Tablespace(folder, paths)
+        : name == "pg_wal" ? OwnedFiles.Wal(paths.Wal)
+        : OwnedFiles.Data(paths.Data);
+
+    /// <summary>
+    /// <c>pg_rewind</c> needs a clean stop, and takes the end of the WAL from the control file. Only a stop that finds
+    /// no new checkpoint is sure to note it there, so that may take a second one.
+    /// </summary>
+    private bool TryStopPast(ulong fork)
     {
-        source.CheckIsPrimary(_programs);
+        for (var starts = 0; ; starts++)
+        {
+            server.Stop(SilenceTimeout);
+            var control = ControlFile.Read(paths);
+            if (control.State.StartsWith("shut down", StringComparison.Ordinal)
+                && (control.ConsistentFrom > fork || control.Checkpoint.Lsn >= fork))
+                return true;
+            if (starts == 2) return false;
+            server.Start();
+            TryReplayUntil(() => server.IsConsistent() && Startup is { IsOutOfWal: true });
+        }
+    }
+
+    private ServerProcess? Startup => server.Processes[ServerProcess.Startup].FirstOrDefault();
+
+    /// <returns>Why it has left the data untouched; null if it has rewound it.</returns>
+    private string? RunRewind(UpstreamServer upstream, StagedData staged, Dictionary<string, string> spaces)
+    {
+        var mark = Mark(RebuildStage.Repairing, spaces);
+        staged.Take();
+        string? why;
+        try
+        {
+            // It lets the group read new files if that may read the directory.
+            _programs.Run("chmod", $"--reference={paths.Data}", staged.Data);
+            why = RunWithProgress(
+                    "pg_rewind", "--progress", "--no-ensure-shutdown", "-D", staged.Data,
+                    $"--source-server={upstream.Connection}")
+                .Find(each => each.EndsWith("no rewind required", StringComparison.Ordinal));
+        }
+        catch (Exception fault) when (fault is IOException or OperationCanceledException && !_hasProgress)
+        {
+            // It prints its progress once before it changes the first file.
+            why = fault.Message;
+        }
+
+        staged.Install(mark);
+        if (why is not null) RebuildMark.Remove(paths);
+        return why;
+    }
+
+    /// <summary>A new copy is the next step, unless that has no room. The rewind is then tried again.</summary>
+    private IOException GiveUp(RepairSource source, string why)
+    {
+        source.CheckIsPrimary();
+        ServerLog.Write($"it cannot be rewound: {why}");
+        CheckRoomForCopy(source);
         IsHopeless = true;
         return new IOException(why);
     }
 
-    /// <summary>The data is consistent only once the server has replayed what the source wrote meanwhile.</summary>
-    private void Finish(UpstreamServer source)
+    private void InstallNew(StagedData staged, RebuildMark mark)
     {
-        Former.RestoreOwnFiles();
+        staged.InstallOtherFiles();
+        staged.Install(mark);
+        // The server refuses a directory that others can read, as one from mkdir.
+        _programs.Run("chmod", "g-w,o=", paths.Data);
+    }
+
+    /// <summary>The data is consistent only once the server has replayed what the source wrote meanwhile.</summary>
+    private void Finish(UpstreamServer upstream, RepairSource source)
+    {
+        // These statuses came from the source, which archives its files itself.
+        _unarchived.MarkDone(_unarchived.Ready);
         _data.RenewId();
         // That point may lie just after the last record of an idle source, so it writes another.
-        source.Query(_programs, "select pg_current_xact_id()");
-        server.Start(source.StreamFor(new(self, _data.Id)));
-        while (!Postmaster.WaitFor(
-            () => cancellation.IsCancellationRequested || server.IsConsistent(), ManagedServer.Timeout))
-            if (new Postmaster(paths).LastWords is var words && words.Contains("has already been removed"))
-                throw new IOException(words);
-        if (!server.IsConsistent()) cancellation.ThrowIfCancellationRequested();
+        source.WriteRecord();
+        server.Start(upstream.StreamFor(new(self, _data.Id)));
+        if (!TryReplayUntil(server.IsConsistent))
+            throw new IOException($"its replay stands still: {new Postmaster(paths).LastWords}; see {paths.Log}");
         Former.Release();
     }
 
-    private bool TakesProgress(string line)
+    /// <summary>A replay may take hours, so the limit is for each segment.</summary>
+    private bool TryReplayUntil(Func<bool> isDone)
     {
-        if (Progress().Match(line) is not { Success: true } match) return false;
-        Percent = Math.Min(100, ServerOptions.NumberOf(match.Groups[1].Value) ?? 0);
+        var (segments, stall) = (new HashSet<string>(), Stopwatch.StartNew());
+        while (!Postmaster.WaitFor(isDone, Pause))
+        {
+            cancellation.ThrowIfCancellationRequested();
+            var startup = Startup;
+            if (segments.Add(startup?.FindOpenSegment() ?? "")) stall.Restart();
+            var isCutOff = startup is { IsOutOfWal: true } && !server.Processes.Contains(ServerProcess.Receiver);
+            if (stall.Elapsed > (isCutOff ? ReplayTimeout : SilenceTimeout)) return false;
+        }
+
         return true;
+    }
+
+    private List<string> RunWithProgress(params string[] command)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        limit.CancelAfter(SilenceTimeout);
+        try
+        {
+            return new ServerPrograms(paths, limit.Token).Run(TakesProgress, command);
+        }
+        catch (IOException) when (limit.IsCancellationRequested && !cancellation.IsCancellationRequested)
+        {
+            throw new IOException($"{command[0]} makes no progress: check the disks here and on the primary");
+        }
+        catch (IOException fault)
+            when (fault.Message.Contains("ERROR: ") && fault.Message.Contains("Permission denied"))
+        {
+            throw new IOException($"{ServerPrograms.MessageOf(fault.Message)}: "
+                + "on the primary, let the server's user read that, or move it out of the data directory");
+        }
+
+        bool TakesProgress(string line)
+        {
+            if (Progress().Match(line) is not { Success: true } match) return false;
+            limit.CancelAfter(SilenceTimeout);
+            Percent = Math.Min(100, ServerOptions.NumberOf(match.Groups[1].Value) ?? 0);
+            return _hasProgress = true;
+        }
     }
 
     [GeneratedRegex(@" kB \((\d+)%\)|^pg_rewind: need to copy ")]

@@ -21,7 +21,7 @@ internal enum RebuildStage
 /// <summary>Durable before the data directory changes, and removed once that is consistent.</summary>
 /// <param name="Aside">While clearing: where the content goes. Empty if it is deleted.</param>
 /// <param name="WalLink">Where <c>pg_wal</c> has led, if it was a link.</param>
-/// <param name="Tablespaces">Folders that were empty before the copy began to fill them.</param>
+/// <param name="Tablespaces">Folders whose data is this copy's, also while no link leads there.</param>
 internal sealed record RebuildMark(RebuildStage Stage, string Aside, string WalLink, string[] Tablespaces)
 {
     /// <summary>Null also if an operator has put other data there since, which the mark must not condemn.</summary>
@@ -43,6 +43,6 @@ internal sealed record RebuildMark(RebuildStage Stage, string Aside, string WalL
 
     private static string FileOf(ServerPaths paths) => paths.InHome("unfinished");
 
-    /// <summary>A rewind keeps this folder.</summary>
+    /// <summary>A rename keeps it, and a restore does not.</summary>
     private static string BirthOf(ServerPaths paths) => $"{Libc.BirthOf(paths.InData("global"))}";
 }

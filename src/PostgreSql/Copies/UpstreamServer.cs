@@ -10,8 +10,12 @@ internal sealed record UpstreamServer(string Connection, ulong System)
     /// <summary>The connection string by which that copy streams.</summary>
     public string StreamFor(CopyName copy) => $"{Connection} application_name={ServerSettings.NameOf(copy)}";
 
-    public List<string> Query(ServerPrograms programs, params string[] statements) =>
-        Run(programs, Connection, statements);
+    /// <summary>By a WAL sender, because clients may have used up the ordinary connections.</summary>
+    public List<string> Query(ServerPrograms programs, params string[] statements) => programs.Run(
+    [
+        "psql", "-XAtqw", "-vON_ERROR_STOP=1", "-d", Connection + " replication=database",
+        .. statements.Select(each => $"-c{each}"),
+    ]);
 
     /// <summary>Another server may listen at that address, and nothing may be fetched from such a one.</summary>
     public void CheckIsPrimary(ServerPrograms programs)
@@ -25,7 +29,7 @@ internal sealed record UpstreamServer(string Connection, ulong System)
     public UpstreamWal ReadWal(ServerPrograms programs, ulong end, ulong segmentSize)
     {
         // psql reads no variables in its arguments, so the server sends the newest history files, of which one counts.
-        var rows = Run(programs, Connection + " replication=database", "IDENTIFY_SYSTEM", $"""
+        var rows = Query(programs, "IDENTIFY_SYSTEM", $"""
             select name, case when name like '%y' then encode(pg_read_binary_file('pg_wal/' || name), 'hex') end
             from pg_ls_dir('pg_wal', false, false) name
             where name like '________{WalFolder.SegmentOf(end, segmentSize)}' or name like '________.history'
@@ -39,7 +43,4 @@ internal sealed record UpstreamServer(string Connection, ulong System)
         var history = WalText.HistoryOf(Encoding.UTF8.GetString(Convert.FromHexString(file)), last);
         return new UpstreamWal(history, last.Lsn <= end || rows.Exists(row => row is [{ Length: 24 }, ""]));
     }
-
-    private static List<string> Run(ServerPrograms programs, string connection, params string[] statements) =>
-        programs.Run(["psql", "-XAtqw", "-vON_ERROR_STOP=1", "-d", connection, .. statements.Select(it => $"-c{it}")]);
 }

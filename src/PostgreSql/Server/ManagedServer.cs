@@ -50,7 +50,8 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
 
     private ServerSettings Wanted => new(
         self, context().Options.Port, context().Options.SlotSize, OwnSettings.Usable,
-        IsAttached ? $"{_upstream} passfile={ServerSettings.Quote(_passwordFile)}" : "", Rule);
+        IsAttached ? $"{_upstream} passfile={ServerSettings.Quote(_passwordFile)}" : "", Rule,
+        new ArchiveQueue(paths).IsEmpty);
 
     /// <summary>Starts it as a standby.</summary>
     public void Start(string upstream = "")
@@ -65,6 +66,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         new WalFolder(paths.Wal).ForgetTimelinesAfter(null);
         ServerLimits.RemoveNote(paths);
         OwnSettings.Check();
+        new ArchiveQueue(paths).TakeReadyBeforeStart(OwnSettings.Usable);
         WriteSettings();
         _rulesFile = new ServerPrograms(paths).ReadSetting("hba_file", ServerSettings.FileOf(paths));
         WriteRules();

@@ -5,7 +5,7 @@ using System.Text;
 namespace Ocf.PostgreSql;
 
 /// <summary>
-/// How copies log in to each other: by SCRAM, as a role that is no superuser. Programs read the password from a file,
+/// How copies log in to each other: by SCRAM, as a role of their own. Programs read the password from a file,
 /// and the server gets only its verifier.
 /// </summary>
 internal sealed class ReplicationLogin(string password)
@@ -47,13 +47,18 @@ internal sealed class ReplicationLogin(string password)
         paths.InHome("pgpass"), $"*:*:*:{Role}:{password.Replace(@"\", @"\\").Replace(":", @"\:")}\n");
 
     /// <summary>On a primary. The functions are those that the manual of <c>pg_rewind</c> lists.</summary>
-    public void KeepRole(Func<string, List<string[]>> query)
+    /// <param name="isSuperuser">Only while a rewind needs a reserved connection.</param>
+    public void KeepRole(Func<string, List<string[]>> query, bool isSuperuser = false)
     {
-        var found =
-            query($"select rolpassword, rolcanlogin and rolreplication from pg_authid where rolname = '{Role}'");
+        var found = query($"""
+            select rolpassword, rolcanlogin and rolreplication and rolsuper = {isSuperuser}
+            from pg_authid where rolname = '{Role}'
+            """);
         if (found is [[var verifier, "t"]] && verifier == _verifier) return;
+        if (isSuperuser) ServerLog.Write($"{Role} is a superuser during a rewind, as clients use all connections");
         query($"""
-            {(found is [] ? "create" : "alter")} role {Role} login replication password '{_verifier}';
+            {(found is [] ? "create" : "alter")} role {Role} login replication password '{_verifier}'
+                {(isSuperuser ? "superuser" : "nosuperuser")};
             alter role {Role} set synchronous_commit = local;
             alter role {Role} set statement_timeout = 0;
             grant connect on database postgres to {Role};

@@ -26,14 +26,16 @@ internal sealed class ReplicationSlots(Func<string, List<string[]>> query, NodeI
             """);
     }
 
+    /// <param name="unarchived">From here on the next primary may have to archive the WAL.</param>
     /// <returns>The position from which the standbys are to keep WAL.</returns>
-    public string AdvanceOnPrimary()
+    public string AdvanceOnPrimary(ulong unarchived)
     {
         var own = ServerSettings.SlotOf(self);
         return query($"""
-            select pg_replication_slot_advance('{own}', redo_lsn) from pg_control_checkpoint()
+            select pg_replication_slot_advance('{own}', target)
+                from pg_control_checkpoint(), least(redo_lsn, '{CopyWords.Lsn(unarchived)}') target
                 where checkpoint_lsn < all (select restart_lsn {Ours} and slot_name <> '{own}')
-                and redo_lsn > (select restart_lsn {Ours} and slot_name = '{own}');
+                and target > (select restart_lsn {Ours} and slot_name = '{own}');
             select max(restart_lsn) {Ours} and slot_name = '{own}'
             """)[^1][0];
     }

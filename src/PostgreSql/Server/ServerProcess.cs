@@ -25,7 +25,7 @@ internal sealed partial record ServerProcess(int Id)
     public bool IsKilled => (WalText.Hex(Field("ShdPnd")) & 1UL << (ProcessEntry.Kill - 1)) != 0;
 
     /// <summary>Of the startup process, which closes its segment when it finds no further record.</summary>
-    public bool IsOutOfWal => IsAsleep && !HasSegmentOpen() && IsAsleep;
+    public bool IsOutOfWal => IsAsleep && FindOpenSegment() is null && IsAsleep;
 
     private bool IsAsleep => Field("State") is ['S', ..];
 
@@ -51,16 +51,17 @@ internal sealed partial record ServerProcess(int Id)
             Signal(Postmaster.Reload) && Postmaster.WaitFor(() => Sleeps >= sleeps, WakeTimeout);
     }
 
-    private bool HasSegmentOpen()
+    /// <summary>Null if it has none open, and empty if that is unknown.</summary>
+    public string? FindOpenSegment()
     {
         try
         {
             return new DirectoryInfo($"/proc/{Id}/fd").EnumerateFileSystemInfos()
-                .Any(each => WalFolder.IsSegment(Path.GetFileName(each.LinkTarget) ?? ""));
+                .Select(each => Path.GetFileName(each.LinkTarget) ?? "").FirstOrDefault(WalFolder.IsSegment);
         }
         catch (Exception gone) when (gone is IOException or UnauthorizedAccessException)
         {
-            return true;
+            return "";
         }
     }
 

@@ -14,8 +14,9 @@ namespace Ocf.PostgreSql;
 /// <param name="Included">See <see cref="OperatorSettings.Usable"/>.</param>
 /// <param name="Upstream">A connection string; empty for none.</param>
 /// <param name="Rule">A standby awaits nobody, so a promotion by hand acknowledges nothing.</param>
+/// <param name="MayRecycle">See <see cref="ArchiveQueue.IsEmpty"/>.</param>
 internal sealed partial record ServerSettings(
-    NodeId Self, string Port, string SlotSize, string Included, string Upstream, SyncRule Rule)
+    NodeId Self, string Port, string SlotSize, string Included, string Upstream, SyncRule Rule, bool MayRecycle = true)
 {
     /// <summary>A setting whose value is new with each file, and so shows which one is in force.</summary>
     public const string Stamp = "ocf.stamp";
@@ -67,6 +68,7 @@ internal sealed partial record ServerSettings(
             ("synchronous_standby_names", StandbyNames), ("wal_receiver_status_interval", "1s"), (Stamp, stamp),
             .. Emptied.Concat(ServerPaths.VersionIn(paths.Data) < 16 ? ["promote_trigger_file"] : [])
                 .Select(name => (name, "")),
+            .. MayRecycle ? [] : new[] { ("wal_recycle", "off") },
         ];
         ServerFiles.Edit(paths.AutoConfig, text => Assignment().Replace(text, line =>
             owned.Any(each => each.Name.Equals(line.Groups[1].Value, StringComparison.OrdinalIgnoreCase))

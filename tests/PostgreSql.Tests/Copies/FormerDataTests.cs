@@ -4,6 +4,18 @@ namespace Ocf.Tests;
 
 public sealed class FormerDataTests : IDisposable
 {
+    /// <summary>Passes for a relation, and for a segment.</summary>
+    private const string Rows = "000000010000000000000001";
+
+    private static readonly string[] Operators =
+    [
+        "data/pg_hba.conf", "data/pg_log/mine", "data/base/5/16384.mine", "data/global/mine", "wal/archive/mine",
+        $"wal/archive/{Rows}", $"wal/{Rows}.mine", "space/lost+found/mine", "space/PG_14_1/5/1", "space/PG_15_1.mine/1",
+    ];
+
+    private static readonly EnumerationOptions WithoutLinks =
+        new() { RecurseSubdirectories = true, AttributesToSkip = FileAttributes.ReparsePoint };
+
     private readonly TemporaryFolder _root = new();
     private readonly ServerPaths _paths;
     private readonly FormerData _former;
@@ -12,14 +24,20 @@ public sealed class FormerDataTests : IDisposable
     {
         _paths = new ServerPaths("", _root.At("data"), "");
         _former = new FormerData(_paths, new ServerPrograms(_paths));
-        Put("data.ocf/PG_VERSION", "data/PG_VERSION", "data/global/pg_control", "data/base/rows", "wal/rows");
-        Put("space/PG_15_1/rows");
+        Put("data.ocf/PG_VERSION", "data/PG_VERSION", "data/global/pg_control");
+        Put($"data/base/5/{Rows}", $"wal/{Rows}", $"space/PG_15_1/5/{Rows}");
         Directory.CreateDirectory(_root.At("data/pg_tblspc"));
         File.CreateSymbolicLink(_root.At("data/pg_tblspc/16400"), _root.At("space"));
         File.CreateSymbolicLink(_paths.Wal, _root.At("wal"));
     }
 
-    private int Saved => Directory.GetFiles(_paths.Home, "rows", SearchOption.AllDirectories).Length;
+    private int Saved => Directory.GetFiles(_paths.Home, Rows, WithoutLinks).Length;
+
+    private string[] Files =>
+    [
+        .. Directory.GetFiles(_root.At(""), "*", WithoutLinks).Select(each => Path.GetRelativePath(_root.At(""), each))
+            .Order(),
+    ];
 
     public void Dispose() => _root.Dispose();
 
@@ -31,7 +49,8 @@ public sealed class FormerDataTests : IDisposable
         _former.Clear(isOnlyBehind);
         // After a power loss the keeper no longer knows why it has begun.
         Assert.Equal(_root.At("wal"), _former.Clear(isOnlyBehind: false).WalLink);
-        Assert.All(["data", "wal", "space"], each => Assert.Empty(Directory.GetFileSystemEntries(_root.At(each))));
+        Assert.Equal([_paths.Wal], Directory.GetFileSystemEntries(_paths.Data));
+        Assert.All(["wal", "space"], each => Assert.Empty(Directory.GetFileSystemEntries(_root.At(each))));
         Assert.Equal(3, Saved);
         _former.Release();
         Assert.Equal(left, Saved);
@@ -43,20 +62,69 @@ public sealed class FormerDataTests : IDisposable
     public void Half_a_copy_is_deleted_but_a_restored_backup_is_not(string file, int saved)
     {
         (_former.Clear(isOnlyBehind: false) with { Stage = RebuildStage.Copying }).Write(_paths);
-        Put("data/base/rows", file);
+        Put($"data/base/5/{Rows}", file);
         _former.Clear(isOnlyBehind: false);
         Assert.Equal(saved, Saved);
     }
 
     [Fact]
-    public void The_operators_files_return_and_the_servers_do_not()
+    public void A_new_copy_leaves_the_operators_files_in_place()
     {
-        Put("data/pg_hba.conf", "data/conf.d/own.conf", "data/postmaster.pid");
-        _former.SaveOwnFiles();
+        Put(Operators);
         _former.Clear(isOnlyBehind: true);
+        _former.Release();
+        Assert.Equal(Operators.Append("data.ocf/PG_VERSION").Order(), Files);
+    }
+
+    [Fact]
+    public void A_rewind_sees_none_of_the_operators_files_and_brings_none()
+    {
+        Put(Operators);
+        var before = Files;
+        var (staged, mark) = Stage();
+        Assert.Empty(Directory.GetFiles(staged.Data, "*mine*", SearchOption.AllDirectories));
+        Assert.True(File.Exists($"{staged.Data}/pg_tblspc/16400/PG_15_1/5/{Rows}"));
+        File.WriteAllText($"{staged.Data}/theirs.conf", "");
+        staged.Install(mark);
+        Assert.Equal(RebuildStage.Repairing, RebuildMark.Read(_paths)?.Stage);
+        _former.Release();
+        Assert.Equal(before, Files);
+        Assert.Equal(_root.At("space"), OwnedFiles.TablespacesOf(_paths.Data)["16400"]);
+    }
+
+    [Fact]
+    public void An_interrupted_rewind_leaves_only_the_operators_files()
+    {
+        Put(Operators);
+        Stage();
+        _former.Clear(isOnlyBehind: false);
+        _former.Release();
+        Assert.Equal(Operators.Append("data.ocf/PG_VERSION").Order(), Files);
+    }
+
+    [Fact]
+    public void A_copy_that_an_earlier_release_has_begun_gets_its_files_and_its_wal_folder_back()
+    {
+        Put("data.ocf/own-files/pg_hba.conf", "data.ocf/outdated/1/note", "data/pg_log/mine");
+        Directory.Move(_paths.Data, _paths.InHome("outdated/1/data"));
+        File.WriteAllText(_paths.InHome("unfinished"), $"Copying\n0\n\n{_root.At("wal")}\n{_root.At("space")}");
         _former.RestoreOwnFiles();
-        Assert.Equal(
-            ["conf.d", "pg_hba.conf"], Directory.GetFileSystemEntries(_paths.Data).Select(Path.GetFileName).Order());
+        _former.Clear(isOnlyBehind: false);
+        Put($"data/pg_wal/{Rows}");
+        _former.Release();
+        Assert.Equal(0, Saved);
+        Assert.Subset(
+            Files.ToHashSet(),
+            new HashSet<string> { "data/pg_hba.conf", $"wal/{Rows}", "data.ocf/outdated/1/data/pg_log/mine" });
+    }
+
+    private (StagedData, RebuildMark) Stage()
+    {
+        var staged = new StagedData(_paths, OwnedFiles.TablespacesOf(_paths.Data));
+        var mark = new RebuildMark(RebuildStage.Repairing, "", _former.WalLink, _former.Tablespaces);
+        mark.Write(_paths);
+        staged.Take();
+        return (staged, mark);
     }
 
     private void Put(params string[] names)

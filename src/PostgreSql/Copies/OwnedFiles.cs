@@ -1,0 +1,117 @@
+using System.Text.RegularExpressions;
+using Ocf.Real;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>
+/// What PostgreSQL owns in a data directory, a WAL folder or a tablespace. Any other name there is the operator's, and
+/// is never opened, moved or deleted. No link is followed.
+/// </summary>
+/// <param name="Names">Matches the paths below the part's folder that PostgreSQL owns.</param>
+/// <param name="Below">The path from there to <paramref name="Folder"/>.</param>
+internal sealed partial record OwnedFiles(string Folder, Func<string, bool> Names, string Below = "")
+{
+    private const string Relations = @"(/((t\d+_)?\d+(_fsm|_vm|_init)?(\.\d+)?|PG_VERSION|pg_control"
+        + @"|pg_filenode\.map(\.tmp)?|pg_internal\.init(\.\d+)?))?";
+
+    private const string Databases = @"(/pgsql_tmp(/pgsql_tmp.*)?|/\d+" + Relations + ")?";
+
+    private const string WalFile = @"([0-9A-F]{24}(\.partial|\.[0-9A-F]{8}\.backup)?|[0-9A-F]{8}\.history)";
+
+    public long Bytes => Owned.Sum(each => Disks.IsFolder(each) ? In(each).Bytes : Libc.AllocatedBytesOf(each));
+
+    public bool HasFiles => Owned.Any(each => !Disks.IsFolder(each) || In(each).HasFiles);
+
+    private string[] Owned => Array.FindAll(ServerFiles.EntriesOf(Folder), Owns);
+
+    private bool OwnsAll =>
+        ServerFiles.EntriesOf(Folder).All(each => Owns(each) && (!Disks.IsFolder(each) || In(each).OwnsAll));
+
+    /// <summary>Without <c>pg_wal</c>, and <c>pg_stat_tmp</c>, which has no data and is often a mount point.</summary>
+    public static OwnedFiles Data(string folder) => new(folder, DataNames().IsMatch);
+
+    public static OwnedFiles Wal(string folder) => new(folder, WalNames().IsMatch);
+
+    /// <summary>Servers of other versions may share the folder.</summary>
+    public static OwnedFiles Tablespace(string folder, ServerPaths paths)
+    {
+        var own = $"PG_{ServerPaths.VersionIn(paths.Home)}_";
+        return new(folder, name =>
+            name.StartsWith(own, StringComparison.Ordinal) && DataNames().IsMatch($"pg_tblspc/0/{name}"));
+    }
+
+    /// <summary>The folders of the tablespaces of a data directory, by their OIDs.</summary>
+    public static Dictionary<string, string> TablespacesOf(string data) => (
+        from link in ServerFiles.EntriesOf(Path.Combine(data, "pg_tblspc"))
+        let target = new FileInfo(link).LinkTarget
+        where target is not null && Path.GetFileName(link).All(char.IsAsciiDigit)
+        select (Path.GetFileName(link), Path.GetFullPath(target, Path.Combine(data, "pg_tblspc")))).ToDictionary();
+
+    /// <summary>A move that failed halfway would leave no usable data.</summary>
+    public void CheckCanMove()
+    {
+        foreach (var folder in Owned.Where(Disks.IsFolder))
+        {
+            if (Disks.MountOf(folder) != Disks.MountOf(Folder))
+                throw new IOException($"{folder} is a mount point, which a repair cannot move: "
+                    + "mount only the data directory, pg_wal, or the location of a tablespace");
+            In(folder).CheckCanMove();
+        }
+    }
+
+    public OwnedFiles Without(string name) => this with { Names = each => each != name && Names(each) };
+
+    public OwnedFiles Only(string name) => this with { Names = each => each == name };
+
+    /// <summary>Renames, so it needs no space. Folders that are there already are merged.</summary>
+    public void MoveTo(string target)
+    {
+        if (Owned is not [_, ..] entries) return;
+        DurableFile.CreateDirectory(target);
+        foreach (var entry in entries)
+        {
+            var moved = Path.Combine(target, Path.GetFileName(entry));
+            if (!Disks.IsFolder(entry))
+            {
+                Disks.Rename(entry, moved);
+            }
+            else if (!In(entry).OwnsAll || Libc.Rename(entry, moved) != 0)
+            {
+                DurableFile.CreateDirectory(moved);
+                In(entry).MoveTo(moved);
+                Disks.RemoveIfEmpty(entry);
+            }
+        }
+
+        Disks.Sync(target);
+        Disks.Sync(Folder);
+    }
+
+    public void Delete()
+    {
+        if (Owned is not [_, ..] entries) return;
+        foreach (var entry in entries)
+        {
+            if (Disks.IsFolder(entry)) In(entry).Delete();
+            else File.Delete(entry);
+            Disks.RemoveIfEmpty(entry);
+        }
+
+        Disks.Sync(Folder);
+    }
+
+    private bool Owns(string entry) => Names(Below + Path.GetFileName(entry));
+
+    private OwnedFiles In(string folder) => new(folder, Names, $"{Below}{Path.GetFileName(folder)}/");
+
+    [GeneratedRegex(@"^(base" + Databases + "|global" + Relations + @"|pg_tblspc(/\d+(/PG_\d+_\d+" + Databases + ")?)?"
+        + "|pg_(commit_ts|notify|serial|subtrans|twophase|xact|multixact(/members|/offsets)?)(/[0-9A-F]+)?"
+        + "|pg_(dynshmem|logical|replslot|snapshots|stat)(/.*)?"
+        + @"|PG_VERSION|postmaster\.(pid|opts)|current_logfiles|backup_manifest|(backup_label|tablespace_map)(\.old)?"
+        + @"|(standby|recovery)\.signal|promote|ocf\.id)\z", RegexOptions.ExplicitCapture)]
+    private static partial Regex DataNames();
+
+    [GeneratedRegex("^(" + WalFile + "|archive_status(/" + WalFile + @"\.(ready|done))?|summaries(/\w+\.summary)?"
+        + @"|xlogtemp\.\d+|RECOVERYXLOG|RECOVERYHISTORY)\z", RegexOptions.ExplicitCapture)]
+    private static partial Regex WalNames();
+}

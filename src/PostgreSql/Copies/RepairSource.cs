@@ -1,0 +1,94 @@
+using System.Globalization;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>What a repair asks of the primary. Each question has a time limit.</summary>
+internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, CancellationToken cancellation)
+{
+    /// <summary>For work that grows with the database.</summary>
+    private static readonly TimeSpan LongTimeout = TimeSpan.FromMinutes(10);
+
+    /// <summary>Their folders there, by OID.</summary>
+    public Dictionary<string, string> Tablespaces => field ??=
+        Pairs(Query("select oid, pg_tablespace_location(oid) from pg_tablespace"))
+            .Where(each => each.Value.StartsWith('/')).ToDictionary();
+
+    public void CheckIsPrimary() => Within(ManagedServer.Timeout, upstream.CheckIsPrimary);
+
+    /// <summary>A copy on which the server cannot start would be fetched again and again.</summary>
+    public void CheckVersion()
+    {
+        if (Query("select current_setting('server_version_num')::int / 10000")[^1] is var version
+            && version != $"{ServerPaths.VersionIn(paths.Home)}")
+            throw new IOException($"the primary runs PostgreSQL {version}: install that here, and set 'version'");
+    }
+
+    public void Checkpoint() => Query("checkpoint", LongTimeout);
+
+    public void WriteRecord() => Query("select pg_current_xact_id()");
+
+    public string[] WalNames() =>
+        Query("select string_agg(name, '/') from pg_ls_dir('pg_wal', false, false) name where name ~ '^[0-9A-F]{8}'")
+            [^1].Split('/');
+
+    /// <summary>Null, or why it refuses the ordinary connection that <c>pg_rewind</c> needs.</summary>
+    public string? FindRefusal()
+    {
+        try
+        {
+            Within(ManagedServer.Timeout, programs => programs.Run("psql", "-Xqw", "-d", upstream.Connection, "-c;"));
+            return null;
+        }
+        catch (IOException fault)
+        {
+            return fault.Message;
+        }
+    }
+
+    /// <summary>The bytes by part: <c>data</c>, <c>pg_wal</c>, or the OID of a tablespace.</summary>
+    /// <param name="isForRewind">
+    /// A rewind follows all links and fetches all files, and fails halfway at one that the server cannot read. This
+    /// fails first. For a copy only logged relations count.
+    /// </param>
+    public Dictionary<string, long> Sizes(bool isForRewind) => Pairs(Query($"""
+        set jit = off;
+        with recursive files(path, size, isdir) as (
+            select '.', 0::bigint, true
+            union all
+            select child, stat.size, stat.isdir
+            from files, pg_ls_dir(case when files.isdir then path end, true, false) name,
+                concat(path, '/', name) child, pg_stat_file(child, true) stat
+            where (name !~ '^pgsql_tmp' or ({isForRewind} and path = '.')) and ({isForRewind} or child ~
+                '^[.]/(base|global|pg_tblspc)(/(PG_{ServerPaths.VersionIn(paths.Home)}_)?[0-9][^/]*)*$'))
+        select coalesce(substring(path from '^[.]/pg_tblspc/([0-9]+)/'), substring(path from '^[.]/(pg_wal)/'), 'data'),
+            sum(size) + coalesce(sum(length(
+                case when size > 0 and path !~ '/[0-9]+/[0-9]' then pg_read_binary_file(path, 0, 0, true) end)), 0)
+        from (select *, bool_or(path ~ '_init$') over (partition by substring(path from '^.*/[0-9]+')) unlogged
+            from files where not isdir) file
+        where {isForRewind} or not unlogged group by 1
+        """, LongTimeout)).ToDictionary(each => each.Key, each => long.Parse(each.Value, CultureInfo.InvariantCulture));
+
+    private static IEnumerable<(string Key, string Value)> Pairs(List<string> lines) =>
+        lines.Select(each => each.Split('|', 2)).Where(each => each.Length == 2).Select(each => (each[0], each[1]));
+
+    private List<string> Query(string statement, TimeSpan? timeout = null)
+    {
+        List<string> lines = [];
+        Within(timeout ?? ManagedServer.Timeout, programs => lines = upstream.Query(programs, statement));
+        return lines;
+    }
+
+    private void Within(TimeSpan timeout, Action<ServerPrograms> ask)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        limit.CancelAfter(timeout);
+        try
+        {
+            ask(new ServerPrograms(paths, limit.Token));
+        }
+        catch (IOException) when (limit.IsCancellationRequested)
+        {
+            throw new IOException($"the primary has not answered for {timeout.TotalSeconds} s: look for locks there");
+        }
+    }
+}

@@ -1,0 +1,106 @@
+using Ocf.Real;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>
+/// A data directory without the operator's files, in which PostgreSQL's programs work. <c>pg_rewind</c> deletes
+/// whatever the source lacks, and the others refuse a folder that is not empty. Each part is staged inside its real
+/// folder, so it moves by renames.
+/// </summary>
+/// <param name="tablespaces">Their real folders, by OID.</param>
+internal sealed class StagedData(ServerPaths paths, Dictionary<string, string> tablespaces)
+{
+    private const string Version = "PG_VERSION";
+
+    public string Data => In(paths.Data);
+
+    public string Wal => In(paths.Wal);
+
+    /// <summary>Makes <c>pg_basebackup</c> write the tablespaces here.</summary>
+    public IEnumerable<string> Mappings => tablespaces.Select(each =>
+        $"--tablespace-mapping={each.Value.Replace("=", @"\=")}={Tablespace(each.Key).Replace("=", @"\=")}");
+
+    /// <summary>Deletes what is staged in that folder.</summary>
+    public static void Discard(string folder)
+    {
+        if (Directory.Exists(In(folder))) ServerFiles.Remove(In(folder));
+        Disks.RemoveIfEmpty(Path.Combine(folder, Disks.KeptName));
+    }
+
+    /// <summary>Shows that each folder can be written, and changes no data.</summary>
+    public void Check()
+    {
+        foreach (var part in tablespaces.Values.Select(each => OwnedFiles.Tablespace(each, paths))
+            .Append(OwnedFiles.Wal(paths.Wal)).Append(OwnedFiles.Data(paths.Data)))
+        {
+            try
+            {
+                DurableFile.CreateDirectory(In(part.Folder));
+            }
+            catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+            {
+                throw new IOException($"{part.Folder} cannot be written: mount its disk with room to spare, "
+                    + $"and give the folder to the server's user ({fault.Message})");
+            }
+
+            Discard(part.Folder);
+            part.CheckCanMove();
+        }
+    }
+
+    /// <summary>Stages the present data. The mark must be written.</summary>
+    public void Take()
+    {
+        // Without this file the rest is no database, also to the mark.
+        OwnedFiles.Data(paths.Data).Only(Version).MoveTo(Data);
+        OwnedFiles.Data(paths.Data).MoveTo(Data);
+        OwnedFiles.Wal(paths.Wal).MoveTo(Wal);
+        File.CreateSymbolicLink(Path.Combine(Data, "pg_wal"), Wal);
+        foreach (var (oid, folder) in tablespaces)
+        {
+            // pg_rewind would write a tablespace that only the source has straight into its real folder.
+            DurableFile.CreateDirectory(Tablespace(oid));
+            if (Path.Exists(LinkOf(oid))) OwnedFiles.Tablespace(folder, paths).MoveTo(Tablespace(oid));
+            File.Delete(LinkOf(oid));
+            File.CreateSymbolicLink(LinkOf(oid), Tablespace(oid));
+        }
+    }
+
+    /// <summary>
+    /// Adds the configuration and other files that came with new data. Where this node has a name, its own file stays.
+    /// </summary>
+    public void InstallOtherFiles()
+    {
+        var owns = OwnedFiles.Data(Data).Names;
+        foreach (var entry in ServerFiles.EntriesOf(Data))
+            if (Path.GetFileName(entry) is var name && !owns(name) && !Path.Exists(paths.InData(name)))
+                Disks.Rename(entry, paths.InData(name));
+    }
+
+    /// <summary>Moves what PostgreSQL owns to the real folders, and deletes the rest, which is the source's.</summary>
+    /// <param name="mark">Written for the new data before that can pass for a database.</param>
+    public void Install(RebuildMark mark)
+    {
+        foreach (var (oid, folder) in tablespaces)
+        {
+            File.Delete(LinkOf(oid));
+            if (ServerFiles.EntriesOf(Tablespace(oid)) is []) continue;
+            OwnedFiles.Tablespace(Tablespace(oid), paths).MoveTo(folder);
+            File.CreateSymbolicLink(LinkOf(oid), folder);
+        }
+
+        Disks.Sync(Path.Combine(Data, "pg_tblspc"));
+        OwnedFiles.Wal(Wal).MoveTo(paths.Wal);
+        OwnedFiles.Data(Data).Without(Version).MoveTo(paths.Data);
+        mark.Write(paths);
+        OwnedFiles.Data(Data).MoveTo(paths.Data);
+        foreach (var folder in tablespaces.Values.Append(paths.Wal).Append(paths.Data)) Discard(folder);
+    }
+
+    private static string In(string folder) => Disks.KeptIn(folder, "staged");
+
+    /// <summary>A tablespace that was dropped and created again has one folder and two OIDs.</summary>
+    private string Tablespace(string oid) => Path.Combine(In(tablespaces[oid]), oid);
+
+    private string LinkOf(string oid) => Path.Combine(Data, "pg_tblspc", oid);
+}

@@ -1,0 +1,136 @@
+using System.Runtime.InteropServices;
+using Ocf.Real;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>
+/// WAL that waits for the archive and that no server would archive. Each server starts as a standby, which deletes
+/// such files, and so does a repair. They are hard links, because a stuck archive may have filled the disk.
+/// </summary>
+internal sealed class ArchiveQueue(ServerPaths paths)
+{
+    /// <summary>A pass that is ending must not remove the folder that a start is filling.</summary>
+    private static readonly Lock Folders = new();
+
+    /// <summary>What this node's server has left as <c>.ready</c>.</summary>
+    public string Own => Disks.KeptIn(paths.Wal, "unarchived");
+
+    /// <summary>What an earlier primary may not have archived.</summary>
+    public string Inherited => Disks.KeptIn(paths.Wal, "inherited");
+
+    /// <summary>In the order of the WAL.</summary>
+    public string[] Files =>
+        [.. FilesIn(Own).Concat(FilesIn(Inherited)).OrderBy(Path.GetFileName, StringComparer.Ordinal)];
+
+    /// <summary>Otherwise the server must not recycle segments, which would overwrite them here too.</summary>
+    public bool IsEmpty => !Directory.Exists(Own) && !Directory.Exists(Inherited);
+
+    /// <summary>The names that wait for the server's own archiver.</summary>
+    public string[] Ready =>
+    [
+        .. from status in ServerFiles.EntriesOf(Statuses)
+           where Path.GetExtension(status) == ".ready"
+           select Path.GetFileNameWithoutExtension(status),
+    ];
+
+    private string Statuses => Path.Combine(paths.Wal, "archive_status");
+
+    /// <summary>Whether the first page of a segment is the one that its name says.</summary>
+    public static bool IsIntact(string file)
+    {
+        const int addressAt = 8;
+        if (Path.GetFileName(file) is not { Length: 24 } name) return true;
+        using var segment = File.OpenHandle(file, share: FileShare.ReadWrite);
+        Span<byte> address = stackalloc byte[sizeof(ulong)];
+        return RandomAccess.Read(segment, address, addressAt) == address.Length && name[8..]
+            == WalFolder.SegmentOf(MemoryMarshal.Read<ulong>(address), (ulong)RandomAccess.GetLength(segment));
+    }
+
+    /// <summary>Takes over what waits for the archiver of a server that is stopped.</summary>
+    public void TakeReady() => Take(Ready, Own);
+
+    /// <summary>With <c>archive_mode = always</c> a standby archives them itself.</summary>
+    public void TakeReadyBeforeStart(string config)
+    {
+        if (Ready is not [] && new ServerPrograms(paths).ReadSetting("archive_mode", config) == "on") TakeReady();
+    }
+
+    public void Inherit(IEnumerable<string> names) =>
+        Take([.. names.Except(Ready).Where(each => !File.Exists(Path.Combine(Own, each)))], Inherited);
+
+    public bool IsInherited(string file) => Path.GetDirectoryName(file) == Inherited;
+
+    public bool IsDone(string name) => File.Exists(StatusOf(name, "done"));
+
+    /// <summary>A file that the server archived as well could block it, as many commands overwrite nothing.</summary>
+    public void MarkDone(string[] names)
+    {
+        if (names is []) return;
+        foreach (var name in names)
+        {
+            if (File.Exists(StatusOf(name, "ready"))) Disks.Rename(StatusOf(name, "ready"), StatusOf(name, "done"));
+            else File.WriteAllText(StatusOf(name, "done"), "");
+        }
+
+        Disks.Sync(Statuses);
+    }
+
+    /// <summary>Turns links into copies, because <c>pg_rewind</c> overwrites their namesakes in place.</summary>
+    public void Unshare(IReadOnlyCollection<string> names)
+    {
+        foreach (var file in Files)
+            if (Path.GetFileName(file) is var name && names.Contains(name)
+                && Libc.IdentityOf(file) == Libc.IdentityOf(Path.Combine(paths.Wal, name)))
+                DurableFile.Replace(file, File.ReadAllBytes(file));
+    }
+
+    /// <summary>Leaves a file to the archiver of a primary. The status keeps a checkpoint from deleting it.</summary>
+    public void HandToServer(string file)
+    {
+        var name = Path.GetFileName(file);
+        var inWal = Path.Combine(paths.Wal, name);
+        File.Delete(StatusOf(name, "done"));
+        if (!File.Exists(inWal)) Disks.Link(file, inWal);
+        Disks.Sync(paths.Wal);
+        File.WriteAllText(StatusOf(name, "ready"), "");
+        Disks.Sync(Statuses);
+        DurableFile.Delete(file);
+    }
+
+    public void SetAside(string file, string why)
+    {
+        var folder = Disks.Near(paths.Wal, paths, paths.InHome("set-aside/wal-unarchived"));
+        var name = Path.GetFileName(file);
+        DurableFile.CreateDirectory(folder);
+        Unshare([name]);
+        Disks.Rename(file, Path.Combine(folder, name));
+        Disks.Sync(folder);
+        ServerLog.Write($"{name} is in {folder}: {why}");
+    }
+
+    public void RemoveIfEmpty()
+    {
+        using var held = Folders.EnterScope();
+        foreach (var folder in (string[])[Own, Inherited])
+            if (Directory.Exists(folder) && !FilesIn(folder).Any())
+                ServerFiles.Remove(folder);
+        Disks.RemoveIfEmpty(Path.Combine(paths.Wal, Disks.KeptName));
+    }
+
+    private static IEnumerable<string> FilesIn(string folder) => ServerFiles.EntriesOf(folder)
+        .Where(each => char.IsAsciiHexDigitUpper(Path.GetFileName(each)[0]));
+
+    private void Take(string[] names, string folder)
+    {
+        names = Array.FindAll(names, each => File.Exists(Path.Combine(paths.Wal, each)));
+        if (names is []) return;
+        using var held = Folders.EnterScope();
+        DurableFile.CreateDirectory(folder);
+        foreach (var name in names.Where(each => !File.Exists(Path.Combine(folder, each))))
+            Disks.Link(Path.Combine(paths.Wal, name), Path.Combine(folder, name));
+        Disks.Sync(folder);
+        MarkDone(names);
+    }
+
+    private string StatusOf(string name, string status) => Path.Combine(Statuses, $"{name}.{status}");
+}

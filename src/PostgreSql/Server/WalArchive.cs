@@ -1,0 +1,149 @@
+using System.Diagnostics;
+using Ocf.Resources;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>
+/// Keeps the operator's archive without a hole. A server archives only the WAL that it has written since its
+/// promotion. So the primary publishes how far it has come, the slots of all copies keep the rest, and the next primary
+/// archives that. A former primary adds what its successors lacked.
+/// </summary>
+internal sealed class WalArchive(ServerPaths paths) : IDisposable
+{
+    /// <summary>A file counts as refused after failures at so many counts of the server's own successes.</summary>
+    private const int Refusals = 3;
+
+    /// <summary>Some files wait after each failover, which needs no operator.</summary>
+    private static readonly TimeSpan UsualWait = TimeSpan.FromSeconds(30);
+
+    private readonly ArchiveQueue _queue = new(paths);
+    private readonly Stopwatch _waiting = new();
+    private readonly Dictionary<string, HashSet<string>> _doubts = [];
+    private CancellationTokenSource? _cancellation;
+    private Task<List<string>>? _pass;
+    private Archiver? _atPass;
+    private string? _passFault;
+    private int _timeline;
+
+    /// <summary>What a primary is to publish; null if it has no archive, or each copy has its own.</summary>
+    public ArchivedRange? Range { get; private set; }
+
+    /// <summary>The slots must keep the WAL from here on.</summary>
+    public ulong KeptFrom { get; private set; }
+
+    public string? Fault => _waiting.Elapsed > UsualWait && _queue.Files is [var first, ..]
+        ? _passFault ?? $"WAL waits for the archive, from {first} on: see to the archiving of the primary"
+        : null;
+
+    public void Advance(Func<string, List<string[]>> query, LocalCopy local, string published)
+    {
+        var isPrimary = local.Server == ServerState.Primary;
+        if (_queue.IsEmpty) _waiting.Reset();
+        else _waiting.Start();
+        // Until a standby streams, it cannot tell which of its WAL is abandoned.
+        if (!isPrimary && (!local.IsStreaming || _queue.IsEmpty)) return;
+        var archiver = Archiver.Read(query);
+        var history = new WalFolder(paths.Wal).HistoryUpTo(new(local.NewestTimeline, ulong.MaxValue));
+        if (!isPrimary || _timeline != local.NewestTimeline)
+        {
+            Range = archiver.Mode == "on" ? ArchivedRange.Parse(published) : null;
+            if (isPrimary && archiver.Mode == "on") Range = Inherit(history, archiver.SegmentSize);
+            _timeline = isPrimary ? local.NewestTimeline : 0;
+        }
+
+        if (_pass is { IsCompleted: true } ended) EndPass(ended, archiver);
+        if (isPrimary && Range is { } range) Range = Extend(range, history, local.Position, archiver.SegmentSize);
+        KeptFrom = Range?.EndLsn(archiver.SegmentSize) ?? ulong.MaxValue;
+        if (_pass is not null || _queue.IsEmpty) return;
+        // An idle server would never show that the archive works.
+        if (isPrimary && Range is not null && _queue.Ready is []
+            && _doubts.Values.Any(each => each.Union([archiver.Successes]).Count() < Refusals))
+            query("begin; select pg_current_xact_id(); commit; select pg_switch_wal()");
+        var pass = new ArchivePass(
+            paths, history, archiver.SegmentSize, Range, archiver.Command, isPrimary && archiver.Mode != "off");
+        var cancellation = (_cancellation ??= new()).Token;
+        (_pass, _atPass) = (Background.Run(() => pass.Run(cancellation)), archiver);
+    }
+
+    /// <summary>Ends the command that runs. The next <see cref="Advance"/> begins anew.</summary>
+    public void Dispose()
+    {
+        _cancellation?.Cancel();
+        _cancellation?.Dispose();
+        (_cancellation, _passFault) = (null, null);
+        _doubts.Clear();
+        _waiting.Reset();
+    }
+
+    /// <summary>Queues what the last primary has not reported as archived, as far back as this copy has it.</summary>
+    private ArchivedRange Inherit(TimelineHistory history, ulong segmentSize)
+    {
+        var first = WalFolder.HistoryName(history.End.Timeline);
+        var queued = _queue.Files.Select(Path.GetFileName).ToHashSet();
+        var names = ArchivedRange.NamesBefore(history, segmentSize);
+        if (Range is not { } last || !history.Ends.SkipLast(1).Any(each => last.To[..8] == $"{each.Timeline:X8}"))
+        {
+            // A crash can leave a complete segment without any status.
+            _queue.Inherit(names.Where(WalFolder.IsSegment).TakeWhile(each => Has(each) && !_queue.IsDone(each)));
+            return new ArchivedRange(first, first, []);
+        }
+
+        var found = names.TakeWhile(each => last.EndsBefore(each) && Has(each)).ToList();
+        _queue.Inherit(found);
+        if (names.ElementAtOrDefault(found.Count) is not { } lacking || !last.EndsBefore(lacking)) return last;
+        ServerLog.Write($"the archive may lack the WAL from {last.To} to {lacking} until a former primary returns");
+        return new ArchivedRange(found.LastOrDefault(first), found.LastOrDefault(first), []);
+
+        bool Has(string name) => queued.Contains(name)
+            || (Path.Combine(paths.Wal, name) is var file && File.Exists(file) && ArchiveQueue.IsIntact(file));
+    }
+
+    /// <param name="flushed">Read before the statuses, so each segment that ends before it has one.</param>
+    private ArchivedRange Extend(ArchivedRange range, TimelineHistory history, WalPosition flushed, ulong segmentSize)
+    {
+        string[] refused = [.. range.Refused.Union(_doubts.Keys.Where(name => _doubts[name].Count >= Refusals))];
+        var waiting = _queue.Files.Select(each => Path.GetFileName(each)).Except(refused).Concat(_queue.Ready)
+            .Where(each => range.EndsBefore(each) && ArchivedRange.IsOf(history, segmentSize, each))
+            .Append(ArchivedRange.NameOf(flushed, segmentSize));
+        return range with { To = waiting.Order(StringComparer.Ordinal).First(), Refused = refused };
+    }
+
+    /// <summary>
+    /// The last primary may have archived a file after its last report, and many commands refuse to overwrite. That
+    /// shows by failures of this file while the server archives others without any.
+    /// </summary>
+    private void EndPass(Task<List<string>> pass, Archiver now)
+    {
+        var failed = pass.IsCompletedSuccessfully ? pass.Result : [];
+        _pass = null;
+        _passFault = (pass.Exception?.InnerException, failed) switch
+        {
+            ({ } fault and not OperationCanceledException, _) => fault.Message,
+            (_, [var file, ..]) when now.Command == "" =>
+                $"WAL waits in {Path.GetDirectoryName(file)} without an archive_command: archive it, and delete it",
+            (_, [var file, ..]) => $"archive_command fails for {file}: fix that, or delete this file if the archive "
+                + "has an equal one",
+            _ => null,
+        };
+        var doubted = failed.Where(_queue.IsInherited).Select(each => Path.GetFileName(each)).ToList();
+        if (_atPass?.Failures != now.Failures) doubted.Clear();
+        foreach (var name in _doubts.Keys.Except(doubted).ToList()) _doubts.Remove(name);
+        foreach (var name in doubted)
+            _doubts[name] = [.. _doubts.GetValueOrDefault(name, []), _atPass?.Successes ?? ""];
+    }
+
+    /// <summary>The settings and counters of the server's own archiver.</summary>
+    private sealed record Archiver(string Mode, string Command, ulong SegmentSize, string Successes, string Failures)
+    {
+        public static Archiver Read(Func<string, List<string[]>> query)
+        {
+            var row = query("""
+                select mode, case when mode <> 'off' and current_setting('archive_library') = ''
+                        then current_setting('archive_command') end,
+                    pg_size_bytes(current_setting('wal_segment_size')), archived_count, failed_count
+                from pg_stat_get_archiver(), current_setting('archive_mode') mode
+                """)[0];
+            return new Archiver(row[0], row[1], (ulong)(ServerOptions.NumberOf(row[2]) ?? 1), row[3], row[4]);
+        }
+    }
+}
