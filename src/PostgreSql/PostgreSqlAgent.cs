@@ -74,15 +74,18 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
 
     protected override async Task StopAsync(AgentContext context)
     {
+        ServerProcess[] hung = [];
         await IfAdoptedAsync(paths =>
         {
             var keeper = new KeeperProcess(paths);
             keeper.Kill();
             // A server that the keeper has given up may hang, and the failover waits for this stop.
             new Postmaster(paths).Stop(File.Exists(keeper.FailureFile) ? CheckpointTimeout : _context.CleanStop);
+            hung = new Postmaster(paths).FindHung();
             RemoveLimits(paths);
             return InstanceState.Stopped;
         });
+        Array.ForEach(hung, HungSession.Disconnect);
         if (_context is { Self: { } self, NodeSocket: { } socket })
             await ClusterLink.ReportDownAsync(new Cluster(socket), DatabaseKeys.Report(_context.Resource, self.Id))
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

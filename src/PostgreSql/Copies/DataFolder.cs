@@ -57,7 +57,7 @@ internal sealed class DataFolder(ServerPaths paths)
 
     public LocalCopy Observe()
     {
-        _mayHaveProcesses = _mayHaveProcesses && new Postmaster(paths).HasHungProcesses();
+        _mayHaveProcesses = _mayHaveProcesses && new Postmaster(paths).FindHung() is not [];
         if (_mayHaveProcesses)
             return Incomplete("a disk hangs, and processes of its last server wait for it: repair that");
         if (RebuildMark.Read(paths) is { } mark)

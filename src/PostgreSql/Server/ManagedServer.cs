@@ -100,6 +100,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         const int userSignal = 10;
         File.WriteAllText(paths.InData("promote"), "");
         _postmaster.Signal(userSignal);
+        SqlSession.Ping(_postmaster.Socket, Timeout);
         if (!Postmaster.WaitFor(HasEndedRecovery, context().ActionTimeout))
             throw new IOException($"the server does not end its recovery; see {paths.Log}");
         KeepStandbySignal();

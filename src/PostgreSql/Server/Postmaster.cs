@@ -114,8 +114,8 @@ internal sealed class Postmaster(ServerPaths paths)
 
     public bool HasProcesses() => Processes().Any(each => !each.IsKilled);
 
-    /// <summary>Whether processes that were killed still wait for a disk.</summary>
-    public bool HasHungProcesses() => Processes().Any(each => each.IsKilled);
+    /// <summary>Those that were killed, and still wait for a disk.</summary>
+    public ServerProcess[] FindHung() => [.. Processes().Where(each => each.IsKilled)];
 
     /// <summary>Whether a server runs that a keeper has started, even if all its files are gone.</summary>
     public bool IsRunByAgent() => ProcessEntry.All().Exists(each => IsOfServer(each.Id, byFolder: false));
@@ -133,6 +133,7 @@ internal sealed class Postmaster(ServerPaths paths)
     /// </summary>
     private void KillAll()
     {
+        if (!HasProcesses()) return;
         for (var waited = Stopwatch.StartNew(); Processes().ToList() is [_, ..] left; Thread.Sleep(10))
         {
             if (waited.Elapsed > KillTimeout && left.TrueForAll(each => each.IsKilled)) return;

@@ -52,16 +52,25 @@ internal sealed partial record ServerProcess(int Id)
     }
 
     /// <summary>Null if it has none open, and empty if that is unknown.</summary>
-    public string? FindOpenSegment()
+    public string? FindOpenSegment() => ReadDescriptors() is { } open
+        ? open.Select(each => Path.GetFileName(each.Target)).FirstOrDefault(WalFolder.IsSegment)
+        : "";
+
+    public IEnumerable<int> FindSockets() =>
+        from each in ReadDescriptors() ?? []
+        where each.Target.StartsWith("socket:", StringComparison.Ordinal)
+        select each.Number;
+
+    private List<(int Number, string Target)>? ReadDescriptors()
     {
         try
         {
-            return new DirectoryInfo($"/proc/{Id}/fd").EnumerateFileSystemInfos()
-                .Select(each => Path.GetFileName(each.LinkTarget) ?? "").FirstOrDefault(WalFolder.IsSegment);
+            return [.. new DirectoryInfo($"/proc/{Id}/fd").EnumerateFileSystemInfos()
+                .Select(each => (ServerOptions.NumberOf(each.Name) ?? 0, each.LinkTarget ?? ""))];
         }
         catch (Exception gone) when (gone is IOException or UnauthorizedAccessException)
         {
-            return "";
+            return null;
         }
     }
 

@@ -68,7 +68,7 @@ internal sealed partial class ServiceUser : IDisposable
     }
 
     [LibraryImport("libc", EntryPoint = "syscall")]
-    private static partial nint SystemCall(nint number, nuint first, nuint second, nuint third);
+    public static partial nint SystemCall(nint number, nuint first, nuint second, nuint third);
 
     [LibraryImport("libc", EntryPoint = "socket")]
     private static partial int OpenSocket(int family, int type, int protocol);

@@ -1,0 +1,33 @@
+using System.Runtime.InteropServices;
+using Ocf.Real;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>
+/// A process that was killed while it waits for a hung disk keeps its connection, and the kernel answers keep-alives
+/// for it. So its client would never look for the new primary.
+/// </summary>
+internal static partial class HungSession
+{
+    private const int OpenProcess = 434, BorrowDescriptor = 438, BothWays = 2;
+
+    /// <summary>Shuts its sockets down, where the kernel lets the caller borrow them (<c>pidfd_getfd</c>).</summary>
+    public static void Disconnect(ServerProcess process)
+    {
+        var handle = (int)ServiceUser.SystemCall(OpenProcess, (uint)process.Id, 0, 0);
+        if (handle < 0) return;
+        // Another process may have got the id meanwhile.
+        foreach (var number in process.IsKilled ? process.FindSockets() : [])
+        {
+            var borrowed = (int)ServiceUser.SystemCall(BorrowDescriptor, (uint)handle, (uint)number, 0);
+            if (borrowed < 0) continue;
+            _ = ShutDown(borrowed, BothWays);
+            _ = Libc.Close(borrowed);
+        }
+
+        _ = Libc.Close(handle);
+    }
+
+    [LibraryImport("libc", EntryPoint = "shutdown")]
+    private static partial int ShutDown(int socket, int ways);
+}
