@@ -9,7 +9,7 @@ using IUpgradeable = Medallion.Threading.IDistributedLockUpgradeableHandle;
 namespace Ocf.Client.DistributedLock;
 
 /// <summary>All kinds of lock of one name, as modes of the lock manager.</summary>
-internal sealed class NamedLock(ILockScope locks, string name)
+internal sealed class NamedLock(ILockScope locks, string name, ProviderRules rules)
     : IDistributedLock, IDistributedUpgradeableReaderWriterLock
 {
     /// <summary>The only mode that admits readers and excludes itself. It admits only concurrent ones.</summary>
@@ -21,54 +21,54 @@ internal sealed class NamedLock(ILockScope locks, string name)
     public string Name { get; } = SafeName(name);
 
     public IHandle? TryAcquire(TimeSpan timeout, CancellationToken cancellationToken) =>
-        TryTakeAsync<IHandle>(Write, Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+        TryTakeAsync<IHandle>(Write, rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
 
     public ValueTask<IHandle?> TryAcquireAsync(TimeSpan timeout, CancellationToken cancellationToken) =>
-        new(TryTakeAsync<IHandle>(Write, Checked(timeout), cancellationToken));
+        new(TryTakeAsync<IHandle>(Write, rules.Checked(timeout), cancellationToken));
 
     public IHandle Acquire(TimeSpan? timeout, CancellationToken cancellationToken) =>
-        TakeAsync<IHandle>(Write, Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+        TakeAsync<IHandle>(Write, rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
 
     public ValueTask<IHandle> AcquireAsync(TimeSpan? timeout, CancellationToken cancellationToken) =>
-        new(TakeAsync<IHandle>(Write, Checked(timeout), cancellationToken));
+        new(TakeAsync<IHandle>(Write, rules.Checked(timeout), cancellationToken));
 
     public IHandle? TryAcquireWriteLock(TimeSpan timeout, CancellationToken cancellationToken) =>
-        TryTakeAsync<IHandle>(Write, Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+        TryTakeAsync<IHandle>(Write, rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
 
     public ValueTask<IHandle?> TryAcquireWriteLockAsync(TimeSpan timeout, CancellationToken cancellationToken) =>
-        new(TryTakeAsync<IHandle>(Write, Checked(timeout), cancellationToken));
+        new(TryTakeAsync<IHandle>(Write, rules.Checked(timeout), cancellationToken));
 
     public IHandle AcquireWriteLock(TimeSpan? timeout, CancellationToken cancellationToken) =>
-        TakeAsync<IHandle>(Write, Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+        TakeAsync<IHandle>(Write, rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
 
     public ValueTask<IHandle> AcquireWriteLockAsync(TimeSpan? timeout, CancellationToken cancellationToken) =>
-        new(TakeAsync<IHandle>(Write, Checked(timeout), cancellationToken));
+        new(TakeAsync<IHandle>(Write, rules.Checked(timeout), cancellationToken));
 
     public IHandle? TryAcquireReadLock(TimeSpan timeout, CancellationToken cancellationToken) =>
-        TryTakeAsync<IHandle>(Read, Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+        TryTakeAsync<IHandle>(Read, rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
 
     public ValueTask<IHandle?> TryAcquireReadLockAsync(TimeSpan timeout, CancellationToken cancellationToken) =>
-        new(TryTakeAsync<IHandle>(Read, Checked(timeout), cancellationToken));
+        new(TryTakeAsync<IHandle>(Read, rules.Checked(timeout), cancellationToken));
 
     public IHandle AcquireReadLock(TimeSpan? timeout, CancellationToken cancellationToken) =>
-        TakeAsync<IHandle>(Read, Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+        TakeAsync<IHandle>(Read, rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
 
     public ValueTask<IHandle> AcquireReadLockAsync(TimeSpan? timeout, CancellationToken cancellationToken) =>
-        new(TakeAsync<IHandle>(Read, Checked(timeout), cancellationToken));
+        new(TakeAsync<IHandle>(Read, rules.Checked(timeout), cancellationToken));
 
     public IUpgradeable? TryAcquireUpgradeableReadLock(TimeSpan timeout, CancellationToken cancellationToken) =>
-        TryTakeAsync<IUpgradeable>(Upgradeable, Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+        TryTakeAsync<IUpgradeable>(Upgradeable, rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
 
     public ValueTask<IUpgradeable?> TryAcquireUpgradeableReadLockAsync(
         TimeSpan timeout, CancellationToken cancellationToken) =>
-        new(TryTakeAsync<IUpgradeable>(Upgradeable, Checked(timeout), cancellationToken));
+        new(TryTakeAsync<IUpgradeable>(Upgradeable, rules.Checked(timeout), cancellationToken));
 
     public IUpgradeable AcquireUpgradeableReadLock(TimeSpan? timeout, CancellationToken cancellationToken) =>
-        TakeAsync<IUpgradeable>(Upgradeable, Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+        TakeAsync<IUpgradeable>(Upgradeable, rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
 
     public ValueTask<IUpgradeable> AcquireUpgradeableReadLockAsync(
         TimeSpan? timeout, CancellationToken cancellationToken) =>
-        new(TakeAsync<IUpgradeable>(Upgradeable, Checked(timeout), cancellationToken));
+        new(TakeAsync<IUpgradeable>(Upgradeable, rules.Checked(timeout), cancellationToken));
 
     /// <summary>Providers accept any name. One that the cluster would refuse is replaced by its hash.</summary>
     public static string SafeName(string name, string reserved = "")
@@ -89,7 +89,7 @@ internal sealed class NamedLock(ILockScope locks, string name)
     {
         ILockHold? hold = null;
         await RunAsync(AttemptAsync, timeout, cancellation).ConfigureAwait(false);
-        return hold is null ? null : (T)(IHandle)new OcfDistributedLockHandle(hold);
+        return hold is null ? null : (T)(IHandle)new OcfDistributedLockHandle(hold, rules);
 
         async Task<bool> AttemptAsync(TimeSpan? rest)
         {

@@ -8,10 +8,11 @@ namespace Ocf.Client.DistributedLock;
 internal sealed class NamedSemaphore : IDistributedSemaphore
 {
     private readonly IClusterSemaphore _semaphore;
+    private readonly ProviderRules _rules;
 
-    public NamedSemaphore(ILockScope locks, string name, int maxCount)
+    public NamedSemaphore(ILockScope locks, string name, int maxCount, ProviderRules rules)
     {
-        (Name, MaxCount) = (NamedLock.SafeName(name, reserved: "#"), maxCount);
+        (Name, MaxCount, _rules) = (NamedLock.SafeName(name, reserved: "#"), maxCount, rules);
         _semaphore = locks.Semaphore(Name, maxCount);
     }
 
@@ -20,16 +21,16 @@ internal sealed class NamedSemaphore : IDistributedSemaphore
     public int MaxCount { get; }
 
     public IHandle? TryAcquire(TimeSpan timeout, CancellationToken cancellationToken) =>
-        TryTakeAsync(Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+        TryTakeAsync(_rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
 
     public ValueTask<IHandle?> TryAcquireAsync(TimeSpan timeout, CancellationToken cancellationToken) =>
-        new(TryTakeAsync(Checked(timeout), cancellationToken));
+        new(TryTakeAsync(_rules.Checked(timeout), cancellationToken));
 
     public IHandle Acquire(TimeSpan? timeout, CancellationToken cancellationToken) =>
-        TakeAsync(Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+        TakeAsync(_rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
 
     public ValueTask<IHandle> AcquireAsync(TimeSpan? timeout, CancellationToken cancellationToken) =>
-        new(TakeAsync(Checked(timeout), cancellationToken));
+        new(TakeAsync(_rules.Checked(timeout), cancellationToken));
 
     private async Task<IHandle> TakeAsync(TimeSpan? timeout, CancellationToken cancellation) =>
         await TryTakeAsync(timeout, cancellation).ConfigureAwait(false) ?? throw new TimeoutException(
@@ -39,7 +40,7 @@ internal sealed class NamedSemaphore : IDistributedSemaphore
     {
         IHold? permit = null;
         await RunAsync(AttemptAsync, timeout, cancellation).ConfigureAwait(false);
-        return permit is null ? null : new OcfDistributedLockHandle(permit);
+        return permit is null ? null : new OcfDistributedLockHandle(permit, _rules);
 
         async Task<bool> AttemptAsync(TimeSpan? rest)
         {

@@ -10,22 +10,28 @@ public sealed class OcfDistributedLockHandle : IDistributedLockUpgradeableHandle
     private readonly ulong _permitToken;
     private readonly CancellationTokenSource _lost = new();
     private readonly CancellationTokenRegistration _watch;
+    private readonly ProviderRules _rules;
     private bool _isDisposed;
 
-    internal OcfDistributedLockHandle(ILockHold hold) => (_hold, _watch) = (hold, hold.Lost.Register(_lost.Cancel));
+    internal OcfDistributedLockHandle(ILockHold hold, ProviderRules rules) =>
+        (_hold, _rules, _watch) = (hold, rules, hold.Lost.Register(_lost.Cancel));
 
-    internal OcfDistributedLockHandle(IHold permit) =>
-        (_hold, _permitToken, _watch) = (permit, permit.Token, permit.Lost.Register(_lost.Cancel));
+    internal OcfDistributedLockHandle(IHold permit, ProviderRules rules) =>
+        (_hold, _rules, _permitToken, _watch) = (permit, rules, permit.Token, permit.Lost.Register(_lost.Cancel));
 
-    /// <summary>A forgotten handle frees its lock, as with other providers. To its token that is a loss.</summary>
-    ~OcfDistributedLockHandle() => Task.Run(() => _hold.DisposeAsync().AsTask());
+    /// <summary>Frees the lock only if the provider was asked to. To the handle's token that is a loss.</summary>
+    ~OcfDistributedLockHandle()
+    {
+        if (_rules.ReleaseOnCollection) _ = Task.Run(() => _hold.DisposeAsync().AsTask());
+    }
 
     /// <inheritdoc cref="LockHold.Token"/>
     public ulong FencingToken => (_hold as ILockHold)?.Token ?? _permitToken;
 
     /// <summary>Cancelled when the lock is lost, but not when it is released.</summary>
-    public CancellationToken HandleLostToken =>
-        _isDisposed ? throw new ObjectDisposedException(nameof(OcfDistributedLockHandle)) : _lost.Token;
+    public CancellationToken HandleLostToken => _isDisposed && _rules.StrictChecks
+        ? throw new ObjectDisposedException(nameof(OcfDistributedLockHandle))
+        : _lost.Token;
 
     /// <inheritdoc/>
     public bool TryUpgradeToWriteLock(TimeSpan timeout = default, CancellationToken cancellationToken = default) =>
@@ -76,6 +82,6 @@ public sealed class OcfDistributedLockHandle : IDistributedLockUpgradeableHandle
         var hold = Upgradeable();
         return TimedAttempts.RunAsync(
             rest => hold.ConvertAsync(LockMode.Exclusive, wait: rest, cancellation: cancellation),
-            TimedAttempts.Checked(timeout), cancellation);
+            _rules.Checked(timeout), cancellation);
     }
 }

@@ -8,17 +8,8 @@ internal static class TimedAttempts
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>The interfaces throw for a bad timeout at the call, and not from the task.</summary>
-    /// <returns>Null for no limit.</returns>
-    public static TimeSpan? Checked(TimeSpan? timeout) =>
-        timeout == Timeout.InfiniteTimeSpan || timeout == TimeSpan.MaxValue ? null
-        : timeout < TimeSpan.Zero || timeout > TimeSpan.FromMilliseconds(int.MaxValue)
-            ? throw new ArgumentOutOfRangeException(
-                nameof(timeout), timeout, $"must be infinite, or from 0 to {int.MaxValue} ms")
-        : timeout;
-
     /// <param name="attempt">Is given its time, or null for no limit.</param>
-    /// <param name="timeout">The result of <see cref="Checked"/>.</param>
+    /// <param name="timeout">The result of <see cref="ProviderRules.Checked"/>.</param>
     /// <param name="cancellation">Ends the wait.</param>
     /// <returns>False after the timeout.</returns>
     public static async Task<bool> RunAsync(

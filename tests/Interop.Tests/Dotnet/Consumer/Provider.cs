@@ -17,7 +17,7 @@ internal static class Provider
             var lost = held.HandleLostToken;
             held.Dispose();
             Assert.False(lost.IsCancellationRequested);
-            Assert.Throws<ObjectDisposedException>(() => held.HandleLostToken);
+            Assert.Equal(lost, held.HandleLostToken);
             await using var next = Assert.IsType<OcfDistributedLockHandle>(await other.TryAcquireLockAsync(name));
             Assert.True(next.FencingToken > ((OcfDistributedLockHandle)held).FencingToken);
         }
@@ -25,11 +25,8 @@ internal static class Provider
         using (one.AcquireSemaphore("#", 2))
         using (await other.AcquireSemaphoreAsync("#", 2))
             Assert.Null(one.TryAcquireSemaphore("#", 2));
-        foreach (var seconds in new[] { -2, int.MaxValue })
-            Assert.Throws<ArgumentOutOfRangeException>(
-                () => one.AcquireLockAsync("x", TimeSpan.FromSeconds(seconds)).IsCompleted);
-        await Task.Run(() => { one.AcquireLock("forgotten"); });
-        while (other.TryAcquireLock("forgotten", TimeSpan.FromMilliseconds(100)) is null) GC.Collect();
+        OnlyStrictChecksThrow(one);
+        await ForgottenHandlesKeepTheirLocksAsync(other);
 
         var upgradeable = await one.AcquireUpgradeableReadLockAsync("x");
         await using (await other.AcquireReadLockAsync("x"))
@@ -45,5 +42,33 @@ internal static class Provider
         await Nodes.SignalAsync("KILL");
         await Nodes.UntilAsync(upgradeable.HandleLostToken);
         await upgradeable.DisposeAsync();
+    }
+
+    private static void OnlyStrictChecksThrow(OcfDistributedSynchronizationProvider usual)
+    {
+        var strict = new OcfDistributedSynchronizationProvider(Nodes.At(1).Locks) { StrictChecks = true };
+        var year = TimeSpan.FromDays(365);
+        usual.AcquireLock("x", year).Dispose();
+        Assert.Throws<ArgumentOutOfRangeException>(() => usual.AcquireLockAsync("x", -year).IsCompleted);
+        Assert.Throws<ArgumentOutOfRangeException>(() => strict.AcquireLockAsync("x", year).IsCompleted);
+        var handle = strict.AcquireLock("x");
+        handle.Dispose();
+        Assert.Throws<ObjectDisposedException>(() => handle.HandleLostToken);
+    }
+
+    private static async Task ForgottenHandlesKeepTheirLocksAsync(OcfDistributedSynchronizationProvider other)
+    {
+        await Task.Run(() =>
+        {
+            var usual = new OcfDistributedSynchronizationProvider(Nodes.At(1).Locks);
+            usual.AcquireLock("kept");
+            usual.AcquireSemaphore("kept", 1);
+            new OcfDistributedSynchronizationProvider(Nodes.At(1).Locks) { ReleaseOnCollection = true }
+                .AcquireLock("freed");
+        });
+        while (other.TryAcquireLock("freed", TimeSpan.FromMilliseconds(100)) is null) GC.Collect();
+        GC.Collect();
+        GC.WaitForPendingFinalizers();
+        Assert.Null(other.TryAcquireLock("kept", TimeSpan.FromSeconds(1)) ?? other.TryAcquireSemaphore("kept", 1));
     }
 }

@@ -1,0 +1,16 @@
+namespace Ocf.Client.DistributedLock;
+
+/// <summary>The options of an <see cref="OcfDistributedSynchronizationProvider"/>, for its locks and handles.</summary>
+internal readonly record struct ProviderRules(bool ReleaseOnCollection, bool StrictChecks)
+{
+    /// <summary>The interfaces throw for a bad timeout at the call, and not from the task.</summary>
+    /// <returns>Null for no limit.</returns>
+    public TimeSpan? Checked(TimeSpan? timeout) =>
+        timeout == Timeout.InfiniteTimeSpan || timeout == TimeSpan.MaxValue ? null
+        : timeout < TimeSpan.Zero
+            ? throw new ArgumentOutOfRangeException(nameof(timeout), timeout, "must be infinite, or not negative")
+        : StrictChecks && timeout > TimeSpan.FromMilliseconds(int.MaxValue)
+            ? throw new ArgumentOutOfRangeException(
+                nameof(timeout), timeout, $"must be infinite, or at most {int.MaxValue} ms")
+        : timeout;
+}
