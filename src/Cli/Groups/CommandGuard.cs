@@ -16,9 +16,6 @@ internal sealed partial class CommandGuard
     /// <summary>The first argument with which <c>ocf</c> starts itself as a guard.</summary>
     public const string Word = "--guard-command";
 
-    /// <summary>Between SIGTERM and SIGKILL, while nothing else is in a hurry.</summary>
-    public const int GraceMs = 10_000;
-
     private const int KillAgainMs = 50;
 
     /// <summary>The parent of a daemon exits a moment before the daemon has a session of its own.</summary>
@@ -29,7 +26,7 @@ internal sealed partial class CommandGuard
     private readonly Timer _expiry;
     private readonly Timer _kill;
     private long? _killAt;
-    private bool _hasCommandEnded;
+    private volatile bool _hasCommandEnded;
 
     // Once it is set, only the processes of that session are ended.
     private int? _session;
@@ -49,18 +46,22 @@ internal sealed partial class CommandGuard
 
         /// <summary>What is held is lost at that <see cref="Environment.TickCount64"/>, unless it is renewed.</summary>
         Expire,
+
+        /// <summary>As <see cref="End"/> once only jobs are left, which a shell makes deaf to Ctrl-C.</summary>
+        Interrupt,
     }
 
     /// <param name="args">
-    /// <see cref="Word"/>, the descriptors of the pipe and of the connection, the grace after a loss in milliseconds,
-    /// 1 if only daemons may outlive the command, and the command.
+    /// <see cref="Word"/>, the descriptors of the pipe and of the connection, three times in milliseconds (the grace
+    /// after a loss, the usual grace, and the timeout of leftover jobs or -1 if they run on), and the command.
     /// </param>
-    /// <returns>The exit code of the command.</returns>
+    /// <returns>The exit code of the command, unless that would hide a job that was cut short.</returns>
     public static int Run(IReadOnlyList<string> args, Terminal terminal)
     {
         const int setDescriptorFlags = 2, closeOnExec = 1, setName = 15;
-        if (args.Count < 6 || !args.Skip(1).Take(4).All(each => int.TryParse(each, out _))) return ExitCode.Usage;
-        int[] numbers = [.. args.Skip(1).Take(4).Select(each => int.Parse(each, CultureInfo.InvariantCulture))];
+        if (args.Count < 7 || !args.Skip(1).Take(5).All(each => int.TryParse(each, out _))) return ExitCode.Usage;
+        int[] numbers = [.. args.Skip(1).Take(5).Select(each => int.Parse(each, CultureInfo.InvariantCulture))];
+        var (lostGraceMs, graceMs, jobTimeoutMs) = (numbers[2], numbers[3], numbers[4]);
         // The command may drop its privileges, and must not keep those of the connection.
         foreach (var descriptor in numbers[..2]) _ = Libc.SetFlags(descriptor, setDescriptorFlags, closeOnExec);
         Libc.AdoptOrphans();
@@ -68,15 +69,20 @@ internal sealed partial class CommandGuard
         try
         {
             var session = SessionOf(0);
-            var command = ChildProcess.Start(Launch.Of([.. args.Skip(5)]));
+            var command = ChildProcess.Start(Launch.Of([.. args.Skip(6)]));
             // The command stays with the terminal. The guard is out of reach of 'kill -9 %1' and 'killall -9 ocf'.
             _ = StartSession();
             _ = ControlProcess(setName, "command-guard", 0, 0, 0);
-            var guard = new CommandGuard(command, numbers[2]);
-            using var stopping = signals.Token.Register(() => guard.End(GraceMs));
-            var exitCode = guard.Watch(numbers[0], numbers[2]);
-            if (numbers[3] == 1) guard.EndJobs(session);
-            return exitCode;
+            var guard = new CommandGuard(command, lostGraceMs);
+            using var stopping = signals.Token.Register(() => guard.End(graceMs));
+            var exitCode = guard.Watch(numbers[0], lostGraceMs);
+            if (jobTimeoutMs < 0) return exitCode;
+            var waitMs = exitCode == ExitCode.Interrupted ? 0 : jobTimeoutMs;
+            if (guard.AwaitJobs(session, waitMs, graceMs)) return exitCode;
+            terminal.Error.WriteLine(
+                $"ocf: {args[6]} left jobs that had to be ended, so their output may be incomplete; have it wait for "
+                + $"them or end them, or change --job-timeout (now {jobTimeoutMs / 1000} s)");
+            return exitCode == ExitCode.Success && jobTimeoutMs > 0 ? ExitCode.Indeterminate : exitCode;
         }
         catch (IOException fault)
         {
@@ -105,21 +111,34 @@ internal sealed partial class CommandGuard
     }
 
     /// <summary>
-    /// A background job that a script has forgotten would write beside the next holder. A daemon has left the session
-    /// to outlive its command, as when a service is restarted under a lock, and runs on.
+    /// A job such as the gzip of <c>exec > >(gzip >file)</c> finishes after its script, and would lose data if it were
+    /// ended at once. One that never finishes would write beside the next holder, so it is ended after the timeout. A
+    /// daemon has left the session to outlive its command, as when a service is restarted under a lock, and runs on.
     /// </summary>
-    private void EndJobs(int session)
+    /// <returns>Whether all jobs have finished by themselves.</returns>
+    private bool AwaitJobs(int session, int timeoutMs, int graceMs)
     {
         // Most commands leave nothing, and then /proc need not be read.
-        if (Libc.Wait(-1, out _, Libc.WaitNoHang) < 0) return;
+        if (!HasChildren()) return true;
         lock (_lock) _session = session;
-        for (var waited = 0; Tree().Count > 0; waited += KillAgainMs)
+        var endAt = Environment.TickCount64 + Math.Max(timeoutMs, DetachMs);
+        // One reading of /proc can miss a job that forks and exits meanwhile.
+        while (HasChildren() && (Tree().Count > 0 || Tree().Count > 0))
         {
-            if (waited == DetachMs) End(GraceMs);
+            if (Environment.TickCount64 >= endAt) End(graceMs);
             Thread.Sleep(KillAgainMs);
         }
 
-        while (Libc.Wait(-1, out _, Libc.WaitNoHang) > 0) continue;
+        _ = HasChildren();
+        lock (_lock) return _killAt is null;
+    }
+
+    /// <summary>Also reaps those that have ended.</summary>
+    private static bool HasChildren()
+    {
+        while (true)
+            if (Libc.Wait(-1, out _, Libc.WaitNoHang) is <= 0 and var result)
+                return result == 0;
     }
 
     private List<int> Tree() => ProcessEntry.Below(Environment.ProcessId)
@@ -131,8 +150,9 @@ internal sealed partial class CommandGuard
         Span<long> order = stackalloc long[2];
         var bytes = MemoryMarshal.AsBytes(order);
         while (orders.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false) == bytes.Length)
-            if ((Order)order[0] == Order.End) End(order[1]);
-            else _expiry.Change(Math.Max(0, order[1] - Environment.TickCount64), Timeout.Infinite);
+            if ((Order)order[0] == Order.Expire)
+                _expiry.Change(Math.Max(0, order[1] - Environment.TickCount64), Timeout.Infinite);
+            else if ((Order)order[0] == Order.End || _hasCommandEnded) End(order[1]);
         End(lostGraceMs);
     }
 

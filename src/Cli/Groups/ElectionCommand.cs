@@ -29,6 +29,7 @@ internal static class ElectionCommand
     {
         var name = new Argument<string>("ELECTION") { Description = "Commands with the same one run one at a time" };
         var program = HeldProgram.Argument("What to run as the leader, after '--'");
+        var guard = new GuardOptions();
         var lease = new Option<int?>("--lease")
         {
             Description = "Lose the lead if it cannot be renewed for so long; the next leader waits for no fencing",
@@ -43,7 +44,8 @@ internal static class ElectionCommand
                 await using var hold = term is { } length
                     ? await cluster.LeadAsync(election, length, "", stop)
                     : await cluster.LeadAsync(election, "", stop);
-                return await HeldProgram.RunAsync(parsed.GetRequiredValue(program), hold, term, stop);
-            }).With(lease);
+                return await HeldProgram.RunAsync(
+                    parsed.GetRequiredValue(program), guard.Read(parsed), hold, term, stop);
+            }).With([lease, .. guard.All]);
     }
 }

@@ -12,11 +12,12 @@ internal sealed class GuardedCommand : IDisposable
     private readonly SafePipeHandle _orders;
 
     /// <param name="held">Stays open for as long as the guard runs.</param>
-    /// <param name="lostGraceMs">If it is given, only a daemon outlives a command that exits by itself.</param>
+    /// <param name="lostGraceMs">Between SIGTERM and SIGKILL when what is held is lost.</param>
     public GuardedCommand(
-        IReadOnlyList<string> command, ulong token, Connection? held, int? lostGraceMs, (string, string)[] variables)
+        IReadOnlyList<string> command, ulong token, Connection? held, GuardTimes times, int lostGraceMs,
+        (string, string)[] variables)
     {
-        Check(command);
+        command = [Find(command), .. command.Skip(1)];
         try
         {
             (var read, _orders) = ChildProcess.OpenPipe();
@@ -25,7 +26,7 @@ internal sealed class GuardedCommand : IDisposable
             _ = Libc.SetFlags(ChildProcess.NumberOf(_orders), Libc.SetStatusFlags, Libc.NonBlocking);
             var pipe = ChildProcess.NumberOf(read);
             var connection = held is { Descriptor: { IsClosed: false } open } ? ChildProcess.NumberOf(open) : pipe;
-            int[] numbers = [pipe, connection, lostGraceMs ?? CommandGuard.GraceMs, lostGraceMs is null ? 0 : 1];
+            int[] numbers = [pipe, connection, lostGraceMs, times.GraceMs, times.JobTimeoutMs ?? -1];
             var launch = Launch.Of(
                 [.. ProcessImage.Program, CommandGuard.Word, .. numbers.Select(each => $"{each}"), .. command],
                 [("OCF_TOKEN", token.ToString(CultureInfo.InvariantCulture)), .. variables]);
@@ -48,12 +49,23 @@ internal sealed class GuardedCommand : IDisposable
                 _ = Libc.Write(ChildProcess.NumberOf(_orders), bytes, (nuint)bytes.Length);
     }
 
+    /// <summary>
+    /// Scripts of 0.2.0 name a program in the working directory without "./". It hides none in PATH, and is not taken
+    /// from a directory such as /tmp, where anybody could have put it.
+    /// </summary>
+    /// <returns>The name by which a shell would find the program.</returns>
     /// <exception cref="CommandFailure">There is no such program.</exception>
-    public static void Check(IReadOnlyList<string> command)
+    public static string Find(IReadOnlyList<string> command)
     {
         try
         {
             Launch.Find(command[0]);
+            return command[0];
+        }
+        catch (IOException) when (!command[0].Contains('/') && File.Exists(command[0])
+            && !File.GetUnixFileMode(".").HasFlag(UnixFileMode.OtherWrite))
+        {
+            return Find([$"./{command[0]}"]);
         }
         catch (IOException fault)
         {

@@ -26,19 +26,22 @@ internal static class HeldProgram
     };
 
     /// <returns>The exit code of the command.</returns>
-    public static Task<int> RunAsync(IReadOnlyList<string> command, LockHold hold, CancellationToken stop) =>
-        RunAsync(command, new Held($"the lock '{hold.Name}'", hold.Token, hold.Line, hold.Lost), stop);
+    public static Task<int> RunAsync(
+        IReadOnlyList<string> command, GuardTimes times, LockHold hold, CancellationToken stop) =>
+        RunAsync(command, times, new Held($"the lock '{hold.Name}'", hold.Token, hold.Line, hold.Lost), stop);
 
     /// <param name="lease">Its last tenth is all that is left when it counts as lost.</param>
-    public static Task<int> RunAsync(IReadOnlyList<string> command, Hold hold, TimeSpan? lease, CancellationToken stop)
+    public static Task<int> RunAsync(
+        IReadOnlyList<string> command, GuardTimes times, Hold hold, TimeSpan? lease, CancellationToken stop)
     {
         var graceMs = Math.Min(LostGraceMs, (int?)lease?.TotalMilliseconds / 20 ?? LostGraceMs);
-        return RunAsync(command, new Held("the lead", hold.Token, hold.Line, hold.Lost, hold, graceMs), stop);
+        return RunAsync(command, times, new Held("the lead", hold.Token, hold.Line, hold.Lost, hold, graceMs), stop);
     }
 
     /// <param name="what">Names the permit or entry if it is lost.</param>
-    public static Task<int> RunAsync(IReadOnlyList<string> command, string what, Hold hold, CancellationToken stop) =>
-        RunAsync(command, new Held(what, hold.Token, hold.Line, hold.Lost), stop);
+    public static Task<int> RunAsync(
+        IReadOnlyList<string> command, GuardTimes times, string what, Hold hold, CancellationToken stop) =>
+        RunAsync(command, times, new Held(what, hold.Token, hold.Line, hold.Lost), stop);
 
     /// <summary>For a command that excludes no other. What it leaves behind when it ends by itself goes on.</summary>
     /// <param name="held">Is closed only when the command has ended, also if this process is killed.</param>
@@ -47,16 +50,18 @@ internal static class HeldProgram
         IReadOnlyList<string> command, ulong token, Connection? held, CancellationToken stop,
         params (string, string)[] variables)
     {
-        using var running = new GuardedCommand(command, token, held, lostGraceMs: null, variables);
+        var times = new GuardTimes(JobTimeoutMs: null, KillAfterMs: null);
+        using var running = new GuardedCommand(command, token, held, times, times.GraceMs, variables);
         await using var stopping = stop.Register(running.Dispose);
         return await running.Guard.WaitAsync(CancellationToken.None);
     }
 
-    private static async Task<int> RunAsync(IReadOnlyList<string> command, Held held, CancellationToken stop)
+    private static async Task<int> RunAsync(
+        IReadOnlyList<string> command, GuardTimes times, Held held, CancellationToken stop)
     {
         await using var notice = new LeaveNotice(held.Line);
         await notice.BeginAsync($"ocf with a command (process {Environment.ProcessId})", held.Lost);
-        var exitCode = IsLost() ? 0 : await GuardAsync(command, held, notice.Leaving, stop);
+        var exitCode = IsLost() ? 0 : await GuardAsync(command, times, held, notice.Leaving, stop);
         return IsLost()
             ? throw new CommandFailure(ExitCode.NotConnected, $"{held.What} was lost, and the command was stopped")
             : exitCode;
@@ -66,21 +71,25 @@ internal static class HeldProgram
     }
 
     private static async Task<int> GuardAsync(
-        IReadOnlyList<string> command, Held held, CancellationToken leaving, CancellationToken stop)
+        IReadOnlyList<string> command, GuardTimes times, Held held, CancellationToken leaving, CancellationToken stop)
     {
         var wasInterrupted = false;
+        GuardedCommand? started = null;
         // The terminal sends its keys to the command too, and an editor or a shell of a database goes on after them.
         using var signals = new EndSignals(signal =>
         {
             wasInterrupted |= signal == PosixSignal.SIGINT;
+            started?.Send(CommandGuard.Order.Interrupt, times.GraceMs);
             return signal is PosixSignal.SIGTERM or PosixSignal.SIGHUP
                 || ProcessEntry.Find(Environment.ProcessId) is not { IsInForeground: true };
         });
         Libc.AdoptOrphans();
-        using var running = new GuardedCommand(command, held.Token, held.Line.Connection, held.GraceMs, []);
+        using var running = started = new GuardedCommand(
+            command, held.Token, held.Line.Connection, times, times.KillAfterMs ?? held.GraceMs, []);
         using var end = CancellationTokenSource.CreateLinkedTokenSource(signals.Token, stop);
-        await using var ending = end.Token.Register(() => running.Send(CommandGuard.Order.End, CommandGuard.GraceMs));
-        await using var left = leaving.Register(() => running.Send(CommandGuard.Order.End, LeaveGraceMs));
+        await using var ending = end.Token.Register(() => running.Send(CommandGuard.Order.End, times.GraceMs));
+        await using var left = leaving.Register(
+            () => running.Send(CommandGuard.Order.End, times.KillAfterMs ?? LeaveGraceMs));
         await using var lost = held.Lost.Register(running.Dispose);
         if (held.Lead is { ValidUntil: not null } lead)
         {

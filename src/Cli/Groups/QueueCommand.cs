@@ -37,7 +37,7 @@ internal static class QueueCommand
                 async (parsed, cluster, stop) =>
                 {
                     // Each start of a worker with a mistyped command would cost a message one of its attempts.
-                    GuardedCommand.Check(parsed.GetRequiredValue(program));
+                    _ = GuardedCommand.Find(parsed.GetRequiredValue(program));
                     while (true)
                     {
                         await using var worker = await cluster.Queue(parsed.GetRequiredValue(queue)).JoinAsync(stop);

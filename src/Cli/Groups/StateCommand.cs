@@ -98,13 +98,15 @@ internal static class StateCommand
         var key = new Argument<string>("KEY") { Description = "The whole key, which must not exist" };
         var value = new Argument<string>("VALUE") { Description = "A text" };
         var program = HeldProgram.Argument("What to run meanwhile, after '--'");
+        var guard = new GuardOptions();
         const string description = "Make an entry that ends with a command, or with its node";
         return ClientCommand.CreateVerdict(
-            "hold", description, [key, value, program], [], async (parsed, cluster, stop) =>
+            "hold", description, [key, value, program], guard.All, async (parsed, cluster, stop) =>
             {
                 var name = parsed.GetRequiredValue(key);
                 await using var hold = await cluster.State.HoldAsync(name, parsed.GetRequiredValue(value), stop);
-                return await HeldProgram.RunAsync(parsed.GetRequiredValue(program), $"the entry '{name}'", hold, stop);
+                return await HeldProgram.RunAsync(
+                    parsed.GetRequiredValue(program), guard.Read(parsed), $"the entry '{name}'", hold, stop);
             });
     }
 

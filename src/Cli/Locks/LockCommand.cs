@@ -27,6 +27,7 @@ internal static class LockCommand
         var name = LockArguments.Name("There is no need to make it first");
         var space = LockArguments.Space("Take it in this lockspace, which is created if need be");
         var program = HeldProgram.Argument("What to run with the lock, after '--'");
+        var guard = new GuardOptions();
         var mode = new Option<string>("--mode")
         {
             Description = "What others may do meanwhile: " + string.Join(", ", LockText.Modes),
@@ -56,12 +57,9 @@ internal static class LockCommand
                     ? await locks.TryAcquireAsync(wanted, how, TimeSpan.FromSeconds(most), options, end.Token)
                         ?? throw new CommandFailure(ExitCode.Timeout, $"'{wanted}' was not free in time")
                     : await locks.AcquireAsync(wanted, how, options, stop);
-                return await HeldProgram.RunAsync(words, hold, stop);
+                return await HeldProgram.RunAsync(words, guard.Read(parsed), hold, stop);
             });
-        command.Add(mode);
-        command.Add(wait);
-        command.Add(space);
-        return command;
+        return command.With([mode, wait, space, .. guard.All]);
     }
 
     private static Command Purge(Terminal terminal)

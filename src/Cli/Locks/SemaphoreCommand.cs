@@ -18,6 +18,7 @@ internal static class SemaphoreCommand
                 result.AddError($"the name of a semaphore has 1 to {LockLimits.Name} bytes, and no '#'");
         });
         var program = HeldProgram.Argument("What to run with the permit, after '--'");
+        var guard = new GuardOptions();
         var limit = NumberOption.Optional("--limit", "N", "How many may run at a time", most: HoldPermit.MaxLine);
         limit.Required = true;
         var wait = NumberOption.Optional(
@@ -25,7 +26,7 @@ internal static class SemaphoreCommand
         return new Command("semaphore", "Limit how many commands run at a time")
         {
             ClientCommand.CreateVerdict(
-                "run", "Wait for a permit, and run a command with it", [name, program], [limit, wait],
+                "run", "Wait for a permit, and run a command with it", [name, program], [limit, wait, .. guard.All],
                 async (parsed, cluster, stop) =>
                 {
                     var (wanted, words) = (parsed.GetRequiredValue(name), parsed.GetRequiredValue(program));
@@ -34,7 +35,8 @@ internal static class SemaphoreCommand
                         ? await semaphore.TryAcquireAsync(TimeSpan.FromSeconds(seconds), stop)
                             ?? throw new CommandFailure(ExitCode.Timeout, $"'{wanted}' had no free permit in time")
                         : await semaphore.AcquireAsync(stop);
-                    return await HeldProgram.RunAsync(words, $"the permit of '{wanted}'", (Hold)permit, stop);
+                    return await HeldProgram.RunAsync(
+                        words, guard.Read(parsed), $"the permit of '{wanted}'", (Hold)permit, stop);
                 }),
         };
     }

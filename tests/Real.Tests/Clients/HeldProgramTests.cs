@@ -79,19 +79,63 @@ public sealed class HeldProgramTests : IDisposable
         Assert.True(File.Exists(_folder.At("cleaned")));
     }
 
-    [Fact]
-    public async Task A_background_job_ends_before_the_lock_is_released()
+    [Theory]
+    [InlineData("1", 3, 3)]
+    [InlineData("1", 0, 112)]
+    [InlineData("0", 0, 0)]
+    public async Task A_job_is_ended_after_its_timeout_and_reported(string seconds, int own, int expected)
     {
-        using var ran = Start("lock", "--", "sh", "-c", "sleep 600 & echo $! > left; exit 3");
-        Assert.Equal(3, await ran.EndAsync(120));
+        var script = $"sleep 600 & echo $! > left; exit {own}";
+        using var ran = Start("lock", "--job-timeout", seconds, "--", "sh", "-c", script);
+        Assert.Equal(expected, await ran.EndAsync(120));
         Assert.True(Polling.IsGone(Read("left")));
+        Assert.Contains("sh left jobs that had to be ended", ran.Error);
+    }
+
+    [Fact]
+    public async Task The_lock_is_kept_while_a_job_finishes_the_output_of_its_script()
+    {
+        using var ran = Start("lock", "--", "bash", "-c", "exec > >(sleep 1; cat > copy); echo whole; : > ready");
+        await Polling.UntilAsync(() => File.Exists(_folder.At("ready")), "the command runs");
+        await using var next = await new Cluster(_local.Socket).Locks.AcquireAsync("x").WaitAsync(Polling.Limit);
+        Assert.Equal(("whole", 0, ""), (Read("copy"), await ran.EndAsync(120), ran.Error));
+    }
+
+    [Fact]
+    public async Task A_job_that_is_awaited_ends_with_a_lost_lock()
+    {
+        using var first = await HoldAsync(
+            "lock", "sleep 600 & echo $! > left; echo $$ > script; : > ready; exit", "--job-timeout", "600");
+        await Polling.UntilGoneAsync(Read("script"));
+        _local.Crash();
+        Assert.Equal(102, await first.EndAsync(120));
+        Assert.True(Polling.IsGone(Read("left")));
+    }
+
+    [Fact]
+    public async Task A_job_runs_on_if_that_is_asked_for()
+    {
+        const string script = "exec > left 2>&1; while [ -e left ]; do sleep 0.2; done & echo $!";
+        using var ran = Start("election", "--keep-jobs", "--", "sh", "-c", script);
+        using var both = Start("lock", "--keep-jobs", "--job-timeout", "1", "--", "true");
+        Assert.Equal((0, 64), (await ran.EndAsync(120), await both.EndAsync(120)));
+        Assert.False(Polling.IsGone(Read("left")));
+    }
+
+    [Fact]
+    public async Task A_command_may_ask_for_time_to_clean_up_after_a_loss()
+    {
+        using var first = await HoldAsync("lock", "trap 'sleep 0.5; : > cleaned; exit' TERM", "--kill-after", "100");
+        _local.Crash();
+        Assert.Equal(102, await first.EndAsync(120));
+        Assert.True(File.Exists(_folder.At("cleaned")));
     }
 
     [Fact]
     public async Task A_daemon_outlives_a_command_that_exits_by_itself()
     {
         var script = $"exec > /dev/null 2>&1\nsleep 600 & echo $! > left\n{Daemon}";
-        using var ran = Start("lock", "--", "sh", "-c", script);
+        using var ran = Start("lock", "--job-timeout", "0", "--", "sh", "-c", script);
         Assert.Equal(0, await ran.EndAsync(120));
         await using var next = await new Cluster(_local.Socket).Locks.AcquireAsync("x").WaitAsync(Polling.Limit);
         Assert.Equal((true, false), (Polling.IsGone(Read("left")), Polling.IsGone(Read("daemon"))));
@@ -104,9 +148,12 @@ public sealed class HeldProgramTests : IDisposable
         Executable.Write(_folder.At("plain"), "trap 'echo caught' PIPE; kill -PIPE $$");
         using var ran = Start("lock", "--", "sh", "-c", "echo $0; exec ./plain");
         using var plain = Start("election", "--", "./plain");
-        using var missing = Start("lock", "--", "plain");
+        using var bare = Start("lock", "--", "plain");
         Assert.Equal((0, "sh\ncaught\n"), (await ran.EndAsync(120), ran.Output));
         Assert.Equal((0, "caught\n"), (await plain.EndAsync(120), plain.Output));
+        Assert.Equal((0, "caught\n"), (await bare.EndAsync(120), bare.Output));
+        File.SetUnixFileMode(_folder.Path, File.GetUnixFileMode(_folder.Path) | UnixFileMode.OtherWrite);
+        using var missing = Start("lock", "--", "plain");
         Assert.Equal(64, await missing.EndAsync(120));
         Assert.Contains("plain cannot be run: it is not in PATH", missing.Error);
     }

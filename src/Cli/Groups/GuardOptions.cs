@@ -1,0 +1,42 @@
+using System.CommandLine;
+
+namespace Ocf.Cli;
+
+/// <summary>The options that say how the command of a <see cref="HeldProgram"/> and its jobs are ended.</summary>
+internal sealed class GuardOptions
+{
+    private const int UsualJobSeconds = 60;
+    private const int MaxSeconds = 7 * 24 * 60 * 60;
+
+    private readonly Option<int?> _jobTimeout = NumberOption.Optional(
+        "--job-timeout", "SECONDS",
+        $"Wait so long for jobs that the command leaves, then end them (default: {UsualJobSeconds})", 0, MaxSeconds);
+
+    private readonly Option<bool> _keepJobs = new("--keep-jobs")
+    {
+        Description = "Let such jobs run on unprotected, and do not wait for them",
+    };
+
+    private readonly Option<int?> _killAfter = NumberOption.Optional(
+        "--kill-after", "SECONDS",
+        "From SIGTERM to SIGKILL (default: 10, but 0.1 after a loss, when the next holder may run)", 0, MaxSeconds);
+
+    public GuardOptions() => _jobTimeout.Validators.Add(result =>
+    {
+        if (result.GetValue(_keepJobs)) result.AddError("give either --job-timeout or --keep-jobs");
+    });
+
+    public Option[] All => [_jobTimeout, _keepJobs, _killAfter];
+
+    public GuardTimes Read(ParseResult parsed) => new(
+        parsed.GetValue(_keepJobs) ? null : 1000 * (parsed.GetValue(_jobTimeout) ?? UsualJobSeconds),
+        1000 * parsed.GetValue(_killAfter));
+}
+
+/// <param name="JobTimeoutMs">How long the jobs that a command leaves may take; null if they run on.</param>
+/// <param name="KillAfterMs">Between SIGTERM and SIGKILL; null if that depends on the cause.</param>
+internal readonly record struct GuardTimes(int? JobTimeoutMs, int? KillAfterMs)
+{
+    /// <summary>Between SIGTERM and SIGKILL, while nothing else is in a hurry.</summary>
+    public int GraceMs => KillAfterMs ?? 10_000;
+}
