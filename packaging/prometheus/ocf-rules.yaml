@@ -203,6 +203,14 @@ groups:
           summary: The replicated state of {{ $labels.job }} is {{ $value | humanizePercentage }} full.
           description: Run `ocf state list`, and remove what is not needed.
 
+      - alert: OcfMessagesFailed
+        expr: max without (instance) (ocf_queue_failed_messages > 0)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: The queues of {{ $labels.job }} have {{ $value }} failed messages.
+          description: Run `ocf status` for the queues, and then `ocf queue list QUEUE --failed`.
+
       - alert: OcfJournalSlow
         expr: |
           rate(ocf_journal_sync_duration_seconds_sum[5m]) / rate(ocf_journal_sync_duration_seconds_count[5m]) > 0.25

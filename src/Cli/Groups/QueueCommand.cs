@@ -16,8 +16,14 @@ internal static class QueueCommand
         var queue = new Argument<string>("QUEUE") { Description = "Its name" };
         var text = new Argument<string>("TEXT") { Description = "The message" };
         var priority = new Option<int?>("--priority") { Description = "0 comes first (default: 3)", HelpName = "0..3" };
-        var attempts = NumberOption.Optional(
-            "--attempts", "N", $"After so many it is set aside as failed (default: {QueuedEntry.UsualLimit})");
+        var attempts = NumberOption.Optional("--attempts", "N", "After so many it is set aside (default: no limit)");
+        var order = new Option<string>("--order")
+        {
+            Description = "When later messages may pass it: never (strict), after one failure (loose), "
+                + $"or after {QueuedEntry.FirstAttempts} (default)",
+            HelpName = "ORDER",
+        };
+        order.AcceptOnlyFromAmong("default", "strict", "loose");
         var program = HeldProgram.Argument("What to run for each message, after '--': 0 finishes it");
         return new Command("queue", "Give each message to one of several workers")
         {
@@ -25,10 +31,9 @@ internal static class QueueCommand
             {
                 var (to, message) = (cluster.Queue(parsed.GetRequiredValue(queue)), parsed.GetRequiredValue(text));
                 var rank = parsed.GetValue(priority) ?? PutInQueue.LowestPriority;
-                return parsed.GetValue(attempts) is { } most
-                    ? to.PutAsync(message, rank, most, stop)
-                    : to.PutAsync(message, rank, stop);
-            }).With(priority, attempts),
+                var passing = Enum.Parse<QueueOrder>(parsed.GetValue(order) ?? "default", ignoreCase: true);
+                return to.PutAsync(message, passing, rank, parsed.GetValue(attempts), stop);
+            }).With(priority, attempts, order),
             List(queue, terminal),
             Edit("remove", "Remove a message", queue, retries: false, terminal),
             Edit("retry", "Queue a failed message, with all its attempts again", queue, retries: true, terminal),
@@ -49,7 +54,7 @@ internal static class QueueCommand
 
     private static Command List(Argument<string> queue, Terminal terminal)
     {
-        var failed = new Option<bool>("--failed") { Description = "Only those whose attempts are used up" };
+        var failed = new Option<bool>("--failed") { Description = "Only those that are set aside, or keep failing" };
         const string description = "Print the messages that are not finished, each with its number";
         return ClientCommand.Create("list", description, [queue], async (parsed, cluster, stop) =>
         {

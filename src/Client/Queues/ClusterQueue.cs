@@ -23,25 +23,33 @@ public sealed class ClusterQueue : IClusterQueue
     /// <param name="priority">From 0, the highest, to 3.</param>
     /// <param name="cancellation">Ends the wait, not the change.</param>
     /// <returns>Its number, when the message is on the disks of a majority.</returns>
-    public async Task<ulong> PutAsync(
-        string text, int priority = PutInQueue.LowestPriority, CancellationToken cancellation = default)
-    {
-        TextLimit.Check(text, StateLimits.Value, "the text of a message");
-        var result = await _cluster.State.ChangeAsync(
-            (session, rest) => new PutInQueue(_name, text, priority, "", rest, session), cancellation)
-            .ConfigureAwait(false);
-        return result.Revision;
-    }
+    public Task<ulong> PutAsync(
+        string text, int priority = PutInQueue.LowestPriority, CancellationToken cancellation = default) =>
+        PutAsync(text, QueueOrder.Default, priority, null, cancellation);
 
-    /// <summary>The same for a message that has failed after so many attempts, instead of ten.</summary>
+    /// <summary>The same for a message that is set aside after so many attempts.</summary>
     [OverloadResolutionPriority(-1), SuppressMessage("ApiDesign", "RS0026", Justification = LaterMember.Overload)]
+    public Task<ulong> PutAsync(string text, int priority, int maxAttempts, CancellationToken cancellation = default) =>
+        PutAsync(text, QueueOrder.Default, priority, maxAttempts, cancellation);
+
+    /// <summary>The same, and says when later messages may pass this one.</summary>
+    [OverloadResolutionPriority(-2), SuppressMessage("ApiDesign", "RS0026", Justification = LaterMember.Overload)]
     public async Task<ulong> PutAsync(
-        string text, int priority, int maxAttempts, CancellationToken cancellation = default)
+        string text, QueueOrder order, int priority = PutInQueue.LowestPriority, int? maxAttempts = null,
+        CancellationToken cancellation = default)
     {
+        if (!Enum.IsDefined(order))
+            throw new ArgumentOutOfRangeException(nameof(order), order, "must be Default, Strict or Loose");
         TextLimit.Check(text, StateLimits.Value, "the text of a message");
+        // The oldest request that says it all also works in a cluster with nodes of earlier releases.
         var result = await _cluster.State.ChangeAsync(
-            (session, rest) => new PutWithLimit(_name, text, priority, maxAttempts, "", rest, session), cancellation)
-            .ConfigureAwait(false);
+            (session, rest) => (order, maxAttempts) switch
+            {
+                (QueueOrder.Default, null) => new PutInQueue(_name, text, priority, "", rest, session),
+                (QueueOrder.Default, { } most) => new PutWithLimit(_name, text, priority, most, "", rest, session),
+                _ => new PutWithOrder(_name, text, priority, order, maxAttempts, "", rest, session),
+            },
+            cancellation).ConfigureAwait(false);
         return result.Revision;
     }
 
@@ -99,15 +107,36 @@ public sealed class ClusterQueue : IClusterQueue
 /// </summary>
 public sealed class QueueWorker : IQueueWorker
 {
+    /// <summary>How long a worker that leaves waits for its node to confirm a return.</summary>
+    private static readonly TimeSpan ReturnTimeout = TimeSpan.FromSeconds(2);
+
     private readonly ServiceSession _session;
+    private Task _returning = Task.CompletedTask;
+    private ulong _lastTake;
 
     internal QueueWorker(ServiceSession session) => _session = session;
 
     internal Connection Connection => _session.Connection;
 
-    /// <summary>Waits for a message. The last one goes behind all others, unless it was finished.</summary>
-    public Task<QueuedMessage> TakeAsync(CancellationToken cancellation = default) =>
-        _session.AskAsync<QueuedMessage>(new TakeFromQueue(ServiceSession.Place), cancellation);
+    /// <summary>Waits for a message, and gives back the last one unless it was finished.</summary>
+    /// <param name="cancellation">Ends the wait. A message that was on its way goes back, and uses no attempt.</param>
+    public async Task<QueuedMessage> TakeAsync(CancellationToken cancellation = default)
+    {
+        var take = 0UL;
+        try
+        {
+            var message = await _session.AskAsync<QueuedMessage>(
+                new TakeFromQueue(ServiceSession.Place), cancellation, onSent: call => take = call)
+                .ConfigureAwait(false);
+            _lastTake = take;
+            return message;
+        }
+        catch (OperationCanceledException) when (take > 0)
+        {
+            _returning = ReturnAsync(take);
+            throw;
+        }
+    }
 
     /// <summary>Removes the message from the queue. No worker gets it again.</summary>
     /// <exception cref="RequestRefusedException">The worker does not have that message any more.</exception>
@@ -115,5 +144,29 @@ public sealed class QueueWorker : IQueueWorker
         _session.AskAsync<QueueTold>(new FinishInQueue(ServiceSession.Place, message.Token), cancellation);
 
     /// <summary>Leaves the queue, and gives back a message that is not finished.</summary>
-    public ValueTask DisposeAsync() => _session.DisposeAsync();
+    public async ValueTask DisposeAsync()
+    {
+        // A node that finds the connection closed may not read the return any more.
+        await _returning.WaitAsync(ReturnTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await _session.DisposeAsync().ConfigureAwait(false);
+    }
+
+    /// <summary>
+    /// Gives back the last message without using an attempt, for a gateway that could not pass it on. The worker may
+    /// be disposed at once.
+    /// </summary>
+    internal void ReturnUnseen() => _returning = ReturnAsync(_lastTake);
+
+    private async Task ReturnAsync(ulong take)
+    {
+        try
+        {
+            await _session.AskAsync<QueueReturned>(new ReturnToQueue(take), default).ConfigureAwait(false);
+        }
+        catch (Exception end) when (
+            end is OutcomeUnknownException or RequestRefusedException or ObjectDisposedException)
+        {
+            // The session is over, or the node is of an earlier release. The attempt may count then.
+        }
+    }
 }

@@ -19,6 +19,12 @@ public interface IClusterQueue
     Task<ulong> PutAsync(string text, int priority, int maxAttempts, CancellationToken cancellation = default) =>
         throw LaterMember.MissingIn(this);
 
+    /// <inheritdoc cref="ClusterQueue.PutAsync(string, QueueOrder, int, int?, CancellationToken)"/>
+    [OverloadResolutionPriority(-2), SuppressMessage("ApiDesign", "RS0026", Justification = LaterMember.Overload)]
+    Task<ulong> PutAsync(
+        string text, QueueOrder order, int priority = PutInQueue.LowestPriority, int? maxAttempts = null,
+        CancellationToken cancellation = default) => throw LaterMember.MissingIn(this);
+
     /// <inheritdoc cref="ClusterQueue.ListAsync"/>
     Task<IReadOnlyList<QueueItem>> ListAsync(CancellationToken cancellation = default) =>
         throw LaterMember.MissingIn(this);

@@ -19,6 +19,9 @@ public enum QueueItemState
     /// <summary>A worker has it.</summary>
     Taken,
 
-    /// <summary>Its attempts are used up. It stays until it is removed or retried.</summary>
+    /// <summary>
+    /// It has reached its limit of attempts, and stays until it is removed or retried. Or it has no limit, has failed
+    /// ten times, and is still retried with pauses.
+    /// </summary>
     Failed,
 }

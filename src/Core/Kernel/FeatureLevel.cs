@@ -83,4 +83,7 @@ internal static class FeatureLevel
     public const int UnfencingAgents = 4; // Members share which fence agents ask for unfencing
     public const int RememberedNodes = 4; // Without startup fencing, a restart forgets no node that was seen
     public const int Databases = 4; // The agent `ocf:ocf:postgresql`
+
+    public const int QueueRetries = 5; // A message that fails keeps its place at first, and is then retried with pauses
+    public const int UnseenMessages = 5; // A message that has not reached its worker goes back without an attempt
 }

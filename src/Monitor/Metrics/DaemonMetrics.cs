@@ -25,6 +25,7 @@ internal static class DaemonMetrics
         Number("ocf_state_entries", "The entries of the replicated state.", s => s.Counters?.StateEntries),
         Number("ocf_state_revision", "The revision of the replicated state.", s => s.Counters?.StateRevision),
         Number("ocf_state_sessions", "The client sessions in the replicated state.", s => s.Counters?.ClientSessions),
+        Number("ocf_queue_failed_messages", "The failed messages of all queues.", s => s.Counters?.FailedMessages),
         Number("ocf_locks", "The locks that local clients hold or wait for.", s => s.Counters?.Locks),
         new Metric("ocf_locks_granted", ["lockspace"], "The locks that local clients hold.",
             s => (s.Inventory?.Lockspaces ?? []).Select(each => new Sample(each.Granted, each.Name))),

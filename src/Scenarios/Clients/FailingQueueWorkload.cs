@@ -4,11 +4,14 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// One queue whose messages have few attempts. Its workers fail on every third message, and operators list, remove and
-/// retry messages.
+/// One queue whose messages have any order, and few attempts or no limit. Its workers fail on every third message
+/// until it has had two pauses, and return some unseen. Operators list, remove and retry messages.
 /// </summary>
 internal sealed class FailingQueueWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
 {
+    /// <summary>Marks the messages that only a cluster takes in which a return gives the attempt back.</summary>
+    private const string Ordered = "/ordered";
+
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
     private Auditor? _auditor;
@@ -24,14 +27,26 @@ internal sealed class FailingQueueWorkload(IClientStage stage, Workload workload
 
     protected override void OnClientDone() => _auditor?.Noted.Clear();
 
-    private PutWithLimit NextMessage(Dice dice) =>
-        new(Id, $"{Id}/{++_put}", (int)dice.Below(4), (int)dice.Between(1, 3), "", Timeout);
+    private ClientRequest NextMessage(Dice dice)
+    {
+        var (text, priority, attempts) = ($"{Id}/{++_put}", (int)dice.Below(4), (int)dice.Between(1, 3));
+        if (dice.Below(2) == 0) return new PutWithLimit(Id, text, priority, attempts, "", Timeout);
+        var order = (QueueOrder)dice.Below(3);
+        return new PutWithOrder(Id, text + Ordered, priority, order, dice.Below(3) == 0 ? null : attempts, "", Timeout);
+    }
 
     private sealed class Worker(ClientWorkload queue, NodeId node, Dice dice) : ChainingClient(queue, node, dice)
     {
         protected override ClientRequest? After(ClientAnswer answer)
         {
-            if (answer is QueuedMessage got && got.Number % 3 > 0) return new FinishInQueue(Place, got.Token);
+            if (answer is QueuedMessage got)
+            {
+                if (got.Text.EndsWith(Ordered, StringComparison.Ordinal) && Dice.Below(8) == 0)
+                    return new ReturnToQueue(LastCall);
+                if (got.Number % 3 > 0 || got.Attempt > QueuedEntry.FirstAttempts + 1)
+                    return new FinishInQueue(Place, got.Token);
+            }
+
             if (answer is not ProgramRefused) return new TakeFromQueue(Place);
             Ended();
             return null;

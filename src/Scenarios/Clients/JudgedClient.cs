@@ -18,6 +18,8 @@ internal abstract class JudgedClient(ClientWorkload workload, NodeId node, Dice 
 
     protected Dice Dice => dice;
 
+    protected ulong LastCall => _last;
+
     /// <summary>The cluster owes it an answer.</summary>
     protected bool IsWaiting { get; set; }
 

@@ -47,6 +47,7 @@ public sealed class AlertRuleTests
             (s, _) => s with { Survival = [NodeSurvival.Unknown("node1", "busy"), .. s.Survival.Skip(1)] }),
         ("OcfTransactionInDoubt", "", (s, _) => s.EditCounters(c => c with { OldestInDoubtSeconds = 400 })),
         ("OcfStateNearlyFull", "", (s, _) => s.EditCounters(c => c with { StateBytes = 7 << 20 })),
+        ("OcfMessagesFailed", "", (s, _) => s.EditCounters(c => c with { FailedMessages = 2 })),
         ("OcfJournalSlow", Local, (s, minute) => s.EditInventory(
             i => i with { Sync = i.Sync with { Count = 10 + minute, Sum = TimeSpan.FromSeconds(minute) } })),
         ("", "", (s, minute) => minute == 10 ? Stopped(s).LosingLastNode(true).HavingRisk() : s),

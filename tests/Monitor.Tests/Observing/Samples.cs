@@ -39,7 +39,7 @@ internal static class Samples
                     each => new ActionSummary(Earlier + 2000, each.Id, "start", each.RunsOn.First(), Reason)),
             ],
             Survival = [.. names.Select(name => new NodeSurvival(name, SurvivalVerdict.Survives, "", []))],
-            Counters = new NodeCounters(4096, 8 << 20, 12, 34, 1, 3, 56, 0, 2, 0, 78, 1, 5),
+            Counters = new NodeCounters(4096, 8 << 20, 12, 34, 1, 3, 56, 0, 2, 0, 78, 1, 5, 0),
         };
     }
 

@@ -61,7 +61,7 @@ internal static class Repetitions
             [
                 typeof(ConvertLock), typeof(CancelLock), typeof(ReleaseLock), typeof(ActInGroup), typeof(EnterBarrier),
                 typeof(ProposeVote), typeof(CastVote), typeof(ReportBranches), typeof(TakeFromQueue),
-                typeof(FinishInQueue), typeof(WithdrawFromBarrier), typeof(FinishLeaveStep),
+                typeof(FinishInQueue), typeof(WithdrawFromBarrier), typeof(FinishLeaveStep), typeof(ReturnToQueue),
             ]),
         (Repetition.NamesItsTarget, [typeof(AskDlmRecovery)]),
     ];

@@ -63,6 +63,28 @@ public sealed class StateRecipeTests : IDisposable
         Assert.Contains("attempts=0", (await RunAsync("queue list q")).Item2, StringComparison.Ordinal);
     }
 
+    /// <summary>The cancellations fall before, into and after the moment at which the node sends the message.</summary>
+    [Fact, Slow]
+    public async Task A_take_that_is_cancelled_uses_no_attempt()
+    {
+        var queue = Cluster.Queue("q");
+        await queue.PutAsync("job", Groups.QueueOrder.Strict, maxAttempts: 1);
+        for (var (round, spins) = (0, 1000); round < 200; round++)
+        {
+            await using var worker = await queue.JoinAsync();
+            using var stop = new CancellationTokenSource();
+            var take = worker.TakeAsync(stop.Token);
+            Thread.SpinWait(spins);
+            await stop.CancelAsync();
+            var isCancelled = await Xunit.Record.ExceptionAsync(() => take) is OperationCanceledException;
+            if (!isCancelled) worker.ReturnUnseen();
+            spins = Math.Clamp(isCancelled ? spins * 5 / 4 : spins * 4 / 5, 10, 500_000);
+        }
+
+        await using var last = await queue.JoinAsync();
+        Assert.Equal(1UL, (await last.TakeAsync().WaitAsync(Polling.Limit)).Attempt);
+    }
+
     [Fact]
     public async Task A_script_compares_and_sets()
     {
@@ -87,6 +109,7 @@ public sealed class StateRecipeTests : IDisposable
         for (var i = 0; i < 2; i++) await worker.TakeAsync();
         Assert.Equal(
             (0, $"{bad} failed attempts=1 priority=0 \"two\\nlines\"\n"), await RunAsync("queue list q --failed"));
+        Assert.Contains("messages have failed in the queue 'q'", (await RunAsync("status -o oneline")).Item2);
         Assert.Equal((0, "1\n"), await RunAsync("queue remove q --failed"));
         Assert.Equal((105, ""), await RunAsync($"queue retry q {bad}"));
         Assert.Equal(["only", "", ""], (await queue.ListAsync()).Select(item => item.Node));

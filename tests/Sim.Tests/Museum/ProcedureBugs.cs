@@ -57,6 +57,8 @@ internal static class ProcedureBugs
         new("a-message-gets-one-attempt-more", "queues", "The limit counts repetitions instead of attempts.",
             Planting.Hears<PutWithLimit>("queues", put => put with { Attempts = put.Attempts + 1 }),
             MuseumSwarm.Limits),
+        new("a-strict-message-is-passed", "queues", "The order of a message does not reach the log.",
+            Planting.Hears<PutWithOrder>("queues", put => put with { Order = default }), MuseumSwarm.Limits),
         new("a-removed-message-is-retried", "queues", "Each edit of a queue is taken for a retry.",
             Planting.Hears<EditQueue>("queues", edit => edit with { Retries = true }), MuseumSwarm.Limits),
         new("a-waiting-message-is-listed-as-failed", "queues", "Each message without a worker counts as failed.",

@@ -18,13 +18,14 @@ public sealed class GroupQueues : IComponent
         Messages =
         [
             PutInQueue.Wire, JoinQueue.Wire, TakeFromQueue.Wire, FinishInQueue.Wire, QueueTold.Wire, QueuedMessage.Wire,
-            PutWithLimit.Wire, EditQueue.Wire, ListQueue.Wire, QueueListed.Wire,
+            PutWithLimit.Wire, EditQueue.Wire, ListQueue.Wire, QueueListed.Wire, PutWithOrder.Wire, ReturnToQueue.Wire,
+            QueueReturned.Wire,
         ],
-        Raises = [typeof(SessionRequest), typeof(ProgramCommand), typeof(StateQueried)],
+        Raises = [typeof(SessionRequest), typeof(ProgramCommand), typeof(StateQueried), typeof(SessionUndo)],
         Commands =
         [
             typeof(PutInQueue), typeof(JoinQueue), typeof(TakeFromQueue), typeof(FinishInQueue), typeof(PutWithLimit),
-            typeof(EditQueue), typeof(ListQueue),
+            typeof(EditQueue), typeof(ListQueue), typeof(PutWithOrder), typeof(ReturnToQueue),
         ],
     };
 
@@ -45,6 +46,12 @@ public sealed class GroupQueues : IComponent
                 var limited = Putting(put.Queue, put.Text, new QueuedEntry(put.Priority, Limit: (ulong)put.Attempts));
                 effects.Raise(CommandOf(limited, put.Once, put.Session, put.Call, put.Patience) with { Level = level });
                 break;
+            case PutWithOrder put:
+                var entry = new QueuedEntry(put.Priority, Limit: (ulong)(put.Attempts ?? 0), Order: put.Order);
+                var command = CommandOf(
+                    Putting(put.Queue, put.Text, entry), put.Once, put.Session, put.Call, put.Patience);
+                effects.Raise(command with { Level = FeatureLevel.QueueRetries });
+                break;
             case EditQueue(var queue, var number, var retries, var once, var timeout, var session) edit:
                 var data = new QueueEdit(number, retries).Pack();
                 var call = new StateAction(StateActionKind.Call, WorkQueue.MessagePrefix + queue, Data: data);
@@ -57,7 +64,12 @@ public sealed class GroupQueues : IComponent
                 effects.Raise(new SessionRequest(join.Call, prefix + join.Queue, null, default));
                 break;
             case TakeFromQueue take:
-                effects.Raise(new SessionRequest(take.Call, prefix, take.Worker, new WorkerAct(null).Pack()));
+                var wish = new WorkerAct(null).Pack();
+                effects.Raise(new SessionRequest(take.Call, prefix, take.Worker, wish) { CanUndo = true });
+                break;
+            case ReturnToQueue unseen:
+                effects.Raise(new SessionUndo(unseen.Call with { Number = unseen.Take }));
+                effects.Answer(unseen.Call, new QueueReturned());
                 break;
             case FinishInQueue(var worker, var token) finish:
                 effects.Raise(new SessionRequest(finish.Call, prefix, worker, new WorkerAct(token).Pack()));
@@ -76,8 +88,9 @@ public sealed class GroupQueues : IComponent
     {
         PutInQueue { Priority: < 0 or > PutInQueue.LowestPriority } => "a priority is from 0, the highest, to 3",
         PutInQueue put => SessionLimits.ObjectionToName(put.Queue),
-        PutWithLimit { Attempts: < 1 } => "a message needs at least 1 attempt",
+        PutWithLimit { Attempts: < 1 } or PutWithOrder { Attempts: < 1 } => "a message needs at least 1 attempt",
         PutWithLimit put => Objection(new PutInQueue(put.Queue, put.Text, put.Priority, put.Once, put.Patience)),
+        PutWithOrder put => Objection(new PutInQueue(put.Queue, put.Text, put.Priority, put.Once, put.Patience)),
         EditQueue edit => SessionLimits.ObjectionToName(edit.Queue),
         ListQueue list => SessionLimits.ObjectionToName(list.Queue),
         JoinQueue join => SessionLimits.ObjectionToName(join.Queue),

@@ -13,13 +13,18 @@ internal sealed class QueueProcedure : StateProcedure
         _workers.Owns(key) || key.StartsWith(WorkQueue.MessagePrefix, StringComparison.Ordinal);
 
     internal override bool Accepts(StateAction call) => call.Kind == StateActionKind.Publish
-        ? _workers.IsName(call.Key) && call.Data.Holds<QueuedEntry>(
-            put => put is { Priority: >= 0 and <= PutInQueue.LowestPriority, Attempts: 0, Uncounted: 0 })
+        ? _workers.IsName(call.Key) && call.Data.Holds<QueuedEntry>(put => put is
+        {
+            Priority: >= 0 and <= PutInQueue.LowestPriority, Attempts: 0, Uncounted: 0, IsFailing: false,
+            IsPaused: false,
+        })
         : _workers.Owns(call.Key) ? _workers.Accepts(call)
-        : _workers.IsName(QueueOf(call)) && call.Data.Holds<QueueEdit>(_ => true);
+        : _workers.IsName(QueueOf(call))
+            && (IsTimer(call) ? call.Number > 0 : call.Data.Holds<QueueEdit>(_ => true));
 
     internal override StateResult Call(StateEditor state, StateAction call)
     {
+        if (IsTimer(call)) return new WorkQueue(state, QueueOf(call)).Resume(call.Key, call.Number);
         if (!_workers.Owns(call.Key)) return new WorkQueue(state, QueueOf(call)).Edit(call.Data.Unpack<QueueEdit>());
         return call.Kind == StateActionKind.Publish
             ? new WorkQueue(state, call.Key).Put(call.Value, call.Data.Unpack<QueuedEntry>())
@@ -28,6 +33,18 @@ internal sealed class QueueProcedure : StateProcedure
 
     internal override void OnLost(StateEditor state, IEnumerable<StateEntry> lost) => _workers.OnLost(state, lost);
 
+    internal override TimeSpan? TimerOf(StateEntry entry) =>
+        !_workers.Owns(entry.Key) && entry.Data.Unpack<QueuedEntry>() is { IsPaused: true } paused
+            ? paused.Pause
+            : null;
+
+    internal override IEnumerable<StatusValue> StatusOf(StateEditor state) => QueueHealth.StatusOf(state);
+
+    internal override IEnumerable<string> WarningsOf(StateEditor state) => QueueHealth.WarningsOf(state);
+
+    /// <summary>Only the end of a pause has the key of a single message.</summary>
+    private static bool IsTimer(StateAction call) => call.Key.Contains(StateTopic.Separator);
+
     /// <summary>An edit has the key of the queue's messages, which tells it from the calls of workers.</summary>
-    private static string QueueOf(StateAction edit) => WorkQueue.Prefix + edit.Key[WorkQueue.MessagePrefix.Length..];
+    private static string QueueOf(StateAction edit) => WorkQueue.Prefix + WorkQueue.NameIn(edit.Key);
 }

@@ -8,18 +8,47 @@ public sealed partial record QueueHead(int Length);
 
 /// <summary>What the replicated state keeps of a message beside its text.</summary>
 /// <param name="Attempts">How often it was given to a worker.</param>
-/// <param name="Limit">After so many attempts it has failed; zero for the usual limit.</param>
-/// <param name="Uncounted">The attempts that were cancelled, or came before an operator's retry.</param>
-[Wire, ReleasedAt(3)]
+/// <param name="Limit">After so many attempts it is set aside; zero if it was given no limit.</param>
+/// <param name="Uncounted">The attempts before an operator's retry, and at level 4 those that were cancelled.</param>
+/// <param name="IsFailing">It has no limit and has failed its first attempts, so it is retried with pauses.</param>
+/// <param name="IsPaused">No worker gets it until the leader ends the pause.</param>
+[Wire, ReleasedAt(3, 4)]
 public sealed partial record QueuedEntry(
     int Priority,
     ulong Attempts = 0,
     [Since(FeatureLevel.FailedMessages)] ulong Limit = 0,
-    [Since(FeatureLevel.FailedMessages)] ulong Uncounted = 0)
+    [Since(FeatureLevel.FailedMessages)] ulong Uncounted = 0,
+    [Since(FeatureLevel.QueueRetries)] QueueOrder Order = default,
+    [Since(FeatureLevel.QueueRetries)] bool IsFailing = false,
+    [Since(FeatureLevel.QueueRetries)] bool IsPaused = false)
 {
-    internal const int UsualLimit = 10;
+    /// <summary>For so many attempts a message keeps its place. At level 4 it is the default limit.</summary>
+    internal const int FirstAttempts = 10;
 
-    internal bool IsExhausted => Attempts - Uncounted >= (Limit == 0 ? UsualLimit : Limit);
+    private const int MaxPauseSeconds = 30;
+
+    internal bool IsExhausted => Counted >= (Limit == 0 ? FirstAttempts : Limit);
+
+    internal bool KeepsPlace => Order == QueueOrder.Strict || (Order == QueueOrder.Default && Counted < FirstAttempts);
+
+    /// <summary>One second after the first attempts, and twice as long after each further one.</summary>
+    internal TimeSpan Pause =>
+        TimeSpan.FromSeconds(Math.Min(1L << (int)Math.Min(Counted - FirstAttempts, 32), MaxPauseSeconds));
+
+    private ulong Counted => Attempts - Uncounted;
+}
+
+/// <summary>When later messages of a queue may pass one that is not finished.</summary>
+public enum QueueOrder
+{
+    /// <summary>After its first ten attempts, and while another worker has it.</summary>
+    Default,
+
+    /// <summary>Never: no worker gets a message behind it until it is finished, removed or set aside.</summary>
+    Strict,
+
+    /// <summary>After its first attempt, and while another worker has it.</summary>
+    Loose,
 }
 
 /// <summary>An <see cref="EditQueue"/>, as the log has it.</summary>

@@ -110,6 +110,37 @@ internal sealed partial record ListQueue([Max(SessionLimits.Name)] string Queue,
 internal sealed partial record QueueListed(
     [Max(StatePiece.MaxParts)] IReadOnlyList<ListedMessage> Messages, bool IsMore) : ClientAnswer;
 
+/// <summary>A <see cref="PutInQueue"/> with an order, which a node of an earlier release would skip.</summary>
+/// <param name="Attempts">Absent for no limit.</param>
+[Wire(27, 26), Since(FeatureLevel.QueueRetries)]
+internal sealed partial record PutWithOrder(
+    [Max(SessionLimits.Name)] string Queue,
+    [Max(StateLimits.Value)] string Text,
+    int Priority,
+    QueueOrder Order,
+    int? Attempts,
+    [Max(StateCommand.MaxOnce)] string Once,
+    TimeSpan Patience,
+    SessionSequence? Session = null) : ClientRequest
+{
+    public override ClientAccess Needs => ClientAccess.Use;
+}
+
+/// <summary>
+/// A worker has not seen the answer to its last take, which may have crossed its cancellation. The message keeps its
+/// place and uses no attempt. The answer is a <see cref="QueueReturned"/>.
+/// </summary>
+/// <param name="Take">The number of the call by which the worker has asked for the message.</param>
+[Wire(27, 27), Since(FeatureLevel.UnseenMessages)]
+internal sealed partial record ReturnToQueue(ulong Take) : ClientRequest
+{
+    public override ClientAccess Needs => ClientAccess.Use;
+}
+
+/// <summary>The node passes the return on, ahead of all that the worker does later.</summary>
+[Wire(27, 28), Since(FeatureLevel.UnseenMessages)]
+internal sealed partial record QueueReturned : ClientAnswer;
+
 /// <summary>A message that is not finished.</summary>
 /// <param name="Node">That of the worker which has it; empty if none does.</param>
 [Wire]

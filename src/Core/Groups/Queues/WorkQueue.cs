@@ -6,8 +6,8 @@ namespace Ocf.Groups;
 
 /// <summary>
 /// The rules of one queue. The oldest message of the highest priority goes to the worker that has waited longest, and
-/// stays in the queue until a worker has finished it. One that comes back unfinished goes behind all others, and after
-/// its last attempt it is set aside as failed.
+/// stays in the queue until a worker has finished it. One that comes back unfinished keeps its place for as long as
+/// its <see cref="QueueOrder"/> says. Only a limit of its own sets it aside; without one it is retried with pauses.
 /// </summary>
 internal sealed class WorkQueue(StateEditor state, string key) : Gathering<QueueHead, WorkerEntry>(state, key)
 {
@@ -20,12 +20,21 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
     /// <summary>The most messages in one queue.</summary>
     public const int MaxLength = 10_000;
 
-    /// <summary>In the keys of failed messages it stands for the priority, so they sort behind the others.</summary>
-    private const string Failed = "failed";
+    /// <summary>In the keys of messages that are out of line they stand for the priority, and sort behind it.</summary>
+    private const string SetAside = "failed", Paused = "paused";
+
+    private static readonly string Back = $"{PutInQueue.LowestPriority}";
 
     private readonly string _messages = StateTopic.PrefixOf(MessagePrefix + key[Prefix.Length..]);
 
     protected override string Value => Head.Length == 0 ? "" : Head.Length.ToString(CultureInfo.InvariantCulture);
+
+    /// <summary>The name of the queue in a key that begins with <see cref="MessagePrefix"/>.</summary>
+    public static string NameIn(string key) => key[MessagePrefix.Length..].Split(StateTopic.Separator)[0];
+
+    /// <summary>Most messages of a long queue were never given to a worker, and need not be unpacked.</summary>
+    public static bool HasFailed(StateEntry message) => message.Changed != message.Created
+        && (PlaceOf(message).StartsWith(SetAside) || message.Data.Unpack<QueuedEntry>().IsFailing);
 
     public StateResult Put(string text, QueuedEntry entry)
     {
@@ -44,15 +53,27 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
     /// <summary>A worker that has the message goes on, and may still finish it.</summary>
     public StateResult Edit(QueueEdit edit)
     {
-        var message = State.Below(_messages + (edit.Retries ? Failed : "")).FirstOrDefault(IsMeant);
+        var message = State.Below(_messages).FirstOrDefault(IsMeant);
         if (message is null) return new StateResult(StateOutcome.Conflict, State.Revision);
-        var entry = message.Data.Unpack<QueuedEntry>();
-        if (edit.Retries) Move(message, $"{entry.Priority}", entry with { Uncounted = entry.Attempts });
+        if (edit.Retries) Retry(message);
         else Drop(message.Key);
         Save();
         return new StateResult(StateOutcome.Done, State.Revision);
 
-        bool IsMeant(StateEntry each) => each.Created == edit.Number;
+        bool IsMeant(StateEntry each) => each.Created == edit.Number && (!edit.Retries || HasFailed(each));
+    }
+
+    /// <summary>Ends a pause. The message goes behind all others, so that failing ones starve no other.</summary>
+    /// <param name="pausedAt">The revision at which that pause began.</param>
+    public StateResult Resume(string messageKey, ulong pausedAt)
+    {
+        if (State.Find(messageKey) is not { } message || message.Changed != pausedAt
+            || message.Data.Unpack<QueuedEntry>() is not { IsPaused: true } entry)
+            return new StateResult(StateOutcome.Conflict, State.Revision);
+        if (IsInLine(message)) Update(message, entry with { IsPaused = false });
+        else Move(message, Back, entry with { IsPaused = false });
+        Save();
+        return new StateResult(StateOutcome.Done, State.Revision);
     }
 
     public QueueListed List(ulong after)
@@ -84,9 +105,11 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
     protected override void OnCancel(Worker member, ulong request)
     {
         if (member.Data.Wish?.Number != request) return;
-        // A message that was given meanwhile keeps its place and its attempts, because the client is not told of it.
+        // A message that was given meanwhile keeps its place and its attempts, because the client has not seen it.
         if (CountedFor(member) is { } message && message.Data.Unpack<QueuedEntry>() is var entry)
-            State.Put(message.Key, message.Value, (entry with { Uncounted = entry.Uncounted + 1 }).Pack());
+            Update(message, State.Level < FeatureLevel.UnseenMessages
+                ? entry with { Uncounted = entry.Uncounted + 1 }
+                : entry with { Attempts = entry.Attempts - 1 });
         member.Data = new WorkerEntry();
     }
 
@@ -99,15 +122,27 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
     {
         foreach (var gone in Members.FindAll(member => !member.IsOpen)) Remove(gone);
         var idle = Members.Where(IsIdle).OrderBy(each => each.Data.Since);
-        var free = State.Below(_messages).TakeWhile(each => !HasFailed(each)).Where(each => WorkerOf(each) is null);
-        foreach (var (worker, message) in idle.Zip(free).ToArray()) Give(worker, message);
+        foreach (var (worker, message) in idle.Zip(Available()).ToArray()) Give(worker, message);
         Invariant.That(Members.Count(each => MessageOf(each) is not null) <= Head.Length);
         Invariant.That(Head.Length > 0 == State.Below(_messages).Any());
     }
 
     private static bool IsIdle(Worker worker) => worker.Data is { Wish: not null, Message: "" };
 
-    private bool HasFailed(StateEntry message) => message.Key.AsSpan(_messages.Length).StartsWith(Failed);
+    private static ReadOnlySpan<char> PlaceOf(StateEntry message) =>
+        message.Key.AsSpan(message.Key.IndexOf(StateTopic.Separator) + 1);
+
+    private static bool IsInLine(StateEntry message) => char.IsAsciiDigit(PlaceOf(message)[0]);
+
+    private IEnumerable<StateEntry> Available()
+    {
+        foreach (var message in State.Below(_messages).TakeWhile(IsInLine))
+        {
+            var entry = message.Data.Unpack<QueuedEntry>();
+            if (!entry.IsPaused && WorkerOf(message) is null) yield return message;
+            if (entry.Order == QueueOrder.Strict) yield break;
+        }
+    }
 
     private Worker? WorkerOf(StateEntry message) => Members.Find(each => each.Data.Message == message.Key);
 
@@ -128,13 +163,37 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
         worker.Data = next;
         if (message is null) return;
         var entry = message.Data.Unpack<QueuedEntry>();
-        if (entry.IsExhausted) Move(message, Failed, entry);
-        else if (!isNodeLost) Move(message, $"{PutInQueue.LowestPriority}", entry);
+        var hasRetries = State.Level >= FeatureLevel.QueueRetries;
+        if (entry.IsExhausted && hasRetries && entry.Limit == 0) Pause(message, entry);
+        else if (entry.IsExhausted) Move(message, SetAside, entry);
+        else if (!isNodeLost && !(hasRetries && entry.KeepsPlace)) Move(message, Back, entry);
     }
 
-    /// <summary>Several messages can fail in one command, but only one is queued.</summary>
-    private void Move(StateEntry message, string place, QueuedEntry entry) => State.Move(
-        message, StateTopic.KeyOf(_messages + place, place == Failed ? message.Created : State.Revision), entry.Pack());
+    private void Pause(StateEntry message, QueuedEntry entry)
+    {
+        var paused = entry with { IsFailing = true, IsPaused = true };
+        if (entry.KeepsPlace) Update(message, paused);
+        else Move(message, Paused, paused);
+    }
+
+    /// <summary>An attempt that is under way is the first of the new ones.</summary>
+    private void Retry(StateEntry message)
+    {
+        var entry = message.Data.Unpack<QueuedEntry>();
+        var ended = WorkerOf(message) is null ? entry.Attempts : entry.Attempts - 1;
+        entry = entry with { Uncounted = ended, IsFailing = false, IsPaused = false };
+        if (IsInLine(message)) Update(message, entry);
+        else Move(message, $"{entry.Priority}", entry);
+    }
+
+    private void Update(StateEntry message, QueuedEntry entry) => State.Put(message.Key, message.Value, entry.Pack());
+
+    /// <summary>Several messages can leave the line in one command, but only one can join it.</summary>
+    private void Move(StateEntry message, string place, QueuedEntry entry)
+    {
+        var number = place is SetAside or Paused ? message.Created : State.Revision;
+        State.Move(message, StateTopic.KeyOf(_messages + place, number), entry.Pack());
+    }
 
     private void Drop(string message)
     {
@@ -146,7 +205,7 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
     {
         Invariant.That(worker.IsOpen && worker.Data.Wish is not null);
         var entry = message.Data.Unpack<QueuedEntry>();
-        State.Put(message.Key, message.Value, (entry with { Attempts = entry.Attempts + 1 }).Pack());
+        Update(message, entry with { Attempts = entry.Attempts + 1 });
         var told = new QueuedMessage(
             message.Created, message.Value, entry.Priority, entry.Attempts + 1, State.Revision);
         Send(worker.Data.Wish.Value, told, isLast: true);

@@ -5,6 +5,7 @@ namespace Ocf.Groups;
 /// <summary>
 /// Ends the entries that have a time to live. Every member counts on its monotonic clock from the moment at which it
 /// learns what is left, which is after that was written. So none ends early, and a new leader loses no time.
+/// The timers of procedures (<see cref="StateProcedure.TimerOf"/>) run in the same way, without records.
 /// </summary>
 internal sealed class ExpiringEntries(StateMachine machine, RequestsUnderWay requests)
 {
@@ -51,7 +52,10 @@ internal sealed class ExpiringEntries(StateMachine machine, RequestsUnderWay req
         var next = new Instant(_byTurn.Keys.First().Due);
         if (next <= now)
         {
-            _command = requests.Give(CommandAt(now), null, effects, onlyIn: view);
+            var command = _byTurn.Values.First() is { IsTimer: true } timer
+                ? StateCommand.Of(new StateAction(StateActionKind.Call, timer.Key, Number: timer.Revision))
+                : CommandAt(now);
+            _command = requests.Give(command, null, effects, onlyIn: view);
         }
         else if (_wakesAt is not { } set || next < set)
         {
@@ -63,6 +67,7 @@ internal sealed class ExpiringEntries(StateMachine machine, RequestsUnderWay req
     private StateCommand CommandAt(Instant now) => StateCommand.Of(
     [
         .. from each in _byTurn.Values.TakeWhile(each => each.Turn.Due <= now.Ticks).Take(StateLimits.Parts)
+           where !each.IsTimer
            let left = each.End > now ? new TimeLeft(each.End - now).Pack() : default
            select new StateAction(StateActionKind.Age, each.Key, Number: each.Revision, Data: left),
     ]);
@@ -70,17 +75,20 @@ internal sealed class ExpiringEntries(StateMachine machine, RequestsUnderWay req
     private void Follow(string key, StateEntry? entry, Instant now)
     {
         if (_byKey.Remove(key, out var known)) _byTurn.Remove(known.Turn);
-        if (entry is not { Data.Bytes.IsEmpty: false } || machine.OwnerOf(key) is not null) return;
-        var end = now + entry.Data.Unpack<TimeLeft>().Time;
+        if (entry is not { Data.Bytes.IsEmpty: false }) return;
+        var owner = machine.OwnerOf(key);
+        if ((owner is null ? entry.Data.Unpack<TimeLeft>().Time : owner.TimerOf(entry)) is not { } left) return;
+        var end = now + left;
         if (known?.Revision == entry.Changed && known.End < end) end = known.End;
         var record = now.Ticks + Math.Clamp((end - now).Ticks / 10, MinBetweenRecords, MaxBetweenRecords);
-        var countdown = new Countdown(key, entry.Changed, end, (Math.Min(end.Ticks, record), ++_order));
+        var due = owner is null ? Math.Min(end.Ticks, record) : end.Ticks;
+        var countdown = new Countdown(key, entry.Changed, end, (due, ++_order), IsTimer: owner is not null);
         _byKey.Add(key, countdown);
         _byTurn.Add(countdown.Turn, countdown);
     }
 
     /// <param name="Turn">When the entry is removed, or what is left is recorded.</param>
-    private sealed record Countdown(string Key, ulong Revision, Instant End, (long Due, long Order) Turn);
+    private sealed record Countdown(string Key, ulong Revision, Instant End, (long Due, long Order) Turn, bool IsTimer);
 }
 
 internal sealed record ExpiryDue(Instant At) : Alarm;

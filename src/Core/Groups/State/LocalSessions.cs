@@ -27,24 +27,43 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
     }
 
     /// <summary>A client wants no more answers, or has ended.</summary>
-    public void End(CallEnded ended, Effects effects)
+    public void End(CallEnded ended, int level, Effects effects)
     {
         if (_calls.Count == 0 || Find(ended.Call) is not { } call) return;
         _calls.Remove(call.Number);
         Invariant.That(call.IsSession || _calls.ContainsKey(call.Session), call.Session);
+        if (call.IsSession) UndoUnanswered(call, level, effects);
         var step = !call.IsSession ? SessionStep.Cancel : ended.HasDied ? SessionStep.Die : SessionStep.Leave;
         Give(call, step, call.Number, effects);
         if (call.IsSession) Close(call, new ProgramRefused(RefusalReason.Lost, "the client has left"), effects);
     }
 
+    /// <summary>Does nothing if a later such request of the session has been answered.</summary>
+    public void Undo(ClientCall unseen, Effects effects)
+    {
+        if (Find(unseen) is { CanUndo: true } open)
+        {
+            _calls.Remove(open.Number);
+            effects.Answer(unseen, new ProgramRefused(RefusalReason.NotAsked, "the client has taken the request back"));
+            Give(open, SessionStep.Cancel, open.Number, effects);
+        }
+        else if (_calls.Values.FirstOrDefault(each => each.Undoable?.Call == unseen) is { Undoable: { } call } session)
+        {
+            session.Undoable = null;
+            Give(call, SessionStep.Cancel, call.Number, effects);
+        }
+    }
+
     /// <summary>This node cannot tell its clients every result any more. For the others they have died.</summary>
-    public void Lose(string why, Effects effects)
+    public void Lose(string why, int level, Effects effects)
     {
         if (_calls.Count == 0) return;
         foreach (var call in _calls.Values)
         {
             effects.Answer(call.Call, new ProgramRefused(RefusalReason.Lost, why));
-            if (call.IsSession) Give(call, SessionStep.Die, 0, effects);
+            if (!call.IsSession) continue;
+            UndoUnanswered(call, level, effects);
+            Give(call, SessionStep.Die, 0, effects);
         }
 
         _calls.Clear();
@@ -67,6 +86,7 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
                 case SessionAnswer answer:
                     effects.Answer(call.Call, answer.Answer, answer.IsLast);
                     if (answer.IsLast) _calls.Remove(number);
+                    if (call.CanUndo && answer.Answer is not ProgramRefused) _calls[call.Session].Undoable = call;
                     break;
                 case SessionTimer timer:
                     Invariant.That(call.IsSession);
@@ -141,7 +161,19 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
 
         var number = requests.Give(command, null, effects);
         Invariant.That(session is null || session.Number < number, session?.Number, number);
-        _calls.Add(number, new OpenCall(request.Call, key, number, session?.Number ?? number));
+        _calls.Add(number, new OpenCall(request.Call, key, number, session?.Number ?? number, request.CanUndo));
+    }
+
+    /// <summary>
+    /// The log may give a message to a worker whose end is still on its way. Only this node knows that the worker never
+    /// saw it, so without a cancellation it would cost an attempt.
+    /// </summary>
+    private void UndoUnanswered(OpenCall session, int level, Effects effects)
+    {
+        if (level < FeatureLevel.UnseenMessages) return;
+        foreach (var call in _calls.Values)
+            if (call.CanUndo && call.Session == session.Number)
+                Give(call, SessionStep.Cancel, call.Number, effects);
     }
 
     /// <summary>The call stays open, so the log decides between the withdrawal and another last answer.</summary>
@@ -182,9 +214,12 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
 
     private OpenCall? Find(ClientCall call) => _calls.Values.FirstOrDefault(each => each.Call == call);
 
-    private sealed record OpenCall(ClientCall Call, string Key, ulong Number, ulong Session)
+    private sealed record OpenCall(ClientCall Call, string Key, ulong Number, ulong Session, bool CanUndo)
     {
         public bool IsSession => Number == Session;
+
+        /// <summary>Of a session: its last answered request that can be undone.</summary>
+        public OpenCall? Undoable { get; set; }
 
         public ulong Timer { get; set; }
 

@@ -83,7 +83,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
             typeof(ViewInstalled), .. Tenure.Events, typeof(LeaveBegun), typeof(CallEnded),
             typeof(ComponentCommand), typeof(ProgramCommand), typeof(SessionRequest), typeof(DecisionsWanted),
             typeof(Reconfigured), typeof(VotesChanged), typeof(SessionWithdrawal), typeof(TakeoverBegun),
-            typeof(ElectorateEstablished), typeof(StateQueried),
+            typeof(ElectorateEstablished), typeof(StateQueried), typeof(SessionUndo),
         ],
         Raises =
         [
@@ -108,10 +108,12 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         new("revision", (long)_machine.At.Position),
         new("entries", _machine.Count),
         .. new StateUsage(_machine, _level).Status,
+        .. _machine.Procedures.SelectMany(each => each.StatusOf(_editor)),
         new("cluster", Text: _identity.Cluster is { } cluster ? ClusterIdentity.TextOf(cluster.Id) : ""),
     ];
 
-    public IEnumerable<string> Warnings => _member.Warnings.Concat(new StateUsage(_machine, _level).Warnings);
+    public IEnumerable<string> Warnings => _member.Warnings.Concat(new StateUsage(_machine, _level).Warnings)
+        .Concat(_machine.Procedures.SelectMany(each => each.WarningsOf(_editor)));
 
     public bool IsCongested => _requests.IsCongested;
 
@@ -181,7 +183,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
                 _member.OnReportDue(due, effects);
                 break;
             case ClientRequest or CallEnded or PatienceOver or ProgramCommand or StateQueried:
-            case SessionRequest or SessionWithdrawal or SessionDue:
+            case SessionRequest or SessionWithdrawal or SessionDue or SessionUndo:
                 OnClient(input.Event, effects);
                 break;
             default:
@@ -224,7 +226,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
                 _level = Math.Max(_level, decided.View.Level);
                 _member.OnQuorumDecided(decided, effects);
                 _awaitsWitness = decided.IsPending;
-                if (!TakesSessions) _sessions.Lose("this node has lost quorum", effects);
+                if (!TakesSessions) _sessions.Lose("this node has lost quorum", _level, effects);
                 _mayHoldForLost = true;
                 break;
             case NodesKnownOff off:
@@ -244,7 +246,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
             case LeaveBegun:
                 _mandate.IsLeaving = true;
                 _holds.Leave(effects);
-                _sessions.Lose("this node leaves the cluster", effects);
+                _sessions.Lose("this node leaves the cluster", _level, effects);
                 break;
             case ComponentCommand asked:
                 _components.Take(asked, effects);
@@ -293,6 +295,9 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
             case SessionRequest or SessionWithdrawal or SessionDue:
                 _sessions.Take(happened, TakesSessions && !_mandate.IsLeaving, effects);
                 break;
+            case SessionUndo undo:
+                _sessions.Undo(undo.Call, effects);
+                break;
             case HoldEntry hold:
                 _holds.Begin(hold, effects);
                 break;
@@ -309,7 +314,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
                 _requests.End(ended.Call);
                 _holds.End(ended.Call, effects);
                 _readers.End(ended.Call);
-                _sessions.End(ended, effects);
+                _sessions.End(ended, _level, effects);
                 break;
         }
     }
@@ -390,7 +395,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         }
 
         _holds.OnReplaced(effects);
-        _sessions.Lose("this node has fallen too far behind the others", effects);
+        _sessions.Lose("this node has fallen too far behind the others", _level, effects);
         _readers.OnReplaced(_log.Snapshot.Head, effects);
         _expiring.OnReplaced(_member.Now);
         StateNews.ReportAll(_machine, _catchUp.WasCurrent, effects);

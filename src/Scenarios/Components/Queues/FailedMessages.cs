@@ -11,12 +11,19 @@ internal sealed class FailedMessages
     private readonly Dictionary<string, ulong> _limits = [];
     private readonly Dictionary<ulong, ulong> _retries = [];
     private readonly Dictionary<ulong, ulong> _removedAt = [];
+    private readonly HashSet<string> _unlimited = [];
     private readonly HashSet<ulong> _failed = [];
     private readonly HashSet<ulong> _mayBeRemoved = [];
 
     public bool IsOwed(ulong number) => !_failed.Contains(number) && !_mayBeRemoved.Contains(number);
 
     public void OnPut(PutWithLimit put) => _limits[put.Text] = (ulong)put.Attempts;
+
+    public void OnPut(PutWithOrder put)
+    {
+        if (put.Attempts is { } limit) _limits[put.Text] = (ulong)limit;
+        else _unlimited.Add(put.Text);
+    }
 
     public void OnAsked(EditQueue edit)
     {
@@ -34,9 +41,10 @@ internal sealed class FailedMessages
     {
         var (number, text, _, attempt, token) = message;
         if (token > _removedAt.GetValueOrDefault(number, ulong.MaxValue)) return $"gets the removed message {number}";
-        // The usual limit is not checked, because it holds only from protocol level 4 on.
+        if (_unlimited.Contains(text)) return null;
+        // The limit of a plain put is not checked, because it holds only at protocol level 4.
         var hasLimit = _limits.TryGetValue(text, out var limit);
-        if (hasLimit ? attempt % limit == 0 : attempt >= QueuedEntry.UsualLimit) _failed.Add(number);
+        if (hasLimit ? attempt % limit == 0 : attempt >= QueuedEntry.FirstAttempts) _failed.Add(number);
         return hasLimit && attempt > limit * (1 + _retries.GetValueOrDefault(number))
             ? $"gets attempt {attempt} at message {number}, whose limit is {limit}"
             : null;
@@ -46,6 +54,15 @@ internal sealed class FailedMessages
     {
         foreach (var (number, text, _, attempts, hasFailed, _) in listed.Messages)
         {
+            if (_unlimited.Contains(text))
+            {
+                // It stays owed, because it is still retried.
+                if (hasFailed ? attempts < QueuedEntry.FirstAttempts
+                    : attempts > QueuedEntry.FirstAttempts && !_retries.ContainsKey(number))
+                    return $"lists message {number} as {(hasFailed ? "" : "not ")}failed after {attempts} attempts";
+                continue;
+            }
+
             if (!_limits.TryGetValue(text, out var limit)) return $"lists '{text}', which was not put";
             if (!hasFailed) continue;
             if (attempts == 0 || attempts % limit != 0)

@@ -15,6 +15,7 @@ internal sealed class QueueDelivery(IProgramTruth truth) : ClientChecker<QueueDe
     private readonly Dictionary<ulong, ulong> _lastAttempts = [];
     private readonly HashSet<ulong> _finished = [];
     private readonly FailedMessages _failed = new();
+    private readonly StrictMessages _strict = new();
 
     // A worker that is lost may never learn that it has finished its message.
     private readonly HashSet<ulong> _mayBeFinished = [];
@@ -23,6 +24,7 @@ internal sealed class QueueDelivery(IProgramTruth truth) : ClientChecker<QueueDe
     {
         PutInQueue put => new User(put.Queue),
         PutWithLimit put => new User(put.Queue),
+        PutWithOrder put => new User(put.Queue),
         ListQueue list => new User(list.Queue),
         JoinQueue join => new User(join.Queue),
         _ => null,
@@ -54,7 +56,19 @@ internal sealed class QueueDelivery(IProgramTruth truth) : ClientChecker<QueueDe
                 return null;
             case StateChanged { Result: (StateOutcome.Done, var number, _) } when asked is PutWithLimit put:
                 return Place(put.Text, number);
+            case PutWithOrder put:
+                _queues[put.Text] = put.Queue;
+                _failed.OnPut(put);
+                _strict.OnPut(put);
+                return null;
+            case StateChanged { Result: (StateOutcome.Done, var number, _) } when asked is PutWithOrder put:
+                return Place(put.Text, number);
+            case ReturnToQueue when client.Has is { } unseen:
+                _given.Remove((unseen.Number, unseen.Attempt));
+                client.Has = null;
+                return null;
             case EditQueue edit:
+                _strict.OnAsked(edit);
                 _failed.OnAsked(edit);
                 return null;
             case StateChanged { Result: (StateOutcome.Done, var revision, _) } when asked is EditQueue edit:
@@ -65,7 +79,7 @@ internal sealed class QueueDelivery(IProgramTruth truth) : ClientChecker<QueueDe
                 client.Has = null;
                 return null;
             case QueuedMessage message:
-                return Judge(client, message) ?? _failed.Judge(message);
+                return Judge(client, message) ?? _failed.Judge(message) ?? _strict.Judge(client.Queue, message);
             case FinishInQueue when client.Has is { } message:
                 _mayBeFinished.Add(message.Number);
                 return null;

@@ -1,4 +1,5 @@
 using Ocf.Groups;
+using Ocf.Kernel;
 
 namespace Ocf.Tests.Groups;
 
@@ -6,6 +7,8 @@ namespace Ocf.Tests.Groups;
 public sealed class WorkQueueTests
 {
     private MiniCluster _cluster = TestClient.Formed(3);
+
+    private IEnumerable<string> Warnings => _cluster.Nodes[0].Stack!.Of<ReplicatedState>().Warnings;
 
     [Fact]
     public void Each_message_goes_to_the_worker_that_has_waited_longest()
@@ -23,8 +26,7 @@ public sealed class WorkQueueTests
     {
         foreach (var (text, priority) in ((string, int)[])[("c", 3), ("a", 0), ("d", 3), ("b", 1)]) Put(text, priority);
         Take(Join(2));
-        foreach (var node in _cluster.Nodes) node.Crash();
-        _cluster.BootAll().RunSeconds(10);
+        Restart();
         var worker = Join(1);
         for (var i = 0; i < 4; i++) Finish(Take(worker));
         Assert.Equal(["a", "b", "c", "d"], worker.Told.OfType<QueuedMessage>().Select(told => told.Text));
@@ -67,8 +69,122 @@ public sealed class WorkQueueTests
     }
 
     [Fact]
-    public void A_message_that_fails_goes_behind_all_others_until_its_attempts_are_used_up()
+    public void A_message_keeps_its_place_at_first_and_is_then_retried_with_growing_pauses()
     {
+        foreach (var text in (string[])["bad", "good"]) Put(text);
+        var worker = Take(Join(1), times: 10);
+        Assert.Equal(("bad", 10UL), Got(worker));
+        Assert.Empty(Warnings);
+        Assert.Equal(("good", 1UL), Got(Finish(Take(worker))));
+        Assert.True(List().Messages.Single().HasFailed);
+        Assert.Contains("failed in the queue 'q'", Assert.Single(Warnings));
+        foreach (var seconds in (int[])[1, 2, 4, 8, 16, 30, 30])
+        {
+            var before = Got(Take(worker));
+            _cluster.Run(TimeSpan.FromSeconds(seconds - 0.5));
+            Assert.Equal(before, Got(worker));
+            _cluster.RunSeconds(1);
+            Assert.NotEqual(before, Got(worker));
+        }
+
+        Assert.Equal(("bad", 17UL), Got(Finish(worker)));
+        Assert.Empty(Warnings);
+    }
+
+    [Fact]
+    public void A_pause_ends_without_a_worker_and_after_a_restart_of_all_nodes()
+    {
+        Put("a");
+        Take(Join(1), times: 11);
+        Restart();
+        Assert.Equal(("a", 11UL), Got(Take(Join(2))));
+    }
+
+    [Fact]
+    public void A_failing_message_can_be_retried_in_its_pause_and_while_a_worker_has_it()
+    {
+        var number = Put("a").Last<StateChanged>().Result.Revision;
+        var worker = Take(Join(1), times: 11);
+        Assert.Equal((StateOutcome.Done, StateOutcome.Conflict), (Edit(number, true), Edit(number, true)));
+        Assert.Equal(("a", 20UL), Got(Take(worker, times: 10)));
+        _cluster.RunSeconds(2);
+        Assert.Equal(StateOutcome.Done, Edit(number, true));
+        Assert.Equal(("a", 30UL), Got(Take(worker, times: 10)));
+    }
+
+    [Fact]
+    public void No_worker_gets_a_message_behind_a_strict_one()
+    {
+        Put("first", QueueOrder.Strict);
+        Put("second");
+        var (one, other) = (Take(Join(1), times: 11), Take(Join(2)));
+        _cluster.RunSeconds(2);
+        Assert.Equal(("first", 11UL), Got(one));
+        Assert.Empty(other.Told.OfType<QueuedMessage>());
+        Assert.Single(Warnings);
+        Finish(one);
+        Assert.Equal(("second", 1UL), Got(other));
+    }
+
+    [Theory]
+    [InlineData(QueueOrder.Loose, 1)]
+    [InlineData(QueueOrder.Default, 10)]
+    [InlineData(QueueOrder.Strict, 12)]
+    public void A_message_with_a_limit_is_passed_as_its_order_says_and_then_set_aside(QueueOrder order, int ahead)
+    {
+        Put("bad", order, attempts: 12);
+        Put("good");
+        var worker = Finish(Take(Join(1), times: ahead + 1));
+        Assert.Equal(("good", 1UL), Got(worker));
+        Take(worker, times: 13 - ahead);
+        _cluster.RunSeconds(40);
+        Assert.True(List().Messages is [{ Attempts: 12, HasFailed: true, Node: "" }]);
+    }
+
+    [Theory]
+    [InlineData(4, 2UL)]
+    [InlineData(5, 1UL)]
+    public void A_message_that_is_returned_unseen_keeps_its_place_and_its_attempt(int level, ulong attempt)
+    {
+        FormAt(level);
+        new TestClient(_cluster, 0).Ask(new PutWithLimit("q", "a", 3, 1, "", TimeSpan.FromSeconds(9)));
+        Put("b");
+        var worker = Take(Take(Join(1)).Ask(new ReturnToQueue(2)));
+        Assert.Equal(("a", attempt), Got(worker));
+        Assert.Equal(new QueueTold(1), Finish(worker.Ask(new ReturnToQueue(2))).Told[^1]);
+    }
+
+    [Fact]
+    public void A_worker_that_dies_before_its_node_has_the_message_uses_no_attempt()
+    {
+        Put("a", QueueOrder.Default, attempts: 1);
+        var worker = Join(1);
+        worker.Begin(new TakeFromQueue(1));
+        worker.End(hasDied: true);
+        Assert.True(List().Messages is [{ Attempts: 0, HasFailed: false }]);
+    }
+
+    /// <summary>What level 4 has set aside stays so: an operator may have done that work by hand.</summary>
+    [Theory]
+    [InlineData(3, 12UL)]
+    [InlineData(4, 10UL)]
+    public void A_failing_message_of_an_earlier_level_is_reported_after_the_upgrade(int level, ulong attempts)
+    {
+        FormAt(level);
+        Assert.Equal(RefusalReason.Invalid, Put("a", QueueOrder.Strict).Refusal);
+        Put("a");
+        Take(Join(1), times: 11);
+        _cluster.Nodes[2].Speaks = LevelRange.Ours;
+        Restart();
+        Take(Join(1), times: 2);
+        Assert.Equal(attempts, List().Messages.Single().Attempts);
+        Assert.Single(Warnings);
+    }
+
+    [Fact]
+    public void Beside_a_node_of_level_4_a_message_that_fails_goes_behind_all_others_and_has_ten_attempts()
+    {
+        FormAt(4);
         var number = Put("bad", priority: 0).Last<StateChanged>().Result.Revision;
         Put("good");
         var worker = Finish(Take(Take(Join(1))));
@@ -106,7 +222,11 @@ public sealed class WorkQueueTests
         Assert.Equal("", _cluster.Nodes[0].Read("queue"));
     }
 
-    private static TestClient Take(TestClient worker) => worker.Ask(new TakeFromQueue(1));
+    private static TestClient Take(TestClient worker, int times = 1)
+    {
+        for (var i = 0; i < times; i++) worker.Ask(new TakeFromQueue(1));
+        return worker;
+    }
 
     private static TestClient Finish(TestClient worker) =>
         worker.Ask(new FinishInQueue(1, worker.Last<QueuedMessage>().Token));
@@ -123,4 +243,20 @@ public sealed class WorkQueueTests
 
     private TestClient Put(string text, int priority = 3) =>
         new TestClient(_cluster, 0).Ask(new PutInQueue("q", text, priority, "", TimeSpan.FromSeconds(9)));
+
+    private TestClient Put(string text, QueueOrder order, int? attempts = null) =>
+        new TestClient(_cluster, 0).Ask(new PutWithOrder("q", text, 3, order, attempts, "", TimeSpan.FromSeconds(9)));
+
+    private void FormAt(int level)
+    {
+        _cluster = new MiniCluster(_cluster.Configuration);
+        _cluster.Nodes[2].Speaks = new LevelRange(1, level);
+        _cluster.BootAll().RunSeconds(5);
+    }
+
+    private void Restart()
+    {
+        foreach (var node in _cluster.Nodes) node.Crash();
+        _cluster.BootAll().RunSeconds(10);
+    }
 }

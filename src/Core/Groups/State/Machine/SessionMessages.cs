@@ -5,7 +5,14 @@ namespace Ocf.Groups;
 /// <summary>A client opens a session with a procedure, or asks for something in its session.</summary>
 /// <param name="Key">Of a new session: the barrier or group. Otherwise what that key must begin with.</param>
 /// <param name="Session">The number of the call by which the client has opened its session; null to open one.</param>
-public sealed record SessionRequest(ClientCall Call, string Key, ulong? Session, Payload Data) : Event;
+public sealed record SessionRequest(ClientCall Call, string Key, ulong? Session, Payload Data) : Event
+{
+    /// <summary>Its procedure takes a <see cref="SessionStep.Cancel"/> also after it has answered.</summary>
+    internal bool CanUndo { get; init; }
+}
+
+/// <summary>A client has not seen the answer to its last request that can be undone.</summary>
+internal sealed record SessionUndo(ClientCall Call) : Event;
 
 /// <summary>A client takes back a request of its session, and still waits for its last answer.</summary>
 /// <param name="Key">What the key of the session must begin with.</param>

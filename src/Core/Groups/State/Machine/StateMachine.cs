@@ -59,6 +59,8 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     /// <summary>What the last command changed, in order.</summary>
     public IReadOnlyList<StateChange> Changes => _changes;
 
+    public IReadOnlyList<StateProcedure> Procedures => _procedures;
+
     public StateProcedure? OwnerOf(string key)
     {
         if (key == _lastOwned.Key) return _lastOwned.Owner;

@@ -1,3 +1,5 @@
+using Ocf.Kernel;
+
 namespace Ocf.Groups;
 
 /// <summary>
@@ -32,6 +34,18 @@ public abstract class StateProcedure
 
     /// <summary>See <see cref="StateCommand.QuorumOf"/>. The question changes nothing.</summary>
     internal virtual bool HasQuorum(StateEditor state, string key) => false;
+
+    /// <summary>
+    /// The timer of one of its entries; null for none. So long after the entry's last change the leader makes a call
+    /// with its key, and with the revision of that change as the number. That call must change or remove the entry.
+    /// </summary>
+    internal virtual TimeSpan? TimerOf(StateEntry entry) => null;
+
+    /// <summary>What it adds to the status of the replicated state.</summary>
+    internal virtual IEnumerable<StatusValue> StatusOf(StateEditor state) => [];
+
+    /// <inheritdoc cref="IReported.Warnings"/>
+    internal virtual IEnumerable<string> WarningsOf(StateEditor state) => [];
 
     /// <summary>A command has changed entries of any kind. The procedure may add changes of its own entries.</summary>
     internal virtual void OnChanged(StateEditor state, StateAuthor? author)

@@ -1,0 +1,33 @@
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>The failed messages of all queues, for the health and the metrics.</summary>
+internal static class QueueHealth
+{
+    /// <summary>The name of their count in the status of the replicated state.</summary>
+    public const string FailedMessages = "failed messages";
+
+    /// <summary>All queues share one warning, so that they crowd out no other.</summary>
+    private const int MaxNamed = 5;
+
+    public static IEnumerable<StatusValue> StatusOf(StateEditor state) => [new(FailedMessages, Failed(state).Count())];
+
+    /// <summary>It has no count of messages: members whose states differ for a moment would each be listed.</summary>
+    public static IEnumerable<string> WarningsOf(StateEditor state)
+    {
+        var queues = new SortedSet<string>(
+            Failed(state).Select(each => WorkQueue.NameIn(each.Key)), StringComparer.Ordinal);
+        if (queues.Count == 0) yield break;
+        var more = queues.Count > MaxNamed ? $" and {queues.Count - MaxNamed} more" : "";
+        yield return $"knows that messages have failed in the queue{(queues.Count > 1 ? "s" : "")} "
+            + $"{string.Join(", ", queues.Take(MaxNamed).Select(Quoted))}{more}: see 'ocf queue list QUEUE --failed'";
+    }
+
+    private static IEnumerable<StateEntry> Failed(StateEditor state) =>
+        state.Below(WorkQueue.MessagePrefix).Where(WorkQueue.HasFailed);
+
+    /// <summary>Any client can name a queue, and must not forge lines or Nagios data in the status.</summary>
+    private static string Quoted(string name) =>
+        $"'{string.Concat(name.Select(each => char.IsControl(each) || each == '|' ? '?' : each))}'";
+}

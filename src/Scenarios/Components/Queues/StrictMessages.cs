@@ -1,0 +1,37 @@
+using Ocf.Groups;
+
+namespace Ocf.Scenarios;
+
+/// <summary>The part of S12 about strict order: no message behind a strict one is given before it.</summary>
+internal sealed class StrictMessages
+{
+    private readonly HashSet<string> _strict = [];
+    private readonly HashSet<ulong> _retried = [];
+    private readonly List<(string Queue, QueuedMessage Message)> _given = [];
+
+    public void OnPut(PutWithOrder put)
+    {
+        if (put.Order == QueueOrder.Strict) _strict.Add(put.Text);
+    }
+
+    /// <summary>A message that was set aside has lost its place, and a retry gives it a new one.</summary>
+    public void OnAsked(EditQueue edit)
+    {
+        if (edit.Retries) _retried.Add(edit.Number);
+    }
+
+    /// <summary>Tokens give the order of the log, which a slow node may report late.</summary>
+    public string? Judge(string queue, QueuedMessage message)
+    {
+        if (_strict.Count == 0) return null;
+        foreach (var (from, other) in _given)
+            if (from == queue && (Passes(message, other) || Passes(other, message)))
+                return $"gets message {message.Number} out of strict order with message {other.Number}";
+        _given.Add((queue, message));
+        return null;
+    }
+
+    private bool Passes(QueuedMessage later, QueuedMessage first) =>
+        later.Number > first.Number && later.Priority >= first.Priority && later.Token <= first.Token
+        && _strict.Contains(first.Text) && !_retried.Contains(first.Number);
+}
