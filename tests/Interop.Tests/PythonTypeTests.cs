@@ -7,6 +7,7 @@ public sealed class PythonTypeTests
     [InlineData("samples/python")]
     [InlineData("tests/Interop.Tests/Grpc --disable-error-code import")] // Their modules are generated or untyped.
     [InlineData("tests/Interop.Tests/Kernel")]
+    [InlineData("tests/Real.Tests/Releases")]
     [InlineData("packaging/site")]
     // Ansible has no types, and it joins module_utils to the modules only in a play.
     [InlineData("packaging/ansible/roles/ocf/library --ignore-missing-imports")]

@@ -77,6 +77,29 @@ internal sealed partial class ProgramSurface
         return surface._keys;
     }
 
+    public static async Task<SortedSet<string>> PythonApiOfAsync(string tree)
+    {
+        using var list = new OcfProgram("/usr/bin/python3", new DirectoryInfo(tree), Beside.Me("python-api.py"), tree);
+        Assert.True(await list.EndAsync(120) == 0, $"{list}");
+        return new(list.Output.TrimEnd().Split('\n'), StringComparer.Ordinal);
+    }
+
+    /// <summary>The defaults of the Ansible role, and the variables of the manual that a task or play reads.</summary>
+    public static SortedSet<string> RoleVariablesOf(string tree)
+    {
+        var defaults = $"{tree}/packaging/ansible/roles/ocf/defaults/main.yaml";
+        var code = Directory.GetFiles($"{tree}/packaging/ansible", "*.yaml", SearchOption.AllDirectories)
+            .Where(file => file != defaults).SelectMany(File.ReadLines).Select(line => line.Split('#')[0]).ToList();
+        var read =
+            from row in File.ReadLines($"{tree}/docs/start/ansible.md")
+            where row.StartsWith("| `ocf_")
+            let name = row.Split('`')[1]
+            where code.Any(line => Regex.IsMatch(line, $@"\b{name}\b"))
+            select $"{name} is read";
+        var values = File.ReadLines(defaults).Where(line => line.StartsWith("ocf_"));
+        return new([.. read, .. values], StringComparer.Ordinal);
+    }
+
     /// <summary>Which project has it depends on the release.</summary>
     private static string GoldenOf(string tree, string name) => Directory.GetDirectories($"{tree}/tests")
         .Select(project => $"{project}/{name}.verified.txt").Single(File.Exists);

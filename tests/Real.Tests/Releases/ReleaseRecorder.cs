@@ -2,7 +2,7 @@ using Ocf.Client;
 
 namespace Ocf.Tests;
 
-/// <summary>Runs the program of each release that has no folder here, and keeps what it writes.</summary>
+/// <summary>Runs the program of each release for the recordings that its folder lacks.</summary>
 [Trait("run", "on-request")]
 [Needs(Need.Git, Need.History, Need.Compiler)]
 public sealed class ReleaseRecorder
@@ -12,22 +12,38 @@ public sealed class ReleaseRecorder
     [Theory(Explicit = true), MemberData(nameof(Releases.All), MemberType = typeof(Releases))]
     public async Task Record(string release)
     {
-        Assert.SkipWhen(Directory.Exists(Releases.Recording(release, "")), "it is recorded");
+        var level = Releases.LevelOf(release);
         // From level 3 on the simulator and the monitor are programs of their own, and the testbed's folder has all.
-        var project = Releases.LevelOf(release) < 3 ? "Cli" : "Testbed";
-        var tree = (await Releases.BuildAsync(release, project)).Folder;
+        var project = level < 3 ? "Cli" : "Testbed";
+        var tree = Releases.Of(release).Folder;
         var program = $"{tree}/src/{project}/bin/Release/net10.0/ocf";
+        (int Since, string File, Func<string, Task> Record)[] recordings =
+        [
+            (0, "commands.txt", file => File.WriteAllLinesAsync(file, ProgramSurface.CommandsOf(tree))),
+            (0, "json-keys.txt", file => WriteAsync(file, ProgramSurface.KeysOfAsync(tree, program))),
+            (0, "stores.tar.gz", _ => RecordStoresAsync(release, program)),
+            (3, "arbiter.tar.gz", _ => RecordWitnessAsync(release, program, WitnessedPair.Arbiter)),
+            (3, "disk.tar.gz", _ => RecordWitnessAsync(release, program, WitnessedPair.Disk)),
+            (3, "ocf.proto", CopyFromManualAsync),
+            (3, "c-symbols.txt", _ => RecordSymbolsAsync(release, tree)),
+            (4, "ocf_v1.proto", CopyFromManualAsync),
+            (4, "python-api.txt", file => WriteAsync(file, ProgramSurface.PythonApiOfAsync(tree))),
+            (4, "ansible-variables.txt", file => File.WriteAllLinesAsync(file, ProgramSurface.RoleVariablesOf(tree))),
+            (4, ReleasedDatabaseTests.Archive, _ => ReleasedDatabaseTests.RunAsync("record", release, program)),
+        ];
+        var missing = Array.FindAll(
+            recordings, each => each.Since <= level && !File.Exists(Releases.Recording(release, each.File)));
+        Assert.SkipWhen(missing is [], "it is recorded");
+        await Releases.BuildAsync(release, project);
         Directory.CreateDirectory(Releases.Recording(release, ""));
-        File.WriteAllLines(Releases.Recording(release, "commands.txt"), ProgramSurface.CommandsOf(tree));
-        var keys = await ProgramSurface.KeysOfAsync(tree, program);
-        File.WriteAllLines(Releases.Recording(release, "json-keys.txt"), keys);
-        await RecordStoresAsync(release, program);
-        if (Releases.LevelOf(release) < 3) return;
-        await RecordWitnessAsync(release, program, WitnessedPair.Arbiter);
-        await RecordWitnessAsync(release, program, WitnessedPair.Disk);
-        File.Copy($"{tree}/docs/ocf.proto", Releases.Recording(release, "ocf.proto"));
-        await RecordSymbolsAsync(release, tree);
+        foreach (var each in missing) await each.Record(Releases.Recording(release, each.File));
+
+        Task CopyFromManualAsync(string file) =>
+            File.WriteAllBytesAsync(file, File.ReadAllBytes($"{tree}/docs/{Path.GetFileName(file)}"));
     }
+
+    private static async Task WriteAsync(string file, Task<SortedSet<string>> lines) =>
+        File.WriteAllLines(file, await lines);
 
     /// <summary>Node c is fenced and has only a journal. The others compact their stores, and then crash.</summary>
     private static async Task RecordStoresAsync(string release, string program)

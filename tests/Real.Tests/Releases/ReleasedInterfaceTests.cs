@@ -18,6 +18,15 @@ public sealed partial class ReleasedInterfaceTests
     public async Task No_json_key_is_gone_or_has_another_type(string release) =>
         Releases.AssertKept(release, "json-keys.txt", await Keys.Value);
 
+    [Theory, MemberData(nameof(Releases.FromLevel4), MemberType = typeof(Releases))]
+    [Needs(Need.Grpc)]
+    public async Task No_python_name_parameter_or_default_is_gone(string release) =>
+        Releases.AssertKept(release, "python-api.txt", await ProgramSurface.PythonApiOfAsync(Releases.Root));
+
+    [Theory, MemberData(nameof(Releases.FromLevel4), MemberType = typeof(Releases))]
+    public void No_variable_of_the_ansible_role_is_gone_or_has_another_default(string release) =>
+        Releases.AssertKept(release, "ansible-variables.txt", ProgramSurface.RoleVariablesOf(Releases.Root));
+
     /// <summary>By the source. <c>PackageTests</c> reads the built libraries, with their symbol versions.</summary>
     [Theory, MemberData(nameof(Releases.FromLevel3), MemberType = typeof(Releases))]
     public void No_c_function_is_gone(string release)
@@ -39,7 +48,7 @@ public sealed partial class ReleasedInterfaceTests
         var release = (await Releases.BuildAsync(Releases.Last, "Client.Hosting")).Folder;
         var packed =
             from folder in Directory.GetDirectories(Path.Combine(release, "src"))
-            let project = File.ReadAllText(Directory.GetFiles(folder, "*.csproj").Single())
+            from project in Directory.GetFiles(folder, "*.csproj").Select(File.ReadAllText)
             where project.Contains("<IsPackable>true") && !project.Contains("<IncludeBuildOutput>false")
                 && !project.Contains("<PackAsTool>")
             select Path.GetFileName(folder);

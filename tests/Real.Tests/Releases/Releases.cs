@@ -14,12 +14,19 @@ public static class Releases
         ("9af51cc461d5f3479f57e135c4dbd12e8841092d", 0),
         ("5b75f6fe403d1acacfd2104de464dc53bbd16c50", 2),
         ("331e2f17ea7b21df9416bce89c298470ec0b11b8", 3),
+        ("b3af31dde846110e13dbf9bfd4d5d9089cc21e49", 4),
     ];
 
     public static TheoryData<string> All => [.. NamesFrom(level: 0)];
 
+    /// <summary>These have the .NET libraries and samples.</summary>
+    public static TheoryData<string> FromLevel2 => [.. NamesFrom(level: 2)];
+
     /// <summary>These have backups, witnesses, a monitor, C libraries and gRPC.</summary>
     public static TheoryData<string> FromLevel3 => [.. NamesFrom(level: 3)];
+
+    /// <summary>These have the Python package, the Ansible role and the PostgreSQL agent.</summary>
+    public static TheoryData<string> FromLevel4 => [.. NamesFrom(level: 4)];
 
     /// <summary>
     /// Those that can be upgraded one node at a time. Each takes a minute to build, so only <c>./test --release</c>
@@ -35,10 +42,12 @@ public static class Releases
 
     public static int LevelOf(string release) => Find(release).Level;
 
+    public static EarlierRelease Of(string release) => new(Find(release).Commit);
+
     /// <param name="project">A folder of <c>src</c>.</param>
     public static async Task<EarlierRelease> BuildAsync(string release, string project = "Cli")
     {
-        var built = new EarlierRelease(Find(release).Commit);
+        var built = Of(release);
         Assert.Null(await built.BuildAsync(project));
         return built;
     }

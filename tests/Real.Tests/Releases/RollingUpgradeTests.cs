@@ -57,7 +57,7 @@ public sealed class RollingUpgradeTests : IDisposable
         Assert.All(
             ["partition with quorum", "Online: [ a b ]", "Node c: standby", "Started b"],
             part => Assert.Contains(part, status));
-        Assert.Contains(level == 2 ? "(version 0.1.0)" : "(version 0.2.0)", status);
+        Assert.Contains($"(version 0.{level - 1}.0)", status);
         await _cluster.RunAsync("b", "wait owner(httpd)==b");
         Assert.Equal("ban batch a: done", await _cluster.RunAsync("b", "resource ban batch a"));
         foreach (var option in (string[])["--dry-run", "--lifetime=1h"])
