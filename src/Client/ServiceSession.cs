@@ -19,6 +19,7 @@ internal sealed class ServiceSession : IAsyncDisposable
 
     private readonly Connection _connection;
     private readonly ConcurrentDictionary<ulong, Channel<Message>> _open = new();
+    private readonly ConcurrentDictionary<ulong, bool> _optional = new();
     private readonly Channel<Message> _news;
     private readonly SemaphoreSlim _turn = new(1);
     private readonly Task _hearing;
@@ -68,14 +69,17 @@ internal sealed class ServiceSession : IAsyncDisposable
     /// <param name="stop">Ends the wait.</param>
     /// <param name="goesOn">Deals with an answer, and says whether another one follows.</param>
     /// <param name="onSent">Is given the number of the call.</param>
+    /// <param name="isOptional">The session goes on if the node is of a release that lacks the request.</param>
     public async Task<T> AskAsync<T>(
-        ClientRequest request, CancellationToken stop, Func<T, bool>? goesOn = null, Action<ulong>? onSent = null)
+        ClientRequest request, CancellationToken stop, Func<T, bool>? goesOn = null, Action<ulong>? onSent = null,
+        bool isOptional = false)
         where T : ClientAnswer
     {
         ObjectDisposedException.ThrowIf(_isDisposed, this);
         await _turn.WaitAsync(stop).ConfigureAwait(false);
         var call = ++_last;
         var answers = Open(call);
+        if (isOptional) _optional[call] = true;
         try
         {
             await SendAsync(request, call).ConfigureAwait(false);
@@ -152,6 +156,10 @@ internal sealed class ServiceSession : IAsyncDisposable
         {
             while (_end is null && await _connection.ReadAnyAsync(default).ConfigureAwait(false) is { } told)
             {
+                // A node cannot name the call of a request that it cannot read, but refuses such requests in order.
+                if (told is { Call: 0, Status: ClientStatus.Invalid } && !_optional.IsEmpty)
+                    told = told with { Call = _optional.Keys.Min() };
+                _optional.TryRemove(told.Call, out _);
                 var answer = told.Answer ?? (told.Status == ClientStatus.Lost
                     ? new ProgramRefused(RefusalReason.Lost, "the node could not keep the answers of this client")
                     : new ProgramRefused(RefusalReason.Invalid, told.Why));

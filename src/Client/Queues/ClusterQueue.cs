@@ -161,7 +161,8 @@ public sealed class QueueWorker : IQueueWorker
     {
         try
         {
-            await _session.AskAsync<QueueReturned>(new ReturnToQueue(take), default).ConfigureAwait(false);
+            await _session.AskAsync<QueueReturned>(new ReturnToQueue(take), default, isOptional: true)
+                .ConfigureAwait(false);
         }
         catch (Exception end) when (
             end is OutcomeUnknownException or RequestRefusedException or ObjectDisposedException)
