@@ -85,4 +85,6 @@ internal static class FeatureLevel
     public const int Databases = 4; // The agent `ocf:ocf:postgresql`
 
     public const int CopyConditions = 5; // A copy of a database reports that it is incomplete, unreachable or replaying
+    public const int QueueRetries = 5; // A message that fails keeps its place at first, and is then retried with pauses
+    public const int UnseenMessages = 5; // A message that has not reached its worker goes back without an attempt
 }
