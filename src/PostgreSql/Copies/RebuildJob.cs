@@ -83,6 +83,7 @@ internal sealed partial class RebuildJob(
         var source = new RepairSource(paths, upstream, cancellation);
         source.CheckIsPrimary();
         source.CheckVersion();
+        if (new DataParts(paths).FindUnmounted() is { } unmounted) throw new IOException(unmounted);
         DurableFile.CreateDirectory(paths.Data);
         if (paths.ConfigFolder != paths.Data && !server.OwnSettings.IsSaved)
             _programs.ReadSetting("port", paths.Config);
