@@ -47,17 +47,19 @@ internal sealed class Keeper : IDisposable
         Libc.NameThread("ocf-postgresql");
         var user = ServiceUser.Become(context.Options.User);
         var paths = ServerPaths.Find(context);
-        var process = new KeeperProcess(paths);
+        var (process, cluster) = (new KeeperProcess(paths), new Cluster(context.NodeSocket) { Dial = user.DialAsync });
         try
         {
             Environment.CurrentDirectory = paths.Home;
             File.AppendAllText(process.LockFile, $"{Environment.ProcessId}\n");
-            using var keeper = new Keeper(context, self.Id, paths, new(context.NodeSocket) { Dial = user.DialAsync });
+            using var keeper = new Keeper(context, self.Id, paths, cluster);
             keeper.Loop();
         }
         catch (Exception fault) when (fault is ServerEnded || IsOfWorld(fault))
         {
             ServerLog.Write(fault.Message);
+            // Under maintenance no monitor notices this, and the last report would show a server that runs.
+            Task.WaitAny(ClusterLink.ReportDownAsync(cluster, DatabaseKeys.Report(context.Resource, self.Id)));
             if (Directory.Exists(paths.Home)) File.WriteAllText(process.FailureFile, fault.Message);
         }
 

@@ -32,6 +32,7 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
             server.KeepRules();
             Fault = local.Server == ServerState.Starting ? "" : RunInSession(local, context, login);
         });
+        Try(() => Fault = Disks.FindNearlyFull(paths) ?? Fault);
         _sinceRun.Restart();
     }
 

@@ -31,6 +31,7 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     public LocalCopy Observe(LocalCopy copy)
     {
         var (isAttached, replay) = (server.IsAttached, ReadReplay());
+        // A query that has held up the replay is cancelled after a detach, and gets its time for that.
         if (isAttached != _wasAttached) _stall.Reset();
         _wasAttached = isAttached;
         if (isAttached || replay?.Lsn > _end?.Position.Lsn) _end = null;
@@ -39,12 +40,13 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
         if (!isAttached) _end ??= TryFreeze();
         _position = _end?.Position ?? _position;
 
-        var hasWork = replay is null || replay.Lsn < (_end?.Position.Lsn ?? replay.Received);
+        var hasWork = replay is null || replay.Lsn < (_end?.Position.Lsn ?? Math.Max(replay.Received, _position.Lsn));
         var startup = hasMoved || (!hasWork && isStreaming) ? null : StartupOf(replay);
         var (isBusy, isOutOfWal) = (hasMoved || startup is { IsBusy: true }, startup is { IsOutOfWal: true });
         if (replay is null) hasWork = !isAttached && !isOutOfWal;
         // The startup process may have gone to sleep without the last WAL of its receiver.
         else if (hasWork && isOutOfWal && _end is not null) startup?.Signal(Postmaster.Reload);
+        hasWork |= startup is { IsStopped: true };
         Time(_stall, (!isAttached && _end is null) || (hasWork && startup is not null && !isBusy));
         Time(_silence, isAttached && !isStreaming && !isBusy);
 

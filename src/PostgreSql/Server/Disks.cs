@@ -44,6 +44,14 @@ internal static partial class Disks
         select $"{folder} needs {(bytes >> 20) + 1} MB of space, and has {disk.AvailableFreeSpace >> 20} MB: "
             + "make room there").FirstOrDefault();
 
+    /// <returns>A warning if one of the copy's file systems has less than 5 % and less than 1 GB left.</returns>
+    public static string? FindNearlyFull(ServerPaths paths) => (
+        from folder in ServerFiles.EntriesOf(paths.InData("pg_tblspc")).Prepend(paths.Wal).Prepend(paths.Data)
+        let disk = new DriveInfo(Existing(folder))
+        where disk.AvailableFreeSpace < Math.Min(disk.TotalSize / 20, 1 << 30)
+        select $"the disk of {new FileInfo(folder).LinkTarget ?? folder} has {disk.AvailableFreeSpace >> 20} MB left, "
+            + "so writes may fail: make room there").FirstOrDefault();
+
     /// <summary>A link to a folder is none.</summary>
     public static bool IsFolder(string path) => new DirectoryInfo(path) is { Exists: true, LinkTarget: null };
 

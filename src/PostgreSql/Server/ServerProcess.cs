@@ -21,6 +21,9 @@ internal sealed partial record ServerProcess(int Id)
     /// <summary>It computes, or waits for a disk.</summary>
     public bool IsBusy => Field("State") is ['R' or 'D', ..];
 
+    /// <summary>By a signal or a debugger.</summary>
+    public bool IsStopped => Field("State") is ['T' or 't', ..];
+
     /// <summary>It ends as soon as its system call returns.</summary>
     public bool IsKilled => (WalText.Hex(Field("ShdPnd")) & 1UL << (ProcessEntry.Kill - 1)) != 0;
 

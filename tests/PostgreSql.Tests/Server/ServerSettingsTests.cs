@@ -42,8 +42,8 @@ public sealed class ServerSettingsTests
         [
             .. from line in new ServerPrograms(new(programs, "", "")).Run("postgres", "--describe-config")
                let fields = line.Split('\t')
-               where fields is [_, _, var group, ..] && (group.Contains("Replication") || group.Contains("Log / Rec")
-                   || group.Contains("Log / Archiv"))
+               where fields is [_, _, var part, ..] && (part.Contains("Replication") || part.Contains("Log / Rec")
+                   || part.Contains("Log / Archiv"))
                select fields[0],
         ];
         Assert.Contains("recovery_target_time", names);

@@ -29,8 +29,10 @@ internal static class PrimaryRules
 
         WalStream[] streams =
             [.. local.Streams.Where(each => IsUsable(each.Copy)).OrderBy(each => each.Copy.Node.Index)];
+        // A commit that only an unreachable standby has would force its promotion, so that one is the last resort.
+        var hasReachable = streams.Any(each => input.Members.Contains(each.Copy.Node) && IsReachable(each.Copy));
         var rule = ChooseRule(
-            input, [.. streams.Select(each => each.Copy)], [.. record.Rule.Awaited.Where(IsUsable)]);
+            input, [.. streams.Select(each => each.Copy).Where(IsWanted)], [.. record.Rule.Awaited.Where(IsWanted)]);
         // What was acknowledged under an earlier rule lies before the barrier.
         var hasCaughtUp = rule == record.Rule
             && streams.Any(each => rule.Awaited.Contains(each.Copy) && each.Flushed >= local.Barrier);
@@ -44,6 +46,10 @@ internal static class PrimaryRules
             Forced = null,
         };
         return next != record ? new CopyStep.Commit(next) : new CopyStep.Wait(!hasCaughtUp && input.Age < Grace);
+
+        bool IsWanted(CopyName copy) => IsUsable(copy) && (!hasReachable || IsReachable(copy));
+
+        bool IsReachable(CopyName copy) => state.ReportOf(copy.Node) is { Copy.IsUnreachable: false };
 
         bool IsUsable(CopyName copy) => (input.Nodes - input.Self).Contains(copy.Node) && state.Exists(copy)
             && state.ReportOf(copy.Node)?.Copy.CannotFollow(input.Self) == false;

@@ -24,7 +24,8 @@ internal static class UpstreamRules
             return details.Silence > (details.HasFailedToStream ? LaterSilence : FirstSilence)
                 ? new CopyStep.Detach()
                 : null;
-        if (!local.IsFinal || details.History is not { } own) return null;
+        // The process that replays also starts the stream. If it stands still, it is restarted while detached.
+        if (!local.IsFinal || details.Stall > TimeSpan.Zero || details.History is not { } own) return null;
 
         // Commits wait for the first standby, and one that ends where the new timeline begins needs no check.
         var primary = state.Serving is { } serving && serving.Node == upstream ? serving.Copy : null;
