@@ -11,6 +11,8 @@ internal sealed class LostWrites(IServiceTruth truth) : IChecker
     public static Exemption ForcedPromotion { get; } = new(
         "forced-promotion", "An operator has forced the promotion of a copy, and so has given up what it lacks.");
 
+    private readonly HashSet<int> _forced = [];
+
     public Aspect Judges => Aspect.Resources;
 
     public bool IsExercised { get; private set; }
@@ -20,6 +22,7 @@ internal sealed class LostWrites(IServiceTruth truth) : IChecker
         for (var i = 0; i < truth.NewlyPromoted.Count; i++)
         {
             var promotion = truth.NewlyPromoted[i];
+            if (promotion.IsForced) _forced.Add(promotion.Resource);
             IsExercised |= promotion.Acknowledged > 0;
             if (promotion.Kept == promotion.Acknowledged || truth.Exempts(FindExemption(promotion))) continue;
             return $"{truth.Cluster.NameOf(promotion.Node)} promotes {truth.Cluster.Resources[promotion.Resource].Id} "
@@ -38,12 +41,14 @@ internal sealed class LostWrites(IServiceTruth truth) : IChecker
 
     /// <summary>
     /// The survivors of a recovery cannot know that a quorum without them has marked their copies as outdated. Ocf's
-    /// own agent is not excused, because it trusts no such mark from before a recovery.
+    /// own agent is not excused, because it trusts no such mark from before a recovery or a takeover. But the node that
+    /// a takeover gave up may return alone, and cannot know that an operator has forced its peer's copy.
     /// </summary>
     private bool AreWritersGivenUp(int resource)
     {
         var quorums = truth.Exemptions.Quorums;
-        if (quorums.IsSurvivorGivenUp && truth.Cluster.Quorum.TwoNode) return true;
+        if (quorums.IsSurvivorGivenUp && truth.Cluster.Quorum.TwoNode)
+            return truth.Database(resource) is null || _forced.Contains(resource);
         return quorums.IsRevived && (quorums.IsSurvivorGivenUp || quorums.IsLastQuorumGivenUp)
             && truth.Database(resource) is null;
     }

@@ -155,6 +155,7 @@ internal sealed class LogMember(
     {
         if (Leading is not null || Leader != self || View is not { } view) return false;
         while (machine.At.Position < log.Last.Position) machine.Apply(log[machine.At.Position + 1], editor);
+        if (log.Last.Term >= _generation) DropDatabaseRecords();
         var at = new LogPoint(view.Id.Packed, log.Last.Position + EpochsBefore(view) * EpochGaps.RevisionsPerEpoch);
         var (head, pieces) = machine.Snapshot();
         log.Fold(new StateSnapshot(head with { At = at }, pieces), effects);
@@ -309,6 +310,17 @@ internal sealed class LogMember(
 
         var hasTakenOver = _rule.IsTwoNode && view.Members.Count == 1 && EpochsBefore(view) > EpochGaps.Takeover;
         if (log.Last.Term >= _generation && !hasTakenOver) Lead(view, effects);
+    }
+
+    /// <summary>
+    /// The peer of a node that takes over may have acknowledged writes alone, and an older record would prove a copy
+    /// that lacks them (a-confirmed-fencing-promotes-no-outdated-copy). A new generation voids records by itself.
+    /// </summary>
+    private void DropDatabaseRecords()
+    {
+        foreach (var entry in machine.Select(AttributeName.Prefix, isPrefix: true).ToArray())
+            if (AttributeName.Of(entry.Key) is { Scope: AttributeName.Database, Name: AttributeName.DatabaseRecord })
+                machine.PassOn(entry, StateChangeReason.Removed);
     }
 
     private ulong EpochsBefore(View view) =>
