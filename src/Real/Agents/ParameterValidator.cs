@@ -1,3 +1,5 @@
+using Ocf.Changes;
+using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Resources;
@@ -38,10 +40,32 @@ internal sealed class ParameterValidator(AgentHost host)
         foreach (var some in calls.Take(MaxValidated).Chunk(AtOnce))
             foreach (var (call, run) in some.Zip(await Task.WhenAll(some.Select(host.RunAsync))))
                 // Other failures are about this node, such as a volume that is mounted elsewhere.
-                if (run.HasExited(InvalidArguments) || run.HasExited(NotConfigured))
-                    errors.Add($"{call.Instance}: its agent rejects the parameters: {run}");
+                if (IsRejection(run)) errors.Add($"{call.Instance}: its agent rejects the parameters: {run}");
         return new ChangeInspected(inspect.Id, errors, NodeSet.Empty) { Reloadable = reloadable };
     }
+
+    /// <summary>
+    /// A mistyped user or folder would stop every copy of a database, and the node that takes the command may have
+    /// none. So each node that runs one asks its agent, and there "not installed" is an objection too.
+    /// </summary>
+    /// <param name="runs">Whether this node runs that resource.</param>
+    /// <returns>The first objection; null if there is none.</returns>
+    public async Task<string?> FindBrokenDatabaseAsync(
+        ClusterConfiguration now, ClusterConfiguration next, NodeId self, Func<Resource, Task<bool>> runs)
+    {
+        foreach (var (old, database) in ChangeRules.Redefined(now, next))
+        {
+            if (old is not { IsDatabase: true } || AgentName.TryParse(database.Agent) is not { IsBuiltIn: true } name
+                || !DatabaseSettings.Of(database).Admits(now.NameOf(self)) || !await runs(old)) continue;
+            var run = await host.RunAsync(InvocationOf(name, database));
+            if (IsRejection(run) || run.HasExited(AgentVerdict.NotInstalled))
+                return $"'{database.Id}' could no longer run: {run}";
+        }
+
+        return null;
+    }
+
+    private static bool IsRejection(AgentRun run) => run.HasExited(InvalidArguments) || run.HasExited(NotConfigured);
 
     /// <summary>
     /// What was forced once does not stop later changes. Agents are not exact about types, so a value of another type

@@ -2,6 +2,7 @@ using Ocf.Configuration;
 using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Resources;
 
 namespace Ocf.Real;
 
@@ -184,13 +185,19 @@ internal sealed class ClusterFilePort(
         _lastParsed = file;
         var (names, trial) = (NewNamesOf(file.Cluster), new MachineTrial(options, node, hosts));
         await hosts.LookUpAsync(names).ConfigureAwait(false);
-        var missing = await node.ReplacedAgents.FindMissingAsync(_installed, file.Cluster).ConfigureAwait(false);
+        var missing = await node.ReplacedAgents.FindMissingAsync(_installed, file.Cluster).ConfigureAwait(false)
+            ?? await node.Parameters.FindBrokenDatabaseAsync(_installed, file.Cluster, node.Self, RunsAsync)
+                .ConfigureAwait(false);
         var tried = await _inTurn
             .StartNew(() => _isStopped ? null : trial.Run(call.Id, file.Settings, _installed, file.Cluster, names))
             .ConfigureAwait(false);
         if (tried is null || missing is null) return tried;
         return tried with { Doubt = tried.Doubt == "" ? missing : $"{missing}; {tried.Doubt}" };
     }
+
+    private Task<bool> RunsAsync(Resource resource) => node.AskAsync(stack =>
+        node.Configuration.FindResource(resource.Id) is >= 0 and var index
+        && stack.Of<IInstantiation>().StateOf(index) is var state && (state.IsRunning() || state.IsChanging()));
 
     private void Report(FileState state)
     {
