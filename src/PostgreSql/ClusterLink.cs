@@ -36,12 +36,9 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
     {
         using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(1));
         if (await cluster.State.GetAsync(key, limit.Token) is not { } entry
-            || DatabaseKeys.Parse<CopyReport>(entry.Value) is not { Copy: var last } report)
+            || DatabaseKeys.Parse<CopyReport>(entry.Value) is not { } report)
             return;
-        var down = new LocalCopy(
-            [], last.Data, last.System, last.Id, default, last.Position, last.NewestTimeline,
-            IsIncomplete: last.IsIncomplete, Forks: last.Forks);
-        await cluster.State.TrySetAsync(key, (report with { Copy = down }).ToText(), entry.Revision, limit.Token);
+        await cluster.State.TrySetAsync(key, report.AfterStop().ToText(), entry.Revision, limit.Token);
     }
 
     public void Begin()

@@ -83,7 +83,7 @@ internal static class StatusJson
             {
                 json.WriteString("node", copy.Node);
                 json.WriteString("role", copy.Role.Word());
-                json.WriteString("state", copy.Phase.Word());
+                json.WriteString("state", copy.State);
                 if (copy.Timeline > 0) json.WriteNumber("timeline", copy.Timeline);
                 if (copy.Timeline > 0) json.WriteString("position", CopyWords.Lsn(copy.Position));
                 if (copy.Lag is { } lag) json.WriteNumber("lagBytes", lag);

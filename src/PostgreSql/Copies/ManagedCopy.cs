@@ -48,6 +48,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         {
             Upstream = _upstream, Obstacle = _job is null ? _obstacle : FollowObstacle.None,
             Fault = faults.FirstOrDefault(each => each != "", ""),
+            IgnoresReload = server.IsStarted && server.IgnoresReloads,
         };
         return (copy, (_check?.AddTo(details) ?? details) with { HasFailedToStream = _hasFailedToStream });
     }

@@ -38,7 +38,9 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
     public CopyStep Decide()
     {
         var isOwn = Record.Attempt == input.Attempt;
-        if (isOwn && !Record.IsElecting) return new CopyStep.Promote(Record.Timeline, Record.Rule);
+        // While its commit was under way, the winner may have begun to fetch from a late answer, or been killed.
+        if (isOwn && !Record.IsElecting)
+            return StandbyRules.Freeze(Local) ?? new CopyStep.Promote(Record.Timeline, Record.Rule);
         var isHopeless = Record.Forced != input.Self
             && (Record.IsForeign(Local) || !Succession.Missing(_state, input.Nodes, Reachable).IsEmpty);
         if (isHopeless || input.Age >= Timeout) return GiveUp(input);
@@ -47,14 +49,14 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
                 Record with { Attempt = input.Attempt, Term = Record.Term + 1, IsElecting = true });
 
         // This copy counts at once, since it is frozen itself before it wins.
-        var answered = Reachable.Those(HasAnswered) + input.Self;
+        var answered = Reachable.Those(_state.HasAnswered) + input.Self;
         if (Record.Forced == input.Self && input.Age >= ForcedTimeout && !Local.IsStreaming)
             answered -= answered.Those(IsAhead);
         var usable = Succession.WithinReach(_state, answered, input.Self);
         var isForced = Succession.IsForced(_state, input.Nodes, answered, input.Self);
         if (input.Age >= AnswerTimeout && Record.Forced != input.Self && IsAnotherBetter(answered, usable))
             return GiveUp(input);
-        var mayGetProof = input.Age < ForcedTimeout && IsProof(answered | Reachable.Those(Runs));
+        var mayGetProof = input.Age < ForcedTimeout && IsProof(answered | Reachable.Those(_state.Runs));
         if ((!IsProof(usable) && (!isForced || mayGetProof))
             || (input.Age < AnswerTimeout && !(Reachable - usable).Those(MayBeAhead).IsEmpty))
             return StandbyRules.Freeze(Local) ?? new CopyStep.Wait();
@@ -67,8 +69,6 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
 
     private bool IsProof(NodeSet copies) => Succession.Missing(_state, input.Nodes, copies).IsEmpty;
 
-    private bool Runs(NodeId node) => _state.ReportOf(node) is { Copy.Server: not ServerState.Down };
-
     private bool IsAhead(NodeId node) =>
         _state.ReportOf(node) is { Copy.Position: var end } && Local.Position.IsBehind(end);
 
@@ -78,11 +78,7 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
     /// </summary>
     private bool IsAnotherBetter(NodeSet answered, NodeSet usable) => (IsProof(answered) && !IsProof(usable))
         || (Local is { IsReplaying: true, Upstream: null } && _state.ReportsOf(answered)
-            .Any(each => each.Copy is { Data: CopyData.Whole, IsReplaying: false, IsUnreachable: false }));
-
-    /// <summary>A position from before the election may have grown since, by writes that were acknowledged.</summary>
-    private bool HasAnswered(NodeId node) =>
-        _state.ReportOf(node) is { } report && report.Election == Record.Election && StandbyRules.IsFrozen(report.Copy);
+            .Any(each => each.Copy is { Data: CopyData.Whole, IsReplaying: false } && Succession.CanServe(each.Copy)));
 
     /// <summary>
     /// Whether an answer may save writes that no rule protects, or a rewind. A copy that is down has no keeper
@@ -111,9 +107,8 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
         // Until it is frozen, a copy may only seem to be behind.
         if (Local.Upstream != source && StandbyRules.Freeze(Local) is { } freeze) return freeze;
         if (source is not { } node) return StandbyRules.Freeze(Local) ?? GiveUp(input);
-        return Local.CannotFollow(node)
-            ? GiveUp(input)
-            : UpstreamRules.Follow(input, _state, node) ?? new CopyStep.Wait(IsUrgent: true);
+        if (Local.CannotFollow(node)) return Record.Forced == input.Self ? new CopyStep.Wait() : GiveUp(input);
+        return UpstreamRules.Follow(input, _state, node) ?? new CopyStep.Wait(IsUrgent: true);
     }
 
     /// <summary>It names holders at once, so that this node may be lost before any standby follows.</summary>

@@ -21,6 +21,8 @@ internal static class CopyRules
             local = local with { System = last.System, Id = last.Id, Position = last.Position, Forks = last.Forks };
         if (local is { Data: CopyData.Whole, Server: ServerState.Down } && !record.IsForeign(local))
             local = local with { Server = ServerState.Starting, IsReplaying = true };
+        if (local.Server == ServerState.Primary && input.Details.Stall > PrimaryRules.SlowFlush)
+            local = local with { CannotFlush = true };
         return new(input.Self, record.Election, local);
     }
 
@@ -46,10 +48,11 @@ internal static class CopyRules
 
     /// <summary>
     /// A snapshot, or a backup that is restored in place, keeps the id. It shows by having less WAL than that id has
-    /// reported, and must not answer for the writes that it has lost.
+    /// reported, and must not answer for the writes that it has lost. Timeline and LSN must both show it: a standby may
+    /// report a timeline of which it has no record yet, and an old report may end in a record that was never finished.
     /// </summary>
     private static bool IsRolledBack(CopyInput input) =>
         input.Local is { Data: CopyData.Whole, Server: ServerState.Down, IsFinal: true, Position: var end }
         && input.State?.ReportOf(input.Self) is { } last && last.Name == input.Name
-        && (end with { Lsn = end.Lsn + input.Details.TornBytes }).IsBehind(last.Copy.Position);
+        && end.IsBehind(last.Copy.Position) && end.Lsn + input.Details.TornBytes < last.Copy.Position.Lsn;
 }

@@ -48,6 +48,13 @@ internal sealed record DatabaseState(DatabaseRecord Record, ulong Revision, IRea
     public bool Exists(CopyName copy) => ReportOf(copy.Node) is { Copy.Data: CopyData.Whole } report
         && report.Name == copy && !Record.IsForeign(report.Copy);
 
+    /// <summary>Whether a keeper ran a server there when it last reported.</summary>
+    public bool Runs(NodeId node) => ReportOf(node) is { Copy.Server: not ServerState.Down };
+
+    /// <summary>A position from before the election may have grown since, by writes that were acknowledged.</summary>
+    public bool HasAnswered(NodeId node) =>
+        ReportOf(node) is { } report && report.Election == Record.Election && StandbyRules.IsFrozen(report.Copy);
+
     /// <summary>By how many bytes that node is behind the primary's last report; null if that is not known.</summary>
     public ulong? LagOf(NodeId node)
     {

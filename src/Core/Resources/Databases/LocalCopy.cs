@@ -79,6 +79,8 @@ internal readonly partial record struct WalStream(CopyName Copy, ulong Flushed, 
 /// would fill the folder on which the missing disk is to be mounted.
 /// </param>
 /// <param name="Forks">Those that lead to its position.</param>
+/// <param name="CannotFlush">Of a primary: its disk takes no WAL, so commits wait.</param>
+/// <param name="IgnoresReload">Its settings do not load, so as a new primary it would acknowledge nothing.</param>
 [Wire]
 internal sealed partial record LocalCopy(
     [Max(NodeSet.Capacity)] IReadOnlyList<WalStream> Streams, CopyData Data = CopyData.None,
@@ -89,7 +91,9 @@ internal sealed partial record LocalCopy(
     ulong? Barrier = null, [Since(FeatureLevel.CopyConditions)] bool IsReplaying = false,
     [Since(FeatureLevel.CopyConditions)] bool IsUnreachable = false,
     [Since(FeatureLevel.CopyConditions)] bool IsIncomplete = false,
-    [Since(FeatureLevel.CopyConditions)] TimelineForks? Forks = null)
+    [Since(FeatureLevel.CopyConditions)] TimelineForks? Forks = null,
+    [Since(FeatureLevel.CopyConditions)] bool CannotFlush = false,
+    [Since(FeatureLevel.CopyConditions)] bool IgnoresReload = false)
 {
     /// <summary>In bytes.</summary>
     public const int MaxFault = 1024;
@@ -114,6 +118,14 @@ internal sealed partial record CopyReport(NodeId Node, [Fixed64] ulong Election,
 
     public bool IsNewsAfter(CopyReport? published, TimeSpan sinceThen) =>
         sinceThen >= ProgressPause ? this != published : WithoutProgress() != published?.WithoutProgress();
+
+    /// <summary>What stays true after the instance has stopped. A copy with data answers no election by it.</summary>
+    public CopyReport AfterStop() => this with
+    {
+        Copy = new LocalCopy(
+            [], Copy.Data, Copy.System, Copy.Id, ServerState.Down, Copy.Position, Copy.NewestTimeline,
+            IsIncomplete: Copy.IsIncomplete, Forks: Copy.Forks),
+    };
 
     public string ToText() => DatabaseKeys.TextOf(this);
 

@@ -22,7 +22,7 @@ internal static class PrimaryRules
         // Its streams may break for the same reason. If it dropped their standbys, none of them could replace it.
         if (input.Details.Stall > SlowFlush)
             return input.Details.Stall > FlushTimeout
-                && Succession.Missing(state, input.Nodes, input.Members - input.Self).IsEmpty
+                && Succession.Missing(state, input.Nodes, input.Members.Those(state.Runs) - input.Self).IsEmpty
                     ? new CopyStep.Resign(Resignation.CannotFlush)
                     : new CopyStep.Wait();
         if (local.Rule != record.Rule) return new CopyStep.Apply(record.Rule);

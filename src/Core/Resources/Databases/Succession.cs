@@ -12,7 +12,7 @@ internal static class Succession
     public const int PrimaryScore = 1000;
 
     private const int ForcedScore = 500, CompleteScore = 100, HolderScore = 50, StandbyScore = 10;
-    private const int FetchingScore = 3, ReplayingScore = 2, UnreachableScore = 1;
+    private const int FetchingScore = 3, ReplayingScore = 2, LastResortScore = 1;
 
     /// <summary>
     /// The nodes whose copies are waited for; empty if those present have every acknowledged write between them. The
@@ -62,13 +62,13 @@ internal static class Succession
         var (record, own) = (state.Record, state.ReportOf(node)?.Copy ?? LocalCopy.Empty);
         var hasData = own.Data == CopyData.Whole || state.ReportsOf(present).All(it => it.Copy.Data == CopyData.None);
         if (!hasData || !nodes.Contains(node)) return Score.MinusInfinity;
-        if (!IsProvable(state, nodes, present, node)) return record.Forced == node ? ForcedScore : Score.MinusInfinity;
+        if (record.Forced == node) return ForcedScore;
+        if (!IsProvable(state, nodes, present, node)) return Score.MinusInfinity;
 
         var isBehind = CopiesOn(state, present).Any(each => own.Position.IsBehind(each.Position));
         var name = new CopyName(node, own.Id);
         return isBehind && own.Obstacle != FollowObstacle.None ? Score.MinusInfinity
-            : record.Forced == node ? ForcedScore
-            : own.IsUnreachable ? UnreachableScore
+            : !CanServe(own) ? LastResortScore
             : own is { IsReplaying: true } or { Server: ServerState.Starting, IsFinal: false } ? ReplayingScore
             // An election that is still open was declined, perhaps because a firewall kept the candidate from the WAL.
             : record.IsElecting && isBehind ? FetchingScore
@@ -76,6 +76,9 @@ internal static class Succession
             : record.Rule.Awaited.Contains(name) || record.Near.Contains(name) ? HolderScore
             : StandbyScore;
     }
+
+    /// <summary>Whether clients could commit on that copy, once it is promoted.</summary>
+    public static bool CanServe(LocalCopy copy) => copy is { IsUnreachable: false, IgnoresReload: false };
 
     private static bool IsProvable(DatabaseState state, NodeSet nodes, NodeSet present, NodeId node) =>
         Missing(state, nodes, WithinReach(state, present, node)).IsEmpty && !IsAmbiguous(state, present)

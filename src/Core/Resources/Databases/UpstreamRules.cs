@@ -36,7 +36,7 @@ internal static class UpstreamRules
         return step ?? (details.SinceCheck < CheckPause ? null : new CopyStep.Check());
     }
 
-    /// <summary>Null for a standby that seems to be behind: after a restart it shows only what it has replayed.</summary>
+    /// <summary>Null for a standby that seems behind: after a restart it shows only what it has replayed.</summary>
     private static CopyStep? Judge(TimelineHistory own, UpstreamWal theirs, bool isPrimary) =>
         own.ForkFrom(theirs.History) is not { } fork
             ? theirs.HasSegment ? new CopyStep.Attach() : new CopyStep.Reject(Fork: null)

@@ -43,11 +43,16 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members, NodeS
             // The wait of the cluster stands for all resources that a lost node holds back.
             if (obstacle is { Nodes.IsEmpty: false, Kind: not ObstacleKind.NoZoneQuorum }
                 && unclean.Contains(obstacle.Nodes)) continue;
-            if (picture.WhyNotAsWanted(group) is not "" and var why)
+            var lacksPrimary = group is { CloneOptions.IsPromotable: true, StaysUnpromoted: false }
+                && now.HomesOf(group).IsEmpty && now.Detached.Without(group.Members).Contains(fencing.Spared);
+            // An election that cannot end is one promotion after another, each of which seems about to succeed.
+            if (lacksPrimary && obstacle.Kind == ObstacleKind.WaitsForAction
+                && DatabaseCopies.Of(group, now) is { } copies && !(copies.Promoting | copies.Starting).IsEmpty
+                && ForCopies(group, now) is { } election)
+                yield return election;
+            else if (picture.WhyNotAsWanted(group) is not "" and var why)
                 yield return Wait(group.Id, why, RemediesFor(obstacle, group, now, picture.Plan));
-            else if (obstacle.Kind == ObstacleKind.None && group.CloneOptions is { IsPromotable: true }
-                && !group.StaysUnpromoted
-                && now.HomesOf(group).IsEmpty && now.Detached.Without(group.Members).Contains(fencing.Spared))
+            else if (obstacle.Kind == ObstacleKind.None && lacksPrimary)
                 yield return ForCopies(group, now)
                     ?? Wait(group.Id, "no instance may be promoted", ForPromotion(group, now, picture.Plan));
         }

@@ -9,16 +9,18 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
 {
     private const int MaxNamed = 3;
 
-    /// <summary>The nodes whose copies the election waits for.</summary>
-    public NodeSet Missing => Succession.Missing(State, copies.Nodes, copies.Present);
+    /// <summary>The nodes whose copies the election needs, and that neither run nor start.</summary>
+    public NodeSet Missing => Lacking(copies.Present | copies.Starting);
 
-    /// <summary>Null if the copies that run can elect a primary.</summary>
+    /// <summary>What keeps the copies from electing a primary; null if nothing does.</summary>
     public string? WhyNeeded => Succession.IsAmbiguous(State, copies.Present)
         ? "its copies are different databases, or one was promoted by hand, so an operator must choose"
-        : Missing.IsEmpty ? null
+        : Missing.IsEmpty ? Delay
         : State.Record.Primary is not { Node: var last }
-            ? $"any node may have its data, so it waits for {Names(Missing)}"
-        : $"the copy of the last primary on {NameOf(last)} is missing, and those that run may lack acknowledged writes"
+            ? $"any node may have its newest data, so it waits for {Names(Missing)}"
+        : $"the copy of the last primary on {NameOf(last)} is "
+            + $"{(copies.CopyOn(last).IsIncomplete ? "incomplete" : "missing")}, and those that run may lack "
+            + "acknowledged writes"
             + ((Missing - last).IsEmpty ? "" : $"; {Names(Missing - last)} could stand in for it");
 
     /// <summary>The copies that can be forced, the newest first.</summary>
@@ -27,6 +29,28 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
         .ThenByDescending(node => copies.CopyOn(node).Position.Rank);
 
     private DatabaseState State => copies.State;
+
+    /// <summary>What an election waits for whose copies are all there.</summary>
+    private string? Delay
+    {
+        get
+        {
+            if ((Lacking(copies.Present) & copies.Starting) is { IsEmpty: false } starting)
+                return $"the election waits for its start on {Names(starting)}";
+            if (!State.Record.IsElecting) return null;
+            var fetching = copies.Promoting.Those(node => copies.CopyOn(node).Upstream is not null);
+            var answered = copies.Present.Those(State.HasAnswered) | fetching;
+            if ((Lacking(answered) & copies.Present) is { IsEmpty: false } silent)
+                return $"the election waits for an answer from {Names(silent)}";
+            if (!fetching.IsEmpty) return $"the election waits for {Names(fetching)} to fetch WAL from another copy";
+            var eligible = copies.Present.Those(
+                node => Succession.ScoreOf(State, copies.Nodes, copies.Present, node) > 0);
+            var next = copies.Promoting.IsEmpty ? eligible : copies.Promoting;
+            return !next.IsEmpty && next.Those(node => copies.CopyOn(node).IsReplaying) == next
+                ? $"the election waits for the replay of WAL on {Names(next)}"
+                : null;
+        }
+    }
 
     /// <summary>
     /// Lets that node win the next election, or none. The condition keeps a command from outliving the state in which
@@ -38,32 +62,51 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
 
     /// <summary>Null if that copy can be forced.</summary>
     public string? WhyRefused(NodeId node) =>
-        !Candidates.Contains(node) ? $"the copy on {NameOf(node)} is {copies.On(node).Activity}"
-        : WhyNeeded is null ? $"it waits for no copy, so nothing needs to be given up; see 'ocf why {copies.Id}'"
-        : null;
+        Candidates.Contains(node) ? null : $"the copy on {NameOf(node)} is {copies.On(node).Activity}";
 
     /// <summary>Completes "the cluster would". A report is older than its copy, so it gives a lower bound.</summary>
     public string LossOf(NodeId node)
     {
         var (own, name) = (copies.CopyOn(node), NameOf(node));
         if (own.Data != CopyData.Whole) return $"create an empty database on {name}, and give up any other";
-        var peers = State.Reports.Where(each => each.Copy.Data == CopyData.Whole).ToList();
+        var peers = State.Reports
+            .Where(each => each.Copy is { Data: CopyData.Whole } or { IsIncomplete: true, System: not 0 }).ToList();
         if (State.Record.IsForeign(own)
             || (State.Record.Primary is null && peers.Exists(each => each.Copy.System != own.System)))
             return $"go on with the database {own.System} of {name}, and give up all data of any other";
 
-        // The candidate first fetches the WAL of those that run, but a timeline of their own may keep it from that.
-        var end = own.Position;
-        var kept = peers.Where(each => each.Copy.System == own.System && each.Copy.Position.Timeline == end.Timeline)
-            .Where(each => copies.Present.Contains(each.Node)).Max(each => each.Copy.Position.Lsn);
-        var best = peers.Where(each => each.Copy.System == own.System).MaxBy(each => each.Copy.Position.Rank);
-        var known = best is not { Copy.Position: var newest } || !(end with { Lsn = kept }).IsBehind(newest)
-            ? "no copy has reported any, but reports lag by seconds"
-            : newest.Timeline > end.Timeline ? $"{NameOf(best.Node)} has gone on to timeline {newest.Timeline}"
-            : $"{NameOf(best.Node)} has at least {CopyWords.Size(newest.Lsn - kept)} more WAL";
-        return $"lose all writes after {CopyWords.Lsn(end.Lsn)} on timeline {end.Timeline} that {name} cannot fetch "
-            + $"from a running copy ({known})";
+        peers.RemoveAll(each => each.Copy.System != own.System);
+        // A copy that was promoted by hand has the highest timeline, and lacks what the primary has written since.
+        var isUnelected = State.Record.Primary is not null && own.Position.Timeline > State.Record.Timeline;
+        var best = peers.Where(each => !isUnelected || each.Copy.Position.Timeline <= State.Record.Timeline)
+            .MaxBy(each => each.Copy.Position.Rank) ?? new CopyReport(node, 0, own);
+        var (newest, unfetched) = (best.Copy.Position, $"that {name} cannot fetch from a running copy");
+        if (SharedEnd(own, best.Copy) is not { } fork)
+            return $"lose all writes {unfetched} ({NameOf(best.Node)} is on timeline {newest.Timeline}, "
+                + "and no report shows where their histories fork)";
+
+        // The candidate first fetches the WAL of those that continue its own.
+        var kept = peers.Where(each => copies.Present.Contains(each.Node) && each.Copy.IsSource)
+            .Where(each => SharedEnd(own, each.Copy) == own.Position)
+            .Max(each => SharedEnd(each.Copy, best.Copy)?.Lsn) ?? fork.Lsn;
+        var known = newest.Lsn > kept
+            ? $"{NameOf(best.Node)} has at least {CopyWords.Size(newest.Lsn - kept)} more WAL"
+            : "no copy has reported any, but reports lag by seconds";
+        return $"lose all writes after {CopyWords.Lsn(fork.Lsn)} on timeline {fork.Timeline} {unfetched} ({known})";
     }
+
+    /// <summary>The end of the WAL that both have; null if the forks that they report do not show it.</summary>
+    private static WalPosition? SharedEnd(LocalCopy one, LocalCopy other)
+    {
+        var shared =
+            from own in (one.Forks?.Ends ?? []).Append(one.Position)
+            from theirs in (other.Forks?.Ends ?? []).Append(other.Position)
+            where own.Timeline == theirs.Timeline
+            select (WalPosition?)(own.IsBehind(theirs) ? own : theirs);
+        return shared.LastOrDefault();
+    }
+
+    private NodeSet Lacking(NodeSet present) => Succession.Missing(State, copies.Nodes, present);
 
     private bool HasData(NodeId node) => copies.CopyOn(node).Data == CopyData.Whole
         || State.ReportsOf(copies.Present).All(each => each.Copy.Data == CopyData.None);

@@ -48,9 +48,8 @@ internal sealed class SwitchoverCheck(Situation now, OperatorState decisions, Op
         return (action == OperatorAction.ForcePromote ? WhyNotForced(node) : WhyNoCandidate(node)) ?? WhyInVain(node);
     }
 
-    public DryRun Foresee(NodeId node) => DryRun.OfCommand(
-        Forced is null ? now : Suppose(now, state => state with { Record = state.Record.Forcing(node) }),
-        decisions, action, node, [id]);
+    public DryRun Foresee(NodeId node) =>
+        DryRun.OfCommand(Forced is null ? now : Forcing(node), decisions, action, node, [id]);
 
     public IEnumerable<Consequence> LossOf(NodeId node) => Forced is { } forced && forced.WhyRefused(node) is null
         ? [new Consequence("data", forced.LossOf(node), IsHarmful: true)]
@@ -104,6 +103,17 @@ internal sealed class SwitchoverCheck(Situation now, OperatorState decisions, Op
                 Rule = SyncRule.Awaiting([former.Name, .. state.Record.Rule.Awaited.Where(it => it.Node != primary)]),
             },
         };
+
+    /// <summary>A dry run takes a promotion that is under way for done, but this command is for one in vain.</summary>
+    private Situation Forcing(NodeId node)
+    {
+        var table = Foresight.Settled(now);
+        foreach (var index in _group.Members.Select(each => each.Index))
+        foreach (var candidate in table.In(index, ResourceState.Promoted) - Primary)
+            table.Set(candidate, index, table[candidate, index] with { State = ResourceState.Started });
+        var declined = now with { Table = table, Pending = new PendingAction?[now.Pending.Count] };
+        return Suppose(declined, state => state with { Record = state.Record.Forcing(node) });
+    }
 
     private Situation Suppose(Situation before, Func<DatabaseState, DatabaseState> change)
     {

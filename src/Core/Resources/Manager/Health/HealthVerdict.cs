@@ -103,7 +103,12 @@ internal sealed class HealthVerdict
     {
         foreach (var database in _facts.Databases)
         {
-            if (database.IsBlocked)
+            if (database.IsUnreachable)
+                yield return new(
+                    HealthLevel.Critical, "primary unreachable", database.Id, "it listens on no address of its node");
+            if (database.CannotFlush)
+                yield return new(HealthLevel.Critical, "commits wait", database.Id, "the primary cannot flush its WAL");
+            else if (database.IsBlocked)
                 yield return new(HealthLevel.Critical, "commits wait", database.Id, "no synchronous standby streams");
             foreach (var copy in database.Copies.Where(each => LevelOf(each) > HealthLevel.Ok))
                 yield return new(

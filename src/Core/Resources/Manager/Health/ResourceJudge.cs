@@ -34,7 +34,7 @@ internal sealed class ResourceJudge(StatusTold status, HealthFacts facts)
         if (!runs && Has(resource, ResourceState.Failed))
             return new(resource, HealthLevel.Critical, "failed") { Problem = Down };
         if (resource.Instances.FirstOrDefault(each => IsInTransit(each.State)) is { Node: not null } busy)
-            return new(resource, HealthLevel.Warning, busy.State.ToString().ToLowerInvariant());
+            return OfBusy(resource, target, busy.State);
         return runs ? OfRoles(resource, target) ?? OfRunning(resource, target) : OfIdle(resource, target);
     }
 
@@ -42,6 +42,13 @@ internal sealed class ResourceJudge(StatusTold status, HealthFacts facts)
         resource.Instances.Any(each => each.State == state);
 
     private static bool IsInTransit(ResourceState state) => state.IsChanging() || state == ResourceState.Departed;
+
+    /// <summary>Clients have no primary while instances start or are promoted, however long that takes.</summary>
+    private ResourceVerdict OfBusy(ResourceSummary resource, ServiceTarget? target, ResourceState state) =>
+        target is not ({ Instances: 0 } or { ToStart: not TicketLack.None })
+        && OfPrimary(resource, target) is { Level: HealthLevel.Critical } missing
+            ? missing
+            : new(resource, HealthLevel.Warning, state.ToString().ToLowerInvariant());
 
     private ResourceVerdict OfIdle(ResourceSummary resource, ServiceTarget? target)
     {
@@ -62,6 +69,12 @@ internal sealed class ResourceJudge(StatusTold status, HealthFacts facts)
         var isCounted = target is not null || resource is { InClone: null, Agent: not "" };
         if (isCounted && resource.Rivals.Count() > Math.Max(1, target?.Promoted ?? 1))
             return new(resource, HealthLevel.Critical, "multiply active");
+        return OfPrimary(resource, target);
+    }
+
+    /// <summary>Null unless a primary is missing.</summary>
+    private ResourceVerdict? OfPrimary(ResourceSummary resource, ServiceTarget? target)
+    {
         if (resource is not { InClone: { IsPromotable: true } clone, IsDisabled: false } || _promoted.Contains(clone.Id)
             || target is { Promoted: 0 } or { ToPromote: TicketLack.Elsewhere })
             return null;

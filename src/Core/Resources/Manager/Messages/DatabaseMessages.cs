@@ -7,12 +7,16 @@ namespace Ocf.Resources;
 /// <param name="Replication">The parameter of that name.</param>
 /// <param name="Copies">One for each node that runs the resource, or has reported data.</param>
 /// <param name="IsBlocked">The primary acknowledges no commit, because no synchronous standby streams.</param>
+/// <param name="CannotFlush">The primary acknowledges no commit, because its disk takes no WAL.</param>
+/// <param name="IsUnreachable">The primary listens on none of its node's addresses.</param>
 [Wire]
 internal sealed partial record DatabaseSummary(
     [Max(WireBounds.Id)] string Id,
     [Max(16)] string Replication,
     [Max(NodeSet.Capacity)] IReadOnlyList<CopySummary> Copies,
-    bool IsBlocked = false);
+    bool IsBlocked = false,
+    [Since(FeatureLevel.CopyConditions)] bool CannotFlush = false,
+    [Since(FeatureLevel.CopyConditions)] bool IsUnreachable = false);
 
 /// <summary>The copy of a database on one node. Of one that does not run, the last reported position.</summary>
 /// <param name="Timeline">Zero if the position is unknown.</param>
@@ -20,6 +24,7 @@ internal sealed partial record DatabaseSummary(
 /// <param name="Lag">The bytes of the primary's WAL that it has yet to replay; absent unless it streams.</param>
 /// <param name="Percent">The progress of a rewind or a new copy.</param>
 /// <param name="Fault">What its agent has failed to do; may be empty.</param>
+/// <param name="IsIncomplete">A part of its data is out of reach. Earlier clients know no phase for that.</param>
 [Wire]
 internal sealed partial record CopySummary(
     [Max(MemberTold.MaxName)] string Node,
@@ -29,10 +34,13 @@ internal sealed partial record CopySummary(
     ulong Position = 0,
     ulong? Lag = null,
     int? Percent = null,
-    [Max(LocalCopy.MaxFault)] string Fault = "")
+    [Max(LocalCopy.MaxFault)] string Fault = "",
+    [Since(FeatureLevel.CopyConditions)] bool IsIncomplete = false)
 {
+    public string State => IsIncomplete ? "incomplete" : Phase.ToString().ToLowerInvariant();
+
     /// <summary>Such as "rewinding, 40 %".</summary>
-    public string Activity => Percent is { } done ? $"{Phase.Word()}, {done} %" : Phase.Word();
+    public string Activity => Percent is { } done ? $"{State}, {done} %" : State;
 }
 
 /// <summary>What a copy is to the clients of its database.</summary>
@@ -78,8 +86,6 @@ internal static class CopyWords
 {
     public static string Word(this CopyRole role) =>
         role == CopyRole.SyncStandby ? "sync-standby" : role.ToString().ToLowerInvariant();
-
-    public static string Word(this CopyPhase phase) => phase.ToString().ToLowerInvariant();
 
     /// <summary>As PostgreSQL writes a <c>pg_lsn</c>.</summary>
     public static string Lsn(ulong position) => $"{position >> 32:X}/{position & uint.MaxValue:X}";

@@ -24,6 +24,10 @@ internal sealed class DatabaseCopies(
     public NodeSet Present => (members & Nodes).Those(node => stateOn(node) is
         ResourceState.Started or ResourceState.Promoting or ResourceState.Promoted or ResourceState.Demoting);
 
+    public NodeSet Starting => (members & Nodes).Those(node => stateOn(node) == ResourceState.Starting);
+
+    public NodeSet Promoting => Present.Those(node => stateOn(node) == ResourceState.Promoting);
+
     private LocalCopy? Primary => isCurrent && state.Serving is { Node: var node } report && members.Contains(node)
         && stateOn(node) is ResourceState.Promoted or ResourceState.Unknown
             ? report.Copy
@@ -43,7 +47,8 @@ internal sealed class DatabaseCopies(
         resource.Id, Settings.Mode.ToString().ToLowerInvariant(),
         (Present | Nodes.Those(node => state.ReportOf(node) is not null)).Select(On),
         IsBlocked: Primary is { Rule: { IsAlone: false } rule }
-            && !rule.Awaited.Any(each => PhaseOf(each.Node) == CopyPhase.Streaming));
+            && !rule.Awaited.Any(each => PhaseOf(each.Node) == CopyPhase.Streaming),
+        CannotFlush: Primary is { CannotFlush: true }, IsUnreachable: Primary is { IsUnreachable: true });
 
     public CopySummary On(NodeId node)
     {
@@ -51,16 +56,21 @@ internal sealed class DatabaseCopies(
         var role = phase switch
         {
             CopyPhase.Running => CopyRole.Primary,
+            // Load balancers go by the role, and a standby may stream although no client gets a session.
+            _ when !copy.IsSource => CopyRole.None,
             CopyPhase.Streaming when state.Record.Rule.Awaited.Contains(new(node, copy.Id)) => CopyRole.SyncStandby,
             CopyPhase.Streaming or CopyPhase.Waiting => CopyRole.Standby,
             _ => CopyRole.None,
         };
         var end = copy.Data == CopyData.Whole ? copy.Position : default;
+        var fault = phase is CopyPhase.Offline or CopyPhase.Stopped ? ""
+            : copy.Fault == "" && phase == CopyPhase.Streaming && !copy.IsSource ? "it admits no session"
+            : copy.Fault;
         return new CopySummary(
             cluster.NameOf(node), role, phase, end.Timeline, end.Lsn,
             phase == CopyPhase.Streaming ? state.LagOf(node) : null,
             phase is CopyPhase.Rewinding or CopyPhase.Copying ? copy.Percent : null,
-            phase is CopyPhase.Offline or CopyPhase.Stopped ? "" : copy.Fault);
+            fault, IsIncomplete: phase == CopyPhase.Empty && copy.IsIncomplete);
     }
 
     public LocalCopy CopyOn(NodeId node) => state.ReportOf(node)?.Copy ?? LocalCopy.Empty;
@@ -80,12 +90,14 @@ internal sealed class DatabaseCopies(
     {
         { Job: CopyJob.Rewind } => CopyPhase.Rewinding,
         { Job: CopyJob.Copy } => CopyPhase.Copying,
+        { IsIncomplete: true } => CopyPhase.Empty,
         _ when state.Record.IsForeign(copy) => CopyPhase.Foreign,
         { Obstacle: not FollowObstacle.None } => CopyPhase.Diverged,
         { Data: not CopyData.Whole, Server: ServerState.Down } => CopyPhase.Empty,
-        { Data: not CopyData.Whole } or { Server: not ServerState.Standby } => CopyPhase.Starting,
+        { Data: not CopyData.Whole } or { Server: ServerState.Down or ServerState.Primary } => CopyPhase.Starting,
         { IsStreaming: true } when Primary?.Streams.Any(each => each.Copy == new CopyName(node, copy.Id)) == true =>
             CopyPhase.Streaming,
+        { Server: ServerState.Starting } => CopyPhase.Starting,
         _ => CopyPhase.Waiting,
     };
 }
