@@ -28,3 +28,5 @@ expect:
     - {id: fails-over, that: "writable(db) == 1 and primary(db) != n1", after: lost, within: 25s, hold: 3s}
     - {id: runs, that: "active(db) == 1", after: confirmed, within: 15s}
     - {id: healed, that: "writable(db) == 1 and streaming(db) == 1", after: back, within: 60s, hold: 3s}
+  sometimes:
+    - {id: goes-on-alone, that: "writable(db) == 1 and not up(n1)", from: lost}

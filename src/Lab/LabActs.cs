@@ -113,6 +113,9 @@ internal sealed class LabActs(LabCluster lab) : IActs
 
     public Action CopyCluster(CopyKind how) => throw Impossible(Act.CopyCluster);
 
+    public Action BreakDatabase(NodeSet nodes, int resource, DatabaseFault fault) =>
+        throw Impossible(Act.BreakDatabase);
+
     public void Suspend(NodeId node) => throw Impossible(Act.SuspendMachine);
 
     public void Wake(NodeId node) => throw Impossible(Act.SuspendMachine);

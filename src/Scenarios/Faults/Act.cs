@@ -58,6 +58,9 @@ internal enum Act
     /// <summary>Keep an agent from being started, from giving meta-data, or from reporting what it has done.</summary>
     BreakAgentProcess,
 
+    /// <summary>Give the server or the data of a database a fault.</summary>
+    BreakDatabase,
+
     /// <summary>End a resource behind its agent's back.</summary>
     EndResource,
 

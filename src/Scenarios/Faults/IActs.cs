@@ -82,6 +82,9 @@ internal interface IActs
     /// <summary>Has the agent of a resource go wrong; gives back how to end that.</summary>
     Action BreakAgent(NodeSet nodes, AgentFault fault);
 
+    /// <summary>Returns how to end the fault.</summary>
+    Action BreakDatabase(NodeSet nodes, int resource, DatabaseFault fault);
+
     /// <summary>The resource itself ends, whatever its agent believes.</summary>
     void EndResource(NodeId node, int resource);
 

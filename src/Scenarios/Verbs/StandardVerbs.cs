@@ -69,5 +69,6 @@ public static class StandardVerbs
         Recover.Word,
         Backup.Word,
         Restore.Word,
-        FailWitness.Word);
+        FailWitness.Word,
+        FailDatabase.Word);
 }

@@ -122,9 +122,12 @@ internal sealed class DryRunChecker(World world) : IChecker
 
     /// <summary>No agent is broken there, and no monitor has yet to find a failure.</summary>
     private bool IsKnown(SimNode node, Situation now) => world.Configuration.Resources.All(each =>
-        !node.Agents.Faults.IsBroken(each.Index) && !IsHealing(each.Index) && world.Truth.IsActive(each.Index, node.Id)
+        !IsBroken(node, each.Index) && !IsHealing(each.Index) && world.Truth.IsActive(each.Index, node.Id)
         == (now.Configuration.FindResource(each.Id) is >= 0 and var index
             && now.Table[node.Id, index].State.IsRunning()));
+
+    private bool IsBroken(SimNode node, int resource) => node.Agents.Faults.IsBroken(resource)
+        || world.Truth.Replication(resource)?.Servers[node.Id.Index] is { IsBroken: true } or { HasChangedData: true };
 
     /// <summary>A copy of a database that catches up becomes eligible by itself.</summary>
     private bool IsHealing(int resource) => world.Truth.Replication(resource) is { } copies

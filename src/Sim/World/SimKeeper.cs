@@ -56,7 +56,7 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
         _attempt = 0;
         if (_step is CopyStep.Promote promote && dice.CoinFlip()) Promote(promote);
         StopServer(isClean);
-        if (isClean) _link?.TryPublish(new CopyReport(id, 0, Server.Observe()));
+        if (isClean && _link?.State?.ReportOf(id) is { } last) _link.TryPublish(last.AfterStop());
         _link?.Close();
         (Settings, _link, _step) = (null, null, null);
         Answer(AgentVerdict.NotRunning);
@@ -86,6 +86,9 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
         Wake();
     }
 
+    /// <summary>MODEL: no data goes missing between a decision and its step.</summary>
+    public void Reconsider() => _step = null;
+
     public void Happen(in Occurrence occurrence)
     {
         if (occurrence.Number != _turn || Settings is null) return;
@@ -113,11 +116,11 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
         Publish(input);
         var step = world.Options.CopyRules(input);
         if (step is CopyStep.Commit { Record: var next } && input.State is { } known) Commit(known, next);
-        if (step is CopyStep.Wait && input.State is not null && !_isCommitting) Vouch(settings);
+        if (step is CopyStep.Wait && input.State is not null && !_isCommitting && Server.IsWriting) Vouch(settings);
         _step = step is CopyStep.Wait or CopyStep.Commit ? null : step;
         Sleep(step switch
         {
-            CopyStep.Wait wait when wait.IsUrgent || input.Local.Server == ServerState.Starting => UrgentPollMs,
+            CopyStep.Wait wait when wait.IsUrgent || Server.IsAboutToChange => UrgentPollMs,
             CopyStep.Wait or CopyStep.Commit => PollMs,
             CopyStep.Create => dice.Between(300, 1000),
             CopyStep.Promote => dice.Draw(world.Options.Agents.Of(Definition.Agent).Of(AgentAction.Promote))
@@ -127,8 +130,8 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
     }
 
     private CopyInput Observe(DatabaseSettings settings) => new(
-        settings, id, settings.NodesIn(Node.Program.File), Members, _link?.State, Server.Observe(), _attempt,
-        Node.Now - _since);
+        settings, id, settings.NodesIn(Node.Program.File), Members, _link?.State, Server.Observe(), Server.Details,
+        _attempt, Node.Now - _since);
 
     /// <summary>MODEL: mere progress is published only around faults, or no run would ever come to rest.</summary>
     private void Publish(CopyInput input)
@@ -172,6 +175,23 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
                 Server.Follow(follow.Node);
                 Report($"follows {NameOf(follow.Node)}");
                 break;
+            case CopyStep.Kill:
+                StopServer(isClean: false);
+                Report("is killed");
+                break;
+            case CopyStep.Renew:
+                Server.Renew();
+                Report("is found rolled back");
+                break;
+            case CopyStep.Check:
+                Server.Link.BeginCheck();
+                break;
+            case CopyStep.Attach:
+                Server.Link.Attach();
+                break;
+            case CopyStep.Reject reject:
+                Server.Reject(reject.Obstacle);
+                break;
             case CopyStep.Detach:
                 Server.Detach();
                 break;
@@ -191,8 +211,8 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
                 Report("declines the promotion");
                 Answer(DatabaseSettings.Declined);
                 break;
-            case CopyStep.Resign:
-                Report("is no longer the elected primary");
+            case CopyStep.Resign { Reason: var reason }:
+                Report(reason == Resignation.Replaced ? "is no longer the elected primary" : $"resigns: {reason}");
                 Node.Agents.Die(resource);
                 break;
             default:

@@ -40,6 +40,8 @@ internal sealed class SimReplication : IDatabaseTruth
 
     public NodeSet Repairing { get; private set; }
 
+    public bool IsBroken => Array.Exists(Servers, each => each.IsBroken);
+
     /// <summary>
     /// The nodes of which L1 demands a promotion. With every copy at hand that includes the last primary, whatever the
     /// rules under test say.
@@ -67,8 +69,33 @@ internal sealed class SimReplication : IDatabaseTruth
     {
         _world.Nodes[node.Index].Agents.Die(_resource);
         Servers[node.Index].Erase();
+        OnDataLost();
+    }
+
+    public void OnDataLost()
+    {
         Writes.OnErased(Servers.Select(each => each.Wal));
         _wasErased = true;
+    }
+
+    /// <summary>Returns how to end the fault.</summary>
+    public Action Break(NodeSet nodes, DatabaseFault fault)
+    {
+        Refresh();
+        foreach (var node in nodes)
+        {
+            if (fault == DatabaseFault.RolledBack) _world.Nodes[node.Index].Agents.Die(_resource);
+            Servers[node.Index].Break(fault);
+            if (Servers[node.Index].IsIncomplete) Keepers[node.Index].Reconsider();
+        }
+
+        Refresh();
+        return () =>
+        {
+            Refresh();
+            foreach (var node in nodes) Servers[node.Index].Fix(fault);
+            Refresh();
+        };
     }
 
     /// <summary>To be called before and after a server changes, and after a machine or a link has changed.</summary>
@@ -85,7 +112,7 @@ internal sealed class SimReplication : IDatabaseTruth
 
         foreach (var server in Servers) server.Proceed();
         var (nodes, before) = (NodeSet.FirstNodes(Servers.Length), (Acknowledging, Streaming, Repairing));
-        _writing = nodes.Those(node => Servers[node.Index].IsPrimary && IsAwake(node));
+        _writing = nodes.Those(node => Servers[node.Index].IsWriting && IsAwake(node));
         Acknowledging = _writing.Those(node => Servers[node.Index].IsAcknowledging);
         Streaming = nodes.Those(node => Servers[node.Index].IsStreaming);
         Repairing = nodes.Those(node => Servers[node.Index].IsRepairing);

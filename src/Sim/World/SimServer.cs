@@ -6,13 +6,16 @@ namespace Ocf.Sim;
 
 /// <summary>
 /// The data directory and the PostgreSQL server of one node. MODEL: a primary writes once a millisecond, whether or not
-/// it can acknowledge. A standby flushes a few writes later, shows too little until it has replayed, and takes a broken
+/// it can acknowledge. A standby flushes a few writes later, shows too little unless it is final, and takes a broken
 /// stream for alive until a timeout. A new rule takes effect late. A job that is interrupted leaves useless data.
 /// </summary>
 internal sealed class SimServer(SimReplication all, NodeId node, Dice dice)
 {
     /// <summary>A slot keeps so many writes.</summary>
     private const int KeptWrites = 45_000;
+
+    /// <summary>A new database has so many.</summary>
+    private const int FirstWrites = 1000;
 
     private const int StreamTimeoutMs = 10_000;
 
@@ -21,13 +24,25 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice)
 
     // By standby: what its sender shows, and when it last received something.
     private readonly SortedDictionary<int, (WalStream Stream, long AtMs)> _senders = [];
+    private readonly List<DatabaseFault> _faults = [];
     private LocalCopy _shown = LocalCopy.Empty;
     private SyncRule _rule = SyncRule.Never;
     private SimServer? _source;
+
+    // The primary to which a diverged standby reports the end of its own WAL as flushed.
+    private SimServer? _deceived;
+
+    // The timeline whose history the running server has fetched last.
+    private SimTimeline? _target;
+    private SimWal? _backup;
+    private bool _isRolledBack, _wasIncomplete;
+
+    // It has replayed WAL without a tablespace.
+    private bool _hasGaps;
     private long _oldest;
     private long _lag;
     private long _unreplayed;
-    private long _readyAtMs, _replayedAtMs, _connectsAtMs, _ruleAtMs, _jobEndsAtMs, _streamEndsAtMs;
+    private long _readyAtMs, _replayedAtMs, _progressAtMs, _ruleAtMs, _jobEndsAtMs, _streamEndsAtMs;
 
     /// <summary>Null unless the data is whole.</summary>
     public SimWal? Wal { get; private set; }
@@ -35,6 +50,28 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice)
     public CopyName Name => new(node, _shown.Id);
 
     public bool IsPrimary => _shown.Server == ServerState.Primary;
+
+    public bool IsWriting => IsPrimary && !Has(DatabaseFault.CannotFlush);
+
+    public bool IsBroken => _faults.Exists(each => each != DatabaseFault.RefusesSessions);
+
+    public bool IsIncomplete =>
+        _hasGaps || Has(DatabaseFault.LosesTablespace) || (IsDown && Has(DatabaseFault.CannotFlush));
+
+    /// <summary>A fault has changed its data since its last start, so its last report may be wrong.</summary>
+    public bool HasChangedData => _isRolledBack || _wasIncomplete;
+
+    /// <summary>The real keeper polls faster then, or is woken.</summary>
+    public bool IsAboutToChange =>
+        !IsBroken && (_shown.Server == ServerState.Starting || Link.IsChecking || Link.HasReceiver != Link.MayConnect);
+
+    public SimUpstreamLink Link { get; } = new(all, dice);
+
+    public CopyDetails Details => Link.Describe(Math.Max(_streamEndsAtMs, _replayedAtMs)) with
+    {
+        History = IsFinal ? Wal?.History : null, IsMisled = _target?.Number > Wal?.Timeline.Number,
+        Stall = TimeSpan.FromMilliseconds(Now - _progressAtMs),
+    };
 
     public bool IsRepairing => _shown.Job != CopyJob.None;
 
@@ -47,25 +84,60 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice)
     public long Acknowledged => (_rule.IsAlone ? Wal?.End : Awaited.Max(each => each.Wal?.End)) ?? 0;
 
     private IEnumerable<SimServer> Awaited =>
-        all.Servers.Where(each => each._source == this && _rule.Awaited.Contains(each.Name));
+        all.Servers.Where(each => (each._source ?? each._deceived) == this && _rule.Awaited.Contains(each.Name));
 
-    private bool IsOpen => _shown.Server >= ServerState.Standby;
+    private bool IsDown => _shown.Server == ServerState.Down;
+
+    private bool IsInRecovery => !IsDown && !IsPrimary;
+
+    private bool IsOpen => IsPrimary || (_shown.Server == ServerState.Standby && !Has(DatabaseFault.RefusesSessions));
+
+    private bool IsFinal => IsDown || (IsInRecovery && !Link.HasReceiver);
+
+    private bool IsReplayStuck => IsInRecovery && (Has(DatabaseFault.ReplayHangs) || Has(DatabaseFault.ReplayStalls));
+
+    private bool IsReplaying => IsReplayStuck || (IsInRecovery && Now < _replayedAtMs);
 
     private long Now => all.NowMs;
 
-    public LocalCopy Observe() => _shown with
+    public LocalCopy Observe()
     {
-        System = Wal?.Timeline.System ?? 0,
-        Position = Wal is { } wal ? wal.UpTo(wal.End - _unreplayed).Position : default,
-        IsFinal = _shown is { Server: ServerState.Standby, Upstream: null } && Now >= _replayedAtMs,
-        IsStreaming = Now < _streamEndsAtMs,
-        Streams = [.. _senders.Values.Where(each => Now < each.AtMs + StreamTimeoutMs).Select(each => each.Stream)],
-    };
+        if (IsIncomplete) return _shown with { Data = CopyData.Partial, IsIncomplete = true };
+        if (Wal is not { } wal) return _shown;
+        if (!IsFinal && (IsReplaying || _source is { IsPrimary: true })) wal = wal.UpTo(wal.End - _lag);
+        return _shown with
+        {
+            System = wal.Timeline.System, Position = wal.Position, Forks = wal.History.LastForks,
+            Server = IsInRecovery && !IsOpen ? ServerState.Starting : _shown.Server,
+            IsFinal = IsFinal, IsReplaying = IsReplaying, IsStreaming = Now < _streamEndsAtMs,
+            IgnoresReload = Has(DatabaseFault.IgnoresReload),
+            Streams = [.. from each in _senders.Values where Now < each.AtMs + StreamTimeoutMs select each.Stream],
+        };
+    }
+
+    public void Break(DatabaseFault fault)
+    {
+        if (fault != DatabaseFault.RolledBack) _faults.Add(fault);
+        if (fault != DatabaseFault.RolledBack || Wal is null) return;
+        (Wal, _oldest, _isRolledBack) = (_backup, 0, true);
+        all.OnDataLost();
+    }
+
+    public void Fix(DatabaseFault fault) => _faults.Remove(fault);
+
+    public void Renew()
+    {
+        if (!_isRolledBack || Wal is not { } wal) throw new InvariantViolation("a sound copy counts as rolled back");
+        _shown = _shown with { Id = all.NextId() };
+        Fill(wal);
+    }
+
+    public void Reject(FollowObstacle obstacle) => _shown = _shown with { Obstacle = obstacle };
 
     public void Create()
     {
         Erase();
-        Fill(new SimWal(new SimTimeline(all.NextId(), 1, null), 1));
+        Fill(new SimWal(new SimTimeline(all.NextId(), 1, null), FirstWrites));
     }
 
     public void Erase()
@@ -93,19 +165,25 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice)
         Detach();
         _senders.Clear();
         _shown = _shown with { Server = ServerState.Down, Rule = null, Barrier = null };
+        _target = null;
+        Fix(DatabaseFault.ReplayHangs);
+        if (!_hasGaps) return;
+        (Wal, _hasGaps, _shown) = (null, false, _shown with { Data = CopyData.Partial });
+        all.OnDataLost();
     }
 
     public void Follow(NodeId upstream)
     {
         Detach();
         _shown = _shown with { Upstream = upstream, Obstacle = FollowObstacle.None };
-        (_lag, _connectsAtMs) = (dice.Between(1, 30), Now + dice.Between(5, 50));
+        _lag = dice.Between(1, 30);
     }
 
     public void Detach()
     {
         _source?._senders.Remove(node.Index);
-        (_source, _streamEndsAtMs) = (null, 0);
+        (_source, _deceived, _streamEndsAtMs) = (null, null, 0);
+        Link.Detach();
         _shown = _shown with { Upstream = null, Job = CopyJob.None };
         _replayedAtMs = Math.Max(_replayedAtMs, Now + dice.Between(0, 20));
     }
@@ -130,9 +208,11 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice)
     /// <summary>The first record of the new timeline ends the recovery.</summary>
     public SimWal Promote(int timeline, SyncRule rule)
     {
-        var before = Wal ?? throw new InvariantViolation("a copy without data is promoted");
+        if (Wal is not { } before || IsIncomplete || IsDown)
+            throw new InvariantViolation("a copy is promoted that is down, or lacks data");
         Detach();
-        Apply(_rule = rule);
+        Apply(rule);
+        _rule = Has(DatabaseFault.IgnoresReload) ? SyncRule.Never : rule;
         _shown = _shown with
         {
             Server = ServerState.Primary, Obstacle = FollowObstacle.None, NewestTimeline = timeline,
@@ -151,7 +231,8 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice)
     {
         if (_source is not { Wal: { } sent } source || Wal is not { } own) return;
         var end = Math.Min(own.End + elapsedMs * Speed, sent.End - (source.IsPrimary ? _lag : 0));
-        if (end > own.End) Wal = own = sent.UpTo(end);
+        if (end > own.End && !Has(DatabaseFault.CannotFlush)) Wal = own = sent.UpTo(end);
+        Link.OnStreamed();
         _streamEndsAtMs = Now + StreamTimeoutMs;
         if (source.IsPrimary && own.End + KeptWrites / 10 >= sent.End)
             source._senders[node.Index] = (new WalStream(Name, own.Position.Lsn), Now);
@@ -160,30 +241,45 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice)
     /// <summary>Does what is due by now, and connects to the upstream or loses it.</summary>
     public void Proceed()
     {
-        if (_shown.Server == ServerState.Starting && Now >= _readyAtMs)
+        _wasIncomplete = IsIncomplete || (_wasIncomplete && IsDown);
+        _hasGaps |= IsInRecovery && Has(DatabaseFault.LosesTablespace);
+        if (IsWriting || !(IsPrimary || IsReplayStuck)) _progressAtMs = Now;
+        if (_shown.Server == ServerState.Starting && Now >= _readyAtMs && !IsReplayStuck)
             _shown = _shown with { Server = ServerState.Standby };
-        if (IsOpen && Now >= _replayedAtMs) _unreplayed = 0;
+        if (!Has(DatabaseFault.IgnoresReload)) Reload();
+        var (source, before) = (_shown.Upstream is { } upstream ? Reach(upstream) : null, _source);
+        (_source, _deceived) = (null, null);
+        if (Link.IsCheckDue) Link.EndCheck(source?.Wal is { } wal ? new(wal.History, source.Keeps(Wal)) : null);
+        if (IsRepairing) ProceedWithJob(source);
+        // Only a replay that has run out of WAL starts a receiver.
+        else if (source is not null && Link.MayConnect && (!IsReplaying || before == source)) Connect(source);
+    }
+
+    private bool Has(DatabaseFault fault) => _faults.Contains(fault);
+
+    private bool Keeps(SimWal? from) => from?.End >= _oldest && from?.End >= Wal?.End - KeptWrites;
+
+    private void Reload()
+    {
+        Link.Reload();
         if (_shown is { Rule: { } rule, Barrier: null } && Now >= _ruleAtMs)
             (_rule, _shown) = (rule, _shown with { Barrier = Wal?.Position.Lsn });
-        var source = _shown.Upstream is { } upstream ? Reach(upstream) : null;
-        _source = null;
-        if (IsRepairing) ProceedWithJob(source);
-        else if (source is not null && IsOpen && Now >= Math.Max(_replayedAtMs, _connectsAtMs)) Connect(source);
     }
 
     private void Connect(SimServer source)
     {
         if (Wal is not { } own || source.Wal is not { } theirs) return;
-        var shared = own.SharedWith(theirs);
-        if (shared == theirs.End && shared < own.End) return;
-        var obstacle = shared < own.End ? FollowObstacle.Diverged
-            : own.End < Math.Max(source._oldest, theirs.End - KeptWrites) ? FollowObstacle.WalMissing
-            : FollowObstacle.None;
-        if (obstacle == FollowObstacle.None) _source = source;
+        if (own.SharedWith(theirs) < own.End)
+        {
+            (_deceived, _streamEndsAtMs) = (source, 0);
+            return;
+        }
+
+        if (_target?.Parent is { } fork && theirs.UpTo(fork.End + 1).Timeline != _target) return;
+        _target = theirs.Timeline;
+        if (_target.Number > _shown.NewestTimeline) _shown = _shown with { NewestTimeline = _target.Number };
+        if (source.Keeps(own)) _source = source;
         else _streamEndsAtMs = 0;
-        var newest = Math.Max(_shown.NewestTimeline, _source is null ? 0 : theirs.Timeline.Number);
-        if ((obstacle, newest) != (_shown.Obstacle, _shown.NewestTimeline))
-            _shown = _shown with { Obstacle = obstacle, NewestTimeline = newest };
     }
 
     /// <summary>One rewind in eight fails, as when WAL from before the fork is gone.</summary>
@@ -197,6 +293,7 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice)
     private void Fill(SimWal wal)
     {
         (Wal, _oldest, _unreplayed) = (wal, wal.End, 0);
+        (_backup, _isRolledBack) = (wal.UpTo(wal.End * 3 / 4), false);
         _shown = _shown with { Data = CopyData.Whole, NewestTimeline = wal.Timeline.Number };
     }
 

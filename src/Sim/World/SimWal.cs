@@ -11,6 +11,8 @@ internal sealed class SimTimeline(ulong system, int number, SimWal? parent)
     public int Number => number;
 
     public SimWal? Parent => parent;
+
+    public IReadOnlyList<WalPosition> Forks { get; } = parent?.History.Ends ?? [];
 }
 
 /// <summary>The WAL of a copy, from the creation of its database on. It counts writes.</summary>
@@ -19,6 +21,8 @@ internal readonly record struct SimWal(SimTimeline Timeline, long End)
     public const int BytesPerWrite = 1024;
 
     public WalPosition Position => new(Timeline.Number, (ulong)End * BytesPerWrite);
+
+    public TimelineHistory History => new([.. Timeline.Forks, Position]);
 
     public SimWal UpTo(long end) => Timeline.Parent is { } parent && end <= parent.End
         ? parent.UpTo(end)

@@ -174,7 +174,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     public bool IsBarred(int resource, NodeId node) => Resource(resource)
         .IsBarred(node, world.Nodes[node.Index].Boots, Cluster.Resources[resource].MigrationThreshold);
 
-    public bool IsAgentBroken(int resource) => world.Nodes.Any(node => node.Agents.Faults.IsBroken(resource));
+    public bool IsAgentBroken(int resource) => world.Nodes.Any(node => node.Agents.Faults.IsBroken(resource))
+        || world.Truth.Replication(resource) is { IsBroken: true };
 
     bool IExactTruth.IsAnyAgentBroken() => world.Nodes.Any(node => node.Agents.Faults.IsAnyBroken);
 

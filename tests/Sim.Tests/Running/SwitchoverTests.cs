@@ -126,6 +126,67 @@ public sealed class SwitchoverTests
         Assert.True(Judge(trial).Findings[0] is { Level: HealthLevel.Critical, Text: "commits wait: db" });
     }
 
+    [Theory]
+    [InlineData("n1", "cannot-flush", "Critical commits wait: db", "n1 primary running")]
+    [InlineData("n2", "loses-tablespace", "Warning not streaming: db on n2", "n2 none incomplete")]
+    [InlineData("all", "refuses-sessions", "Warning degraded: db on n2", "n2 none streaming")]
+    public void The_status_shows_the_fault_of_a_server(string node, string how, string finding, string copy)
+    {
+        var trial = Settle($"{{at: 90s, fail-database: {{id: db, node: {node}, how: {how}}}}},");
+        var worst = Judge(trial).Findings[0];
+        Assert.Equal(finding, $"{worst.Level} {worst.Text}");
+        Assert.Contains(copy, CopiesOf(trial));
+    }
+
+    [Fact]
+    public void A_primary_that_nobody_can_reach_is_critical()
+    {
+        var trial = Settle("");
+        var status = Read(trial).Status;
+        var now = Assert.IsType<ResourceManager>(trial["n3"].Stack?.Of<IManager>()).Picture.Known;
+        var state = Assert.IsType<DatabaseState>(now.Databases?[0]);
+        state = state.With(state.Reports[0] with { Copy = state.Reports[0].Copy with { IsUnreachable = true } });
+        var copies = DatabaseCopies.Of(now.Configuration.Groups[0], now with { Databases = [state] });
+        var facts = HealthFacts.None with { Databases = [Assert.IsType<DatabaseCopies>(copies).Summarize()] };
+        var verdict = new HealthVerdict(status, facts, []);
+        Assert.Equal((HealthLevel.Critical, "primary unreachable: db"), (verdict.Level, verdict.Summary));
+    }
+
+    /// <summary>The only copy with all writes can neither send them nor be promoted, but keeps trying.</summary>
+    [Fact]
+    public void An_election_that_cannot_end_is_critical_and_can_be_forced()
+    {
+        var trial = Settle(
+            "{at: 40s, for: 30s, standby: [n2, n3]}, {at: 50s, fail-database: {id: db, node: n1, how: replay-stalls}}, "
+            + "{at: 55s, fail-resource: {id: db, node: n1, how: die}},");
+        var finding = Judge(trial).Findings[0];
+        Assert.Equal((HealthLevel.Critical, "no primary: db"), (finding.Level, finding.Text));
+        Assert.Equal("the election waits for the replay of WAL on n1", finding.Reason);
+        Assert.Contains("n1 has at least", Assert.Single(Preview(trial, Force).Consequences).Text);
+        Assert.Equal(new OrderAnswered(OperatorOutcome.Done, ""), Give(trial, Force));
+        Assert.Equal("n2", PrimaryOf(trial));
+    }
+
+    /// <summary>The copy on n2 has gone on after the fork, as a former primary or after a promotion by hand.</summary>
+    [Theory, InlineData(1), InlineData(3)]
+    public void A_stated_loss_counts_from_the_fork(int timeline)
+    {
+        var trial = Settle(Alone);
+        Read(trial);
+        var now = Assert.IsType<ResourceManager>(trial["n3"].Stack?.Of<IManager>()).Picture.Known;
+        var state = Assert.IsType<DatabaseState>(now.Databases?[0]);
+        var forks = new TimelineForks([new(1, 256)]);
+        CopyReport At(int node, WalPosition end) => state.Reports[node] with
+        {
+            Copy = state.Reports[node].Copy with { Position = end, Forks = end.Timeline > 1 ? forks : null },
+        };
+        var forked = new DatabaseState(
+            state.Record with { Timeline = 2 }, 1, [At(0, new(2, 756)), At(1, new(timeline, 4096))]);
+        var check = new SwitchoverCheck(now with { Databases = [forked] }, OperatorState.Initial, Force.Action, "db");
+        Assert.Matches(
+            "after 0/100 on timeline 1 .*n1 has at least 500 bytes", Assert.Single(check.LossOf(trial["n2"].Id)).Text);
+    }
+
     private static void AssertRefused(SurvivalTrial trial, OrderGiven order, string why)
     {
         var (primary, objection) = (PrimaryOf(trial), Preview(trial, order).Objection);

@@ -13,7 +13,7 @@ public sealed class ElectionSafetyTests
         ["a standby answers while it streams"] = Misreads((_, report) => report.Copy.Upstream is null
             ? report
             : report with { Copy = report.Copy with { Upstream = null, IsFinal = true } }),
-        ["a standby answers before it has replayed"] = Misreads((_, report) =>
+        ["a standby answers before its position is final"] = Misreads((_, report) =>
             report with { Copy = report.Copy with { IsFinal = true } }),
         ["the candidate fetches nothing"] = Misreads((_, report) =>
             report with { Copy = report.Copy with { Position = default } }),
@@ -21,6 +21,15 @@ public sealed class ElectionSafetyTests
         {
             Copy = report.Copy with { Position = input.Local.Position with { Lsn = report.Copy.Position.Lsn } },
         }),
+        ["a copy that is no source is not ahead"] = Misreads((_, report) =>
+            report.Copy.IsSource ? report : report with { Copy = report.Copy with { Position = default } }),
+        ["an incomplete copy answers"] = Misreads((_, report) => report.Copy.IsIncomplete
+            ? report with { Copy = report.Copy with { Data = CopyData.Whole, IsFinal = true } }
+            : report),
+        ["a rolled-back copy keeps its id"] = Replaces<CopyStep.Renew>(new CopyStep.Start()),
+        ["a torn record counts as a rollback"] = input =>
+            CopyRules.Decide(input with { Details = input.Details with { TornBytes = 0 } }),
+        ["a diverged standby attaches"] = Replaces<CopyStep.Reject>(new CopyStep.Attach()),
         ["one holder suffices"] = Miswrites((_, next) => next with { Near = next.Holders }),
         ["a wiped holder is not missed"] = Miswrites((state, next) =>
             next with { Holders = [.. next.Holders.Where(state.Exists)] }),
@@ -53,6 +62,9 @@ public sealed class ElectionSafetyTests
     [Theory, Slow, MemberData(nameof(BugNames))]
     public void A_planted_bug_is_caught(string bug) =>
         Assert.Contains(Enumerable.Range(0, 3000), seed => new UnfencedCopies(seed, Bugs[bug]).Run() is not null);
+
+    internal static Func<CopyInput, CopyStep> Replaces<TStep>(CopyStep other) where TStep : CopyStep =>
+        input => CopyRules.Decide(input) is var step && step is TStep ? other : step;
 
     private static Func<CopyInput, CopyStep> Misreads(Func<CopyInput, CopyReport, CopyReport> change) => input =>
         CopyRules.Decide(input.State is { Record.IsElecting: true } state

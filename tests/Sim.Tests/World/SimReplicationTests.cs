@@ -26,6 +26,41 @@ public sealed class SimReplicationTests
         Text(Failover), Replacing(step => step is CopyStep.Rewind ? new CopyStep.Wait() : step), "L1");
 
     [Theory]
+    [InlineData("no answer without a session", "a-database-returns-although-no-standby-admits-a-session")]
+    [InlineData("no stall", "standbys-whose-replay-hangs-block-no-failover")]
+    [InlineData("no stall", "a-primary-that-cannot-flush-fails-over")]
+    [InlineData("an incomplete copy is repaired", "a-copy-without-its-tablespace-does-not-serve")]
+    [InlineData("no resignation", "a-copy-without-its-tablespace-does-not-serve")]
+    [InlineData("a rolled-back copy keeps its id", "a-backup-that-is-restored-in-place-is-another-copy")]
+    public void A_scenario_fails_without_its_rule(string bug, string name)
+    {
+        var scenario = ScenarioTexts.File(Path.Combine(MuseumSwarm.Root, "scenarios", "resources", name + ".yaml"));
+        Func<CopyInput, CopyStep> rules = bug switch
+        {
+            "no answer without a session" => input => CopyRules.Decide(
+                input with { Local = input.Local with { IsFinal = input.Local is { IsFinal: true, IsSource: true } } }),
+            "no stall" => input => CopyRules.Decide(input with { Details = input.Details with { Stall = default } }),
+            "an incomplete copy is repaired" => input => CopyRules.Decide(input.Local.Server == ServerState.Down
+                ? input with { Local = input.Local with { IsIncomplete = false } }
+                : input),
+            "no resignation" => ElectionSafetyTests.Replaces<CopyStep.Resign>(new CopyStep.Wait()),
+            _ => ElectionSafetyTests.Bugs[bug],
+        };
+        Assert.Equal(Verdict.Held, ScenarioRunner.Run(scenario, 1).Verdict);
+        Assert.Equal(Verdict.Failed, ScenarioRunner.Run(scenario, 1, new RunOptions { CopyRules = rules }).Verdict);
+    }
+
+    /// <summary>The standby flushes nothing for so long that the primary removes the WAL that it needs.</summary>
+    [Fact]
+    public void A_silent_standby_that_is_not_checked_again_is_caught() => PlantedBugTests.AssertCaught(
+        Text("{at: 10s, for: 60s, fail-database: {id: db, node: n2, how: cannot-flush}}"),
+        new RunOptions
+        {
+            CopyRules = input => CopyRules.Decide(input with { Details = input.Details with { Silence = default } }),
+        },
+        "L1");
+
+    [Theory]
     [InlineData("sync", Failover, Judgement.Held)]
     [InlineData("sync", "{at: 10s, disk: {node: n1, how: reinstalled}}", Judgement.Held)]
     [InlineData("async", "{at: 10s, standby: n1}", Judgement.Held)]

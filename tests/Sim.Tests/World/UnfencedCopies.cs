@@ -9,6 +9,9 @@ namespace Ocf.Sim.Tests;
 /// </summary>
 internal sealed class UnfencedCopies
 {
+    /// <summary>A position that is not final may include a part of a record.</summary>
+    private const ulong TornBytes = 100;
+
     private readonly Random _random;
     private readonly Func<CopyInput, CopyStep> _rules;
     private readonly DatabaseSettings _settings;
@@ -24,7 +27,7 @@ internal sealed class UnfencedCopies
     {
         (_random, _rules) = (new Random(seed), rules);
         _settings = new DatabaseSettings(OneIn(3) ? ReplicationMode.Strict : ReplicationMode.Sync, 0, []);
-        _machines = NodeSet.FirstNodes(_random.Next(2, 5)).Select(node => new Machine(node));
+        _machines = NodeSet.FirstNodes(_random.Next(2, 5)).Select(node => new Machine(node) { IsOld = OneIn(6) });
     }
 
     /// <summary>The promotions that had acknowledged writes to keep.</summary>
@@ -53,18 +56,31 @@ internal sealed class UnfencedCopies
     private void Disturb(Machine machine)
     {
         (machine.IsStalled, machine.IsSlow, machine.IsLate) = (OneIn(6), OneIn(4), OneIn(2));
+        (machine.IsClosed, machine.IgnoresReload) = (OneIn(6), OneIn(8));
+        machine.IsIncomplete &= OneIn(2);
         machine.Members = Nodes.Those(_ => !OneIn(5));
         if (OneIn(8))
         {
             (machine.Attempt, machine.Step, machine.Seen) = (0, null, _history.Count - 1);
             machine.Stop();
             if (OneIn(10) && _newest is not null) Replace(machine, null, CopyData.None);
+            else if (!machine.IsOld && OneIn(4)) Damage(machine);
         }
         else if (machine.Local.Server != ServerState.Primary && machine.Step is null)
         {
             if (OneIn(_machines.Any(each => each.Attempt != 0) ? 8 : 1)) machine.Attempt = NextId();
             else if (OneIn(3)) machine.Attempt = 0;
         }
+    }
+
+    /// <summary>Only a rollback to before the last report can be noticed, whichever report lands last.</summary>
+    private void Damage(Machine machine)
+    {
+        machine.IsIncomplete = OneIn(2);
+        if (OneIn(2) || _writes.Count > 0 || _history[^1].ReportOf(machine.Node) is not { } last
+            || last.Name != machine.Name
+            || (long)last.Copy.Position.Lsn / SimWal.BytesPerWrite is not (> 1 and var end)) return;
+        (machine.Wal, machine.IsRolledBack) = (machine.Wal?.UpTo(_random.NextInt64(1, end)), true);
     }
 
     private void Keep(Machine machine)
@@ -79,8 +95,10 @@ internal sealed class UnfencedCopies
         if (!OneIn(4)) machine.Seen = _history.Count - 1;
         var (state, age) = (_history[machine.Seen], TimeSpan.FromSeconds(machine.IsLate ? 10 : 0));
         var input = new CopyInput(
-            _settings, machine.Node, Nodes, machine.Members, state, Observe(machine), machine.Attempt, age);
-        if (CopyRules.Report(input) is { } report && report.IsNewsAfter(state.ReportOf(machine.Node), TimeSpan.Zero))
+            _settings, machine.Node, Nodes, machine.Members, state, Observe(machine), DetailsOf(machine),
+            machine.Attempt, age);
+        var sinceReport = OneIn(10) ? CopyReport.ProgressPause : TimeSpan.Zero;
+        if (ReportOf(machine, input) is { } report && report.IsNewsAfter(state.ReportOf(machine.Node), sinceReport))
             _writes.Add(now => now.With(report));
         step = _rules(input);
         if (step is CopyStep.Commit { Record: var next })
@@ -88,17 +106,49 @@ internal sealed class UnfencedCopies
         else if (step is not CopyStep.Wait) machine.Step = step;
     }
 
-    private LocalCopy Observe(Machine machine) => machine.Wal is not { } wal ? machine.Local : machine.Local with
+    private static CopyReport? ReportOf(Machine machine, CopyInput input)
     {
-        System = wal.Timeline.System, Position = (machine.HasReplayed ? wal : wal.UpTo(wal.End - 5)).Position,
-        IsFinal = machine is { HasReplayed: true, Local: { Server: ServerState.Standby, Upstream: null } },
-        Streams =
-        [
-            .. from each in _machines
-               where each.Source == machine
-               select new WalStream(each.Name, each.Wal?.Position.Lsn ?? 0),
-        ],
+        var report = CopyRules.Report(input);
+        if (!machine.IsOld || report is not { Copy: var copy }) return report;
+        var isFinal = copy is { IsFinal: true, IsReplaying: false, Server: ServerState.Standby };
+        var position = copy.Server == ServerState.Starting ? default : copy.Position;
+        return report with
+        {
+            Copy = copy with { IsFinal = isFinal, Position = position, IsReplaying = false, Forks = null },
+        };
+    }
+
+    private CopyDetails DetailsOf(Machine machine) => new()
+    {
+        History = machine.Wal?.History, TornBytes = TornBytes, IsAttached = machine.IsAttached,
+        Checked = machine.Checked, Silence = TimeSpan.FromMinutes(machine.Source is null && OneIn(5) ? 1 : 0),
+        Stall = TimeSpan.FromMinutes(machine.IsSlow && OneIn(20) ? 1 : 0),
     };
+
+    private LocalCopy Observe(Machine machine)
+    {
+        if (machine is not { Wal: { } wal, Local: var local }) return machine.Local;
+        if (machine.IsIncomplete) return LocalCopy.Empty with { Data = CopyData.Partial, IsIncomplete = true };
+        var isStandby = local.Server == ServerState.Standby;
+        var isFinal = local.Server != ServerState.Primary && !machine.HasReceiver;
+        if (isStandby && !isFinal && machine.IsLate) wal = wal.UpTo(wal.End - 5);
+        return local with
+        {
+            System = wal.Timeline.System, Forks = wal.History.LastForks, IsFinal = isFinal,
+            Position = wal.Position with { Lsn = wal.Position.Lsn + (isFinal ? 0 : TornBytes) },
+            Server = isStandby && !machine.IsOpen ? ServerState.Starting : local.Server,
+            IsReplaying = isStandby && !machine.HasReplayed,
+            Streams =
+            [
+                .. from each in _machines
+                   where each.Source == machine
+                   select new WalStream(each.Name, each.Wal?.Position.Lsn ?? 0),
+            ],
+        };
+    }
+
+    private Machine? UpstreamOf(Machine machine) =>
+        machine.Local.Upstream is { } node && _machines[node.Index] is { IsOpen: true } source ? source : null;
 
     private void Take(Machine machine, CopyStep step)
     {
@@ -111,10 +161,27 @@ internal sealed class UnfencedCopies
                 machine.Local = machine.Local with { Server = ServerState.Standby };
                 break;
             case CopyStep.Follow follow:
+                machine.Detach();
                 machine.Local = machine.Local with { Upstream = follow.Node, Obstacle = FollowObstacle.None };
                 break;
             case CopyStep.Detach:
-                (machine.Source, machine.Local) = (null, machine.Local with { Upstream = null, Job = CopyJob.None });
+                machine.Detach();
+                break;
+            case CopyStep.Check:
+                machine.Checked = UpstreamOf(machine)?.Wal is { } theirs ? new(theirs.History, true) : null;
+                break;
+            case CopyStep.Attach:
+                machine.IsAttached = machine.HasReceiver = true;
+                break;
+            case CopyStep.Reject reject:
+                machine.Local = machine.Local with { Obstacle = reject.Obstacle };
+                break;
+            case CopyStep.Kill:
+                machine.Stop();
+                break;
+            case CopyStep.Renew:
+                if (!machine.IsRolledBack) _offence = "a sound copy counts as rolled back";
+                Replace(machine, machine.Wal, CopyData.Whole);
                 break;
             case CopyStep.Rewind or CopyStep.Copy:
                 Replace(machine, null, CopyData.Partial);
@@ -141,6 +208,7 @@ internal sealed class UnfencedCopies
         foreach (var each in _machines.Where(each => each.Source == machine)) each.Source = null;
         machine.Wal = new SimWal(new SimTimeline(before.Timeline.System, step.Timeline, before), before.End + 1);
         machine.Local = machine.Local with { Server = ServerState.Primary, Rule = machine.Rule = step.Rule };
+        if (machine.IgnoresReload) machine.Rule = SyncRule.Never;
         if (step.Timeline == _newest?.Timeline.Number) _offence = "a timeline is used twice";
         if (step.Timeline < _newest?.Timeline.Number) return;
         _newest = machine.Wal;
@@ -154,24 +222,25 @@ internal sealed class UnfencedCopies
         {
             machine.Wal = wal with { End = wal.End + 1 };
             if (machine.Rule.IsAlone) Acknowledge(machine.Wal.Value);
-            if (machine.Local.Barrier is null && OneIn(4))
+            if (machine.Local.Barrier is null && !machine.IgnoresReload && OneIn(4))
                 (machine.Rule, machine.Local) = (rule, machine.Local with { Barrier = machine.Wal?.Position.Lsn });
         }
 
         machine.HasReplayed |= machine.Local.Server != ServerState.Down && !machine.IsSlow;
-        machine.Source = null;
-        if (machine.Local.Upstream is not { } node
-            || _machines[node.Index] is not { Local.Server: not ServerState.Down, Wal: { } sent } source) return;
+        var mayConnect = machine.IsAttached && (machine.Source is not null || !machine.IgnoresReload);
+        (machine.Source, machine.HasReceiver) = (null, machine.IsAttached || (machine.HasReceiver && machine.IsSlow));
+        if (UpstreamOf(machine) is not { Wal: { } sent } source) return;
         if (machine.Wal is not { } own) Replace(machine, sent, CopyData.Whole);
-        else if (own.SharedWith(sent) == own.End) Receive(machine, source, machine.IsSlow ? own : sent);
-        else machine.Local = machine.Local with { Obstacle = FollowObstacle.Diverged };
+        else if (mayConnect) Receive(machine, own, source, sent);
     }
 
-    private void Receive(Machine standby, Machine source, SimWal wal)
+    /// <summary>A diverged standby gets nothing, and reports the end of its own WAL as flushed.</summary>
+    private void Receive(Machine standby, SimWal own, Machine source, SimWal sent)
     {
-        (standby.Source, standby.Wal) = (source, wal);
+        if (own.SharedWith(sent) == own.End)
+            (standby.Source, standby.Wal) = (source, own = standby.IsSlow ? own : sent);
         if (source.Local.Server == ServerState.Primary && source.Rule.Awaited.Contains(standby.Name)
-            && wal.Timeline == source.Wal?.Timeline) Acknowledge(wal);
+            && sent.UpTo(own.End) is var flushed && flushed.Timeline == sent.Timeline) Acknowledge(flushed);
     }
 
     private void Acknowledge(SimWal wal)
@@ -185,6 +254,7 @@ internal sealed class UnfencedCopies
     {
         machine.Stop();
         (machine.Wal, machine.Local) = (wal, LocalCopy.Empty with { Data = data, Id = NextId() });
+        (machine.IsRolledBack, machine.IsIncomplete) = (false, false);
     }
 
     private ulong NextId() => ++_lastId << 32;
@@ -227,7 +297,38 @@ internal sealed class UnfencedCopies
         /// <summary>Its keeper has waited long enough for what it can do without.</summary>
         public bool IsLate { get; set; }
 
-        public void Stop() =>
-            (Source, HasReplayed, Local) = (null, false, LocalCopy.Empty with { Data = Local.Data, Id = Local.Id });
+        /// <summary>Its keeper reports as that of release 0.3.0, which learns all by a session.</summary>
+        public bool IsOld { get; init; }
+
+        /// <summary>As a standby it admits no session.</summary>
+        public bool IsClosed { get; set; }
+
+        public bool IsOpen => Local.Server == ServerState.Primary || (Local.Server == ServerState.Standby && !IsClosed);
+
+        public bool IgnoresReload { get; set; }
+
+        public bool IsIncomplete { get; set; }
+
+        public bool IsRolledBack { get; set; }
+
+        public bool IsAttached { get; set; }
+
+        /// <summary>It ends some time after the attachment.</summary>
+        public bool HasReceiver { get; set; }
+
+        public UpstreamWal? Checked { get; set; }
+
+        public void Detach()
+        {
+            (Source, IsAttached, Checked) = (null, false, null);
+            Local = Local with { Upstream = null, Job = CopyJob.None };
+        }
+
+        public void Stop()
+        {
+            Detach();
+            (HasReceiver, HasReplayed) = (false, false);
+            Local = LocalCopy.Empty with { Data = Local.Data, Id = Local.Id };
+        }
     }
 }

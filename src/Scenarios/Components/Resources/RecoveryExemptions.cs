@@ -49,7 +49,8 @@ internal static class RecoveryExemptions
         "unnoticed-death", "The resource or a tied one is dead, and has no monitor or one whose failures are ignored.");
 
     public static Exemption BrokenAgent { get; } = new(
-        "broken-agent", "A fault of the resource's agent is still in force.");
+        "broken-agent",
+        "A fault of the resource's agent is still in force, or one of its database other than `refuses-sessions`.");
 
     public static Exemption FrozenByTicket { get; } = new(
         "frozen-by-ticket", "A tied resource with `loss-policy: freeze` has run, and has lost its ticket.");

@@ -70,6 +70,11 @@ internal static class ResourceFeatures
         {
             Fits = draft => draft.Members.Length > 1 && Switchable(draft).Contains("pg"),
         },
+        new("faults of a database", 2, AddDatabaseFaults)
+        {
+            Fits = draft => Switchable(draft).Contains("pg"),
+            Excludes = ["an upgrade", "an upgrade by clean restarts"],
+        },
     ];
 
     private static string[] Switchable(Draft draft) =>
@@ -95,6 +100,14 @@ internal static class ResourceFeatures
         draft.AddStep($"at: 10s..14s, for: 12s, standby: [{string.Join(", ", draft.Members[1..])}]");
         draft.AddStep($"at: 20s, for: 8s..18s, standby: {draft.Members[0]}");
         draft.AddStep($"at: 26s..32s, force-promote: {{resource: pg, to: {draft.Members[^1]}}}");
+    }
+
+    private static void AddDatabaseFaults(Draft draft)
+    {
+        string[] kinds = [.. FailDatabase.Kinds.Select(each => each.Word)];
+        foreach (var node in (string[])["random", "random", "primary(pg)"])
+            draft.AddStep(
+                $"at: 6s..25s, for: 1s..35s, fail-database: {{id: pg, node: {node}, how: {draft.OneOf(kinds)}}}");
     }
 
     private static string[] PromotableClones(Draft draft) =>

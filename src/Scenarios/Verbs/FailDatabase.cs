@@ -1,0 +1,87 @@
+namespace Ocf.Scenarios;
+
+/// <summary>A copy of a database under Ocf's own agent has a fault, while its machine and its agent work.</summary>
+/// <param name="Resource">Index in <c>ClusterConfiguration.Resources</c>.</param>
+internal sealed record FailDatabase(int Resource, NodeSelector Nodes, DatabaseFault How) : DirectVerb
+{
+    public static readonly (string Word, DatabaseFault Value)[] Kinds =
+    [
+        ("refuses-sessions", DatabaseFault.RefusesSessions), ("ignores-reload", DatabaseFault.IgnoresReload),
+        ("replay-hangs", DatabaseFault.ReplayHangs), ("replay-stalls", DatabaseFault.ReplayStalls),
+        ("cannot-flush", DatabaseFault.CannotFlush), ("loses-tablespace", DatabaseFault.LosesTablespace),
+        ("rolled-back", DatabaseFault.RolledBack),
+    ];
+
+    internal static VerbKind Word { get; } = new(
+        "fail-database", VerbFamily.Outside,
+        """
+        description: A copy of a database has a fault until the end of for. Only the simulator does this.
+        type: object
+        required: [id, how]
+        additionalProperties: false
+        properties:
+          id:
+            $ref: "#/definitions/id"
+            description: A resource with the agent ocf:ocf:postgresql. On any other the step has no effect.
+          node:
+            $ref: "#/definitions/nodes"
+            description: The nodes that are affected. The default is all nodes.
+          how:
+            enum:
+              - refuses-sessions
+              - ignores-reload
+              - replay-hangs
+              - replay-stalls
+              - cannot-flush
+              - loses-tablespace
+              - rolled-back
+            description: The kind of the fault.
+            enumDescriptions:
+              - As a standby it admits no session. It can stream and be promoted, but sends no WAL.
+              - The server loads no new upstream and no new synchronous standbys.
+              - A standby replays nothing until it is restarted.
+              - A standby replays nothing, and after a restart admits no session either.
+              - Its disk takes no WAL.
+              - A tablespace is missing. A standby that runs meanwhile has useless data afterwards.
+              - Once, the server dies and a backup is restored in place, which is older than any report of that copy.
+        examples:
+          - {id: vip, node: n2, how: refuses-sessions}
+        """,
+        Read)
+    {
+        For = UseOfFor.Allowed,
+    };
+
+    public override VerbKind Kind => Word;
+
+    public override Lasting Lasts => How == DatabaseFault.RolledBack ? Lasting.AtOnce : Lasting.UntilEnded;
+
+    internal override IReadOnlyList<Act> Needs => [Act.BreakDatabase];
+
+    internal override YamlNode Write(StepWriter steps) => new MappingBuilder()
+        .Add("id", steps.Cluster.Resources[Resource].Id)
+        .Add("node", steps.Nodes.Write(Nodes))
+        .Add("how", Words.Of(Kinds, How))
+        .Mapping;
+
+    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [this with { Nodes = choose.Up(Nodes) }];
+
+    internal override Action Do(IStage stage)
+    {
+        var fault = $"the fault {Words.Of(Kinds, How)} of {stage.Cluster.Resources[Resource].Id}";
+        if (stage.Targets(Nodes, fault).IsEmpty) return Nothing;
+        stage.Report(Kind.Name, null, $"{fault} begins on {stage.Cluster.NamesOf(Nodes.Named)}");
+        var end = stage.Acts.BreakDatabase(Nodes.Named, Resource, How);
+        return Lasts == Lasting.AtOnce ? Nothing : end + (() => stage.Report(null, new Healed($"{fault} ends")));
+    }
+
+    private static FailDatabase? Read(VerbReading reading, YamlNode value)
+    {
+        if (reading.Mapping(value) is not { } fault) return null;
+        var resource = reading.Resource(fault.Require("id"));
+        var nodes = reading.Nodes(fault.Take("node"), "'node'") ?? NodeSelector.All;
+        var how = reading.Values.Word(fault.Require("how"), "'how'", DatabaseFault.RefusesSessions, Kinds);
+        fault.Finish();
+        return resource is { } found ? new FailDatabase(found, nodes, how) : null;
+    }
+}

@@ -1,0 +1,52 @@
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>The checks of a simulated standby's upstream, and the WAL receiver that may connect to it.</summary>
+internal sealed class SimUpstreamLink(SimReplication all, Dice dice)
+{
+    private UpstreamWal? _checked;
+    private long? _checkEndsAtMs;
+    private long _attachedAtMs, _receiverEndsAtMs;
+    private bool _isLoaded, _hasStreamed, _hasFailed;
+
+    public bool IsAttached { get; private set; }
+
+    public bool IsChecking { get; private set; }
+
+    public bool IsCheckDue => IsChecking && Now >= _checkEndsAtMs;
+
+    public bool MayConnect => IsAttached && _isLoaded;
+
+    public bool HasReceiver => IsAttached || Now < _receiverEndsAtMs;
+
+    private long Now => all.NowMs;
+
+    /// <param name="activeAtMs">When the standby last streamed or replayed.</param>
+    public CopyDetails Describe(long activeAtMs) => new()
+    {
+        IsAttached = IsAttached, HasFailedToStream = _hasFailed, Checked = _checked,
+        Silence = IsAttached ? Since(Math.Max(_attachedAtMs, activeAtMs)) : TimeSpan.Zero,
+        SinceCheck = _checkEndsAtMs is { } end ? Since(end) : null,
+    };
+
+    public void BeginCheck() => (IsChecking, _checked, _checkEndsAtMs) = (true, null, Now + dice.Between(5, 40));
+
+    public void EndCheck(UpstreamWal? result) => (IsChecking, _checked) = (false, result);
+
+    public void Attach() => (IsAttached, _hasStreamed, _attachedAtMs) = (true, false, Now + dice.Between(5, 50));
+
+    /// <summary>The server reads its settings.</summary>
+    public void Reload() => _isLoaded = IsAttached && Now >= _attachedAtMs;
+
+    public void OnStreamed() => (_hasStreamed, _hasFailed) = (true, false);
+
+    public void Detach()
+    {
+        if (IsAttached) (_hasFailed, _receiverEndsAtMs) = (!_hasStreamed, Now + dice.Between(0, 20));
+        (IsAttached, _isLoaded, IsChecking, _checked, _checkEndsAtMs) = (false, false, false, null, null);
+    }
+
+    private TimeSpan Since(long atMs) => TimeSpan.FromMilliseconds(Math.Max(0, Now - atMs));
+}
