@@ -29,7 +29,7 @@ public sealed partial record QueuedEntry(
 
     internal bool IsExhausted => Counted >= (Limit == 0 ? FirstAttempts : Limit);
 
-    internal bool KeepsPlace => Order == QueueOrder.Strict || (Order == QueueOrder.Default && Counted < FirstAttempts);
+    internal bool KeepsPlace => Order == QueueOrder.Strict || (Order != QueueOrder.Loose && Counted < FirstAttempts);
 
     /// <summary>One second after the first attempts, and twice as long after each further one.</summary>
     internal TimeSpan Pause =>
