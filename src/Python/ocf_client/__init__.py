@@ -6,6 +6,9 @@
                 write_invoices(fencing_token=hold.token)
 """
 
+from ._async_client import AsyncClient, AsyncQueue, AsyncState, AsyncTopic
+from ._async_handles import AsyncFeed, AsyncHold, AsyncJob
+from ._bridge import Pending
 from ._client import Client
 from ._errors import (
     CompactedError,
@@ -27,6 +30,7 @@ from ._topic import Topic
 from ._values import Entry, Event, Priority, QueueMessage, Update, Value
 
 __all__ = [
+    "AsyncClient", "AsyncFeed", "AsyncHold", "AsyncJob", "AsyncQueue", "AsyncState", "AsyncTopic", "Pending",
     "Client", "CompactedError", "ConflictError", "Entry", "Event", "Feed", "ForbiddenError", "Hold", "Job", "LostError",
     "NotFoundError", "OcfError", "OutcomeUnknownError", "Priority", "Queue", "QueueMessage", "RefusedError", "State",
     "Topic", "UnavailableError", "Update", "Value", "WaitTimeoutError",

@@ -1,25 +1,30 @@
 """The entry to a cluster."""
 
+from __future__ import annotations
+
 import atexit
 import os
 import threading
 from collections.abc import Callable, Sequence
 from pathlib import Path
+from typing import Union
 from weakref import WeakSet
 
-import grpc
 from google.protobuf.message import Message
 
 from . import ocf_v1_pb2 as pb
+from ._channel import Credentials
+from ._fork import PerProcess
 from ._gateways import Gateways
 from ._hold import Hold, OnLost
 from ._queue import Queue
 from ._session import Session
 from ._state import State
+from ._to_thread import undo_if_cancelled
 from ._topic import Topic
 from ._values import Entry
 
-File = str | os.PathLike[str]
+File = Union[str, os.PathLike[str]]
 
 
 class Client:
@@ -27,6 +32,8 @@ class Client:
 
     The methods that return a `Hold` wait until the client has it, and raise `WaitTimeoutError` after `timeout`.
     Their `on_lost` is called once, on a thread of that hold, if it ends without a release.
+
+    The child of a fork can use the client, and gets a connection of its own. Holds and jobs stay with the parent.
     """
 
     def __init__(
@@ -52,9 +59,10 @@ class Client:
             if not 0.1 <= seconds <= 3600:
                 raise ValueError(f"{name} is from 0.1 to 3600 seconds, not {seconds}")
         self._gateways = Gateways(addresses, _credentials(addresses, ca, cert, key), session_timeout, request_timeout)
-        self._gate = threading.RLock()
+        self._gate = PerProcess(threading.RLock)
         self._holds: WeakSet[Hold] = WeakSet()
         self.state = State(self._gateways)
+        self._connect()
         atexit.register(self.close)
 
     def lock(
@@ -98,19 +106,20 @@ class Client:
     def close(self) -> None:
         """Releases all holds, and ends all feeds and waits. The end of the program does this too."""
         atexit.unregister(self.close)
-        if self._gateways.is_inherited:
-            return
-        with self._gate:
+        with self._gate.get():
             holds = list(self._holds)
         for hold in holds:
             hold.release()
         self._gateways.close()
 
-    def __enter__(self) -> "Client":
+    def __enter__(self) -> Client:
         return self
 
     def __exit__(self, *_: object) -> None:
         self.close()
+
+    def _connect(self) -> None:
+        self._gateways.connect()
 
     def _hold(
         self,
@@ -121,17 +130,16 @@ class Client:
         on_lost: OnLost | None,
     ) -> Hold:
         def attempt(session: Session, wait: float | None) -> Hold:
-            return Hold(name, session.stream(method, request(wait), pb.Hold), on_lost)
+            return Hold(name, session.stream(method, request(wait), pb.Hold), on_lost, is_exclusive=method != "HoldKey")
 
         hold = self._gateways.wait(attempt, timeout)
-        with self._gate:
+        with self._gate.get():
             self._holds.add(hold)
+        undo_if_cancelled(hold.release)
         return hold
 
 
-def _credentials(
-    addresses: Sequence[str], ca: File | None, cert: File | None, key: File | None
-) -> grpc.ChannelCredentials | None:
+def _credentials(addresses: Sequence[str], ca: File | None, cert: File | None, key: File | None) -> Credentials:
     for address in addresses or [""]:
         if not address.startswith("unix:") and not (":" in address and address.rpartition(":")[2].isdigit()):
             raise ValueError(f"a gateway is HOST:PORT, such as 'alice:5417', or unix:PATH, not {address!r}")
@@ -142,9 +150,7 @@ def _credentials(
         return None
     if ca is None or cert is None or key is None:
         raise ValueError("a gateway on TCP always has mutual TLS: give ca, cert and key")
-    return grpc.ssl_channel_credentials(
-        _read_pem(ca, "CERTIFICATE"), _read_pem(key, "PRIVATE KEY"), _read_pem(cert, "CERTIFICATE")
-    )
+    return _read_pem(ca, "CERTIFICATE"), _read_pem(key, "PRIVATE KEY"), _read_pem(cert, "CERTIFICATE")
 
 
 def _read_pem(file: File, label: str) -> bytes:

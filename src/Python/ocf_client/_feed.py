@@ -1,10 +1,13 @@
 """A watch or subscription that outlasts its session."""
 
+from __future__ import annotations
+
 import time
 from collections.abc import Callable, Iterator
 from typing import Generic, TypeVar
 
 from . import _errors as errors
+from . import _fork
 from ._gateways import RETRY_PAUSE_SECONDS, Gateways
 from ._session import Session
 
@@ -22,6 +25,7 @@ class Feed(Generic[T]):
         self._gateways = gateways
         self._resume = resume
         self._is_closed = False
+        self._process = _fork.process()
         self._items, self._cancel = gateways.wait(lambda session, _: resume(session), None)
 
     def close(self) -> None:
@@ -29,10 +33,13 @@ class Feed(Generic[T]):
         self._is_closed = True
         self._cancel()
 
-    def __iter__(self) -> "Feed[T]":
+    def __iter__(self) -> Feed[T]:
         return self
 
     def __next__(self) -> T:
+        if self._process != _fork.process():
+            # The items may be in the hands of a thread that the child of a fork lacks. The child resumes by itself.
+            self._process, self._items = _fork.process(), iter(())
         while not self._is_over():
             try:
                 return next(self._items)
@@ -41,7 +48,7 @@ class Feed(Generic[T]):
         self._cancel()
         raise StopIteration
 
-    def __enter__(self) -> "Feed[T]":
+    def __enter__(self) -> Feed[T]:
         return self
 
     def __exit__(self, *_: object) -> None:

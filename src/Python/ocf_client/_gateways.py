@@ -1,16 +1,20 @@
 """Chooses a gateway, and repeats on the next one what is safe to repeat."""
 
-import os
+from __future__ import annotations
+
 import threading
 import time
 from collections import deque
 from collections.abc import Callable, Sequence
-from typing import TypeVar
+from contextlib import suppress
+from typing import NoReturn, TypeVar
 
-import grpc
 from google.protobuf.message import Message
 
 from . import _errors as errors
+from ._cancellation import Cancellation
+from ._channel import Credentials
+from ._fork import PerProcess
 from ._session import M, Session, now
 
 T = TypeVar("T")
@@ -19,11 +23,23 @@ RETRY_PAUSE_SECONDS = 0.2
 _CONNECT_SECONDS = 5
 
 
+class _Connection:
+    """What one process has of a client."""
+
+    def __init__(self) -> None:
+        self.session: Session | None = None
+        self.connecting = threading.Lock()
+
+    def usable_session(self) -> Session | None:
+        session = self.session
+        return session if session and session.is_valid() and not session.is_left else None
+
+
 class Gateways:
     def __init__(
         self,
         addresses: Sequence[str],
-        credentials: grpc.ChannelCredentials | None,
+        credentials: Credentials,
         session_timeout: float,
         request_timeout: float,
     ) -> None:
@@ -32,35 +48,44 @@ class Gateways:
         self._addresses = deque(addresses)
         self._credentials = credentials
         self._session_timeout = session_timeout
-        self._process = os.getpid()
-        self._connecting = threading.Lock()
-        # This round is not repeated, so a slow gateway gets all the time if no other one waits for its turn.
-        self._session = self._connect(request_timeout if len(addresses) == 1 else _CONNECT_SECONDS)
+        self._connection = PerProcess(_Connection)
 
-    @property
-    def is_inherited(self) -> bool:
-        """The child of a fork has the connection, but none of the threads that notice a loss."""
-        return os.getpid() != self._process
+    def __reduce__(self) -> NoReturn:
+        raise TypeError("a client cannot be sent to another process; make one there, as in the pool's initializer")
+
+    def connect(self) -> None:
+        """This round is not repeated, so a slow gateway gets all the time if no other one waits for its turn."""
+        with self._connection.get().connecting:
+            self._renew(self.request_timeout if len(self._addresses) == 1 else _CONNECT_SECONDS)
 
     def close(self) -> None:
         self.is_closed = True
-        self._session.end("the client is closed")
+        if session := self._connection.get().session:
+            session.end("the client is closed")
 
     def session(self, limit: float | None = None) -> Session:
         """The current session, or a new one if a gateway answers within the limit."""
         deadline = now() + min(self.request_timeout, self.request_timeout if limit is None else limit)
-        if self.is_inherited:
-            raise errors.RefusedError("this client belongs to the parent process; make a Client after the fork")
-        while not (session := self._session).is_valid():
+        connection = self._connection.get()
+        while True:
+            Cancellation.check()
+            if session := connection.usable_session():
+                return session
             if self.is_closed:
                 raise errors.RefusedError("the client is closed")
-            if not self._connecting.acquire(timeout=max(deadline - now(), RETRY_PAUSE_SECONDS)):
-                raise errors.UnavailableError(session.why_ended)
+            # The first connection of a process is no outage, so even a call that only tries waits for it.
+            ended = connection.session
+            least = RETRY_PAUSE_SECONDS if ended else _CONNECT_SECONDS
+            if not connection.connecting.acquire(timeout=max(deadline - now(), least)):
+                raise errors.UnavailableError(ended.why_ended if ended else "no gateway has answered yet")
             try:
-                self._replace(session, deadline)
+                self._renew(_CONNECT_SECONDS)
+            except errors.UnavailableError:
+                if now() >= deadline:
+                    raise
+                time.sleep(RETRY_PAUSE_SECONDS)
             finally:
-                self._connecting.release()
-        return session
+                connection.connecting.release()
 
     def change(self, method: str, request: Message, response: type[M]) -> M:
         """Never repeated: another gateway would not recognise it."""
@@ -86,7 +111,7 @@ class Gateways:
         """The same for a request that waits for other clients. What a failed one has got ends with its call."""
         deadline = None if timeout is None else now() + timeout
         while True:
-            known = self._session
+            known = self._connection.get().session
             session = self.session(timeout)
             if deadline is not None and timeout and session is not known:
                 timeout = max(deadline - now(), min(timeout, RETRY_PAUSE_SECONDS))
@@ -101,16 +126,21 @@ class Gateways:
                 if deadline is not None and (timeout := deadline - now()) < RETRY_PAUSE_SECONDS:
                     raise errors.UnavailableError(str(error)) from None
 
-    def _replace(self, ended: Session, deadline: float) -> None:
-        try:
-            if self._session is ended:
-                self._session = self._connect(_CONNECT_SECONDS)
-        except errors.UnavailableError:
-            if now() >= deadline:
-                raise
-            time.sleep(RETRY_PAUSE_SECONDS)
+    def _renew(self, timeout: float) -> None:
+        connection = self._connection.get()
+        if not connection.usable_session():
+            connection.session = self._connect(timeout)
         if self.is_closed:
             self.close()
+
+    def _has_quorum_beside(self, own: str) -> bool:
+        for address in [each for each in self._addresses.copy() if each != own]:
+            with suppress(errors.OcfError):
+                probe = Session(address, self._credentials, self._session_timeout, _CONNECT_SECONDS)
+                probe.end(f"{address}: it was only asked for its quorum")
+                if probe.has_quorum:
+                    return True
+        return False
 
     def _connect(self, timeout: float) -> Session:
         """Tries each gateway once, the last used one last. One without quorum will do only if there is no other."""
@@ -124,7 +154,7 @@ class Gateways:
                 failures.append(error)
                 continue
             if session.has_quorum or not has_choice:
-                session.start(needs_quorum=has_choice)
+                session.start((lambda: self._has_quorum_beside(address)) if has_choice else None)
                 return session
             session.end(f"{address}: the node has no quorum")
             failures.append(errors.UnavailableError(session.why_ended))

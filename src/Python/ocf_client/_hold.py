@@ -1,12 +1,16 @@
 """A lock, permit, lead or key, and the notice of its loss."""
 
+from __future__ import annotations
+
 import threading
 from collections.abc import Callable
+from concurrent.futures import Future
 from types import TracebackType
+from typing import NoReturn
 
 from . import _errors as errors
 from . import ocf_v1_pb2 as pb
-from ._session import Session, Stream, log
+from ._session import INHERITED, Session, Stream, log
 
 OnLost = Callable[["Hold"], object]
 
@@ -24,7 +28,7 @@ class _Lost(threading.Event):
         return super().is_set() or not self._session.is_valid()
 
     def wait(self, timeout: float | None = None) -> bool:
-        return super().wait(timeout) or self.is_set()
+        return self._session.is_inherited or super().wait(timeout) or self.is_set()
 
     def __bool__(self) -> bool:
         """An Event is always true, which would make `if hold.lost` a trap."""
@@ -40,7 +44,7 @@ class Hold:
     lost: threading.Event
     """Set when the hold is lost or released. The work that it protects must stop then."""
 
-    def __init__(self, name: str, stream: Stream[pb.Hold], on_lost: OnLost | None) -> None:
+    def __init__(self, name: str, stream: Stream[pb.Hold], on_lost: OnLost | None, is_exclusive: bool = True) -> None:
         """Use the methods of `Client`."""
         granted = next(stream)
         self.name = name
@@ -53,16 +57,21 @@ class Hold:
         self._releasing = threading.RLock()
         self._is_released = False
         self._why_lost: str | None = None
-        stream.session.attach(self._lose)
+        self._was_lost: Future[bool] = Future()
+        stream.session.attach(stream.call, self._lose, is_exclusive)
         threading.Thread(target=self._listen, name=f"ocf-hold {name}", daemon=True).start()
 
     def check(self) -> None:
         """Raises `LostError` unless the client still has it."""
+        if self._stream.session.is_inherited:
+            raise errors.LostError(f"{self.name!r} is not held here: {INHERITED}")
         if self.lost.is_set():
             raise errors.LostError(f"{self.name!r} is not held any more: {self._why_lost or 'it was released'}")
 
     def release(self) -> None:
         """Gives it back, and waits up to 10 s until others can take it. Does nothing if it is lost or released."""
+        if self._stream.session.is_inherited:
+            return
         self._stream.session.is_valid()
         with self._releasing:
             with self._gate:
@@ -79,7 +88,7 @@ class Hold:
             finally:
                 self._stream.cancel()
 
-    def __enter__(self) -> "Hold":
+    def __enter__(self) -> Hold:
         self.check()
         return self
 
@@ -87,8 +96,14 @@ class Hold:
         self, kind: type[BaseException] | None, error: BaseException | None, traceback: TracebackType | None
     ) -> None:
         self.release()
-        if error is None and self._why_lost is not None:
+        session = self._stream.session
+        # A program that became a daemon inside the block has worked without the lock. Any other child just leaves.
+        is_lost = not session.is_of_living_parent if session.is_inherited else self._why_lost is not None
+        if error is None and is_lost:
             self.check()
+
+    def __reduce__(self) -> NoReturn:
+        raise TypeError("a hold cannot be sent to another process; send its token")
 
     def __repr__(self) -> str:
         return f"<Hold {self.name!r} token={self.token}{' ended' if self.lost else ''}>"
@@ -107,7 +122,8 @@ class Hold:
             self._lose(str(error))
         finally:
             self._lose("the gateway has ended the call")
-            self._stream.session.detach(self._lose)
+            self._stream.session.detach(self._stream.call)
+            self._was_lost.set_result(not self._is_released)
         if not self._is_released:
             log.warning("%r is lost: %s", self.name, self._why_lost)
             if self._on_lost is not None:

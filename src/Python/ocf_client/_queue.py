@@ -1,5 +1,7 @@
 """Work queues."""
 
+from __future__ import annotations
+
 from collections.abc import Sequence
 from contextlib import suppress
 from types import TracebackType
@@ -7,7 +9,7 @@ from types import TracebackType
 from . import _errors as errors
 from . import ocf_v1_pb2 as pb
 from ._gateways import Gateways
-from ._session import Session, Stream
+from ._session import INHERITED, Session, Stream
 from ._values import Priority, QueueMessage, decode_priority, encode_priority
 
 
@@ -35,7 +37,7 @@ class Job:
         with suppress(errors.OcfError):  # The end of its call does the same.
             self._end("Release", pb.ReleaseRequest(id=self._id))
 
-    def __enter__(self) -> "Job":
+    def __enter__(self) -> Job:
         return self
 
     def __exit__(
@@ -43,7 +45,7 @@ class Job:
     ) -> None:
         if error is not None:
             self.release()
-        elif self._is_open:
+        elif self._is_open and not self._stream.session.is_of_living_parent:
             self.finish()
 
     def _end(self, method: str, request: pb.FinishRequest | pb.ReleaseRequest) -> None:
@@ -51,6 +53,8 @@ class Job:
         if not self._is_open:
             raise errors.RefusedError(f"message {self.number} was finished or released already")
         self._is_open = False
+        if session.is_inherited:
+            raise errors.LostError(f"message {self.number} is not held here: {INHERITED}")
         if not session.is_valid():
             raise errors.LostError(f"message {self.number} is lost: {session.why_ended}")
         try:

@@ -1,5 +1,7 @@
 """The replicated state."""
 
+from __future__ import annotations
+
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import chain
 

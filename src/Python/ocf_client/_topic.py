@@ -1,5 +1,7 @@
 """Events."""
 
+from __future__ import annotations
+
 from collections.abc import Iterable, Iterator, Sequence
 
 from . import ocf_v1_pb2 as pb

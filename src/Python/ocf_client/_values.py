@@ -2,10 +2,11 @@
 
 from dataclasses import dataclass
 from enum import IntEnum
+from typing import Optional, Union
 
 from . import ocf_v1_pb2 as pb
 
-Value = str | bytes | int
+Value = Union[str, bytes, int]
 
 
 class Priority(IntEnum):
@@ -27,7 +28,7 @@ class Entry:
     """That of its last change."""
     created: int
     """The revision that made it. Of a held entry this is the token of the holder."""
-    holder: str | None
+    holder: Optional[str]
     """The node whose client holds it."""
 
 
@@ -47,7 +48,7 @@ class Event:
     """An event of a topic."""
 
     number: int
-    value: str | bytes
+    value: Union[str, bytes]
     subject: str
     priority: Priority
     publisher: str
@@ -64,7 +65,7 @@ class QueueMessage:
     priority: Priority
     attempts: int
     has_failed: bool
-    holder: str | None
+    holder: Optional[str]
     """The node whose worker has it."""
 
 

@@ -1,25 +1,14 @@
 """The part of grpcio that the package uses. grpcio has no types, and Debian no stubs for it."""
 
 from collections.abc import Callable, Iterator, Sequence
-from enum import Enum, auto
+from enum import Enum
 from typing import Protocol, TypeVar
 
 _Request = TypeVar("_Request", contravariant=True)
 _Response = TypeVar("_Response", covariant=True)
 _Options = Sequence[tuple[str, int | str]]
 
-class StatusCode(Enum):
-    ABORTED = auto()
-    ALREADY_EXISTS = auto()
-    DEADLINE_EXCEEDED = auto()
-    FAILED_PRECONDITION = auto()
-    INVALID_ARGUMENT = auto()
-    NOT_FOUND = auto()
-    OUT_OF_RANGE = auto()
-    PERMISSION_DENIED = auto()
-    RESOURCE_EXHAUSTED = auto()
-    UNAVAILABLE = auto()
-    UNIMPLEMENTED = auto()
+class StatusCode(Enum): ...
 
 class RpcError(Exception):
     def code(self) -> StatusCode: ...

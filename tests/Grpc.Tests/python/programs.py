@@ -6,10 +6,16 @@ import signal
 import subprocess
 import time
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from pathlib import Path
+from typing import TypeVar
+from unittest import TestCase
 
 from ocf_client import Client, UnavailableError
+
+T = TypeVar("T")
+
+ADDRESS = f"127.64.{os.getpid() // 250 % 250}.{os.getpid() % 250 + 1}"
 
 # These tests have the lowest priority.
 LONG = 300
@@ -45,6 +51,13 @@ class Program:
         self.process.wait()
 
 
+def enter(test: TestCase, context: AbstractContextManager[T]) -> T:
+    """`TestCase.enterContext` needs Python 3.11."""
+    entered = context.__enter__()
+    test.addCleanup(context.__exit__, None, None, None)
+    return entered
+
+
 def until(condition: Callable[[], object]) -> None:
     deadline = time.monotonic() + LONG
     while not condition():
@@ -52,12 +65,12 @@ def until(condition: Callable[[], object]) -> None:
         time.sleep(0.05)
 
 
-def connect(gateways: str = "unix:first", session_timeout: float = LONG) -> Client:
+def connect(gateways: str = "unix:first", session_timeout: float = LONG, **files: str) -> Client:
     """Waits for programs that are starting."""
     deadline = time.monotonic() + LONG
     while True:
         try:
-            return Client(gateways, session_timeout=session_timeout, request_timeout=LONG)
+            return Client(gateways, session_timeout=session_timeout, request_timeout=LONG, **files)
         except UnavailableError:
             if time.monotonic() > deadline:
                 raise
@@ -67,7 +80,7 @@ def connect(gateways: str = "unix:first", session_timeout: float = LONG) -> Clie
 Path("cluster.yaml").write_text(f"""
 name: python
 key-file: key
-nodes: {{only: {{address: 127.64.{os.getpid() // 250 % 250}.{os.getpid() % 250 + 1}}}}}
+nodes: {{only: {{address: {ADDRESS}}}}}
 """)
 Program("ocf node keygen key").process.wait()
 node = Program("ocf node run --no-realtime --config cluster.yaml --node only --data data --socket node")

@@ -1,17 +1,19 @@
 """Each call, while nothing fails."""
 
+from __future__ import annotations
+
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from unittest import TestCase
 
 import ocf_client as ocf
-from programs import connect, until
+from programs import connect, enter, until
 
 
 class Calls(TestCase):
     def setUp(self) -> None:
-        self.one = self.enterContext(connect())
-        self.other = self.enterContext(connect())
+        self.one = enter(self, connect())
+        self.other = enter(self, connect())
 
     def test_values_keep_their_types(self) -> None:
         values: list[ocf.Value] = ["", "7", "ü\n\0", b"", b"\xff", 0, -(2**63)]

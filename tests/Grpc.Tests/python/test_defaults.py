@@ -4,12 +4,12 @@ from unittest import TestCase
 
 import grpc
 from ocf_client import ocf_v1_pb2 as pb
-from programs import LONG, connect
+from programs import LONG, connect, enter
 
 
 class Defaults(TestCase):
     def setUp(self) -> None:
-        self.client = self.enterContext(connect())
+        self.client = enter(self, connect())
         self.channel = grpc.insecure_channel("unix:first", [("grpc.default_authority", "localhost")])
         self.addCleanup(self.channel.close)
 

@@ -16,7 +16,7 @@ public sealed class ApplicationTests
         site.Server.WriteFile("first.py", string.Concat(GatewaySite.Blocks("python", "python")));
         site.Server.Run("mypy --strict --python-executable venv/bin/python first.py");
         Assert.Matches(
-            "(?s)^writing.*batch 2.*changed to 200.*was faster.*paging: /var is full.*in attempt 1",
+            "(?s)^writing.*batch 2.*changed to 200.*was faster.*paging: /var is full.*in attempt 1.*leading with",
             site.Cluster[2].Run("nice -n -10 venv/bin/python first.py"));
         Assert.Contains(
             "ForbiddenError", site.Cluster[2].Run("sed s/billing/viewer/g first.py | venv/bin/python", exitCode: 1));
