@@ -17,6 +17,7 @@ public enum Need
     Mypy,
     Grpc,
     Wheel,
+    OtherPythons,
     Procps,
     Strace,
     Fonts,

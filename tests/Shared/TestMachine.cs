@@ -8,6 +8,8 @@ internal static class TestMachine
 {
     public const string NewestPostgreSql = "/opt/ocf-tests/postgresql/bin";
 
+    public const string OtherPythons = "/opt/ocf-tests/python";
+
     private const string Privileged = "run as root, on a host or in a privileged container";
 
     private const string Prelude = """
@@ -58,6 +60,8 @@ internal static class TestMachine
             "has protoc grpc_python_plugin openssl && /usr/bin/python3 -c 'import grpc, google.protobuf'"),
         Need.Wheel => ("the tools for a Python package", "apt-get install python3-{pip,venv}",
             "/usr/bin/python3 -c 'import setuptools, wheel, pip, ensurepip'"),
+        Need.OtherPythons => ("conda-forge's Python", "install micromamba, and run ./test --release as root",
+            $"has {OtherPythons}/oldest/bin/python3 {OtherPythons}/newest/bin/python3"),
         Need.Procps => ("ps", "apt-get install procps", "has ps"),
         Need.Strace => ("strace, with the right to attach", "apt-get install strace, and run as root",
             "strace true && { [ $(id -u) = 0 ] || ! grep -v 0 /proc/sys/kernel/yama/ptrace_scope; }"),

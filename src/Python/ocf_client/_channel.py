@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Optional, Protocol
@@ -51,8 +52,7 @@ class GrpcChannel:
 
         grpcio's own fork support is no remedy: with an open stream, as each hold has, it ends or hangs the child.
         """
-        has_fork_support = os.environ.get("GRPC_ENABLE_FORK_SUPPORT", "").lower() in ("1", "true", "yes", "t", "y")
-        return cls._first_user in (None, _fork.process()) and not has_fork_support
+        return cls._first_user in (None, _fork.process()) and not _has_fork_support()
 
     def __init__(self, address: str, credentials: Credentials) -> None:
         GrpcChannel._first_user = _fork.process()
@@ -88,6 +88,12 @@ class _GrpcCall:
 
     def cancel(self) -> None:
         self._call.cancel()
+
+
+def _has_fork_support() -> bool:
+    """grpcio plans to turn it on by default, and only a private module tells whether it has."""
+    is_enabled = getattr(sys.modules.get("grpc._cython.cygrpc"), "is_fork_support_enabled", bool)
+    return bool(is_enabled()) or os.environ.get("GRPC_ENABLE_FORK_SUPPORT", "").lower() in ("1", "true", "yes")
 
 
 @contextmanager
