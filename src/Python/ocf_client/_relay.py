@@ -23,10 +23,11 @@ _START_SECONDS = 60
 _PROGRAM = f"""# ocf-client relay
 import os, sys
 os.setsid()
+os.chdir("/")
 os.fork() and os._exit(0)
 os.closerange(3, max(map(int, os.listdir("/proc/self/fd" if os.path.exists("/proc/self") else "/dev/fd"))) + 1)
 sys.path[:] = sys.argv[1:]
-from {__package__}._relay_server import main
+from {receive.__module__} import main
 main()
 """
 

@@ -17,6 +17,8 @@ from typing import TYPE_CHECKING
 if TYPE_CHECKING:
     import asyncio
 
+_PACKAGE = __name__.removesuffix("_to_thread")
+
 
 def undo_if_cancelled(undo: Callable[[], object]) -> None:
     def on_done(future: asyncio.Future[object]) -> None:
@@ -35,7 +37,7 @@ def undo_if_cancelled(undo: Callable[[], object]) -> None:
 def _awaited_future() -> asyncio.Future[object] | None:
     """None if a function of the application is between the executor and us, for that gets the result and may use it."""
     frame = sys._getframe().f_back
-    while frame and frame.f_globals.get("__name__", "").startswith(f"{__package__}."):
+    while frame and frame.f_globals.get("__name__", "").startswith(_PACKAGE):
         frame = frame.f_back
     while frame and frame.f_globals.get("__name__") == "concurrent.futures.thread":
         work = getattr(frame.f_locals.get("self"), "future", None)

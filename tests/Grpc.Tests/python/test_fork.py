@@ -7,7 +7,9 @@ import subprocess
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
+from pathlib import Path
 from unittest import TestCase
+from unittest.mock import patch
 
 from programs import ADDRESS, LONG, Program, connect
 
@@ -79,6 +81,10 @@ class Forks(TestCase):
 
     def test_a_child_that_cannot_start_a_relay_gets_the_remedy(self) -> None:
         self.assert_passes("forked no_interpreter")
+
+    def test_a_relay_starts_from_a_wheel_that_is_not_installed(self) -> None:
+        with patch.dict(os.environ, PYTHONPATH=str(next(Path().glob("*.whl")))):
+            self.assert_passes("pool fork")
 
     def test_a_child_inherits_an_async_client(self) -> None:
         self.assert_passes("awaits")
