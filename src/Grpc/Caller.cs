@@ -26,6 +26,8 @@ internal sealed class Caller
 
     public OpenHolds Holds { get; } = new();
 
+    public OpenTakes Takes { get; } = new();
+
     /// <summary>What other clients and operators read about it.</summary>
     public string Name => _remote?.Name ?? "ocf-grpc";
 

@@ -144,29 +144,35 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
         });
 
     public override Task<Receipt> Enqueue(EnqueueRequest request, ServerCallContext context) =>
+        EnqueueInOrder(new EnqueueInOrderRequest { Message = request }, context);
+
+    public override Task<Receipt> EnqueueInOrder(EnqueueInOrderRequest request, ServerCallContext context) =>
         ServeAsync(context, CallKind.Change, async (cluster, stop) =>
         {
-            var (queue, rank) = (cluster.Queue(Required(request.Queue, "queue")), RankOf(request.Priority));
-            var number = request.HasMaxAttempts
-                ? await queue.PutAsync(request.Text, rank, Count(request.MaxAttempts, "max_attempts"), stop)
-                : await queue.PutAsync(request.Text, rank, stop);
+            var message = request.Message ?? new EnqueueRequest();
+            var (queue, rank) = (cluster.Queue(Required(message.Queue, "queue")), RankOf(message.Priority));
+            int? attempts = message.HasMaxAttempts ? Count(message.MaxAttempts, "max_attempts") : null;
+            var number = await queue.PutAsync(message.Text, OrderOf(request.Order), rank, attempts, stop);
             return new Receipt { Number = number };
         });
 
     public override Task Take(TakeRequest request, IServerStreamWriter<Job> stream, ServerCallContext context) =>
-        ServeAsync(context, CallKind.Stream, async (cluster, stop) =>
-        {
-            var queue = cluster.Queue(Required(request.Queue, "queue"));
-            var wait = Wait(request.HasWaitSeconds, request.WaitSeconds, canTry: false);
-            var (worker, message) = await WithinAsync(wait, limit => TakeAsync(queue, limit), stop)
-                ?? throw Statuses.Of(StatusCode.FailedPrecondition, $"no message of '{request.Queue}' came in time");
-            await CallerOf(context).Holds.KeepAsync(
-                new Grant(worker, message.Token, CancellationToken.None, limit => worker.FinishAsync(message, limit)),
-                hold => stream.WriteAsync(
-                    new Job { Hold = hold, Number = message.Number, Text = message.Text, Attempt = message.Attempt },
-                    stop),
-                stop);
-        });
+        ServeAsync(context, CallKind.Stream, (cluster, stop) => CallerOf(context).Takes.RunAsync(
+            request.Id, async withdrawn =>
+            {
+                var queue = cluster.Queue(Required(request.Queue, "queue"));
+                var wait = Wait(request.HasWaitSeconds, request.WaitSeconds, canTry: false);
+                using var ending = CancellationTokenSource.CreateLinkedTokenSource(stop, withdrawn);
+                var delivery =
+                    await WithinAsync(wait, limit => Delivery.TakeAsync(queue, withdrawn, limit), ending.Token)
+                    ?? throw Statuses.Of(
+                        StatusCode.FailedPrecondition, $"no message of '{request.Queue}' came in time");
+                await delivery.ServeAsync(CallerOf(context).Holds, stream, ending.Token);
+            }));
+
+    public override Task<Empty> Withdraw(WithdrawRequest request, ServerCallContext context) =>
+        ServeAsync(context, CallKind.Change, (_, stop) =>
+            CallerOf(context).Takes.WithdrawAsync(Required(request.Id, "id"), stop));
 
     public override Task<Empty> Finish(FinishRequest request, ServerCallContext context) =>
         ServeAsync(context, CallKind.Change, (_, stop) => CallerOf(context).Holds.FinishAsync(request.Id, stop));
@@ -235,28 +241,8 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
         }
     }
 
-    private static async Task<Delivery> TakeAsync(ClusterQueue queue, CancellationToken stop)
-    {
-        while (true)
-        {
-            var worker = await queue.JoinAsync(stop);
-            try
-            {
-                return new Delivery(worker, await worker.TakeAsync(stop));
-            }
-            catch (Exception fault)
-            {
-                await worker.DisposeAsync();
-                // A worker loses its place with its node or the quorum, and then joins anew.
-                if (fault is not OutcomeUnknownException) throw;
-            }
-        }
-    }
-
     private static Grant GrantOf(IHold hold) => new(hold, hold.Token, hold.Lost);
 
     private static RpcException NotGranted(string name) => Statuses.Of(
         StatusCode.FailedPrecondition, $"'{name}' was not granted in time: others have it, or the cluster recovers");
-
-    private sealed record Delivery(QueueWorker Worker, Groups.QueuedMessage Message);
 }

@@ -22,6 +22,7 @@ internal static class DefaultTimeouts
         UseTopic use => use with { Patience = Or(use.Patience, usual.RequestTimeout) },
         PutInQueue put => put with { Patience = Or(put.Patience, usual.RequestTimeout) },
         PutWithLimit put => put with { Patience = Or(put.Patience, usual.RequestTimeout) },
+        PutWithOrder put => put with { Patience = Or(put.Patience, usual.RequestTimeout) },
         EditQueue edit => edit with { Patience = Or(edit.Patience, usual.RequestTimeout) },
         BeginTransaction begin => begin with { Patience = Or(begin.Patience, usual.CommandTimeout) },
         OrderGiven command => command with { Patience = Or(command.Patience, usual.CommandTimeout) },

@@ -36,6 +36,14 @@ internal static class Fields
         ? PutInQueue.LowestPriority - (int)priority
         : throw Invalid($"'priority' is from 0 to 3, not {(int)priority}");
 
+    public static QueueOrder OrderOf(V1.QueueOrder order) => order switch
+    {
+        V1.QueueOrder.Default => QueueOrder.Default,
+        V1.QueueOrder.Strict => QueueOrder.Strict,
+        V1.QueueOrder.Loose => QueueOrder.Loose,
+        _ => throw Invalid($"'order' is from 0 to 2, not {(int)order}"),
+    };
+
     public static StateWrite WriteOf(V1.Write write)
     {
         var key = Required(write.Key, "key");

@@ -27,11 +27,11 @@ from ._hold import Hold
 from ._queue import Job, Queue
 from ._state import State
 from ._topic import Topic
-from ._values import Entry, Event, Priority, QueueMessage, Update, Value
+from ._values import Entry, Event, Priority, QueueMessage, QueueOrder, Update, Value
 
 __all__ = [
-    "AsyncClient", "AsyncFeed", "AsyncHold", "AsyncJob", "AsyncQueue", "AsyncState", "AsyncTopic", "Pending",
-    "Client", "CompactedError", "ConflictError", "Entry", "Event", "Feed", "ForbiddenError", "Hold", "Job", "LostError",
-    "NotFoundError", "OcfError", "OutcomeUnknownError", "Priority", "Queue", "QueueMessage", "RefusedError", "State",
-    "Topic", "UnavailableError", "Update", "Value", "WaitTimeoutError",
+    "AsyncClient", "AsyncFeed", "AsyncHold", "AsyncJob", "AsyncQueue", "AsyncState", "AsyncTopic", "Client",
+    "CompactedError", "ConflictError", "Entry", "Event", "Feed", "ForbiddenError", "Hold", "Job", "LostError",
+    "NotFoundError", "OcfError", "OutcomeUnknownError", "Pending", "Priority", "Queue", "QueueMessage", "QueueOrder",
+    "RefusedError", "State", "Topic", "UnavailableError", "Update", "Value", "WaitTimeoutError",
 ]

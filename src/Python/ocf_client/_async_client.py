@@ -13,7 +13,7 @@ from ._hold import Hold
 from ._queue import Job, Queue
 from ._state import State
 from ._topic import Topic
-from ._values import Entry, Event, Priority, QueueMessage, Update, Value
+from ._values import Entry, Event, Priority, QueueMessage, QueueOrder, Update, Value
 
 T = TypeVar("T")
 
@@ -154,12 +154,21 @@ class AsyncQueue:
         self._queue = queue
         self._bridge = bridge
 
-    async def put(self, text: str, *, priority: Priority = Priority.NORMAL, max_attempts: int | None = None) -> int:
-        return await self._bridge.request(lambda: self._queue.put(text, priority=priority, max_attempts=max_attempts))
+    async def put(
+        self,
+        text: str,
+        *,
+        priority: Priority = Priority.NORMAL,
+        max_attempts: int | None = None,
+        order: QueueOrder = QueueOrder.DEFAULT,
+    ) -> int:
+        return await self._bridge.request(
+            lambda: self._queue.put(text, priority=priority, max_attempts=max_attempts, order=order)
+        )
 
     def take(self, *, timeout: float | None = None) -> Pending[AsyncJob]:
         return self._bridge.acquire(
-            lambda: self._queue.take(timeout=timeout), Job.release, lambda job: AsyncJob(job, self._bridge)
+            lambda: self._queue.take(timeout=timeout), Job._withdraw, lambda job: AsyncJob(job, self._bridge)
         )
 
     async def list(self) -> Sequence[QueueMessage]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import itertools
 from collections.abc import Sequence
 from contextlib import suppress
 from types import TracebackType
@@ -10,22 +11,26 @@ from . import _errors as errors
 from . import ocf_v1_pb2 as pb
 from ._gateways import Gateways
 from ._session import INHERITED, Session, Stream
-from ._values import Priority, QueueMessage, decode_priority, encode_priority
+from ._to_thread import undo_if_cancelled
+from ._values import Priority, QueueMessage, QueueOrder, decode_priority, encode_priority
+
+_take_ids = itertools.count(1)
 
 
 class Job:
     """A message that this client works on. A `with` block finishes it, or gives it back if the block raises."""
 
-    def __init__(self, stream: Stream[pb.Job], request_timeout: float) -> None:
+    def __init__(self, stream: Stream[pb.Job], request_timeout: float, take_id: int = 0) -> None:
         """Use `Queue.take`."""
-        job = next(stream)
+        self._stream = stream
+        self._timeout = request_timeout
+        self._take_id = take_id
+        job = stream.read(abandon=self._withdraw)
         self.number: int = job.number
         self.text: str = job.text
         self.attempt: int = job.attempt
         self.token: int = job.hold.token
         self._id = job.hold.id
-        self._stream = stream
-        self._timeout = request_timeout
         self._is_open = True
 
     def finish(self) -> None:
@@ -47,6 +52,14 @@ class Job:
             self.release()
         elif self._is_open and not self._stream.session.is_of_living_parent:
             self.finish()
+
+    def _withdraw(self) -> None:
+        """Ends a take whose job the application never gets, so that the message uses no attempt."""
+        try:
+            with suppress(errors.OcfError):  # The attempt may count then, as with a gateway of 0.3.0.
+                self._stream.session.call("Withdraw", pb.WithdrawRequest(id=self._take_id), pb.Empty, self._timeout)
+        finally:
+            self._stream.cancel()
 
     def _end(self, method: str, request: pb.FinishRequest | pb.ReleaseRequest) -> None:
         session = self._stream.session
@@ -71,21 +84,33 @@ class Queue:
         self.name = name
         self._gateways = gateways
 
-    def put(self, text: str, *, priority: Priority = Priority.NORMAL, max_attempts: int | None = None) -> int:
-        """Adds a message, and returns its number. After `max_attempts`, by default 10, it stays as failed."""
+    def put(
+        self,
+        text: str,
+        *,
+        priority: Priority = Priority.NORMAL,
+        max_attempts: int | None = None,
+        order: QueueOrder = QueueOrder.DEFAULT,
+    ) -> int:
+        """Adds a message, and returns its number. It is retried until it is finished or has had `max_attempts`."""
         request = pb.EnqueueRequest(
             queue=self.name, text=text, priority=encode_priority(priority), max_attempts=max_attempts
         )
-        return self._gateways.change("Enqueue", request, pb.Receipt).number
+        if QueueOrder(order) is QueueOrder.DEFAULT:
+            return self._gateways.change("Enqueue", request, pb.Receipt).number
+        ordered = pb.EnqueueInOrderRequest(message=request, order=f"QUEUE_ORDER_{QueueOrder(order).name}")
+        return self._gateways.change("EnqueueInOrder", ordered, pb.Receipt).number
 
     def take(self, *, timeout: float | None = None) -> Job:
         """Waits for a message. Raises `WaitTimeoutError` after `timeout` seconds, which must be above 0."""
 
         def attempt(session: Session, wait: float | None) -> Job:
-            request = pb.TakeRequest(queue=self.name, wait_seconds=wait)
-            return Job(session.stream("Take", request, pb.Job), self._gateways.request_timeout)
+            request = pb.TakeRequest(queue=self.name, wait_seconds=wait, id=next(_take_ids))
+            return Job(session.stream("Take", request, pb.Job), self._gateways.request_timeout, request.id)
 
-        return self._gateways.wait(attempt, timeout)
+        job = self._gateways.wait(attempt, timeout)
+        undo_if_cancelled(job._withdraw)
+        return job
 
     def list(self) -> Sequence[QueueMessage]:
         """The messages that are not finished, oldest first."""

@@ -1,7 +1,7 @@
 """What the cluster returns."""
 
 from dataclasses import dataclass
-from enum import IntEnum
+from enum import Enum, IntEnum
 from typing import Optional, Union
 
 from . import ocf_v1_pb2 as pb
@@ -16,6 +16,17 @@ class Priority(IntEnum):
     HIGH = 1
     RAISED = 2
     NORMAL = 3
+
+
+class QueueOrder(Enum):
+    """When later messages may pass a message."""
+
+    DEFAULT = "default"
+    """After its first ten attempts, and while another worker has it."""
+    STRICT = "strict"
+    """Never: they wait until it is finished, removed or set aside."""
+    LOOSE = "loose"
+    """After its first attempt, and while another worker has it."""
 
 
 @dataclass(frozen=True)

@@ -92,6 +92,23 @@ class Asyncio(IsolatedAsyncioTestCase):
 
         await self.cancel_everywhere(work, check)
 
+    async def test_a_cancelled_take_uses_no_attempt(self) -> None:
+        queue = self.other.queue("withdrawn")
+        attempts: list[int] = []
+
+        async def work() -> None:
+            queue.put("")
+            async with self.client.queue(queue.name).take() as job:
+                attempts.append(job.attempt)
+
+        def check() -> None:
+            if queue.list():
+                with queue.take(timeout=LONG) as job:
+                    attempts.append(job.attempt)
+
+        await self.cancel_everywhere(work, check)
+        self.assertEqual([1] * 6, attempts)
+
     async def test_a_cancelled_wait_ends_while_another_client_holds(self) -> None:
         with self.other.lock("taken"), self.other.lead("taken"):
             waits: list[Awaitable[object]]

@@ -116,6 +116,34 @@ class Calls(TestCase):
             queue.remove(number)
         self.assertRaises(ocf.NotFoundError, queue.remove, number)
 
+    def test_a_take_that_times_out_uses_no_attempt(self) -> None:
+        queue, timeout = self.one.queue("polled"), 0.001
+        for _ in range(40):
+            queue.put("")
+            # The timeout settles at the time of a delivery, where the two cross.
+            while True:
+                try:
+                    with queue.take(timeout=timeout) as job:
+                        break
+                except ocf.WaitTimeoutError:
+                    timeout *= 1.3
+            self.assertEqual(1, job.attempt)
+            timeout = max(timeout / 2, 0.001)
+
+    def test_the_order_says_when_a_message_is_passed(self) -> None:
+        for order, expected in (ocf.QueueOrder.DEFAULT, "first"), (ocf.QueueOrder.LOOSE, "second"):
+            queue = self.one.queue(order.name)
+            queue.put("first", order=order)
+            queue.put("second")
+            queue.take().release()
+            until(lambda: not any(message.holder for message in queue.list()))
+            self.assertEqual(expected, queue.take().text)
+        queue = self.one.queue("strict")
+        queue.put("first", order=ocf.QueueOrder.STRICT)
+        queue.put("second")
+        with queue.take():
+            self.assertRaises(ocf.WaitTimeoutError, queue.take, timeout=1)
+
     def test_wrong_requests_are_refused_and_cost_no_hold(self) -> None:
         client = self.one
         wrong: list[tuple[str, Callable[[], object]]] = [

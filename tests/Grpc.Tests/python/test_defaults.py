@@ -22,6 +22,11 @@ class Defaults(TestCase):
             with self.subTest(method):
                 self.assertRaisesRegex(grpc.RpcError, "INVALID_ARGUMENT", self.call, method, b"")
 
+    def test_a_withdrawal_may_overtake_its_take(self) -> None:
+        self.call("Withdraw", pb.WithdrawRequest(id=7).SerializeToString())
+        take = pb.TakeRequest(queue="overtaken", id=7).SerializeToString()
+        self.assertRaisesRegex(grpc.RpcError, "has withdrawn", self.call, "Take", take)
+
     def test_a_write_without_a_value_deletes_nothing(self) -> None:
         self.call("Add", pb.AddRequest(key="one").SerializeToString())
         for write in pb.Write(key="one"), pb.Write(key="one", delete=False):

@@ -1,0 +1,63 @@
+using Grpc.Core;
+using Ocf.Client;
+using Ocf.Groups;
+
+namespace Ocf.Grpc;
+
+/// <summary>A message that the gateway has taken for a client. It uses an attempt only if the client gets it.</summary>
+internal sealed class Delivery(QueueWorker worker, QueuedMessage message, CancellationToken withdrawn)
+    : IAsyncDisposable
+{
+    private readonly Lock _gate = new();
+    private bool _isUnsent;
+    private Task? _leaving;
+
+    public static async Task<Delivery> TakeAsync(
+        ClusterQueue queue, CancellationToken withdrawn, CancellationToken stop)
+    {
+        while (true)
+        {
+            var worker = await queue.JoinAsync(stop);
+            try
+            {
+                return new Delivery(worker, await worker.TakeAsync(stop), withdrawn);
+            }
+            catch (Exception fault)
+            {
+                await worker.DisposeAsync();
+                // A worker loses its place with its node or the quorum, and then joins anew.
+                if (fault is not OutcomeUnknownException) throw;
+            }
+        }
+    }
+
+    /// <summary>Sends the job, and returns when the client has finished or released it.</summary>
+    public async Task ServeAsync(OpenHolds holds, IServerStreamWriter<V1.Job> stream, CancellationToken stop)
+    {
+        var grant = new Grant(this, message.Token, CancellationToken.None, limit => worker.FinishAsync(message, limit));
+        try
+        {
+            await holds.KeepAsync(grant, hold => SendAsync(stream, hold, stop), stop);
+        }
+        finally
+        {
+            if (withdrawn.IsCancellationRequested) await DisposeAsync();
+        }
+    }
+
+    public ValueTask DisposeAsync()
+    {
+        lock (_gate)
+        {
+            if (_leaving is null && (_isUnsent || withdrawn.IsCancellationRequested)) worker.ReturnUnseen();
+            return new ValueTask(_leaving ??= worker.DisposeAsync().AsTask());
+        }
+    }
+
+    private Task SendAsync(IServerStreamWriter<V1.Job> stream, V1.Hold hold, CancellationToken stop)
+    {
+        _isUnsent = stop.IsCancellationRequested;
+        var job = new V1.Job { Hold = hold, Number = message.Number, Text = message.Text, Attempt = message.Attempt };
+        return _isUnsent ? Task.FromCanceled(stop) : stream.WriteAsync(job, stop);
+    }
+}

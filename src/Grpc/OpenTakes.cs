@@ -1,0 +1,66 @@
+using Grpc.Core;
+
+namespace Ocf.Grpc;
+
+/// <summary>
+/// The takes that the client of one connection can withdraw. A cancellation may cross the job on the wire, so only the
+/// client knows that no worker has seen the message.
+/// </summary>
+internal sealed class OpenTakes
+{
+    private const int MaxEarly = 256;
+
+    private readonly Dictionary<ulong, Open> _open = [];
+
+    /// <summary>Calls run on threads of their own, so a withdrawal can overtake its take.</summary>
+    private readonly Queue<ulong> _early = new();
+
+    /// <param name="id">Zero if the client will not withdraw it.</param>
+    /// <param name="take">Its token is cancelled by the withdrawal.</param>
+    public async Task RunAsync(ulong id, Func<CancellationToken, Task> take)
+    {
+        var open = new Open(new(), new(TaskCreationOptions.RunContinuationsAsynchronously));
+        lock (_open)
+        {
+            if (_early.Contains(id)) throw Withdrawn();
+            if (id != 0 && !_open.TryAdd(id, open))
+                throw Statuses.Of(StatusCode.InvalidArgument, "another take has this 'id'; choose a new one for each");
+        }
+
+        try
+        {
+            await take(open.Withdrawal.Token);
+        }
+        catch (OperationCanceledException) when (open.Withdrawal.IsCancellationRequested)
+        {
+            throw Withdrawn();
+        }
+        finally
+        {
+            lock (_open) _open.Remove(id);
+            open.Ended.SetResult();
+        }
+    }
+
+    /// <summary>Returns when the take has ended, so that the client may close its connection.</summary>
+    public async Task WithdrawAsync(ulong id, CancellationToken stop)
+    {
+        Open? open;
+        lock (_open)
+        {
+            if (!_open.TryGetValue(id, out open))
+            {
+                if (_early.Count == MaxEarly) _early.Dequeue();
+                _early.Enqueue(id);
+                return;
+            }
+        }
+
+        await open.Withdrawal.CancelAsync();
+        await open.Ended.Task.WaitAsync(stop);
+    }
+
+    private static RpcException Withdrawn() => Statuses.Of(StatusCode.Cancelled, "the client has withdrawn the take");
+
+    private sealed record Open(CancellationTokenSource Withdrawal, TaskCompletionSource Ended);
+}
