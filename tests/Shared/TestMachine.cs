@@ -45,6 +45,19 @@ internal static class TestMachine
             """),
         Need.Fuse => ("FUSE", "modprobe fuse, or pass /dev/fuse to the container", "[ -w /dev/fuse ]"),
         Need.Ipv6 => ("IPv6", "sysctl net.ipv6.conf.lo.disable_ipv6=0", "grep -w lo /proc/net/if_inet6"),
+        _ => DescribePython(need),
+    };
+
+    private static (string What, string Remedy, string Probe) DescribePython(Need need) => need switch
+    {
+        Need.Python => ("Python", "apt-get install python3", "has python3"),
+        Need.Mypy => ("mypy", "apt-get install mypy", "has mypy"),
+        Need.Grpc => ("gRPC for Python", "apt-get install python3-{grpcio,protobuf} protobuf-compiler{,-grpc} openssl",
+            "has protoc grpc_python_plugin openssl && /usr/bin/python3 -c 'import grpc, google.protobuf'"),
+        Need.Wheel => ("the tools for a Python package", "apt-get install python3-{pip,venv}",
+            "/usr/bin/python3 -c 'import setuptools, wheel, pip, ensurepip'"),
+        Need.OtherPythons => ("conda-forge's Python", "install micromamba, and run ./test --release as root",
+            $"has {OtherPythons}/oldest/bin/python3 {OtherPythons}/newest/bin/python3"),
         _ => DescribeSoftware(need),
     };
 
@@ -54,14 +67,6 @@ internal static class TestMachine
         Need.History => ("the history of the releases", "run in a git clone, after git fetch --unshallow",
             "git cat-file -e 5b75f6fe403d1acacfd2104de464dc53bbd16c50"),
         Need.Compiler => ("a C compiler", "apt-get install gcc libc6-dev", "echo '#include <stdio.h>' | gcc -E -"),
-        Need.Python => ("Python", "apt-get install python3", "has python3"),
-        Need.Mypy => ("mypy", "apt-get install mypy", "has mypy"),
-        Need.Grpc => ("gRPC for Python", "apt-get install python3-{grpcio,protobuf} protobuf-compiler{,-grpc} openssl",
-            "has protoc grpc_python_plugin openssl && /usr/bin/python3 -c 'import grpc, google.protobuf'"),
-        Need.Wheel => ("the tools for a Python package", "apt-get install python3-{pip,venv}",
-            "/usr/bin/python3 -c 'import setuptools, wheel, pip, ensurepip'"),
-        Need.OtherPythons => ("conda-forge's Python", "install micromamba, and run ./test --release as root",
-            $"has {OtherPythons}/oldest/bin/python3 {OtherPythons}/newest/bin/python3"),
         Need.Procps => ("ps", "apt-get install procps", "has ps"),
         Need.Strace => ("strace, with the right to attach", "apt-get install strace, and run as root",
             "strace true && { [ $(id -u) = 0 ] || ! grep -v 0 /proc/sys/kernel/yama/ptrace_scope; }"),
