@@ -6,6 +6,9 @@
                 write_invoices(fencing_token=hold.token)
 """
 
+from ._async_client import AsyncClient, AsyncQueue, AsyncState, AsyncTopic
+from ._async_handles import AsyncFeed, AsyncHold, AsyncJob
+from ._bridge import Pending
 from ._client import Client
 from ._errors import (
     CompactedError,
@@ -24,10 +27,11 @@ from ._hold import Hold
 from ._queue import Job, Queue
 from ._state import State
 from ._topic import Topic
-from ._values import Entry, Event, Priority, QueueMessage, Update, Value
+from ._values import Entry, Event, Priority, QueueMessage, QueueOrder, Update, Value
 
 __all__ = [
-    "Client", "CompactedError", "ConflictError", "Entry", "Event", "Feed", "ForbiddenError", "Hold", "Job", "LostError",
-    "NotFoundError", "OcfError", "OutcomeUnknownError", "Priority", "Queue", "QueueMessage", "RefusedError", "State",
-    "Topic", "UnavailableError", "Update", "Value", "WaitTimeoutError",
+    "AsyncClient", "AsyncFeed", "AsyncHold", "AsyncJob", "AsyncQueue", "AsyncState", "AsyncTopic", "Client",
+    "CompactedError", "ConflictError", "Entry", "Event", "Feed", "ForbiddenError", "Hold", "Job", "LostError",
+    "NotFoundError", "OcfError", "OutcomeUnknownError", "Pending", "Priority", "Queue", "QueueMessage", "QueueOrder",
+    "RefusedError", "State", "Topic", "UnavailableError", "Update", "Value", "WaitTimeoutError",
 ]

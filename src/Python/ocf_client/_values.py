@@ -1,11 +1,12 @@
 """What the cluster returns."""
 
 from dataclasses import dataclass
-from enum import IntEnum
+from enum import Enum, IntEnum
+from typing import Optional, Union
 
 from . import ocf_v1_pb2 as pb
 
-Value = str | bytes | int
+Value = Union[str, bytes, int]
 
 
 class Priority(IntEnum):
@@ -15,6 +16,17 @@ class Priority(IntEnum):
     HIGH = 1
     RAISED = 2
     NORMAL = 3
+
+
+class QueueOrder(Enum):
+    """When later messages may pass a message."""
+
+    DEFAULT = "default"
+    """After its first ten attempts, and while another worker has it."""
+    STRICT = "strict"
+    """Never: they wait until it is finished, removed or set aside."""
+    LOOSE = "loose"
+    """After its first attempt, and while another worker has it."""
 
 
 @dataclass(frozen=True)
@@ -27,7 +39,7 @@ class Entry:
     """That of its last change."""
     created: int
     """The revision that made it. Of a held entry this is the token of the holder."""
-    holder: str | None
+    holder: Optional[str]
     """The node whose client holds it."""
 
 
@@ -47,7 +59,7 @@ class Event:
     """An event of a topic."""
 
     number: int
-    value: str | bytes
+    value: Union[str, bytes]
     subject: str
     priority: Priority
     publisher: str
@@ -64,7 +76,7 @@ class QueueMessage:
     priority: Priority
     attempts: int
     has_failed: bool
-    holder: str | None
+    holder: Optional[str]
     """The node whose worker has it."""
 
 

@@ -4,12 +4,12 @@ from unittest import TestCase
 
 import grpc
 from ocf_client import ocf_v1_pb2 as pb
-from programs import LONG, connect
+from programs import LONG, connect, enter
 
 
 class Defaults(TestCase):
     def setUp(self) -> None:
-        self.client = self.enterContext(connect())
+        self.client = enter(self, connect())
         self.channel = grpc.insecure_channel("unix:first", [("grpc.default_authority", "localhost")])
         self.addCleanup(self.channel.close)
 
@@ -21,6 +21,11 @@ class Defaults(TestCase):
         for method in {*pb.DESCRIPTOR.services_by_name["Coordination"].methods_by_name} - {"Ping", "List", "Watch"}:
             with self.subTest(method):
                 self.assertRaisesRegex(grpc.RpcError, "INVALID_ARGUMENT", self.call, method, b"")
+
+    def test_a_withdrawal_may_overtake_its_take(self) -> None:
+        self.call("Withdraw", pb.WithdrawRequest(id=7).SerializeToString())
+        take = pb.TakeRequest(queue="overtaken", id=7).SerializeToString()
+        self.assertRaisesRegex(grpc.RpcError, "has withdrawn", self.call, "Take", take)
 
     def test_a_write_without_a_value_deletes_nothing(self) -> None:
         self.call("Add", pb.AddRequest(key="one").SerializeToString())
