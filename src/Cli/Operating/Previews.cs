@@ -6,8 +6,6 @@ namespace Ocf.Cli;
 /// <param name="what">The command, such as "move vip bob".</param>
 internal sealed class Previews(string what, string? socket, Terminal terminal, CancellationToken stop)
 {
-    private const int AnswerSeconds = 15;
-
     /// <summary>A member that does not answer must not hold up the command that is to fence it.</summary>
     private static readonly TimeSpan GuardTimeout = TimeSpan.FromSeconds(3);
 
@@ -26,13 +24,14 @@ internal sealed class Previews(string what, string? socket, Terminal terminal, C
         foreach (var line in all) terminal.Output.WriteLine($"  {line}");
     }
 
-    /// <summary>Returns if the command is to go on, which it does unless a person objects.</summary>
+    /// <summary>Returns if the command is to go on, which it always does in a script.</summary>
     public static void Confirm(string what, IEnumerable<Consequence> consequences, Terminal terminal)
     {
         var harm = consequences.Where(each => each.IsHarmful).ToList();
         foreach (var each in harm) terminal.Error.WriteLine($"warning: {what}: the cluster will {each.Text}");
         if (harm.Count == 0 || !terminal.MayAsk) return;
-        if (Ask(terminal)?.Trim().ToLowerInvariant() is not ("y" or "yes"))
+        terminal.Error.Write("Continue? [y/N] ");
+        if (terminal.Input.ReadLine()?.Trim().ToLowerInvariant() is not ("y" or "yes"))
             throw new CommandFailure(
                 ExitCode.Unsatisfied, $"{what}: not confirmed, nothing was changed; --yes skips the question");
     }
@@ -76,17 +75,4 @@ internal sealed class Previews(string what, string? socket, Terminal terminal, C
 
     private Task<Previewed> ReadAsync(PreviewRequest request, CancellationToken limit) =>
         LocalNode.CallAsync(socket, (node, end) => node.Preview.ReadAsync(request, end), limit);
-
-    /// <summary>A script can have a terminal too, as under <c>ssh -t</c>, and would wait there for ever.</summary>
-    private static string? Ask(Terminal terminal)
-    {
-        var isTimed = terminal.MayBeUnattended();
-        if (isTimed) terminal.Error.WriteLine($"Without an answer this goes on in {AnswerSeconds} s; see --yes.");
-        terminal.Error.Write("Continue? [y/N] ");
-        var answer = Task.Run(terminal.Input.ReadLine);
-        if (!isTimed || answer.Wait(TimeSpan.FromSeconds(AnswerSeconds))) return answer.GetAwaiter().GetResult();
-        terminal.Error.WriteLine("no answer, going on");
-        terminal.MayAsk = false;
-        return "yes";
-    }
 }

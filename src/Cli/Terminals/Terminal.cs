@@ -21,9 +21,6 @@ internal sealed class Terminal(TextWriter output, TextWriter error)
     /// <summary>A person sees a question and can answer it, and has not given <c>--yes</c>.</summary>
     public bool MayAsk { get; set; }
 
-    /// <summary>Whether a script may have started the command, so that no person need be at the terminal.</summary>
-    public Func<bool> MayBeUnattended { get; init; } = () => false;
-
     public DryRunReport DryRun { get; set; } = new();
 
     /// <summary>How often a line of progress is written where <see cref="Error"/> is a file; null: never.</summary>
@@ -60,9 +57,7 @@ internal sealed class Terminal(TextWriter output, TextWriter error)
         {
             Testbed = testbed,
             OutputIsLive = live,
-            MayAsk = !Console.IsInputRedirected && !Console.IsOutputRedirected && !Console.IsErrorRedirected
-                && !JobControl.IsInBackground,
-            MayBeUnattended = () => !JobControl.WasTyped(),
+            MayAsk = !Console.IsInputRedirected && !Console.IsOutputRedirected && !Console.IsErrorRedirected,
             ErrorIsLive = capable && !Console.IsErrorRedirected,
             LogsEvery = TimeSpan.FromSeconds(30),
             UseColor = live && string.IsNullOrEmpty(Environment.GetEnvironmentVariable("NO_COLOR")),

@@ -19,17 +19,4 @@ public sealed class PreviewsTests
         Assert.Equal(goesOn, Xunit.Record.Exception(() => Previews.Confirm("leave b", found, terminal)) is null);
         Assert.StartsWith("warning: leave b: the cluster will lose its quorum", error.ToString());
     }
-
-    [Fact, Slow]
-    public void A_script_on_a_terminal_goes_on_without_an_answer()
-    {
-        using var error = new StringWriter();
-        using var silent = new StreamReader(new System.IO.Pipelines.Pipe().Reader.AsStream());
-        var terminal = new Terminal(TextWriter.Null, error)
-        {
-            MayAsk = true, MayBeUnattended = () => true, Input = silent,
-        };
-        Previews.Confirm("leave b", [new("quorum", "lose its quorum", true)], terminal);
-        Assert.EndsWith("Continue? [y/N] no answer, going on\n", error.ToString());
-    }
 }
