@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Text.Unicode;
 using Ocf.Client;
 using Ocf.Kernel;
 using Ocf.Real;
@@ -146,8 +147,9 @@ internal sealed class Keeper : IDisposable
         if (local.Server != ServerState.Primary || details.Stall < Pause)
             _upkeep.RunIfDue(local, _goal.Context, _login);
         local = _reachability.AddTo(local, _goal.Context);
-        var fault = PlainText.Line(local.Fault != "" ? local.Fault : _upkeep.Fault);
-        return (local with { Fault = string.Concat(fault.EnumerateRunes().Take(LocalCopy.MaxFault / 4)) }, details);
+        var fault = PlainText.Line(ServerWarnings.Join(local.Fault, _upkeep.Fault));
+        Utf8.FromUtf16(fault, stackalloc byte[LocalCopy.MaxFault], out var fitting, out _);
+        return (local with { Fault = fault[..fitting] }, details);
     }
 
     /// <returns>Whether the cluster knows all that matters of this copy.</returns>

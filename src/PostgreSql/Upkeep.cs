@@ -32,7 +32,7 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
             server.KeepRules();
             Fault = local.Server == ServerState.Starting ? "" : RunInSession(local, context, login);
         });
-        Try(() => Fault = Disks.FindNearlyFull(paths) ?? Fault);
+        Try(() => Fault = ServerWarnings.Join(Disks.FindNearlyFull(paths), Fault));
         _sinceRun.Restart();
     }
 
@@ -78,6 +78,6 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
 
         ServerLimits.NoteForBackups(paths, query);
         server.OwnSettings.Refresh(query);
-        return _archive.Fault ?? new ServerWarnings(query, context, isPrimary).Find();
+        return ServerWarnings.Join(_archive.Fault, new ServerWarnings(query, context, isPrimary).Find());
     }
 }

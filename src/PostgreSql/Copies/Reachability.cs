@@ -38,7 +38,7 @@ internal sealed class Reachability(NodeId self)
         var fault = $"{(node.Id == self ? "it" : $"its standby on {node.Name}")} cannot be reached at "
             + $"{string.Join(" or ", node.Addresses)}, port {context.Options.Port}: correct listen_addresses there "
             + "and restart that copy, or open the firewall";
-        return copy with { IsUnreachable = node.Id == self, Fault = copy.Fault == "" ? fault : copy.Fault };
+        return copy with { IsUnreachable = node.Id == self, Fault = ServerWarnings.Join(copy.Fault, fault) };
     }
 
     private static async Task<CopyNode[]> FindUnreachedAsync(CopyNode[] nodes, int port)

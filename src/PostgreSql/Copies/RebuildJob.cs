@@ -96,8 +96,9 @@ internal sealed partial class RebuildJob(
         server.Stop(ManagedServer.Timeout);
         if (!isResumed)
         {
-            _unarchived.TakeReady();
+            // An unused database has another system identifier, so its WAL would spoil the archive.
             if (_data.IsPristine) Former.SetConfigurationAside();
+            else _unarchived.TakeReady();
             Former.Clear(isOnlyBehind);
         }
 

@@ -15,6 +15,9 @@ internal sealed record ArchivePass(
 
     private readonly ArchiveQueue _queue = new(Paths);
 
+    /// <summary>The system identifier of the database.</summary>
+    public ulong System { get; init; }
+
     /// <returns>The files that this node has to archive, and could not.</returns>
     public List<string> Run(CancellationToken cancellation)
     {
@@ -32,6 +35,12 @@ internal sealed record ArchivePass(
     private bool IsDealtWith(string file)
     {
         var name = Path.GetFileName(file);
+        if (ArchiveQueue.IsForeign(file, System))
+        {
+            _queue.SetAside(file, "it has WAL of another database");
+            return true;
+        }
+
         if (!ArchivedRange.IsOf(History, SegmentSize, name))
         {
             // A restore that found such a segment before that of the next timeline would replay past the fork.

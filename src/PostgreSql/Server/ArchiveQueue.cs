@@ -39,11 +39,15 @@ internal sealed class ArchiveQueue(ServerPaths paths)
     public static bool IsIntact(string file)
     {
         const int addressAt = 8;
-        if (Path.GetFileName(file) is not { Length: 24 } name) return true;
-        using var segment = File.OpenHandle(file, share: FileShare.ReadWrite);
-        Span<byte> address = stackalloc byte[sizeof(ulong)];
-        return RandomAccess.Read(segment, address, addressAt) == address.Length && name[8..]
-            == WalFolder.SegmentOf(MemoryMarshal.Read<ulong>(address), (ulong)RandomAccess.GetLength(segment));
+        return Path.GetFileName(file) is not { Length: 24 } name || (FieldOf(file, addressAt) is { } address
+            && name[8..] == WalFolder.SegmentOf(address, (ulong)new FileInfo(file).Length));
+    }
+
+    /// <summary>Whether a segment is of another database, such as one that an operator has moved away.</summary>
+    public static bool IsForeign(string file, ulong system)
+    {
+        const int systemAt = 24;
+        return WalFolder.IsSegment(Path.GetFileName(file)) && FieldOf(file, systemAt) is { } own && own != system;
     }
 
     /// <summary>Takes over what waits for the archiver of a server that is stopped.</summary>
@@ -115,6 +119,13 @@ internal sealed class ArchiveQueue(ServerPaths paths)
             if (Directory.Exists(folder) && !FilesIn(folder).Any())
                 ServerFiles.Remove(folder);
         Disks.RemoveIfEmpty(Path.Combine(paths.Wal, Disks.KeptName));
+    }
+
+    private static ulong? FieldOf(string file, int at)
+    {
+        using var segment = File.OpenHandle(file, share: FileShare.ReadWrite);
+        Span<byte> field = stackalloc byte[sizeof(ulong)];
+        return RandomAccess.Read(segment, field, at) == field.Length ? MemoryMarshal.Read<ulong>(field) : null;
     }
 
     private static IEnumerable<string> FilesIn(string folder) => ServerFiles.EntriesOf(folder)

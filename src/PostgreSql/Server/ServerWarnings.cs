@@ -7,8 +7,11 @@ internal sealed class ServerWarnings(Func<string, List<string[]>> query, CopyCon
 {
     private const string Safe = "('on', 'true', 'yes', '1', 'remote_apply')";
 
-    /// <summary>The first one; empty if there is none.</summary>
-    public string Find() => WeakCommits() ?? WrongRule() ?? UnfitSetting() ?? FullConnections() ?? "";
+    /// <summary>One that an operator lives with must not hide the next, so they are all shown.</summary>
+    public static string Join(params string?[] faults) =>
+        string.Join("; ", faults.Where(each => !string.IsNullOrEmpty(each)));
+
+    public string Find() => Join(WrongRule(), FullConnections(), IdleSlot(), UnfitSetting(), WeakCommits());
 
     /// <summary>The settings of databases and roles are the same on all copies, so one reports them.</summary>
     private string? WeakCommits()
@@ -40,6 +43,14 @@ internal sealed class ServerWarnings(Func<string, List<string[]>> query, CopyCon
             is [[var line, var error]]
             ? $"pg_hba.conf does not load, so the next start would fail: fix line {line}, {error}"
             : null;
+
+    /// <summary>A former primary keeps the slots of consumers, which have gone on to the new one.</summary>
+    private string? IdleSlot() => !isPrimary && query("""
+        select slot_name from pg_get_replication_slots()
+        where not active and slot_name !~ '^ocf_[0-9]+$' and wal_status = 'extended' order by 1 limit 1
+        """) is [[var slot]]
+        ? $"the idle slot {slot} keeps WAL here: call pg_drop_replication_slot on this copy if nothing needs it"
+        : null;
 
     /// <summary>A new copy takes two WAL senders.</summary>
     private string? UnfitSetting()

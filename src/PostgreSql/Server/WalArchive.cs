@@ -60,7 +60,10 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
             && _doubts.Values.Any(each => each.Union([archiver.Successes]).Count() < Refusals))
             query("begin; select pg_current_xact_id(); commit; select pg_switch_wal()");
         var pass = new ArchivePass(
-            paths, history, archiver.SegmentSize, Range, archiver.Command, isPrimary && archiver.Mode != "off");
+            paths, history, archiver.SegmentSize, Range, archiver.Command, isPrimary && archiver.Mode != "off")
+        {
+            System = local.System,
+        };
         var cancellation = (_cancellation ??= new()).Token;
         (_pass, _atPass) = (Background.Run(() => pass.Run(cancellation)), archiver);
     }

@@ -70,6 +70,14 @@ public sealed class ArchivePassTests : IDisposable
     }
 
     [Fact]
+    public void The_wal_of_another_database_is_set_aside()
+    {
+        new ArchivePass(_paths, History, Size, null, "cp %p ../archive/%f", true) { System = 7 }.Run(default);
+        Assert.Empty(Archived);
+        Assert.Equal(4, Directory.GetFiles(_paths.InHome("set-aside/wal-unarchived")).Length);
+    }
+
+    [Fact]
     public void Without_a_command_only_a_primary_hands_the_files_to_its_server()
     {
         Assert.Equal(3, Run(command: "").Count);

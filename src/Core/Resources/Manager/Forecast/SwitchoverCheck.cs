@@ -51,9 +51,10 @@ internal sealed class SwitchoverCheck(Situation now, OperatorState decisions, Op
     public DryRun Foresee(NodeId node) =>
         DryRun.OfCommand(Forced is null ? now : Forcing(node), decisions, action, node, [id]);
 
-    public IEnumerable<Consequence> LossOf(NodeId node) => Forced is { } forced && forced.WhyRefused(node) is null
-        ? [new Consequence("data", forced.LossOf(node), IsHarmful: true)]
-        : [];
+    public IEnumerable<Consequence> LossOf(NodeId node) =>
+        Primary.IsEmpty && Forced is { } forced && forced.WhyRefused(node) is null
+            ? [new Consequence("data", forced.LossOf(node), IsHarmful: true)]
+            : [];
 
     private string? WhyNotForced(NodeId node) =>
         Forced is not { } forced ? $"only a database with the agent {DatabaseSettings.Agent} can be forced"

@@ -77,6 +77,8 @@ internal sealed class DatabaseCopies(
 
     private CopyPhase PhaseOf(NodeId node) => !members.Contains(node) ? CopyPhase.Offline : stateOn(node) switch
     {
+        // Under maintenance no monitor notices that the server has ended.
+        ResourceState.Promoted when state.ReportOf(node) is { Copy.Server: ServerState.Down } => CopyPhase.Stopped,
         ResourceState.Promoted => CopyPhase.Running,
         ResourceState.Starting => CopyPhase.Starting,
         ResourceState.Unknown when state.Serving?.Node == node => CopyPhase.Running,
