@@ -21,6 +21,15 @@ internal sealed class HeldEffects(int most)
         return true;
     }
 
+    /// <summary>The write for which a component's last answer to that client waits; null if none waits.</summary>
+    public long? LastAnswerTo(ulong session, int component)
+    {
+        for (var i = _held.Count - 1; i >= 0; i--)
+            if (_held[i].Component == component && (_held[i].Effect.Event as Answered)?.Call.Session == session)
+                return _held[i].After;
+        return null;
+    }
+
     /// <summary>Null if that call is not held.</summary>
     public AgentCall? TakeCall(int component, long id)
     {

@@ -305,6 +305,11 @@ public sealed class NodeHost
             case EffectKind.Ask when effect.Event is ExpediteCall expedite:
                 Expedite(component, expedite.Id);
                 break;
+            case EffectKind.Answer when effect.Event is Answered { Answer.Overtakes: true, Call.Session: var session }
+                && _held.LastAnswerTo(session, component) is { } earlier:
+                // A client that saw its change, and then the answer to an earlier read, would take that for newer.
+                Hold(component, Math.Max(earlier, _firmlyDependsOn[component]), effect);
+                break;
             case EffectKind.Send when effect.Event is Message { Overtakes: true }:
             case EffectKind.Answer when effect.Event is Answered { Answer.Overtakes: true }:
                 if (_firmlyDependsOn[component] > _durable) Hold(component, _firmlyDependsOn[component], effect);
