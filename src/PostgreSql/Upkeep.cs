@@ -18,14 +18,22 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
 
     public string Fault { get; private set; } = "";
 
-    /// <summary>It is due at once when the server opens, because the other copies need their slots.</summary>
+    /// <summary>
+    /// It is due at once when the server starts, which a full disk may end within seconds, and when it opens, because
+    /// the other copies need their slots.
+    /// </summary>
     public void RunIfDue(LocalCopy local, CopyContext context, ReplicationLogin? login)
     {
-        var hasOpened = _last < ServerState.Standby && local.Server >= ServerState.Standby;
+        var isNew = _last < ServerState.Standby && local.Server > _last;
         _last = local.Server;
-        if (local.Server == ServerState.Down) Fault = "";
-        if (local.Server == ServerState.Down) Dispose();
-        if (local.Server == ServerState.Down || (!hasOpened && _sinceRun.Elapsed < Pause)) return;
+        if (local.Server == ServerState.Down)
+        {
+            Fault = "";
+            Dispose();
+            return;
+        }
+
+        if (!isNew && _sinceRun.Elapsed < Pause) return;
         Try(() =>
         {
             new Postmaster(paths).RotateLog();

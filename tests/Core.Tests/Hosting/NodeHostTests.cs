@@ -62,6 +62,25 @@ public sealed class NodeHostTests
     }
 
     [Fact]
+    public void The_answer_to_a_change_passes_only_the_answers_to_other_clients()
+    {
+        var command = StateCommand.Nothing with { Session = new SessionSequence(1, 1, 1) };
+        var (read, own, other) = (new ClientCall(1, 1), new ClientCall(1, 2), new ClientCall(2, 1));
+        var world = new RecordingPorts();
+        var host = world.Start((_, effects) =>
+        {
+            effects.Write(new LogRecord(new LogEntry(new(1, 1), null, command)));
+            effects.Answer(read, new Reply(IsOfChange: false));
+            effects.Answer(own, new Reply(IsOfChange: true));
+            effects.Answer(other, new Reply(IsOfChange: true));
+        });
+        host.OnDurable(world.LastWrite);
+        host.OnCommand(new Poke());
+        host.OnDurable(world.LastWrite);
+        Assert.Equal([other, read, own], world.Answers.Select(each => each.Answered.Call));
+    }
+
+    [Fact]
     public void A_send_before_the_write_does_not_wait()
     {
         var world = new RecordingPorts();
@@ -168,6 +187,11 @@ public sealed class NodeHostTests
         Assert.Equal(1UL, seen);
         world.Start(note, [new BootRecord(41, default, [])]);
         Assert.Equal(42UL, seen);
+    }
+
+    private sealed record Reply(bool IsOfChange) : ClientAnswer
+    {
+        internal override bool Overtakes => IsOfChange;
     }
 
     private sealed record Overtaking : Message
