@@ -4,7 +4,7 @@ using System.IO.Compression;
 namespace Ocf.Tests;
 
 /// <summary>A developer begins with a template, in an empty folder, with the packages as they come.</summary>
-[Slow]
+[Slow, ReleaseOnly]
 public sealed class TemplateTests : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ocf-sample-");
@@ -15,7 +15,6 @@ public sealed class TemplateTests : IDisposable
     public async Task A_service_passes_its_tests_and_loads_as_a_plug_in()
     {
         var project = Create("ocf-service", "Acme.order-service");
-        if (!Sweep.IsRelease) TakeFewerSeeds(Path.Combine(project, "CounterTests.cs"));
         Assert.Contains("succeeded: 2", Dotnet(project, "test", "-c", "Release"));
 
         var plugins = _folder.CreateSubdirectory("plugins").FullName;
@@ -37,7 +36,7 @@ public sealed class TemplateTests : IDisposable
         Run(project, Path.Combine(AppContext.BaseDirectory, "ocf"), "sim", "run", "loaded.yaml");
     }
 
-    [Fact, ReleaseOnly]
+    [Fact]
     public void A_client_passes_its_tests_and_the_one_of_the_manual()
     {
         var project = Create("ocf-client", "Reports");
@@ -68,10 +67,6 @@ public sealed class TemplateTests : IDisposable
         Assert.Contains("<readme>README.md</readme>", manifest);
         Assert.DoesNotContain("Package Description", manifest); // The default of the SDK.
     }
-
-    /// <summary>The sample expects its planted bug within so many.</summary>
-    private static void TakeFewerSeeds(string file) =>
-        File.WriteAllText(file, File.ReadAllText(file).Replace("seeds: 1..1000", "seeds: 1..200"));
 
     private string Dotnet(string folder, params string[] arguments) => Run(folder, "dotnet", arguments);
 

@@ -6,7 +6,7 @@ namespace Ocf.Tests;
 /// Coyote finds each of these reverted fixes without a hint. The bound is many times the mean in SearchReport,
 /// so the tests survive a change of a protocol.
 /// </summary>
-[Slow]
+[Slow, ReleaseOnly]
 public sealed class ExploredFixTests
 {
     private const int MostRuns = 3000;

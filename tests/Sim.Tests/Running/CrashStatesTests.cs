@@ -53,7 +53,23 @@ public sealed class CrashStatesTests
           invariants: [no-split-brain, fence-before-takeover, single-dc, view-agreement]
         """;
 
-    [Theory]
+    [Fact]
+    public void A_node_that_dies_in_every_fifth_of_its_first_steps_breaks_nothing()
+    {
+        var scenario = ScenarioTexts.Read(TakingOver);
+        CrashRun[] runs =
+        [
+            .. from place in Enumerable.Range(0, 60)
+               let crash = Crash(0, powerToo: true) with { Step = 1 + 5 * place }
+               from run in CrashStates.Of(scenario, 1, RunOptions.Default, crash)
+               select run,
+        ];
+        Assert.Contains(runs, run => run.Result.CrashStates >= 3);
+        Assert.All(runs, run => Assert.Equal("", run.Result.Bug));
+        Assert.All(runs, run => Assert.Empty(Broken(run.Result)));
+    }
+
+    [Theory, ReleaseOnly]
     [InlineData(0)]
     [InlineData(1)]
     public void A_node_that_dies_in_any_step_of_a_takeover_breaks_nothing_in_any_state_of_its_disk(byte node)
