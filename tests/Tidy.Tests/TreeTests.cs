@@ -8,6 +8,7 @@ public sealed partial class TreeTests
     /// <summary>Folders of tests that are about no one folder of the source, each with its reason.</summary>
     private static readonly Dictionary<string, string> Apart = new()
     {
+        ["tests/Compatibility.Tests"] = "the programs and tests of earlier releases, against today's product",
         ["tests/Core.Tests/Harness"] = "the smallest world in which whole nodes run",
         ["tests/Core.Tests/Paper"] = "one class for each section of the paper",
         ["tests/Fixtures"] = "plug-ins and an agent that tests load",

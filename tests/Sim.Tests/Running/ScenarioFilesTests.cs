@@ -44,31 +44,13 @@ public sealed class ScenarioFilesTests
             if (isCut) result = Run(scenario, Seeds);
         }
 
-        Assert.True(result.Verdict == Verdict.Held, string.Join('\n', Reasons(result)));
+        Assert.True(result.Verdict == Verdict.Held, string.Join('\n', SweepReasons.Of(result)));
     }
 
     private static SweepResult Run(Scenario scenario, ulong most)
     {
         var sample = scenario.Seeds.Ranges.Select(range => range with { Count = Math.Min(range.Count, most) });
         return SeedSweep.Run(scenario, new SeedSet([.. sample]).All(), workers: 2);
-    }
-
-    private static IEnumerable<string> Reasons(SweepResult result)
-    {
-        foreach (var claim in result.NeverSeen) yield return $"never seen: {claim.Id}";
-        foreach (var limit in result.Limits)
-            if (limit.Verdict == Verdict.Failed)
-                yield return limit.Explanation;
-        foreach (var run in result.Failures.Take(5))
-        {
-            if (run.Bug != "") yield return $"seed {run.Seed}: {run.Bug}";
-            foreach (var (id, why) in run.Undecided) yield return $"seed {run.Seed}: {id} is open: {why}";
-            foreach (var broken in run.Promises)
-                if (broken.Violation is { } violation)
-                    yield return $"seed {run.Seed}: {broken.Promise.Id} at {violation.At}: {violation.Explanation}";
-            foreach (var claim in run.Claims.Where(claim => claim.Verdict == Verdict.Failed))
-                yield return $"seed {run.Seed}: {claim.Claim.Id} at {claim.At}: {claim.Explanation}";
-        }
     }
 
     internal static string RootOf(string folder)
