@@ -63,7 +63,7 @@ internal sealed class GuardedCommand : IDisposable
             return command[0];
         }
         catch (IOException) when (!command[0].Contains('/') && File.Exists(command[0])
-            && !File.GetUnixFileMode(".").HasFlag(UnixFileMode.OtherWrite))
+            && !OperatingSystem.IsWindows() && !File.GetUnixFileMode(".").HasFlag(UnixFileMode.OtherWrite))
         {
             return Find([$"./{command[0]}"]);
         }

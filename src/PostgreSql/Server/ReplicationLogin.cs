@@ -51,14 +51,15 @@ internal sealed class ReplicationLogin(string password)
     public void KeepRole(Func<string, List<string[]>> query, bool isSuperuser = false)
     {
         var found = query($"""
-            select rolpassword, rolcanlogin and rolreplication and rolsuper = {isSuperuser}
+            select rolpassword, rolcanlogin and rolreplication and rolsuper = {isSuperuser} and rolconnlimit < 0
+                and coalesce(rolvaliduntil = 'infinity', true) and has_database_privilege(oid, 'postgres', 'connect')
             from pg_authid where rolname = '{Role}'
             """);
         if (found is [[var verifier, "t"]] && verifier == _verifier) return;
         if (isSuperuser) ServerLog.Write($"{Role} is a superuser during a rewind, as clients use all connections");
         query($"""
             {(found is [] ? "create" : "alter")} role {Role} login replication password '{_verifier}'
-                {(isSuperuser ? "superuser" : "nosuperuser")};
+                {(isSuperuser ? "superuser" : "nosuperuser")} connection limit -1 valid until 'infinity';
             alter role {Role} set synchronous_commit = local;
             alter role {Role} set statement_timeout = 0;
             grant connect on database postgres to {Role};

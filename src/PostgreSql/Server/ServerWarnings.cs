@@ -5,24 +5,29 @@ namespace Ocf.PostgreSql;
 /// <summary>What harms clients now or at the next failover, although the server runs and replicates.</summary>
 internal sealed class ServerWarnings(Func<string, List<string[]>> query, CopyContext context, bool isPrimary)
 {
-    private const string Safe = "('on', 'true', 'yes', '1', 'remote_apply')";
+    private const string On = "'on', 'true', 'yes', '1'", Safe = $"({On}, 'remote_apply')";
 
     /// <summary>One that an operator lives with must not hide the next, so they are all shown.</summary>
     public static string Join(params string?[] faults) =>
         string.Join("; ", faults.Where(each => !string.IsNullOrEmpty(each)));
 
-    public string Find() => Join(WrongRule(), FullConnections(), IdleSlot(), UnfitSetting(), WeakCommits());
+    public string Find() => Join(WrongRule(), ReadOnly(), FullConnections(), IdleSlot(), UnfitSetting(), WeakCommits());
+
+    /// <summary>A subquery for the value in the configuration files, which the agent's own session overrides.</summary>
+    private static string InFiles(string name) =>
+        $"(select lower(setting) as value from pg_file_settings where lower(name) = '{name}' order by seqno desc "
+        + "limit 1) last";
+
+    private string? ReadOnly() =>
+        query($"select from {InFiles("default_transaction_read_only")} where value in ({On})") is [_]
+            ? "default_transaction_read_only is on, so as the primary it refuses writes: turn that off"
+            : null;
 
     /// <summary>The settings of databases and roles are the same on all copies, so one reports them.</summary>
     private string? WeakCommits()
     {
         if (context.Settings.Mode == ReplicationMode.Async) return null;
-        var found = query($"""
-            select lower(setting), '' from (
-                select setting from pg_file_settings where lower(name) = 'synchronous_commit'
-                order by seqno desc limit 1) last
-            where lower(setting) not in {Safe}
-            """);
+        var found = query($"select value, '' from {InFiles("synchronous_commit")} where value not in {Safe}");
         if (found is [] && isPrimary)
             found = query($"""
                 select lower(option_value), concat(' for the role ' || rolname, ' in the database ' || datname)

@@ -191,7 +191,11 @@ public sealed class NodeHostTests
 
     private sealed record Reply(bool IsOfChange) : ClientAnswer
     {
+        public override int Tag => StateChanged.Wire.Tag;
+
         internal override bool Overtakes => IsOfChange;
+
+        public override void Encode(WireWriter writer) => writer.UInt(1);
     }
 
     private sealed record Overtaking : Message
