@@ -192,7 +192,7 @@ internal sealed class Keeper : IDisposable
                 case CopyStep.Create: _copy.Create(); break;
                 case CopyStep.Start: _copy.Start(); break;
                 case CopyStep.Stop: _copy.Stop(_goal.Context.CleanStop); break;
-                case CopyStep.Kill: _copy.Stop(TimeSpan.Zero); break;
+                case CopyStep.Kill: _copy.Kill(); break;
                 case CopyStep.Renew: _copy.Renew(); break;
                 case CopyStep.Follow(var node): _copy.Follow(node); break;
                 case CopyStep.Attach when input.Local.Upstream is { } node: _copy.Attach(Source(node)); break;
@@ -208,7 +208,7 @@ internal sealed class Keeper : IDisposable
                     _goal.OnPromoted();
                     break;
                 case CopyStep.Resign(var reason):
-                    _copy.Stop(TimeSpan.Zero);
+                    _copy.Kill();
                     throw new ServerEnded(reason == Resignation.Replaced
                         ? "the cluster's record no longer names this primary"
                         : input.Local.Fault);

@@ -65,6 +65,7 @@ public sealed partial class TreeTests
     public void The_solution_knows_every_project() => SourceTree.AssertNone(
         from path in SourceTree.Files()
         where path.EndsWith(".csproj") && !path.StartsWith("samples/") // Samples are built from packages.
+        where path.Split('/') is not ["tests", "Compatibility.Tests", _, _] // These are built in a release's tree.
         where !SourceTree.Read("Ocf.sln").Contains(path.Replace('/', '\\'))
         select path,
         "Add it with `dotnet sln add`:");

@@ -24,6 +24,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     private FollowObstacle _obstacle;
     private (WalPosition End, ulong Fork)? _divergence;
     private TimeSpan _pause;
+    private int _kills;
     private string _jobFault = "", _checkFault = "";
     private bool _hasStreamed, _hasFailedToStream;
 
@@ -38,6 +39,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
             : server.IsStarted ? ObserveServer()
             : (_stored = _data.Observe(), new CopyDetails { TornBytes = _data.End?.TornBytes ?? 0 });
         if (copy.IsStreaming) (_jobFault, _hasStreamed, _hasFailedToStream) = ("", true, false);
+        if (copy.IsStreaming || _primary is not null) _kills = 0;
         _checkFault = _check?.Fault ?? _checkFault;
         string[] faults =
         [
@@ -50,7 +52,8 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
             Fault = faults.FirstOrDefault(each => each != "", ""),
             IgnoresReload = server.IsStarted && server.IgnoresReloads,
         };
-        return (copy, (_check?.AddTo(details) ?? details) with { HasFailedToStream = _hasFailedToStream });
+        details = details with { HasFailedToStream = _hasFailedToStream, Kills = _kills };
+        return (copy, _check?.AddTo(details) ?? details);
     }
 
     public void Create() => new RebuildJob(paths, server, self, CancellationToken.None).Create();
@@ -65,13 +68,18 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         server.Start();
     }
 
-    /// <param name="cleanly">Zero kills it.</param>
     public void Stop(TimeSpan cleanly)
     {
         Detach();
-        if (cleanly > TimeSpan.Zero) server.ShutDown(cleanly);
-        else server.Stop(cleanly);
+        server.ShutDown(cleanly);
         (_primary, _data) = (null, new DataFolder(paths));
+    }
+
+    public void Kill()
+    {
+        Detach();
+        server.Stop(TimeSpan.Zero);
+        (_primary, _data, _kills) = (null, new DataFolder(paths), _kills + 1);
     }
 
     public void Follow(NodeId node)

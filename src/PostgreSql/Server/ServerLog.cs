@@ -24,6 +24,7 @@ internal static class ServerLog
             CopyStep.Copy(var node) => $"copy from {NameOf(node)}",
             CopyStep.Reject({ } fork) => $"its WAL has diverged at {CopyWords.Lsn(fork)}",
             CopyStep.Reject => "the upstream has removed WAL that it needs",
+            CopyStep.Kill => "kill the standby, which stands still, lacks a disk or heads for an unused timeline",
             CopyStep.Renew => "it has less WAL than it has reported, and counts as another copy",
             CopyStep.Apply(var rule) => Describe(rule),
             CopyStep.Promote(var timeline, var rule) => $"promote to timeline {timeline}, and {Describe(rule)}",

@@ -1,6 +1,7 @@
 using System.Numerics;
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
+using Ocf.Real;
 using Ocf.Resources;
 
 namespace Ocf.PostgreSql;
@@ -42,7 +43,7 @@ internal sealed class WalReader(string folder, ControlFile control, TimelineHist
     {
         using var handle = _file?.Handle;
         _file = null;
-        if (handle is not null) RandomAccess.FlushToDisk(handle);
+        if (handle is not null) DurableFile.Sync(ChildProcess.NumberOf(handle), folder);
     }
 
     /// <summary>

@@ -144,7 +144,7 @@ internal static class DurableFile
             _ = Libc.SetOwner(descriptor, unchanged, group);
     }
 
-    private static void Sync(int descriptor, string path)
+    public static void Sync(int descriptor, string path)
     {
         int result;
         do result = Libc.Sync(descriptor);

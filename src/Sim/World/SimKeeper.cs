@@ -20,6 +20,7 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
     private Instant _publishedAt;
     private ulong _attempt;
     private ulong _revision;
+    private int _kills;
     private long _turn;
     private long _startEndsAtMs;
     private bool _isCommitting;
@@ -45,7 +46,7 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
     public void Begin()
     {
         all.Refresh();
-        (Settings, _startEndsAtMs) = (DatabaseSettings.Of(Definition), all.NowMs + StartMs);
+        (Settings, _startEndsAtMs, _kills) = (DatabaseSettings.Of(Definition), all.NowMs + StartMs, 0);
         Sleep(1);
     }
 
@@ -112,6 +113,7 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
     {
         if (_link is not { HasEnded: false } && Node.IsRunning) (_link = new(Node, Definition.Id, Wake)).Open();
         var input = Observe(settings);
+        if (input.Local.IsStreaming || Server.IsPrimary) _kills = 0;
         _isCommitting &= input.State is null || input.State.Revision == _revision;
         Publish(input);
         var step = world.Options.CopyRules(input);
@@ -130,8 +132,8 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
     }
 
     private CopyInput Observe(DatabaseSettings settings) => new(
-        settings, id, settings.NodesIn(Node.Program.File), Members, _link?.State, Server.Observe(), Server.Details,
-        _attempt, Node.Now - _since);
+        settings, id, settings.NodesIn(Node.Program.File), Members, _link?.State, Server.Observe(),
+        Server.Details with { Kills = _kills }, _attempt, Node.Now - _since);
 
     /// <summary>MODEL: mere progress is published only around faults, or no run would ever come to rest.</summary>
     private void Publish(CopyInput input)
@@ -177,6 +179,7 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
                 break;
             case CopyStep.Kill:
                 StopServer(isClean: false);
+                _kills++;
                 Report("is killed");
                 break;
             case CopyStep.Renew:

@@ -37,9 +37,6 @@ public readonly partial record struct AttributeName(
     /// <summary>The scope in which the agent of a database keeps its state, by compare-and-set.</summary>
     internal const string Database = "database";
 
-    /// <summary>The entry in that scope which names the copies with all acknowledged writes.</summary>
-    internal const string DatabaseRecord = "record";
-
     internal const int Longest = 128;
     private const string Promotion = "master-";
 

@@ -17,6 +17,9 @@ internal sealed record CopyDetails
     /// </summary>
     public TimeSpan Stall { get; init; }
 
+    /// <summary>How often the server was killed since it last streamed, or was promoted.</summary>
+    public int Kills { get; init; }
+
     /// <summary>
     /// The standby has fetched the history of a timeline, and none of its WAL. If that timeline is abandoned, the
     /// server follows no other until it restarts.

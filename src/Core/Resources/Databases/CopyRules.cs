@@ -6,9 +6,6 @@ namespace Ocf.Resources;
 /// </summary>
 internal static class CopyRules
 {
-    /// <summary>An election may wait for a detached standby, so one that stands still is restarted soon.</summary>
-    private static readonly TimeSpan StallTimeout = TimeSpan.FromSeconds(3);
-
     /// <summary>
     /// What the keeper publishes before it takes the step; null if nothing may be published. A server that is about to
     /// start does not show as down, or an election would not wait for it.
@@ -44,7 +41,14 @@ internal static class CopyRules
     private static bool MustBeKilled(CopyInput input) => input.Local is { Server: not ServerState.Down } local
         && local.Job == CopyJob.None
         && (local.IsIncomplete
-            || (input.Details is { IsAttached: false } details && (details.IsMisled || details.Stall > StallTimeout)));
+            || (input.Details is { IsAttached: false } details && (details.IsMisled || IsStalled(details))));
+
+    /// <summary>
+    /// An election may wait for a detached standby, so one that stands still is restarted after 3 s. That doubles each
+    /// time, or a long replay that pauses now and then would begin again for ever.
+    /// </summary>
+    private static bool IsStalled(CopyDetails details) =>
+        details.Stall > TimeSpan.FromSeconds(3L << Math.Min(details.Kills, 6));
 
     /// <summary>
     /// A snapshot, or a backup that is restored in place, keeps the id. It shows by having less WAL than that id has

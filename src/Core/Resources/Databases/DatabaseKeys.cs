@@ -11,7 +11,7 @@ namespace Ocf.Resources;
 /// </summary>
 internal static class DatabaseKeys
 {
-    public const string RecordName = AttributeName.DatabaseRecord;
+    public const string RecordName = ClusterEntry.DatabaseRecord;
 
     public static string PrefixOf(string resource) => new AttributeName(AttributeName.Database, resource, "").Key;
 

@@ -318,8 +318,8 @@ internal sealed class LogMember(
     /// </summary>
     private void DropDatabaseRecords()
     {
-        foreach (var entry in machine.Select(AttributeName.Prefix, isPrefix: true).ToArray())
-            if (AttributeName.Of(entry.Key) is { Scope: AttributeName.Database, Name: AttributeName.DatabaseRecord })
+        foreach (var entry in machine.Select(ClusterEntry.Databases, isPrefix: true).ToArray())
+            if (entry.Key.Split(StateLimits.Below)[^1] == ClusterEntry.DatabaseRecord)
                 machine.PassOn(entry, StateChangeReason.Removed);
     }
 

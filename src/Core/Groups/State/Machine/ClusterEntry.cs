@@ -16,6 +16,9 @@ public readonly record struct ClusterEntry(string Key, string? Value, ulong Revi
     /// <summary>What the keys begin with under which the coordinator keeps the decisions of operators.</summary>
     public const string Decisions = Prefix + "decisions/";
 
+    /// <summary>What the keys of databases begin with, and the name of the entry that proves their copies.</summary>
+    internal const string Databases = Prefix + "attributes/database/", DatabaseRecord = "record";
+
     public static bool IsMeant(string key) => key.StartsWith(Prefix, StringComparison.Ordinal);
 
     internal static bool IsDecision(string key) => key.StartsWith(Decisions, StringComparison.Ordinal);

@@ -103,6 +103,8 @@ internal sealed class HealthVerdict
     {
         foreach (var database in _facts.Databases)
         {
+            if (database.Copies.Any(copy => copy.Phase == CopyPhase.Stopped && HasRole(database, copy)))
+                yield return new(HealthLevel.Critical, "no primary", database.Id, "its server or its agent has ended");
             if (database.IsUnreachable)
                 yield return new(
                     HealthLevel.Critical, "primary unreachable", database.Id, "it listens on no address of its node");
@@ -117,6 +119,10 @@ internal sealed class HealthVerdict
                     $"{database.Id} on {copy.Node}", copy.Fault == "" ? copy.Activity : copy.Fault);
         }
     }
+
+    private bool HasRole(DatabaseSummary database, CopySummary copy) => _status.Resources
+        .Where(each => each.Id == database.Id).SelectMany(each => each.Instances)
+        .Any(each => each.Node == copy.Node && each.State == ResourceState.Promoted);
 
     private IEnumerable<HealthFinding> OfFencing()
     {
