@@ -23,6 +23,7 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     private WalEnd? _end = stored;
     private WalPosition _position = stored?.Position ?? default;
     private ServerProcess? _receiver;
+    private string? _traffic;
     private ulong _replayed;
     private bool _wasPaused, _wasAttached, _isReceiving;
 
@@ -42,7 +43,8 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
 
         var hasWork = replay is null || replay.Lsn < (_end?.Position.Lsn ?? Math.Max(replay.Received, _position.Lsn));
         var startup = hasMoved || (!hasWork && isStreaming) ? null : StartupOf(replay);
-        var (isBusy, isOutOfWal) = (hasMoved || startup is { IsBusy: true }, startup is { IsOutOfWal: true });
+        var isOutOfWal = startup is { IsOutOfWal: true };
+        var isBusy = hasMoved || startup is { IsBusy: true } || (replay is null && !isOutOfWal && HasWorked(startup));
         if (replay is null) hasWork = !isAttached && !isOutOfWal;
         // The startup process may have gone to sleep without the last WAL of its receiver.
         else if (hasWork && isOutOfWal && _end is not null) startup?.Signal(Postmaster.Reload);
@@ -83,6 +85,13 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
         else if (replayed > _position.Lsn) ReadWal();
         (var before, _replayed) = (_replayed, replayed);
         return replayed != before;
+    }
+
+    /// <summary>Without a session. A replay that is throttled may be asleep at each check.</summary>
+    private bool HasWorked(ServerProcess? startup)
+    {
+        (var before, _traffic) = (_traffic, startup?.Traffic);
+        return before is not null && _traffic != before;
     }
 
     private void ReadWal() => _position = WalEnd.Find(paths, _position)?.Position ?? _position;

@@ -21,6 +21,9 @@ internal sealed partial record ServerProcess(int Id)
     /// <summary>It computes, or waits for a disk.</summary>
     public bool IsBusy => Field("State") is ['R' or 'D', ..];
 
+    /// <summary>Changes whenever it reads or writes.</summary>
+    public string Traffic => Read("io");
+
     /// <summary>By a signal or a debugger.</summary>
     public bool IsStopped => Field("State") is ['T' or 't', ..];
 
