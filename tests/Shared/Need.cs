@@ -9,6 +9,7 @@ public enum Need
     Realtime,
     Cgroups,
     Fuse,
+    LoopDevices,
     Ipv6,
     Git,
     History,

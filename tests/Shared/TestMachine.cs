@@ -44,6 +44,7 @@ internal static class TestMachine
                 mkdir "$new" && rmdir "$new"
             """),
         Need.Fuse => ("FUSE", "modprobe fuse, or pass /dev/fuse to the container", "[ -w /dev/fuse ]"),
+        Need.LoopDevices => ("loop devices", Privileged, "device=$(losetup --find) && [ -w $device ]"),
         Need.Ipv6 => ("IPv6", "sysctl net.ipv6.conf.lo.disable_ipv6=0", "grep -w lo /proc/net/if_inet6"),
         _ => DescribePython(need),
     };

@@ -1,4 +1,6 @@
 using System.Globalization;
+using Ocf.Kernel;
+using Ocf.Lab;
 
 namespace Ocf.Tests;
 
@@ -10,6 +12,8 @@ namespace Ocf.Tests;
 [Needs(Need.Namespaces, Need.NetworkTools, Need.ResourceAgents, Need.Databases, Need.Python)]
 public sealed class PostgreSqlAgentTests(ITestOutputHelper output)
 {
+    public static TheoryData<string> Versions => ["debian", "newest"];
+
     private static string Debians => Directory.GetDirectories("/usr/lib/postgresql").Max() + "/bin";
 
     [Fact]
@@ -20,8 +24,44 @@ public sealed class PostgreSqlAgentTests(ITestOutputHelper output)
     public Task The_copies_recover_from_the_mishaps_of_operation() =>
         RunAsync("database-cases.sh", 3, "mishaps", ProgramsOf("newest"));
 
+    [Fact, Needs(Need.Services, Need.LoopDevices)]
+    public Task A_blackout_during_a_batch_job_and_an_unmounted_tablespace_lose_no_row() =>
+        RunIncidentsAsync(3, Debians, "blackout_during_batch", "tablespace_is_not_mounted");
+
+    [Theory, ReleaseOnly, MemberData(nameof(Versions)), Needs(Need.Services, Need.LoopDevices)]
+    public Task Progress_needs_no_session_reload_or_replay(string version) => RunIncidentsAsync(
+        3, ProgramsOf(version), "blackout_during_batch", "restart_during_batch", "catalog_is_locked",
+        "setting_has_typo", "replay_is_stuck");
+
+    [Theory, ReleaseOnly, MemberData(nameof(Versions)), Needs(Need.Services, Need.LoopDevices)]
+    public Task A_copy_counts_only_while_it_is_whole(string version) => RunIncidentsAsync(
+        3, ProgramsOf(version), "tablespace_is_not_mounted", "backup_is_restored_in_place", "recovery_target_is_left");
+
+    [Theory, ReleaseOnly, MemberData(nameof(Versions)), Needs(Need.Services, Need.LoopDevices)]
+    public Task A_repair_succeeds_and_destroys_nothing(string version) => RunIncidentsAsync(
+        2, ProgramsOf(version), "key_is_read_only", "strict_pair_is_crowded", "archiver_fails",
+        "operator_leaves_files", "tablespace_has_lost_and_found", "tablespace_exceeds_data_disk");
+
+    [Theory, ReleaseOnly, MemberData(nameof(Versions)), Needs(Need.Services, Need.LoopDevices)]
+    public Task Health_is_what_a_client_would_see(string version) => RunIncidentsAsync(
+        3, ProgramsOf(version), "commits_are_weak", "listen_address_is_wrong", "archiver_outlasts_demotion",
+        "wal_disk_hangs", "parameters_are_mistyped");
+
+    [Theory, ReleaseOnly, Needs(Need.History)]
+    [InlineData("restarts")]
+    [InlineData("maintenance")]
+    public async Task A_database_of_0_3_0_is_upgraded_without_a_new_copy(string way)
+    {
+        var release = EarlierRelease.Of(level: 4);
+        Assert.Null(await release.BuildAsync());
+        using var folder = new TemporaryFolder();
+        output.WriteLine(await ScriptedLab.RunAsync(
+            Beside.Me("database-upgrade.sh"), release.Program, folder.Path, 3, way, ProgramsOf("debian"),
+            OcfProgram.Tested, $"{ProtocolLevel.Newest}"));
+    }
+
     /// <summary><c>OCF_FAILOVERS</c> sets the number of faults, and <c>OCF_FAULT_SEED</c> their order.</summary>
-    [Theory, ReleaseOnly]
+    [Theory, ReleaseOnly, Needs(Need.Services, Need.LoopDevices)]
     [InlineData(3, "debian")]
     [InlineData(2, "newest")]
     public Task Faults_in_a_row_need_no_operator_and_lose_no_row(int nodes, string version) => RunAsync(
@@ -36,6 +76,9 @@ public sealed class PostgreSqlAgentTests(ITestOutputHelper output)
         TestMachine.Require(Need.NewestPostgreSql);
         return TestMachine.NewestPostgreSql;
     }
+
+    private Task RunIncidentsAsync(int nodes, string programs, params string[] incidents) =>
+        RunAsync("database-incidents.sh", incidents.Length, [$"{nodes}", programs, .. incidents]);
 
     private async Task RunAsync(string script, int count, params string[] more)
     {

@@ -7,18 +7,6 @@ set -eu
 program=$1 folder=$2
 . "${0%/*}/database-machines.sh"
 
-shows() { ocf "$1" status 2>&1 | grep -q "$2"; }
-
-expect() { until_done 300 answers "$@"; }
-
-has_logged() { log_of "$1" | grep -q "$2"; }
-
-choose_standby() {
-    await_health
-    sleep 1
-    standby=$((primary % 2 + 1))
-}
-
 # Needs Debian's layout. Its servers run, and only that of n2 has been used.
 adoption() {
     echo 'max_connections = 120' > "$folder/n2/etc/postgresql/$version/main/conf.d/own.conf"
@@ -144,12 +132,8 @@ mishaps() {
     write_cluster 'slot_size: 48MB, '
     until_done 300 all_stream
     start_clients
-    for mishap in overflow_slot bring_foreign_database override_settings change_password restart_daemons \
-        miss_a_switchover hang_primary promote_by_hand wipe_primary lower_a_limit remove_agents_folder; do
-        choose_standby
-        say "$mishap (primary n$primary, standby n$standby)"
-        $mishap
-    done
+    run_each overflow_slot bring_foreign_database override_settings change_password restart_daemons \
+        miss_a_switchover hang_primary promote_by_hand wipe_primary lower_a_limit remove_agents_folder
     check_rows
 }
 

@@ -10,7 +10,7 @@ libpq = ctypes.CDLL("libpq.so.5")
 libpq.PQconnectdb.restype = libpq.PQexec.restype = ctypes.c_void_p
 
 
-def write(folder, host):
+def write(folder: str, host: int) -> None:
     target = (f"host=10.78.0.{host} user=writer password=secret dbname=postgres sslmode=disable gssencmode=disable "
               "connect_timeout=2 tcp_user_timeout=2000 keepalives_idle=1 keepalives_interval=1").encode()
     connection = ctypes.c_void_p(libpq.PQconnectdb(target))

@@ -1,118 +1,25 @@
 #!/bin/sh
-# Faults in a row for Ocf's PostgreSQL agent, under writing clients. Machines get their power back; nothing else is done
-# for the database. Each round has each kind of fault once, in an order that SEED chooses.
+# Faults in a row for Ocf's PostgreSQL agent, on a busy database. Machines get their power back, and a slip that the
+# status names is undone; nothing else is done for the database. Each round has each kind of fault once, in an order
+# that SEED chooses.
 #
 #   unshare --net --pid --mount --ipc --fork --kill-child --mount-proc --propagation private \
 #       database-faults.sh OCF FOLDER FAULTS NODES BINDIR SEED
 set -eu
 program=$1 folder=$2
-. "${0%/*}/database-machines.sh"
-
-kinds='primary_loses_power standby_loses_power primary_is_cut standby_is_cut primary_is_killed standby_is_killed
-    switchover blackout blackout_and_late_primary rewind_loses_power rewind_loses_source keeper_is_killed
-    replication_is_cut successor_loses_power'
-
-# Leaves a number below the limit in "drawn".
-draw() { seed=$(((seed * 1103515245 + 12345) % 2147483648)) drawn=$((seed / 65536 % $1)); }
-
-# Clients must be served again while that machine is still off.
-primary_loses_power() { lose_power "$primary"; await_writes; }
-
-standby_loses_power() { lose_power "$standby"; await_writes; }
-
-cut_link() {
-    ip link set "port$1" down
-    until_done 600 has_no_power "n$1"
-    await_writes
-}
-
-primary_is_cut() { cut_link "$primary"; }
-
-standby_is_cut() { cut_link "$standby"; }
-
-kill_server() { on "$1" pkill -KILL -F "$data/postmaster.pid"; sleep 2; }
-
-primary_is_killed() { kill_server "$primary"; }
-
-standby_is_killed() { kill_server "$standby"; }
-
-keeper_is_killed() { on "$primary" pkill -KILL -F "$data.ocf/keeper.pid"; sleep 3; }
-
-switchover() {
-    until_done 50 ocf "$primary" resource switchover db "n$standby"
-    answers "$standby" 'select pg_is_in_recovery()' f || fail "n$standby is not the primary"
-}
-
-blackout() { for each in $numbers; do lose_power "$each"; done; }
-
-# The primary outlives its standbys, and returns last.
-blackout_and_late_primary() {
-    for each in $numbers; do [ "$each" = "$primary" ] || lose_power "$each"; done
-    draw 8
-    sleep "$drawn"
-    lose_power "$primary"
-    for each in $numbers; do [ "$each" = "$primary" ] || switch_on "$each"; done
-    sleep 10
-}
-
-# The nodes still hear each other, so the primary goes on alone. Its standbys then must not replace it.
-replication_is_cut() {
-    on "$primary" nft 'add table cut; add chain cut in { type filter hook input priority 0; };
-        add rule cut in ip saddr 10.78.0.1-10.78.0.9 tcp dport 5432 drop'
-    await_writes
-    lose_power "$primary"
-    sleep 8
-    ! find_primary || fail "n$primary is promoted without the last rows"
-}
-
-# It may have begun a timeline that nobody else knows.
-successor_loses_power() {
-    for each in $numbers; do
-        timeout 120 tail -n 0 -f "$folder/n$each$data.ocf/server.log" |
-            { grep -q 'selected new timeline' && mkdir "$folder/hit-$count" 2> /dev/null && lose_power "$each"; } &
-    done
-    lose_power "$primary"
-    until_done 600 test -e "$folder/hit-$count"
-    sleep 1
-}
-
-# Holds pg_rewind on the former primary when it has begun to change files.
-reach_rewind() {
-    former=$primary
-    diverge
-    await_writes
-    find_primary
-    sql "$primary" 'create table if not exists ballast (filler int); truncate ballast;
-        insert into ballast select generate_series(1, 20000)'
-    fresh=$(sql "$primary" "select pg_relation_filepath('ballast')")
-    switch_on "$former"
-    on "$former" timeout 120 python3 -c "import os, time
-while not os.path.exists('$data/$fresh'): time.sleep(0.002)" || fail "n$former is not rewound"
-    if on "$former" pkill -STOP -x pg_rewind; then say '  pg_rewind is half done'; fi
-}
-
-rewind_loses_power() { reach_rewind; lose_power "$former"; }
-
-rewind_loses_source() {
-    reach_rewind
-    lose_power "$primary"
-    on "$former" pkill -CONT -x pg_rewind || :
-    sleep 3
-}
+for part in machines site failures slips audit; do . "${0%/*}/database-$part.sh"; done
 
 if [ "$3" = machine ]; then machine "$4" "$5"; fi
 
 faults=$3 nodes=$4 numbers=$(seq "$4") bin=$5 seed=$6 left=''
-make_machines
-write_cluster ''
-until_done 300 all_stream
-start_clients
+make_site
+start_jobs transfers batch long prepared ddl
 for count in $(seq "$faults"); do
     await_health
     # The primary has yet to commit that its standbys have caught up.
     sleep 1
     # shellcheck disable=SC2086
-    set -- ${left:=${OCF_FAULT_KINDS:-$kinds}}
+    set -- ${left:=${OCF_FAULT_KINDS:-$failures $slips}}
     draw $#
     shift "$drawn"
     left=$(echo "$left" | xargs -n 1 | grep -vx "$1" || :)
@@ -121,4 +28,4 @@ for count in $(seq "$faults"); do
     say "$count: $1 (primary n$primary, standby n$standby)"
     "$1"
 done
-check_rows
+audit

@@ -1,22 +1,24 @@
 # Machines that run the resources of samples/clusters/database.yaml, and clients that write. A script that reads this
 # file sets "program", "folder", "numbers" (those of the machines) and "bin" (PostgreSQL's programs).
 
-here=${0%/*}
+here=${0%/*} home=/var/lib/postgresql
 . "$here/machines.sh"
 
 mount_disk() {
-    for place in /etc/postgresql /var/lib/postgresql /var/log/postgresql; do mount --bind "$1$place" $place; done
+    for place in /etc/postgresql $home /var/log/postgresql; do mount --rbind "$1$place" $place; done
     mount -t tmpfs tmpfs /dev/shm
     install -d -o postgres /run/postgresql
 }
 
 boot() {
-    mount_disk /run/node
+    mount_disk "$folder/$1"
     # What the machine had when it lost its power is forgotten, as the kernel's boot id is.
     rm -f /run/node/data/agents/boot
     touch /run/booted
+    [ ! -e /run/node/spare ] || exec sleep infinity
     until [ -e "$folder/cluster.yaml" ]; do sleep 0.2; done
     while :; do
+        [ ! -e /run/node/upgrade ] || read -r program < /run/node/upgrade
         (run_node "$1") || sleep 1
     done
 }
@@ -27,15 +29,16 @@ install_postgresql() {
     mount -t tmpfs tmpfs /run
     mount -t tmpfs tmpfs /dev/shm
     version=$("$bin/postgres" --version | sed 's/[^)]*) \([0-9]*\).*/\1/')
-    data=/var/lib/postgresql/$version/main params=''
+    data=$home/$version/main config=/etc/postgresql/$version/main params=''
     for each in $numbers; do
         for place in etc var/lib var/log; do install -d -o postgres "$folder/n$each/$place/postgresql"; done
         [ "$bin" = "/usr/lib/postgresql/$version/bin" ] || continue
         mount_disk "$folder/n$each"
-        pg_createcluster --locale C.UTF-8 -o shared_buffers=16MB "$version" main -- --no-sync > /dev/null
+        # shellcheck disable=SC2086
+        pg_createcluster --locale C.UTF-8 -o shared_buffers=16MB "$version" main -- --no-sync ${initdb:-} > /dev/null
     done
     [ "$bin" != "/usr/lib/postgresql/$version/bin" ] || return 0
-    params="bindir: $bin, pgdata: $data, "
+    params="bindir: $bin, pgdata: $data, " config=$data
     template=$(find "$bin/../share" -name postgresql.conf.sample)
     { cat "$template"; echo "unix_socket_directories = '/run/postgresql'"; } > "$folder/template"
     mount --bind "$folder/template" "$template"
@@ -73,6 +76,7 @@ on() (
 
 ocf() (
     export OCF_SOCKET="$folder/n$1/socket"
+    [ ! -e "$folder/n$1/upgrade" ] || read -r program < "$folder/n$1/upgrade"
     shift
     exec "$program" "$@"
 )
@@ -90,6 +94,11 @@ as_postgres() { machine=$1; shift; on "$machine" setpriv --reuid postgres --regi
 sql() { as_postgres "$1" timeout 60 "$bin/psql" -h /run/postgresql -XqAt -c "$2"; }
 
 answers() { [ "$(sql "$1" "$2")" = "$3" ]; }
+
+expect() { until_done 300 answers "$@"; }
+
+# The details of an item are joined to its line.
+shows() { ocf "$1" status 2>&1 | sed -z 's/\n      / /g' | grep -q "$2"; }
 
 # Leaves it in "primary".
 find_primary() {
@@ -118,6 +127,22 @@ await_writes() { until_done 600 has_rows $(($(wc -l < "$folder/acknowledged-100"
 await_health() {
     until_done 300 all_stream
     await_writes
+}
+
+# The pause lets the primary commit that its standbys have caught up.
+choose_standby() {
+    await_health
+    sleep 1
+    standby=$((primary % 2 + 1))
+}
+
+# Calls each function on a healthy cluster.
+run_each() {
+    for step; do
+        choose_standby
+        say "$step (primary n$primary, standby n$standby)"
+        $step
+    done
 }
 
 # One client uses the address. The others stay with one machine each, and would find a primary that has been replaced.
@@ -159,9 +184,15 @@ diverge() {
 
 log_of() { cat "$folder/n$1$data.ocf/server.log"; }
 
+has_logged() { log_of "$1" | grep -q "$2"; }
+
+count_copies() { cat "$folder"/n?"$data.ocf/server.log" | grep -c 'ocf: copy from' || :; }
+
 keep_evidence() {
+    cp "$folder/last-error" "$folder/nodes" || :
     for each in $numbers; do
-        log_of "$each" | grep -v 'read-only\|STATEMENT\|database system is' > "$folder/nodes/server-n$each" || :
+        log_of "$each" | grep -v 'read-only\|STATEMENT\|database system is [ns][ot]' \
+            > "$folder/nodes/server-n$each" || :
         has_no_power "n$each" || ocf "$each" status > "$folder/nodes/status-n$each" 2>&1 || :
     done
 }

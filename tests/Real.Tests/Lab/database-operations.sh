@@ -10,8 +10,6 @@ program=$1 folder=$2 numbers=$(seq 3) bin=/usr/lib/postgresql/15/bin
 
 if [ "$3" = machine ]; then machine "$4" "$5"; fi
 
-shows() { ocf 3 status | grep -q "$1"; }
-
 get() { curl --silent --noproxy '*' --output "$folder/answer" --write-out '%{http_code}' "http://127.0.0.1:9664/$1"; }
 
 gives() { [ "$(get "$1")" = "$2" ]; }
@@ -24,7 +22,7 @@ refuses() {
     grep "$words" "$folder/refusal" && [ $code = 113 ] || fail "$* ends with $code: $(cat "$folder/refusal")"
 }
 
-await_standbys() { for standby; do until_done 300 shows "n$standby: sync-standby, streaming.* lag 0 bytes"; done; }
+await_standbys() { for standby; do until_done 300 shows 3 "n$standby: sync-standby, streaming.* lag 0 bytes"; done; }
 
 make_machines
 write_cluster ''
@@ -54,7 +52,7 @@ say 'switchovers'
 ocf 3 resource switchover db n3 --dry-run | grep 'promote db on n3'
 ocf 3 resource switchover db n3
 answers 3 'select count(*), pg_is_in_recovery() from numbers' '500000|f'
-! shows 'Moved Resources' || fail 'a constraint is left'
+! shows 3 'Moved Resources' || fail 'a constraint is left'
 until_done 100 gives primary 200
 await_standbys 1 2
 ocf 3 resource switchover db | grep 'done, n[12] is the primary'
@@ -65,9 +63,9 @@ say 'n1 writes alone, and is lost'
 for each in 2 3; do ocf 3 node standby "n$each"; done
 sql 1 'delete from numbers'
 lose_power 1
-until_done 300 shows 'OFFLINE.*n1'
+until_done 300 shows 3 'OFFLINE.*n1'
 for each in 2 3; do ocf 3 node unstandby "n$each"; done
-until_done 300 shows 'the last primary on n1 is missing'
+until_done 300 shows 3 'the last primary on n1 is missing'
 ocf 3 status || :
 ocf 3 resource force-promote db n3 --dry-run | grep 'lose all writes after'
 ocf 3 resource force-promote db n3
