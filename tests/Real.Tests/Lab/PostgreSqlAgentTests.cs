@@ -25,8 +25,8 @@ public sealed class PostgreSqlAgentTests(ITestOutputHelper output)
         RunAsync("database-cases.sh", 3, "mishaps", ProgramsOf("newest"));
 
     [Fact, Needs(Need.Services, Need.LoopDevices)]
-    public Task A_blackout_during_a_batch_job_and_an_unmounted_tablespace_lose_no_row() =>
-        RunIncidentsAsync(3, Debians, "blackout_during_batch", "tablespace_is_not_mounted");
+    public Task A_blackout_during_a_batch_job_and_an_unmounted_tablespace_lose_no_row() => RunAsync(
+        "database-incidents.sh", 2, "3", Debians, "check_rows", "blackout_during_batch", "tablespace_is_not_mounted");
 
     [Theory, ReleaseOnly, MemberData(nameof(Versions)), Needs(Need.Services, Need.LoopDevices)]
     public Task Progress_needs_no_session_reload_or_replay(string version) => RunIncidentsAsync(
@@ -78,7 +78,7 @@ public sealed class PostgreSqlAgentTests(ITestOutputHelper output)
     }
 
     private Task RunIncidentsAsync(int nodes, string programs, params string[] incidents) =>
-        RunAsync("database-incidents.sh", incidents.Length, [$"{nodes}", programs, .. incidents]);
+        RunAsync("database-incidents.sh", incidents.Length, [$"{nodes}", programs, "audit", .. incidents]);
 
     private async Task RunAsync(string script, int count, params string[] more)
     {

@@ -1,4 +1,4 @@
-# The checks with which each test of database-site.sh ends.
+# The checks with which a series on the database of database-site.sh ends.
 
 stop_jobs() {
     for job in $job_names; do until_done 600 grep -sqx "$job" "$folder/jobs-done"; done

@@ -3,7 +3,7 @@
 # and the writers run, so no checkpoint of another job helps or hinders.
 #
 #   unshare --net --pid --mount --ipc --fork --kill-child --mount-proc --propagation private \
-#       database-incidents.sh OCF FOLDER COUNT NODES BINDIR INCIDENT...
+#       database-incidents.sh OCF FOLDER COUNT NODES BINDIR audit|check_rows INCIDENT...
 set -eu
 program=$1 folder=$2
 for part in machines site failures slips audit; do . "${0%/*}/database-$part.sh"; done
@@ -56,9 +56,9 @@ archiver_outlasts_demotion() {
 
 if [ "$3" = machine ]; then machine "$4" "$5"; fi
 
-nodes=$4 numbers=$(seq "$4") bin=$5
-shift 5
+nodes=$4 numbers=$(seq "$4") bin=$5 check=$6
+shift 6
 make_site
 start_jobs transfers
 run_each "$@"
-audit
+$check
