@@ -79,9 +79,11 @@ reach_rewind() {
         insert into ballast select generate_series(1, 20000)'
     fresh=$(sql "$primary" "select pg_relation_filepath('ballast')")
     switch_on "$former"
+    # It works on staged data. The file is in its final place only after the rewind.
     on "$former" timeout 120 python3 -c "import os, time
-while not os.path.exists('$data/$fresh'): time.sleep(0.002)" || fail "n$former is not rewound"
-    if on "$former" pkill -STOP -x pg_rewind; then say '  pg_rewind is half done'; fi
+staged = '$data/ocf.kept/pgsql_tmp.staged/$fresh'
+while not (os.path.exists(staged) or os.path.exists('$data/$fresh')): time.sleep(0.002)
+if os.system('pkill -STOP -x pg_rewind') == 0: print('  pg_rewind is half done')" || fail "n$former is not rewound"
 }
 
 rewind_loses_power() { reach_rewind; lose_power "$former"; }

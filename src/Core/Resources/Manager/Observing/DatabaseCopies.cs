@@ -57,7 +57,7 @@ internal sealed class DatabaseCopies(
         {
             CopyPhase.Running => CopyRole.Primary,
             // Load balancers go by the role, and a standby may stream although no client gets a session.
-            _ when !copy.IsSource => CopyRole.None,
+            _ when copy.Server < ServerState.Standby => CopyRole.None,
             CopyPhase.Streaming when state.Record.Rule.Awaited.Contains(new(node, copy.Id)) => CopyRole.SyncStandby,
             CopyPhase.Streaming or CopyPhase.Waiting => CopyRole.Standby,
             _ => CopyRole.None,
