@@ -13,12 +13,7 @@ internal sealed class RepairAccess(ServerPaths paths, LocalCopy[] copies)
     /// standby back. Only a superuser gets a reserved one. The margin is for clients that come and go.
     /// </summary>
     public bool NeedsSuperuser(Func<string, List<string[]>> query) =>
-        copies.Any(each => each.Job == CopyJob.Rewind) && query("""
-            select count(*) + 2 >= current_setting('max_connections')::int
-                - current_setting('superuser_reserved_connections')::int
-                - coalesce(current_setting('reserved_connections', true)::int, 0)
-            from pg_stat_get_activity(null) where backend_type = 'client backend'
-            """) is [["t"]];
+        copies.Any(each => each.Job == CopyJob.Rewind) && ServerSessions.AreUsedUp(query, margin: 2);
 
     /// <summary>
     /// A base backup fails at root's folder in a data directory that is a mount point, unless that has a name which it

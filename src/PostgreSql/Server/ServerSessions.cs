@@ -25,6 +25,14 @@ internal sealed class ServerSessions(Postmaster postmaster, Func<TimeSpan, bool,
 
     public bool IsOpen => _session is not null && Refusal == "";
 
+    /// <summary>Whether at most so many connections are left for roles without a privilege.</summary>
+    public static bool AreUsedUp(Func<string, List<string[]>> query, int margin) => query($"""
+        select count(*) + {margin} >= current_setting('max_connections')::int
+            - current_setting('superuser_reserved_connections')::int
+            - coalesce(current_setting('reserved_connections', true)::int, 0)
+        from pg_stat_get_activity(null) where backend_type = 'client backend'
+        """) is [["t"]];
+
     /// <summary>Takes the result of the last probe, and begins the next when it is due.</summary>
     /// <exception cref="ServerEnded">Not even the postmaster answers.</exception>
     public void Probe()

@@ -69,12 +69,7 @@ internal sealed class ServerWarnings(Func<string, List<string[]>> query, CopyCon
                 : null;
     }
 
-    private string? FullConnections() => query("""
-        select count(*) >= current_setting('max_connections')::int
-            - current_setting('superuser_reserved_connections')::int
-            - coalesce(current_setting('reserved_connections', true)::int, 0)
-        from pg_stat_get_activity(null) where backend_type = 'client backend'
-        """) is [["t"]]
+    private string? FullConnections() => ServerSessions.AreUsedUp(query, margin: 0)
         ? "all connections are in use, so it refuses clients: end sessions, or raise max_connections"
         : null;
 }
