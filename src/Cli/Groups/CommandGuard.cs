@@ -80,8 +80,9 @@ internal sealed partial class CommandGuard
             var waitMs = exitCode == ExitCode.Interrupted ? 0 : jobTimeoutMs;
             if (guard.AwaitJobs(session, waitMs, graceMs)) return exitCode;
             terminal.Error.WriteLine(
-                $"ocf: {args[6]} left jobs that had to be ended, so their output may be incomplete; have it wait for "
-                + $"them or end them, or change --job-timeout (now {jobTimeoutMs / 1000} s)");
+                $"ocf: {args[6]} left jobs that had to be ended, so their output may be incomplete"
+                + (signals.Token.IsCancellationRequested ? ""
+                    : $"; have it wait for them or end them, or change --job-timeout (now {jobTimeoutMs / 1000} s)"));
             return exitCode == ExitCode.Success && jobTimeoutMs > 0 ? ExitCode.Indeterminate : exitCode;
         }
         catch (IOException fault)
