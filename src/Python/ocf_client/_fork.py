@@ -18,6 +18,7 @@ _LOOKUP_SECONDS = 1
 _generation = 0
 _grpc_objects: WeakSet[object] = WeakSet()
 _gateway_peers: set[object] = set()
+_parents_connections: set[int] = set()
 
 
 def process() -> tuple[int, int]:
@@ -79,13 +80,47 @@ def _peer_of(descriptor: int) -> object:
     return (str(peer[0]).removeprefix("::ffff:"), *peer[1:2]) if isinstance(peer, tuple) else peer
 
 
+def _descriptors() -> list[int]:
+    try:
+        return [int(name) for name in os.listdir("/proc/self/fd" if os.path.exists("/proc/self") else "/dev/fd")]
+    except OSError:
+        return []
+
+
+def _connections() -> set[int]:
+    found = set()
+    for descriptor in _descriptors() if _gateway_peers else []:
+        with suppress(OSError):
+            if _peer_of(descriptor) in _gateway_peers:
+                found.add(descriptor)
+    return found
+
+
+def _is_open(descriptor: int) -> bool:
+    try:
+        os.fstat(descriptor)
+    except OSError:
+        return False
+    return True
+
+
 def _close_connections() -> None:
-    """The numbers stay in use, so that grpcio can never write to a file that the child opens later."""
-    with suppress(OSError), open(os.devnull, "rb") as null:
-        for descriptor in map(int, os.listdir("/proc/self/fd" if os.path.exists("/proc/self") else "/dev/fd")):
-            with suppress(OSError):
-                if _peer_of(descriptor) in _gateway_peers:
-                    os.dup2(null.fileno(), descriptor, inheritable=False)
+    """The numbers stay in use, so that grpcio can never write to a socket that the child opens later.
+
+    Some builds of grpcio have closed a connection by now, and still write to its number from a thread of their own.
+    """
+    numbers = _connections() | {each for each in _parents_connections if not _is_open(each)}
+    with suppress(OSError):
+        null = os.open(os.devnull, os.O_RDONLY)
+        for descriptor in numbers - {null}:
+            os.dup2(null, descriptor, inheritable=False)
+        if null not in numbers:
+            os.close(null)
+
+
+def _before_fork() -> None:
+    global _parents_connections
+    _parents_connections = _connections()
 
 
 def _after_fork() -> None:
@@ -98,9 +133,9 @@ def _after_fork() -> None:
         _gateway_peers.clear()
 
 
-def on_fork(in_child: Callable[[], object]) -> None:
+def on_fork(in_child: Callable[[], object], before: Callable[[], object] = lambda: None) -> None:
     if hasattr(os, "register_at_fork"):
-        os.register_at_fork(after_in_child=in_child)
+        os.register_at_fork(before=before, after_in_child=in_child)
 
 
-on_fork(_after_fork)
+on_fork(_after_fork, before=_before_fork)

@@ -90,6 +90,15 @@ def busy() -> None:
     thread.join()
 
 
+def idle() -> None:
+    """Without an open stream Debian's grpcio closes its socket in the child, and may still write to that number."""
+    cluster.state.set("idle", 1)
+    sockets = [each for each in Path("/proc/self/fd").iterdir() if each.is_socket()]
+    if (child := os.fork()) == 0:
+        os._exit(not (all(each.exists() for each in sockets) and cluster.state.get("idle")))
+    check.assertEqual((child, 0), os.waitpid(child, 0))
+
+
 def killed() -> None:
     cluster.lock("killed")
     workers = ProcessPoolExecutor(1, multiprocessing.get_context("fork"))

@@ -51,6 +51,9 @@ class Forks(TestCase):
             self.assertEqual("held\n", program.stdout and program.stdout.readline())
             self.assertFalse(client.lock(lock, timeout=LONG).lost)
 
+    def test_a_child_of_an_idle_client_reuses_no_number_of_a_connection(self) -> None:
+        self.assert_passes("idle", TCP)
+
     def test_workers_use_new_and_inherited_clients_while_the_parent_leads(self) -> None:
         for start_method in "fork", "forkserver", "spawn":
             self.assert_passes(f"pool {start_method}")
