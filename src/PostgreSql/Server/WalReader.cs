@@ -47,11 +47,10 @@ internal sealed class WalReader(string folder, ControlFile control, TimelineHist
     }
 
     /// <summary>
-    /// A WAL receiver writes parts of pages into recycled segments, so an old record with a right checksum may follow
-    /// the last new one. Such a record points back by more than a segment.
+    /// A WAL receiver writes parts of pages, so an old record with a right checksum may follow the last new one. It can
+    /// be of a recycled segment, or after a rewind of this very one. Only its link to the record before tells.
     /// </summary>
-    private bool EndsAt(ulong record, ulong end) =>
-        record < end && (end - record <= _segmentSize - FirstPageHeader || ReadRecord(record)?.End == end);
+    private bool EndsAt(ulong record, ulong end) => record < end && ReadRecord(record)?.End == end;
 
     private (ulong Start, ulong Previous, ulong End)? ReadRecord(ulong at)
     {

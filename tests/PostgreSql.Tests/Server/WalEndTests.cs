@@ -76,17 +76,17 @@ public sealed class WalEndTests
         Assert.True(Find(server).Position.Lsn < end);
     }
 
-    /// <summary>The replay has reached the last new record, and a sound one of an earlier segment follows it.</summary>
+    /// <summary>The replay has reached the last new record, and a sound copy of an earlier one follows it.</summary>
     private static void RecycleARecord(TestServer server)
     {
         server.Query("select pg_switch_wal()");
         var old = Write(server, 1);
-        server.Query("select pg_switch_wal()");
         Write(server, 1000);
         server.Crash();
         var end = Find(server).Position;
         Put(FileOf(server, end.Lsn), end.Lsn, File.ReadAllBytes(FileOf(server, old))[(int)(old % Segment)..][..200]);
-        Assert.Equal(end, WalEnd.Find(server.Paths, replayed: end)?.Position);
+        foreach (var replayed in (ulong[])[old - old % Segment, old, end.Lsn])
+            Assert.Equal(end, WalEnd.Find(server.Paths, end with { Lsn = replayed })?.Position);
     }
 
     /// <summary>A standby has the history of the next timeline, and only the first page of its first segment.</summary>
