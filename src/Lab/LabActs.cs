@@ -116,6 +116,8 @@ internal sealed class LabActs(LabCluster lab) : IActs
     public Action BreakDatabase(NodeSet nodes, int resource, DatabaseFault fault) =>
         throw Impossible(Act.BreakDatabase);
 
+    public void ByHand(NodeId node, int resource, HandAction action) => throw Impossible(Act.ByHand);
+
     public void Suspend(NodeId node) => throw Impossible(Act.SuspendMachine);
 
     public void Wake(NodeId node) => throw Impossible(Act.SuspendMachine);

@@ -78,6 +78,8 @@ public static class LabLimits
         Act.BlockAgent => "no process here is deaf to the signal that ends it; 'how: hang' can be done",
         Act.BreakAgentProcess => "the agents of a lab always start, describe themselves and report what they have done",
         Act.OtherSites or Act.CopyCluster => "a lab has one cluster",
+        Act.ByHand => "only the cluster calls the agents of a lab",
+        Act.RenameResource => "a lab knows its resources by their ids",
         Act.BreakDatabase => "only a simulated database has these faults",
         Act.RemoveNode => "the lab judges by a fixed set of nodes; the tests of 'ocf config' add and remove real ones",
         _ => null,

@@ -50,6 +50,13 @@ internal static class ConfiguredResource
                 new UpdateResource(parsed.GetRequiredValue(known), parsed.GetValue(settings) ?? []),
                 parsed.GetValue(known))));
         yield return Meta(known, terminal);
+        var next = new Argument<string>("NEW-ID") { Description = "Its new id" };
+        yield return EditCommand.Create(
+            "rename", "Give a resource or group another id; it restarts only if its agent knows it by the id",
+            [known, next], terminal,
+            parsed => new((
+                new RenameResource(parsed.GetRequiredValue(known), parsed.GetRequiredValue(next)),
+                parsed.GetValue(next))));
         yield return EditCommand.Create(
             "delete", "Stop a resource or group, and take it out of the cluster with its constraints", [known],
             terminal, parsed => new((new DeleteResource(parsed.GetRequiredValue(known)), null)));

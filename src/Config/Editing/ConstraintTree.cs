@@ -90,6 +90,24 @@ internal static class ConstraintTree
         return left.SequenceEqual(file.ItemsOf(Constraints)) ? file : file.PutItems(Constraints, left);
     }
 
+    /// <param name="ids">The new ones by the old. A node, ticket or attribute of the same name stays.</param>
+    public static YamlMapping Renamed(YamlMapping file, Dictionary<string, string> ids)
+    {
+        YamlNode[] items = [.. file.ItemsOf(Constraints).Select(item => item is YamlMapping each ? Rename(each) : item)];
+        return items.SequenceEqual(file.ItemsOf(Constraints)) ? file : file.PutItems(Constraints, items);
+
+        YamlMapping Rename(YamlMapping constraint)
+        {
+            var words = Name(constraint).Split(' ');
+            for (var i = 1; i < words.Length && words[i] is not ("if" or "on" or "needs"); i++)
+                if (words.ElementAtOrDefault(i + 1) is null or "with" or "then" or "or" or "if" or "on" or "needs")
+                    words[i] = ids.GetValueOrDefault(words[i], words[i]);
+            return string.Join(' ', words) == Name(constraint)
+                ? constraint
+                : constraint.Put(words[0], MappingBuilder.Word(string.Join(' ', words[1..])));
+        }
+    }
+
     private static bool IsChoiceOf(string[] subject, string[] gone) =>
         subject.Contains("or") && subject.Any(gone.Contains);
 

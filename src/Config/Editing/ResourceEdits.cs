@@ -62,3 +62,37 @@ public sealed record DeleteResource(string Id) : FileEdit
         bool IsGone(YamlNode item) => item is YamlScalar word && gone.Contains(word.Value);
     }
 }
+
+/// <summary>Gives a resource or group another id, also in the constraints, tags and fence devices that name it.</summary>
+internal sealed record RenameResource(string Id, string NewId) : FileEdit
+{
+    internal override EditFault? Change(ref YamlMapping file)
+    {
+        var ids = ResourceTree.IdsOf(file).ToHashSet();
+        if (ResourceTree.Replace(file, Id, found => found.Put("id", MappingBuilder.Word(NewId))) is not { } changed)
+            return ResourceTree.Unknown(file, Id);
+        if (Id == NewId) return null;
+        if (ids.Contains(NewId)) return new EditFault(EditFaultKind.Exists, $"there is a resource '{NewId}' already");
+        if (Names.CheckReferable(NewId, "resource's id") is { } wrong) return EditFault.Misread(wrong);
+
+        // The instances of a globally unique clone or a bundle are named after it.
+        var renamed = Enumerable.Range(0, UniqueClone.MostInstances)
+            .SelectMany(number => new[] { $"-{number}", $"-ip-{number}" }).Where(ending => !ids.Contains(Id + ending))
+            .Append("").ToDictionary(ending => Id + ending, ending => NewId + ending);
+        file = ConstraintTree.Renamed(changed, renamed);
+        if (file.Find("tags") is YamlMapping tags)
+            file = file.With("tags", tags.Entries.Aggregate(tags, (all, tag) => InList(all, tag.Key.Value)));
+        if (file.ItemsOf("fencing") is [_, ..] devices)
+            file = file.PutItems(
+                "fencing", [.. devices.Select(each => each is YamlMapping device ? InList(device, "resources") : each)]);
+        return null;
+
+        YamlMapping InList(YamlMapping mapping, string key) =>
+            mapping.Find(key) is YamlSequence list && list.Items.Any(item => !ReferenceEquals(Of(item), item))
+                ? mapping.With(key, list with { Items = [.. list.Items.Select(Of)] })
+                : mapping;
+
+        YamlNode Of(YamlNode item) =>
+            item is YamlScalar word && renamed.TryGetValue(word.Value, out var id) ? MappingBuilder.Word(id) : item;
+    }
+}

@@ -29,6 +29,8 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
     private ClusterConfiguration? _base;
     private long? _awaited;
     private MemberTrial? _trial;
+    private RenameRules? _renames;
+    private bool _readsAttributes;
 
     /// <summary>What fencing is to use while this attempt waits for it (<see cref="DeviceCorrection"/>).</summary>
     public ClusterConfiguration? Correction { get; private set; }
@@ -79,7 +81,8 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
 
     public void OnCommandDone(ComponentCommandDone done, Effects effects)
     {
-        if (_writer is not { } writer) OnHistory(done, effects);
+        if (_readsAttributes) OnAttributes(done);
+        else if (_writer is not { } writer) OnHistory(done, effects);
         else if (done.Result.Outcome is StateOutcome.Full or StateOutcome.Held)
             Refuse(ChangeOutcome.Refused, "the replicated state has no room for it; see 'ocf state list'");
         else if (!writer.TryAdvance(done)) IsVoid = true;
@@ -94,6 +97,7 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
         IsVoid = (_canCommit && context.View?.Id != _view)
             || (_base is not null && !ReferenceEquals(_base, context.Configuration));
         if (IsVoid || _awaited is not null || _writer is not null || !follower.IsAtRest) return;
+        if (_readsAttributes) return;
         if (_file is not { } file || follower.Running is not { } running || _trial is { IsOver: false }) return;
         if (_history is not { } history)
         {
@@ -145,6 +149,14 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
     private bool TryAccept(ParsedFile running, ParsedFile file, Effects effects)
     {
         if (TryInspect(running, file, effects) is not { } inspected) return false;
+        _renames ??= new RenameRules(context, file.Cluster);
+        _readsAttributes = _canCommit && _history is not null && _renames.NeedsAttributes;
+        if (_readsAttributes)
+        {
+            effects.Raise(new ComponentCommand(StateCommand.Nothing, this, AttributeName.Prefix));
+            return false;
+        }
+
         Validate(running, file, inspected);
         // The rules have made sure that the file has all members, and fits the messages.
         if (_canCommit && _trial is null && _objections.TrueForAll(each => each.CanBeForced))
@@ -196,7 +208,7 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
             .. rules.Judge(), .. rules.JudgeSize(file.Text), .. rules.JudgeKeys(running, file, inspected.WithoutKey),
             .. _unapplied.SelectMany(each => rules.JudgeUnapplied(each.Number, each.File?.Cluster)),
             .. inspected.ParameterErrors.Select(error => new Objection(error, CanBeForced: true)),
-            .. _trial?.Objections ?? [],
+            .. _trial?.Objections ?? [], .. _renames?.Judge() ?? [],
         ];
         if (Newest(running) is var (number, newest) && newest?.Content != running.Content)
             _objections.Add(new Objection(
@@ -222,7 +234,8 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
         var revision = isFirst
             ? new AgreedText(0, running.Text)
             : new AgreedText(Math.Max(context.Revision, history.LastPossibleAt(_historyAt)) + 1, file.Text);
-        Write(_writer = new RevisionWriter(revision, history, request.Author), effects);
+        var preparations = isFirst ? null : _renames?.Preparations(revision.Number);
+        Write(_writer = new RevisionWriter(revision, history, request.Author, preparations), effects);
     }
 
     /// <summary>Through the log, so that it includes every revision that was committed before the request.</summary>
@@ -237,8 +250,17 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
     {
         _historyAt = done.Result.Revision;
         if (done.Result.Outcome == StateOutcome.Unknown) ReadHistory(effects);
-        else _history = RevisionEntries.Of(done.Seen.Select(one => new ClusterEntry(one.Key, one.Value, one.Changed)));
+        else _history = RevisionEntries.Of(EntriesOf(done));
     }
+
+    private void OnAttributes(ComponentCommandDone done)
+    {
+        _readsAttributes = false;
+        _renames?.Attributes = [.. EntriesOf(done)];
+    }
+
+    private static IEnumerable<ClusterEntry> EntriesOf(ComponentCommandDone done) =>
+        done.Seen.Select(one => new ClusterEntry(one.Key, one.Value, one.Changed));
 
     private void Write(RevisionWriter writer, Effects effects) =>
         effects.Raise(writer.Next(this) with { OnlyIn = _view });

@@ -149,6 +149,9 @@ public sealed record AgentCall(long Id, Resource Definition, AgentAction Action,
     /// </summary>
     public Resource? Former { get; init; }
 
+    /// <summary>Of a monitor: the role for which it is configured. The default stands for any.</summary>
+    internal MonitorRole Role { get; init; }
+
     /// <summary>Of a monitor: how thorough it is (<c>OCF_CHECK_LEVEL</c>).</summary>
     public int Depth { get; init; }
 

@@ -87,4 +87,9 @@ internal static class FeatureLevel
     public const int CopyConditions = 5; // A copy of a database reports that it is incomplete, unreachable or replaying
     public const int QueueRetries = 5; // A message that fails keeps its place at first, and is then retried with pauses
     public const int UnseenMessages = 5; // A message that has not reached its worker goes back without an attempt
+    public const int FailedPrimaries = 5; // A failed primary keeps its role until its users have stopped
+    public const int OverdueScores = 5; // A promotion score that is not committed yet moves no primary
+    public const int OrderedShutdown = 5; // At a stop of the cluster, replicas wait for the node of their primary
+    public const int Reprobes = 5; // What is managed again waits for its probes on all nodes
+    public const int Renames = 5; // Commands and promotion scores follow a rename or a regrouping
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Ocf.Resources;
 
 namespace Ocf.Real;
 
@@ -55,6 +56,14 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
         yield return ("timeout", Milliseconds(call.Timeout));
         yield return ("interval", Milliseconds(call.Interval));
         yield return ("on_node", Node);
+        // The agents that read the role, sg_persist and mpathpersist, know only its old names.
+        if (call.Role != MonitorRole.Started)
+            yield return ("role", call.Role switch
+            {
+                MonitorRole.Promoted => "Master",
+                MonitorRole.Unpromoted => "Slave",
+                _ => "Stopped",
+            });
         // IPaddr2 would share one address among the replicas of a bundle if it took them for such instances.
         var unique = call.UniqueInstance is { Owner.IsBundle: false } instance ? instance : null;
         yield return ("globally_unique", unique is null ? "false" : "true");

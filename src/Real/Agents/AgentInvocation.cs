@@ -18,6 +18,9 @@ public sealed record AgentInvocation(AgentName Agent, string Instance, string Ac
     /// <summary>Of a monitor: how thorough it is.</summary>
     public int Depth { get; init; }
 
+    /// <summary>Of a monitor: the role for which it is configured. The default stands for any.</summary>
+    internal MonitorRole Role { get; init; }
+
     /// <summary>The clone that the resource is an instance of; null if it is none.</summary>
     public CloneOptions? InClone { get; init; }
 

@@ -142,6 +142,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
             Interval = call.Interval,
             Process = resource.Process,
             Depth = call.Depth,
+            Role = call.Role,
             InClone = resource.CloneOptions,
             UniqueInstance = resource.Instance,
             Token = call.Token,

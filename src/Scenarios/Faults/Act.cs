@@ -75,4 +75,10 @@ internal enum Act
 
     /// <summary>Apply a cluster file that lacks a node, and add that node again.</summary>
     RemoveNode,
+
+    /// <summary>Start, stop, promote or demote a resource without the cluster.</summary>
+    ByHand,
+
+    /// <summary>Apply a cluster file in which a resource or group has another id.</summary>
+    RenameResource,
 }

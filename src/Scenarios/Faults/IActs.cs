@@ -88,6 +88,8 @@ internal interface IActs
     /// <summary>The resource itself ends, whatever its agent believes.</summary>
     void EndResource(NodeId node, int resource);
 
+    void ByHand(NodeId node, int resource, HandAction action);
+
     /// <summary>An operator's command, given to a node that can take it.</summary>
     /// <param name="subject">Index of the resource or group, for the commands about one.</param>
     /// <param name="lifetime">Of a move or ban; zero for none.</param>

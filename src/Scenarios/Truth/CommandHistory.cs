@@ -17,6 +17,7 @@ internal sealed class CommandHistory(Settling settling)
     private readonly RecentNodes _locked = new(settling);
     private readonly RecentNodes _full = new(settling);
     private readonly RecentNodes _leaving = new(settling);
+    private readonly RecentNodes _maintained = new(settling);
     private readonly RecentNodes _freed = new(settling);
     private readonly List<(NodeId Node, int Incarnation)> _leaves = [];
     private readonly List<(int Group, long Until)> _lifetimes = [];
@@ -42,6 +43,10 @@ internal sealed class CommandHistory(Settling settling)
     /// <summary>Whether a command or an edit has recently been about the group.</summary>
     public bool IsChanged(int group) => settling.IsRecent(Of(group).ChangedAt);
 
+    /// <summary>Some node may not know yet that it is to manage the group there again.</summary>
+    public bool WasLeftAlone(int group, NodeId node) =>
+        _maintained.Nodes.Contains(node) || settling.IsRecent(Of(group).ManagedAt);
+
     public void Check(ITruth truth)
     {
         if (_leaves.Count > 0 && truth is IExactTruth exact) EndLeaves(exact);
@@ -57,6 +62,7 @@ internal sealed class CommandHistory(Settling settling)
         else if (action is OperatorAction.Unlock) _locked.Set(_locked.InForce - node);
         if (action is OperatorAction.Unstandby or OperatorAction.Unlock or OperatorAction.Unmaintenance)
             _freed.Mark(NodeSet.Of(node));
+        if (action is OperatorAction.Unmaintenance) _maintained.Mark(NodeSet.Of(node));
         if (action is not OperatorAction.Leave) return;
         _leaves.Add((node, incarnation));
         _leaving.Set(_leaving.InForce + node);
@@ -96,6 +102,7 @@ internal sealed class CommandHistory(Settling settling)
                 break;
             case OperatorAction.Manage:
                 _unmanaged.Remove(group);
+                known.ManagedAt = settling.Now;
                 break;
             default:
                 // A cleanup also frees a node that the failure has put in standby.
@@ -164,6 +171,8 @@ internal sealed class CommandHistory(Settling settling)
         public RecentNodes Unpreferred { get; } = new(settling);
 
         public long MoveEnds { get; set; }
+
+        public long ManagedAt { get; set; } = -1;
 
         public long ChangedAt { get; set; } = -1;
     }

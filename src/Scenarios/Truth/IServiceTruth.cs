@@ -18,6 +18,9 @@ internal interface IServiceTruth : IExactTruth
     /// <summary>The first configuration, and each one that an operator has applied since.</summary>
     IReadOnlyList<ClusterConfiguration> Configurations { get; }
 
+    /// <summary>The same with the ids and indexes of the scenario.</summary>
+    IReadOnlyList<ClusterConfiguration> Revisions { get; }
+
     /// <summary>Null without arbitrated tickets.</summary>
     ITicketTruth? Tickets { get; }
 
@@ -43,6 +46,12 @@ internal interface IServiceTruth : IExactTruth
     bool MayHaveLostState { get; }
 
     IWitnessTruth Witness { get; }
+
+    /// <summary>A command may keep the cluster from stopping the group on that node.</summary>
+    bool IsLeftAlone(int group, NodeId node);
+
+    /// <summary>When the <c>disable</c> of the group was committed; null if it is not disabled.</summary>
+    long? DisabledSince(ResourceGroup group);
 
     /// <summary>The verdict of that node now; null unless it coordinates, as the others would have to ask.</summary>
     HealthLevel? HealthOn(NodeId node);
@@ -84,7 +93,7 @@ internal interface IDatabaseTruth
 
 /// <summary>An action that an agent has begun.</summary>
 /// <param name="Node">Of a live migration: its target.</param>
-/// <param name="Order">The last order to start, promote or migrate the resource that its node has received.</param>
+/// <param name="Order">The order for it. That of a stop or demotion has no view if the node acts by itself.</param>
 /// <param name="Against">What the replicated state has against the action.</param>
 internal sealed record BegunAction(
     NodeId Node, int Resource, AgentAction Action, IssuedOrder Order, IReadOnlyList<Prohibition> Against);

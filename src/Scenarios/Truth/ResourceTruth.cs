@@ -80,6 +80,15 @@ public sealed class ResourceTruth(int nodes)
     /// <summary>Those of them beside which another instance was promoted, with no stop ordered for them.</summary>
     internal NodeSet SwitchedOver { get; set; }
 
+    /// <summary>Where it has begun behind the back of a cluster that was managing it.</summary>
+    internal NodeSet Unordered { get; set; }
+
+    /// <summary>Those of them where a probe has found it.</summary>
+    internal NodeSet Probed { get; set; }
+
+    /// <summary>Where it has begun or ended without the cluster, or its agent has lied, until a true answer.</summary>
+    internal NodeSet Unnoticed { get; set; }
+
     public NodeId? Owner { get; private set; }
 
     public NodeId? PreviousOwner { get; private set; }
@@ -128,7 +137,7 @@ public sealed class ResourceTruth(int nodes)
 
     public void StartBegins(NodeId node)
     {
-        if (!_withoutStorage.Contains(node)) _starting.Add(new BegunStart(node, MayRunOn - node));
+        if (!_withoutStorage.Contains(node)) _starting.Add(new BegunStart(node, MayRunOn - Unordered - node));
         StartedOn += node;
         _mayRunOn += node;
     }
@@ -178,7 +187,7 @@ public sealed class ResourceTruth(int nodes)
 
     public void Released(NodeId node)
     {
-        _mayRunOn -= node;
+        (_mayRunOn, Unordered, Probed) = (_mayRunOn - node, Unordered - node, Probed - node);
         ForgetDemotion(node);
     }
 

@@ -9,6 +9,9 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
 {
     private const int MaxVotes = 100;
 
+    private static readonly (string Word, AliasKind Value)[] AliasKinds =
+        [("rename", AliasKind.Rename), ("regroup", AliasKind.Regroup), ("replace", AliasKind.Replace)];
+
     internal static VerbKind Word { get; } = new(
         "reconfigure", VerbFamily.Operator,
         """
@@ -22,6 +25,17 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
           remove:
             $ref: "#/definitions/id"
             description: A group or resource that the file lacks. The operator stops it first.
+          rename:
+            $ref: "#/definitions/id"
+            description: >-
+              A group with its members, or a resource, that has another id. Steps and claims keep the former one. A
+              simulated resource without parameters is known to its agent by its id, so it restarts.
+          regroup:
+            $ref: "#/definitions/id"
+            description: A group that has another id and the same members, or a resource that is in a group.
+          replace:
+            $ref: "#/definitions/id"
+            description: A group whose first member has another id and another agent, for the same thing.
           prefer:
             type: object
             required: [resource, node]
@@ -92,12 +106,14 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
 
     public override VerbKind Kind => Word;
 
-    internal override IReadOnlyList<Act> Needs => [Change.Absent.IsEmpty ? Act.Reconfigure : Act.RemoveNode];
+    internal override IReadOnlyList<Act> Needs =>
+        [!Change.Absent.IsEmpty ? Act.RemoveNode : Change.Alias is null ? Act.Reconfigure : Act.RenameResource];
 
     internal override YamlNode Write(StepWriter steps)
     {
         var (cluster, text) = (steps.Cluster, new MappingBuilder());
         if (Change.Removed is { } removed) text.Add("remove", cluster.Groups[removed].Id);
+        if (Change.Alias is var (kind, aliased)) text.Add(Words.Of(AliasKinds, kind), cluster.Groups[aliased].Id);
         if (Change.Preferred is var (group, node))
             text.Add(
                 "prefer",
@@ -162,6 +178,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         {
             Removed = removed is null ? null : reading.Group(removed),
             Preferred = ReadPreferred(reading, given.Take("prefer")),
+            Alias = ReadAlias(reading, given),
             IsReversed = values.Flag(given.Take("reversed"), "'reversed'", false),
             IsLong = values.Flag(given.Take("long"), "'long'", false),
             Monitor = values.Time(given.Take("monitor"), "'monitor'", TimeSpan.Zero),
@@ -190,6 +207,22 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         else if (votes is not null && change.Votes.Sum() == 0)
             reading.Error(votes.Place, Codes.Contradiction, "no node has a vote, so there is never quorum");
         return new Reconfigure(change);
+    }
+
+    private static (AliasKind, int)? ReadAlias(VerbReading reading, MappingReader given)
+    {
+        (AliasKind, int)? found = null;
+        foreach (var (word, kind) in AliasKinds)
+        {
+            if (given.Take(word) is not { } id || reading.Group(id) is not { } group) continue;
+            var why = found is null
+                ? Aliases.Objection(kind, reading.Cluster.Groups[group], reading.Cluster)
+                : "cannot stand beside 'rename' or 'regroup'";
+            if (why is not null) reading.Error(id.Place, Codes.Contradiction, $"'{word}' {why}");
+            found = (kind, group);
+        }
+
+        return found;
     }
 
     private static DeviceChange? ReadDevice(VerbReading reading, YamlNode value, ClusterChange change)

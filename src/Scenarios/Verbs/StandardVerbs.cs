@@ -70,5 +70,6 @@ public static class StandardVerbs
         Backup.Word,
         Restore.Word,
         FailWitness.Word,
-        FailDatabase.Word);
+        FailDatabase.Word,
+        ByHand.Word);
 }

@@ -146,7 +146,7 @@ internal sealed class CausalWalk(RecordedRun run)
         var text = by == step.Node ? $"decides to {what}" : $"is told by {run.NameOf(by)} to {what}";
         _facts.Add(new Clue(step.Number, happened.Time, step.Node, text, Weights.Order));
         if (action.Action != AgentAction.Start) return;
-        var resource = run.Scenario.Cluster.FindResource(action.Resource);
+        var resource = run.Scenario.Cluster.FindResource(Aliases.Original(action.Resource, run.Scenario.Cluster));
         _facts.AddRange(Rivals.OfStart(run, happened.Number, step.Node, resource));
         ExplainBelief(happened.Number, by);
     }

@@ -50,6 +50,11 @@ internal sealed class AppliedFiles(World world, OperatorWishes wishes)
         var orders = world.Truth.Orders;
         if (change.Removed is { } gone) orders.Add(OperatorAction.Disable, default, gone);
         if (Removed is { } back && back != change.Removed) orders.Add(OperatorAction.Enable, default, back);
+        if (change.Alias != _last.Alias)
+            foreach (var (kind, group) in new[] { change.Alias, _last.Alias }.OfType<(AliasKind, int)>())
+                if (kind == AliasKind.Replace
+                    || (kind == AliasKind.Rename && edited.Groups[group].Members.Any(each => each.Parameters.Count == 0)))
+                    orders.Add(OperatorAction.Restart, default, edited.Groups[group].Members[0].Index);
         orders.Prefer(_last.Preferred, change.Preferred);
         orders.Add(world.Edited[^1], edited);
     }

@@ -94,6 +94,7 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
 
     /// <summary>During an upgrade the cluster rightly refuses to delete or redefine what may be running.</summary>
     private bool MayForce(SimFile file, SimNode node) => KeepsWatchdogs(file.Cluster)
+        && Regrouping.HeirsBetween(world.Files[^1], file.Cluster).Length == 0
         && (world.Truth.Beliefs.ViewOf(node.Id) is { Level: >= FeatureLevel.Definitions }
             || world.Files[^1].Resources.All(each => file.Cluster.FindResource(each.Id) is >= 0 and var index
                 && each.HasSameDefinition(file.Cluster.Resources[index])));

@@ -111,6 +111,9 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
     public Action BreakDatabase(NodeSet nodes, int resource, DatabaseFault fault) =>
         world.Truth.Replication(resource)?.Break(nodes, fault) ?? (() => { });
 
+    public void ByHand(NodeId node, int resource, HandAction action) =>
+        new SimHands(world, facts).Do(node, resource, action);
+
     public void EndResource(NodeId node, int resource) => Machine(node).Agents.Die(resource);
 
     public void Command(OperatorAction action, NodeId node, int subject, TimeSpan lifetime = default)

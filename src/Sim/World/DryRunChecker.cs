@@ -122,8 +122,9 @@ internal sealed class DryRunChecker(World world) : IChecker
 
     /// <summary>No agent is broken there, and no monitor has yet to find a failure.</summary>
     private bool IsKnown(SimNode node, Situation now) => world.Configuration.Resources.All(each =>
-        !IsBroken(node, each.Index) && !IsHealing(each.Index) && world.Truth.IsActive(each.Index, node.Id)
-        == (now.Configuration.FindResource(each.Id) is >= 0 and var index
+        !IsBroken(node, each.Index) && world.Truth.Promotion(each.Index).Unnoticed.IsEmpty
+        && !IsHealing(each.Index) && world.Truth.IsActive(each.Index, node.Id)
+        == (now.Configuration.FindResource(Aliases.In(now.Configuration, each.Id)) is >= 0 and var index
             && now.Table[node.Id, index].State.IsRunning()));
 
     private bool IsBroken(SimNode node, int resource) => node.Agents.Faults.IsBroken(resource)

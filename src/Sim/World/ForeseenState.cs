@@ -70,7 +70,7 @@ internal sealed class ForeseenState
             return;
         }
 
-        var index = _world.Configuration.FindResource(step.Resource);
+        var index = _world.IndexOf(step.Resource);
         if (Is(AgentAction.Start) || Is(AgentAction.MigrateFrom)) _active[index] += node;
         else if (Is(AgentAction.Stop) || Is(AgentAction.MigrateTo)) Stop(index, node);
         else if (Is(AgentAction.Promote)) _promoted[index] += node;

@@ -35,7 +35,8 @@ internal sealed class LostCommands(World world)
         return IsBack(OperatorAction.Ban, node, group, state => WordOn(group, state).Banned.Contains(node));
     }
 
-    private GroupOverride WordOn(int group, OperatorState state) => state.WordOn(world.Configuration.Groups[group].Id);
+    private GroupOverride WordOn(int group, OperatorState state) =>
+        state.WordOn(Aliases.GroupIn(world.Files[^1], world.Configuration.Groups[group].Id));
 
     private bool IsBack(OperatorAction action, NodeId node, int group, Func<OperatorState, bool> isIn) =>
         _lossesBefore.TryGetValue(OperatorWishes.MatterOf(action, node, group), out var before)

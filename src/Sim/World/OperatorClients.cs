@@ -32,11 +32,14 @@ internal sealed class OperatorClients(World world) : IWorldPart
     {
         var (action, node, subject) = wanted;
         var isCalm = _open.Values.All(each => each.IsLost) && world.Truth.DryRuns.IsCalm();
+        var file = listener.Program.File;
         var id = OperatorActionKind.Of(action).Subject switch
         {
             OperatorSubject.Node => null,
-            OperatorSubject.Resource => world.Configuration.Resources[subject].Id,
-            _ => world.Configuration.Groups[subject].Id,
+            OperatorSubject.Resource => Aliases.In(file, world.Configuration.Resources[subject].Id),
+            _ when action is OperatorAction.Disable or OperatorAction.Enable =>
+                Aliases.In(file, world.Configuration.Groups[subject].Id),
+            _ => Aliases.GroupIn(file, world.Configuration.Groups[subject].Id),
         };
         // A node leaves as if its service manager had stopped it.
         var command = wanted with

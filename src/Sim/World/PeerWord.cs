@@ -16,6 +16,9 @@ internal sealed class PeerWord(World world, int resource)
 
     public void Hears(NodeId node, PeerNews news)
     {
+        // A node that ends an instance by itself notifies only that one.
+        if (news is { IsBefore: true, Transition: null } && news.Subjects == NodeSet.Of(node)
+            && news.Action is AgentAction.Stop or AgentAction.Demote) return;
         var instance = _instances[node.Index];
         instance.Incarnation = world.Nodes[node.Index].IncarnationCount;
         instance.Before = news.IsBefore ? news : null;
@@ -26,9 +29,10 @@ internal sealed class PeerWord(World world, int resource)
         }
         else if (!instance.Owed.IsEmpty && instance.OwedIn == ViewOf(node))
         {
-            // A failed instance is notified of nothing but its own stop.
+            // A failed instance is notified of nothing but its own end.
             var isFailed = world.Truth.Resource(resource).HasFailedIn(node, instance.Incarnation);
-            if (!isFailed || news.Action != AgentAction.Stop || !news.Subjects.Contains(node)) Missed++;
+            if (!isFailed || news.Action is not (AgentAction.Stop or AgentAction.Demote)
+                || !news.Subjects.Contains(node)) Missed++;
         }
     }
 

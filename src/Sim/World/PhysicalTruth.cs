@@ -35,7 +35,7 @@ internal sealed class PhysicalTruth
             each => each.IsDatabase ? new SimReplication(world, each.Index) : null)];
         Prohibitions = new Prohibitions(world);
         Demotions = new RecordedDemotions(world);
-        Copies = new RunningCopies(this);
+        Copies = new RunningCopies(this, world.Configuration);
         Beliefs = new Beliefs(world);
         Fencing = new FencingHistory(count);
         Orders = new CommandsGiven(world);
@@ -308,11 +308,19 @@ internal sealed class PhysicalTruth
     /// <summary>Its agent has looked, and it does not have the promoted role there.</summary>
     public void SeenUnpromoted(int resource, NodeId node) => _promotions[resource].Released(node);
 
+    public void Noticed(int resource, NodeId node, bool isProbe)
+    {
+        if (isProbe) _promotions[resource].Probed |= _promotions[resource].Unordered & NodeSet.Of(node);
+        _resources[resource].Unnoticed -= node;
+        _promotions[resource].Unnoticed -= node;
+    }
+
     public void Died(int resource, NodeId node)
     {
         if (!IsActive(resource, node)) return;
         Touch(resource);
         Keeper(resource, node)?.End(isClean: false);
+        _resources[resource].Unnoticed += node;
         _resources[resource].IsDisturbed = true;
         _resources[resource].Lost(node, _world.Simulation.Now);
         _promotions[resource].Lost(node, _world.Simulation.Now);

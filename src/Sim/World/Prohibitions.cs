@@ -21,7 +21,7 @@ internal sealed class Prohibitions(World world)
 
     // By group and banned node; a disable has no node. Until is zero without a lifetime.
     private readonly Dictionary<(string Group, NodeId? Node), (Commit Commit, long Until)> _decisions = [];
-    private readonly Dictionary<(NodeId Node, string Resource), IssuedOrder> _orders = [];
+    private readonly Dictionary<(NodeId Node, string Resource, bool Activates), IssuedOrder> _orders = [];
     private readonly Dictionary<(ViewId View, long Id, NodeId To), IssuedOrder> _sent = [];
     private readonly List<(AttributeName Name, ResourceGroup Group, NodeSet Nodes, Commit Commit)> _promotionBans = [];
     private readonly ulong[] _applied = new ulong[world.Configuration.Nodes.Count];
@@ -39,6 +39,11 @@ internal sealed class Prohibitions(World world)
     public bool AreInUse { get => field || world.Configuration.Tickets.Count > 0; private set; }
 
     public CommittedAttributes Attributes { get; } = new(world);
+
+    /// <summary>When the <c>disable</c> of the group was committed; null if it is not disabled.</summary>
+    public long? DisabledSince(ResourceGroup group) =>
+        _decisions.TryGetValue((group.Id, null), out var disable)
+        && !world.Operators.Confirmed.MayTakeEffect(OperatorAction.Enable, group.Index) ? disable.Commit.Time : null;
 
     public NodeSet BannedFromPromotion(int resource)
     {
@@ -76,7 +81,7 @@ internal sealed class Prohibitions(World world)
     public void OnSent(NodeId from, NodeId to, RunAction order)
     {
         world.Truth.Demotions.OnSent(to, order);
-        if (!Activates(order.Action)) return;
+        if (!order.Action.ChangesState()) return;
         var beliefs = world.Truth.Beliefs;
         var members = beliefs.ViewOf(from)?.Nodes ?? NodeSet.Empty;
         _sent.TryAdd((order.View, order.ActionId, to), new IssuedOrder(
@@ -87,13 +92,17 @@ internal sealed class Prohibitions(World world)
     public void OnReceived(NodeId from, NodeId to, RunAction order)
     {
         OnSent(from, to, order); // An order to the coordinator itself passes no network.
-        if (Activates(order.Action) && order.Token > _orders.GetValueOrDefault((to, order.Resource)).Token)
-            _orders[(to, order.Resource)] = _sent[(order.View, order.ActionId, to)];
+        var key = (to, order.Resource, Activates(order.Action));
+        if (order.Action.ChangesState() && order.Token > _orders.GetValueOrDefault(key).Token)
+            _orders[key] = _sent[(order.View, order.ActionId, to)];
     }
 
     public BegunAction Describe(NodeId node, AgentCall call)
     {
-        var order = _orders.GetValueOrDefault((node, call.Definition.Id));
+        var key = (node, call.Definition.Id, Activates(call.Action));
+        var order = _orders.GetValueOrDefault(key);
+        // A node also stops resources by itself, so an order counts for one action only.
+        if (!Activates(call.Action)) _orders[key] = new IssuedOrder { Token = order.Token };
         var place = call is { Action: AgentAction.MigrateTo, Peer: { } peer } ? peer : node;
         var mayBeForbidden = Activates(call.Action) && (AreInUse || world.Configuration.Locations.Count > 0);
         return new BegunAction(
@@ -101,15 +110,16 @@ internal sealed class Prohibitions(World world)
     }
 
     private static bool Activates(AgentAction action) =>
-        action is AgentAction.Start or AgentAction.Promote or AgentAction.MigrateTo;
+        action is AgentAction.Start or AgentAction.Promote or AgentAction.MigrateTo or AgentAction.MigrateFrom;
 
     /// <summary>A coordinator obeys a command before it is committed, so one under way lifts a decision.</summary>
     private IEnumerable<Prohibition> Against(AgentCall call, NodeId place, IssuedOrder order)
     {
         var (cluster, commands) = (world.Configuration, world.Operators.Confirmed);
-        var group = cluster.Groups[cluster.FindGroupWith(call.Definition.Id)];
+        var id = cluster.Resources[call.Resource].Id;
+        var group = cluster.Groups[cluster.FindGroupWith(id)];
         foreach (var each in cluster.Tickets)
-            if ((each.Resource == group.Id || each.Resource == call.Definition.Id)
+            if ((each.Resource == group.Id || each.Resource == id)
                 && cluster.FindArbitrated(each.Ticket) is null
                 && order.Configuration?.Tickets.Any(known => known.Id == each.Id) == true
                 && (each.Role != Role.Promoted || call.Action == AgentAction.Promote)

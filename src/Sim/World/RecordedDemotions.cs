@@ -28,7 +28,8 @@ internal sealed class RecordedDemotions(World world)
 
     public void OnSent(NodeId to, RunAction order)
     {
-        var (instance, sent) = ((to, order.Resource), (order.View, world.Simulation.Now));
+        var (instance, sent) = 
+            ((to, Aliases.Original(order.Resource, world.Configuration)), (order.View, world.Simulation.Now));
         if (order.Action == AgentAction.Demote) _announced.Remove(instance);
         if (order is { Action: AgentAction.Demote, News.Transition.Stop: var stops } && stops.Contains(to))
             _announced[instance] = sent;
@@ -39,7 +40,7 @@ internal sealed class RecordedDemotions(World world)
         // announced it, and no fault, command or view has come between.
         if (_announced.Remove(instance, out var demotion) && demotion.View == order.View
             && world.Truth.LastFaultAt < demotion.At
-            && world.Configuration.FindResource(order.Resource) is >= 0 and var resource)
+            && world.IndexOf(order.Resource) is >= 0 and var resource)
             world.Truth.Promotion(resource).SwitchedOver -= to;
     }
 

@@ -9,16 +9,18 @@ namespace Ocf.Sim;
 /// The parameters with which each resource really runs. MODEL: an agent sees only the copy that has the parameters of
 /// its call, as with an IP address. So a stop with other ones succeeds and leaves the copy running, and a start adds a
 /// second copy. Parameters whose name begins with "reloadable" do not tell copies apart, and a reload changes them.
+/// Without any parameter the agent goes by the id, as <c>Dummy</c> does.
 /// </summary>
-internal sealed class RunningCopies(PhysicalTruth truth)
+internal sealed class RunningCopies(PhysicalTruth truth, ClusterConfiguration cluster)
 {
     private readonly Dictionary<(int Resource, NodeId Node), List<Resource>> _copies = [];
 
-    public static bool AreSameCopy(Resource one, Resource other) => one.Agent == other.Agent
+    public static bool AreSameCopy(Resource one, Resource other) => Aliases.AgentOf(one) == Aliases.AgentOf(other)
+        && (one.Id == other.Id || one.Parameters.Count > 0)
         && Differences(one, other).All(name => name.StartsWith("reloadable", StringComparison.Ordinal));
 
     public static bool AreEqual(Resource one, Resource other) =>
-        one.Agent == other.Agent && !Differences(one, other).Any();
+        Aliases.AgentOf(one) == Aliases.AgentOf(other) && !Differences(one, other).Any();
 
     public bool Has(Resource resource, NodeId node) => On(resource, node).Exists(each => AreSameCopy(each, resource));
 
@@ -27,7 +29,8 @@ internal sealed class RunningCopies(PhysicalTruth truth)
 
     /// <summary>Whether the node runs a copy of a resource that this file lacks.</summary>
     public bool HasDeleted(ClusterConfiguration file, NodeId node) => _copies.Any(each => each.Key.Node == node
-        && truth.IsActive(each.Key.Resource, node) && each.Value.Exists(copy => file.FindResource(copy.Id) < 0));
+        && truth.IsActive(each.Key.Resource, node) && each.Value.Count > 0
+        && file.FindResource(Aliases.In(file, cluster.Resources[each.Key.Resource].Id)) < 0);
 
     public void Start(Resource resource, NodeId node)
     {

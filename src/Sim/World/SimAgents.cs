@@ -45,6 +45,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     private readonly List<AgentRun> _running = [];
     private readonly Dictionary<AttributeName, string?> _sent = [];
     private readonly List<AgentRun> _leftovers = [];
+    private readonly HashSet<int> _failed = [];
     private SimService?[]? _services;
 
     public SimAgents(World world, SimNode node)
@@ -236,6 +237,12 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             return;
         }
 
+        if (active && BusyStorage.FindUser(_world, run.Call, _node.Id) is { } user)
+        {
+            Reply(run, AgentOutcome.Exited, GeneralError, $"busy: {user.Id} uses it");
+            return;
+        }
+
         var needsIt = run.Call.Action is AgentAction.Promote or AgentAction.Demote or AgentAction.MigrateFrom
             or AgentAction.Reload;
         if (needsIt && !active)
@@ -330,7 +337,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
 
         if (outcome == AgentOutcome.Exited && resource is { IsPromotable: true, IsDatabase: false })
         {
-            var name = AttributeName.PromotionScore(_world.Configuration.NameOf(_node.Id), resource.Id);
+            var name = AttributeName.PromotionScore(_world.Configuration.NameOf(_node.Id), run.Call.Definition.Id);
             // PAF's scores outlast a boot.
             if (resource.Agent.EndsWith(":pgsqlms", StringComparison.Ordinal))
                 name = name with { Scope = AttributeName.Permanent };
@@ -380,11 +387,19 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         var isProbe = run.Call.Action == AgentAction.Monitor && run.Call.Interval == TimeSpan.Zero;
         var isActive = exitCode == Success
             || (exitCode == RunningPromoted && run.Call.Action == AgentAction.Monitor && isPromotable);
+        // The demotion of a failed primary has nothing to add to that failure.
+        var isKnown = run.Call.Action == AgentAction.Demote && exitCode == NotRunning && _failed.Contains(resource.Index);
         var isDeclined = run.Keeper is not null && exitCode == DatabaseSettings.Declined;
         var expected = outcome == AgentOutcome.Exited
-            && (isActive || isDeclined || (isProbe && exitCode == NotRunning));
+            && (isActive || isDeclined || isKnown || (isProbe && exitCode == NotRunning));
         _world.Watcher.ActionEnded(_node.Id, run.Call, outcome, expected, isActive);
         if (!expected) _world.Truth.ActionFailed(run.Call, _node.Id, outcome, exitCode);
+        if (!expected) _failed.Add(resource.Index);
+        else if (run.Call.Action == AgentAction.Start) _failed.Remove(resource.Index);
+        if (run.Works && run.Call.Action != AgentAction.Notify) _world.Truth.Noticed(resource.Index, _node.Id, isProbe);
+        // Whatever the fault is called, these codes make the node take the instance for what it is not.
+        else if (!run.Works && outcome == AgentOutcome.Exited && (expected || (isProbe && exitCode != GeneralError)))
+            _world.Truth.Resource(resource.Index).Unnoticed += _node.Id;
         var reply = new AgentReply(run.Call.Id, outcome, exitCode, reason);
         var digest = (ulong)outcome << 32 | (uint)exitCode;
         _world.Simulation.Schedule(

@@ -145,7 +145,11 @@ internal sealed class World : IHostObserver
     }
 
     /// <summary>The index in the truth of a resource that a node knows by another file.</summary>
-    public int IndexOf(Resource resource) => Configuration.FindResource(resource.Id, resource.Index);
+    public int IndexOf(Resource resource) => Configuration.FindResource(resource.Id, resource.Index) is >= 0 and var index
+        ? index
+        : IndexOf(resource.Id);
+
+    public int IndexOf(string resource) => Configuration.FindResource(Aliases.Original(resource, Configuration));
 
     /// <summary>Gives all nodes power at once; their daemons start one soon after the other.</summary>
     public void Begin()

@@ -189,6 +189,13 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     public (bool MayBeOver, bool IsOver) LifetimeOf(int group, long until) =>
         (world.Truth.Lifetimes.MayBeOver(group, until), world.Truth.Lifetimes.IsOver(group, until));
 
+    public IReadOnlyList<ClusterConfiguration> Revisions => world.Edited;
+
+    public bool IsLeftAlone(int group, NodeId node) => Wishes.IsLeftAlone(group, node)
+        || world.Exemptions.Commands.WasLeftAlone(group, node);
+
+    public long? DisabledSince(ResourceGroup group) => world.Truth.Prohibitions.DisabledSince(group);
+
     public IChecker DryRuns => world.Truth.DryRuns;
 
     public NodeSet Detached => world.Truth.Beliefs.Detached;
@@ -235,12 +242,14 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
         var group = Cluster.Groups[Cluster.FindGroupWith(id)];
         var mayBeLeftRunning = !group.IsLookedAfter || world.Truth.Orders.Unmanaged.Contains(group.Index)
             || world.Files.Exists(file => file.Properties.MaintenanceMode);
-        return mayBeLeftRunning ? NodeSet.Empty : ActiveOn(resource).Those(node => FileOn(node).FindResource(id) < 0);
+        return mayBeLeftRunning
+            ? NodeSet.Empty
+            : ActiveOn(resource).Those(node => FileOn(node).FindResource(Aliases.In(FileOn(node), id)) < 0);
     }
 
     public bool IsChanging(int group, NodeId coordinator) =>
-        world.Nodes[coordinator.Index].Stack is { } stack
-        && stack.Context.Configuration.FindGroup(Cluster.Groups[group].Id) is >= 0 and var known
+        world.Nodes[coordinator.Index].Stack is { Context.Configuration: var file } stack
+        && file.FindGroup(Aliases.GroupIn(file, Cluster.Groups[group].Id)) is >= 0 and var known
         && stack.Of<IManager>().IsChanging(known);
 
     public int ChangeOn(NodeId node) => (int)world.Nodes[node.Index].Program.File.Agreed.Number;

@@ -8,11 +8,14 @@ namespace Ocf.Groups;
 /// has been overwritten, so of two nodes that write the same number at most one succeeds, and with its own text.
 /// </summary>
 /// <param name="seen">The history that the revision follows.</param>
-internal sealed class RevisionWriter(AgreedText revision, RevisionEntries seen, StateAuthor? author = null)
+/// <param name="preparations">Commands that must have succeeded before the revision is written.</param>
+internal sealed class RevisionWriter(
+    AgreedText revision, RevisionEntries seen, StateAuthor? author = null, IEnumerable<StateCommand>? preparations = null)
 {
     /// <summary>So many fit a command beside a full value. The next revision removes the rest.</summary>
     private const int MaxRemovals = 48;
 
+    private readonly Queue<StateCommand> _preparations = new(preparations ?? []);
     private readonly Queue<StateAction> _writes = new(RevisionEntries.WritesOf(revision));
     private readonly List<StateCondition> _conditions =
         new() { seen.Unchanged(revision.Number), seen.Unchanged(seen.Newest) };
@@ -24,10 +27,11 @@ internal sealed class RevisionWriter(AgreedText revision, RevisionEntries seen, 
     public bool IsCommitted => _writes.Count == 0;
 
     /// <summary>The next command commits the revision.</summary>
-    public bool IsAtLast => _writes.Count == 1;
+    public bool IsAtLast => _writes.Count == 1 && _preparations.Count == 0;
 
     public ComponentCommand Next(object purpose)
     {
+        if (_preparations.TryPeek(out var first)) return new ComponentCommand(first, purpose);
         var write = _writes.Peek();
         var removals = IsAtLast ? _expired.Select(key => new StateAction(StateActionKind.Remove, key)) : [];
         var command = new StateCommand([.. _conditions], [write, .. removals], Author: IsAtLast ? author : null);
@@ -39,6 +43,8 @@ internal sealed class RevisionWriter(AgreedText revision, RevisionEntries seen, 
     public bool TryAdvance(ComponentCommandDone done)
     {
         Invariant.That(!IsCommitted);
+        // In another view this result means nothing, but the writes that follow fail there too.
+        if (_preparations.TryDequeue(out _)) return done.Result.Outcome == StateOutcome.Done;
         var write = _writes.Peek();
         if (done.Result.Outcome is not (StateOutcome.Done or StateOutcome.Unknown)) return false;
         if (done.Seen.FirstOrDefault(each => each.Key == write.Key) is not { } entry) return false;

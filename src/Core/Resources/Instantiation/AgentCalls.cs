@@ -51,6 +51,8 @@ internal sealed class AgentCalls(LocalResources resources)
     public void Probe(LocalResource resource, Effects effects)
     {
         Invariant.That(resource.State is ResourceState.Unknown or ResourceState.StopFailed);
+        // What an agent is changing under the former id is probed after that.
+        if (resource.Predecessor is { CallId: not 0 }) return;
         Call(resource, AgentAction.Monitor, TimeSpan.Zero, resource.Definition.MonitorTimeout, effects);
     }
 
@@ -73,6 +75,7 @@ internal sealed class AgentCalls(LocalResources resources)
     public void BeginStart(LocalResource resource, RunAction order, Effects effects)
     {
         var (how, news) = (order.Action, order.News);
+        resource.OwnNotices = null;
         resource.Obey(order);
         resources.Enter(resource, ResourceState.Starting, effects);
         var (start, migrate) = (resource.Definition.StartTimeout, resource.Definition.MigrateTimeout);
@@ -87,6 +90,13 @@ internal sealed class AgentCalls(LocalResources resources)
     public void Change(LocalResource resource, ResourceState change, Effects effects, RunAction? order = null)
     {
         resource.Obey(order);
+        if (order is not null) resource.OwnNotices = null;
+        if (change == ResourceState.Demoting && resource.TrySkipDemotion())
+        {
+            resources.Report(resource, effects);
+            return;
+        }
+
         resources.Enter(resource, change, effects);
         Invariant.That(resource.CallId == 0 || !resource.CallAction.ChangesState());
         if (resource.CallId == 0) CallChange(resource, effects);
@@ -94,10 +104,20 @@ internal sealed class AgentCalls(LocalResources resources)
     }
 
     /// <summary>Demotes what is promoted, and stops what else may be stopped.</summary>
-    public void StepDown(LocalResource resource, Effects effects)
+    /// <param name="isUrgent">See <see cref="OwnNotices.IsUrgent"/>.</param>
+    public void StepDown(LocalResource resource, Effects effects, bool isUrgent = false)
     {
-        if (resource.State == ResourceState.Promoted) Change(resource, ResourceState.Demoting, effects);
-        else if (LocalResources.MayStop(resource)) Change(resource, ResourceState.Stopping, effects);
+        if (resource.MayBeDemoted) Begin(ResourceState.Demoting, AgentAction.Demote);
+        else if (LocalResources.MayStop(resource)) Begin(ResourceState.Stopping, AgentAction.Stop);
+
+        void Begin(ResourceState change, AgentAction action)
+        {
+            resource.OwnNotices = resource.Definition.CloneOptions is { Notifies: true }
+                ? resource.OwnNotices ?? new OwnNotices(NodeSet.Of(resources.Self), resources.Configuration.AllNodes)
+                : null;
+            resource.OwnNotices?.Begin(action, isUrgent);
+            Change(resource, change, effects);
+        }
     }
 
     public void OnReply(LocalResource resource, AgentReply reply, Effects effects)
@@ -126,6 +146,8 @@ internal sealed class AgentCalls(LocalResources resources)
                 break;
             case AgentAction.Promote or AgentAction.Demote:
                 OnRoleChanged(resource, reply, effects);
+                if (resource is { OwnNotices: { } own, State: ResourceState.Started })
+                    Notify(resource, own, isBefore: false, effects);
                 break;
             case AgentAction.Monitor or AgentAction.Notify or AgentAction.Reload when resource.State.IsChanging():
                 // A promotion that has waited for this call is judged anew, as if it were ordered now.
@@ -223,12 +245,22 @@ internal sealed class AgentCalls(LocalResources resources)
 
     /// <summary>
     /// A failed promotion is final on this node, as a failed start is: the instance may be in either role, so it is
-    /// stopped.
+    /// demoted and stopped.
     /// </summary>
     private void OnRoleChanged(LocalResource resource, AgentReply reply, Effects effects)
     {
         var isPromotion = resource.State == ResourceState.Promoting;
         Invariant.That(isPromotion || resource.State == ResourceState.Demoting);
+        // The failure has been counted, and the stop that follows decides whether the instance is gone.
+        if (resource.IsFailedPrimary)
+        {
+            var isDown = AgentVerdict.Exited(reply, AgentVerdict.Success) || AgentVerdict.IsAbsent(reply);
+            if (!isDown && resource.Definition.OnFail.Demote > OnFail.Restart)
+                resource.Fail(reply, ResourceBan.None, effects);
+            resources.Enter(resource, ResourceState.Failed, effects);
+            return;
+        }
+
         if (AgentVerdict.Exited(reply, AgentVerdict.Success))
         {
             resources.Enter(resource, isPromotion ? ResourceState.Promoted : ResourceState.Started, effects);
@@ -310,7 +342,13 @@ internal sealed class AgentCalls(LocalResources resources)
     private void CallChange(LocalResource resource, Effects effects)
     {
         Invariant.That(resource.State.IsChanging());
-        var definition = resource.Definition;
+        var (definition, own) = (resource.Definition, resource.OwnNotices);
+        if (own is { IsAnnounced: false })
+        {
+            Notify(resource, own, isBefore: true, effects);
+            return;
+        }
+
         var (action, timeout) = resource.State switch
         {
             ResourceState.Promoting => (AgentAction.Promote, definition.StartTimeout),
@@ -318,7 +356,14 @@ internal sealed class AgentCalls(LocalResources resources)
             ResourceState.Departing => (AgentAction.MigrateTo, definition.MigrateTimeout),
             _ => (AgentAction.Stop, definition.StopTimeout),
         };
-        Call(resource, action, TimeSpan.Zero, timeout, effects, resource.NewsOfChange);
+        timeout = own?.Remaining(timeout, resources.Tickets.Now) ?? timeout;
+        Call(resource, action, TimeSpan.Zero, timeout, effects, own?.News ?? resource.NewsOfChange);
+    }
+
+    private void Notify(LocalResource resource, OwnNotices own, bool isBefore, Effects effects)
+    {
+        var timeout = own.Notify(resource.Definition, resources.Tickets.Now, isBefore);
+        Call(resource, AgentAction.Notify, TimeSpan.Zero, timeout, effects, own.News);
     }
 
     public void Call(

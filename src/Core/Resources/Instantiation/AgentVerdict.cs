@@ -24,6 +24,7 @@ public static class AgentVerdict
     public const int DegradedPromoted = 191;
 
     internal const int Unimplemented = 3;
+    internal const int FailedPromoted = 9;
 
     public static bool Exited(AgentReply reply, int code) =>
         reply.Outcome == AgentOutcome.Exited && reply.ExitCode == code;

@@ -6,6 +6,7 @@ namespace Ocf.Resources;
 /// <param name="Parameters">Each as <c>name=value</c>, like the limits.</param>
 /// <param name="IsManaged">If not, a deletion leaves the instance running.</param>
 /// <param name="IsInDoubt">A reload has begun and not succeeded, so the instance may have other parameters.</param>
+/// <param name="Successor">Of an orphan: the id that its definition has now; empty for none.</param>
 [Wire(6, 33), Since(FeatureLevel.Definitions)]
 internal sealed partial record DefinitionRecord(
     ulong Slot,
@@ -22,7 +23,8 @@ internal sealed partial record DefinitionRecord(
     StoredClone? InClone,
     Dependencies Dependencies,
     bool IsManaged,
-    bool IsInDoubt) : Record
+    bool IsInDoubt,
+    [Since(FeatureLevel.Renames), Max(WireBounds.Id)] string Successor = "") : Record
 {
     /// <summary>Linux passes no longer variable to an agent (MAX_ARG_STRLEN).</summary>
     private const int MaxText = 128 << 10;

@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
 using Ocf.Configuration;
 using Ocf.Kernel;
-using Ocf.Resources.Scheduling;
 
 namespace Ocf.Resources;
 
@@ -26,30 +25,10 @@ internal sealed partial record Dependencies(
 
     private static Dependencies[] Find(ClusterConfiguration configuration)
     {
-        var edges = new List<(int First, int Then)>();
-        var groups = new SortedDictionary<string, ResourceGroup>(StringComparer.Ordinal);
-        foreach (var group in configuration.Groups)
-        {
-            groups[group.Id] = group;
-            edges.AddRange(group.Members.Skip(1).Select(member => (member.Index - 1, member.Index)));
-        }
-
-        foreach (var order in configuration.Orders)
-        foreach (var first in order.Firsts)
-            if (Stops(order.FirstAction) && Stops(order.ThenAction))
-                edges.Add((Member(order.Then, ^1), Member(first, 0)));
-            else if (order is { Symmetrical: true, Kind: not OrderKind.Serialize }
-                && !Stops(order.FirstAction) && !Stops(order.ThenAction))
-                edges.Add((Member(first, ^1), Member(order.Then, 0)));
-
-        var before = edges.ToLookup(edge => edge.Then, edge => edge.First);
-        var after = edges.ToLookup(edge => edge.First, edge => edge.Then);
+        var edges = StopOrder.Of(configuration).Edges;
+        var before = edges.ToLookup(edge => edge.First.Resource, edge => edge.Then.Resource);
+        var after = edges.ToLookup(edge => edge.Then.Resource, edge => edge.First.Resource);
         return [.. configuration.Resources.Select(each => new Dependencies(Reach(each, before), Reach(each, after)))];
-
-        static bool Stops(string action) => action is "stop" or "demote";
-
-        int Member(string id, Index end) =>
-            groups.TryGetValue(id, out var group) ? group.Members[end].Index : configuration.FindResource(id);
 
         string[] Reach(Resource from, ILookup<int, int> next)
         {

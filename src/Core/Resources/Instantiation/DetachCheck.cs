@@ -11,13 +11,14 @@ internal sealed class DetachCheck(LocalResources resources, AgentCalls calls, St
     private InstanceState[]? _reported;
     private bool _isAnswerDue;
 
-    /// <summary>Under maintenance an administrator may have started anything, and no monitor would show it.</summary>
+    /// <summary>An administrator may have started whatever is left alone, and no monitor would show it.</summary>
     public void OnNodeLeaving(NodeLeaving leaving, Effects effects)
     {
         if (!leaving.ProbesFirst) return;
         _isAnswerDue = true;
         foreach (var resource in resources.All)
-            if (resource is { State: ResourceState.Stopped, CallId: 0, IsOrphan: false, IsUnprobed: false })
+            if (resource is { State: ResourceState.Stopped, CallId: 0, IsOrphan: false, IsUnprobed: false }
+                && !resources.IsManaged(resource))
                 resources.Enter(resource, ResourceState.Unknown, effects);
         calls.ProbeUnknown(effects);
     }

@@ -28,7 +28,7 @@ public sealed class Executor : IInstantiation, IDescribed
         [
             RunAction.Wire, ForgetFailures.Wire, NodeReportWanted.Wire, RestartWanted.Wire, ReloadWanted.Wire,
             ReportHealth.Wire, HealthNoted.Wire, TraceResource.Wire, ResourceTraced.Wire, RevokeActions.Wire,
-            StopOrphan.Wire,
+            StopOrphan.Wire, ProbesWanted.Wire,
         ],
         Records = [ExpectedRecord.Wire, DefinitionRecord.Wire, DefinitionBootRecord.Wire],
         Hears =
@@ -69,7 +69,7 @@ public sealed class Executor : IInstantiation, IDescribed
     private readonly Reconciler _reconciler;
     private readonly StandAlone _alone;
     private readonly DetachCheck _detach;
-    private readonly TicketExpiry _expiry;
+    private readonly OwnStops _stops;
     private Instant? _returnedAt;
 
     public Executor(ClusterConfiguration configuration, NodeId self)
@@ -80,9 +80,9 @@ public sealed class Executor : IInstantiation, IDescribed
         _reconciler = new Reconciler(_resources, _calls);
         _alone = new StandAlone(_resources, _calls);
         _detach = new DetachCheck(_resources, _calls, _alone);
-        _expiry = new TicketExpiry(_resources, _calls);
-        _orders = new OrderIntake(_resources, _calls, _notices, _alone, _expiry);
-        _watch = new ResourceWatch(_resources, _calls, _alone);
+        _stops = new OwnStops(_resources, _calls, _alone);
+        _orders = new OrderIntake(_resources, _calls, _notices, _alone, _stops);
+        _watch = new ResourceWatch(_resources, _calls, _stops);
     }
 
     public ResourceState StateOf(int resource) => _resources[resource].State;
@@ -130,7 +130,7 @@ public sealed class Executor : IInstantiation, IDescribed
                 _returnedAt = input.Now;
                 break;
             case ScoresOverdue overdue:
-                _resources.OverdueScores = overdue.Resources;
+                _resources.Take(overdue, effects);
                 break;
             case Started started:
                 _watch.Begin(input.Now, started);
@@ -138,7 +138,7 @@ public sealed class Executor : IInstantiation, IDescribed
                 break;
             case QuorumDecided decided:
                 _resources.Take(decided.WithRemotes(), effects);
-                _alone.OnQuorumDecided(decided, effects);
+                _alone.OnQuorumDecided(decided);
                 _reconciler.ReloadOutdated(effects);
                 break;
             case AgentReply reply when _resources.Awaiting(reply.Id) is { } resource:
@@ -153,7 +153,7 @@ public sealed class Executor : IInstantiation, IDescribed
                 break;
             case NodeLeaving leaving:
                 _detach.OnNodeLeaving(leaving, effects);
-                _alone.OnNodeLeaving(leaving, effects);
+                _alone.OnNodeLeaving(leaving);
                 break;
             case LeaseChanged changed:
                 _resources.Take(changed, effects);
@@ -199,6 +199,10 @@ public sealed class Executor : IInstantiation, IDescribed
             case StopOrphan order when _resources.IsFromCoordinator(input.From, order.View):
                 _reconciler.OnStopOrphan(order, effects);
                 break;
+            case ProbesWanted wanted when _resources.IsFromCoordinator(input.From, wanted.View):
+                _reconciler.ProbeRegained(_resources.Care, wanted.CareOn(_resources), effects);
+                effects.Send(input.From, new ProbesBegun(wanted.View, wanted.Round));
+                break;
             case ProbesDue due:
                 _calls.OnProbesDue(due, effects);
                 break;
@@ -209,21 +213,20 @@ public sealed class Executor : IInstantiation, IDescribed
                 _resources.OnFailureExpired(expired, effects);
                 break;
             case AloneTooLong:
-                _alone.OnAloneTooLong(effects);
+                _alone.OnAloneTooLong();
                 break;
             case NotStartedAgain:
-                _alone.OnNotStartedAgain(effects);
+                _alone.OnNotStartedAgain();
                 break;
             case LeftoversDue:
                 _alone.OnLeftoversDue(effects);
                 break;
             case StopAgainDue due:
-                _alone.OnStopAgainDue(due, effects);
-                _expiry.OnStopAgainDue(due, effects);
+                _stops.OnStopAgainDue(due, effects);
                 break;
         }
 
-        _expiry.AfterStep(effects);
+        _stops.Advance(effects);
         _detach.AfterStep(effects);
     }
 
@@ -250,7 +253,6 @@ public sealed class Executor : IInstantiation, IDescribed
         _watch.ForgetDeleted(effects);
         _reconciler.OnReconfigured(effects);
         for (var i = 0; i < _resources.Count; i++) _watch.GoOn(_resources[i], effects);
-        _alone.OnCallEnded(effects);
     }
 
     private void OnReply(Instant now, LocalResource resource, AgentReply reply, Effects effects)
@@ -258,6 +260,7 @@ public sealed class Executor : IInstantiation, IDescribed
         _resources.WasJustReset = now - _returnedAt < _resources.Configuration.Properties.FenceLoopWindow;
         var wasReload = resource.CallAction == AgentAction.Reload;
         _watch.Trace(now, resource, reply, effects);
+        _reconciler.DoubtAliasesOf(resource, effects);
         _calls.OnReply(resource, reply, effects);
         OnAgentFree(resource, effects);
         if (wasReload) _reconciler.ReloadOutdated(effects);
@@ -267,28 +270,23 @@ public sealed class Executor : IInstantiation, IDescribed
     /// <summary>Each of these may begin the next call, so the most urgent comes first.</summary>
     private void OnAgentFree(LocalResource resource, Effects effects)
     {
-        _alone.OnCallEnded(effects);
+        _reconciler.TryAdopt(resource, effects);
+        _stops.Advance(effects);
         _reconciler.GoOn(resource, effects);
-        if (resource.IsOrphan) _alone.OnCallEnded(effects);
         _notices.GoOn(resource, effects);
         _orders.OnCallEnded(resource, effects);
         _watch.GoOn(resource, effects);
     }
 
-    /// <summary>
-    /// An administrator may have started or stopped anything under maintenance, so its end begins with a look.
-    /// </summary>
     private void OnCareChanged(CareChanged care, Effects effects)
     {
         var last = _resources.Care;
         _resources.Take(care, effects);
+        _reconciler.ProbeRegained(last, care, effects);
         if (last.IsUnderMaintenance == care.IsUnderMaintenance && last.IsManaged.SequenceEqual(care.IsManaged)) return;
-        var hasEnded = last.IsUnderMaintenance && !care.IsUnderMaintenance;
         foreach (var resource in _resources.All)
-            if (hasEnded && resource is { CallId: 0, State: not (ResourceState.Unknown or ResourceState.Expected) })
-                _calls.CheckAgain(resource, effects);
-            else if (resource.IsOutdated) _resources.Report(resource, effects);
-        _alone.OnCareChanged(effects);
+            if (resource.IsOutdated || resource.Successor is not null)
+                _resources.Report(resource, effects);
         _reconciler.ReloadOutdated(effects);
     }
 

@@ -51,7 +51,11 @@ public sealed record NodeLeaving(bool StopNow) : LeaveBegun
 /// <summary>Sent by the resource manager of this node: what operators want to be left alone here.</summary>
 /// <param name="IsManaged">By group: whether this node may stop it on its own authority.</param>
 /// <param name="IsUnderMaintenance">Nothing is even watched.</param>
-public sealed record CareChanged(IReadOnlyList<bool> IsManaged, bool IsUnderMaintenance) : Event;
+public sealed record CareChanged(IReadOnlyList<bool> IsManaged, bool IsUnderMaintenance) : Event
+{
+    /// <summary>All nodes under maintenance. An operator may move their resources to this one by hand.</summary>
+    internal NodeSet Maintenance { get; init; }
+}
 
 /// <summary>Sent by the executor: what counts against a resource on this node, and what that asks for until a cleanup.
 /// </summary>

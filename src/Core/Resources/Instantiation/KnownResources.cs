@@ -63,6 +63,15 @@ internal abstract class KnownResources
     /// <summary>Whether the cluster may start, stop and reload it here.</summary>
     public bool IsManaged(LocalResource resource) => !Care.IsUnderMaintenance && StopsWhenDeleted(resource);
 
+    /// <summary>
+    /// Whether it was found running in the place of an orphan, and may be the same thing. It restarts then, so that
+    /// the orphan is not stopped under their common dependents (a-replaced-file-system-stops-after-its-user).
+    /// </summary>
+    public bool MayEndWithOrphan(LocalResource resource) =>
+        resource is { IsNew: true, MayBeAlias: true, IsOrphan: false, Predecessor: null }
+        && Orphans.Any(each => each.Successor?.Predecessor != each && !each.IsGone && StopsWhenDeleted(each)
+            && each.OrphanDependencies?.Dependents.Any(Dependencies.Of(resource.Definition, Configuration).Dependents.Contains) == true);
+
     /// <summary>The resource whose call has ended; null if that is of another incarnation.</summary>
     public LocalResource? Awaiting(long call)
     {
@@ -73,18 +82,25 @@ internal abstract class KnownResources
     /// <summary>Finds what an earlier incarnation may have left running, or was about to receive.</summary>
     public void Restore(Started started)
     {
-        foreach (var record in _store.Restore(started))
+        var records = _store.Restore(started).ToArray();
+        var renamed = Renames.Between([.. records.Select(each => each.ToResource())], Configuration.Resources);
+        foreach (var record in records)
         {
             var resource = Find(record.Resource);
-            if (resource is null && record.IsManaged && !Configuration.Properties.MaintenanceMode)
+            var successor = Find(renamed.GetValueOrDefault(record.Resource, record.Successor));
+            if (resource is null
+                && (successor is not null || (record.IsManaged && !Configuration.Properties.MaintenanceMode)))
             {
                 _orphans.Add(record.Resource, resource = Create(record.ToResource(), isUnprobed: false));
+                if (successor is { IsUnprobed: false }) successor.Succeed(resource);
                 resource.Orphan(record.Dependencies, isReleased: false);
             }
 
             if (resource is null) Release(record);
             else resource.Restore(record);
         }
+
+        foreach (var resource in _orphans.Count > 0 ? _all : []) resource.IsNew = resource.MayBeAlias;
 
         // Without a record the disk may be another one than that of the last incarnation.
         if (started.Records.OfType<ExpectedRecord>().SingleOrDefault() is not { } expected)
@@ -120,6 +136,7 @@ internal abstract class KnownResources
         Invariant.That(orphan is { IsOrphan: true, CallId: 0 });
         _orphans.Remove(orphan.Definition.Id);
         _byNumber.Remove(orphan.Number);
+        if (_orphans.Count == 0) Array.ForEach(_all, static each => each.IsNew = false);
         if (IsToBeStored(orphan)) Release(RecordOf(orphan));
         Store(orphan, effects);
     }
@@ -131,26 +148,36 @@ internal abstract class KnownResources
     protected void Rearrange(ClusterConfiguration next, Effects effects)
     {
         Invariant.That(next.AllNodes.Contains(Self));
-        foreach (var resource in _all.Where(each => next.FindResource(each.Definition.Id) < 0))
+        var (former, renamed) = (Configuration, Renames.Between(Configuration.Resources, next.Resources));
+        var deleted = _all.Where(each => next.FindResource(each.Definition.Id) < 0)
+            .Select(each => (Resource: each, Stays: !StopsWhenDeleted(each) || next.Properties.MaintenanceMode))
+            .ToArray();
+        var unmanaged = new SortedSet<string>(
+            from each in former.Resources
+            where !Care.IsManaged[_groupOf[each.Index]]
+            select renamed.GetValueOrDefault(each.Id, each.Id),
+            StringComparer.Ordinal);
+        foreach (var (resource, _) in deleted) _orphans.Add(resource.Definition.Id, resource);
+        Care = Care with
         {
-            var isReleased = !StopsWhenDeleted(resource) || next.Properties.MaintenanceMode;
-            resource.Orphan(Dependencies.Of(resource.Definition, Configuration), isReleased);
-            _orphans.Add(resource.Definition.Id, resource);
+            IsManaged =
+                [.. next.Groups.Select(each => each.IsLookedAfter && !each.Members.Any(one => unmanaged.Contains(one.Id)))],
+            IsUnderMaintenance = Care.IsUnderMaintenance || next.Properties.MaintenanceMode,
+        };
+        Arrange(next, (member, group, isUnprobed) => Carry(member, group, isUnprobed, effects));
+        foreach (var (resource, stays) in deleted)
+        {
+            if (Find(renamed.GetValueOrDefault(resource.Definition.Id, "")) is { IsUnprobed: false } successor)
+                successor.Succeed(resource, effects);
+            resource.Orphan(Dependencies.Of(resource.Definition, former), stays && resource.Successor is null);
         }
 
-        Care = new CareChanged(
-            [.. next.Groups.Select(group => group.IsLookedAfter && group.Members.All(WasManaged))],
-            Care.IsUnderMaintenance || next.Properties.MaintenanceMode);
-        Arrange(next, (member, group, isUnprobed) => Carry(member, group, isUnprobed, effects));
         StoreAll(effects);
-
-        bool WasManaged(Resource member) =>
-            Configuration.FindResource(member.Id) is not (>= 0 and var known) || Care.IsManaged[_groupOf[known]];
     }
 
     /// <summary>The maintenance of one node only defers the stop: the operator may not know of it.</summary>
-    private bool StopsWhenDeleted(LocalResource resource) => resource.IsOrphan
-        ? !resource.IsReleased
+    protected bool StopsWhenDeleted(LocalResource resource) => resource.IsOrphan
+        ? !resource.IsReleased && (resource.Successor is not { } successor || StopsWhenDeleted(successor))
         : Care.IsManaged[_groupOf[resource.Definition.Index]] && !Configuration.Properties.MaintenanceMode;
 
     private void StoreAll(Effects effects)
@@ -172,7 +199,7 @@ internal abstract class KnownResources
 
     private DefinitionRecord RecordOf(LocalResource resource) => DefinitionRecord.Of(
         resource.Applied, resource.OrphanDependencies ?? Dependencies.Of(resource.Definition, Configuration),
-        StopsWhenDeleted(resource), resource.IsInDoubt);
+        StopsWhenDeleted(resource), resource.IsInDoubt) with { Successor = resource.Successor?.Definition.Id ?? "" };
 
     private LocalResource Carry(Resource next, ResourceGroup group, bool isUnprobed, Effects effects)
     {
@@ -193,6 +220,7 @@ internal abstract class KnownResources
         // A resource of that name may have been on its way here when it was deleted.
         var created = Create(next, isUnprobed);
         created.SuspectMigration();
+        created.IsNew = _orphans.Count > 0;
         if (_released.Remove(next.Id, out var released)) created.Restore(released);
         return created;
     }

@@ -24,6 +24,9 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     // It has been healthy at some time in this incarnation.
     private bool _hasWorked;
 
+    // The last monitor or probe has found it in the promoted role, healthy or not.
+    private bool _wasFoundPromoted;
+
     // The last call ended because the agent cannot work with the applied definition.
     private bool _isRejected;
 
@@ -70,6 +73,29 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         && (State == ResourceState.Stopped || (IsStuckOnDefinition && !_mayHaveRun));
 
     public int Number => number;
+
+    /// <summary>It has come with a change whose orphans are not all gone, so it may be one of them anew.</summary>
+    public bool IsNew { get; set; }
+
+    /// <summary>Of an orphan: the resource that has its definition under a new id.</summary>
+    public LocalResource? Successor { get; private set; }
+
+    /// <summary>The orphan whose <see cref="Successor"/> this is, until a probe has looked for its instance.</summary>
+    public LocalResource? Predecessor { get; private set; }
+
+    /// <summary>Where operators were free to handle it when that was last reported; null before.</summary>
+    public NodeSet? LeftAloneOn { get; set; }
+
+    /// <summary>See <see cref="ResourceStatus.IsFailedPrimary"/>.</summary>
+    public bool IsFailedPrimary { get; private set; }
+
+    public bool MayBeDemoted => State == ResourceState.Promoted || (State == ResourceState.Failed && IsFailedPrimary);
+
+    /// <summary>The node may repeat a failed stop by itself.</summary>
+    public bool MayRetry { get; private set; }
+
+    /// <summary>Of the stop or demotion that no coordinator has announced; null for any other action.</summary>
+    public OwnNotices? OwnNotices { get; set; }
 
     public ResourceState State { get; private set; } = isUnprobed ? ResourceState.Stopped : ResourceState.Unknown;
 
@@ -174,6 +200,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         _hasOtherWatch |= (next.Monitor, next.MonitorTimeout) != (last.Monitor, last.MonitorTimeout)
             || !next.Watch.IsSameAs(last.Watch) || IsUnprobed != isNowUnprobed;
         if (IsOrphan || !next.HasSameDefinition(last)) RetireDefinition();
+        LeaveSuccessor();
         (Definition, IsUnprobed, OrphanDependencies, IsReleased) = (next, isNowUnprobed, null, false);
         Apply(Applied);
         if (next.FailureTimeout == last.FailureTimeout || FailCount == 0) return;
@@ -188,6 +215,45 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         (OrphanDependencies, IsReleased, _deferred, Notice) = (dependencies, isReleased, null, null);
         RetireDefinition();
     }
+
+    /// <summary>Failures and tokens go with the definition, or a rename would move the resource.</summary>
+    public void Succeed(LocalResource former, Effects? effects = null)
+    {
+        former.LeaveSuccessor();
+        (Predecessor, former.Successor) = (former, this);
+        (Token, StartToken) = (Math.Max(Token, former.Token), former.StartToken);
+        if (effects is null || former is { FailCount: 0, Ban: ResourceBan.None }) return;
+        (FailCount, Ban, Reason, Demands) = (former.FailCount, former.Ban, former.Reason, former.Demands);
+        (Failed, FailedAt) = (former.Failed, former.FailedAt);
+        _failure++;
+        ArmExpiry(effects);
+    }
+
+    public void LeaveSuccessor()
+    {
+        if (Successor?.Predecessor == this) Successor.Predecessor = null;
+        Successor = null;
+    }
+
+    /// <summary>After the first probe: true if it has found the instance of the predecessor, which is gone then.</summary>
+    public bool TryAdopt()
+    {
+        (var orphan, Predecessor) = (Predecessor, null);
+        if (orphan is not { CallId: 0, IsOutdated: false } || !State.IsRunning() || orphan.State != State
+            || !orphan.Applied.HasSameDefinition(Applied) || Renames.Restart(orphan.Applied)) return false;
+        (orphan.State, MayBeAlias) = (ResourceState.Stopped, false);
+        return true;
+    }
+
+    /// <summary>Ocf's own database stops in any role, and its demotion would wait for the failed server.</summary>
+    public bool TrySkipDemotion()
+    {
+        if (!IsFailedPrimary || !Applied.IsDatabase) return false;
+        IsFailedPrimary = false;
+        return true;
+    }
+
+    public void AllowRetry() => MayRetry = true;
 
     /// <summary>The outdated instance is gone. Something may run with the new definition, so a probe is due.</summary>
     public void ApplyDefinition()
@@ -230,8 +296,11 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     {
         _hasWorked |= state.IsRunning();
         var before = State;
-        State = state;
+        (State, MayRetry) = (state, false);
         Generation++;
+        IsFailedPrimary = state == ResourceState.Demoting ? IsFailedPrimary
+            : state == ResourceState.Failed && before != ResourceState.Demoting
+                && (before.HasRole() || _wasFoundPromoted);
         WasRunning = state == ResourceState.Unknown && (before.IsRunning() || WasRunning);
         if (before == ResourceState.Expected || state.IsRunning()) MayBeForgotten = false;
         if (state == ResourceState.Stopped && before != state) (_mayHaveRun, MayBeAlias) = (false, false);
@@ -265,6 +334,9 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         return new AgentCall(id, _reloadingTo ?? Applied, action, interval, timeout)
         {
             Token = Token,
+            Role = interval > TimeSpan.Zero || (action, State) is (AgentAction.Monitor, ResourceState.Stopped)
+                ? Monitors[Monitors.Current].Role
+                : MonitorRole.Started,
             Former = _reloadingTo is null ? null : Applied,
             Peer = action is AgentAction.MigrateTo or AgentAction.MigrateFrom ? Peer : null,
         };
@@ -275,6 +347,8 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         Invariant.That(CallId == reply.Id);
         (CallId, _isRejected) = (0, AgentVerdict.RejectsDefinition(reply));
         _mayHaveRun |= CallAction == AgentAction.Start && !_isRejected;
+        _wasFoundPromoted = CallAction == AgentAction.Monitor && Definition.IsPromotable
+            && (AgentVerdict.IsPromoted(reply) || AgentVerdict.Exited(reply, AgentVerdict.FailedPromoted));
         if (CallAction == AgentAction.Reload) EndReload(reply);
         if (!AgentVerdict.Exited(reply, AgentVerdict.Success)) return;
         if (CallAction == AgentAction.Start && FailCount == 0) (Reason, Failed) = ("", null);
@@ -339,7 +413,8 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     public PeerNews? AdvanceNotice()
     {
         Invariant.That(CallId == 0 && Notice is not null);
-        var precedesStop = State == ResourceState.Failed && Notice.News is { IsBefore: true, Action: AgentAction.Stop };
+        var precedesStop = State == ResourceState.Failed
+            && Notice.News is { IsBefore: true, Action: AgentAction.Stop or AgentAction.Demote };
         var news = _notified != Notice && (State.IsRunning() || precedesStop) ? Notice.News : null;
         Notice = _notified = news is null ? null : Notice;
         return news;
@@ -442,13 +517,15 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     }
 
     /// <param name="isManaged">An unmanaged instance goes on with its definition, and counts as healthy.</param>
-    public ResourceStatus StatusIn(ViewId view, bool isManaged)
+    /// <param name="endsWithOrphan">See <see cref="KnownResources.MayEndWithOrphan"/>.</param>
+    public ResourceStatus StatusIn(ViewId view, bool isManaged, bool endsWithOrphan)
     {
         if (IsGone) return ResourceStatus.Unknown with { ActionId = LastActionIn(view) };
-        var restarts = isManaged && Demands == OnFail.Ignore && MustRestart && State.IsRunning();
+        var restarts = isManaged && Demands == OnFail.Ignore && (MustRestart || endsWithOrphan) && State.IsRunning();
         return new ResourceStatus(
             _isDoubted ? ResourceState.Unknown : State, FailCount, Ban, LastActionIn(view), Remark,
-            restarts ? OnFail.Restart : Demands, IsDegraded, Failed, IsOutdated, FailedAt: FailedAt);
+            restarts ? OnFail.Restart : Demands, IsDegraded, Failed, IsOutdated, FailedAt: FailedAt,
+            IsFailedPrimary: IsFailedPrimary);
     }
 
     /// <summary>Files and processes that are watched belong to the instance too.</summary>

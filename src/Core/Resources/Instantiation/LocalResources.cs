@@ -52,7 +52,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     public bool WasJustReset { get; set; }
 
     /// <inheritdoc cref="Groups.ScoresOverdue"/>
-    public IReadOnlyList<string> OverdueScores { get; set; } = [];
+    private IReadOnlyList<string> OverdueScores { get; set; } = [];
 
     /// <summary>A topic of the cluster is open for the states of the resources.</summary>
     public bool IsPublished { get; set; }
@@ -124,6 +124,14 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         Invariant.That(HasLease != changed.IsHeld);
         HasLease = changed.IsHeld;
         if (HasLease && View is not null) ReportAll(View.Coordinator, effects);
+    }
+
+    public void Take(Groups.ScoresOverdue overdue, Effects effects)
+    {
+        (var last, OverdueScores) = (OverdueScores, overdue.Resources);
+        foreach (var id in last.Union(OverdueScores))
+            if (Find(id) is { } resource)
+                Report(resource, effects);
     }
 
     public void Take(StorageChanged changed, Effects effects)
@@ -201,7 +209,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         Invariant.That(state != ResourceState.Stopping || MayStop(resource));
         Invariant.That(
             state != ResourceState.Promoting || (resource.State == ResourceState.Started && MayPromote(resource)));
-        Invariant.That(state != ResourceState.Demoting || resource.State == ResourceState.Promoted);
+        Invariant.That(state != ResourceState.Demoting || resource.MayBeDemoted);
         // What is active, or may be, counts as stopped only when its agent has said so.
         var isAsked = resource.State.IsChanging() || resource.State == ResourceState.Unknown;
         Invariant.That(isAsked || state != ResourceState.Stopped);
@@ -283,7 +291,8 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     /// </summary>
     private ResourceStatus StatusOf(LocalResource resource, ViewId view)
     {
-        var status = resource.StatusIn(view, resource.IsOutdated && IsManaged(resource));
+        var status = resource.StatusIn(view, IsManaged(resource), MayEndWithOrphan(resource));
+        if (OverdueScores.Contains(resource.Definition.Id)) status = status with { HasOverdueScore = true };
         if (HasStorage(resource) || status.State == ResourceState.Expected) return status;
         if (Storage == StorageAccess.Asked) return ResourceStatus.Unknown with { ActionId = status.ActionId };
         if (status.State != ResourceState.Stopped && !IsFenced(resource.Definition))
@@ -296,10 +305,11 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     private OrphanStatus OrphanStatusOf(LocalResource orphan, ViewId view)
     {
         Invariant.That(orphan.OrphanDependencies is not null);
-        var isOver = orphan.IsReleased || Numbered(orphan.Number) is null;
+        var state = !StopsWhenDeleted(orphan) || Numbered(orphan.Number) is null ? ResourceState.Stopped
+            : orphan.Successor?.Predecessor == orphan ? ResourceState.Unknown
+            : StatusOf(orphan, view).State;
         return new OrphanStatus(
-            orphan.Definition.Id, ResourceStatus.Shortened(orphan.Applied.Agent),
-            isOver ? ResourceState.Stopped : StatusOf(orphan, view).State, orphan.Reason,
+            orphan.Definition.Id, ResourceStatus.Shortened(orphan.Applied.Agent), state, orphan.Reason,
             orphan.Definition.OnFail.Stop != OnFail.Block, orphan.OrphanDependencies);
     }
 

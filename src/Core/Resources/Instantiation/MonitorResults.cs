@@ -15,8 +15,8 @@ internal static class MonitorResults
         var isRunning = AgentVerdict.IsRunning(reply);
         if (isRunning && resource.RoleIn(reply) != resource.State)
         {
-            // It has changed its role by itself; the coordinator decides which instance is to have that role.
-            resources.Enter(resource, resource.RoleIn(reply), effects);
+            OnWrongRole(resources, resource, reply, effects);
+            if (resource.Generation == generation) resource.Monitors.Repeat(effects);
             return;
         }
 
@@ -54,5 +54,27 @@ internal static class MonitorResults
         if (onFail == OnFail.Demote && resource.State == ResourceState.Promoted) resources.Report(resource, effects);
         else resources.Enter(resource, ResourceState.Failed, effects);
         Invariant.That(resource.FailCount > 0);
+    }
+
+    /// <summary>
+    /// A replica that has promoted itself must not compete with the primary, and a primary that keeps losing its role
+    /// must reach its <c>migration-threshold</c>. But an operator may switch over what is unmanaged, and the copies of
+    /// Ocf's own database take their roles from their record.
+    /// </summary>
+    private static void OnWrongRole(LocalResources resources, LocalResource resource, AgentReply reply, Effects effects)
+    {
+        var (found, definition) = (resource.RoleIn(reply), resource.Definition);
+        if (!resources.IsManaged(resource) || resource.IsOrphan || definition.IsDatabase
+            || definition.OnFail.Monitor == OnFail.Ignore)
+        {
+            resources.Enter(resource, found, effects);
+            return;
+        }
+
+        var reason = found == ResourceState.Promoted
+            ? "monitor found it promoted, which the cluster has not ordered"
+            : "monitor found it no longer promoted";
+        effects.Raise(new FailureNoticed(definition.Index, reason));
+        Fail(resources, resource, reason, FailedAction.Of(AgentAction.Monitor, reply), ResourceBan.None, effects);
     }
 }

@@ -5,7 +5,7 @@ namespace Ocf.Resources;
 
 /// <summary>Carries out each order of the coordinator once, if this node may (paper 4.4.1).</summary>
 internal sealed class OrderIntake(
-    LocalResources resources, AgentCalls calls, PeerNotices notices, StandAlone alone, TicketExpiry expiry)
+    LocalResources resources, AgentCalls calls, PeerNotices notices, StandAlone alone, OwnStops stops)
 {
     private readonly LiveMoves _moves = new(resources, calls);
 
@@ -52,7 +52,7 @@ internal sealed class OrderIntake(
         Invariant.That(resources.View is { } view && resource.LastActionIn(view.Id) == action.ActionId);
         switch (action.Action)
         {
-            case var _ when !expiry.Allows(resource, action.Action):
+            case var _ when !stops.Allows(resource, action.Action):
                 resources.Report(resource, effects, refused: true);
                 break;
             case AgentAction.Start when resources.MayStart(resource):
@@ -68,7 +68,7 @@ internal sealed class OrderIntake(
             case AgentAction.Promote when resource.State == ResourceState.Started && resources.MayPromote(resource):
                 calls.Change(resource, ResourceState.Promoting, effects, action);
                 break;
-            case AgentAction.Demote when resource.State == ResourceState.Promoted:
+            case AgentAction.Demote when resource.MayBeDemoted:
                 calls.Change(resource, ResourceState.Demoting, effects, action);
                 break;
             case AgentAction.Expect or AgentAction.MigrateTo or AgentAction.MigrateFrom or AgentAction.Monitor

@@ -26,8 +26,9 @@ internal sealed class Reconciler(LocalResources resources, AgentCalls calls)
     /// <summary>Called whenever the agent of the resource may have become free.</summary>
     public void GoOn(LocalResource resource, Effects effects)
     {
-        if (resource is { IsGone: true, CallAction: AgentAction.Stop }) ProbeAliasesOf(resource, effects);
         if (ApplyDefinition(resource, effects)) calls.Probe(resource, effects);
+        if (resource.Successor is { State: ResourceState.Unknown, CallId: 0, IsGone: false } successor)
+            calls.Probe(successor, effects);
         Reload(resource, effects);
     }
 
@@ -53,6 +54,58 @@ internal sealed class Reconciler(LocalResources resources, AgentCalls calls)
             || order.Action != StopOrphan.NextIn(orphan.State)) return;
         if (order.Action == AgentAction.Monitor) calls.CheckAgain(orphan, effects);
         else calls.StepDown(orphan, effects);
+    }
+
+    /// <summary>
+    /// An operator may have moved whatever was left alone, also to a node that was not. Without a probe there it would
+    /// run twice (a-service-that-was-moved-by-hand-runs-once).
+    /// </summary>
+    public void ProbeRegained(CareChanged last, CareChanged next, Effects effects)
+    {
+        var isAnyDue = false;
+        foreach (var resource in resources.All)
+        {
+            var now = LeftAloneOn(resource, next);
+            var regained = (resource.LeftAloneOn ?? LeftAloneOn(resource, last)) - now;
+            resource.LeftAloneOn = now;
+            // Monitors have watched what runs on a node that was not left alone.
+            var isDue = regained.Contains(resources.Self)
+                || (regained.Overlaps(resources.Configuration.AllNodes) && resource.State == ResourceState.Stopped)
+                || (last.IsUnderMaintenance && !resources.Care.IsUnderMaintenance && now.Contains(resources.Self));
+            if (!isDue || resource.State.IsChanging()) continue;
+            Doubt(resource, effects);
+            isAnyDue = true;
+        }
+
+        if (isAnyDue) calls.ProbeUnknown(effects);
+    }
+
+    /// <summary>
+    /// A new resource may have been found running only because an old one is the same thing, also by another agent. It
+    /// is unknown before the stop of the old one is reported, or the coordinator would start what depends on it.
+    /// </summary>
+    public void DoubtAliasesOf(LocalResource ended, Effects effects)
+    {
+        if (ended.CallAction != AgentAction.Stop || !(ended.IsOrphan || ended.IsOutdated)) return;
+        var aliases = Array.FindAll(resources.All, other =>
+            other is { MayBeAlias: true, IsOrphan: false, IsOutdated: false }
+                and not { State: ResourceState.Unknown, CallId: 0 }
+            && (other.IsNew || other.Applied.Agent == ended.Applied.Agent));
+        foreach (var alias in aliases) Doubt(alias, effects);
+        if (aliases.Length > 0) calls.ProbeUnknown(effects);
+    }
+
+    /// <summary>
+    /// A renamed resource takes its instance over once its agent has found that under the new id. Some agents know
+    /// their instance by the id, and then the orphan is stopped.
+    /// </summary>
+    public void TryAdopt(LocalResource successor, Effects effects)
+    {
+        if (successor is not { Predecessor: { } orphan, State: not ResourceState.Unknown }) return;
+        var isAdopted = successor.TryAdopt();
+        resources.Report(successor, effects);
+        if (isAdopted) resources.Forget(orphan, effects);
+        else if (resources.Numbered(orphan.Number) is not null) resources.Report(orphan, effects);
     }
 
     /// <summary>True if a probe is due.</summary>
@@ -81,19 +134,18 @@ internal sealed class Reconciler(LocalResources resources, AgentCalls calls)
         return isDue;
     }
 
-    /// <summary>A resource that was renamed is found running under its new name, until its orphan is stopped.</summary>
-    private void ProbeAliasesOf(LocalResource stopped, Effects effects)
+    private void Doubt(LocalResource resource, Effects effects)
     {
-        foreach (var other in resources.All)
-        {
-            if (other is not { MayBeAlias: true, IsOrphan: false, IsOutdated: false }
-                || other is { State: ResourceState.Unknown, CallId: 0 }
-                || other.Applied.Agent != stopped.Applied.Agent) continue;
-            other.Doubt();
-            if (ApplyDefinition(other, effects)) calls.Probe(other, effects);
-            else resources.Report(other, effects);
-        }
+        resource.Doubt();
+        if (!ApplyDefinition(resource, effects)) resources.Report(resource, effects);
     }
+
+    /// <summary>The nodes on which an operator is free to start and stop the resource by hand.</summary>
+    private NodeSet LeftAloneOn(LocalResource resource, CareChanged care) =>
+        care.IsUnderMaintenance
+        || (!resource.IsOrphan && !care.IsManaged[resources.GroupOf(resource.Definition.Index).Index])
+            ? resources.Configuration.AllNodes
+            : care.Maintenance;
 
     private void Reload(LocalResource resource, Effects effects)
     {

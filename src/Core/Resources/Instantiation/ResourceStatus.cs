@@ -56,6 +56,10 @@ public static class ResourceStates
         _ => null,
     };
 
+    /// <summary>It is promoted, or on its way into or out of that role.</summary>
+    internal static bool HasRole(this ResourceState state) =>
+        state is ResourceState.Promoting or ResourceState.Promoted or ResourceState.Demoting;
+
     /// <summary>It runs, in any role, as far as its agent knows.</summary>
     public static bool IsRunning(this ResourceState state) => state is ResourceState.Started or ResourceState.Promoted;
 }
@@ -81,7 +85,9 @@ public enum ResourceBan
 /// <param name="IsOutdated">The instance has another agent or other parameters than are configured now.</param>
 /// <param name="MayBeFenced">A fence device does not say whether the instance still has its storage.</param>
 /// <param name="FailedAt">The time of the last failure, in seconds since 1970; zero if unknown.</param>
-[Wire, ReleasedAt(2)]
+/// <param name="IsFailedPrimary">It has failed in the promoted role, and its demotion has not ended.</param>
+/// <param name="HasOverdueScore">Its agent has set a promotion score that the log has not committed in time.</param>
+[Wire, ReleasedAt(2, 4)]
 public readonly partial record struct ResourceStatus(
     ResourceState State,
     [Max(int.MaxValue)] int FailCount,
@@ -93,7 +99,9 @@ public readonly partial record struct ResourceStatus(
     [Since(2)] FailedAction? Failed = null,
     [Since(FeatureLevel.Definitions)] bool IsOutdated = false,
     [Since(3)] bool MayBeFenced = false,
-    [Since(3)] long FailedAt = 0)
+    [Since(3)] long FailedAt = 0,
+    [Since(FeatureLevel.FailedPrimaries)] bool IsFailedPrimary = false,
+    [Since(FeatureLevel.OverdueScores)] bool HasOverdueScore = false)
 {
     /// <summary>A longer reason is cut, so that a report of many failures still fits a datagram.</summary>
     public const int MaxReason = 100;

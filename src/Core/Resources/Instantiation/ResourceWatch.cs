@@ -8,7 +8,7 @@ namespace Ocf.Resources;
 /// Watches the resources of this node (paper 4.4.2): by monitors, by what their programs report, and by the end of
 /// their processes. It is part of the executor, because a resource has one call of its agent at a time.
 /// </summary>
-internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, StandAlone alone)
+internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, OwnStops stops)
 {
     /// <summary>No incarnation of a node hears reports about more instances.</summary>
     private const int InstanceBits = 24;
@@ -87,7 +87,7 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
             effects.Raise(failure with { Resource = resource.Definition.Index });
             var ban = failure.LeavesNode ? ResourceBan.Here : ResourceBan.None;
             MonitorResults.Fail(resources, resource, failure.Reason, failed: null, ban, effects);
-            alone.OnCallEnded(effects);
+            stops.Advance(effects);
         }
 
         while (resource is { CallId: 0, Monitors.IsAnyDue: true }) RunMonitor(resource, effects);

@@ -1,20 +1,17 @@
 using Ocf.Configuration;
+using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
 
 namespace Ocf.Resources;
 
 /// <summary>
-/// Stops on the node's own authority: without quorum (<c>no-quorum-policy=stop</c>) and when it leaves while no
-/// coordinator can move things away (paper 4.4.1). Groups are independent; within one, a member is stopped only when
-/// all after it are. Orphans stop before their prerequisites. For a group with a <c>quorum-scope</c> the quorum of its
-/// zone takes the place of the policy.
+/// Decides what the node gives up on its own authority: without quorum (<c>no-quorum-policy</c>), without its storage,
+/// and when it leaves while no coordinator can move things away (paper 4.4.1). For a group with a <c>quorum-scope</c>
+/// the quorum of its zone takes the place of the policy. <see cref="OwnStops"/> carries it out.
 /// </summary>
 internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
 {
-    /// <summary>Stops under way at once when a node stops everything by itself.</summary>
-    public const int StopsAtOnce = 32;
-
     private bool _mayRejoin = true;
     private bool _startsAgain;
     private bool _awaitsWitness;
@@ -41,6 +38,10 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     /// <summary>The node has just started, and may be about to join a view with quorum.</summary>
     public bool MayRejoin => _mayRejoin;
 
+    /// <summary>False if <see cref="Demands"/> has nothing for any resource that may be active.</summary>
+    public bool HasStops => (StopsAlone || IsFenced || (StopsOrphans && resources.Orphans.Count > 0))
+        && !resources.AreAllStopped(static _ => true);
+
     /// <summary>
     /// Whether this node stops what it runs on its own authority: no other may decide for it. A process that starts
     /// again beside running resources is alone at first, and gets a moment to find the others. So does a node that is
@@ -57,22 +58,20 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     /// <summary>The coordinator of an earlier protocol level knows no orphans.</summary>
     private bool StopsOrphans => StopsUnscoped || IsFenced || resources.View is { Level: < FeatureLevel.Definitions };
 
-    public void OnQuorumDecided(QuorumDecided decided, Effects effects)
+    public void OnQuorumDecided(QuorumDecided decided)
     {
         Invariant.That(resources.View is not null);
         _awaitsWitness = decided.IsPending;
         _mayRejoin &= !resources.IsQuorate;
-        if (StopsAlone) StopAll(again: true, effects);
-        else StopOrphans(effects);
+        if (StopsAlone) RetryFailedStops();
     }
 
-    public void OnAloneTooLong(Effects effects)
+    public void OnAloneTooLong()
     {
         if (!_mayRejoin) return;
         Invariant.That(!StopsEverything);
         _mayRejoin = false;
-        if (resources.IsLeaving) StopEverything(effects);
-        else if (StopsAlone) StopAll(again: true, effects);
+        if (resources.IsLeaving) StopEverything();
     }
 
     public void OnRestartAnnounced(Effects effects)
@@ -83,17 +82,21 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
         Invariant.That(!StopsAlone);
     }
 
-    public void OnNotStartedAgain(Effects effects)
+    public void OnNotStartedAgain() => _startsAgain = false;
+
+    /// <summary>A stop, a demotion, or null if the resource may stay as it is.</summary>
+    public AgentAction? Demands(LocalResource resource)
     {
-        _startsAgain = false;
-        if (StopsAlone) StopAll(again: true, effects);
+        if (resource.IsOrphan) return StopsOrphans ? AgentAction.Stop : null;
+        var group = resources.GroupOf(resource.Definition.Index);
+        if (!MustStop(group)) return null;
+        var mayStay = !StopsEverything && !IsFenced && group is { IsPromotable: true, IsScoped: false }
+            && resources.Configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Demote;
+        return mayStay ? AgentAction.Demote : AgentAction.Stop;
     }
 
-    /// <summary>A call of an agent has ended, so the next member of its group may be stopped.</summary>
-    public void OnCallEnded(Effects effects)
+    public void ReportProgress(Effects effects)
     {
-        if (StopsAlone || IsFenced) StopAll(again: false, effects);
-        else StopOrphans(effects);
         ReportStopped(effects);
         ReportUnused(effects);
     }
@@ -103,7 +106,7 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     {
         Invariant.That(!_toldUnused || IsFenced);
         if (!IsFenced) return;
-        StopAll(again: true, effects);
+        RetryFailedStops();
         ReportUnused(effects);
         if (!_checksLeftovers) ArmLeftoverCheck(effects);
     }
@@ -129,95 +132,24 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
         if (_checksLeftovers) effects.After(Executor.TryAgainPause, new LeftoversDue());
     }
 
-    /// <summary>No coordinator stops a resource that is managed again on a node without its storage.</summary>
-    public void OnCareChanged(Effects effects)
-    {
-        if (IsFenced) StopAll(again: false, effects);
-    }
-
-    public void OnStopAgainDue(StopAgainDue due, Effects effects)
-    {
-        if (resources.Numbered(due.Resource) is not { } resource || due.Generation != resource.Generation) return;
-        Invariant.That(resource.State == ResourceState.StopFailed);
-        if (!resource.IsOrphan)
-        {
-            if (resources.GroupOf(resource.Definition.Index) is var group && MustStop(group))
-                StopNextOf(group, true, effects);
-        }
-        else if (StopsOrphans && resources.IsManaged(resource))
-        {
-            calls.StepDown(resource, effects);
-        }
-        else if (resource.CallId == 0)
-        {
-            // No command can name an orphan, so the node itself notices when an operator has stopped it.
-            calls.Probe(resource, effects);
-        }
-    }
-
-    public void OnNodeLeaving(NodeLeaving leaving, Effects effects)
+    public void OnNodeLeaving(NodeLeaving leaving)
     {
         Invariant.That(leaving.StopNow || !StopsEverything);
         resources.IsLeaving = true;
         // The others may have agreed on a view that this node has yet to install, and would fence it if it left now.
-        if (leaving.StopNow && !_mayRejoin) StopEverything(effects);
+        if (leaving.StopNow && !_mayRejoin) StopEverything();
     }
 
-    private void StopEverything(Effects effects)
+    private void StopEverything()
     {
         Invariant.That(resources.IsLeaving);
         Invariant.That(!_mayRejoin); // Until then the others may count on it, and would fence it.
         StopsEverything = true;
         _toldStopped = false;
-        StopAll(again: true, effects);
-        ReportStopped(effects);
+        RetryFailedStops();
     }
 
-    /// <param name="again">Also try once more what could not be stopped before.</param>
-    private void StopAll(bool again, Effects effects)
-    {
-        Invariant.That(StopsAlone || IsFenced);
-        StopOrphans(effects);
-        foreach (var group in resources.Configuration.Groups)
-        {
-            if (resources.Stopping >= StopsAtOnce) return;
-            if (MustStop(group) && !resources.Care.IsUnderMaintenance && resources.Care.IsManaged[group.Index])
-                StopNextOf(group, again, effects);
-        }
-    }
-
-    private void StopNextOf(ResourceGroup group, bool again, Effects effects)
-    {
-        Invariant.That(MustStop(group));
-        var mayStay = !StopsEverything && !IsFenced && group is { IsPromotable: true, IsScoped: false }
-            && resources.Configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Demote;
-        for (var i = group.Members.Count - 1; i >= 0; i--)
-        {
-            var resource = resources[group.Members[i].Index];
-            if (resource.State == ResourceState.Stopped) continue;
-            if (mayStay && resource.State == ResourceState.Started) continue;
-            var mayTry = again || resource.State != ResourceState.StopFailed;
-            if (mayTry && !IsNeededByOrphan(resource)) calls.StepDown(resource, effects);
-            return;
-        }
-    }
-
-    private void StopOrphans(Effects effects)
-    {
-        if (resources.Orphans.Count == 0 || !StopsOrphans) return;
-        var active = resources.Orphans.Where(IsToBeStopped).ToList();
-        // The orders of different revisions can form a cycle.
-        var due = active.TrueForAll(IsNeededByOrphan) ? active.Take(1) : active.Where(each => !IsNeededByOrphan(each));
-        foreach (var orphan in due.TakeWhile(_ => resources.Stopping < StopsAtOnce))
-            if (orphan.State != ResourceState.StopFailed)
-                calls.StepDown(orphan, effects);
-    }
-
-    private bool IsToBeStopped(LocalResource orphan) =>
-        resources.IsManaged(orphan) && orphan is { IsGone: false, State: not ResourceState.Expected };
-
-    private bool IsNeededByOrphan(LocalResource resource) => resources.Orphans.Any(
-        each => each.OrphanDependencies?.Prerequisites.Contains(resource.Definition.Id) == true && IsToBeStopped(each));
+    private void RetryFailedStops() => Array.ForEach(resources.All, static each => each.AllowRetry());
 
     private bool MustStop(ResourceGroup group) =>
         (group.IsScoped ? StopsAlone && !IsKeptByZone(group) : StopsUnscoped)

@@ -32,6 +32,7 @@ internal sealed class Coordinator
         Missing = new MissingNodes(view);
         State = new StateWait(view);
         Confined = new Confinement(view);
+        Reprobes = new Reprobes(view);
         _lost = new LostNodes(view);
         _said = new WhatIsSaid(Configuration);
         Dates = new DateRules(Configuration);
@@ -58,6 +59,8 @@ internal sealed class Coordinator
     public StateWait State { get; }
 
     public Confinement Confined { get; }
+
+    public Reprobes Reprobes { get; }
 
     public DegradedNodes? Degraded => field ??= Configuration.Properties.SickNodeHandover.Ticks > 0 ? new(_view) : null;
 
@@ -97,7 +100,7 @@ internal sealed class Coordinator
 
     /// <summary>Everything that can run does, and nothing is under way.</summary>
     public bool IsStable => _view.IsCoordinator && Reports.AreComplete && Actions.Count == 0 && FencingWanted.IsEmpty
-        && Plan.IsSettled && !_awaitsOrphans && !Grants.Locked.IsUnderWay;
+        && Plan.IsSettled && !_awaitsOrphans && !Grants.Locked.IsUnderWay && !Reprobes.IsUnderWay;
 
     private StateCurrency Currency => State.Judge(_said.Tickets.AreKnown);
 
@@ -107,6 +110,7 @@ internal sealed class Coordinator
     {
         Regather(former, effects);
         Requests.ForgetDeleted();
+        Reprobes.OnReconfigured();
         Confined.OnReconfigured(former, effects);
         Dates.OnReconfigured(changed, effects);
         _lastTargets.OnReconfigured(former, Configuration);
@@ -137,7 +141,8 @@ internal sealed class Coordinator
         Invariant.That(view.Id == _view.Current?.Id);
         _condemned &= view.Nodes;
         Missing.Begin(view, effects);
-        _lost.Begin(view, Reports, Actions);
+        _lost.Begin(view, Reports, Actions, Reprobes.MayBeHandled);
+        Reprobes.Forget();
         Reports.Begin(view);
         Remembered.Store(view, Reports.Seen, effects);
         Actions.Forget();
@@ -200,6 +205,7 @@ internal sealed class Coordinator
     {
         if (!_view.IsReportFor(from, report.View)) return;
         _decisions.Receive(from, report.Operator, effects);
+        Reprobes.Note(report.Operator);
         var hadAll = Reports.AreComplete;
         Reports.TakeMember(from, report);
         if (Reports.AreComplete && !hadAll) Spread(effects);
@@ -213,6 +219,7 @@ internal sealed class Coordinator
         Reports.AskMissing(view, effects);
         if (Reports.AreComplete) Spread(effects);
         Actions.Repeat(effects);
+        Reprobes.Ask(effects);
         Reports.Orphans.ForgetOrders();
         if (Actions.Count == 0 || Plan.Scheduled?.IsAdvancing() != true) Replan(effects);
         if (Actions.Count > 0 || !Reports.AreComplete || !_decisions.Behind.IsEmpty) _askAgain.Arm(effects);
@@ -290,6 +297,8 @@ internal sealed class Coordinator
             return;
         }
 
+        if (Reports.AreComplete) Reprobes.Follow(_decisions.State, effects);
+        if (Reprobes.IsUnderWay) _askAgain.Arm(effects);
         var (unaware, suspected) = _fencing.Members;
         for (var i = 0; i < Configuration.Resources.Count; i++) Reports.Table.FailFencedCopies(i, suspected);
         var situation = Observe(Reports) with { Reported = Reports.Reported - unaware };
@@ -354,9 +363,9 @@ internal sealed class Coordinator
         Missed = Missing.Missed, Flapping = Missing.Flapping, Rejoining = Missing.Rejoining,
         DeadtimeOver = Missing.IsDeadtimeOver, IsRegrouping = Missing.IsRegrouping,
         Standby = _decisions.State.Emptied, Locked = _decisions.State.Locked,
-        Maintenance = _decisions.State.Maintenance,
-        IsManaged = _decisions.IsManaged,
-        Leaving = reports.Leaving,
+        Maintenance = _decisions.State.Maintenance | (Reprobes.IsUnderWay ? Reprobes.Maintenance : NodeSet.Empty),
+        IsManaged = Reprobes.Limit(_decisions.IsManaged),
+        Leaving = reports.Leaving, IsShuttingDown = reports.IsShuttingDown,
         IsWanted = _decisions.IsWanted, EnabledMembers = _decisions.EnabledMembers,
         Preferred = _decisions.Preferred,
         Banned = _decisions.Banned,
@@ -387,7 +396,8 @@ internal sealed class Coordinator
     /// <summary>What this node tells the coordinator of a view about itself, beside its resources.</summary>
     public MemberReport Report(ViewId view) => new(
         view, Reports.Seen, Departure.IsLeaving, _decisions.State, Departure.IsDetaching, Departure.IsDetached,
-        _view.Current is { Level: >= FeatureLevel.RememberedNodes } ? Remembered.Nodes : NodeSet.Empty);
+        _view.Current is { Level: >= FeatureLevel.RememberedNodes } ? Remembered.Nodes : NodeSet.Empty,
+        Departure.EndingView == view);
 
     private void SendReport(Effects effects)
     {

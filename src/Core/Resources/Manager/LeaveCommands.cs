@@ -22,6 +22,7 @@ internal sealed class LeaveCommands(ManagerView view, Coordinator coordinator)
         Invariant.That(request.Action == OperatorAction.Leave);
         if (request.Node != view.Self || request.View != view.Id) return;
         coordinator.Departure.Restarts = false;
+        if (request.StopsCluster) coordinator.Departure.EndingView = request.View;
         IsAwaitedByLowerNode |= !request.MayBeVetoed && from.Index < view.Self.Index;
         _orders.RemoveAll(each => each.View != view.Id || (each.From == from && each.Id < request.Id));
         var known = _orders.Find(each => each.From == from);

@@ -49,6 +49,7 @@ internal sealed class ReportIntake(
             case AskAgainDue due:
                 coordinator.OnAskAgainDue(due, effects);
                 break;
+            case ProbesBegun begun when coordinator.Reprobes.Take(input.From, begun):
             case ConfinedNodes confined when coordinator.Confined.Take(input.From, confined):
             case HeldTooLong { Held: RunAction order } when coordinator.Peers.TakeBack(order):
                 coordinator.Replan(effects);

@@ -34,6 +34,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             QuorumEnding.Wire, StopCluster.Wire, ConfinedNodes.Wire, GetSurvival.Wire, SurvivalTold.Wire,
             SurvivalWanted.Wire, SurvivalReport.Wire, ReadinessWanted.Wire, ReadinessReport.Wire,
             GetHealthFacts.Wire, HealthFacts.Wire, WarningsWanted.Wire, WarningsReport.Wire, GetDatabases.Wire,
+            ProbesBegun.Wire,
         ],
         Records = [OperatorRecord.Wire, SeenRecord.Wire],
         Hears =
@@ -268,7 +269,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 if (_coordinator.Missing.Count()) _coordinator.Replan(effects);
                 break;
             case NodeReport or ResourceReport or MemberReport or MemberReportWanted or AskAgainDue or HeldTooLong:
-            case ActionsRevoked or OrphanReport or ConfinedNodes or WitnessClaimants:
+            case ActionsRevoked or OrphanReport or ConfinedNodes or WitnessClaimants or ProbesBegun:
                 _reports.Step(input, effects);
                 break;
             case OrderGiven { Action: OperatorAction.Switchover, Node: "", Once: "" } open:

@@ -54,7 +54,7 @@ internal sealed class ClusterSchedule
         for (List<int> grounded = [];;)
         {
             var schedule = new ClusterSchedule(input, grounded);
-            if (MigrationDeadlock.Find(input.Model, schedule.Steps) is not { } stuck) return schedule;
+            if (MigrationDeadlock.Find(input, schedule.Steps) is not { } stuck) return schedule;
             Invariant.That(!grounded.Contains(stuck.Index));
             grounded.Add(stuck.Index);
         }

@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
 
@@ -5,15 +6,18 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Finds live migrations that could never begin (paper 4.4.5). A resource that migrates holds its node until it has
-/// arrived, and its arrival may wait for a resource that must not share that node with it. The resource is then stopped
-/// and started instead (two-rivals-that-migrate-swap-their-nodes).
+/// arrived, and its arrival may wait for a resource that must not share that node with it, or has its capacity.
+/// The resource is then stopped and started instead (two-rivals-that-migrate-swap-their-nodes).
 /// </summary>
 internal static class MigrationDeadlock
 {
     /// <summary>Takes all steps that can be taken. A migration that is left over, and has a rival, is stuck.</summary>
-    public static ResourceGroup? Find(SchedulerModel model, ScheduledStep[] steps)
+    public static ResourceGroup? Find(PlanningInput input, ScheduledStep[] steps)
     {
-        if (!model.HasMigratingRivals || !steps.Any(MigratesWithRival)) return null;
+        var model = input.Model;
+        if (!steps.Any(step => step.Action == AgentAction.MigrateFrom)) return null;
+        var crowded = model.Cluster.AllNodes.Those(node => IsCrowded(input, steps, node));
+        if (!steps.Any(MigratesWithRival)) return null;
         var open = Enumerable.Range(0, steps.Length).ToList();
         while (open.FindIndex(CanBeTaken) is >= 0 and var next) open.RemoveAt(next);
         // A schedule leaves out steps that wait for each other, so only a rival can hold up the first one.
@@ -25,12 +29,29 @@ internal static class MigrationDeadlock
             && !open.Exists(other => MakesRoomFor(steps[other], steps[index]));
 
         bool MigratesWithRival(ScheduledStep step) => step.Action == AgentAction.MigrateFrom
-            && model.GroupOf(step.Resource).Members.Any(member => model.KeptApart[member.Index].Count > 0);
+            && model.GroupOf(step.Resource).Members.Any(
+                member => model.KeptApart[member.Index].Count > 0 || (!crowded.IsEmpty && HasNeeds(member.Index)));
+
+        bool HasNeeds(int resource) => model.Cluster.Resources[resource].Utilization.Count > 0;
 
         // The rule of StepRules, which the schedule does not contain.
         bool MakesRoomFor(ScheduledStep stop, ScheduledStep arrival) =>
             arrival is { Action: AgentAction.MigrateFrom or AgentAction.Start, Resource: >= 0 }
             && stop.Action == AgentAction.Stop && stop.Node == arrival.Node
-            && model.KeptApart[arrival.Resource].Contains(stop.Resource);
+            && (model.KeptApart[arrival.Resource].Contains(stop.Resource)
+                || (crowded.Contains(stop.Node) && HasNeeds(arrival.Resource) && HasNeeds(stop.Resource)));
+    }
+
+    /// <summary>Whether what is on the node and what comes to it do not fit together.</summary>
+    private static bool IsCrowded(PlanningInput input, ScheduledStep[] steps, NodeId node)
+    {
+        var cluster = input.Model.Cluster;
+        if (cluster.Properties.PlacementStrategy == PlacementStrategy.Default) return false;
+        var coming = steps.Where(step => step.Node == node && step.Action is AgentAction.Start or AgentAction.MigrateFrom)
+            .ToLookup(step => step.Resource);
+        return cluster.Resources
+            .Where(each => input[each.Index, node].State != CopyState.Stopped || coming.Contains(each.Index))
+            .SelectMany(each => each.Utilization).GroupBy(need => need.Key, need => (long)need.Value)
+            .Any(needs => needs.Sum() > cluster.Nodes[node.Index].Utilization.FirstOrDefault(has => has.Key == needs.Key).Value);
     }
 }

@@ -53,6 +53,7 @@ internal sealed class OrphanPlan
         if (step.Action is AgentAction.Stop or AgentAction.Demote or AgentAction.MigrateTo)
             return _needed.Contains(resource.Id);
         var agent = ResourceStatus.Shortened(resource.Agent);
+        if (step.Action == AgentAction.Promote) return _ending.Any(each => each.Status.Agent == agent);
         return step.Action == AgentAction.Start
             && _ending.Any(each => each.Node == step.Node || each.Status.Agent == agent);
     }

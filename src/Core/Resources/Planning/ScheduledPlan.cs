@@ -19,7 +19,7 @@ internal sealed class ScheduledPlan
     private readonly SchedulerModel _model;
     private readonly StepRules _rules;
     private readonly StepsAhead _steps;
-    private readonly PromotionOrder _promotions;
+    private readonly RoleOrder _roles;
     private readonly Predicate<PlannedAction> _isUnderWay;
     private readonly Predicate<PlannedAction> _mustWait;
 
@@ -38,7 +38,7 @@ internal sealed class ScheduledPlan
     {
         (_situation, _plan, _model) = (situation, plan, SchedulerModel.Of(situation.Configuration));
         (_rules, _steps) = (new StepRules(_model, situation, plan), new StepsAhead(_model));
-        _promotions = new PromotionOrder(_model, _steps, plan);
+        _roles = new RoleOrder(_model, _steps, plan);
         _isUnderWay = step => _situation.UnderWay(step.Resource, step.Node) is not null;
         _mustWait = step => !MayOrder(step);
         (_isOvertaken, _unprobed) = (new bool[_model.Related.Length], new int[_model.Related.Length]);
@@ -169,7 +169,7 @@ internal sealed class ScheduledPlan
     {
         Invariant.That(before != now);
         if (before != ResourceState.Unknown) return !now.IsChanging();
-        return _model.GroupOf(resource) is not { Members.Count: 1, CloneOptions: null }
+        return _model.GroupOf(resource) is not { Members: [{ Utilization.Count: 0 }], CloneOptions: null }
             || _model.KeptApart[resource].Count > 0 || _situation.Table.In(resource, ResourceState.Unknown).IsEmpty;
     }
 
@@ -190,7 +190,7 @@ internal sealed class ScheduledPlan
             _rules.BeginBatch();
             _plan.Actions.RemoveAll(_mustWait);
             if (_steps.HaveStops) _model.Restarts.Delay(_plan.Actions, _model, _situation);
-            _promotions.Delay(_situation, awaitsOthers: _awaitsProbes || _hasBacklog);
+            _roles.Delay(_situation, awaitsOthers: _awaitsProbes || _hasBacklog);
             if (offered - _plan.Actions.Count < spare) return;
             spare = 2L * (offered - _plan.Actions.Count);
         }

@@ -12,6 +12,8 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
     // By resource: the nodes that a step of the schedule waits for, until they are off.
     private readonly NodeSet[] _heldBack = new NodeSet[model.Related.Length];
 
+    private readonly NodeLoad _load = new();
+
     // For clones, by resource and by start or promotion: the nodes that get an order together with this step.
     private NodeSet[]? _admitted;
 
@@ -27,7 +29,11 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
     }
 
     /// <summary>The steps that are judged from now on are ordered together.</summary>
-    public void BeginBatch() => (_admitted, _instances) = (null, null);
+    public void BeginBatch()
+    {
+        (_admitted, _instances) = (null, null);
+        _load.Clear();
+    }
 
     public NodeSet HeldBackBy(int resource) => _heldBack[resource];
 
@@ -40,11 +46,11 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
         if (situation.IsStale && !model.StaleIn(situation).Allows(action, model.GroupOf(resource))) return false;
         if (!ScopeRules.Allow(step, model.GroupOf(resource), situation)) return false;
         var definition = situation.Configuration.Resources[resource];
-        return (action, situation.Table[node, resource].State) switch
+        var isAllowed = (action, situation.Table[node, resource].State) switch
         {
             (AgentAction.Start, ResourceState.Stopped) => IsItsTurn(resource, node, action)
                 && !MeetsForbidden(resource, node) && !FollowsAnotherStart(model.GroupOf(resource), node)
-                && HasRoom(resource, node, definition.MaxActive, NotStopped(resource))
+                && _load.Fits(step, situation) && HasRoom(resource, node, definition.MaxActive, NotStopped(resource))
                 && HasRoomOnNode(model.GroupOf(resource), node),
             // Galera's first primary scores the others before its promotion ends, and they must find it promoted.
             (AgentAction.Promote, ResourceState.Started) =>
@@ -55,8 +61,9 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
             // It has left already, and the members behind it may stay (a-group-turns-back-in-mid-migration).
             (AgentAction.Stop, ResourceState.Departed) => true,
             (AgentAction.Demote, ResourceState.Promoted) => true,
+            (AgentAction.Demote, ResourceState.Failed) => situation.Table[node, resource].IsFailedPrimary,
             (AgentAction.Expect, ResourceState.Stopped) or (AgentAction.MigrateFrom, ResourceState.Expected) =>
-                !MeetsForbidden(resource, node)
+                !MeetsForbidden(resource, node) && _load.Fits(step, situation)
                 && HasRoom(resource, node, definition.MaxActive, NotStopped(resource) - SourceOf(step)),
             (AgentAction.MigrateTo, ResourceState.Started) => step.Peer is { } target
                 && situation.Table[target, resource].State == ResourceState.Expected
@@ -65,6 +72,8 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
             (AgentAction.Monitor, ResourceState.Expected) => HasRoom(resource, node, 1, MayStillSend(resource)),
             _ => false,
         };
+        if (isAllowed && action is AgentAction.Start or AgentAction.Expect) _load.Add(definition, node);
+        return isAllowed;
     }
 
     /// <summary>The members that may have the resource in any role.</summary>

@@ -80,6 +80,7 @@ internal sealed class StepsAhead(SchedulerModel model)
     public bool TryFollow(int resource, NodeId node, in ResourceStatus before, in ResourceStatus now)
     {
         if ((before.FailCount, before.Ban) != (now.FailCount, now.Ban) || now.IsOutdated) return false;
+        if (before.HasOverdueScore != now.HasOverdueScore) return false;
         if (Lead(before.State, now.State) is not { } action || !Contain(action, resource, node)) return false;
         if (now.State.IsChanging()) return true;
         _open[(int)action, resource] -= node;

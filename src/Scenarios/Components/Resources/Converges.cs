@@ -107,7 +107,10 @@ internal sealed class Converges(ITruth truth) : IChecker
     private string? FindOutdated(ResourceGroup group, NodeSet core, RecoveryDoubts doubts)
     {
         var nodes = core.Those(node => (truth as IExactTruth)?.IsInMaintenance(node) != true);
-        return Demand(nodes, doubts.AboutStops(group, nodes), left => FindOutdated(group, left, core.Lowest));
+        return Demand(nodes, doubts.AboutStops(group, nodes), left => FindOutdated(group, left, core.Lowest))
+            ?? (truth is IServiceTruth exact
+                ? Demand(nodes, doubts.AboutTies(group, nodes), left => MisplacedGroups.Find(exact, group, left))
+                : null);
     }
 
     /// <param name="viewer">The node whose view counts for a <c>quorum-scope</c>.</param>

@@ -27,14 +27,19 @@ internal sealed class Exclusive(ITruth truth) : IChecker
         var resource = truth.Cluster.Resources[index];
         var active = truth.ActiveOn(resource.Index);
         IsExercised |= !active.IsEmpty;
-        if (active.Count > resource.MaxActive) return Describe(resource.Id, "active", active);
+        if (IsTooMany(active, resource.MaxActive, truth.Resource(index)))
+            return Describe(resource.Id, "active", active);
         var promoted = truth.PromotedOn(resource.Index);
-        if (promoted.Count > resource.MaxPromoted && !Switchovers.Exempt(truth, resource, promoted))
+        if (IsTooMany(promoted, resource.MaxPromoted, truth.Promotion(index))
+            && !Switchovers.Exempt(truth, resource, promoted))
             return Describe(resource.Id, "promoted", promoted);
         return resource.Instance is { Owner: var clone, Number: var number }
             ? Look(clone, truth.Cluster.Groups[truth.Cluster.FindGroupWith(resource.Id) - number])
             : null;
     }
+
+    private bool IsTooMany(NodeSet nodes, int most, ResourceTruth known) => nodes.Count > most
+        && !((nodes - known.Unordered).Count <= most && truth.Exemptions.Grant(ConstraintExemptions.ByHand));
 
     private string? Look(UniqueClone clone, ResourceGroup first)
     {

@@ -17,6 +17,7 @@ internal sealed class GroupCauses(IExactTruth truth, int index)
     private List<DateCondition> _dates = [];
     private int _disturbances;
     private bool _isBroken;
+    private bool _isExpiryPaused;
     private int _dateAnswers;
     private long _disturbedUntil = -1;
     private long _expiringUntil = -1;
@@ -71,6 +72,15 @@ internal sealed class GroupCauses(IExactTruth truth, int index)
         _bannedPrimaries.Set(banned);
         _outOfScope.Set(group.IsScoped ? FindOutOfScope(group, places) : NodeSet.Empty);
         CheckDates(group);
+        CheckExpiry(group);
+    }
+
+    /// <summary>A daemon that restarts counts the whole <c>failure-timeout</c> anew, since no date can be trusted.</summary>
+    private void CheckExpiry(ResourceGroup group)
+    {
+        if (_isExpiryPaused) _expiringUntil = truth.Now + group.Members.Max(each => each.FailureTimeout.Ticks);
+        _isExpiryPaused = truth.Now < _expiringUntil && group.Members.Any(
+            each => !truth.Resource(each.Index).FailedOn.Those(node => truth.HasPower(node) && !truth.Quorate(node)).IsEmpty);
     }
 
     private static TimeSpan LongestInterval(Resource resource) =>

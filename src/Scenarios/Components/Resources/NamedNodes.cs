@@ -25,4 +25,10 @@ internal static class NamedNodes
 
         return isNamed && score >= 0 && !cluster.UnprobedBy(group).Contains(node);
     }
+
+    /// <summary>No other score can outweigh what keeps the group from the node.</summary>
+    public static bool Forbid(ClusterConfiguration cluster, ResourceGroup group, NodeId node) =>
+        group.Scores[node.Index] <= Score.MinusInfinity || cluster.UnprobedBy(group).Contains(node)
+        || cluster.Locations.Any(each =>
+            each.Score <= Score.MinusInfinity && IsPlain(each, group) && each.Node == cluster.NameOf(node));
 }

@@ -45,19 +45,19 @@ internal static class Placers
         return found;
     }
 
-    /// <summary>The orders in which the group follows. "Stop b then stop a" also means "a then b".</summary>
+    /// <summary>The orders in which the group follows.</summary>
     public static IEnumerable<OrderConstraint> OrdersBefore(ResourceGroup follower, ClusterConfiguration cluster) =>
-        from order in cluster.Orders
-        let forward = order is
-            { Symmetrical: true, Sets: [], FirstAction: "stop" or "demote", ThenAction: "stop" or "demote" }
+        cluster.Orders.Select(Forward).Where(order => follower.Has(order.Then));
+
+    /// <summary>"Stop b then stop a" also means "a then b".</summary>
+    public static OrderConstraint Forward(OrderConstraint order) =>
+        order is { Symmetrical: true, Sets: [], FirstAction: "stop" or "demote", ThenAction: "stop" or "demote" }
             ? order with
             {
                 First = order.Then, FirstAction = OrderConstraint.Inverse(order.ThenAction),
                 Then = order.First, ThenAction = OrderConstraint.Inverse(order.FirstAction),
             }
-            : order
-        where follower.Has(forward.Then)
-        select forward;
+            : order;
 
     /// <summary>How many instances of the group's globally unique clone are active on the node.</summary>
     public static int InstancesOn(NodeId node, ResourceGroup group, ITruth truth) =>

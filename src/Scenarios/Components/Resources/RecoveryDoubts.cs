@@ -44,6 +44,14 @@ internal sealed class RecoveryDoubts(
         yield return (CommandInDoubt, nodes.Those(truth.MayBeStandby));
     }
 
+    /// <summary>The same for a stop that depends on what is known of other groups.</summary>
+    public IEnumerable<(Exemption Why, NodeSet Nodes)> AboutTies(ResourceGroup group, NodeSet nodes)
+    {
+        foreach (var each in TiedGroups.Of(group, truth.Cluster))
+        foreach (var doubt in AboutStops(each, nodes))
+            yield return doubt;
+    }
+
     /// <summary>Why the cluster may be unable to touch the group, or a group that is tied to it.</summary>
     public IEnumerable<Exemption> HoldingUp(ResourceGroup group)
     {
@@ -59,10 +67,17 @@ internal sealed class RecoveryDoubts(
         if (LacksState() && (truth.Exemptions.Copies.IsLastAndBehind(truth, Member) || tied.Exists(NeedsState)))
             yield return StateNotCurrent;
         if (StuckWith(resources).Overlaps(StuckWithoutFencing())) yield return FailedStop;
-        if (!FailedOn(resources, OnFail.Block).IsEmpty) yield return AwaitsCleanup;
+        if (!FailedOn(resources, OnFail.Block).IsEmpty || resources.Exists(IsBlockedAfterReset))
+            yield return AwaitsCleanup;
         if (tied.Exists(_recovery.MayPassForRunning)) yield return UnnoticedDeath;
         if (tied.Exists(IsFrozen)) yield return FrozenByTicket;
     }
+
+    /// <summary>A plain clone whose stop has failed again after a reset by the watchdog causes no second one.</summary>
+    private bool IsBlockedAfterReset(Resource resource) =>
+        resource.CloneOptions is { IsPromotable: false, Max: not 1 } && truth is IExactTruth exact
+        && !StuckWith([resource]).Those(node => truth.Cluster.WatchdogOf(node) is not null && exact.LifeOf(node) > 1
+            && !truth.ActiveOn(resource.Index).Contains(node)).IsEmpty;
 
     private bool LacksFenceDevice()
     {

@@ -15,7 +15,20 @@ public static class ResourcesTestbed
         + "went on after it had lost quorum.",
         static truth => new Exclusive(truth))
     {
-        Exemptions = [Switchovers.WithoutStop],
+        Exemptions = [Switchovers.WithoutStop, ConstraintExemptions.ByHand],
+    };
+
+    internal static Promise Constraints { get; } = new(
+        "S17",
+        "constraints-hold",
+        FailureKind.Safety,
+        "no action breaks a mandatory order, colocation, ban or capacity",
+        "A resource was started before what it needs, or stopped under what needs it. Look at who ordered the action, "
+        + "and at what that node knew of the other resource.",
+        static truth => truth is IServiceTruth exact ? new KeptConstraints(exact) : null)
+    {
+        Exemptions = [ConstraintExemptions.UnseenChange, ConstraintExemptions.LeftAlone, ConstraintExemptions.OutOfReach],
+        WhyUnknown = "no report shows what ran on the other nodes when an action began",
     };
 
     public static Promise Converges { get; } = new(
@@ -27,7 +40,7 @@ public static class ResourcesTestbed
         + "again and again.",
         static truth => new Converges(truth))
     {
-        Exemptions = RecoveryExemptions.All,
+        Exemptions = [.. RecoveryExemptions.All, ConstraintExemptions.LeftAlone],
     };
 
     /// <summary>
@@ -51,8 +64,8 @@ public static class ResourcesTestbed
 
     public static TestbedSlice Slice { get; } = new("resources")
     {
-        Features = ResourceFeatures.All,
-        Promises = [Exclusive, Converges],
+        Features = [.. ResourceFeatures.All, .. ConstraintFeatures.All],
+        Promises = [Exclusive, Constraints, Converges],
         Observes = [typeof(AttributesChanged), typeof(LeavingWithQuorum), typeof(LeftCluster)],
         Metrics = [FailoverSeconds, UnavailableSeconds],
         Facts = ResourceFacts.All,

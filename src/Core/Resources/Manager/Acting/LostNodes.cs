@@ -25,7 +25,8 @@ internal sealed class LostNodes(ManagerView view)
     public IReadOnlyList<NodeSet> MayRun => _mayRun;
 
     /// <summary>Takes what the members of the last view reported, before these reports are forgotten.</summary>
-    public void Begin(View begun, MemberReports reports, OrderedActions actions)
+    /// <param name="mayBeHandled">An operator may have started the group by hand, which no report shows.</param>
+    public void Begin(View begun, MemberReports reports, OrderedActions actions, Predicate<ResourceGroup> mayBeHandled)
     {
         var follows = _last is { } last && last.Coordinator == view.Self && begun.After == last.Id.Packed;
         Invariant.That(_last is null || begun.Id.CompareTo(_last.Id) > 0);
@@ -37,7 +38,8 @@ internal sealed class LostNodes(ManagerView view)
                 staying += node;
         for (var i = 0; i < _mayRun.Length; i++)
         {
-            var isKnown = follows && !MayStartElsewhere(view.Configuration.Resources[i], begun);
+            var isKnown = follows && !MayStartElsewhere(view.Configuration.Resources[i], begun)
+                && !mayBeHandled(SchedulerModel.Of(view.Configuration).GroupOf(i));
             if (!isKnown) (_mayRun[i], _idle[i]) = (view.Configuration.AllNodes, NodeSet.Empty);
             _mayRun[i] |= begun.Nodes;
             if (!isKnown) continue;

@@ -226,12 +226,14 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
         !round.IsAfter, round.Action, round.Subjects, Active(resource), Promoted(resource),
         round.IsAfter ? round.Transition?.Without(round.Action, round.Later) : round.Transition);
 
-    /// <summary>A failed instance learns of its own stop: PAF can stop a crashed standby only after that.</summary>
-    private NodeSet Recipients(int resource, Round round) => round is { Action: AgentAction.Stop, HasBegun: false }
-        ? Active(resource) | (round.Subjects & reports.Table.In(resource, ResourceState.Failed))
-        : Active(resource);
+    /// <summary>A failed instance learns of its own end: PAF can end a crashed instance only after that.</summary>
+    private NodeSet Recipients(int resource, Round round) =>
+        round is { Action: AgentAction.Stop or AgentAction.Demote, HasBegun: false }
+            ? Active(resource) | (round.Subjects & reports.Table.In(resource, ResourceState.Failed))
+            : Active(resource);
 
-    private NodeSet Promoted(int resource) => reports.Table.In(resource, ResourceState.Promoted) & view.Members;
+    private NodeSet Promoted(int resource) => view.Members.Those(
+        node => reports.Table[node, resource] is { State: ResourceState.Promoted } or { IsFailedPrimary: true });
 
     private NodeSet Active(int resource)
     {

@@ -1,4 +1,5 @@
 using System.Buffers.Text;
+using System.Globalization;
 using Ocf.Groups;
 using Ocf.Kernel;
 
@@ -6,12 +7,14 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// The <see cref="OperatorState"/> as entries of the replicated state: one for each group, and a head with the rest.
-/// Only the coordinator writes them, so it knows without a question what they will be.
+/// Only the coordinator writes them, so it knows without a question what they will be. The node that commits a change
+/// of the configuration adds its <see cref="Regrouping"/>, which the coordinator removes once the state has followed.
 /// </summary>
 internal sealed class DecisionLog(ManagerView view)
 {
     private const string Head = ClusterEntry.Decisions + "head";
     private const string Groups = ClusterEntry.Decisions + "group/";
+    private const string Changes = ClusterEntry.Decisions + "change/";
 
     /// <summary>So many of the longest entries fit a command.</summary>
     private const int PerCommand = 4;
@@ -24,6 +27,9 @@ internal sealed class DecisionLog(ManagerView view)
 
     /// <summary>As of the end of this node's log; null if the log has no decisions.</summary>
     public OperatorState? State { get; private set; }
+
+    /// <summary>In the order of their revisions.</summary>
+    public IReadOnlyList<Regrouping> Regroupings { get; private set; } = [];
 
     /// <summary>This node is known to have all that was agreed on before its view.</summary>
     public bool IsWhole => _hasAsked && _logged.WholeIn == view.Id;
@@ -39,6 +45,7 @@ internal sealed class DecisionLog(ManagerView view)
     {
         Invariant.That(logged.WholeIn == default || logged.WholeIn != view.Id || _hasAsked);
         (_logged, IsAwaited, State) = (logged, false, Read(logged));
+        Regroupings = [.. logged.Entries.Where(IsChange).Select(each => PayloadOf(each).Unpack<Regrouping>())];
         Invariant.That(State is null || State.Epoch > 0); // Else a copy without decisions would count as equal.
     }
 
@@ -46,10 +53,7 @@ internal sealed class DecisionLog(ManagerView view)
     public static OperatorState? Read(DecisionsLogged logged)
     {
         OperatorState[] parts =
-        [
-            .. logged.Entries.Select(each => new Payload(Convert.FromBase64String(each.Value ?? ""))
-                .Unpack<OperatorState>()),
-        ];
+            [.. logged.Entries.Where(each => !IsChange(each)).Select(each => PayloadOf(each).Unpack<OperatorState>())];
         Invariant.That(parts.Count(part => part.Overrides.Count != 1) <= 1); // Each entry but the head is one group.
         return logged.Entries is not [.., { Key: Head }] ? null : parts[^1] with
         {
@@ -57,6 +61,11 @@ internal sealed class DecisionLog(ManagerView view)
             Lifetimes = [.. parts.SelectMany(part => part.Lifetimes)],
         };
     }
+
+    public static StateAction WriteOf(Regrouping change, int part) => new(
+        StateActionKind.Set,
+        string.Create(CultureInfo.InvariantCulture, $"{Changes}{change.Revision:D20}-{change.Ids:x16}-{part}"),
+        Convert.ToBase64String(change.Pack().Bytes.Span));
 
     public void AskWhole(Effects effects)
     {
@@ -71,7 +80,8 @@ internal sealed class DecisionLog(ManagerView view)
     {
         Invariant.That(view.IsCoordinator && IsWhole && state.Epoch >= view.Id.Packed);
         var before = new SortedDictionary<string, string?>(StringComparer.Ordinal);
-        foreach (var entry in _written ?? _logged.Entries) before.Add(entry.Key, entry.Value);
+        foreach (var entry in _written ?? _logged.Entries.Where(each => !IsChange(each)))
+            before.Add(entry.Key, entry.Value);
         _written = [.. EntriesOf(state)];
         StateAction[] changed =
         [
@@ -82,9 +92,18 @@ internal sealed class DecisionLog(ManagerView view)
         Invariant.That(changed is [.., { Key: Head }] || changed.Length + before.Count == 0);
         IsAwaited |= changed.Length > 0;
         var removed = before.Keys.Select(key => new StateAction(StateActionKind.Remove, key));
-        foreach (var actions in removed.Concat(changed).Chunk(PerCommand))
+        var followed = _logged.Entries.Zip(Regroupings)
+            .Where(each => changed.Length > 0 && each.Second.Revision <= state.Followed)
+            .Select(each => new StateAction(StateActionKind.Remove, each.First.Key));
+        // The log may end after any command, so a renamed group gets its entry before the former one goes.
+        var all = changed.SkipLast(1).Concat(removed).Concat(changed.TakeLast(1)).Concat(followed);
+        foreach (var actions in all.Chunk(PerCommand))
             effects.Raise(new ComponentCommand(StateCommand.Of(actions)) { OnlyIn = view.Id });
     }
+
+    private static bool IsChange(ClusterEntry entry) => entry.Key.StartsWith(Changes, StringComparison.Ordinal);
+
+    private static Payload PayloadOf(ClusterEntry entry) => new(Convert.FromBase64String(entry.Value ?? ""));
 
     private static IEnumerable<ClusterEntry> EntriesOf(OperatorState state)
     {
@@ -114,6 +133,9 @@ internal sealed class DecisionLog(ManagerView view)
         {
             if (!ClusterEntry.IsDecision(write.Key)) return true;
             if (write.Kind != StateActionKind.Set) return write is { Kind: StateActionKind.Remove, Key: not Head };
+            if (write.Key.StartsWith(Changes, StringComparison.Ordinal))
+                return Base64.IsValid(write.Value) && new Payload(Convert.FromBase64String(write.Value))
+                    .Holds<Regrouping>(change => change.Heirs.All(each => each.To != ""));
             return Base64.IsValid(write.Value) && new Payload(Convert.FromBase64String(write.Value))
                 .Holds<OperatorState>(part => part.IsPlausible && (write.Key == Head
                     ? part is { Overrides: [], Epoch: > 0 }

@@ -275,7 +275,8 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
             view.Id, waiting.Id, command.Action, command.Node, subject, after, command.Once, command.Until,
             waiting.IsLeave && !command.IsForced, waiting.IsLeave ? seconds : 0, command.IsRetry,
             waiting.FirstSentIn == view.Id ? null : waiting.KeyBefore,
-            view.Current?.Level >= FeatureLevel.Countdowns ? command.Lifetime : 0, waiting.IsChecked));
+            view.Current?.Level >= FeatureLevel.Countdowns ? command.Lifetime : 0, waiting.IsChecked,
+            command.StopsCluster));
     }
 
     /// <summary>What was passed on may have been done; what was not certainly was not.</summary>

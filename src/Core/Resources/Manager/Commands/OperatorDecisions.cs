@@ -103,6 +103,7 @@ internal sealed class OperatorDecisions
     /// <summary>The groups have other indexes, so the executor is told anew what to leave alone.</summary>
     public void OnReconfigured(Effects effects)
     {
+        State = Followed(State);
         Index();
         Invariant.That(_isManaged.Length == _view.Configuration.Groups.Count);
         ReportCare(effects, isAsked: true);
@@ -116,9 +117,8 @@ internal sealed class OperatorDecisions
         if (IsRemote && Own != _recorded) Record(Own, effects);
         if (_view is { IsHead: false, Current: { } view } && DecisionHolders.LeavesAlone(Own))
             effects.Send(view.Coordinator, new OperatorStateKept(view.Id, Own.Epoch, Own.Change));
-        if (_hasDecided || (_isAhead && !IsLogFinal && State.IsNewerThan(Own))) return;
-        _isAhead = false;
-        Take(Own, effects);
+        _isAhead = _hasDecided || (_isAhead && !IsLogFinal && State.IsNewerThan(Own));
+        Take(_isAhead ? State : Own, effects);
     }
 
     /// <summary>A member has reported to this node, which heads the view.</summary>
@@ -239,6 +239,8 @@ internal sealed class OperatorDecisions
         Invariant.That(_view.IsHead);
         if (_view.IsCoordinator && State.Epoch > 0 && State.Pruned(_view.Configuration) is { } pruned)
             Decide(pruned.Numbered(_view.Id.Packed, ""), effects);
+        else if (_view.IsCoordinator && State.Followed > Own.Followed && !State.IsNewerThan(Own))
+            Decide(State.Numbered(_view.Id.Packed, ""), effects);
         if (_holders.IsLevelOne) effects.Send(Behind, new OperatorStateChosen(_view.Id, State));
         else if (_view.IsCoordinator && State.IsNewerThan(_log.State ?? OperatorState.Initial)) Log(effects);
         return !Behind.IsEmpty;
@@ -280,8 +282,12 @@ internal sealed class OperatorDecisions
 
     private void Record(OperatorState state, Effects effects) => effects.Write(new OperatorRecord(_recorded = state));
 
+    private OperatorState Followed(OperatorState state) =>
+        _log.Regroupings.Count == 0 ? state : Regrouping.Follow(state, _log.Regroupings, _view.Configuration);
+
     private void Take(OperatorState state, Effects effects)
     {
+        state = Followed(state);
         if (state == State) return;
         var isArmed = state.Number == State.Number && State.Lifetimes.Count > 0;
         State = state;
@@ -304,8 +310,9 @@ internal sealed class OperatorDecisions
         var isLeftAlone = _view.Configuration.Properties.MaintenanceMode || State.Maintenance.Contains(_view.Self);
         // The executor waits for the write that causes what it hears, and so would every move
         // (a-move-waits-for-the-disk-of-the-coordinator-only).
-        if (!isAsked && isLeftAlone == _care.IsUnderMaintenance && _isManaged.SequenceEqual(_care.IsManaged)) return;
-        _care = new CareChanged([.. _isManaged], isLeftAlone);
+        if (!isAsked && isLeftAlone == _care.IsUnderMaintenance && _isManaged.SequenceEqual(_care.IsManaged)
+            && State.Maintenance == _care.Maintenance) return;
+        _care = new CareChanged([.. _isManaged], isLeftAlone) { Maintenance = State.Maintenance };
         effects.Raise(_care);
     }
 

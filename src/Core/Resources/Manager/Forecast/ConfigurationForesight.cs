@@ -24,6 +24,10 @@ internal sealed class ConfigurationForesight(
 {
     private readonly ClusterConfiguration _present = now.Configuration;
 
+    // The former ids by the new ones.
+    private readonly ILookup<string, string> _renamed =
+        Renames.Between(now.Configuration.Resources, next.Resources).ToLookup(each => each.Value, each => each.Key);
+
     /// <param name="toStop">Resources that restart for the change, and groups that a client disables for it.</param>
     public ForeseenChange Foresee(IReadOnlyList<string> toStop)
     {
@@ -46,8 +50,8 @@ internal sealed class ConfigurationForesight(
         || !QuorumForecast.IsLostByChange(_present, next, now.Quorum.Rules, now.Members);
 
     private IEnumerable<PlannedAction> StopsOfDeleted(ResourceTable settled) =>
-        from resource in _present.Resources.Reverse()
-        where next.FindResource(resource.Id) < 0 && !_present.Properties.MaintenanceMode
+        from resource in _present.Resources.Reverse().ExceptBy(next.Resources.Select(FormerIndexOf), each => each.Index)
+        where !_present.Properties.MaintenanceMode
         orderby Dependencies.Of(resource, _present).Dependents.Count
         let nodes = ManagedOn(resource)
         from step in (nodes & settled.In(resource.Index, ResourceState.Promoted))
@@ -55,6 +59,10 @@ internal sealed class ConfigurationForesight(
             .Concat((nodes - settled.In(resource.Index, ResourceState.Stopped))
                 .Select(node => new PlannedAction(resource.Index, node, AgentAction.Stop)))
         select step;
+
+    /// <summary>Negative for what is new. A renamed resource is taken to be found under its new id.</summary>
+    private int FormerIndexOf(Resource resource) => _present.FindResource(
+        Renames.Restart(resource) ? resource.Id : _renamed[resource.Id].FirstOrDefault(resource.Id));
 
     private NodeSet ManagedOn(Resource resource) =>
         now.IsManaged[SchedulerModel.Of(_present).GroupOf(resource.Index).Index] && !next.Properties.MaintenanceMode
@@ -70,7 +78,7 @@ internal sealed class ConfigurationForesight(
             foreach (var resource in next.Resources)
                 table.Set(
                     node, resource.Index,
-                    _present.FindResource(resource.Id) is >= 0 and var known
+                    FormerIndexOf(resource) is >= 0 and var known
                         ? Redefine(settled[node, known], node, _present.Resources[known], resource)
                         : ResourceStatus.Unknown with { State = ResourceState.Stopped });
         return table;
@@ -86,10 +94,22 @@ internal sealed class ConfigurationForesight(
     private Situation Describe(ResourceTable table)
     {
         var known = new WhatIsSaid(next);
-        known.Take(said);
+        known.Take(said with
+        {
+            Changes =
+            [
+                .. said.Changes,
+                .. from renamed in _renamed
+                from node in next.Names
+                from names in PromotionScores.NamesOf(node, renamed.First()).Zip(PromotionScores.NamesOf(node, renamed.Key))
+                join each in said.Changes on names.First equals each.Name
+                select each with { Name = names.Second },
+            ],
+        });
+        var followed = Regrouping.Pass(decisions, Regrouping.HeirsBetween(_present, next));
         var added = next.AllNodes - _present.AllNodes;
         Invariant.That(!added.Overlaps(now.Members));
-        return Foresight.Under(decisions, now with { Configuration = next, Table = table }) with
+        return Foresight.Under(followed, now with { Configuration = next, Table = table }) with
         {
             Members = now.Members & next.AllNodes,
             Reported = now.Reported & next.AllNodes,
@@ -116,7 +136,7 @@ internal sealed class ConfigurationForesight(
 
     private NodeSet MayRun(Resource resource)
     {
-        if (_present.FindResource(resource.Id) is not (>= 0 and var known)) return NodeSet.Empty;
+        if (FormerIndexOf(resource) is not (>= 0 and var known)) return NodeSet.Empty;
         Invariant.That(now.MayRun is null || now.MayRun.Count > known);
         return now.MayRun is { } all ? all[known] : now.Configuration.AllNodes;
     }

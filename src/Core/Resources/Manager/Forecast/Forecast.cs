@@ -141,19 +141,14 @@ internal sealed class Forecast(Situation initial)
         const string reason = "the partition has no quorum";
         var properties = _configuration.Properties;
         foreach (var node in properties.MaintenanceMode ? NodeSet.Empty : _now.Members - _now.Maintenance)
-        {
-            foreach (var group in _configuration.Groups.Where(each => _now.IsManaged[each.Index]))
-            foreach (var member in group.Members.Reverse())
-            {
-                var policy = PolicyFor(group, node);
-                if (policy == NoQuorumPolicy.Freeze) continue;
-                var status = _now.Table[node, member.Index];
-                if (status.State == ResourceState.Promoted) Do(new(member.Index, node, AgentAction.Demote), reason);
-                var stays = policy == NoQuorumPolicy.Demote && group.IsPromotable && status.State.IsRunning();
-                if (!stays && status.State != ResourceState.Stopped)
-                    Do(new(member.Index, node, AgentAction.Stop), reason);
-            }
-        }
+            StopAlone(node, reason, isUrgent: false,
+            [
+                .. from @group in _configuration.Groups
+                let policy = PolicyFor(@group, node)
+                where policy != NoQuorumPolicy.Freeze
+                from member in @group.Members
+                select new StopStep(member.Index, policy == NoQuorumPolicy.Demote && @group.IsPromotable),
+            ]);
 
         ExpireTickets();
         if (properties.NoQuorumPolicy != NoQuorumPolicy.Fence) return;
@@ -165,20 +160,32 @@ internal sealed class Forecast(Situation initial)
         Lose(off);
     }
 
-    /// <summary>Only a quorum renews the lease of an arbitrated ticket. See <see cref="TicketExpiry"/>.</summary>
+    /// <summary>Only a quorum renews the lease of an arbitrated ticket. See <see cref="OwnStops"/>.</summary>
     private void ExpireTickets()
     {
         _now = _now with { Tickets = [.. _now.Tickets.Where(each => _configuration.FindArbitrated(each.Id) is null)] };
         foreach (var (ticket, bound, isPromotedOnly) in TicketBinding.Of(_configuration))
-        foreach (var node in isPromotedOnly
-            ? _now.Table.In(bound.Index, ResourceState.Promoted)
-            : _now.Table.RunningOn(bound.Index))
-        foreach (var each in Enumerable.Reverse(TicketBinding.WithDependents(bound, _configuration)))
+        foreach (var node in _now.Table.RunningOn(bound.Index))
+            StopAlone(node, $"the ticket {ticket} expires", isUrgent: true, [new(bound.Index, isPromotedOnly)]);
+    }
+
+    private void StopAlone(NodeId node, string reason, bool isUrgent, StopStep[] due)
+    {
+        var model = SchedulerModel.Of(_configuration);
+        while (true)
         {
-            var (state, reason) = (_now.Table[node, each.Index].State, $"the ticket {ticket} expires");
-            if (state == ResourceState.Promoted) Do(new(each.Index, node, AgentAction.Demote), reason);
-            if (state.IsRunning() && !(isPromotedOnly && each.IsPromotable))
-                Do(new(each.Index, node, AgentAction.Stop), reason);
+            var plan = new StopPlan(_configuration.Resources.Count, SubjectOf, StopOrder.Of(_configuration).Before);
+            foreach (var step in due) plan.Add(step, isUrgent);
+            if (plan.Ready() is not [_, ..] ready) return;
+            foreach (var (resource, isDemotion) in ready)
+                Do(new(resource, node, isDemotion ? AgentAction.Demote : AgentAction.Stop), reason);
+        }
+
+        StopSubject SubjectOf(int resource)
+        {
+            var status = _now.Table[node, resource];
+            var isManaged = _now.IsManaged[model.GroupOf(resource).Index];
+            return new(status.State, status.State.HasRole() || status.IsFailedPrimary, isManaged);
         }
     }
 

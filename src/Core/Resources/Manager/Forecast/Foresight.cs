@@ -131,7 +131,9 @@ internal static class Foresight
         Invariant.That(now.Pending.Count >= resources);
         foreach (var node in now.Members)
             for (var i = 0; i < resources; i++)
-                table.Set(node, i, now.Table[node, i] with { State = AfterChange(now.Table[node, i].State) });
+                table.Set(node, i, now.Table[node, i] is { IsFailedPrimary: true, State: ResourceState.Demoting } failed
+                ? AfterSuccess(failed, AgentAction.Demote)
+                : now.Table[node, i] with { State = AfterChange(now.Table[node, i].State) });
         for (var i = 0; i < now.Pending.Count; i++)
             if (now.Pending[i] is { } ordered)
                 Finish(table, ordered.Node, i / (now.Pending.Count / resources), ordered.Action);
@@ -163,6 +165,7 @@ internal static class Foresight
     {
         var state = action switch
         {
+            AgentAction.Demote when status.IsFailedPrimary || status.State == ResourceState.Failed => ResourceState.Failed,
             AgentAction.Start or AgentAction.Demote or AgentAction.MigrateFrom => ResourceState.Started,
             AgentAction.Stop or AgentAction.Monitor => ResourceState.Stopped,
             AgentAction.Expect => ResourceState.Expected,
@@ -170,6 +173,10 @@ internal static class Foresight
             AgentAction.Promote => ResourceState.Promoted,
             _ => status.State,
         };
-        return status with { State = state, Demands = AgentVerdict.DemandAfter(action, status.Demands) };
+        return status with
+        {
+            State = state, Demands = AgentVerdict.DemandAfter(action, status.Demands),
+            IsFailedPrimary = status.IsFailedPrimary && action == AgentAction.Notify,
+        };
     }
 }

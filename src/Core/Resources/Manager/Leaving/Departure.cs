@@ -1,4 +1,5 @@
 using Ocf.Kernel;
+using Ocf.Nodes;
 
 namespace Ocf.Resources;
 
@@ -19,6 +20,9 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     private bool _isCutOff;
     private bool _isStorageUnused;
     private bool _goesAlone;
+
+    /// <summary>The view whose members were all asked to leave, by a stop of the cluster.</summary>
+    public ViewId? EndingView { get; set; }
 
     /// <summary>This node was asked to leave.</summary>
     public bool IsLeaving { get; private set; }
@@ -65,7 +69,7 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     public void Begin(Effects effects)
     {
         Invariant.That(!IsLeaving && !HasLeft);
-        (IsLeaving, _awaitsProbes) = (true, decisions.IsUnderMaintenance);
+        (IsLeaving, _awaitsProbes) = (true, decisions.IsUnderMaintenance || decisions.IsManaged.Contains(false));
         effects.Raise(new NodeLeaving(StopNow: IsAlone) { ProbesFirst = _awaitsProbes });
         Report(effects);
     }

@@ -10,10 +10,12 @@ namespace Ocf.Resources;
 /// <param name="IsDetaching">It probes whether it has to detach, or waits for the members to store that.</param>
 /// <param name="IsDetached">It is ready to end with its resources running.</param>
 /// <param name="Remembered">The nodes that its earlier incarnations have seen, and that may still run.</param>
-[Wire(7, 0), ReleasedAt(2, 3)]
+/// <param name="StopsCluster">It leaves because all members of this view were asked to.</param>
+[Wire(7, 0), ReleasedAt(2, 3, 4)]
 public sealed partial record MemberReport(
     ViewId View, NodeSet Seen, bool Leaving, OperatorState Operator, [Since(FeatureLevel.Detaching)] bool IsDetaching,
-    [Since(FeatureLevel.Detaching)] bool IsDetached, [Since(FeatureLevel.RememberedNodes)] NodeSet Remembered) : Message
+    [Since(FeatureLevel.Detaching)] bool IsDetached, [Since(FeatureLevel.RememberedNodes)] NodeSet Remembered,
+    [Since(FeatureLevel.OrderedShutdown)] bool StopsCluster) : Message
 {
     public override Channel Channel => Channel.Reliable;
 
@@ -50,7 +52,8 @@ public sealed partial record MemberReportWanted(ViewId View) : Message
 /// </param>
 /// <param name="Lifetime">In seconds. Unless it is zero, it counts in place of the date.</param>
 /// <param name="IsMove">The move or ban is refused or withdrawn unless it gets the group to run as intended.</param>
-[Wire(7, 2), ReleasedAt(2, 3)]
+/// <param name="StopsCluster">Of a command to leave: all members of the view get one.</param>
+[Wire(7, 2), ReleasedAt(2, 3, 4)]
 public sealed partial record OperatorRequest(
     ViewId View,
     long Id,
@@ -65,7 +68,8 @@ public sealed partial record OperatorRequest(
     [Since(FeatureLevel.CommandRetries)] bool IsRetry = false,
     [Since(FeatureLevel.CommandRetries), Max(OperatorState.MaxOnce)] string? KeyBefore = null,
     [Since(FeatureLevel.Countdowns), Max(Resources.Lifetime.MaxSeconds)] long Lifetime = 0,
-    [Since(FeatureLevel.CheckedMoves)] bool IsMove = false) : Message
+    [Since(FeatureLevel.CheckedMoves)] bool IsMove = false,
+    [Since(FeatureLevel.OrderedShutdown)] bool StopsCluster = false) : Message
 {
     public const long MaxSeconds = 3600;
 

@@ -36,7 +36,8 @@ public readonly partial record struct GroupOverride(
 /// <param name="Taken">The keys of the last commands that had one, by which their repetitions are recognised.</param>
 /// <param name="Lifetimes">Of the moves and bans that end by themselves.</param>
 /// <param name="Locked">The nodes that are not to be members (<see cref="LockedNodes"/>).</param>
-[Wire]
+/// <param name="Followed">The last revision of the configuration whose renames the decisions have followed.</param>
+[Wire, ReleasedAt(4)]
 public sealed partial record OperatorState(
     ulong Epoch,
     ulong Change,
@@ -45,7 +46,8 @@ public sealed partial record OperatorState(
     [Since(2)] NodeSet Maintenance,
     [Since(2), Max(OperatorState.MaxTaken, OperatorState.MaxOnce)] IReadOnlyList<string> Taken,
     [Since(2), Max(OperatorState.MaxOverrides * (NodeSet.Capacity + 1))] IReadOnlyList<Lifetime> Lifetimes,
-    [Since(2)] NodeSet Locked = default)
+    [Since(2)] NodeSet Locked = default,
+    [Since(FeatureLevel.Renames)] ulong Followed = 0)
 {
     /// <summary>The longest key of an order, in bytes.</summary>
     public const int MaxOnce = 40;
@@ -173,6 +175,8 @@ public sealed partial record OperatorState(
     /// </summary>
     internal OperatorState? Pruned(ClusterConfiguration configuration)
     {
+        // The decisions have ids that this node has yet to learn.
+        if (Followed > configuration.Agreed.Number) return null;
         var nodes = configuration.AllNodes;
         var next = this with
         {

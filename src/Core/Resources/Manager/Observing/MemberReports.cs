@@ -35,6 +35,9 @@ internal sealed class MemberReports(ManagerView view)
     /// <summary>Members of the view that have reported that they leave.</summary>
     public NodeSet Leaving { get; private set; }
 
+    /// <inheritdoc cref="Situation.IsShuttingDown"/>
+    public bool IsShuttingDown { get; private set; }
+
     /// <summary>Those of them that report <see cref="MemberReport.IsDetaching"/>.</summary>
     public NodeSet Detaching { get; private set; }
 
@@ -51,6 +54,7 @@ internal sealed class MemberReports(ManagerView view)
     {
         Seen |= begun.Nodes;
         _table?.Clear();
+        IsShuttingDown = false;
         Orphans.Clear();
         Array.Clear(_reportedUpTo);
         _resourcesReported = NodeSet.Empty;
@@ -110,6 +114,7 @@ internal sealed class MemberReports(ManagerView view)
         Invariant.That(Seen.Contains(view.Members)); // Else a lost one would be taken for slow to boot.
         _remembered |= report.Remembered;
         if (report.Leaving) Leaving += from;
+        IsShuttingDown |= report.StopsCluster;
         Detaching = report.IsDetaching ? Detaching + from : Detaching - from;
         Detached = report.IsDetached ? Detached + from : Detached - from;
         _membersReported += from;

@@ -31,6 +31,14 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
     /// <inheritdoc cref="Situation.Databases"/>
     public IReadOnlyList<DatabaseState?>? Databases { get; private set; } = NoEntries(configuration, generation: 0);
 
+    /// <summary>The attributes from which the score of that instance follows.</summary>
+    public static AttributeName[] NamesOf(string node, string resource) =>
+    [
+        AttributeName.PromotionScore(node, resource),
+        AttributeName.PromotionScore(node, resource) with { Scope = AttributeName.Permanent },
+        new(AttributeName.Permanent, node, resource + DataStatus),
+    ];
+
     /// <returns>False if nothing of this has changed.</returns>
     public bool Take(AttributesChanged changed)
     {

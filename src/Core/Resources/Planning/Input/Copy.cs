@@ -49,6 +49,8 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
         {
             (ResourceState.Unknown, _) => new(CopyState.Unknown),
             (ResourceState.Stopped or ResourceState.Starting, _) => new(CopyState.Stopped),
+            (ResourceState.Failed or ResourceState.Demoting, not OnFail.Block) when status.IsFailedPrimary =>
+                new(CopyState.BrokenPrimary),
             (ResourceState.Started, OnFail.Restart) => new(CopyState.Broken),
             (ResourceState.Promoted, OnFail.Restart) => new(CopyState.BrokenPrimary),
             (ResourceState.Promoted, OnFail.Demote) => new(CopyState.BrokenRole),
@@ -85,7 +87,12 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
     private static int? ScoreOf(in Situation situation, Resource resource, NodeId node, ResourceState state)
     {
         if (!resource.IsPromotable) return null;
-        var score = situation.IsStale || situation.CatchingUp.Contains(node)
+        // A healthy primary yields neither to a replica that has promoted itself, nor to a score that is out of date.
+        var isDoubtful = situation.Table[node, resource.Index] is var status
+            && (status.HasOverdueScore || status.IsFailedPrimary
+                || (status.FailCount > 0 && state is ResourceState.Failed or ResourceState.Stopping))
+            && situation.Table.In(resource.Index, ResourceState.Promoted).Count >= resource.MaxPromoted;
+        var score = situation.IsStale || situation.CatchingUp.Contains(node) || isDoubtful
             ? StalePolicy.ScoreOf(state)
             : situation.PromotionScoreOf(resource.Index, node);
         var isOver = state is ResourceState.Unknown or ResourceState.Stopped or ResourceState.Starting;

@@ -42,8 +42,16 @@ internal sealed class SchedulerModel
         var related = Groups.ToLookup(group => Related[group.Members[0].Index]);
         RelatedGroups = [.. configuration.Resources.Select(each => related[each.Index].ToArray())];
         KeptApart = KeepApart(configuration);
-        HasMigratingRivals = configuration.Resources.Any(each => each.AllowsMigration)
-            && KeptApart.Any(rivals => rivals.Count > 0);
+        RoleRivals = (
+            from each in configuration.Colocations
+            where each is { Score: <= Score.MinusInfinity, DependentRole: not Role.Unpromoted, PrimaryRole: not Role.Unpromoted }
+                and ({ DependentRole: Role.Promoted } or { PrimaryRole: Role.Promoted })
+            from dependent in MembersOf(configuration, each.Dependent)
+            from primary in MembersOf(configuration, each.Primary)
+            let one = new StopStep(dependent, each.DependentRole == Role.Promoted)
+            let other = new StopStep(primary, each.PrimaryRole == Role.Promoted)
+            from pair in new[] { (Own: one, Rival: other), (Own: other, Rival: one) }
+            select pair).ToLookup(pair => pair.Own.Index, pair => pair.Rival);
         _groupOf = [.. configuration.Groups.SelectMany(group => group.Members.Select(_ => group))];
         Input = InputOf(configuration);
         Stale = new StalePolicy(configuration);
@@ -80,8 +88,11 @@ internal sealed class SchedulerModel
     /// <summary>By resource: those that must never share a node with it.</summary>
     public IReadOnlyList<IReadOnlyList<int>> KeptApart { get; }
 
-    /// <summary>Some resources migrate, and some are kept apart: see <see cref="MigrationDeadlock"/>.</summary>
-    public bool HasMigratingRivals { get; }
+    /// <summary>
+    /// Of colocations that keep a promoted role apart: by the <see cref="StopStep.Index"/> of the step that would end a
+    /// role, the steps that end its rivals.
+    /// </summary>
+    public ILookup<int, StopStep> RoleRivals { get; }
 
     /// <summary>By group.</summary>
     public IReadOnlyList<ResourceDefinition> Definitions { get; }
@@ -298,8 +309,8 @@ internal sealed class SchedulerModel
         var apart = configuration.Resources.Select(_ => new List<int>()).ToArray();
         foreach (var each in configuration.Colocations)
         {
-            if (each is not { Score: <= Score.MinusInfinity, DependentRole: Role.Unknown, PrimaryRole: Role.Unknown })
-                continue;
+            if (each is not { Score: <= Score.MinusInfinity, DependentRole: <= Role.Started }
+                || each.PrimaryRole > Role.Started) continue;
             foreach (var one in MembersOf(configuration, each.Dependent))
             foreach (var other in MembersOf(configuration, each.Primary))
             {

@@ -67,6 +67,9 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
 
     public required NodeSet Leaving { get; init; }
 
+    /// <summary>All members were asked to leave, although some may have yet to report it.</summary>
+    internal bool IsShuttingDown { get; init; }
+
     /// <summary>By group: whether it is wanted up.</summary>
     public required IReadOnlyList<bool> IsWanted { get; init; }
 

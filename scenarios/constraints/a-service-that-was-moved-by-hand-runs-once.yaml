@@ -1,0 +1,16 @@
+ocf: 1
+name: a-service-that-was-moved-by-hand-runs-once
+summary: An operator moves a service that the cluster leaves alone. All nodes probe it before it is managed again.
+seeds: 1..20
+cluster:
+  nodes: [n1, n2, n3]
+  properties: {resource-stickiness: 100}
+  fencing: [{id: pdu, agent: "sim:power-switch"}]
+  resources:
+    - {id: web, agent: "ocf:heartbeat:apache", params: {port: 80}, monitor: 2s, prefer: {n1: 10}}
+steps:
+  - {at: 5s, id: repair, for: 10s, unmanage: web}
+  - {at: 8s, by-hand: {id: web, node: n3, action: move}}
+expect:
+  eventually:
+    - {id: is-adopted, that: "done(repair) and owner(web) == n3 and running(web)", after: repair, within: 30s, hold: 5s}

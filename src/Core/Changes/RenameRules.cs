@@ -1,0 +1,62 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Changes;
+
+/// <summary>What the replicated state has under the ids that a change replaces, and how it gets to the new ones.</summary>
+internal sealed class RenameRules(ChangeContext context, ClusterConfiguration next)
+{
+    private readonly Heir[] _heirs = Regrouping.HeirsBetween(context.Configuration, next);
+
+    private readonly (Resource Resource, string To)[] _promotable =
+    [
+        .. from each in Renames.Between(context.Configuration.Resources, next.Resources)
+        let resource = context.Configuration.Resources[context.Configuration.FindResource(each.Key)]
+        where resource.IsPromotable
+        select (resource, each.Value),
+    ];
+
+    /// <summary>The entries of all attributes; null until they are read.</summary>
+    public IReadOnlyList<ClusterEntry>? Attributes { get; set; }
+
+    public bool NeedsAttributes => Attributes is null && _heirs.Length > 0 && next.Groups.Any(each => each.IsPromotable);
+
+    public IEnumerable<Objection> Judge()
+    {
+        foreach (var (resource, to) in _promotable.Where(each => each.Resource.IsDatabase))
+            yield return new Objection(
+                $"as '{to}' the database '{resource.Id}' would lose the record of which copy has all commits; keep its id",
+                CanBeForced: true);
+        foreach (var entry in Attributes ?? [])
+            if (AttributeName.Of(entry.Key) is { Scope: PromotionBan.Scope } ban && next.FindGroup(ban.Owner) < 0
+                && _heirs.Any(each => each.From == ban.Owner))
+                yield return new Objection(
+                    $"'{ban.Name}' keeps an outdated replica of '{ban.Owner}' from its promotion, and would end with "
+                    + "that id; wait until the replica has caught up", CanBeForced: true);
+        if (context is { Level: < FeatureLevel.Renames, Decisions: { } logged } && DecisionLog.Read(logged) is { } state
+            && Array.Find(_heirs, each => Regrouping.Pass(state, [each]) != state) is { From: { } lost })
+            yield return new Objection(
+                $"the commands about '{lost}' would end with this change; first upgrade all nodes", CanBeForced: true);
+    }
+
+    /// <summary>What is written before the revision. It does no harm if that is never committed.</summary>
+    public IEnumerable<StateCommand> Preparations(ulong revision)
+    {
+        // An agent may set its score only when it starts, and without one the primary would be demoted.
+        foreach (var (resource, to) in _promotable)
+        foreach (var node in next.Names)
+        foreach (var (old, now) in PromotionScores.NamesOf(node, resource.Id).Zip(PromotionScores.NamesOf(node, to)))
+            if (Find(old) is var source && source.Value != Find(now).Value)
+                yield return new StateCommand(
+                    [new(old.Key, source.Revision)],
+                    [new(source.Value is null ? StateActionKind.Remove : StateActionKind.Set, now.Key, source.Value ?? "")]);
+
+        if (context.Level < FeatureLevel.Renames) yield break;
+        foreach (var (part, heirs) in _heirs.Chunk(Regrouping.MaxHeirs).Index())
+            yield return StateCommand.Of(DecisionLog.WriteOf(new(revision, Regrouping.HashOf(next), heirs), part));
+    }
+
+    private ClusterEntry Find(AttributeName name) => (Attributes ?? []).FirstOrDefault(each => each.Key == name.Key);
+}

@@ -1,0 +1,102 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Carries out what this node stops or demotes on its own authority (paper 4.4.1): what <see cref="StandAlone"/> gives
+/// up, and the resources of an expired ticket (paper 4.2.4). Another site is about to start those, so they wait for no
+/// coordinator, quorum or disk.
+/// </summary>
+internal sealed class OwnStops(LocalResources resources, AgentCalls calls, StandAlone alone)
+{
+    /// <summary>Stops under way at once, besides those for a ticket.</summary>
+    public const int AtOnce = 32;
+
+    // By number: the resources that go down for an expired ticket.
+    private readonly SortedSet<int> _urgent = [];
+
+    public bool Allows(LocalResource resource, AgentAction action) =>
+        !action.MayActivate() || (!_urgent.Contains(resource.Number) && resources.Tickets.Allow(resource, action));
+
+    public void OnStopAgainDue(StopAgainDue due, Effects effects)
+    {
+        if (resources.Numbered(due.Resource) is not { } resource || due.Generation != resource.Generation) return;
+        Invariant.That(resource.State == ResourceState.StopFailed);
+        resource.AllowRetry();
+        Advance(effects);
+        // No command can name an orphan, so the node itself notices when an operator has stopped it.
+        if (resource is { IsOrphan: true, CallId: 0 }) calls.Probe(resource, effects);
+    }
+
+    /// <summary>Begins the steps that are due.</summary>
+    public void Advance(Effects effects)
+    {
+        _urgent.Clear();
+        var tickets = resources.Tickets;
+        if (tickets.AreConfigured) tickets.AfterStep(resources.IsLeaving, effects);
+        var expired = tickets.AreConfigured ? tickets.FindExpired(resources.IsLeaving).ToArray() : [];
+        if (expired.Length > 0 || alone.HasStops) Advance(expired, effects);
+        alone.ReportProgress(effects);
+    }
+
+    private void Advance((LocalResource Resource, bool IsPromotedOnly)[] expired, Effects effects)
+    {
+        LocalResource[] all = [.. resources.All.Skip(resources.Orphans.Count), .. resources.Orphans];
+        var (order, former) = (StopOrder.Of(resources.Configuration), FormerEdges().ToLookup(each => each.Then.Index));
+        var plan = new StopPlan(all.Length, i => SubjectOf(all[i]), step => order.Before(step).Concat(former[step.Index]));
+        foreach (var (resource, isPromotedOnly) in expired)
+            plan.Add(new(Array.IndexOf(all, resource), isPromotedOnly), isUrgent: true);
+        for (var i = 0; i < all.Length; i++)
+            if (all[i].State != ResourceState.Stopped && alone.Demands(all[i]) is { } action)
+                plan.Add(new(i, action == AgentAction.Demote));
+
+        var ready = plan.Ready();
+        foreach (var (index, _) in ready)
+            if ((plan.IsUrgent(index) || resources.Stopping < AtOnce)
+                && all[index] is { State: not ResourceState.StopFailed } or { MayRetry: true })
+                calls.StepDown(all[index], effects, plan.IsUrgent(index));
+
+        for (var i = 0; i < all.Length && expired.Length > 0; i++)
+        {
+            if (plan.IsUrgent(i)) _urgent.Add(all[i].Number);
+            // Probes run a few at a time, so that of any resource may be in the way.
+            if (all[i].CallId != 0 && (plan.IsUrgent(i) || all[i].State == ResourceState.Unknown))
+                effects.Ask(new ExpediteCall(all[i].CallId));
+        }
+
+        // No reply of an agent follows a demotion that was skipped.
+        if (ready.Exists(step => step.IsDemotion && !SubjectOf(all[step.Resource]).HasRole)) Advance(expired, effects);
+    }
+
+    /// <summary>The file no longer has the order of the orphans. Their indexes follow those of the others.</summary>
+    private IEnumerable<StopEdge> FormerEdges()
+    {
+        string[] ids = [.. resources.Orphans.Select(each => each.Definition.Id)];
+        foreach (var (place, orphan) in resources.Orphans.Index())
+        {
+            var own = resources.Count + place;
+            foreach (var user in IndexesOf(orphan.OrphanDependencies?.Dependents))
+                yield return new(new(user), new(own, IsDemotion: true), IsMandatory: user >= resources.Count);
+            foreach (var needed in IndexesOf(orphan.OrphanDependencies?.Prerequisites))
+            {
+                yield return new(new(own), new(needed, IsDemotion: true), IsMandatory: true);
+                yield return new(new(own), new(needed), IsMandatory: true);
+            }
+        }
+
+        IEnumerable<int> IndexesOf(IEnumerable<string>? names) =>
+            from id in names ?? []
+            let orphan = Array.BinarySearch(ids, id, StringComparer.Ordinal)
+            let index = orphan >= 0 ? resources.Count + orphan : resources.Configuration.FindResource(id)
+            where index >= 0
+            select index;
+    }
+
+    private StopSubject SubjectOf(LocalResource resource) => new(
+        resource.IsGone ? ResourceState.Stopped : resource.State,
+        resource.State.HasRole() || resource.IsFailedPrimary
+            || resource is { State: ResourceState.Unknown, Definition.IsPromotable: true },
+        resources.IsManaged(resource),
+        resource is { State: ResourceState.StopFailed } or { State: ResourceState.Unknown, CallId: 0, Failed: not null });
+}

@@ -1,0 +1,35 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// The coordinator is about to manage resources again, and has a node probe them first. The log of that node may not
+/// have the command yet, so the message says what is still left alone.
+/// </summary>
+/// <param name="Unmanaged">The groups that a command has taken out of the cluster's hands.</param>
+/// <param name="Managed">Those that a command has put into them, against the file.</param>
+[Wire(6, 11), Since(FeatureLevel.Reprobes)]
+internal sealed partial record ProbesWanted(
+    ViewId View,
+    long Round,
+    NodeSet Maintenance,
+    [Max(NodeReport.MaxResources, WireBounds.Id)] IReadOnlyList<string> Unmanaged,
+    [Max(NodeReport.MaxResources, WireBounds.Id)] IReadOnlyList<string> Managed) : Message
+{
+    public override Channel Channel => Channel.Repeated;
+
+    public CareChanged CareOn(KnownResources node) => new(
+        [.. node.Configuration.Groups.Select(IsManaged)],
+        node.Configuration.Properties.MaintenanceMode || Maintenance.Contains(node.Self)) { Maintenance = Maintenance };
+
+    private bool IsManaged(ResourceGroup group) =>
+        !group.IsUnderMaintenance && (group.IsManaged ? !Unmanaged.Contains(group.Id) : Managed.Contains(group.Id));
+}
+
+/// <summary>The answer to <see cref="ProbesWanted"/>: the reports before it show all that is being probed.</summary>
+[Wire(7, 31), Since(FeatureLevel.Reprobes)]
+internal sealed partial record ProbesBegun(ViewId View, long Round) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+}

@@ -1,0 +1,24 @@
+namespace Ocf.Resources;
+
+/// <summary>A resource is renamed if one change deletes it, and creates another with its definition.</summary>
+internal static class Renames
+{
+    /// <summary>The new ids by the old ones. Resources with equal definitions are paired in their order.</summary>
+    public static SortedDictionary<string, string> Between(IReadOnlyList<Resource> former, IReadOnlyList<Resource> next)
+    {
+        var renamed = new SortedDictionary<string, string>(StringComparer.Ordinal);
+        var created = Without(next, former).ToLookup(each => each.Digest());
+        foreach (var alike in created.Count == 0 ? [] : Without(former, next).GroupBy(each => each.Digest()))
+        foreach (var (old, now) in alike.Zip(created[alike.Key]))
+            if (old.HasSameDefinition(now) && old.IsPromotable == now.IsPromotable)
+                renamed.Add(old.Id, now.Id);
+        return renamed;
+    }
+
+    /// <summary>Its control group, its health reports or its keeper would go on with the old id.</summary>
+    public static bool Restart(Resource resource) =>
+        resource.Process.HasCgroup || resource.Watch.TakesReports || resource.IsDatabase;
+
+    private static IEnumerable<Resource> Without(IReadOnlyList<Resource> all, IReadOnlyList<Resource> others) =>
+        all.ExceptBy(others.Select(each => each.Id), each => each.Id);
+}

@@ -1,0 +1,93 @@
+namespace Ocf.Resources;
+
+/// <summary>What a <see cref="StopPlan"/> has to know of one resource.</summary>
+/// <param name="HasRole">It is or may be promoted, so a demotion precedes its stop.</param>
+/// <param name="IsStuck">Its stop has failed, or it cannot be probed.</param>
+internal readonly record struct StopSubject(ResourceState State, bool HasRole, bool IsManaged, bool IsStuck = false);
+
+/// <summary>
+/// The stops and demotions that one node carries out without a coordinator, in their order (paper 4.4.1). The node
+/// and the forecast both ask it, whatever the reason: a lost quorum, lease or storage, or a deletion.
+/// </summary>
+/// <param name="before">The edges that lead to a step.</param>
+internal sealed class StopPlan(int count, Func<int, StopSubject> subject, Func<StopStep, IEnumerable<StopEdge>> before)
+{
+    private readonly Urgency[] _due = new Urgency[2 * count];
+    private readonly Wait?[] _waits = new Wait?[2 * count];
+
+    private enum Urgency : byte
+    {
+        None,
+        Usual,
+        Urgent,
+    }
+
+    private enum Wait : byte
+    {
+        None,
+        ForFailed,
+        ForProgress,
+    }
+
+    public bool IsUrgent(int resource) =>
+        _due[2 * resource] == Urgency.Urgent || _due[2 * resource + 1] == Urgency.Urgent;
+
+    /// <summary>Adds a step, and the steps of the resources that must not outlast it.</summary>
+    /// <param name="isUrgent">
+    /// Another site is about to start the resource. So neither a failed stop nor maintenance holds it back.
+    /// </param>
+    public void Add(StopStep step, bool isUrgent = false)
+    {
+        var (now, urgency) = (subject(step.Resource), isUrgent ? Urgency.Urgent : Urgency.Usual);
+        if (_due[step.Index] >= urgency || !(now.IsManaged || isUrgent)) return;
+        _due[step.Index] = urgency;
+        // Only a stop proves that a failed instance has given up its role.
+        if (!step.IsDemotion || now.State is ResourceState.Failed or ResourceState.StopFailed)
+            Add(step with { IsDemotion = !step.IsDemotion }, isUrgent);
+        if (!IsOpen(step) || now.State == ResourceState.Unknown) return;
+        foreach (var edge in before(step))
+            if (edge.IsMandatory)
+                Add(edge.First, isUrgent);
+    }
+
+    /// <summary>The steps that wait for no other, at most one for each resource.</summary>
+    public List<StopStep> Ready()
+    {
+        var ready = new List<StopStep>();
+        for (var i = 0; i < count; i++)
+        {
+            if (_due[2 * i + 1] == Urgency.None) continue;
+            var step = new StopStep(i, subject(i).HasRole);
+            if (IsOpen(step) && WaitOf(step) <= (IsUrgent(i) ? Wait.ForFailed : Wait.None)) ready.Add(step);
+        }
+
+        return ready;
+    }
+
+    private bool IsOpen(StopStep step) => _due[step.Index] != Urgency.None
+        && subject(step.Resource) is { State: not (ResourceState.Stopped or ResourceState.Expected) } now
+        && (now.HasRole || !step.IsDemotion);
+
+    /// <summary>
+    /// The order also leads through resources that are not here. The orders of different revisions can form a cycle:
+    /// the edge that closes it is ignored.
+    /// </summary>
+    private Wait WaitOf(StopStep step, SortedSet<int>? path = null)
+    {
+        if (_waits[step.Index] is { } known) return known;
+        (path ??= []).Add(step.Index);
+        var wait = Wait.None;
+        var edges = step.IsDemotion ? before(step) : before(step).Append(new(new(step.Resource, true), step, true));
+        foreach (var (first, _, isMandatory) in edges.Where(edge => !path.Contains(edge.First.Index)))
+        {
+            var caused = WaitOf(first, path);
+            if (IsOpen(first) && (caused == Wait.None || (caused == Wait.ForFailed && IsUrgent(first.Resource))))
+                caused = subject(first.Resource).IsStuck ? Wait.ForFailed : Wait.ForProgress;
+            if (caused > wait && (isMandatory || caused == Wait.ForProgress)) wait = caused;
+        }
+
+        path.Remove(step.Index);
+        _waits[step.Index] = wait;
+        return wait;
+    }
+}

@@ -1,0 +1,116 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>Which commands of operators pass from one id to another.</summary>
+internal enum Inheritance
+{
+    /// <summary>It is the same resource or group under another id.</summary>
+    All,
+
+    /// <summary>A member has joined other resources, which a <c>disable</c> of its former group did not mean.</summary>
+    Disable,
+
+    /// <summary>Bans and <c>unmanage</c> hold only for whole groups, so they spread to the one that is joined.</summary>
+    Limits,
+
+    /// <summary>A resource has become a group of its own. It keeps its id, and with that a <c>disable</c>.</summary>
+    Placement,
+}
+
+[Wire, Since(FeatureLevel.Renames)]
+internal readonly partial record struct Heir(
+    [Max(WireBounds.Id)] string From, [Max(WireBounds.Id)] string To, Inheritance Of);
+
+/// <summary>
+/// The ids that a change of the configuration renames or regroups (paper 4.7). It enters the log before that change, so
+/// a node that restarts or skips revisions still knows what a command meant. Without it a rename would start a group
+/// that is disabled for a repair.
+/// </summary>
+/// <param name="Ids">The hash of the new groups: another change may get that revision in the end.</param>
+[Wire, Since(FeatureLevel.Renames)]
+internal sealed partial record Regrouping(
+    ulong Revision, ulong Ids, [Max(Regrouping.MaxHeirs)] IReadOnlyList<Heir> Heirs)
+{
+    /// <summary>So many fit an entry of the replicated state. A change may have several entries.</summary>
+    public const int MaxHeirs = 100;
+
+    public static Heir[] HeirsBetween(ClusterConfiguration former, ClusterConfiguration next)
+    {
+        var renamed = Renames.Between(former.Resources, next.Resources);
+        var moves =
+            from old in former.Groups
+            from member in old.Members
+            let id = renamed.GetValueOrDefault(member.Id, member.Id)
+            where next.FindResource(id) >= 0
+            select (Group: old.Id, Member: member.Id, Id: id, Into: next.Groups[next.FindGroupWith(id)].Id);
+        var heirs = new List<Heir>();
+        foreach (var joined in moves.GroupBy(each => each.Into))
+        {
+            var isMerged = joined.DistinctBy(each => each.Group).Count() > 1;
+            foreach (var (group, member, id, into) in joined)
+            {
+                var kind = isMerged ? Inheritance.Limits : group == id ? Inheritance.Placement : Inheritance.All;
+                heirs.Add(new(group, into, kind));
+                if (isMerged && group != into) heirs.Add(new(group, id, Inheritance.Disable));
+                if (member != group) heirs.Add(new(member, id, Inheritance.All));
+            }
+        }
+
+        return [.. heirs.Where(each => each.From != each.To).Distinct()];
+    }
+
+    /// <summary>The decisions after those changes that the configuration has and they have not followed.</summary>
+    public static OperatorState Follow(OperatorState state, IReadOnlyList<Regrouping> all, ClusterConfiguration cluster)
+    {
+        foreach (var change in all.GroupBy(each => each.Revision))
+        {
+            if (change.Key <= state.Followed || change.Key > cluster.Agreed.Number) continue;
+            var committed = change.Where(each => change.Key < cluster.Agreed.Number || each.Ids == HashOf(cluster));
+            state = Pass(state, committed.SelectMany(each => each.Heirs)) with { Followed = change.Key };
+        }
+
+        return state;
+    }
+
+    /// <summary>FNV-1a of the ids in their order.</summary>
+    public static ulong HashOf(ClusterConfiguration cluster) => cluster.Groups
+        .SelectMany(group => $"{group.Id}={string.Join(',', group.Members.Select(member => member.Id))};")
+        .Aggregate(14695981039346656037, (hash, letter) => unchecked((hash ^ letter) * 1099511628211));
+
+    /// <summary>The former ids keep their decisions until these are pruned. Of two, the stricter one counts.</summary>
+    public static OperatorState Pass(OperatorState before, IEnumerable<Heir> heirs)
+    {
+        var state = before;
+        foreach (var (from, to, kind) in heirs)
+        {
+            var (passed, own) = (Restrict(before.WordOn(from), kind), state.WordOn(to));
+            if (passed == new GroupOverride(from, null)) continue;
+            var lifetimes = before.Lifetimes.Where(each => each.Group == from && (each.Banned is { } node
+                ? (passed.Banned - own.Banned).Contains(node)
+                : passed.Preferred is not null && own.Preferred is null));
+            var word = (own.Preferred is null && own.Moving is null ? passed : own) with
+            {
+                Group = to, Banned = own.Banned | passed.Banned, IsWanted = Stricter(own.IsWanted, passed.IsWanted),
+                IsManaged = Stricter(own.IsManaged, passed.IsManaged),
+            };
+            state = state.Overriding(word) with
+            {
+                Lifetimes = [.. state.Lifetimes, .. lifetimes.Select(each => each with { Group = to })],
+            };
+        }
+
+        return state;
+    }
+
+    private static bool? Stricter(bool? one, bool? other) => one == false ? false : other ?? one;
+
+    private static GroupOverride Restrict(GroupOverride word, Inheritance kind) => kind switch
+    {
+        Inheritance.All => word,
+        Inheritance.Placement => word with { IsWanted = null },
+        Inheritance.Disable => new(word.Group, word.IsWanted == false ? false : null),
+        _ => new(word.Group, null, IsManaged: word.IsManaged == false ? false : null, Banned: word.Banned),
+    };
+}

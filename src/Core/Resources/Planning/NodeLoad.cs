@@ -1,0 +1,41 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// What is in use of the capacity of each node (paper 4.4.5). Placement says only what fits in the end. A start also
+/// waits for the stop that makes room for it, or two virtual machines would share the memory of one.
+/// </summary>
+internal sealed class NodeLoad
+{
+    // Only of the nodes that were asked about. It includes the starts that are ordered together.
+    private readonly SortedDictionary<byte, SortedDictionary<string, long>> _free = [];
+
+    public void Clear() => _free.Clear();
+
+    public bool Fits(in PlannedAction step, in Situation situation)
+    {
+        var (cluster, node) = (situation.Configuration, step.Node);
+        var needs = cluster.Resources[step.Resource].Utilization;
+        if (needs.Count == 0 || cluster.Properties.PlacementStrategy == PlacementStrategy.Default
+            || situation.Table[node, step.Resource].State != ResourceState.Stopped) return true;
+        if (!_free.TryGetValue(node.Index, out var free))
+        {
+            _free[node.Index] = free = new(StringComparer.Ordinal);
+            foreach (var (name, amount) in cluster.Nodes[node.Index].Utilization) free[name] = amount;
+            foreach (var each in cluster.Resources)
+                if (situation.Table[node, each.Index].State != ResourceState.Stopped
+                    || situation.IsPending(each.Index, node))
+                    Add(each, node);
+        }
+
+        return needs.All(need => need.Value <= 0 || need.Value <= free.GetValueOrDefault(need.Key));
+    }
+
+    public void Add(Resource resource, NodeId node)
+    {
+        if (!_free.TryGetValue(node.Index, out var free)) return;
+        foreach (var (name, amount) in resource.Utilization) free[name] = free.GetValueOrDefault(name) - amount;
+    }
+}

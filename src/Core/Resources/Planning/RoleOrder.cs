@@ -1,0 +1,110 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// The orders around the promoted role that no constraint states (paper 4.4.5), and that Pacemaker keeps too.
+/// </summary>
+/// <remarks>
+/// Constraints can demand the opposite. So a step waits only while something else is to happen that may lead to what
+/// it waits for, and this cannot deadlock.
+/// </remarks>
+internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan plan)
+{
+    private Situation _situation;
+
+    /// <summary>Removes the steps that must wait from the actions that could be ordered now.</summary>
+    /// <param name="awaitsOthers">Steps are missing from them: starts that wait for probes, or a backlog.</param>
+    public void Delay(in Situation situation, bool awaitsOthers)
+    {
+        (var actions, _situation) = (plan.Actions, situation);
+        // A node that is to be fenced gets no stop, and its instance ends with its power.
+        var awaitsNodes = awaitsOthers || !(plan.Fence | (plan.NotKnownOff - plan.Spared)).IsEmpty;
+        for (var i = actions.Count - 1; i >= 0; i--)
+            if (AwaitsShutdown(actions[i]) || (awaitsNodes && FollowsStop(actions[i]))
+                || (RankOf(actions[i]) is > 0 and var rank && MakesProgress(actions[i].Resource, rank)))
+                actions.RemoveAt(i);
+    }
+
+    /// <summary>Zero for a step that waits for none. If all wait, those of the lowest rank go first.</summary>
+    private int RankOf(in PlannedAction step) =>
+        FollowsStop(step) || FollowsRestart(step) ? 3 : FollowsRival(step) ? 2 : FollowsDemotion(step) ? 1 : 0;
+
+    /// <summary>The last writes of the primary's users need its synchronous replicas.</summary>
+    private bool FollowsDemotion(in PlannedAction step) => StopsReplica(step)
+        && !(steps.NodesAwaiting(AgentAction.Demote, model.GroupOf(step.Resource).Members[0].Index) - step.Node).IsEmpty;
+
+    /// <summary>At a stop of the cluster, the node of the primary may be the last to report that it leaves.</summary>
+    private bool AwaitsShutdown(in PlannedAction step) => _situation.IsShuttingDown && StopsReplica(step)
+        && !(_situation.Table.In(step.Resource, ResourceState.Promoted) - _situation.Leaving).IsEmpty;
+
+    private bool StopsReplica(in PlannedAction step) => step.Action == AgentAction.Stop
+        && model.GroupOf(step.Resource).IsPromotable
+        && _situation.Table[step.Node, step.Resource].State == ResourceState.Started;
+
+    /// <summary>What must not share a node with a role ends there before the role begins, and the reverse.</summary>
+    private bool FollowsRival(in PlannedAction step)
+    {
+        if (step.Action is not (AgentAction.Start or AgentAction.Promote or AgentAction.Expect)) return false;
+        foreach (var rival in model.RoleRivals[new StopStep(step.Resource, step.Action == AgentAction.Promote).Index])
+            if (steps.Contain(rival.IsDemotion ? AgentAction.Demote : AgentAction.Stop, rival.Resource, step.Node))
+                return true;
+        return false;
+    }
+
+    /// <summary>
+    /// A failed primary has no score until it runs again, so a replica would take over. An unmanaged user could not
+    /// follow, and would lose its file system (a-primary-is-recovered-beside-its-unmanaged-user).
+    /// </summary>
+    private bool FollowsRestart(in PlannedAction step)
+    {
+        if (step.Action != AgentAction.Promote) return false;
+        var restarting = NodeSet.Empty;
+        foreach (var member in model.GroupOf(step.Resource).Members)
+            foreach (var node in steps.NodesAwaiting(AgentAction.Start, member.Index) - step.Node)
+                // One that cannot start would be tried for ever.
+                if (_situation.Table[node, member.Index].Failed?.Action != AgentAction.Start)
+                    restarting += node;
+        foreach (var other in restarting.IsEmpty ? [] : model.RelatedGroups[model.Related[step.Resource]])
+            if (!_situation.IsManaged[other.Index] && _situation.HomesOf(other).Overlaps(restarting))
+                return true;
+        return false;
+    }
+
+    /// <summary>
+    /// A promotion waits for the planned stops of its clone. The demotion of some databases only records the role, so
+    /// both would accept writes (a-promotion-waits-until-the-former-primary-has-stopped). A stop that is under way, or
+    /// has failed on a node to be fenced, is still in the schedule.
+    /// </summary>
+    private bool FollowsStop(in PlannedAction step)
+    {
+        if (step.Action != AgentAction.Promote) return false;
+        var group = model.GroupOf(step.Resource);
+        Invariant.That(group.IsPromotable);
+        foreach (var instance in group.Instance is null ? [group] : group.SiblingsIn(model.Groups))
+        foreach (var member in instance.Members)
+            if (!steps.NodesAwaiting(AgentAction.Stop, member.Index).IsEmpty)
+                return true;
+        return false;
+    }
+
+    /// <summary>Whether an action for a related resource is under way, or is due with a lower rank.</summary>
+    private bool MakesProgress(int resource, int rank)
+    {
+        var related = model.Related[resource];
+        foreach (var other in plan.Actions)
+            if (model.Related[other.Resource] == related && RankOf(other) < rank)
+                return true;
+        foreach (var group in model.RelatedGroups[related])
+        {
+            if (PlacementLock.Delays(group, _situation)) return true;
+            foreach (var member in group.Members)
+            foreach (var node in _situation.Members)
+                if (_situation.UnderWay(member.Index, node) is not null)
+                    return true;
+        }
+
+        return false;
+    }
+}

@@ -1,0 +1,83 @@
+namespace Ocf.Scenarios;
+
+/// <summary>Resources of the one swarm that depend on each other, and what happens to them on ordinary days.</summary>
+internal static class ConstraintFeatures
+{
+    private const string Service = "agent: 'ocf:heartbeat:anything', monitor: 3s";
+
+    private static readonly string[] Upgrades = ["an upgrade", "an upgrade by clean restarts"];
+
+    private static readonly Feature Stack = new("a file system on replicated storage", 6, AddStack) { Excludes = Upgrades };
+
+    public static IReadOnlyList<Feature> All { get; } =
+    [
+        Stack,
+        OnStack("a failed primary under its users", 3, draft => draft.AddStep(
+            "at: 3s..30s, fail-resource: {id: disk, node: primary(disk), action: monitor, count: 1, "
+            + $"rc: {draft.OneOf("9", "1")}}}")),
+        OnStack("a role that changes by itself", 3, draft => draft.AddStep("at: 3s..30s, by-hand: {id: disk, "
+            + draft.OneOf("node: random, action: promote}", "node: primary(disk), action: demote}"))),
+        OnStack("disabled storage", 4, draft => draft.AddStep("at: 3s..20s, for: 2s..10s, config: {disable: disk}")),
+        OnStack("renames", 2, AddRename),
+        new("a move by hand", 16, AddMoveByHand)
+        {
+            Excludes = Upgrades, Fits = draft => draft.Get("properties", "fencing-enabled") != "false",
+        },
+        new("full nodes", 20, AddFullNodes) { Fits = draft => !draft.HasAllObjects },
+        OnStack("a rival of the promoted role", 4, draft =>
+        {
+            draft.Add("resources", $"id: backup, {Service}, params: {{binfile: backup}}");
+            draft.Add("constraints", "colocation: backup with promoted disk, score: -INFINITY");
+            draft.AddStep("at: 3s..25s, for: 2s..10s, move: {resource: disk, to: random}");
+        }),
+    ];
+
+    private static Feature OnStack(string name, int oneIn, Action<Draft> add) =>
+        new(name, oneIn, add) { Fits = draft => draft.Has(Stack), Excludes = Upgrades };
+
+    private static void AddStack(Draft draft)
+    {
+        draft.Add(
+            "resources",
+            "id: disk, agent: 'ocf:linbit:drbd', params: {drbd_resource: r0}, monitor: 2s, "
+            + $"clone: {{promotable: true, notify: {draft.OneOf("true", "false")}}}");
+        draft.Add(
+            "resources",
+            "id: share, group: [{id: fs, agent: 'ocf:heartbeat:Filesystem', params: {directory: /srv}, monitor: 60s}, "
+            + $"{{id: server, {Service}, params: {{binfile: server}}}}]");
+        draft.Add("resources", $"id: client, {Service}{draft.OneOf("", ", params: {binfile: client}")}");
+        draft.Add("constraints", "colocation: share with promoted disk");
+        draft.Add("constraints", "order: promote disk then share");
+        draft.Add("constraints", "order: share then client");
+        if (draft.OneOf("near", "far") == "near") draft.Add("constraints", "colocation: client with share");
+    }
+
+    private static void AddRename(Draft draft)
+    {
+        var id = draft.OneOf("share", "share", "client", "disk");
+        var command = draft.OneOf($"config: {{disable: {id}}}", $"ban: {{resource: {id}, node: random}}", $"unmanage: {id}");
+        var change = draft.OneOf("rename", "regroup", id == "share" ? "replace" : "rename");
+        draft.AddStep($"at: 2s..8s, chance: 50%, for: 10s..30s, {command}");
+        draft.AddStep($"at: 4s..15s, {draft.OneOf("", "for: 1s..20s, ")}reconfigure: {{{change}: {id}}}");
+    }
+
+    private static void AddMoveByHand(Draft draft)
+    {
+        draft.Add("resources", $"id: handled, {Service}, params: {{binfile: handled}}");
+        draft.AddStep($"at: 3s, for: 2s..20s, {draft.OneOf("unmanage: handled", "maintenance: owner(handled)")}");
+        draft.AddStep("at: 4s..5s, by-hand: {id: handled, node: random, action: move}");
+    }
+
+    /// <summary>Each node has room for one of two machines, so a move displaces the other.</summary>
+    private static void AddFullNodes(Draft draft)
+    {
+        draft.SetProperty("placement-strategy", "utilization");
+        foreach (var node in draft.Nodes) draft.SetOnNode(node, "utilization", "{memory: 3}");
+        foreach (var (id, priority) in new[] { ("large", "10"), ("lesser", "0") })
+            draft.Add(
+                "resources",
+                $"id: {id}, agent: 'ocf:heartbeat:VirtualDomain', utilization: {{memory: 2}}, "
+                + $"meta: {{priority: {priority}, allow-migrate: {draft.OneOf("true", "false")}}}");
+        draft.AddStep("at: 3s..25s, for: 2s..10s, move: {resource: large, to: random}");
+    }
+}

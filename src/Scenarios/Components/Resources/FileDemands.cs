@@ -1,0 +1,97 @@
+using System.Runtime.CompilerServices;
+using Ocf.Configuration;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Scenarios;
+
+/// <summary>A resource in any role, or in the promoted one.</summary>
+internal readonly record struct InRole(int Resource, bool IsPromoted = false)
+{
+    public ResourceTruth In(ITruth truth) => IsPromoted ? truth.Promotion(Resource) : truth.Resource(Resource);
+
+    public string NameIn(ClusterConfiguration cluster) =>
+        (IsPromoted ? "the promoted " : "") + cluster.Resources[Resource].Id;
+}
+
+/// <summary>One resource begins after another.</summary>
+/// <param name="IsSymmetrical">It also ends before that one.</param>
+/// <param name="IsLocal">It needs the instance on its own node.</param>
+/// <param name="Least">So many instances it needs (<c>clone-min</c>).</param>
+internal readonly record struct Need(InRole First, InRole Then, bool IsSymmetrical, bool IsLocal, int Least = 1);
+
+/// <summary>One resource must be on the node of another, or must not.</summary>
+internal readonly record struct Tie(InRole Dependent, InRole Primary, bool IsTogether);
+
+/// <summary>
+/// The groups and the mandatory orders and colocations of a file, between its primitives. The checkers read them here,
+/// and share no code with the planner. Left out are an order after one of several resources, one between a stop and a
+/// start, a colocation by an attribute or with the unpromoted role, and the roles of globally unique clones.
+/// </summary>
+internal sealed class FileDemands
+{
+    private static readonly ConditionalWeakTable<ClusterConfiguration, FileDemands> Known = [];
+
+    private readonly ClusterConfiguration _cluster;
+    private readonly HashSet<(int Dependent, int Primary)> _together;
+
+    private FileDemands(ClusterConfiguration cluster)
+    {
+        _cluster = cluster;
+        var ties = cluster.Colocations.SelectMany(TiesOf).ToList();
+        TiesOn = ties.Select(tie => (tie.Dependent.Resource, tie)).Concat(ties.Select(tie => (tie.Primary.Resource, tie)))
+            .ToLookup(each => each.Resource, each => each.tie);
+        _together = [.. from tie in ties where tie.IsTogether select (KeyOf(tie.Dependent with { IsPromoted = false }), KeyOf(tie.Primary))];
+        var needs = cluster.Groups.SelectMany(NeedsWithin)
+            .Concat(cluster.Orders.Select(Placers.Forward).SelectMany(NeedsOf)).ToList();
+        NeededBy = needs.ToLookup(need => need.Then.Resource);
+        UsersOf = needs.Where(need => need.IsSymmetrical).ToLookup(need => need.First.Resource);
+    }
+
+    /// <summary>By resource, as are the others.</summary>
+    public ILookup<int, Need> NeededBy { get; }
+
+    public ILookup<int, Need> UsersOf { get; }
+
+    public ILookup<int, Tie> TiesOn { get; }
+
+    public static FileDemands Of(ClusterConfiguration cluster) => Known.GetValue(cluster, static each => new(each));
+
+    private static IEnumerable<Need> NeedsWithin(ResourceGroup group) =>
+        from member in @group.Members.Skip(1)
+        from isPromoted in @group.IsPromotable ? (bool[])[false, true] : [false]
+        select new Need(new(member.Index - 1, isPromoted), new(member.Index, isPromoted), true, IsLocal: true);
+
+    private IEnumerable<Need> NeedsOf(OrderConstraint order)
+    {
+        if (order is not { Kind: OrderKind.Mandatory, Sets: [], FirstAction: "start" or "promote", ThenAction: "start" or "promote" })
+            yield break;
+        var (first, then) = (MembersOf(order.First)[^1], MembersOf(order.Then)[0]);
+        var (earlier, later) = (new InRole(first.Index, order.FirstAction == "promote"), new InRole(then.Index, order.ThenAction == "promote"));
+        if (IsShared(earlier) || IsShared(later)) yield break;
+        var isLocal = _together.Contains((KeyOf(new(then.Index)), KeyOf(earlier)))
+            || (first.CloneOptions is { Min: 0 } && then.CloneOptions is { IsInterleaved: true } && order.RequireAll);
+        var least = Math.Clamp(first.CloneOptions?.Min ?? 1, 1, Math.Max(1, first.MaxActive));
+        yield return new Need(earlier, later, order.Symmetrical, isLocal, least);
+    }
+
+    private IEnumerable<Tie> TiesOf(ColocationConstraint colocation)
+    {
+        if (Math.Abs(colocation.Score) < Score.Infinity || colocation.NodeAttribute is not null
+            || colocation.DependentRole == Role.Unpromoted || colocation.PrimaryRole == Role.Unpromoted) yield break;
+        var dependent = new InRole(MembersOf(colocation.Dependent)[0].Index, colocation.DependentRole == Role.Promoted);
+        var primary = new InRole(MembersOf(colocation.Primary)[0].Index, colocation.PrimaryRole == Role.Promoted);
+        if (!IsShared(dependent) && !IsShared(primary)) yield return new Tie(dependent, primary, colocation.Score > 0);
+    }
+
+    /// <summary>The promoted role of a globally unique clone is that of any of its instances.</summary>
+    private bool IsShared(InRole each) => each.IsPromoted && _cluster.Resources[each.Resource].Instance is not null;
+
+    /// <summary>The same for all members of a group in that role.</summary>
+    private int KeyOf(InRole each) =>
+        2 * _cluster.FindGroupWith(_cluster.Resources[each.Resource].Id) + (each.IsPromoted ? 1 : 0);
+
+    private IReadOnlyList<Resource> MembersOf(string id) => _cluster.FindGroup(id) is >= 0 and var group
+        ? _cluster.Groups[group].Members
+        : [_cluster.Resources[_cluster.FindResource(id)]];
+}

@@ -1,0 +1,39 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// The part of L1 about constraints: at rest nothing runs on a node that it is banned from, apart from what it must run
+/// with, beside a rival, or without what it is ordered after.
+/// </summary>
+internal static class MisplacedGroups
+{
+    public static string? Find(IServiceTruth truth, ResourceGroup group, NodeSet nodes)
+    {
+        foreach (var member in group.Members)
+        foreach (var node in truth.ActiveOn(member.Index) & nodes)
+            if (!truth.IsLeftAlone(group.Index, node) && Why(truth, group, member.Index, node) is { } why
+                && !(IsTiedToUnmanaged(truth, group) && truth.Exempts(ConstraintExemptions.LeftAlone)))
+                return $"{member.Id} runs on {truth.Cluster.NameOf(node)}, {why}";
+        return null;
+    }
+
+    private static bool IsTiedToUnmanaged(IServiceTruth truth, ResourceGroup group) => TiedGroups.Of(group, truth.Cluster)
+        .Exists(each => !truth.Nodes.Those(node => truth.IsLeftAlone(each.Index, node)).IsEmpty);
+
+    private static string? Why(IServiceTruth truth, ResourceGroup group, int resource, NodeId node)
+    {
+        var (cluster, demands) = (truth.Cluster, FileDemands.Of(truth.Cluster));
+        if (NamedNodes.Forbid(cluster, group, node)) return "from which the file bans it";
+        foreach (var (dependent, primary, isTogether) in demands.TiesOn[resource])
+            if (dependent.Resource == resource && IsHere(dependent) && IsHere(primary) != isTogether)
+                return $"{(isTogether ? "apart from" : "beside its rival")} {primary.NameIn(cluster)}";
+        foreach (var need in demands.NeededBy[resource])
+            if (need.IsSymmetrical && IsHere(need.Then) && need.First.In(truth).PresentOn.IsEmpty)
+                return $"without {need.First.NameIn(cluster)}";
+        return null;
+
+        bool IsHere(InRole each) => (each.In(truth).PresentOn - each.In(truth).DemotedOnRecord).Contains(node);
+    }
+}

@@ -1,0 +1,49 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>Until when each instance has differed from what the orders of the cluster have made of it.</summary>
+internal sealed class UnseenChanges(IServiceTruth truth)
+{
+    private readonly Dictionary<(int Resource, NodeId Node), long> _until = [];
+    private readonly Known[] _known = new Known[truth.ResourceCount];
+
+    /// <summary>Where the resource may have been other than the coordinator knew, when it gave that order.</summary>
+    public NodeSet Before(IssuedOrder order, int resource)
+    {
+        // A lost node is missed within a token and a consensus, and a disk may hold an order back for two tokens.
+        var since = (order.At > 0 ? order.At : truth.Now) - (3 * truth.Cluster.Timing.Token + truth.Cluster.Timing.Consensus).Ticks;
+        return _known[resource].Differing | truth.Nodes.Those(node => _until.TryGetValue((resource, node), out var until)
+            && (until >= since || !(truth.FaultlessSince(node) < since && truth.SoundSince(order.From) < since)
+                && truth.Exemptions.Settling.IsRecent(until)));
+    }
+
+    /// <summary>Whether an instance that runs may have counted as stopped or unpromoted.</summary>
+    public bool IsHidden(IssuedOrder order, int resource, NodeId node) =>
+        (truth.Resource(resource).Unnoticed | truth.Promotion(resource).Unnoticed).Contains(node)
+        || (order.At > 0 && truth.Resource(resource).IsDisturbed && Before(order, resource).Contains(node))
+        || (order.At > 0 && !truth.ActiveOn(resource).Contains(node));
+
+    public void Check()
+    {
+        foreach (var begun in truth.NewlyBegun)
+            if (begun.Action is AgentAction.Stop or AgentAction.Demote && begun.Order.At > 0)
+                _known[begun.Resource].Ending += begun.Node;
+            else if (begun.Action is AgentAction.Start or AgentAction.Promote)
+                _known[begun.Resource].Ending -= begun.Node;
+        for (var i = 0; i < _known.Length; i++) Check(i, ref _known[i]);
+    }
+
+    private void Check(int resource, ref Known known)
+    {
+        var (running, promoted) = (truth.Resource(resource), truth.Promotion(resource));
+        var ended = ((known.Active - running.ActiveOn) | (known.Promoted - promoted.ActiveOn)) - known.Ending;
+        var differing = running.Unnoticed | promoted.Unnoticed | (running.PresentOn - running.ActiveOn);
+        foreach (var node in ended | (known.Differing - differing)) _until[(resource, node)] = truth.Now;
+        (known.Active, known.Promoted, known.Differing) = (running.ActiveOn, promoted.ActiveOn, differing);
+    }
+
+    /// <param name="Ending">Where the last order was to stop or demote it.</param>
+    private record struct Known(NodeSet Active, NodeSet Promoted, NodeSet Ending, NodeSet Differing);
+}

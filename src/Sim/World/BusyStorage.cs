@@ -1,0 +1,30 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// MODEL: storage is held open by whatever is ordered after it and bound to its node. Its stop or demotion then fails
+/// as busy. An address or a process ends under its dependents, which only S17 notices.
+/// </summary>
+internal static class BusyStorage
+{
+    private static readonly string[] Agents = ["Filesystem", "drbd", "LVM", "LVM-activate", "Raid1", "mdraid", "ZFS"];
+
+    public static Resource? FindUser(World world, AgentCall call, NodeId node)
+    {
+        var cluster = world.Configuration;
+        if (call.Action is not (AgentAction.Stop or AgentAction.Demote)
+            || !Agents.Contains(cluster.Resources[call.Resource].Agent.Split(':')[^1])) return null;
+        return FileDemands.Of(cluster).UsersOf[call.Resource]
+            .Where(need => need.IsLocal && (need.First.IsPromoted || call.Action == AgentAction.Stop)
+                && IsHere(need.First) && IsHere(need.Then))
+            .Select(need => cluster.Resources[need.Then.Resource]).FirstOrDefault();
+
+        bool IsHere(InRole each) =>
+            (each.IsPromoted ? world.Truth.Promotion(each.Resource) : world.Truth.Resource(each.Resource))
+            .PresentOn.Contains(node);
+    }
+}
