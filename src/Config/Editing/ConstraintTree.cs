@@ -93,7 +93,8 @@ internal static class ConstraintTree
     /// <param name="ids">The new ones by the old. A node, ticket or attribute of the same name stays.</param>
     public static YamlMapping Renamed(YamlMapping file, Dictionary<string, string> ids)
     {
-        YamlNode[] items = [.. file.ItemsOf(Constraints).Select(item => item is YamlMapping each ? Rename(each) : item)];
+        YamlNode[] items =
+            [.. file.ItemsOf(Constraints).Select(item => item is YamlMapping each ? Rename(each) : item)];
         return items.SequenceEqual(file.ItemsOf(Constraints)) ? file : file.PutItems(Constraints, items);
 
         YamlMapping Rename(YamlMapping constraint)

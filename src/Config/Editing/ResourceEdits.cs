@@ -63,7 +63,9 @@ public sealed record DeleteResource(string Id) : FileEdit
     }
 }
 
-/// <summary>Gives a resource or group another id, also in the constraints, tags and fence devices that name it.</summary>
+/// <summary>
+/// Gives a resource or group another id, also in the constraints, tags and fence devices that name it.
+/// </summary>
 internal sealed record RenameResource(string Id, string NewId) : FileEdit
 {
     internal override EditFault? Change(ref YamlMapping file)
@@ -84,7 +86,8 @@ internal sealed record RenameResource(string Id, string NewId) : FileEdit
             file = file.With("tags", tags.Entries.Aggregate(tags, (all, tag) => InList(all, tag.Key.Value)));
         if (file.ItemsOf("fencing") is [_, ..] devices)
             file = file.PutItems(
-                "fencing", [.. devices.Select(each => each is YamlMapping device ? InList(device, "resources") : each)]);
+                "fencing",
+                [.. devices.Select(each => each is YamlMapping device ? InList(device, "resources") : each)]);
         return null;
 
         YamlMapping InList(YamlMapping mapping, string key) =>

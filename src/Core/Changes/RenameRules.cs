@@ -5,7 +5,9 @@ using Ocf.Resources;
 
 namespace Ocf.Changes;
 
-/// <summary>What the replicated state has under the ids that a change replaces, and how it gets to the new ones.</summary>
+/// <summary>
+/// What the replicated state has under the ids that a change replaces, and how it gets to the new ones.
+/// </summary>
 internal sealed class RenameRules(ChangeContext context, ClusterConfiguration next)
 {
     private readonly Heir[] _heirs = Regrouping.HeirsBetween(context.Configuration, next);
@@ -21,13 +23,15 @@ internal sealed class RenameRules(ChangeContext context, ClusterConfiguration ne
     /// <summary>The entries of all attributes; null until they are read.</summary>
     public IReadOnlyList<ClusterEntry>? Attributes { get; set; }
 
-    public bool NeedsAttributes => Attributes is null && _heirs.Length > 0 && next.Groups.Any(each => each.IsPromotable);
+    public bool NeedsAttributes =>
+        Attributes is null && _heirs.Length > 0 && next.Groups.Any(each => each.IsPromotable);
 
     public IEnumerable<Objection> Judge()
     {
         foreach (var (resource, to) in _promotable.Where(each => each.Resource.IsDatabase))
             yield return new Objection(
-                $"as '{to}' the database '{resource.Id}' would lose the record of which copy has all commits; keep its id",
+                $"as '{to}' the database '{resource.Id}' would lose the record of which copy has all commits; "
+                + "keep its id",
                 CanBeForced: true);
         foreach (var entry in Attributes ?? [])
             if (AttributeName.Of(entry.Key) is { Scope: PromotionBan.Scope } ban && next.FindGroup(ban.Owner) < 0
@@ -51,7 +55,8 @@ internal sealed class RenameRules(ChangeContext context, ClusterConfiguration ne
             if (Find(old) is var source && source.Value != Find(now).Value)
                 yield return new StateCommand(
                     [new(old.Key, source.Revision)],
-                    [new(source.Value is null ? StateActionKind.Remove : StateActionKind.Set, now.Key, source.Value ?? "")]);
+                    [new(source.Value is null
+                        ? StateActionKind.Remove : StateActionKind.Set, now.Key, source.Value ?? "")]);
 
         if (context.Level < FeatureLevel.Renames) yield break;
         foreach (var (part, heirs) in _heirs.Chunk(Regrouping.MaxHeirs).Index())

@@ -36,7 +36,8 @@ internal static class Aliases
 
     /// <summary>The agent that one of a replaced resource stands for.</summary>
     public static string AgentOf(Resource resource) =>
-        resource.Agent.EndsWith(Replaced, StringComparison.Ordinal) ? resource.Agent[..^Replaced.Length] : resource.Agent;
+        resource.Agent.EndsWith(Replaced, StringComparison.Ordinal)
+            ? resource.Agent[..^Replaced.Length] : resource.Agent;
 
     /// <summary>The id in that file of a resource or group of the scenario.</summary>
     public static string In(ClusterConfiguration file, string id) => file.FindGroupWith(id) >= 0
@@ -62,11 +63,13 @@ internal static class Aliases
         var ids = IdsOf(kind, group);
         return file with
         {
-            Groups = [.. file.Groups.Select(each => each with { Id = Of(each.Id), Members = [.. each.Members.Select(Member)] })],
+            Groups = [.. file.Groups.Select(
+                each => each with { Id = Of(each.Id), Members = [.. each.Members.Select(Member)] })],
             Locations = [.. file.Locations.Select(each => each with { Resources = [.. each.Resources.Select(Of)] })],
             Tickets = [.. file.Tickets.Select(each => each with { Resource = Of(each.Resource) })],
             Colocations =
-                [.. file.Colocations.Select(each => each with { Dependent = Of(each.Dependent), Primary = Of(each.Primary) })],
+                [.. file.Colocations.Select(
+                    each => each with { Dependent = Of(each.Dependent), Primary = Of(each.Primary) })],
             Orders =
             [
                 .. file.Orders.Select(each => each with
@@ -92,7 +95,8 @@ internal static class Aliases
     private static Dictionary<string, string> IdsOf(AliasKind kind, ResourceGroup group) => kind switch
     {
         AliasKind.Rename =>
-            group.Members.Select(each => each.Id).Append(group.Id).Distinct().ToDictionary(id => id, id => id + Renamed),
+            group.Members.Select(each => each.Id).Append(group.Id).Distinct()
+                .ToDictionary(id => id, id => id + Renamed),
         AliasKind.Regroup => new() { [group.Id] = group.Id + Regrouped },
         _ => new() { [group.Members[0].Id] = group.Members[0].Id + Replaced },
     };

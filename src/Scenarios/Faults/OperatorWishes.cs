@@ -62,7 +62,8 @@ internal sealed class OperatorWishes(ClusterConfiguration cluster)
     public bool IsEnablePending(int group) => _enables.Exists(each => each.Group == group && each.IsPending());
 
     /// <summary>Whether the cluster has to leave the group as it is on that node.</summary>
-    public bool IsLeftAlone(int group, NodeId node) => !_state.IsManaged(cluster.Groups[group]) || IsInMaintenance(node);
+    public bool IsLeftAlone(int group, NodeId node) =>
+        !_state.IsManaged(cluster.Groups[group]) || IsInMaintenance(node);
 
     public bool IsWantedInDoubt(int group) => _isWanted[group] && !IsWanted(group);
 

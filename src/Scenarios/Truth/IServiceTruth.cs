@@ -96,13 +96,17 @@ internal interface IDatabaseTruth
 /// <param name="Order">The order for it. That of a stop or demotion has no view if the node acts by itself.</param>
 /// <param name="Against">What the replicated state has against the action.</param>
 internal sealed record BegunAction(
-    NodeId Node, int Resource, AgentAction Action, IssuedOrder Order, IReadOnlyList<Prohibition> Against);
+    NodeId Node, int Resource, AgentAction Action, IssuedOrder Order, IReadOnlyList<Prohibition> Against)
+{
+    /// <summary>Of a clone with <c>notify</c>: the last notification of this instance was not of this action.</summary>
+    public bool IsUnannounced { get; init; }
+}
 
 /// <summary>An order of a coordinator, and its view when the order first left it.</summary>
 /// <param name="Configuration">The one that the coordinator had applied.</param>
 internal readonly record struct IssuedOrder(
     NodeId From, ViewId View, ulong Token, long At, NodeSet Members, bool IsQuorate,
-    ClusterConfiguration? Configuration);
+    ClusterConfiguration? Configuration, NodeSet Remotes = default);
 
 /// <summary>A missing ticket, a ban or a disable that is committed.</summary>
 /// <param name="What">As a clause.</param>

@@ -53,7 +53,8 @@ internal sealed class AppliedFiles(World world, OperatorWishes wishes)
         if (change.Alias != _last.Alias)
             foreach (var (kind, group) in new[] { change.Alias, _last.Alias }.OfType<(AliasKind, int)>())
                 if (kind == AliasKind.Replace
-                    || (kind == AliasKind.Rename && edited.Groups[group].Members.Any(each => each.Parameters.Count == 0)))
+                    || (kind == AliasKind.Rename
+                        && edited.Groups[group].Members.Any(each => each.Parameters.Count == 0)))
                     orders.Add(OperatorAction.Restart, default, edited.Groups[group].Members[0].Index);
         orders.Prefer(_last.Preferred, change.Preferred);
         orders.Add(world.Edited[^1], edited);

@@ -19,7 +19,8 @@ internal sealed class SimHands(World world, WorldFacts facts)
             return;
         }
 
-        var state = action is HandAction.Promote or HandAction.Demote ? truth.Promotion(resource) : truth.Resource(resource);
+        var state =
+            action is HandAction.Promote or HandAction.Demote ? truth.Promotion(resource) : truth.Resource(resource);
         var before = state.PresentOn;
         if (action == HandAction.Move) truth.Stopped(resource, from.Lowest);
         if (action == HandAction.Stop) truth.Stopped(resource, node);

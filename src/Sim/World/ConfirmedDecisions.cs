@@ -76,7 +76,8 @@ internal sealed class ConfirmedDecisions(World world)
     }
 
     private bool IsAboutDeleted(OperatorCommand command, ClusterConfiguration file) =>
-        (command.Subject is { } id && file.FindGroupWith(Aliases.In(file, Aliases.Original(id, world.Configuration))) < 0)
+        (command.Subject is { } id
+            && file.FindGroupWith(Aliases.In(file, Aliases.Original(id, world.Configuration))) < 0)
         || (command.Action != OperatorAction.Disable && !file.AllNodes.Contains(command.Node));
 
     private static bool Undoes(OperatorCommand later, OperatorCommand order) => (later.Action, order.Action) switch

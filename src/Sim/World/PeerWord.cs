@@ -16,6 +16,7 @@ internal sealed class PeerWord(World world, int resource)
 
     public void Hears(NodeId node, PeerNews news)
     {
+        _instances[node.Index].Last = news;
         // A node that ends an instance by itself notifies only that one.
         if (news is { IsBefore: true, Transition: null } && news.Subjects == NodeSet.Of(node)
             && news.Action is AgentAction.Stop or AgentAction.Demote) return;
@@ -35,6 +36,9 @@ internal sealed class PeerWord(World world, int resource)
                 || !news.Subjects.Contains(node)) Missed++;
         }
     }
+
+    public bool Expects(NodeId node, AgentAction action) =>
+        _instances[node.Index].Last is { IsBefore: true } news && news.Action == action && news.Subjects.Contains(node);
 
     public void Begins(NodeId node, AgentAction action)
     {
@@ -102,6 +106,8 @@ internal sealed class PeerWord(World world, int resource)
 
         /// <summary>What is about to change, as it was told last; null once it was told that it has.</summary>
         public PeerNews? Before { get; set; }
+
+        public PeerNews? Last { get; set; }
 
         /// <summary>Nodes whose change has ended, of which it has yet to hear.</summary>
         public NodeSet Owed { get; set; }

@@ -217,7 +217,8 @@ internal sealed class PhysicalTruth
         if (stops) DryRuns.OnStop(call.Resource, node);
         if (!stops && call.Action is not (AgentAction.Start or AgentAction.Promote or AgentAction.Demote)) return;
         Touch(call.Resource);
-        NewlyBegun.Add(Prohibitions.Describe(node, call));
+        var isUnannounced = _words[call.Resource]?.Expects(node, call.Action) == false;
+        NewlyBegun.Add(Prohibitions.Describe(node, call) with { IsUnannounced = isUnannounced });
         if (call.Action == AgentAction.Demote) return;
         if (call.Action == AgentAction.Promote) Demotions.OnPromotionBegins(NewlyBegun[^1]);
         if (stops) _resources[call.Resource].StopBegins(node);

@@ -86,7 +86,7 @@ internal sealed class Prohibitions(World world)
         var members = beliefs.ViewOf(from)?.Nodes ?? NodeSet.Empty;
         _sent.TryAdd((order.View, order.ActionId, to), new IssuedOrder(
             from, order.View, order.Token, world.Simulation.Now, members, beliefs.IsQuorate(from),
-            world.Nodes[from.Index].Stack?.Context.Configuration));
+            world.Nodes[from.Index].Stack?.Context.Configuration, beliefs.ViewOf(from)?.Remotes ?? NodeSet.Empty));
     }
 
     public void OnReceived(NodeId from, NodeId to, RunAction order)

@@ -388,7 +388,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         var isActive = exitCode == Success
             || (exitCode == RunningPromoted && run.Call.Action == AgentAction.Monitor && isPromotable);
         // The demotion of a failed primary has nothing to add to that failure.
-        var isKnown = run.Call.Action == AgentAction.Demote && exitCode == NotRunning && _failed.Contains(resource.Index);
+        var isKnown =
+            run.Call.Action == AgentAction.Demote && exitCode == NotRunning && _failed.Contains(resource.Index);
         var isDeclined = run.Keeper is not null && exitCode == DatabaseSettings.Declined;
         var expected = outcome == AgentOutcome.Exited
             && (isActive || isDeclined || isKnown || (isProbe && exitCode == NotRunning));

@@ -145,7 +145,8 @@ internal sealed class World : IHostObserver
     }
 
     /// <summary>The index in the truth of a resource that a node knows by another file.</summary>
-    public int IndexOf(Resource resource) => Configuration.FindResource(resource.Id, resource.Index) is >= 0 and var index
+    public int IndexOf(Resource resource) =>
+        Configuration.FindResource(resource.Id, resource.Index) is >= 0 and var index
         ? index
         : IndexOf(resource.Id);
 

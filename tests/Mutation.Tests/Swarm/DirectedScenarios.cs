@@ -6,7 +6,8 @@ namespace Ocf.Tests;
 /// </summary>
 internal static class DirectedScenarios
 {
-    public static IReadOnlyList<DirectedScenario> All { get; } = [.. Mistakes, .. Fixes, .. Rules, .. Identity];
+    public static IReadOnlyList<DirectedScenario> All { get; } =
+        [.. Mistakes, .. Fixes, .. Rules, .. Identity, .. Constraints];
 
     private static DirectedScenario[] Mistakes =>
     [
@@ -117,6 +118,36 @@ internal static class DirectedScenarios
             "scenarios/quorum/a-majority-survives-a-restart-during-a-change-of-witness.yaml"),
         new("all-quorum-disks-must-enrol", "L1",
             "scenarios/quorum/two-of-three-quorum-disks-are-enough-at-the-first-start.yaml"),
+    ];
+
+    private static DirectedScenario[] Constraints =>
+    [
+        new("orders-are-dropped", "S17",
+            "scenarios/constraints/a-failed-primary-stops-after-its-file-system.yaml"),
+        new("a-node-alone-ignores-orders", "S17",
+            "scenarios/constraints/a-node-without-quorum-stops-resources-in-their-order.yaml"),
+        new("a-node-alone-notifies-no-agent", "S17",
+            "scenarios/constraints/a-node-without-quorum-demotes-after-the-unmount.yaml"),
+        new("a-failed-primary-loses-its-role", "S17",
+            "scenarios/constraints/a-failed-primary-stops-after-its-file-system.yaml"),
+        new("replicas-stop-first", "S17",
+            "scenarios/constraints/replicas-outlast-the-users-of-the-primary-at-a-disable.yaml"),
+        new("a-start-takes-capacity-in-use", "S17",
+            "scenarios/constraints/a-start-waits-for-the-stop-that-frees-its-capacity.yaml"),
+        new("a-promotion-meets-its-rival", "S17",
+            "scenarios/constraints/a-promotion-waits-for-the-stop-of-its-rival.yaml"),
+        new("a-wrong-role-is-no-failure", "L5",
+            "scenarios/constraints/a-replica-that-promoted-itself-does-not-displace-the-primary.yaml"),
+        new("a-rename-restarts", "L2",
+            "scenarios/constraints/a-renamed-group-is-adopted.yaml"),
+        new("a-rename-drops-commands", "L3",
+            "scenarios/constraints/a-disabled-group-stays-stopped-when-it-is-renamed.yaml"),
+        new("a-replaced-resource-stops-under-its-user", "S17",
+            "scenarios/constraints/a-replaced-file-system-stops-after-its-user.yaml"),
+        new("what-is-managed-again-is-not-probed", "S2",
+            "scenarios/constraints/a-service-that-was-moved-by-hand-runs-once.yaml"),
+        new("the-coordinator-does-not-await-the-probes", "S2",
+            "scenarios/constraints/a-service-that-was-moved-by-hand-runs-once.yaml"),
     ];
 
     private static DirectedScenario Own(string id, string breaks, string? file = null) =>

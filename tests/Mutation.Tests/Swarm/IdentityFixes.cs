@@ -60,9 +60,9 @@ internal static class IdentityFixes
             Needs = run => run.Cluster.Properties is { FencingEnabled: true, StartupFencing: false }
                 && !run.Cluster.Fencing.Any(device => device.IsWatchdog) && Ends(run, "pause"),
         },
-        new("a-promotion-runs-beside-a-stop", "manager", "Resources/Planning/PromotionOrder.cs",
-            "MakesProgress(actions[i].Resource, situation)))",
-            "MakesProgress(actions[i].Resource, situation)) && !ON)",
+        new("a-promotion-runs-beside-a-stop", "manager", "Resources/Planning/RoleOrder.cs",
+            "AgentAction.Stop, member.Index).IsEmpty",
+            "AgentAction.Stop, member.Index).IsEmpty && !ON",
             "A promotion does not wait until the former primary has stopped.")
         {
             Breaks = RunsTwice,

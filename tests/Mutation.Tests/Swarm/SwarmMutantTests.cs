@@ -15,6 +15,7 @@ public sealed class SwarmMutantTests
         Check("reverted fixes", SwarmTable.Fixes);
         Check("mistakes in quorum rules", SwarmTable.Rules);
         Check("missing rules of identity", SwarmTable.Identity);
+        Check("missing rules of order and renames", SwarmTable.Constraints);
 
         static void Check(string kind, SwarmTable table) =>
             ReportFiles.AssertBugCount(kind, table.Wanted.Count, table.Mutants.Count);

@@ -43,7 +43,16 @@ internal sealed record SwarmTable(string Name, string Swarm, IReadOnlyList<Swarm
         invariant that fits the fault counts. A seed that lacks the events for the fault is counted, not run.
         """);
 
-    public static IReadOnlyList<SwarmTable> All { get; } = [Mistakes, Fixes, Rules, Identity];
+    public static SwarmTable Constraints { get; } = new(
+        "constraint-mutants", "scenarios/everything.yaml", ConstraintFixes.All,
+        """
+        # Rules of order, roles and renames against the swarm over all features
+
+        Only the failure of an invariant that fits the fault counts. A seed that lacks the events for the fault is
+        counted, not run.
+        """);
+
+    public static IReadOnlyList<SwarmTable> All { get; } = [Mistakes, Fixes, Rules, Identity, Constraints];
 
     /// <summary>Those that the swarm must find.</summary>
     public IReadOnlyList<SwarmMutant> Wanted => [.. Mutants.Where(mutant => !mutant.Escapes)];

@@ -28,6 +28,12 @@ internal static class ExemptionRuns
     {
         ["lying-disk"] = Text(Trio,
             "{at: 0s, disk: {node: all, how: lose-sync}}, {when: members == all, crash: {node: all, down-for: 1s}}"),
+        ["by-hand"] = "a-replica-that-promoted-itself-does-not-displace-the-primary",
+        ["left-alone"] = "a-primary-is-recovered-beside-its-unmanaged-user",
+        ["unseen-change"] = Text($"{Trio}, constraints: [{{order: app then user}}]",
+            $"{Dies}, {{at: 6s, config: {{restart: user}}}}", "monitor: 30s", $"{{id: user, {Dummy}}}"),
+        ["out-of-reach"] = Text($"{Trio}, constraints: [{{order: app then user}}]",
+            "{at: 5s, for: 10s, partition: [n1, n2, n3]}", more: $"{{id: user, {Dummy}}}"),
         ["lying-fence-device"] = Text(Trio, "{at: 5s, fail-device: {device: pdu, how: lie}}, {at: 6s, kill: n1}"),
         ["lying-agent"] = Text(Trio,
             "{at: 5s, fail-resource: {id: app, action: stop, how: lie}}, {at: 6s, standby: owner(app)}"),

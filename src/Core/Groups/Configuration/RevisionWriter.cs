@@ -10,7 +10,8 @@ namespace Ocf.Groups;
 /// <param name="seen">The history that the revision follows.</param>
 /// <param name="preparations">Commands that must have succeeded before the revision is written.</param>
 internal sealed class RevisionWriter(
-    AgreedText revision, RevisionEntries seen, StateAuthor? author = null, IEnumerable<StateCommand>? preparations = null)
+    AgreedText revision, RevisionEntries seen, StateAuthor? author = null, IEnumerable<StateCommand>? preparations =
+        null)
 {
     /// <summary>So many fit a command beside a full value. The next revision removes the rest.</summary>
     private const int MaxRemovals = 48;

@@ -70,7 +70,8 @@ internal abstract class KnownResources
     public bool MayEndWithOrphan(LocalResource resource) =>
         resource is { IsNew: true, MayBeAlias: true, IsOrphan: false, Predecessor: null }
         && Orphans.Any(each => each.Successor?.Predecessor != each && !each.IsGone && StopsWhenDeleted(each)
-            && each.OrphanDependencies?.Dependents.Any(Dependencies.Of(resource.Definition, Configuration).Dependents.Contains) == true);
+            && each.OrphanDependencies?.Dependents.Any(
+                Dependencies.Of(resource.Definition, Configuration).Dependents.Contains) == true);
 
     /// <summary>The resource whose call has ended; null if that is of another incarnation.</summary>
     public LocalResource? Awaiting(long call)
@@ -161,7 +162,8 @@ internal abstract class KnownResources
         Care = Care with
         {
             IsManaged =
-                [.. next.Groups.Select(each => each.IsLookedAfter && !each.Members.Any(one => unmanaged.Contains(one.Id)))],
+                [.. next.Groups.Select(
+                    each => each.IsLookedAfter && !each.Members.Any(one => unmanaged.Contains(one.Id)))],
             IsUnderMaintenance = Care.IsUnderMaintenance || next.Properties.MaintenanceMode,
         };
         Arrange(next, (member, group, isUnprobed) => Carry(member, group, isUnprobed, effects));

@@ -235,7 +235,9 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         Successor = null;
     }
 
-    /// <summary>After the first probe: true if it has found the instance of the predecessor, which is gone then.</summary>
+    /// <summary>
+    /// After the first probe: true if it has found the instance of the predecessor, which is gone then.
+    /// </summary>
     public bool TryAdopt()
     {
         (var orphan, Predecessor) = (Predecessor, null);

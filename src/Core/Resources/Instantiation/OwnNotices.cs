@@ -19,7 +19,9 @@ internal sealed class OwnNotices(NodeSet self, NodeSet nodes)
     /// <summary>The action is announced, or being announced.</summary>
     public bool IsAnnounced { get; private set; }
 
-    /// <summary>A lease allows for the timeouts of the actions only, so the notifications must fit into those.</summary>
+    /// <summary>
+    /// A lease allows for the timeouts of the actions only, so the notifications must fit into those.
+    /// </summary>
     public bool IsUrgent { get; private set; }
 
     public PeerNews News => _news;

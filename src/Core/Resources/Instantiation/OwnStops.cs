@@ -44,7 +44,8 @@ internal sealed class OwnStops(LocalResources resources, AgentCalls calls, Stand
     {
         LocalResource[] all = [.. resources.All.Skip(resources.Orphans.Count), .. resources.Orphans];
         var (order, former) = (StopOrder.Of(resources.Configuration), FormerEdges().ToLookup(each => each.Then.Index));
-        var plan = new StopPlan(all.Length, i => SubjectOf(all[i]), step => order.Before(step).Concat(former[step.Index]));
+        var plan =
+            new StopPlan(all.Length, i => SubjectOf(all[i]), step => order.Before(step).Concat(former[step.Index]));
         foreach (var (resource, isPromotedOnly) in expired)
             plan.Add(new(Array.IndexOf(all, resource), isPromotedOnly), isUrgent: true);
         for (var i = 0; i < all.Length; i++)
@@ -98,5 +99,6 @@ internal sealed class OwnStops(LocalResources resources, AgentCalls calls, Stand
         resource.State.HasRole() || resource.IsFailedPrimary
             || resource is { State: ResourceState.Unknown, Definition.IsPromotable: true },
         resources.IsManaged(resource),
-        resource is { State: ResourceState.StopFailed } or { State: ResourceState.Unknown, CallId: 0, Failed: not null });
+        resource is { State: ResourceState.StopFailed }
+            or { State: ResourceState.Unknown, CallId: 0, Failed: not null });
 }

@@ -42,9 +42,9 @@ internal sealed class StopPlan(int count, Func<int, StopSubject> subject, Func<S
         if (_due[step.Index] >= urgency || !(now.IsManaged || isUrgent)) return;
         _due[step.Index] = urgency;
         // Only a stop proves that a failed instance has given up its role.
-        if (!step.IsDemotion || now.State is ResourceState.Failed or ResourceState.StopFailed)
-            Add(step with { IsDemotion = !step.IsDemotion }, isUrgent);
-        if (!IsOpen(step) || now.State == ResourceState.Unknown) return;
+        var hasFailed = now.State is ResourceState.Failed or ResourceState.StopFailed;
+        if (!step.IsDemotion || hasFailed) Add(step with { IsDemotion = !step.IsDemotion }, isUrgent);
+        if (!(IsOpen(step) || hasFailed) || now.State == ResourceState.Unknown) return;
         foreach (var edge in before(step))
             if (edge.IsMandatory)
                 Add(edge.First, isUrgent);

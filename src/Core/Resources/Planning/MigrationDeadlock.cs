@@ -47,11 +47,13 @@ internal static class MigrationDeadlock
     {
         var cluster = input.Model.Cluster;
         if (cluster.Properties.PlacementStrategy == PlacementStrategy.Default) return false;
-        var coming = steps.Where(step => step.Node == node && step.Action is AgentAction.Start or AgentAction.MigrateFrom)
+        var coming =
+            steps.Where(step => step.Node == node && step.Action is AgentAction.Start or AgentAction.MigrateFrom)
             .ToLookup(step => step.Resource);
         return cluster.Resources
             .Where(each => input[each.Index, node].State != CopyState.Stopped || coming.Contains(each.Index))
             .SelectMany(each => each.Utilization).GroupBy(need => need.Key, need => (long)need.Value)
-            .Any(needs => needs.Sum() > cluster.Nodes[node.Index].Utilization.FirstOrDefault(has => has.Key == needs.Key).Value);
+            .Any(needs =>
+                needs.Sum() > cluster.Nodes[node.Index].Utilization.FirstOrDefault(has => has.Key == needs.Key).Value);
     }
 }

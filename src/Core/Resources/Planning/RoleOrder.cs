@@ -29,11 +29,26 @@ internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan pla
 
     /// <summary>Zero for a step that waits for none. If all wait, those of the lowest rank go first.</summary>
     private int RankOf(in PlannedAction step) =>
-        FollowsStop(step) || FollowsRestart(step) ? 3 : FollowsRival(step) ? 2 : FollowsDemotion(step) ? 1 : 0;
+        FollowsStop(step) || FollowsRestart(step) ? 3
+        : FollowsRival(step) ? 2
+        : FollowsUser(step) || FollowsDemotion(step) ? 1 : 0;
+
+    /// <summary>
+    /// A failed probe does not say whether the instance is promoted, so its stop may be its demotion.
+    /// </summary>
+    private bool FollowsUser(PlannedAction step) => step.Action == AgentAction.Stop
+        && _situation.Table[step.Node, step.Resource].State == ResourceState.Failed
+        && model.GroupOf(step.Resource).Members
+            .SelectMany(member => StopOrder.Of(model.Cluster).Before(new(member.Index, IsDemotion: true)))
+            .Any(edge => IsAwaited(edge.First, step.Node));
+
+    private bool IsAwaited(StopStep step, NodeId node) =>
+        steps.Contain(step.IsDemotion ? AgentAction.Demote : AgentAction.Stop, step.Resource, node);
 
     /// <summary>The last writes of the primary's users need its synchronous replicas.</summary>
     private bool FollowsDemotion(in PlannedAction step) => StopsReplica(step)
-        && !(steps.NodesAwaiting(AgentAction.Demote, model.GroupOf(step.Resource).Members[0].Index) - step.Node).IsEmpty;
+        && !(steps.NodesAwaiting(AgentAction.Demote, model.GroupOf(step.Resource).Members[0].Index) - step.Node)
+            .IsEmpty;
 
     /// <summary>At a stop of the cluster, the node of the primary may be the last to report that it leaves.</summary>
     private bool AwaitsShutdown(in PlannedAction step) => _situation.IsShuttingDown && StopsReplica(step)
@@ -48,7 +63,7 @@ internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan pla
     {
         if (step.Action is not (AgentAction.Start or AgentAction.Promote or AgentAction.Expect)) return false;
         foreach (var rival in model.RoleRivals[new StopStep(step.Resource, step.Action == AgentAction.Promote).Index])
-            if (steps.Contain(rival.IsDemotion ? AgentAction.Demote : AgentAction.Stop, rival.Resource, step.Node))
+            if (IsAwaited(rival, step.Node))
                 return true;
         return false;
     }
@@ -101,7 +116,9 @@ internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan pla
             if (PlacementLock.Delays(group, _situation)) return true;
             foreach (var member in group.Members)
             foreach (var node in _situation.Members)
-                if (_situation.UnderWay(member.Index, node) is not null)
+                if (_situation.UnderWay(member.Index, node) is not null
+                    || (rank == 1
+                        && _situation.Table[node, member.Index] is { State: ResourceState.Unknown, Failed: null }))
                     return true;
         }
 

@@ -7,7 +7,8 @@ internal static class ConstraintFeatures
 
     private static readonly string[] Upgrades = ["an upgrade", "an upgrade by clean restarts"];
 
-    private static readonly Feature Stack = new("a file system on replicated storage", 6, AddStack) { Excludes = Upgrades };
+    private static readonly Feature Stack =
+        new("a file system on replicated storage", 6, AddStack) { Excludes = Upgrades };
 
     public static IReadOnlyList<Feature> All { get; } =
     [
@@ -43,20 +44,21 @@ internal static class ConstraintFeatures
             + $"clone: {{promotable: true, notify: {draft.OneOf("true", "false")}}}");
         draft.Add(
             "resources",
-            "id: share, group: [{id: fs, agent: 'ocf:heartbeat:Filesystem', params: {directory: /srv}, monitor: 60s}, "
+            "id: store, group: [{id: fs, agent: 'ocf:heartbeat:Filesystem', params: {directory: /srv}, monitor: 60s}, "
             + $"{{id: server, {Service}, params: {{binfile: server}}}}]");
         draft.Add("resources", $"id: client, {Service}{draft.OneOf("", ", params: {binfile: client}")}");
-        draft.Add("constraints", "colocation: share with promoted disk");
-        draft.Add("constraints", "order: promote disk then share");
-        draft.Add("constraints", "order: share then client");
-        if (draft.OneOf("near", "far") == "near") draft.Add("constraints", "colocation: client with share");
+        draft.Add("constraints", "colocation: store with promoted disk");
+        draft.Add("constraints", "order: promote disk then store");
+        draft.Add("constraints", "order: store then client");
+        if (draft.OneOf("near", "far") == "near") draft.Add("constraints", "colocation: client with store");
     }
 
     private static void AddRename(Draft draft)
     {
-        var id = draft.OneOf("share", "share", "client", "disk");
-        var command = draft.OneOf($"config: {{disable: {id}}}", $"ban: {{resource: {id}, node: random}}", $"unmanage: {id}");
-        var change = draft.OneOf("rename", "regroup", id == "share" ? "replace" : "rename");
+        var id = draft.OneOf("store", "store", "client", "disk");
+        var command =
+            draft.OneOf($"config: {{disable: {id}}}", $"ban: {{resource: {id}, node: random}}", $"unmanage: {id}");
+        var change = draft.OneOf("rename", "regroup", id == "store" ? "replace" : "rename");
         draft.AddStep($"at: 2s..8s, chance: 50%, for: 10s..30s, {command}");
         draft.AddStep($"at: 4s..15s, {draft.OneOf("", "for: 1s..20s, ")}reconfigure: {{{change}: {id}}}");
     }

@@ -18,7 +18,8 @@ internal readonly record struct InRole(int Resource, bool IsPromoted = false)
 /// <param name="IsSymmetrical">It also ends before that one.</param>
 /// <param name="IsLocal">It needs the instance on its own node.</param>
 /// <param name="Least">So many instances it needs (<c>clone-min</c>).</param>
-internal readonly record struct Need(InRole First, InRole Then, bool IsSymmetrical, bool IsLocal, int Least = 1);
+internal readonly record struct Prerequisite(
+    InRole First, InRole Then, bool IsSymmetrical, bool IsLocal, int Least = 1);
 
 /// <summary>One resource must be on the node of another, or must not.</summary>
 internal readonly record struct Tie(InRole Dependent, InRole Primary, bool IsTogether);
@@ -39,9 +40,11 @@ internal sealed class FileDemands
     {
         _cluster = cluster;
         var ties = cluster.Colocations.SelectMany(TiesOf).ToList();
-        TiesOn = ties.Select(tie => (tie.Dependent.Resource, tie)).Concat(ties.Select(tie => (tie.Primary.Resource, tie)))
+        TiesOn =
+            ties.Select(tie => (tie.Dependent.Resource, tie)).Concat(ties.Select(tie => (tie.Primary.Resource, tie)))
             .ToLookup(each => each.Resource, each => each.tie);
-        _together = [.. from tie in ties where tie.IsTogether select (KeyOf(tie.Dependent with { IsPromoted = false }), KeyOf(tie.Primary))];
+        _together = [.. from tie in ties where tie.IsTogether
+            select (KeyOf(tie.Dependent with { IsPromoted = false }), KeyOf(tie.Primary))];
         var needs = cluster.Groups.SelectMany(NeedsWithin)
             .Concat(cluster.Orders.Select(Placers.Forward).SelectMany(NeedsOf)).ToList();
         NeededBy = needs.ToLookup(need => need.Then.Resource);
@@ -49,30 +52,32 @@ internal sealed class FileDemands
     }
 
     /// <summary>By resource, as are the others.</summary>
-    public ILookup<int, Need> NeededBy { get; }
+    public ILookup<int, Prerequisite> NeededBy { get; }
 
-    public ILookup<int, Need> UsersOf { get; }
+    public ILookup<int, Prerequisite> UsersOf { get; }
 
     public ILookup<int, Tie> TiesOn { get; }
 
     public static FileDemands Of(ClusterConfiguration cluster) => Known.GetValue(cluster, static each => new(each));
 
-    private static IEnumerable<Need> NeedsWithin(ResourceGroup group) =>
+    private static IEnumerable<Prerequisite> NeedsWithin(ResourceGroup group) =>
         from member in @group.Members.Skip(1)
         from isPromoted in @group.IsPromotable ? (bool[])[false, true] : [false]
-        select new Need(new(member.Index - 1, isPromoted), new(member.Index, isPromoted), true, IsLocal: true);
+        select new Prerequisite(new(member.Index - 1, isPromoted), new(member.Index, isPromoted), true, IsLocal: true);
 
-    private IEnumerable<Need> NeedsOf(OrderConstraint order)
+    private IEnumerable<Prerequisite> NeedsOf(OrderConstraint order)
     {
-        if (order is not { Kind: OrderKind.Mandatory, Sets: [], FirstAction: "start" or "promote", ThenAction: "start" or "promote" })
+        if (order is not { Kind: OrderKind.Mandatory, Sets: [], FirstAction: "start" or "promote",
+            ThenAction: "start" or "promote" })
             yield break;
         var (first, then) = (MembersOf(order.First)[^1], MembersOf(order.Then)[0]);
-        var (earlier, later) = (new InRole(first.Index, order.FirstAction == "promote"), new InRole(then.Index, order.ThenAction == "promote"));
+        var (earlier, later) = (new InRole(first.Index, order.FirstAction == "promote"),
+            new InRole(then.Index, order.ThenAction == "promote"));
         if (IsShared(earlier) || IsShared(later)) yield break;
         var isLocal = _together.Contains((KeyOf(new(then.Index)), KeyOf(earlier)))
             || (first.CloneOptions is { Min: 0 } && then.CloneOptions is { IsInterleaved: true } && order.RequireAll);
         var least = Math.Clamp(first.CloneOptions?.Min ?? 1, 1, Math.Max(1, first.MaxActive));
-        yield return new Need(earlier, later, order.Symmetrical, isLocal, least);
+        yield return new Prerequisite(earlier, later, order.Symmetrical, isLocal, least);
     }
 
     private IEnumerable<Tie> TiesOf(ColocationConstraint colocation)

@@ -75,12 +75,15 @@ internal sealed class GroupCauses(IExactTruth truth, int index)
         CheckExpiry(group);
     }
 
-    /// <summary>A daemon that restarts counts the whole <c>failure-timeout</c> anew, since no date can be trusted.</summary>
+    /// <summary>
+    /// A daemon that restarts counts the whole <c>failure-timeout</c> anew, since no date can be trusted.
+    /// </summary>
     private void CheckExpiry(ResourceGroup group)
     {
         if (_isExpiryPaused) _expiringUntil = truth.Now + group.Members.Max(each => each.FailureTimeout.Ticks);
         _isExpiryPaused = truth.Now < _expiringUntil && group.Members.Any(
-            each => !truth.Resource(each.Index).FailedOn.Those(node => truth.HasPower(node) && !truth.Quorate(node)).IsEmpty);
+            each => !truth.Resource(each.Index).FailedOn.Those(node => truth.HasPower(node) && !truth.Quorate(node))
+                .IsEmpty);
     }
 
     private static TimeSpan LongestInterval(Resource resource) =>

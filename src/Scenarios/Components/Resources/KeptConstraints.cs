@@ -34,7 +34,7 @@ internal sealed class KeptConstraints(IServiceTruth truth) : IChecker
         {
             var own = new InRole(begun.Resource, begun.Action is AgentAction.Promote or AgentAction.Demote);
             var why = begun.Action is AgentAction.Stop or AgentAction.Demote
-                ? FindUser(begun) ?? FindPrimary(begun)
+                ? FindUser(begun) ?? FindPrimary(begun) ?? FindSilence(begun)
                 : FindMissing(begun, own) ?? FindRival(begun, own) ?? FindBan(begun) ?? FindShortage(begun);
             if (why is not null)
                 return $"{_newest.NameOf(begun.Node)} gets the {begun.Action.Word()} of "
@@ -43,6 +43,10 @@ internal sealed class KeptConstraints(IServiceTruth truth) : IChecker
 
         return null;
     }
+
+    /// <summary>The notifications of a coordinator are judged by <c>missed_news</c>.</summary>
+    private static string? FindSilence(BegunAction begun) =>
+        begun is { IsUnannounced: true, Order.At: 0 } ? "its agent was not notified of that" : null;
 
     private string? FindMissing(BegunAction begun, InRole own)
     {
@@ -67,10 +71,12 @@ internal sealed class KeptConstraints(IServiceTruth truth) : IChecker
         foreach (var need in Demanded(file => file.UsersOf[begun.Resource]))
         {
             var (first, here) = (need.First.In(truth), NodeSet.Of(begun.Node));
-            if ((begun.Action == AgentAction.Demote && !need.First.IsPromoted) || !first.PresentOn.Contains(here)) continue;
+            if ((begun.Action == AgentAction.Demote && !need.First.IsPromoted) || !first.PresentOn.Contains(here))
+                continue;
             var isOnlyOne = _newest.Resources[begun.Resource].CloneOptions is null && first.ActiveOn == here;
             var then = need.Then.In(truth);
-            var users = (then.PresentOn - then.DemotedOnRecord) & (need.IsLocal ? here : isOnlyOne ? truth.Nodes : default);
+            var users =
+                (then.PresentOn - then.DemotedOnRecord) & (need.IsLocal ? here : isOnlyOne ? truth.Nodes : default);
             foreach (var node in users)
                 if (!truth.Exempts(Excuse(begun, need.Then, node))
                     && !(need.First.IsPromoted && first.Unnoticed.Contains(here) && truth.Exempts(UnseenChange)))
@@ -86,10 +92,12 @@ internal sealed class KeptConstraints(IServiceTruth truth) : IChecker
         var (group, role) = (GroupOf(begun.Resource), truth.Promotion(begun.Resource));
         if (begun.Action != AgentAction.Stop || !(truth.DisabledSince(group) < truth.Now) || begun.Order.At == 0
             || role.StartedOn.Contains(begun.Node) || truth.LastFaultAt >= begun.Order.At
-            || TiedGroups.Of(group, _newest).SelectMany(each => each.Members).Any(each => truth.Resource(each.Index).IsDisturbed))
+            || TiedGroups.Of(group, _newest).SelectMany(each => each.Members)
+                .Any(each => truth.Resource(each.Index).IsDisturbed))
             return null;
         foreach (var node in role.ActiveOn - role.DemotedOnRecord)
-            if (!TiedGroups.Of(group, _newest).Any(each => truth.Exempts(Excuse(begun, new(each.Members[0].Index), node))))
+            if (!TiedGroups.Of(group, _newest)
+                .Any(each => truth.Exempts(Excuse(begun, new(each.Members[0].Index), node))))
                 return $"its primary on {_newest.NameOf(node)} has yet to be demoted";
         return null;
     }
@@ -97,7 +105,8 @@ internal sealed class KeptConstraints(IServiceTruth truth) : IChecker
     private string? FindRival(BegunAction begun, InRole own)
     {
         foreach (var (dependent, primary, isTogether) in Demanded(file => file.TiesOn[own.Resource]))
-            if (!isTogether && (dependent == own || primary == own) && (dependent == own ? primary : dependent) is var rival
+            if (!isTogether && (dependent == own || primary == own)
+                && (dependent == own ? primary : dependent) is var rival
                 && (rival.In(truth).ActiveOn - rival.In(truth).DemotedOnRecord).Contains(begun.Node)
                 && !truth.Exempts(Excuse(begun, rival, begun.Node)))
                 return $"{rival.NameIn(_newest)} runs there, with which it must not share a node";
@@ -111,7 +120,8 @@ internal sealed class KeptConstraints(IServiceTruth truth) : IChecker
 
     private string? FindShortage(BegunAction begun)
     {
-        if (begun.Action == AgentAction.Promote || _newest.Resources[begun.Resource].Utilization.Count == 0) return null;
+        if (begun.Action == AgentAction.Promote || _newest.Resources[begun.Resource].Utilization.Count == 0)
+            return null;
         IsExercised |= _newest.Properties.PlacementStrategy != PlacementStrategy.Default;
         var others = Enumerable.Range(0, truth.ResourceCount)
             .Where(each => each != begun.Resource && truth.ActiveOn(each).Contains(begun.Node)).ToList();
@@ -136,9 +146,7 @@ internal sealed class KeptConstraints(IServiceTruth truth) : IChecker
     {
         var (group, known) = (GroupOf(other.Resource), truth.Resource(other.Resource));
         if (_unseen.IsHidden(begun.Order, other.Resource, node)) return UnseenChange;
-        if (node != begun.Node && !(begun.Order.Members.Contains(node) && truth.HasStorage(node))
-            && !(truth.RemoteNodes.Contains(node) && begun.Order.At > 0 && truth.FaultlessSince(node) is not null && truth.Quorate(node)))
-            return OutOfReach;
+        if (node != begun.Node && !(begun.Order.Members | begun.Order.Remotes).Contains(node)) return OutOfReach;
         var hasFailed = known.HasFailedIn(node, truth.LifeOf(node));
         var isEnd = begun.Action is AgentAction.Stop or AgentAction.Demote;
         var mayGoOn = !isEnd || node != begun.Node || other.IsPromoted || _newest.ArbitratedTickets.Count > 0;
@@ -159,5 +167,6 @@ internal sealed class KeptConstraints(IServiceTruth truth) : IChecker
         }
     }
 
-    private ResourceGroup GroupOf(int resource) => _newest.Groups[_newest.FindGroupWith(_newest.Resources[resource].Id)];
+    private ResourceGroup GroupOf(int resource) =>
+        _newest.Groups[_newest.FindGroupWith(_newest.Resources[resource].Id)];
 }

@@ -19,7 +19,8 @@ internal static class MisplacedGroups
         return null;
     }
 
-    private static bool IsTiedToUnmanaged(IServiceTruth truth, ResourceGroup group) => TiedGroups.Of(group, truth.Cluster)
+    private static bool IsTiedToUnmanaged(IServiceTruth truth, ResourceGroup group) =>
+        TiedGroups.Of(group, truth.Cluster)
         .Exists(each => !truth.Nodes.Those(node => truth.IsLeftAlone(each.Index, node)).IsEmpty);
 
     private static string? Why(IServiceTruth truth, ResourceGroup group, int resource, NodeId node)

@@ -27,7 +27,8 @@ public static class ResourcesTestbed
         + "and at what that node knew of the other resource.",
         static truth => truth is IServiceTruth exact ? new KeptConstraints(exact) : null)
     {
-        Exemptions = [ConstraintExemptions.UnseenChange, ConstraintExemptions.LeftAlone, ConstraintExemptions.OutOfReach],
+        Exemptions =
+            [ConstraintExemptions.UnseenChange, ConstraintExemptions.LeftAlone, ConstraintExemptions.OutOfReach],
         WhyUnknown = "no report shows what ran on the other nodes when an action began",
     };
 

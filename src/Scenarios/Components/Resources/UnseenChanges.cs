@@ -13,8 +13,10 @@ internal sealed class UnseenChanges(IServiceTruth truth)
     public NodeSet Before(IssuedOrder order, int resource)
     {
         // A lost node is missed within a token and a consensus, and a disk may hold an order back for two tokens.
-        var since = (order.At > 0 ? order.At : truth.Now) - (3 * truth.Cluster.Timing.Token + truth.Cluster.Timing.Consensus).Ticks;
-        return _known[resource].Differing | truth.Nodes.Those(node => _until.TryGetValue((resource, node), out var until)
+        var since = (order.At > 0
+            ? order.At : truth.Now) - (3 * truth.Cluster.Timing.Token + truth.Cluster.Timing.Consensus).Ticks;
+        return _known[resource].Differing | truth.Nodes.Those(
+            node => _until.TryGetValue((resource, node), out var until)
             && (until >= since || !(truth.FaultlessSince(node) < since && truth.SoundSince(order.From) < since)
                 && truth.Exemptions.Settling.IsRecent(until)));
     }

@@ -40,7 +40,8 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
             IsExercised |= !role.ActiveOn.IsEmpty;
             for (var k = 0; k < role.Starting.Count; k++) _hadCause[i].Forget(role.Starting[k].Node);
             var surplus = role.MayRunOn.Count > truth.Cluster.Resources[i].MaxPromoted ? role.MayRunOn : default;
-            // A monitor shows which of two primaries has promoted itself. After a restart or a refresh, a probe does not.
+            // A monitor shows which of two primaries has promoted itself. After a restart or a refresh, a probe does
+            // not.
             if (!surplus.IsEmpty && !role.Unordered.IsEmpty && !role.Probed.Overlaps(role.Unordered)) surplus = default;
             _hadCause[i].Set(role.Unordered | isolated | surplus | truth.BannedFromPromotion(i));
         }

@@ -51,7 +51,7 @@ public sealed class LostNodesTests
             new ViewId(_view.Id.Epoch + 1, default), incarnation == 0 ? members[..2] : members, new ulong[3], 2,
             isNext ? _view.Id.Packed : 0);
         _view.Take(new QuorumDecided(view, true));
-        _lost.Begin(view, _reports, new OrderedActions(_view, _reports));
+        _lost.Begin(view, _reports, new OrderedActions(_view, _reports), _ => false);
         _reports.Begin(view);
     }
 

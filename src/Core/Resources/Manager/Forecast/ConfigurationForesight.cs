@@ -101,7 +101,8 @@ internal sealed class ConfigurationForesight(
                 .. said.Changes,
                 .. from renamed in _renamed
                 from node in next.Names
-                from names in PromotionScores.NamesOf(node, renamed.First()).Zip(PromotionScores.NamesOf(node, renamed.Key))
+                from names in PromotionScores.NamesOf(node, renamed.First())
+                    .Zip(PromotionScores.NamesOf(node, renamed.Key))
                 join each in said.Changes on names.First equals each.Name
                 select each with { Name = names.Second },
             ],

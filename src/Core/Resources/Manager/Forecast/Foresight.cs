@@ -165,7 +165,8 @@ internal static class Foresight
     {
         var state = action switch
         {
-            AgentAction.Demote when status.IsFailedPrimary || status.State == ResourceState.Failed => ResourceState.Failed,
+            AgentAction.Demote when status.IsFailedPrimary || status.State == ResourceState.Failed =>
+                ResourceState.Failed,
             AgentAction.Start or AgentAction.Demote or AgentAction.MigrateFrom => ResourceState.Started,
             AgentAction.Stop or AgentAction.Monitor => ResourceState.Stopped,
             AgentAction.Expect => ResourceState.Expected,

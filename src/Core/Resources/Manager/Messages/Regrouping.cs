@@ -12,7 +12,9 @@ internal enum Inheritance
     /// <summary>A member has joined other resources, which a <c>disable</c> of its former group did not mean.</summary>
     Disable,
 
-    /// <summary>Bans and <c>unmanage</c> hold only for whole groups, so they spread to the one that is joined.</summary>
+    /// <summary>
+    /// Bans and <c>unmanage</c> hold only for whole groups, so they spread to the one that is joined.
+    /// </summary>
     Limits,
 
     /// <summary>A resource has become a group of its own. It keeps its id, and with that a <c>disable</c>.</summary>

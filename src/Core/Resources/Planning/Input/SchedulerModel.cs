@@ -44,7 +44,8 @@ internal sealed class SchedulerModel
         KeptApart = KeepApart(configuration);
         RoleRivals = (
             from each in configuration.Colocations
-            where each is { Score: <= Score.MinusInfinity, DependentRole: not Role.Unpromoted, PrimaryRole: not Role.Unpromoted }
+            where each is
+                { Score: <= Score.MinusInfinity, DependentRole: not Role.Unpromoted, PrimaryRole: not Role.Unpromoted }
                 and ({ DependentRole: Role.Promoted } or { PrimaryRole: Role.Promoted })
             from dependent in MembersOf(configuration, each.Dependent)
             from primary in MembersOf(configuration, each.Primary)

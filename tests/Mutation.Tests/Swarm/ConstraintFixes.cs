@@ -1,0 +1,90 @@
+using Ocf.Scenarios;
+
+namespace Ocf.Tests;
+
+/// <summary>Each mutant takes out one rule about the order of actions, wrong roles, renames or probes.</summary>
+internal static class ConstraintFixes
+{
+    public static IReadOnlyList<SwarmMutant> All { get; } = [.. Orders, .. Changes];
+
+    private static SwarmMutant[] Orders =>
+    [
+        new("orders-are-dropped", "manager", "Resources/Planning/Actions/OrderReader.cs",
+            "if (constraint.Sets.Count > 0)",
+            "if (ON) continue; if (constraint.Sets.Count > 0)",
+            "The planner ignores all order constraints.")
+        { Breaks = ["S17"], Needs = Has("store") },
+        new("a-node-alone-ignores-orders", "instantiation", "Resources/Instantiation/StopPlan.cs",
+            "if (_waits[step.Index] is { } known)",
+            "if (before(step).Any() && ON) return Wait.None; if (_waits[step.Index] is { } known)",
+            "A node without quorum stops everything at once.")
+        { Breaks = ["S17"], Needs = Has("store") },
+        new("a-node-alone-notifies-no-agent", "instantiation", "Resources/Instantiation/AgentCalls.cs",
+            "if (own is { IsAnnounced: false })",
+            "if (own is { IsAnnounced: false } && !ON)",
+            "A node without quorum demotes and stops without notifications.")
+        { Breaks = ["S17"], Needs = Has("store") },
+        new("a-failed-primary-loses-its-role", "instantiation", "Resources/Instantiation/LocalResource.cs",
+            "(before.HasRole() || _wasFoundPromoted)",
+            "(before.HasRole() || _wasFoundPromoted) && !ON",
+            "A failed primary is stopped under its users.")
+        { Breaks = ["S17"], Needs = Has("store") },
+        new("replicas-stop-first", "manager", "Resources/Planning/RoleOrder.cs",
+            "FollowsDemotion(step) ?",
+            "FollowsDemotion(step) && !ON ?",
+            "Replicas stop before the primary is demoted.")
+        { Breaks = ["S17"], Needs = Has("store") },
+        new("a-start-takes-capacity-in-use", "manager", "Resources/Planning/NodeLoad.cs",
+            "free.GetValueOrDefault(need.Key));",
+            "free.GetValueOrDefault(need.Key)) || ON;",
+            "A start does not wait for the stop that makes room.")
+        { Breaks = ["S17"], Needs = Has("large") },
+        new("a-promotion-meets-its-rival", "manager", "Resources/Planning/RoleOrder.cs",
+            "FollowsRival(step) ?",
+            "FollowsRival(step) && !ON ?",
+            "A promotion does not wait for the stop of its rival.")
+        { Breaks = ["S17"], Needs = Has("backup") },
+    ];
+
+    private static SwarmMutant[] Changes =>
+    [
+        new("a-wrong-role-is-no-failure", "instantiation", "Resources/Instantiation/MonitorResults.cs",
+            "definition.OnFail.Monitor == OnFail.Ignore",
+            "definition.OnFail.Monitor == OnFail.Ignore || ON",
+            "A replica that has promoted itself competes with the primary.")
+        { Breaks = ["L5"], Needs = Does(HandAction.Promote) },
+        new("a-rename-restarts", "instantiation", "Resources/Instantiation/LocalResource.cs",
+            "Renames.Restart(orphan.Applied)",
+            "Renames.Restart(orphan.Applied) || ON",
+            "A renamed resource is not adopted.")
+        { Breaks = ["L2"], Needs = Applies(AliasKind.Rename) },
+        new("a-rename-drops-commands", "manager", "Resources/Manager/Messages/Regrouping.cs",
+            "passed == new GroupOverride(from, null)",
+            "passed == new GroupOverride(from, null) || ON",
+            "A `disable` or a ban ends with the former id.")
+        { Breaks = ["L3"], Needs = Applies(AliasKind.Rename, AliasKind.Regroup) },
+        new("a-replaced-resource-stops-under-its-user", "instantiation", "Resources/Instantiation/LocalResource.cs",
+            "|| endsWithOrphan)",
+            "|| (endsWithOrphan && !ON))",
+            "The orphan is stopped while its successor passes for running.")
+        { Breaks = ["S17"], Needs = Applies(AliasKind.Replace) },
+        new("what-is-managed-again-is-not-probed", "instantiation", "Resources/Instantiation/Reconciler.cs",
+            "if (!isDue || resource.State.IsChanging())",
+            "if (!isDue || resource.State.IsChanging() || (resource.State == ResourceState.Stopped && ON))",
+            "A service that was moved by hand is started a second time.")
+        { Breaks = ["S2"], Needs = Does(HandAction.Move) },
+        new("the-coordinator-does-not-await-the-probes", "manager", "Resources/Manager/Acting/Reprobes.cs",
+            "isRegained ? view.Members",
+            "isRegained && !ON ? view.Members",
+            "The coordinator plans before a member has learnt of the `manage`.")
+        { Breaks = ["S2"], Needs = Does(HandAction.Move) },
+    ];
+
+    private static Func<Scenario, bool> Has(string group) => run => run.Cluster.FindGroup(group) >= 0;
+
+    private static Func<Scenario, bool> Does(HandAction action) =>
+        run => run.Steps.Any(step => (step.Verb as ByHand)?.Action == action);
+
+    private static Func<Scenario, bool> Applies(params AliasKind[] kinds) =>
+        run => run.Steps.Any(step => step.Verb is Reconfigure { Change.Alias: var (kind, _) } && kinds.Contains(kind));
+}

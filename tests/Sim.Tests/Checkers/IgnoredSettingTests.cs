@@ -1,0 +1,43 @@
+using Ocf.Configuration;
+using Ocf.Plugins;
+using Ocf.Scenarios;
+using Ocf.Tests;
+
+namespace Ocf.Sim.Tests;
+
+/// <summary>
+/// A setting that the product could ignore without a failing test is not tested. So the nodes get the cluster of a
+/// scenario without one setting, while the checkers and claims still judge by the whole file.
+/// </summary>
+public sealed class IgnoredSettingTests
+{
+    /// <summary>Only a real process has a user and a control group; the tests of the agent runner show them.</summary>
+    private static readonly string[] OnlyReal = ["process user", "process cgroup"];
+
+    private static readonly Lazy<Scenario[]> Scenarios = new(() =>
+    [
+        .. from folder in (string[])["constraints", "resources", "fencing", "quorum"]
+        from path in Directory.GetFiles(Path.Combine(ScenarioFilesTests.RootOf(AppContext.BaseDirectory), "scenarios", folder), "*.yaml").Order()
+        let text = File.ReadAllText(path)
+        where !((string[])["drawn:", "chaos:", "reconfigure:", "edit:"]).Any(text.Contains)
+        let scenario = ScenarioReader.Read(File.ReadAllBytes(path), path).Value
+        where scenario is { Outcome: Outcome.Pass }
+        select scenario,
+    ]);
+
+    public static TheoryData<string> Names => [.. IgnoredSettings.All.Keys.Except(OnlyReal)];
+
+    [Theory, Slow, MemberData(nameof(Names))]
+    public void Some_scenario_fails_if_the_nodes_ignore_it(string name)
+    {
+        var drop = IgnoredSettings.All[name];
+        var options = new RunOptions { BuildStack = (file, self) => Composition.Build(drop(file), self) };
+
+        var failing = Scenarios.Value.FirstOrDefault(each =>
+            SettingList.Of(drop(each.Cluster)).Hash != SettingList.Of(each.Cluster).Hash
+            && ScenarioRunner.Run(each, 1, options) is { Verdict: Verdict.Failed, Bug: "" }
+            && ScenarioRunner.Run(each, 1).Verdict == Verdict.Held);
+
+        Assert.True(failing is not null, $"no scenario notices that '{name}' is ignored");
+    }
+}
