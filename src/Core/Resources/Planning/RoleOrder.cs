@@ -31,7 +31,7 @@ internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan pla
     private int RankOf(in PlannedAction step) =>
         FollowsStop(step) || FollowsRestart(step) ? 3
         : FollowsRival(step) ? 2
-        : FollowsUser(step) || FollowsDemotion(step) ? 1 : 0;
+        : FollowsChoice(step) || FollowsUser(step) || FollowsDemotion(step) ? 1 : 0;
 
     /// <summary>
     /// A failed probe does not say whether the instance is promoted, so its stop may be its demotion.
@@ -44,6 +44,26 @@ internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan pla
 
     private bool IsAwaited(StopStep step, NodeId node) =>
         steps.Contain(step.IsDemotion ? AgentAction.Demote : AgentAction.Stop, step.Resource, node);
+
+    /// <summary>
+    /// An instance has no score until it has started, so the planned primary may yet be another one. A healthy resource
+    /// would have made room for nothing (a-resource-does-not-yield-to-a-primary-that-is-not-chosen-yet).
+    /// </summary>
+    private bool FollowsChoice(in PlannedAction step)
+    {
+        if (step.Action is not (AgentAction.Stop or AgentAction.Expect)) return false;
+        var node = step.Action == AgentAction.Expect ? step.Peer ?? step.Node : step.Node;
+        if (_situation.Table[node, step.Resource].State != ResourceState.Started) return false;
+        var yields = false;
+        foreach (var rival in model.KeptApart[step.Resource]) yields |= steps.Contain(AgentAction.Start, rival, node);
+        foreach (var rival in model.RoleRivals[new StopStep(step.Resource, false).Index])
+            yields |= steps.Contain(AgentAction.Promote, rival.Resource, node);
+        foreach (var group in yields ? model.RelatedGroups[model.Related[step.Resource]] : [])
+            if (steps.Contain(AgentAction.Promote, group.Members[0].Index, node)
+                && !(steps.NodesAwaiting(AgentAction.Start, group.Members[^1].Index) - node).IsEmpty)
+                return true;
+        return false;
+    }
 
     /// <summary>The last writes of the primary's users need its synchronous replicas.</summary>
     private bool FollowsDemotion(in PlannedAction step) => StopsReplica(step)

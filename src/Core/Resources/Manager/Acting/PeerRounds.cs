@@ -12,6 +12,8 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class PeerRounds(ManagerView view, MemberReports reports, OrderedActions actions)
 {
+    private const int AwaitedRestarts = 3;
+
     private static readonly (ResourceState State, AgentAction Action)[] Changes =
     [
         (ResourceState.Stopping, AgentAction.Stop), (ResourceState.Demoting, AgentAction.Demote),
@@ -124,12 +126,14 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
     }
 
     /// <summary>
-    /// PAF elects among the instances that run, and one that can start may have the newest data. One that has failed
-    /// might restart for ever.
+    /// PAF elects among the instances that run, and one that can start may have the newest data. A failed primary that
+    /// returns with the best score would take the role back, and its users would move twice
+    /// (a-primary-that-restarts-is-not-replaced-for-a-moment). One that keeps failing might restart for ever.
     /// </summary>
     private bool YieldsToStart(PlannedAction action, Plan plan) => action.Action == AgentAction.Promote
         && plan.Actions.Exists(each => each.Resource == action.Resource && each.Action == AgentAction.Start
-            && reports.Table[each.Node, each.Resource].FailCount == 0);
+            && reports.Table[each.Node, each.Resource]
+                is { FailCount: 0 } or { FailCount: <= AwaitedRestarts, Failed.Action: not AgentAction.Start });
 
     /// <summary>A transition outlasts new schedules for as long as they contain exactly what remains of it.</summary>
     private Round PlanRound(int resource, AgentAction action, NodeSet subjects, Plan plan)

@@ -31,11 +31,28 @@ internal sealed class Transition
     {
         Orders.Read();
         Graph.RuleOut();
+        if (!_state.Has(Quirk.ChangesInPhases) && _state.Resources.Count(ForbidSuccessors) > 0) Graph.RuleOut();
         var colocations = new ColocationLimits(_state, Graph, Steps);
         colocations.Apply();
         do Graph.Settle();
         while (colocations.LimitDependents());
         new MigrationSteps(Graph).Add(Steps.All);
+    }
+
+    /// <summary>
+    /// A primary that cannot be demoted keeps its place within <c>promoted-max</c>. The promotion of another instance
+    /// would be awaited for ever (no-promotion-is-awaited-while-the-primary-cannot-be-demoted).
+    /// </summary>
+    private bool ForbidSuccessors(Instance resource)
+    {
+        if (resource.Clone is not { IsPromotable: true } clone) return false;
+        var stuck = resource.Children.Select(each => Steps.Of(each.Primitives[0]))
+            .SelectMany(each => each.Demotes.Where(demote => !demote.IsPossible).Take(1)).ToList();
+        if (stuck.Count == 0 || stuck.Count < clone.PromotedMax) return false;
+        foreach (var each in resource.Primitives)
+            if (each.Role != Role.Promoted && Steps.Of(each).Promote is { } promote)
+                Graph.Forbid(promote, "the primary cannot be demoted", stuck[0].Cause);
+        return true;
     }
 
     /// <summary>Where the primitive is active once all planned steps have succeeded.</summary>
