@@ -81,11 +81,31 @@ internal sealed class LabActs(LabCluster lab) : IActs
         if (!lab.Truth.ActiveOn(resource).Contains(node)) return;
         lab.Truth.Broke(resource);
         lab.Report(node, new ResourceChanged(resource, ResourceChange.Die));
-        File.Delete(lab[node].Inside(LabAgents.StateFile(lab.Cluster.Resources[resource])));
+        File.Delete(lab[node].Inside(lab.StateFileOf(resource)));
     }
 
-    public void Command(OperatorAction action, NodeId node, int subject, TimeSpan lifetime = default) =>
-        lab.Operator.Command(action, node, subject, lifetime);
+    public void ByHand(NodeId node, int resource, HandAction action)
+    {
+        if (!lab[node].HasPower) return;
+        lab.Truth.Broke(resource);
+        var (file, active) = (lab.StateFileOf(resource), lab.Truth.ActiveOn(resource));
+        foreach (var each in active)
+            if (each == node ? action == HandAction.Stop : action == HandAction.Move)
+            {
+                File.Delete(lab[each].Inside(file));
+                lab.Truth.Resource(resource).Stopped(each, lab.Truth.Now);
+            }
+
+        var changesRole = action is HandAction.Promote or HandAction.Demote;
+        if (action != HandAction.Stop && active.Contains(node) == changesRole)
+            LabAgents.SetRole(lab[node].Inside(file), isPromoted: action == HandAction.Promote);
+    }
+
+    public void Command(OperatorAction action, NodeId node, int subject, TimeSpan lifetime = default)
+    {
+        if (lab.Pacemaker is { } pacemaker) pacemaker.Operator.Command(action, node, subject, lifetime);
+        else lab.Operator.Command(action, node, subject, lifetime);
+    }
 
     public void Command(NodeId node, Message command) => lab.Operator.Command(node, command);
 
@@ -96,7 +116,8 @@ internal sealed class LabActs(LabCluster lab) : IActs
         if (request is FenceNode { IsOff: true, Life: not null } word
             && lab.Cluster.FindNode(word.Node) is { } target && !lab[target].HasPower)
             lab.Truth.Fencing.Confirm(target);
-        new LabCall(then).Ask(lab.Clients, node, request);
+        if (lab.Pacemaker is { } pacemaker) pacemaker.Operator.Ask(node, request, then);
+        else new LabCall(then).Ask(lab.Clients, node, request);
     }
 
     public int IncarnationOf(NodeId node) => 2 * lab[node].Incarnation + (lab[node].Daemon == 0 ? 1 : 0);
@@ -115,8 +136,6 @@ internal sealed class LabActs(LabCluster lab) : IActs
 
     public Action BreakDatabase(NodeSet nodes, int resource, DatabaseFault fault) =>
         throw Impossible(Act.BreakDatabase);
-
-    public void ByHand(NodeId node, int resource, HandAction action) => throw Impossible(Act.ByHand);
 
     public void Suspend(NodeId node) => throw Impossible(Act.SuspendMachine);
 

@@ -12,19 +12,21 @@ namespace Ocf.Lab;
 /// The agents of a lab. What runs are Debian's own <c>Dummy</c> and <c>Stateful</c>, unmodified, which hold a state
 /// file on the node that they run on. In front of them stands a witness: a shell script that writes in a log, to which
 /// all nodes append, what was asked and what came of it. It also makes an agent fail where a scenario says so.
+/// In a comparison of stacks <c>recorder.sh</c> runs behind the witness instead.
 /// </summary>
 internal sealed class LabAgents
 {
     private const string Provider = "ocf:heartbeat:";
     private const string WithoutRoles = "Dummy";
     private const string WithRoles = "Stateful";
+    private const string Recorder = "Recorder";
     private const string StateFolder = "/run/resource-agents";
 
     private readonly LabCluster _lab;
     private readonly string _folder;
     private int _tokens;
 
-    public LabAgents(LabCluster lab, string folder)
+    public LabAgents(LabCluster lab, string folder, LabStack stack)
     {
         _lab = lab;
         _folder = folder;
@@ -33,12 +35,15 @@ internal sealed class LabAgents
         Directory.CreateDirectory(FenceFolder);
         Directory.CreateDirectory(Faults);
         File.CreateSymbolicLink(Path.Combine(Root, "lib"), "/usr/lib/ocf/lib");
+        // Under Pacemaker the witnesses are mounted over the agents, which pacemaker-node.sh keeps in /run.
+        var real = stack == LabStack.Pacemaker ? "/run/heartbeat" : "/usr/lib/ocf/resource.d/heartbeat";
         foreach (var agent in (string[])[WithoutRoles, WithRoles])
-            WriteProgram(Path.Combine(agents, agent), Witness(agent));
-        using var fences = new StreamReader(
-            typeof(LabAgents).Assembly.GetManifestResourceStream("Ocf.Lab.fence_ocf_lab.pl")
-            ?? throw new InvariantViolation("the lab has no fence agent"));
-        WriteProgram(Path.Combine(FenceFolder, "fence_ocf_lab"), fences.ReadToEnd());
+            LabScripts.Install(
+                Path.Combine(agents, agent), Witness($"serve() {{ OCF_ROOT=/usr/lib/ocf {real}/{agent} $action; }}"));
+        LabScripts.Install(
+            Path.Combine(agents, Recorder), Witness($"calls={CallLog}\n{LabScripts.Embedded("recorder.sh")}"));
+        foreach (var agent in Directory.GetFiles(agents)) File.Copy(agent, agent + Aliases.Replaced);
+        LabScripts.Install(Path.Combine(FenceFolder, "fence_ocf_lab"), LabScripts.Embedded("fence_ocf_lab.pl"));
         File.WriteAllText(WitnessLog, "");
     }
 
@@ -51,11 +56,13 @@ internal sealed class LabAgents
 
     public string WitnessLog => Path.Combine(_folder, "witness");
 
+    public string CallLog => Path.Combine(_folder, "calls");
+
     private string Faults => Path.Combine(_folder, "faults");
 
     /// <summary>The agent that runs for a resource.</summary>
-    public static string RealOf(Resource resource) =>
-        Provider + (resource.IsPromotable ? WithRoles : WithoutRoles);
+    public static string RealOf(Resource resource, bool records = false) =>
+        Provider + (records ? Recorder : resource.IsPromotable ? WithRoles : WithoutRoles);
 
     /// <summary>Whether an instance is promoted, by its state file inside the machine.</summary>
     public static bool IsPromoted(string stateFile)
@@ -71,16 +78,36 @@ internal sealed class LabAgents
         }
     }
 
+    /// <summary>Replaces the state file at once, since a monitor would take an empty one for a failure.</summary>
+    public static void SetRole(string stateFile, bool isPromoted)
+    {
+        var draft = $"{Path.GetDirectoryName(stateFile)}/by-hand";
+        File.WriteAllText(draft, isPromoted ? "master\n" : "slave\n");
+        File.Move(draft, stateFile, overwrite: true);
+    }
+
     /// <summary>
     /// Where the agent of a resource keeps its state file, inside the machine. The name stands for the parameters of
     /// the scenario, so an agent that is called with other ones does not find the instance.
     /// </summary>
-    public static string StateFile(Resource resource)
+    public static string StateFile(Resource resource, bool records)
     {
-        if (resource is not { Instance: null, Parameters.Count: > 0 }) return $"{StateFolder}/lab-{resource.Id}.state";
-        var text = string.Concat(resource.Parameters.OrderBy(each => each.Key, StringComparer.Ordinal));
+        var parameters = resource.Parameters.Where(each => !records || !IsReloadable(each)).ToList();
+        if (resource.Instance is not null || parameters.Count == 0) return $"{StateFolder}/lab-{resource.Id}.state";
+        var text = string.Concat(parameters.OrderBy(each => each.Key, StringComparer.Ordinal));
         var digest = Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(text)), 0, 4);
         return $"{StateFolder}/lab-{resource.Id}.state@{digest}";
+    }
+
+    /// <summary>The recorder reloads the same parameters as a simulated agent.</summary>
+    public static bool IsReloadable(KeyValuePair<string, string> parameter) =>
+        parameter.Key.StartsWith("reloadable", StringComparison.Ordinal);
+
+    /// <summary>The id in the scenario of a resource of the lab's cluster file.</summary>
+    public static string ScenarioIdOf(Resource deployed)
+    {
+        var file = deployed.Parameters.First(each => each.Key == "state").Value;
+        return file[$"{StateFolder}/lab-".Length..file.LastIndexOf(".state", StringComparison.Ordinal)];
     }
 
     /// <summary>The state files of a resource that a node has, with whatever parameters.</summary>
@@ -126,22 +153,19 @@ internal sealed class LabAgents
         return () => files.ForEach(File.Delete);
     }
 
-    private static void WriteProgram(string path, string text)
-    {
-        if (OperatingSystem.IsWindows()) throw new PlatformNotSupportedException();
-        File.WriteAllText(path, text);
-        File.SetUnixFileMode(path, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
-    }
-
+    /// <param name="agent">Shell code that defines <c>serve</c>, which carries out the action.</param>
     private string Witness(string agent) => $"""
         #!/bin/sh
         read -r node < /proc/sys/kernel/hostname
         say() {"{"}
             case $action in monitor | meta-data) return ;; esac
-            echo "$node $OCF_RESOURCE_INSTANCE $action $1" >> {WitnessLog}
+            echo "$node $resource $action $1" >> {WitnessLog}
         {"}"}
-        action=$1
-        for token in {Faults}/$node.$OCF_RESOURCE_INSTANCE.$action.*; do
+        # The state file has the id of the scenario, also after a rename.
+        action=$1 resource=${"{"}OCF_RESKEY_state#{StateFolder}/lab-{"}"}
+        resource=${"{"}resource%.state*{"}"}
+        {agent}
+        for token in {Faults}/$node.$resource.$action.*; do
             [ -e "$token" ] || continue
             read -r how code takes < "$token"
             case $token in *.once*) rm "$token" 2> /dev/null || continue ;; esac
@@ -155,7 +179,7 @@ internal sealed class LabAgents
             break
         done
         say begins
-        OCF_ROOT=/usr/lib/ocf /usr/lib/ocf/resource.d/heartbeat/{agent} "$action"
+        serve
         code=$?
         say $code
         exit ${"{"}fails:-$code{"}"}

@@ -18,9 +18,13 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(2);
 
     private Wish? _wanted;
-    private bool _isAtWork;
     private bool _runs;
     private int? _removed;
+
+    public bool IsAtWork { get; private set; }
+
+    /// <summary>Why a change was given up; null if none was.</summary>
+    public string? Failure { get; private set; }
 
     private string PidFile => Path.Combine(folder, "apply.pid");
 
@@ -28,7 +32,7 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
     {
         if (_wanted is { Attempts: 0 }) lab.Report(null, CommandStory.FileReplaced);
         _wanted = new Wish(edited, change, 0);
-        if (!_isAtWork) GoOn();
+        if (!IsAtWork) GoOn();
     }
 
     /// <returns>False if no client runs.</returns>
@@ -41,8 +45,8 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
 
     private void GoOn()
     {
-        _isAtWork = _wanted is not null;
-        if (_isAtWork) lab.Loop.When(() => FindSpeaker() is not null, Run);
+        IsAtWork = _wanted is not null;
+        if (IsAtWork) lab.Loop.When(() => FindSpeaker() is not null, Run);
     }
 
     private LabNode? FindSpeaker() => lab.Nodes.FirstOrDefault(
@@ -53,13 +57,13 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
         if (_wanted is not { } wish || FindSpeaker() is not { } speaker) return;
         _wanted = null;
         var file = Path.Combine(folder, "next.yaml");
-        var text = LabClusterFile.Write(wish.Change.AppliedTo(wish.Edited), lab.Witnesses);
-        File.WriteAllText(file, text + Comment(wish.Change));
+        var next = lab.Deploy(wish.Edited, wish.Change);
+        File.WriteAllText(file, LabClusterFile.Write(next) + Comment(wish.Change));
         File.Delete(PidFile);
         _runs = true;
-        shell.Start(
-            $"echo $$ > {PidFile}; exec {LabProgram.Ours.ForShell} {Command} {file} --socket {speaker.ControlSocket}",
-            result => lab.Loop.Post(() => OnEnded(wish, result)));
+        var command = lab.Pacemaker?.CommandToApply(next, speaker)
+            ?? $"{LabProgram.Ours.ForShell} {Command} {file} --socket {speaker.ControlSocket}";
+        shell.Start($"echo $$ > {PidFile}; exec {command}", result => lab.Loop.Post(() => OnEnded(wish, result)));
     }
 
     private void OnEnded(Wish wish, ChildResult result)
@@ -83,16 +87,20 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
         }
 
         var why = $"{LastLine(result.Output)}; {LastLine(result.Error)}";
-        var isRefused = result.Error.Contains("nothing was changed", StringComparison.Ordinal);
+        var isRefused = lab.Pacemaker is not null
+            || result.Error.Contains("nothing was changed", StringComparison.Ordinal);
         lab.Report(null, isRefused ? CommandStory.NoEffect(Command, why) : CommandStory.InDoubt(Command, why));
         if (wish.Attempts + 1 < MaxAttempts) _wanted ??= wish with { Attempts = wish.Attempts + 1 };
+        else Failure = $"a change of the configuration was not applied: {why}";
         lab.Loop.After(RetryDelay, GoOn);
     }
 
     /// <summary>The truth keeps the indexes of the scenario, so a removed group counts as disabled.</summary>
     private void JudgeBy(Wish wish)
     {
-        lab.Cluster = (wish.Change with { Removed = null, IsReversed = false, Devices = [] }).AppliedTo(wish.Edited);
+        lab.Deployed = lab.Deploy(wish.Edited, wish.Change);
+        var judged = wish.Change with { Removed = null, IsReversed = false, Devices = [], Alias = null, Groups = [] };
+        lab.Cluster = judged.AppliedTo(wish.Edited);
         if (_removed is { } back && lab.Cluster.Groups[back].Started)
             lab.Truth.Wishes.Add(OperatorAction.Enable, default, back, overtakes: false);
         _removed = wish.Change.Removed;

@@ -12,6 +12,8 @@ namespace Ocf.Lab;
 /// </summary>
 internal sealed class LabCluster : IDisposable
 {
+    private static readonly TimeSpan JoinTimeout = TimeSpan.FromMinutes(3);
+
     private readonly ChildRunner _children = new(adopts: true);
     private readonly CancellationTokenSource _ending = new();
     private readonly LabSwitch _switch;
@@ -19,20 +21,30 @@ internal sealed class LabCluster : IDisposable
     private readonly Action<NodeId?, Happening> _report;
 
     public LabCluster(
-        Scenario scenario, string folder, ulong seed, Func<int, bool> stepDone, Action<NodeId?, Happening> report)
+        Scenario scenario, string folder, ulong seed, Func<int, bool> stepDone, Action<NodeId?, Happening> report,
+        LabStack stack, bool records = false)
     {
+        Records = records;
+        // Many comparisons run at once, and the order of their calls is in a log.
+        Loop = new LabLoop(TimeSpan.FromMilliseconds(records ? 50 : 4));
         Cluster = scenario.Cluster;
         _folder = folder;
         _report = report;
         Choices = new SeededChoices(seed);
         Dice = new Dice(Choices, "lab", "");
         var shell = new LabShell(_children);
-        Agents = new LabAgents(this, folder);
+        Agents = new LabAgents(this, folder, stack);
+        Calls = new CallLog(this);
+        Rest = new LabRest(this);
         Network = new LabNetwork(shell, Cluster, scenario.Network, OnCablesChanged);
         var installed = LabProgram.FirstOf(scenario);
         Upgraded = LabProgram.Ours with { NewestLevel = Upgrade.LevelsOf(scenario).Newest };
         Nodes = [.. Cluster.Nodes.Select((node, i) => new LabNode(
-            new NodeId((byte)i), node.Name, shell, Network.Plug, Path.Combine(folder, "nodes", node.Name), installed))];
+            new NodeId((byte)i), node.Name, shell, Network.Plug, Path.Combine(folder, "nodes", node.Name), installed)
+        {
+            // A script starts corosync and pacemakerd, and that starts the other daemons.
+            DaemonDepth = stack == LabStack.Pacemaker ? 2 : 0,
+        })];
         Truth = new LabTruth(this, Agents.WitnessLog, stepDone);
         Operator = new LabOperator(this, _ending.Token);
         Changes = new LabChanges(this, shell, folder);
@@ -43,7 +55,12 @@ internal sealed class LabCluster : IDisposable
         var key = Path.Combine(folder, "key");
         ClusterKey.Create(key);
         Witnesses = new LabWitnesses(shell, Nodes, folder, ClusterKey.Load(key, LabClusterFile.NameOf(Cluster)));
-        File.WriteAllText(Path.Combine(folder, "cluster.yaml"), LabClusterFile.Write(Cluster, Witnesses));
+        Deployed = Deploy(Cluster, new ClusterChange());
+        // Else a node that boots a moment later than the others would get nothing, and only under one stack.
+        if (records && stack == LabStack.Ocf)
+            Deployed = Deployed with { Properties = Deployed.Properties with { StopAllResources = true } };
+        Pacemaker = stack == LabStack.Pacemaker ? new PacemakerStack(this, shell, folder) : null;
+        File.WriteAllText(Path.Combine(folder, "cluster.yaml"), LabClusterFile.Write(Deployed));
         foreach (var node in Nodes) File.Copy(Path.Combine(folder, "cluster.yaml"), FileOf(node), overwrite: true);
         foreach (var node in Nodes) node.DaemonEnded += ended => Loop.Post(() => OnDaemonEnded(ended));
     }
@@ -51,9 +68,22 @@ internal sealed class LabCluster : IDisposable
     /// <summary>That of the scenario, with the changes that are in force.</summary>
     public ClusterConfiguration Cluster { get; set; }
 
+    /// <summary>The same as the nodes have it, with the addresses and agents of the lab.</summary>
+    public ClusterConfiguration Deployed { get; set; }
+
+    /// <summary>Null if the nodes run Ocf.</summary>
+    public PacemakerStack? Pacemaker { get; }
+
+    /// <summary>Whether the agents record their calls, for a comparison of stacks.</summary>
+    public bool Records { get; }
+
+    public CallLog Calls { get; }
+
+    public LabRest Rest { get; }
+
     public LogFormat LogFormat { get; init; }
 
-    public LabLoop Loop { get; } = new();
+    public LabLoop Loop { get; }
 
     /// <summary>What a scenario leaves to chance; the lab's own timing is real and is not drawn.</summary>
     public IChoices Choices { get; }
@@ -86,7 +116,47 @@ internal sealed class LabCluster : IDisposable
     public LabNode this[NodeId node] => Nodes[node.Index];
 
     /// <param name="node">The node that it is about; null for the cluster.</param>
-    public void Report(NodeId? node, Happening what) => _report(node, what);
+    public void Report(NodeId? node, Happening what)
+    {
+        Rest.Disturb();
+        _report(node, what);
+    }
+
+    public ClusterConfiguration Deploy(ClusterConfiguration edited, ClusterChange change)
+    {
+        var deployed = LabClusterFile.Deploy(edited, change, Records);
+        return deployed with { Quorum = Witnesses.Provide(deployed.Quorum) };
+    }
+
+    public string StateFileOf(int resource) => LabAgents.StateFile(Cluster.Resources[resource], Records);
+
+    /// <summary>Powers all machines on. Under Pacemaker and in a comparison, waits until all have joined.</summary>
+    public void Boot()
+    {
+        Loop.RestartClock();
+        foreach (var node in Nodes) PowerOn(node.Id);
+        if (Records || Pacemaker is not null)
+        {
+            Loop.Run(() => Rest.IsAtRest || HasEnded() || Loop.Now > JoinTimeout, Check, Truth.Observed);
+            if (!Rest.IsAtRest || HasEnded())
+                throw new IOException("the nodes have formed no cluster; --logs DIR keeps their logs");
+            if (Pacemaker is not null) Pacemaker.Configure();
+            else Changes.Apply(Cluster, new ClusterChange());
+            Rest.Disturb();
+        }
+
+        Loop.RestartClock();
+
+        bool HasEnded() => Nodes.Any(node => node.Daemon == 0);
+    }
+
+    /// <summary>Checks the machines; true if anything has changed.</summary>
+    public bool Check()
+    {
+        if (!Records && Pacemaker is null) return Truth.Check();
+        Calls.Check();
+        return (Pacemaker?.Check() ?? false) | Truth.Check() | Rest.Check();
+    }
 
     public bool IsPowered(string name) => Cluster.FindNode(name) is { } node && Nodes[node.Index].HasPower;
 
@@ -123,13 +193,15 @@ internal sealed class LabCluster : IDisposable
     {
         if (!node.HasPower || node.Daemon != 0) return;
         File.Delete(node.ControlSocket);
-        node.StartDaemon(
-            $"node run --config {FileOf(node)} --node {node.Name} " +
-            $"--data {node.Disk} --socket {node.ControlSocket} " +
-            $"--agents {Agents.Root} --fence-agents {Agents.FenceFolder} --log-format {LogFormat}");
+        if (Pacemaker is not null) Pacemaker.Start(node);
+        else
+            node.StartDaemon(node.Installed.NodeCommand(
+                $"node run --config {FileOf(node)} --node {node.Name} " +
+                $"--data {node.Disk} --socket {node.ControlSocket} " +
+                $"--agents {Agents.Root} --fence-agents {Agents.FenceFolder} --log-format {LogFormat}"));
         Truth.MarkHealthy(node.Id);
         Report(node.Id, new DaemonChanged(true, $"starts its cluster process{node.Runs.Remark}"));
-        _ = WatchAsync(node, node.Incarnation);
+        if (Pacemaker is null) _ = WatchAsync(node, node.Incarnation);
     }
 
     /// <summary>A node rewrites its cluster file when it applies a change, so each has its own.</summary>

@@ -10,12 +10,19 @@ internal static class LabClusterFile
 {
     public static string NameOf(ClusterConfiguration cluster) => cluster.Name == "" ? "lab" : cluster.Name;
 
-    public static string Write(ClusterConfiguration cluster, LabWitnesses witnesses)
+    public static string Write(ClusterConfiguration deployed) => ClusterFileWriter.Write(deployed, "key");
+
+    /// <summary>The changed cluster with the addresses and agents of a lab.</summary>
+    /// <param name="records">Whether the recorder runs for each resource.</param>
+    public static ClusterConfiguration Deploy(ClusterConfiguration edited, ClusterChange change, bool records)
     {
-        var real = cluster with
+        var cluster = change.AppliedTo(edited with
+        {
+            Groups = [.. edited.Groups.Select(group => records ? Recorded(group, edited) : Real(group))],
+        });
+        return cluster with
         {
             Name = NameOf(cluster),
-            Quorum = witnesses.Provide(cluster.Quorum),
             Nodes = [.. cluster.Nodes.Select((node, i) => node with
             {
                 Address = LabNetwork.AddressOf(new NodeId((byte)i), 0),
@@ -31,9 +38,29 @@ internal static class LabClusterFile
                 Agent = "fence_ocf_lab",
                 Parameters = [KeyValuePair.Create("device", device.Id)],
             })],
-            Groups = [.. cluster.Groups.Select(Real)],
         };
-        return ClusterFileWriter.Write(real, "key");
+    }
+
+    private static ResourceGroup Recorded(ResourceGroup group, ClusterConfiguration cluster) => group with
+    {
+        Members = [.. group.Members.Select(member => member with
+        {
+            Agent = LabAgents.RealOf(member, records: true),
+            Process = ProcessOptions.None,
+            Parameters = [.. RecorderParameters(member, cluster)],
+        })],
+    };
+
+    private static IEnumerable<KeyValuePair<string, string>> RecorderParameters(
+        Resource resource, ClusterConfiguration cluster)
+    {
+        yield return new("state", LabAgents.StateFile(resource, records: true));
+        if (resource.Parameters.Any(LabAgents.IsReloadable))
+            yield return new("reloadable", string.Concat(resource.Parameters.Where(LabAgents.IsReloadable)));
+        if (!resource.IsPromotable) yield break;
+        var same = resource.Parameters.FirstOrDefault(each => each.Key == "promotion_score").Value;
+        yield return new("scores", string.Concat(
+            cluster.Names.Select((node, i) => $",{node}:{same ?? $"{1000 * (cluster.Nodes.Count - i)}"}")));
     }
 
     /// <summary>The file has a unique clone as its pattern, and the node numbers the instances.</summary>
@@ -54,7 +81,7 @@ internal static class LabClusterFile
         Parameters =
         [
             KeyValuePair.Create("state", LabAgents.StateFile(
-                suffix == "" ? resource : resource with { Id = resource.Id + suffix, Parameters = [] })),
+                suffix == "" ? resource : resource with { Id = resource.Id + suffix, Parameters = [] }, false)),
         ],
     };
 }

@@ -12,6 +12,8 @@ public sealed class LabFolder : IDisposable
 
     private const int Attempts = 10;
 
+    private static int _created;
+
     private readonly FileStream _lock;
 
     private LabFolder(string location, FileStream hold)
@@ -24,7 +26,8 @@ public sealed class LabFolder : IDisposable
 
     public static LabFolder Create()
     {
-        var location = Path.Combine(Root, $"{DateTimeOffset.UtcNow:yyyyMMddTHHmmss}-{Environment.ProcessId}");
+        var number = Interlocked.Increment(ref _created);
+        var location = Path.Combine(Root, $"{DateTimeOffset.UtcNow:yyyyMMddTHHmmss}.{number}-{Environment.ProcessId}");
 
         // Another run that cleans up may take a folder that is not locked yet for one of a dead lab.
         for (var attempt = 0; attempt < Attempts; attempt++)
@@ -60,7 +63,7 @@ public sealed class LabFolder : IDisposable
     {
         foreach (var file in Directory.GetFiles(Location, "*", SearchOption.AllDirectories))
         {
-            if (Path.GetFileName(file) is not ("log" or "witness" or "cluster.yaml")) continue;
+            if (Path.GetFileName(file) is not ("log" or "witness" or "cluster.yaml" or "cib.xml")) continue;
             var copy = Path.Combine(target, Path.GetRelativePath(Location, file));
             Directory.CreateDirectory(Path.GetDirectoryName(copy) ?? target);
             File.Copy(file, copy, overwrite: true);

@@ -9,7 +9,9 @@ public static class LabLimits
     private const string NotForReal = "cannot be done for real";
 
     /// <summary>A sentence for each part of the scenario that cannot be carried out here.</summary>
-    public static IReadOnlyList<string> Of(Scenario scenario)
+    public static IReadOnlyList<string> Of(Scenario scenario) => Of(scenario, compares: false);
+
+    internal static IReadOnlyList<string> Of(Scenario scenario, bool compares)
     {
         var refused = new List<string>();
         var network = scenario.Network;
@@ -47,7 +49,7 @@ public static class LabLimits
                     + "of its nodes");
         foreach (var step in scenario.Steps)
             foreach (var verb in step.Verb.Parts(scenario.Cluster))
-                foreach (var reason in ReasonsAgainst(verb, scenario).OfType<string>())
+                foreach (var reason in ReasonsAgainst(verb, scenario, compares).OfType<string>())
                     refused.Add($"{scenario.FileName}:{step.Line}: {verb.Kind} {NotForReal}: {reason}");
         foreach (var workload in scenario.Workloads.Where(each => each.Kind.Command is null))
             if (!PortableWorkloads.Has(workload.Kind))
@@ -78,15 +80,14 @@ public static class LabLimits
         Act.BlockAgent => "no process here is deaf to the signal that ends it; 'how: hang' can be done",
         Act.BreakAgentProcess => "the agents of a lab always start, describe themselves and report what they have done",
         Act.OtherSites or Act.CopyCluster => "a lab has one cluster",
-        Act.ByHand => "only the cluster calls the agents of a lab",
-        Act.RenameResource => "a lab knows its resources by their ids",
+        Act.ChangeGroups => GroupChange.WhyOnlyCompared,
         Act.BreakDatabase => "only a simulated database has these faults",
         Act.RemoveNode => "the lab judges by a fixed set of nodes; the tests of 'ocf config' add and remove real ones",
         _ => null,
     };
 
-    private static IEnumerable<string?> ReasonsAgainst(Verb verb, Scenario scenario) =>
+    private static IEnumerable<string?> ReasonsAgainst(Verb verb, Scenario scenario, bool compares) =>
         verb is FailWitness fail ? [LabWitnesses.WhyNot(fail.Fault, scenario.Cluster)]
         : verb is Reconfigure { Change.Tickets: not null } ? [WhyNot(Act.OtherSites)]
-        : verb.Needs.Select(WhyNot);
+        : verb.Needs.Where(act => !compares || act != Act.ChangeGroups).Select(WhyNot);
 }

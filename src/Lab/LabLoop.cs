@@ -7,18 +7,21 @@ namespace Ocf.Lab;
 /// The lab's one thread: everything that it knows, does and judges happens here, in one order. Other threads post to
 /// it. It looks at the machines every few milliseconds, for their files do not tell when they change.
 /// </summary>
-internal sealed class LabLoop
+/// <param name="glance">The longest time between two checks.</param>
+internal sealed class LabLoop(TimeSpan glance)
 {
-    private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(4);
-
     private readonly BlockingCollection<Action> _posted = new(new ConcurrentQueue<Action>());
     private readonly PriorityQueue<Action, (TimeSpan At, long Order)> _timers = new();
     private readonly List<(Func<bool> Condition, Action Then)> _watches = [];
+    private readonly long _created = Stopwatch.GetTimestamp();
     private long _began = Stopwatch.GetTimestamp();
     private long _order;
 
     /// <summary>Since the scenario began.</summary>
     public TimeSpan Now => Stopwatch.GetElapsedTime(_began);
+
+    /// <summary>Since the lab was built.</summary>
+    public TimeSpan Age => Stopwatch.GetElapsedTime(_created);
 
     public void Post(Action action) => _posted.Add(action);
 
@@ -71,9 +74,9 @@ internal sealed class LabLoop
 
     private TimeSpan Wait()
     {
-        if (!_timers.TryPeek(out _, out var due)) return Glance;
+        if (!_timers.TryPeek(out _, out var due)) return glance;
         var left = due.At - Now;
-        return left <= TimeSpan.Zero ? TimeSpan.Zero : left < Glance ? left : Glance;
+        return left <= TimeSpan.Zero ? TimeSpan.Zero : left < glance ? left : glance;
     }
 
     private void CheckWatches()

@@ -29,6 +29,11 @@ internal sealed class LabNode(
 
     public string ControlSocket => Path.Combine(folder, "control.sock");
 
+    public string Log => Path.Combine(folder, "log");
+
+    /// <summary>How many generations of the daemon's children belong to it, and get its signals.</summary>
+    public int DaemonDepth { get; init; }
+
     /// <summary>The data directory of the node.</summary>
     public string Disk => Path.Combine(folder, "data");
 
@@ -64,6 +69,10 @@ internal sealed class LabNode(
 
     /// <summary>A path inside the machine, as the lab sees it.</summary>
     public string Inside(string path) => $"/proc/{Machine}/root{path}";
+
+    /// <summary>The command that runs a shell script inside the machine.</summary>
+    public string Enter(string script) =>
+        HasPower ? $"nsenter -t {Machine} -a sh -ec {LabShell.Quote(script)}" : "false";
 
     public void PowerOn()
     {
@@ -104,8 +113,8 @@ internal sealed class LabNode(
         IsPaused = false;
     }
 
-    /// <param name="arguments">In words for the shell.</param>
-    public void StartDaemon(string arguments)
+    /// <param name="command">In words for the shell.</param>
+    public void StartDaemon(string command)
     {
         if (!HasPower || Daemon != 0) return;
         Runs = Installed;
@@ -120,7 +129,7 @@ internal sealed class LabNode(
         // The shell has no child before nsenter, or that one would be taken for the daemon.
         shell.Start(
             $"echo $$ > {pidFile}; " +
-            $"exec nsenter -t {Machine} -a -- {Runs.NodeCommand(arguments)} 2>> {Path.Combine(folder, "log")}",
+            $"exec nsenter -t {Machine} -a -- {command} 2>> {Log}",
             result => OnDaemonEnded(incarnation, result));
         _enter = 0;
         var began = Stopwatch.GetTimestamp();
@@ -138,7 +147,7 @@ internal sealed class LabNode(
     public void KillDaemon()
     {
         if (Daemon == 0) return;
-        _ = Libc.Signal(Daemon, Libc.Kill);
+        Signal(Daemon, DaemonDepth, Libc.Kill);
         WakeEntrance();
         Daemon = 0;
         IsPaused = false;
@@ -153,16 +162,23 @@ internal sealed class LabNode(
     public void Pause()
     {
         if (Daemon == 0) return;
-        _ = Libc.Signal(Daemon, Libc.Stop);
+        Signal(Daemon, DaemonDepth, Libc.Stop);
         IsPaused = true;
     }
 
     public void Resume()
     {
         if (Daemon == 0) return;
-        _ = Libc.Signal(Daemon, Libc.Continue);
+        Signal(Daemon, DaemonDepth, Libc.Continue);
         WakeEntrance();
         IsPaused = false;
+    }
+
+    private static void Signal(int process, int depth, int signal)
+    {
+        var children = depth > 0 ? Children(process) : [];
+        _ = Libc.Signal(process, signal);
+        foreach (var child in children) Signal(child, depth - 1, signal);
     }
 
     /// <summary>

@@ -23,6 +23,8 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken ending)
     /// <summary>The first command that was not answered in time, in a sentence.</summary>
     public string? Offence { get; private set; }
 
+    public bool IsAtWork => _open > 0;
+
     public void Command(OperatorAction action, NodeId node, int subject, TimeSpan lifetime)
     {
         lab.Truth.Wishes.Add(action, node, subject, overtakes: _open > 0, hasLifetime: lifetime != default);
@@ -32,8 +34,8 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken ending)
         var id = about switch
         {
             OperatorSubject.Node => null,
-            OperatorSubject.Resource => lab.Cluster.Resources[subject].Id,
-            _ => lab.Cluster.Groups[subject].Id,
+            OperatorSubject.Resource => Aliases.In(lab.Deployed, lab.Cluster.Resources[subject].Id),
+            _ => Aliases.GroupIn(lab.Deployed, lab.Cluster.Groups[subject].Id),
         };
         var request = new ControlRequest(kind.Word, name, id, Force: action == OperatorAction.Leave).For(lifetime);
         var text = CommandStory.TextOf(new OperatorCommand(action, node, subject), lab.Cluster);

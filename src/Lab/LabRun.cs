@@ -25,13 +25,14 @@ public sealed class LabRun
     private TimeSpan? _nextDeadline;
     private bool _isStopped;
 
-    private LabRun(Scenario scenario, ulong seed, string folder, Action<KeyEvent> listener, LogFormat logs)
+    private LabRun(
+        Scenario scenario, ulong seed, string folder, Action<KeyEvent> listener, LogFormat logs, LabStack stack)
     {
         _scenario = scenario;
         _seed = seed;
         _listener = listener;
         StepDriver? steps = null;
-        _lab = new LabCluster(scenario, folder, seed, step => steps?.IsDone(step) ?? false, Report)
+        _lab = new LabCluster(scenario, folder, seed, step => steps?.IsDone(step) ?? false, Report, stack)
         {
             LogFormat = logs,
         };
@@ -47,7 +48,8 @@ public sealed class LabRun
             _lab.Truth, scenario.Testbed, scenario.Expect, offence => Report(null, new PromiseBroken(offence)));
         _meters = new MeterPanel(_lab.Truth, scenario.Testbed);
         _components = new ComponentStory(_lab.Truth, scenario.Testbed.Story, Report);
-        var stage = new LabStage(_lab, _invariants.Excuse, _invariants.Fail, () => _isStopped = true);
+        var stage = new LabStage(
+            _lab, decision => _invariants.Excuse(decision.Verb), _invariants.Fail, () => _isStopped = true);
         steps = _steps = new StepDriver(scenario.Steps, stage, _judge);
         _commands = new CommandClients(stage, scenario.Workloads);
     }
@@ -55,22 +57,30 @@ public sealed class LabRun
     /// <summary>Runs a scenario. Only inside the namespaces that <see cref="LabLauncher"/> makes.</summary>
     /// <param name="listener">Is told what happens, when it happens, on the lab's thread.</param>
     public static LabResult Run(
-        Scenario scenario, ulong seed, string folder, Action<KeyEvent> listener, LogFormat logs = LogFormat.Text)
+        Scenario scenario, ulong seed, string folder, Action<KeyEvent> listener, LogFormat logs = LogFormat.Text) =>
+        Run(scenario, seed, folder, listener, logs, LabStack.Ocf);
+
+    internal static LabResult Run(
+        Scenario scenario, ulong seed, string folder, Action<KeyEvent> listener, LogFormat logs, LabStack stack)
     {
-        var run = new LabRun(scenario, seed, folder, listener, logs);
+        if (stack == LabStack.Pacemaker)
+        {
+            Promise[] judged = [.. scenario.Expect.Promises.Where(PacemakerLimits.IsJudged)];
+            scenario = scenario with { Expect = scenario.Expect with { Promises = judged } };
+        }
+
+        var run = new LabRun(scenario, seed, folder, listener, logs, stack);
         using (run._lab) return run.Run();
     }
 
     private LabResult Run()
     {
         var loop = _lab.Loop;
-        loop.RestartClock();
-        foreach (var node in _scenario.Cluster.AllNodes) _lab.PowerOn(node);
-        loop.RestartClock();
+        _lab.Boot();
         _steps.Begin();
         _commands.Begin();
         foreach (var workload in _clients) workload.Begin();
-        loop.Run(IsOver, _lab.Truth.Check, Judge);
+        loop.Run(IsOver, _lab.Check, Judge);
         var values = _meters.Finish();
         // A trigger that never fires is left to other seeds in the simulator. Here this run is the only one.
         if (loop.Now >= _scenario.Limit && (_steps.Blocked ?? _steps.NotBegun) is { } step)
@@ -101,6 +111,7 @@ public sealed class LabRun
         var now = _lab.Loop.Now;
         if (_isStopped || now >= _scenario.Limit || _invariants.AnyFailed || _judge.AnyFailed) return true;
         if (!_steps.AllDone || !AreClientsDone) return false;
+        if (_lab.Pacemaker is not null) return _lab.Rest.IsSettled && _judge.AllDecided;
         if (!_invariants.IsComplete(now - _steps.LastDeed))
         {
             _wholeSince = null;

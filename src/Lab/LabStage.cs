@@ -5,8 +5,8 @@ using Ocf.Scenarios;
 namespace Ocf.Lab;
 
 /// <summary>The lab as the stage of a scenario's steps.</summary>
-/// <param name="excuse">Is told what is done: some invariants cannot be kept then.</param>
-internal sealed class LabStage(LabCluster lab, Action<Verb> excuse, Action<string> fail, Action stop) : IStage
+/// <param name="decided">Is called before a verb is carried out.</param>
+internal sealed class LabStage(LabCluster lab, Action<Decision> decided, Action<string> fail, Action stop) : IStage
 {
     public ClusterConfiguration Cluster => lab.Cluster;
 
@@ -36,7 +36,7 @@ internal sealed class LabStage(LabCluster lab, Action<Verb> excuse, Action<strin
 
     public Action Begins(Verb verb, Step step, Action done) => done;
 
-    public void Decided(Decision decision) => excuse(decision.Verb);
+    public void Decided(Decision decision) => decided(decision);
 
     public void Fail(string why) => fail(why);
 

@@ -34,7 +34,8 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
         return order.Action switch
         {
             "off" => await OffAsync(order, target, gone).ConfigureAwait(false),
-            "on" => await lab.Loop.InvokeAsync(() => On(target)).ConfigureAwait(false),
+            "reboot" when await OffAsync(order, target, gone).ConfigureAwait(false) != Done => Error,
+            "on" or "reboot" => await lab.Loop.InvokeAsync(() => On(target)).ConfigureAwait(false),
             "status" => await StatusAsync(order, target, gone).ConfigureAwait(false),
             "monitor" => Done,
             _ => Error,

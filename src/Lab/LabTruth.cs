@@ -15,7 +15,7 @@ namespace Ocf.Lab;
 internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepDone) : IProgramTruth
 {
     private readonly NodeStatus?[] _statuses = new NodeStatus?[lab.Nodes.Length];
-    private readonly View?[] _views = new View?[lab.Nodes.Length];
+    private readonly NodeReport[] _reports = new NodeReport[lab.Nodes.Length];
     private readonly TimeSpan?[] _troubledSince = new TimeSpan?[lab.Nodes.Length];
     private readonly ResourceTruth[] _resources =
         [.. lab.Cluster.Resources.Select(_ => new ResourceTruth(lab.Nodes.Length))];
@@ -64,7 +64,7 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
 
     public int ResourceCount => _resources.Length;
 
-    public bool Stable => SwitchesAtWork == 0 && IsWhole();
+    public bool Stable => lab.Records ? lab.Rest.IsAtRest : SwitchesAtWork == 0 && IsWhole();
 
     public ResourceTruth Resource(int resource) => _resources[resource];
 
@@ -112,12 +112,14 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
     public bool AreCutForGood(NodeId left, NodeId right) =>
         lab.Network.Cables[left, right].IsCutForGood || lab.Network.Cables[right, left].IsCutForGood;
 
-    public View? ViewOf(NodeId node) => IsUp(node) ? _views[node.Index] : null;
+    public NodeReport ReportOf(NodeId node) => IsUp(node) ? _reports[node.Index] : default;
+
+    public View? ViewOf(NodeId node) => ReportOf(node).View;
 
     public StatusSection? StatusOf(NodeId node, string component) =>
         _statuses[node.Index]?.Sections.FirstOrDefault(section => section.Component == component);
 
-    public bool Quorate(NodeId node) => IsUp(node) && (_statuses[node.Index]?.Quorate ?? false);
+    public bool Quorate(NodeId node) => ReportOf(node).IsQuorate;
 
     public bool Fenced(NodeId node) => Fencing.IsConfirmed(node);
 
@@ -144,7 +146,7 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
 
     public NodeSet OutdatedOn(int resource) => ActiveOn(resource).Those(node =>
         LabAgents.StateFilesOn(lab[node], Cluster.Resources[resource])
-            .Any(file => !file.EndsWith(LabAgents.StateFile(Cluster.Resources[resource]), StringComparison.Ordinal)));
+            .Any(file => !file.EndsWith(lab.StateFileOf(resource), StringComparison.Ordinal)));
 
     public NodeId? PreviousOwner(int resource) => _resources[resource].PreviousOwner;
 
@@ -152,11 +154,11 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
 
     public int FailCount(int resource)
     {
-        var count = 0;
+        var (count, id) = (0, Aliases.In(lab.Deployed, Cluster.Resources[resource].Id));
         foreach (var status in _statuses)
             if (status is not null)
                 foreach (var entry in status.Resources)
-                    if (entry.Id == lab.Cluster.Resources[resource].Id && entry.Node == status.Node)
+                    if (entry.Id == id && entry.Node == status.Node)
                         count += entry.FailCount;
         return count;
     }
@@ -172,8 +174,14 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
     {
         _statuses[node.Index] = status;
         _lastIncarnations[node.Index] = status.Incarnation;
-        _views[node.Index] = RemoteNodes.Contains(node) ? null : status.View?.In(lab.Cluster);
-        if (_views[node.Index] is { } installed)
+        var view = RemoteNodes.Contains(node) ? null : status.View?.In(lab.Cluster);
+        Heard(node, new NodeReport(view, status.Quorate, status.Stable));
+    }
+
+    public void Heard(NodeId node, NodeReport report)
+    {
+        _reports[node.Index] = report;
+        if (report.View is { } installed)
             _installed.Add(new InstalledView(node, lab.Nodes[node.Index].Incarnation, installed));
     }
 
@@ -265,13 +273,13 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
         if (powered.IsEmpty) return true;
         return this.HaveOneView(powered)
             && ViewOf((powered - RemoteNodes).Lowest) is { } view
-            && _statuses[view.Coordinator.Index] is { Stable: true };
+            && ReportOf(view.Coordinator).IsIdle;
     }
 
     private void Forget(NodeId node)
     {
         _statuses[node.Index] = null;
-        _views[node.Index] = null;
+        _reports[node.Index] = default;
     }
 
     private void Apply(WitnessEntry entry)

@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Ocf.Lab;
 
 /// <summary>One line of the witness log.</summary>
@@ -12,20 +10,13 @@ internal sealed record WitnessEntry(string Node, string Resource, string Action,
 /// </summary>
 internal sealed class WitnessLog(string path)
 {
-    private long _read;
+    private readonly LogTail _tail = new(path);
 
     /// <summary>The whole lines that came since the last call.</summary>
     public IReadOnlyList<WitnessEntry> ReadNew()
     {
-        if (new FileInfo(path) is not { Exists: true } file || file.Length == _read) return [];
-        using var stream = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
-        stream.Seek(_read, SeekOrigin.Begin);
-        var bytes = new byte[file.Length - _read];
-        stream.ReadExactly(bytes);
-        var end = Array.LastIndexOf(bytes, (byte)'\n') + 1;
-        _read += end;
         var entries = new List<WitnessEntry>();
-        foreach (var line in Encoding.UTF8.GetString(bytes, 0, end).Split('\n', StringSplitOptions.RemoveEmptyEntries))
+        foreach (var line in _tail.ReadNew())
             if (line.Split(' ', 4) is [var node, var resource, var action, var outcome])
                 entries.Add(new WitnessEntry(node, resource, action, outcome));
         return entries;

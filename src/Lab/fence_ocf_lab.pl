@@ -22,12 +22,13 @@ if ($option{action} eq 'metadata') {
 <parameter name="plug" required="1"><content type="string"/></parameter>
 </parameters>
 <actions><action name="off"/><action name="on"/><action name="status"/><action name="monitor"/>
-<action name="metadata"/></actions>
+<action name="reboot"/><action name="metadata"/></actions>
 </resource-agent>
 END
     exit 0;
 }
 
+exit 0 if $option{action} eq 'monitor' && !defined $option{plug};
 fail('no plug given') unless defined $option{plug};
 open(my $name, '<', '/proc/sys/kernel/hostname') or fail("the node has no name: $!");
 chomp(my $node = <$name>);

@@ -79,6 +79,6 @@ internal enum Act
     /// <summary>Start, stop, promote or demote a resource without the cluster.</summary>
     ByHand,
 
-    /// <summary>Apply a cluster file in which a resource or group has another id.</summary>
-    RenameResource,
+    /// <summary>Apply a cluster file in which a group has other members, or a clone another limit.</summary>
+    ChangeGroups,
 }

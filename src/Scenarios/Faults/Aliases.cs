@@ -21,9 +21,10 @@ internal enum AliasKind
 /// </summary>
 internal static class Aliases
 {
+    public const string Replaced = "-replaced";
+
     private const string Renamed = "-renamed";
     private const string Regrouped = "-group";
-    private const string Replaced = "-replaced";
 
     private static readonly string[] Endings = [Renamed, Regrouped, Replaced];
 
@@ -65,16 +66,16 @@ internal static class Aliases
         {
             Groups = [.. file.Groups.Select(
                 each => each with { Id = Of(each.Id), Members = [.. each.Members.Select(Member)] })],
-            Locations = [.. file.Locations.Select(each => each with { Resources = [.. each.Resources.Select(Of)] })],
-            Tickets = [.. file.Tickets.Select(each => each with { Resource = Of(each.Resource) })],
-            Colocations =
-                [.. file.Colocations.Select(
-                    each => each with { Dependent = Of(each.Dependent), Primary = Of(each.Primary) })],
+            Locations = [.. file.Locations.Select(
+                each => each with { Id = Text(each.Id), Resources = [.. each.Resources.Select(Of)] })],
+            Tickets = [.. file.Tickets.Select(each => each with { Id = Text(each.Id), Resource = Of(each.Resource) })],
+            Colocations = [.. file.Colocations.Select(
+                each => each with { Id = Text(each.Id), Dependent = Of(each.Dependent), Primary = Of(each.Primary) })],
             Orders =
             [
                 .. file.Orders.Select(each => each with
                 {
-                    First = Of(each.First), Then = Of(each.Then),
+                    Id = Text(each.Id), First = Of(each.First), Then = Of(each.Then),
                     Sets = [.. each.Sets.Select(set => set with { Resources = [.. set.Resources.Select(Of)] })],
                 }),
             ],
@@ -83,6 +84,14 @@ internal static class Aliases
         };
 
         string Of(string id) => ids.GetValueOrDefault(id, id);
+
+        // A cluster file is written from the id of a constraint, in which a node, rule or ticket may follow.
+        string Text(string constraint)
+        {
+            var words = constraint.Split(' ');
+            var subjects = words.TakeWhile(word => word is not ("on" or "if" or "needs")).Select(Of).ToList();
+            return string.Join(' ', subjects.Concat(words.Skip(subjects.Count)));
+        }
 
         FencingDevice Device(FencingDevice device) =>
             kind == AliasKind.Regroup ? device : device with { Resources = [.. device.Resources.Select(Of)] };

@@ -43,6 +43,8 @@ public sealed record ClusterChange
 
     internal IReadOnlyList<DeviceChange> Devices { get; init; } = [];
 
+    internal IReadOnlyList<GroupChange> Groups { get; init; } = [];
+
     internal (AliasKind Kind, int Group)? Alias { get; init; }
 
     /// <summary>The nodes that the file lacks.</summary>
@@ -88,6 +90,7 @@ public sealed record ClusterChange
     public ClusterConfiguration AppliedTo(ClusterConfiguration cluster)
     {
         if (Alias is var (kind, aliased)) cluster = Aliases.Apply(kind, cluster.Groups[aliased], cluster);
+        foreach (var group in Groups) cluster = group.AppliedTo(cluster);
         var ordered = IsReversed ? cluster.Fencing.Reverse() : cluster.Fencing;
         FencingDevice[] devices =
             [.. ordered.Select(Changed).OfType<FencingDevice>().Select((each, i) => each with { Index = i })];

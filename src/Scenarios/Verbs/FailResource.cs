@@ -35,7 +35,7 @@ public sealed record FailResource(
         ("start", AgentAction.Start), ("stop", AgentAction.Stop), ("monitor", AgentAction.Monitor),
         ("promote", AgentAction.Promote), ("demote", AgentAction.Demote),
         ("migrate_to", AgentAction.MigrateTo), ("migrate_from", AgentAction.MigrateFrom),
-        ("reload", AgentAction.Reload),
+        ("reload", AgentAction.Reload), ("notify", AgentAction.Notify),
     ];
 
     internal static VerbKind Word { get; } = new(
@@ -66,7 +66,7 @@ public sealed record FailResource(
               - The node cannot start the agent, as without memory or without the file of a parameter.
           takes: {$ref: "#/definitions/span", description: "For slow: how long the action takes."}
           action:
-            enum: [start, stop, monitor, promote, demote, migrate_to, migrate_from, reload]
+            enum: [start, stop, monitor, promote, demote, migrate_to, migrate_from, reload, notify]
             description: The action of the agent. Required for every fault except die and report.
             enumDescriptions:
               - The start action.
@@ -77,6 +77,7 @@ public sealed record FailResource(
               - The migration of the running resource to another node.
               - Its arrival there.
               - The taking up of changed parameters.
+              - A notification of an instance of a clone.
           rc:
             type: integer
             minimum: 0

@@ -36,6 +36,20 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
           replace:
             $ref: "#/definitions/id"
             description: A group whose first member has another id and another agent, for the same thing.
+          groups:
+            type: array
+            description: The groups and resources that differ. Only 'ocf real compare' plays this.
+            items:
+              type: object
+              required: [id]
+              additionalProperties: false
+              properties:
+                id: {$ref: "#/definitions/id", description: "A group, or a resource that belongs to no group."}
+                members:
+                  type: array
+                  items: {$ref: "#/definitions/id"}
+                  description: Some of its members, in any order. With none the file lacks it, and its constraints.
+                clone-max: {type: integer, minimum: 1, maximum: 64, description: The most instances of the clone.}
           prefer:
             type: object
             required: [resource, node]
@@ -107,7 +121,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
     public override VerbKind Kind => Word;
 
     internal override IReadOnlyList<Act> Needs =>
-        [!Change.Absent.IsEmpty ? Act.RemoveNode : Change.Alias is null ? Act.Reconfigure : Act.RenameResource];
+        [!Change.Absent.IsEmpty ? Act.RemoveNode : Change.Groups.Count > 0 ? Act.ChangeGroups : Act.Reconfigure];
 
     internal override YamlNode Write(StepWriter steps)
     {
@@ -120,7 +134,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
                 new MappingBuilder().Add("resource", cluster.Groups[group].Id).Add("node", cluster.NameOf(node))
                     .Mapping);
         text.AddFlag("reversed", Change.IsReversed).AddTime("monitor", Change.Monitor).AddTime("token", Change.Token);
-        text.AddFlag("long", Change.IsLong);
+        text.AddFlag("long", Change.IsLong).Add("groups", GroupChangeText.Write(Change.Groups));
         if (Change.Votes.Count > 0) text.Add("votes", MappingBuilder.Words(Change.Votes.Select(each => $"{each}")));
         if (Change.Zones is { } zones) text.Add("zones", MappingBuilder.Words(zones));
         var absent = cluster.Names.Where(name => cluster.FindNode(name) is { } each && Change.Absent.Contains(each));
@@ -136,6 +150,12 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
 
     internal override Action Do(IStage stage)
     {
+        if (Change.Groups.Count > 0 && stage.Facts is IExactTruth)
+        {
+            stage.Fail(GroupChange.WhyOnlyCompared);
+            return Nothing;
+        }
+
         stage.Report(Kind.Name, null, "an operator applies another cluster file");
         if (stage.IsRefused("config apply", stage.Acts.Editor.Apply(Change))) return Nothing;
         return () =>
@@ -178,6 +198,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         {
             Removed = removed is null ? null : reading.Group(removed),
             Preferred = ReadPreferred(reading, given.Take("prefer")),
+            Groups = GroupChangeText.Read(reading, given.Take("groups")),
             Alias = ReadAlias(reading, given),
             IsReversed = values.Flag(given.Take("reversed"), "'reversed'", false),
             IsLong = values.Flag(given.Take("long"), "'long'", false),
@@ -195,6 +216,8 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         if (given.Take("tickets") is { } tickets)
             change = change with { Tickets = new TicketsText(values, reading.Cluster, false).Read(tickets) };
         given.Finish();
+        if (change is { Groups.Count: > 0, Alias: not null })
+            reading.Error(value.Place, Codes.Contradiction, "'groups' cannot stand beside a change of ids");
         if (removed is not null && change.Removed is { } group && !ClusterChange.CanRemove(reading.Cluster, group))
             reading.Error(
                 removed.Place, Codes.Contradiction,

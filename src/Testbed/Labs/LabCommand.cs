@@ -10,6 +10,9 @@ internal static class LabCommand
     public static Command Create(Terminal terminal) => new("real", "Run scenarios on real nodes in a lab of namespaces")
     {
         Run(terminal),
+        CompareCommand.Create(terminal),
+        CompareCommand.Generate(terminal),
+        CompareCommand.Record(),
         FailoverCommand.Create(terminal),
         RecoverySpeedCommand.Create(terminal),
         RequestsCommand.Create(terminal),
@@ -29,25 +32,23 @@ internal static class LabCommand
             Description = "Leave reports below this folder: JUnit, SARIF, JSON, Markdown, events, metrics",
             HelpName = "DIR",
         };
+        var stack = LabStacks.Option();
         var command = new Command("run", "Build a lab for each scenario, run it there, and judge its claims")
         {
-            files, seed, logs, results,
+            files, seed, logs, results, stack,
         };
         command.SetAction(parsed => RunAsync(
             parsed.GetValue(files) ?? [], parsed.GetValue(seed), parsed.GetValue(logs), parsed.GetValue(results),
-            terminal));
+            LabStacks.Of(parsed.GetValue(stack)), terminal));
         return command;
     }
 
     private static async Task<int> RunAsync(
-        string[] files, ulong? seed, string? logs, string? results, Terminal terminal)
+        string[] files, ulong? seed, string? logs, string? results, LabStack stack, Terminal terminal)
     {
         string[] wanted = results is null ? [] : ["--results", Path.GetFullPath(results)];
         var scenarios = ScenarioFiles.Load(files, terminal);
-        if (LabLauncher.Missing() is { } missing) throw new CommandFailure(ExitCode.Unavailable, missing);
-        string[] refused = [.. scenarios.SelectMany(scenario => LabLimits.Of(scenario.For(SeedOf(scenario))))];
-        foreach (var reason in refused) await terminal.Error.WriteLineAsync(reason);
-        if (refused.Length > 0) throw new CommandFailure(ExitCode.Unavailable, "this machine cannot do that for real");
+        LabStacks.Require([.. scenarios.Select(each => each.For(SeedOf(each)))], stack, compares: false, terminal);
         foreach (var scenario in scenarios)
             if (EarlierRelease.Of(scenario) is { } release && await release.BuildAsync() is { } lacking)
                 throw new CommandFailure(ExitCode.Unavailable, lacking);
@@ -57,7 +58,8 @@ internal static class LabCommand
             var path = Path.GetFullPath(scenario.FileName);
             var kept = logs is null ? null : Path.Combine(logs, scenario.Name);
             var code = await LabLauncher.RunAsync(
-                ["real", "inside", .. wanted, path, scenario.FileName, $"{SeedOf(scenario)}"], kept);
+                ["real", "inside", .. wanted, "--stack", stack.Word(), path, scenario.FileName, $"{SeedOf(scenario)}"],
+                kept);
             if (code == ExitCode.Interrupted) return code;
             worst = worst is ExitCode.Success || code is not (ExitCode.Success or ExitCode.Undecided) ? code : worst;
         }
@@ -74,9 +76,10 @@ internal static class LabCommand
         var seed = new Argument<ulong>("SEED");
         var folder = new Argument<string>("FOLDER");
         var results = new Option<string?>("--results");
+        var stack = LabStacks.Option();
         var command = new Command("inside", "The lab itself, within its namespaces")
         {
-            file, shown, seed, folder, results,
+            file, shown, seed, folder, results, stack,
         };
         command.Hidden = true;
         command.SetAction(parsed =>
@@ -87,12 +90,13 @@ internal static class LabCommand
             var scenario = read.For(seeded) with { FileName = parsed.GetRequiredValue(shown) };
             var started = DateTimeOffset.UtcNow;
             var progress = terminal.ErrorIsLive;
+            var chosen = LabStacks.Of(parsed.GetValue(stack));
             var result = LabRun.Run(scenario, seeded, parsed.GetRequiredValue(folder), told =>
             {
                 var line = StoryLine.Of(told, scenario.Cluster);
                 if (progress) terminal.Error.WriteLine($"{Words.Moment(line.At),11}  {line.Node}  {line.Text}");
-            });
-            var report = new RunReport(started, result.Took, [LabReport.Of(scenario, result)]);
+            }, Real.LogFormat.Text, chosen);
+            var report = new RunReport(started, result.Took, [LabReport.Of(scenario, result, chosen)]);
             if (parsed.GetValue(results) is { } target)
             {
                 report = LastRun.Beside(report, target, terminal.Error);

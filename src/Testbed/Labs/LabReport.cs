@@ -6,9 +6,10 @@ namespace Ocf.Cli;
 /// <summary>Puts what a lab found out in the form that all reports are made from.</summary>
 internal static class LabReport
 {
-    public static ScenarioReport Of(Scenario scenario, LabResult result)
+    public static ScenarioReport Of(Scenario scenario, LabResult result, LabStack stack)
     {
-        var repeat = new CommandText("real run", scenario.FileName).RepeatSeed(result.Seed);
+        var repeat = new CommandText("real run", scenario.FileName).RepeatSeed(result.Seed)
+            + (stack == LabStack.Ocf ? "" : $" --stack {stack.Word()}");
         var metrics = new MetricTable(scenario.Testbed);
         metrics.Add(result.Seed, result.Values);
         return new ScenarioReport(
@@ -26,7 +27,7 @@ internal static class LabReport
                 .. result.Claims.Select(claim => Claim(claim, result, repeat))],
             result.Limits,
             [.. result.Story.Select(told => StoryLine.Of(told, scenario.Cluster))],
-            Note(result),
+            Note(result) + (stack == LabStack.Ocf ? "" : "\nplayed on Pacemaker, without the invariants of Ocf alone"),
             repeat)
         {
             Testbed = scenario.Testbed,

@@ -1,0 +1,22 @@
+using System.Text;
+
+namespace Ocf.Lab;
+
+/// <summary>Follows a file to which other processes append lines.</summary>
+internal sealed class LogTail(string path)
+{
+    private long _read;
+
+    /// <summary>The whole lines that came since the last call.</summary>
+    public string[] ReadNew()
+    {
+        if (new FileInfo(path) is not { Exists: true } file || file.Length == _read) return [];
+        using var stream = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
+        stream.Seek(_read, SeekOrigin.Begin);
+        var bytes = new byte[file.Length - _read];
+        stream.ReadExactly(bytes);
+        var end = Array.LastIndexOf(bytes, (byte)'\n') + 1;
+        _read += end;
+        return Encoding.UTF8.GetString(bytes, 0, end).Split('\n', StringSplitOptions.RemoveEmptyEntries);
+    }
+}

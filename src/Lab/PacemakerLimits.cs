@@ -1,0 +1,88 @@
+using Ocf.Pacemaker;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Lab;
+
+/// <summary>What a lab cannot play on Pacemaker, besides the <see cref="LabLimits"/>.</summary>
+internal static class PacemakerLimits
+{
+    private static readonly (string Tool, string Package)[] Needed =
+    [
+        ("/usr/sbin/pacemakerd", "pacemaker"), ("/usr/sbin/corosync", "corosync"),
+        ("/usr/sbin/crm_resource", "pacemaker-cli-utils"), ($"/usr/sbin/{PacemakerFiles.FenceAgent}", "fence-agents"),
+    ];
+
+    /// <summary>These are done to the machines, whichever stack they run.</summary>
+    private static readonly Act[] Physical =
+    [
+        Act.CutLinks, Act.ThinLinks, Act.KillProcess, Act.SwitchPower, Act.PauseProcess, Act.BreakSwitch,
+        Act.BreakAgent, Act.EndResource, Act.ByHand,
+    ];
+
+    /// <summary>The functions of conditions that the lab could answer only from the status of Ocf.</summary>
+    private static readonly string[] OwnFacts =
+    [
+        "failcount", "level", "impaired", "group_members", "revision", "commits", "attributes", "locks", "grants",
+        "deadlocks", "awaited",
+    ];
+
+    /// <summary>What this machine lacks, with the remedy; null if nothing.</summary>
+    public static string? Missing() => Needed.Where(each => !File.Exists(each.Tool))
+        .Select(each => $"{each.Tool} is missing; install it with: apt-get install {each.Package}").FirstOrDefault();
+
+    /// <summary>A sentence for each part of the scenario that cannot be played.</summary>
+    public static IEnumerable<string> Of(Scenario scenario) => Refused(scenario).Distinct().Select(each =>
+        $"{scenario.FileName}{(each.Line > 0 ? $":{each.Line}" : "")}: {each.What} cannot be played on Pacemaker: "
+        + each.Why);
+
+    /// <summary>The other invariants are about the protocols and policies of Ocf.</summary>
+    public static bool IsJudged(Promise invariant) => invariant.Id is "no-split-brain" or "fence-before-takeover";
+
+    /// <summary>The settings that Pacemaker will not get as they are.</summary>
+    public static IEnumerable<string> Warnings(Scenario scenario) =>
+        new ClusterExport(LabClusterFile.Deploy(scenario.Cluster, new ClusterChange(), records: false)).Warnings;
+
+    private static IEnumerable<(int Line, string What, string Why)> Refused(Scenario scenario)
+    {
+        var cluster = scenario.Cluster;
+        if (!cluster.RemoteNodes.IsEmpty) yield return (0, "a remote node", "the lab runs no pacemaker-remoted");
+        if (cluster.Quorum.Witness is not null) yield return (0, "a quorum device or disk", "the lab runs no qdevice");
+        if (cluster.Alerts.Count > 0) yield return (0, "'alerts'", "a lab runs no program that a scenario names");
+        foreach (var group in cluster.Groups)
+            if (group.Instance is { Owner.Id: var id })
+                yield return (0, $"'{id}'", "the lab cannot tell apart the instances of a unique clone or bundle");
+            else if (group.Members.Select(each => each.Id).Append(group.Id).Any(each => char.IsAsciiDigit(each[0])))
+                yield return (0, $"'{group.Id}'", "its ids must begin with a letter");
+        foreach (var workload in scenario.Workloads)
+            yield return (workload.Line, $"workload '{workload.Id}'", "its clients need a node of Ocf");
+        var conditions = scenario.Expect.Claims.Select(claim => claim.That).ToList<Condition?>();
+        foreach (var step in scenario.Steps)
+        foreach (var verb in step.Verb.Parts(cluster))
+        {
+            conditions.AddRange(step.Trigger.When, (verb as Wait)?.Until);
+            if (WhyNot(verb) is { } why) yield return (step.Line, $"{verb.Kind}", why);
+        }
+
+        foreach (var condition in conditions.OfType<Condition>())
+        foreach (var fact in OwnFacts.Where(condition.Asks))
+            yield return (condition.Line, $"'{fact}'", "the lab reads that from the status of Ocf");
+    }
+
+    private static string? WhyNot(Verb verb) => verb switch
+    {
+        Scenarios.Config { Change: ConfigChange.Reload } =>
+            "it reloads only after a change; use 'edit: resource update ID reloadable=1'",
+        Scenarios.Attribute { Name: var name } when name.StartsWith(PromotionBan.Scope, StringComparison.Ordinal) =>
+            "only Ocf bans a promotion by an attribute",
+        Reconfigure { Change: var change } when change is not
+            { Token.Ticks: 0, Votes: [], Zones: null, IsPair: null, WaitsForAll: null, Quorum: null } =>
+            "the lab changes only the CIB, and not corosync.conf",
+        Standby or Unstandby or Maintenance or Unmaintenance or MaintenanceMode or Manage or Unmanage or Move or Ban
+            or Unmove or Scenarios.Config or Scenarios.Attribute or EditCluster or Reconfigure or Restart
+            or LeaveCluster or ClusterStop => null,
+        _ => verb.Needs.All(act => Physical.Contains(act) || LabLimits.WhyNot(act) is not null)
+            ? null
+            : "the lab has no command of Pacemaker for it",
+    };
+}

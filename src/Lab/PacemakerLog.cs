@@ -1,0 +1,51 @@
+using System.Globalization;
+using Ocf.Kernel;
+
+namespace Ocf.Lab;
+
+/// <summary>
+/// What Corosync and Pacemaker's controller have logged on one node. To poll <c>crm_mon</c> would cost more processor
+/// time than the cluster itself, and would miss short transitions.
+/// </summary>
+internal sealed class PacemakerLog(string path)
+{
+    private readonly LogTail _tail = new(path);
+    private string _state = "";
+
+    public NodeSet Members { get; private set; }
+
+    public bool IsQuorate { get; private set; }
+
+    public bool IsIdle => _state == "S_IDLE";
+
+    public bool IsCoordinator =>
+        _state is "S_IDLE" or "S_POLICY_ENGINE" or "S_TRANSITION_ENGINE" or "S_INTEGRATION" or "S_FINALIZE_JOIN";
+
+    public bool HasJoined => IsCoordinator || _state == "S_NOT_DC";
+
+    /// <summary>The last transition had actions that wait for each other, and the DC has dropped them.</summary>
+    public bool HasGivenUp { get; private set; }
+
+    /// <summary>Forgets the last incarnation.</summary>
+    public void Reset()
+    {
+        _tail.ReadNew();
+        (_state, Members, IsQuorate) = ("", NodeSet.Empty, false);
+    }
+
+    public void ReadNew()
+    {
+        foreach (var line in _tail.ReadNew())
+            if (WordsAfter("State transition ", line) is [_, "->", var state, ..])
+                (_state, HasGivenUp) = (state, HasGivenUp && state == "S_IDLE");
+            else if (line.Contains("Transition failed: terminated", StringComparison.Ordinal)) HasGivenUp = true;
+            else if (WordsAfter("[QUORUM] This node is within the ", line) is [var kind, ..])
+                IsQuorate = kind == "primary";
+            else if (WordsAfter("[QUORUM] Members[", line) is [_, .. var ids])
+                Members = ids.Aggregate(NodeSet.Empty, (all, id) =>
+                    byte.TryParse(id, CultureInfo.InvariantCulture, out var number) ? all + new NodeId(--number) : all);
+    }
+
+    private static string[] WordsAfter(string mark, string line) =>
+        line.IndexOf(mark, StringComparison.Ordinal) is >= 0 and var at ? line[(at + mark.Length)..].Split(' ') : [];
+}

@@ -1,0 +1,107 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Real;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Lab;
+
+/// <summary>An operator who gives the commands of a scenario with Pacemaker's own tools.</summary>
+/// <param name="stopping">While this file exists, Corosync outlasts Pacemaker on each node.</param>
+internal sealed class PacemakerOperator(LabCluster lab, LabShell shell, string stopping)
+{
+    private const string PidFile = "/run/pacemakerd.pid";
+    private const string Leave = $"kill $(cat {PidFile})";
+
+    private int _open;
+
+    public bool IsAtWork => _open > 0;
+
+    public void Command(OperatorAction action, NodeId node, int subject, TimeSpan lifetime)
+    {
+        lab.Truth.Wishes.Add(action, node, subject, overtakes: IsAtWork, hasLifetime: lifetime != default);
+        var speaker = action == OperatorAction.Leave
+            ? lab[node]
+            : lab.Nodes.FirstOrDefault(each => lab.Truth.OwesAnswers(each.Id))
+                ?? lab.Nodes.FirstOrDefault(each => each.Daemon != 0, lab.Nodes[0]);
+        var until = lifetime == default ? "" : $" --lifetime PT{(long)lifetime.TotalSeconds}S";
+        Run(speaker, LineOf(action, lab[node].Name, subject) + until);
+    }
+
+    public void Ask(NodeId node, ClientRequest request, Action<ClientAnswer?> then)
+    {
+        switch (request)
+        {
+            case SetAttribute set:
+                Run(lab[node], LineOf(set), isDone => then(isDone ? new AttributeSet(StateOutcome.Done) : null));
+                break;
+            case StopCluster:
+                StopAll(lab.Truth.ViewOf(node)?.Nodes ?? NodeSet.Empty + node, then);
+                break;
+            default:
+                throw new InvariantViolation($"Pacemaker was asked for {request}, which was to be refused");
+        }
+    }
+
+    private static string LineOf(SetAttribute set) =>
+        (set.Name.Scope == AttributeName.Transient
+            ? $"attrd_updater --delay {(long)set.Delay.TotalMilliseconds}ms"
+            : "crm_attribute")
+        + $" --node {set.Name.Owner} --name {LabShell.Quote(set.Name.Name)} "
+        + (set.Value is { } value ? $"--update {LabShell.Quote(value)}" : "--delete");
+
+    private string LineOf(OperatorAction action, string node, int subject) => action switch
+    {
+        OperatorAction.Leave => Leave,
+        OperatorAction.Standby => $"crm_attribute --node {node} --name standby --update on",
+        OperatorAction.Unstandby => $"crm_attribute --node {node} --name standby --delete",
+        OperatorAction.Maintenance => $"crm_attribute --node {node} --name maintenance --update on",
+        OperatorAction.Unmaintenance => $"crm_attribute --node {node} --name maintenance --delete",
+        OperatorAction.Disable => $"{OfGroup(subject)} --meta -p target-role -v Stopped",
+        OperatorAction.Enable => $"{OfGroup(subject)} --meta -p target-role -v Started",
+        OperatorAction.Unmanage => $"{OfGroup(subject)} --meta -p is-managed -v false",
+        OperatorAction.Manage => $"{OfGroup(subject)} --meta -p is-managed -v true",
+        OperatorAction.Move => $"{OfGroup(subject)} --move --node {node}"
+            + (lab.Cluster.Groups[subject].CloneOptions is { IsPromotable: true } ? " --promoted" : ""),
+        OperatorAction.Ban => $"{OfGroup(subject)} --ban --node {node}",
+        OperatorAction.Unmove => $"{OfGroup(subject)} --clear",
+        // Without --force these two would act on the whole group of a member.
+        OperatorAction.Cleanup => $"{OfResource(subject)} --cleanup --force",
+        OperatorAction.Refresh => $"{OfResource(subject)} --refresh --force",
+        OperatorAction.Restart => $"{OfResource(subject)} --restart",
+        _ => throw new InvariantViolation($"Pacemaker was asked for {action}, which was to be refused"),
+    };
+
+    private string OfGroup(int index) =>
+        $"crm_resource --resource {Aliases.GroupIn(lab.Deployed, lab.Cluster.Groups[index].Id)}"
+        + (lab.Cluster.Groups[index].CloneOptions is null ? "" : SchedulerModel.CloneEnding);
+
+    private string OfResource(int index) => lab.Cluster.FindGroup(lab.Cluster.Resources[index].Id) is >= 0 and var group
+        ? OfGroup(group)
+        : $"crm_resource --resource {Aliases.In(lab.Deployed, lab.Cluster.Resources[index].Id)}";
+
+    private void StopAll(NodeSet nodes, Action<ClientAnswer?> then)
+    {
+        File.WriteAllText(stopping, "");
+        var running = nodes.Count;
+        foreach (var node in nodes)
+            Run(lab[node], $"{Leave}; while [ -e {PidFile} ]; do sleep 0.2; done", _ =>
+            {
+                if (--running > 0) return;
+                File.Delete(stopping);
+                then(new OrderAnswered(OperatorOutcome.Done, ""));
+            });
+    }
+
+    private void Run(LabNode speaker, string line, Action<bool>? then = null)
+    {
+        _open++;
+        shell.Start(speaker.Enter(line), result => lab.Loop.Post(() =>
+        {
+            _open--;
+            var isDone = result is { End: ChildEnd.Exited, Code: 0 };
+            if (!isDone) lab.Report(null, CommandStory.NoEffect(line, result.LastWord));
+            then?.Invoke(isDone);
+        }));
+    }
+}

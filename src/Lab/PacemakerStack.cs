@@ -1,0 +1,83 @@
+using System.Security.Cryptography;
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Lab;
+
+/// <summary>The installed Pacemaker and Corosync on the machines of a lab, in the place of Ocf.</summary>
+internal sealed class PacemakerStack
+{
+    private readonly LabCluster _lab;
+    private readonly LabShell _shell;
+    private readonly string _labFolder;
+    private readonly string _folder;
+    private readonly PacemakerLog[] _logs;
+
+    public PacemakerStack(LabCluster lab, LabShell shell, string folder)
+    {
+        (_lab, _shell, _labFolder) = (lab, shell, folder);
+        _folder = Directory.CreateDirectory(Path.Combine(folder, "pacemaker")).FullName;
+        _logs = [.. lab.Nodes.Select(node => new PacemakerLog(node.Log))];
+        Operator = new PacemakerOperator(lab, shell, $"{_folder}/stopping");
+        var empty = PacemakerFiles.Emptied(PacemakerFiles.Cib(lab.Deployed)).ToString();
+        File.WriteAllText($"{_folder}/empty.xml", empty);
+        File.WriteAllText($"{_folder}/cib.xml", empty);
+        File.WriteAllText($"{_folder}/corosync.conf", PacemakerFiles.Corosync(lab.Deployed));
+        File.WriteAllBytes($"{_folder}/authkey", RandomNumberGenerator.GetBytes(256));
+        LabScripts.Install($"{_folder}/node", LabScripts.Embedded("pacemaker-node.sh"));
+        LabScripts.Install($"{_folder}/fence", $"#!/bin/sh\nexec {lab.Agents.FenceFolder}/fence_ocf_lab\n");
+        shell.Run($"chmod -R a+rX {lab.Agents.Root}/resource.d");
+    }
+
+    public PacemakerOperator Operator { get; }
+
+    /// <inheritdoc cref="PacemakerLog.HasGivenUp"/>
+    public bool HasGivenUp(NodeId node) => _logs[node.Index].HasGivenUp;
+
+    public void Start(LabNode node)
+    {
+        _logs[node.Id.Index].Reset();
+        node.StartDaemon($"{_folder}/node {_labFolder} {node.Name}");
+    }
+
+    /// <summary>Gives the cluster its resources, once all nodes have joined.</summary>
+    public void Configure() => _shell.Run(CommandToApply(_lab.Deployed, _lab.Nodes[0]));
+
+    /// <summary>The command that applies the difference from the last configuration, as <c>pcs</c> does.</summary>
+    public string CommandToApply(ClusterConfiguration next, LabNode speaker)
+    {
+        File.WriteAllText($"{_folder}/next.xml", PacemakerFiles.Cib(next).ToString());
+        return speaker.Enter(
+            $"cd {_folder}; crm_diff --no-version -o cib.xml -n next.xml > patch.xml || cibadmin --patch -x patch.xml; "
+            + "mv next.xml cib.xml");
+    }
+
+    /// <summary>Passes on what the nodes have logged; true if that changes anything.</summary>
+    public bool Check()
+    {
+        foreach (var log in _logs) log.ReadNew();
+        var (up, changed) = (_lab.Cluster.AllNodes.Those(_lab.Truth.IsUp), false);
+        foreach (var node in up)
+        {
+            var (log, last) = (_logs[node.Index], _lab.Truth.ReportOf(node));
+            var view = ViewOf(log, up);
+            if ((view?.Id, view?.Nodes, log.IsQuorate, log.IsIdle)
+                == (last.View?.Id, last.View?.Nodes, last.IsQuorate, last.IsIdle))
+                continue;
+            _lab.Truth.Heard(node, new NodeReport(view, log.IsQuorate, log.IsIdle));
+            changed = true;
+        }
+
+        return changed;
+    }
+
+    /// <summary>Corosync's members with their DC first; null during an election.</summary>
+    private View? ViewOf(PacemakerLog log, NodeSet up)
+    {
+        var elected = (log.Members & up).Those(each => _logs[each.Index].IsCoordinator);
+        if (!log.HasJoined || elected.Count != 1) return null;
+        Member[] members = [new(elected.Lowest, 0, 0), .. (log.Members - elected).Select(it => new Member(it, 0, 0))];
+        return new View(new ViewId(log.Members.Bits, elected.Lowest), members, new ulong[_logs.Length]);
+    }
+}

@@ -1,0 +1,112 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Scenarios;
+
+namespace Ocf.Lab;
+
+/// <summary>
+/// Plays the steps of a scenario on one stack for a comparison. No claim is judged, so a stack that breaks one plays
+/// on. The steps begin when the cluster has started its resources, because the stacks boot at different speeds.
+/// </summary>
+internal sealed class RecordedRun
+{
+    /// <summary>A shorter rest may be a gap between two actions.</summary>
+    private static readonly TimeSpan ShortestRest = TimeSpan.FromSeconds(2);
+
+    private readonly Scenario _scenario;
+    private readonly LabCluster _lab;
+    private readonly StepDriver _steps;
+    private readonly List<RecordedEvent> _fencings = [];
+    private readonly List<RecordedEvent> _refusals = [];
+    private readonly List<RecordedOutage> _outages = [];
+    private readonly List<RecordedRest> _rests = [];
+    private readonly Dictionary<string, double> _downSince = [];
+    private readonly Dictionary<int, int> _runs = [];
+    private string? _unfinished;
+    private bool _isStopped;
+
+    private RecordedRun(Scenario scenario, ulong seed, string folder, LabStack stack)
+    {
+        _scenario = scenario;
+        _lab = new LabCluster(
+            scenario, folder, seed, step => _steps?.IsDone(step) ?? false, Report, stack, records: true);
+        var stage = new LabStage(_lab, OnDecided, why => _unfinished = why, () => _isStopped = true);
+        _steps = new StepDriver(scenario.Steps, stage, new ClaimJudge(scenario));
+    }
+
+    private double Now => _lab.Loop.Age.TotalSeconds;
+
+    /// <summary>Only inside the namespaces that <see cref="LabLauncher"/> makes.</summary>
+    public static Recording Run(Scenario scenario, ulong seed, string folder, LabStack stack)
+    {
+        var run = new RecordedRun(scenario, seed, folder, stack);
+        using (run._lab) run.Play();
+        return new Recording(
+            scenario.Text, seed, run._lab.Calls.Calls, run._fencings, run._refusals, run._outages, run._rests,
+            run._unfinished);
+    }
+
+    private void Play()
+    {
+        _lab.Boot();
+        if (!RunUntil(() => _lab.Rest.Duration > ShortestRest)) return;
+        _lab.Loop.RestartClock();
+        _steps.Begin();
+        if (RunUntil(() => _isStopped || (_steps.AllDone && _lab.Rest.IsSettled))) NoteRest(0, 0, "");
+    }
+
+    private bool RunUntil(Func<bool> isDone)
+    {
+        _lab.Loop.Run(
+            () => isDone() || _unfinished is not null || _lab.Loop.Now > _scenario.Limit, _lab.Check, Observe);
+        if (!isDone()) _unfinished ??= "the run reached its 'limit' before the cluster was at rest after the last step";
+        return _unfinished is null;
+    }
+
+    private void Observe()
+    {
+        _unfinished ??= _lab.Changes.Failure;
+        foreach (var resource in _lab.Cluster.Resources)
+        {
+            var truth =
+                resource.IsPromotable ? _lab.Truth.Promotion(resource.Index) : _lab.Truth.Resource(resource.Index);
+            if (truth.ActiveOn.IsEmpty) _downSince.TryAdd(resource.Id, Now);
+            else if (_downSince.Remove(resource.Id, out var since)) _outages.Add(new(resource.Id, since, Now));
+        }
+
+        _lab.Truth.Observed();
+    }
+
+    private void OnDecided(Decision decision)
+    {
+        if (decision.Verb.Kind.Role == VerbRole.Course) return;
+        var line = decision.Step.Line;
+        _runs[line] = _runs.GetValueOrDefault(line) + 1;
+        if (_lab.Rest.Duration >= ShortestRest) NoteRest(line, _runs[line], decision.Verb.Kind.Name);
+    }
+
+    private void NoteRest(int line, int run, string verb) => _rests.Add(new RecordedRest(
+        Now, line, run, verb, LabClusterFile.Write(_lab.Deployed),
+        [
+            .. from resource in _lab.Cluster.Resources
+               from node in _lab.Nodes
+               where _lab.Truth.ActiveOn(resource.Index).Contains(node.Id)
+               select new RecordedInstance(
+                   resource.Id, node.Name, _lab.Truth.PromotedOn(resource.Index).Contains(node.Id)),
+        ],
+        [
+            .. from node in _lab.Nodes
+               let view = _lab.Truth.ViewOf(node.Id)
+               where view is not null && view.Coordinator == node.Id
+               select new RecordedView(
+                   [.. view.Nodes.Select(_lab.Cluster.NameOf)], _lab.Truth.Quorate(node.Id),
+                   _lab.Pacemaker?.HasGivenUp(node.Id) == true),
+        ]));
+
+    private void Report(NodeId? node, Happening what)
+    {
+        _lab.Calls.Check();
+        if (what is FenceAnswered(var target, PowerOutcome.Off)) _fencings.Add(new(Now, _lab[target].Name));
+        if (what.Kind == "no-effect") _refusals.Add(new(Now, what.Describe(_lab.Cluster)));
+    }
+}

@@ -1,0 +1,41 @@
+using Ocf.Configuration;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>How a group or resource of a cluster file differs from that of its scenario.</summary>
+/// <param name="Members">Some of its members, in their new order; null leaves them.</param>
+/// <param name="CloneMax">Zero leaves it.</param>
+internal sealed record GroupChange(string Id, IReadOnlyList<string>? Members, int CloneMax)
+{
+    public const string WhyOnlyCompared =
+        "the checkers judge by the groups of the scenario, so only 'ocf real compare' plays 'groups'";
+
+    /// <summary>The constraints about a removed resource go with it. Indexes are left to the caller.</summary>
+    public ClusterConfiguration AppliedTo(ClusterConfiguration file)
+    {
+        var changed = file.Groups.First(each => each.Id == Id);
+        Resource[] kept =
+        [
+            .. from each in Members?.Select(id => changed.Members.First(it => it.Id == id)) ?? changed.Members
+               select CloneMax > 0 && each.CloneOptions is { } clone
+                   ? each with { CloneOptions = clone with { Max = CloneMax } }
+                   : each,
+        ];
+        var gone = changed.Members.Select(each => each.Id).Except(kept.Select(each => each.Id)).ToHashSet();
+        if (kept.Length == 0) gone.Add(Id);
+        return file with
+        {
+            Locations = [.. file.Locations.Where(each => !gone.Overlaps(each.Resources))],
+            Tickets = [.. file.Tickets.Where(each => !gone.Contains(each.Resource))],
+            Colocations = [.. file.Colocations.Where(each => !gone.Overlaps([each.Dependent, each.Primary]))],
+            Orders = [.. file.Orders.Where(each => !gone.Overlaps(each.Firsts.Append(each.Then)))],
+            Groups =
+            [
+                .. from each in file.Groups
+                   where !gone.Contains(each.Id)
+                   select each.Id == Id ? each with { Members = kept } : each,
+            ],
+        };
+    }
+}

@@ -1,0 +1,41 @@
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>Reads and writes <c>groups</c> of the verb <c>reconfigure</c>.</summary>
+internal static class GroupChangeText
+{
+    public static YamlSequence? Write(IReadOnlyList<GroupChange> changes) => changes.Count == 0 ? null : new(
+        default,
+        [
+            .. changes.Select(each => new MappingBuilder().Add("id", each.Id)
+                .Add("members", each.Members is { } members ? MappingBuilder.Words(members) : null)
+                .AddUnless(each.CloneMax == 0, "clone-max", $"{each.CloneMax}").Mapping),
+        ]);
+
+    public static List<GroupChange> Read(VerbReading reading, YamlNode? value)
+    {
+        var (values, changes) = (reading.Values, new List<GroupChange>());
+        foreach (var item in values.List(value, "'groups'"))
+        {
+            if (values.Mapping(item, "a group") is not { } given) continue;
+            var (index, listed) = (reading.Group(given.Require("id")), given.Take("members"));
+            var max = values.Number(given.Take("clone-max"), "'clone-max'", 0, 1, NodeSet.Capacity);
+            string[] members =
+                [.. values.List(listed, "'members'").Select(it => values.Scalar(it, "an id")?.Value ?? "")];
+            given.Finish();
+            if (index is not { } found) continue;
+            var group = reading.Cluster.Groups[found];
+            var known = group.Members.Select(each => each.Id).ToList();
+            var why = changes.Exists(each => each.Id == group.Id) ? "stands twice in 'groups'"
+                : max > 0 && group.CloneOptions is null ? "is no clone, so it takes no 'clone-max'"
+                : members.Intersect(known).Count() < members.Length
+                    ? $"has the members {string.Join(", ", known)}; name each at most once"
+                : null;
+            if (why is null) changes.Add(new GroupChange(group.Id, listed is null ? null : members, max));
+            else reading.Error(item.Place, Codes.Contradiction, $"'{group.Id}' {why}");
+        }
+
+        return changes;
+    }
+}

@@ -1,0 +1,171 @@
+using Ocf.Lab;
+
+namespace Ocf.Cli;
+
+/// <summary>What both stacks did between the same two rests, and how that differs.</summary>
+/// <param name="Line">Of the first step; 0 for the start of the cluster.</param>
+/// <param name="Before">The configuration before the step, which orders what stops.</param>
+internal sealed record ComparedPhase(
+    int Line, string Verb, Reaction Pacemaker, Reaction Ocf, Dependencies Before, Dependencies After)
+{
+    /// <summary>From different placements the stacks must act differently, which would show nothing new.</summary>
+    public bool IsComparable => Pacemaker.Before.ToHashSet().SetEquals(Ocf.Before);
+
+    public IReadOnlyList<Difference> Differences => field ??= !IsComparable ? [] :
+    [
+        .. OfInstances(DifferenceKind.Placement, RoleOf), .. OfFencing(),
+        .. OfInstances(DifferenceKind.Actions, TextOf), .. OfOrder().Distinct(),
+        .. OfInstances(DifferenceKind.Probes, ProbesOf), .. OfMonitors(), .. OfNotifications(), .. OfEnvironment(),
+    ];
+
+    private IReadOnlyList<(string Resource, string Node)> Instances => field ??=
+    [
+        .. Pacemaker.Calls.Concat(Ocf.Calls).Select(call => (call.Resource, call.Node))
+            .Union(Pacemaker.After.Concat(Ocf.After).Select(each => (each.Resource, each.Node)))
+            .OrderBy(each => $"{each}", StringComparer.Ordinal),
+    ];
+
+    /// <summary>The same action under both stacks, of the instances that had the same actions.</summary>
+    private IReadOnlyList<(RecordedCall Pacemaker, RecordedCall Ocf)> Pairs => field ??=
+    [
+        .. from each in Instances
+           where IsSame(each)
+           from pair in Pacemaker.ActionsOf(each.Resource, each.Node).Zip(Ocf.ActionsOf(each.Resource, each.Node))
+           select pair,
+    ];
+
+    /// <summary>At the end of the phase.</summary>
+    public bool HasQuorum(string node) => Ocf.Views.Any(view => view.IsQuorate && view.Members.Contains(node));
+
+    /// <summary>One of the nodes has lost the other one. A node that has left in order was not lost.</summary>
+    public bool AreApart(string one, string other) => one != other
+        && !Ocf.Views.Any(view => view.Members.Contains(one) && view.Members.Contains(other))
+        && (Ocf.Fences(one) || Ocf.Fences(other)
+            || Ocf.Views.Any(view => !view.IsQuorate && (view.Members.Contains(one) || view.Members.Contains(other))));
+
+    private static string RoleOf(Reaction side, string resource, string node) =>
+        side.After.Contains(new(resource, node, true)) ? "promoted"
+        : side.After.Contains(new(resource, node, false)) ? "started"
+        : "";
+
+    private static string TextOf(Reaction side, string resource, string node) =>
+        string.Join(' ', side.ActionsOf(resource, node).Select(Reaction.TextOf));
+
+    private static string ProbesOf(Reaction side, string resource, string node) =>
+        side.CallsOf(resource, node, "probe").Any() ? "probe" : "";
+
+    private bool IsSame((string Resource, string Node) at) =>
+        TextOf(Pacemaker, at.Resource, at.Node) == TextOf(Ocf, at.Resource, at.Node);
+
+    /// <summary>Otherwise its notifications must differ. A fenced node may have stopped more or less.</summary>
+    private bool IsSameEverywhere(string resource) =>
+        Instances.Where(each => each.Resource == resource && !Ocf.Fences(each.Node)).All(IsSame);
+
+    private IEnumerable<Difference> OfInstances(DifferenceKind kind, Func<Reaction, string, string, string> describe) =>
+        Instances.SelectMany(at => Compare(kind, at.Resource, at.Node, side => describe(side, at.Resource, at.Node)));
+
+    private Difference[] Compare(DifferenceKind kind, string resource, string node, Func<Reaction, string> describe) =>
+        (describe(Pacemaker), describe(Ocf)) is var (theirs, ours) && theirs != ours
+            ? [new(kind, resource, node, theirs, ours)]
+            : [];
+
+    private IEnumerable<Difference> OfFencing() => After.Cluster.Names.SelectMany(node => Compare(
+        DifferenceKind.Fencing, "", node, side => side.Fences(node) ? "fenced" : ""));
+
+    private IEnumerable<Difference> OfOrder() =>
+        from first in Pairs.Concat(FencingPairs())
+        from then in Pairs
+        where first.Ocf.Action == "fence"
+            ? TakesOver(then.Ocf, first.Ocf.Node)
+            : (Dependencies.IsDown(then.Ocf.Action) ? Before : After).Relates(first.Ocf, then.Ocf)
+        let theirs = first.Pacemaker.End <= then.Pacemaker.Begin
+        where theirs != first.Ocf.End <= then.Ocf.Begin
+        select new Difference(
+            DifferenceKind.Order, then.Ocf.Resource, then.Ocf.Node, theirs ? Difference.Waits : "",
+            theirs ? "" : Difference.Waits)
+        {
+            Action = then.Ocf.Action,
+            First = first.Ocf,
+        };
+
+    private bool TakesOver(RecordedCall call, string lost) => call.Node != lost && (call.Action == "promote"
+        ? Ocf.Before.Contains(new(call.Resource, lost, true))
+        : call.Action == "start" && Ocf.Before.Any(each => (each.Resource, each.Node) == (call.Resource, lost))
+            && !Ocf.CallsOf(call.Resource, lost, "stop").Any(stop => stop.ExitCode == 0));
+
+    private IEnumerable<(RecordedCall Pacemaker, RecordedCall Ocf)> FencingPairs()
+    {
+        return Calls(Pacemaker).Join(Calls(Ocf), it => it.Node, it => it.Node, (theirs, ours) => (theirs, ours));
+
+        static IEnumerable<RecordedCall> Calls(Reaction side) => side.Fencings.DistinctBy(each => each.Subject).Select(
+            it => new RecordedCall(it.Subject, "", "fence", it.At, new Dictionary<string, string>()) { End = it.At });
+    }
+
+    /// <summary>One stack has monitored an instance in time, and the other one has missed two intervals.</summary>
+    private IEnumerable<Difference> OfMonitors() =>
+        from each in Pacemaker.After.Intersect(Ocf.After)
+        let interval = After[each.Resource]?.Monitor.TotalSeconds + 1
+        let theirs = Pacemaker.SilenceOf(each)
+        let ours = Ocf.SilenceOf(each)
+        where Math.Min(theirs, ours) < interval && Math.Max(theirs, ours) > 2 * interval
+        where (theirs < ours ? Pacemaker : Ocf).CallsOf(each.Resource, each.Node, "monitor").Any()
+        select new Difference(
+            DifferenceKind.Monitors, each.Resource, each.Node, theirs < ours ? "monitor" : "",
+            theirs < ours ? "" : "monitor");
+
+    /// <summary>One call may announce several actions, so each announced action counts by itself.</summary>
+    private IEnumerable<Difference> OfNotifications() =>
+        from at in Instances
+        where IsSameEverywhere(at.Resource)
+        from action in (string[])["demote", "stop", "start", "promote"]
+        from peer in After.Cluster.Names
+        from type in (string[])["pre", "post"]
+        from difference in Compare(DifferenceKind.Notifications, at.Resource, at.Node, side =>
+            side.CallsOf(at.Resource, at.Node, "notify").Any(call => Announces(call, type, action, peer)) ? type : "")
+        select difference with { Action = action, Peer = peer };
+
+    private static bool Announces(RecordedCall call, string type, string action, string node) =>
+        (Reaction.Meta(call, "notify_type"), Reaction.Meta(call, "notify_operation")) == (type, action)
+        && Reaction.Meta(call, $"notify_{action}_uname").Split(' ').Contains(node);
+
+    private IEnumerable<Difference> OfEnvironment() =>
+        from pair in Pairs.Concat(OtherPairs())
+        where pair.Pacemaker.Environment.Count > 0 && pair.Ocf.Environment.Count > 0
+        from name in pair.Pacemaker.Environment.Keys.Union(pair.Ocf.Environment.Keys)
+        let theirs = ValueOf(pair.Pacemaker, name)
+        let ours = ValueOf(pair.Ocf, name)
+        where theirs != ours
+        where !name.Contains("_notify_", StringComparison.Ordinal) || IsSameEverywhere(pair.Ocf.Resource)
+        select new Difference(DifferenceKind.Environment, pair.Ocf.Resource, pair.Ocf.Node, theirs, ours)
+        {
+            Action = pair.Ocf.Action,
+            Calls = pair,
+            Variable = name.Replace("OCF_RESKEY_", "", StringComparison.Ordinal),
+        };
+
+    /// <summary>By instance: the first probe, the first monitor after its actions, the last post-promote.</summary>
+    private IEnumerable<(RecordedCall Pacemaker, RecordedCall Ocf)> OtherPairs()
+    {
+        return from at in Instances.Where(IsSame)
+               from action in (string[])["probe", "monitor", "notify"]
+               from pair in Calls(Pacemaker, at, action).Zip(Calls(Ocf, at, action)).Take(1)
+               select pair;
+
+        static IEnumerable<RecordedCall> Calls(Reaction side, (string Resource, string Node) at, string action) =>
+            (action, side.CallsOf(at.Resource, at.Node, action)) switch
+            {
+                ("probe", var calls) => calls,
+                ("monitor", var calls) =>
+                    calls.Where(call => call.Begin > side.ActionsOf(at.Resource, at.Node).LastOrDefault()?.Begin),
+                var (_, calls) => calls.Where(call => side.After.Any(each =>
+                    each.IsPromoted && Announces(call, "post", "promote", each.Node))).TakeLast(1),
+            };
+    }
+
+    /// <summary>The order within a list means nothing, and neither does the number of an anonymous instance.</summary>
+    private static string ValueOf(RecordedCall call, string name) => string.Join(
+        ' ',
+        call.Environment.GetValueOrDefault(name, "").Split(' ', StringSplitOptions.RemoveEmptyEntries)
+            .Select(word => name.EndsWith("_resource", StringComparison.Ordinal) ? word.Split(':')[0] : word)
+            .Order(StringComparer.Ordinal));
+}

@@ -1,0 +1,99 @@
+using System.Text;
+using Ocf.Configuration;
+using Ocf.Lab;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary>
+/// Which actions a configuration relates. Two others may follow each other by chance, so their order is not compared.
+/// Resources have the ids of the scenario.
+/// </summary>
+internal sealed class Dependencies
+{
+    private readonly Dictionary<string, Resource> _resources;
+    private readonly HashSet<(string Action, string First, string ThenAction, string Then)> _orders = [];
+    private readonly HashSet<(string, string)> _rivals = [];
+
+    public Dependencies(string clusterFile)
+    {
+        Cluster = ClusterFileReader.Read(Encoding.UTF8.GetBytes(clusterFile), "cluster.yaml").Value?.Cluster
+            ?? throw new CommandFailure(ExitCode.Usage, "a recording is damaged; compare again without --reuse");
+        _resources = Cluster.Resources.ToDictionary(LabAgents.ScenarioIdOf);
+        foreach (var members in Cluster.Groups.Select(group => MembersOf(group.Id)))
+        foreach (var (first, then) in members.SelectMany((one, i) => members.Skip(i + 1).Select(next => (one, next))))
+        foreach (var action in (string[])["start", "promote"])
+            Add(action, first, action, then, isSymmetrical: true);
+        foreach (var order in Cluster.Orders)
+        foreach (var first in order.Firsts.SelectMany(MembersOf))
+        foreach (var then in MembersOf(order.Then))
+            Add(order.FirstAction, first, order.ThenAction, then, order.Symmetrical);
+        foreach (var apart in Cluster.Colocations.Where(each => each.Score <= Score.MinusInfinity))
+        foreach (var one in MembersOf(apart.Dependent))
+        foreach (var other in MembersOf(apart.Primary))
+            _rivals.UnionWith([(one, other), (other, one)]);
+    }
+
+    public ClusterConfiguration Cluster { get; }
+
+    private IEnumerable<(string, string)> Sequences =>
+        _orders.Where(each => !IsDown(each.Action)).Select(each => (each.First, each.Then));
+
+    public Resource? this[string id] => _resources.GetValueOrDefault(id);
+
+    public static bool IsDown(string action) => action is "stop" or "demote";
+
+    public bool Relates(RecordedCall first, RecordedCall then)
+    {
+        var isHandover = IsDown(first.Action) && then.Action is "start" or "promote" or "migrate_from";
+        if (first.Resource == then.Resource)
+            return first.Node != then.Node && (isHandover || (first.Action, then.Action)
+                is ("demote", "stop") or ("start", "promote") or ("migrate_to", "migrate_from"));
+        var thenAction = then.Action == "migrate_from" ? "start" : then.Action;
+        return _orders.Contains((first.Action, first.Resource, thenAction, then.Resource))
+            || (isHandover && first.Node == then.Node && AreRivals(first.Resource, then.Resource));
+    }
+
+    /// <summary>Whether it is the other resource, or a chain of orders has it start after that.</summary>
+    public bool Follows(string resource, string other) => Reaches(other, resource, Sequences);
+
+    /// <summary>The same with colocations too.</summary>
+    public bool Depends(string resource, string other) => Reaches(other, resource, Sequences.Concat(
+        from each in Cluster.Colocations
+        from primary in MembersOf(each.Primary)
+        from dependent in MembersOf(each.Dependent)
+        select (primary, dependent)));
+
+    public IEnumerable<string> MembersBehind(string resource) =>
+        Cluster.Groups.SelectMany(group => MembersOf(group.Id).SkipWhile(each => each != resource).Skip(1));
+
+    private static bool Reaches(string from, string to, IEnumerable<(string From, string To)> edges)
+    {
+        List<string> reached = [from];
+        var next = edges.ToLookup(each => each.From, each => each.To);
+        for (var i = 0; i < reached.Count; i++) reached.AddRange([.. next[reached[i]].Except(reached)]);
+        return reached.Contains(to);
+    }
+
+    private static string Opposite(string action) =>
+        action switch { "start" => "stop", "stop" => "start", "promote" => "demote", _ => "promote" };
+
+    private bool AreRivals(string one, string other) => _rivals.Contains((one, other))
+        || (this[one] is { Utilization.Count: > 0 } && this[other] is { Utilization.Count: > 0 });
+
+    private void Add(string action, string first, string thenAction, string then, bool isSymmetrical)
+    {
+        _orders.Add((action, first, thenAction, then));
+        if (isSymmetrical) _orders.Add((Opposite(thenAction), then, Opposite(action), first));
+    }
+
+    private string[] MembersOf(string id) =>
+    [
+        .. from each in Cluster.Groups
+           from member in each.Members
+           where member.Id == id || each.Id == id || each.Id + SchedulerModel.CloneEnding == id
+           select LabAgents.ScenarioIdOf(member),
+    ];
+}

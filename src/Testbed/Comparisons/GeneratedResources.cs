@@ -1,0 +1,92 @@
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary>
+/// Random resources and constraints for three nodes. Each stack may break a tie as it likes, so the preferences are
+/// different powers of two, and no two sums of them are equal.
+/// </summary>
+internal sealed class GeneratedResources
+{
+    private const string Timeouts = "start-timeout: 6s, stop-timeout: 6s, monitor-timeout: 6s";
+
+    private readonly Dice _dice;
+    private int _score = 1;
+
+    public GeneratedResources(Dice dice)
+    {
+        _dice = dice;
+        var count = dice.Between(2, 4);
+        for (var i = 0; i < count; i++)
+        {
+            var shape = i == 0
+                ? dice.OneOf(Shape.Promotable, Shape.Promotable, Shape.Clone, Shape.Group, Shape.Primitive)
+                : dice.OneOf(Shape.Primitive, Shape.Primitive, Shape.Group, Shape.Clone, Shape.Migrating);
+            var id = $"{(char)('a' + i)}";
+            var item = new Item(id, shape, shape == Shape.Group ? [$"{id}1", $"{id}2"] : [id]);
+            Define(item);
+            if (i > 0) Relate(item, dice.OneOf<Item>([.. Items]));
+            Items.Add(item);
+        }
+    }
+
+    public enum Shape
+    {
+        Primitive,
+        Migrating,
+        Group,
+        Clone,
+        Promotable,
+    }
+
+    public List<Item> Items { get; } = [];
+
+    /// <summary>The entries of <c>resources</c>, as YAML.</summary>
+    public List<string> Resources { get; } = [];
+
+    public List<string> Constraints { get; } = [];
+
+    private void Define(Item item)
+    {
+        var first = _dice.Below(3);
+        var second = (first + _dice.Between(1, 2)) % 3;
+        var place = item.IsClone
+            ? $"clone: {{interleave: {_dice.OneOf("true", "true", "false")}, notify: {_dice.OneOf("true", "false")}"
+                + (item.Shape == Shape.Promotable ? ", promotable: true}" : "}")
+            : $"prefer: {{n{first + 1}: {2 * _score}, n{second + 1}: {_score}}}";
+        _score *= 4;
+        var members = item.Members.Select(id => Primitive(id, item.Shape)).ToList();
+        Resources.Add(item.Shape == Shape.Group
+            ? $"{{id: {item.Id}, {place}, group: [{{{string.Join("}, {", members)}}}]}}"
+            : $"{{{members[0]}, {place}}}");
+    }
+
+    private string Primitive(string id, Shape shape) =>
+        $"id: {id}, {Timeouts}, "
+        + (shape == Shape.Promotable
+            ? "agent: \"ocf:heartbeat:Stateful\", monitor: 1s"
+            : "agent: \"ocf:heartbeat:Dummy\", monitor: 2s")
+        + (shape == Shape.Migrating ? ", meta: {allow-migrate: true}"
+            : _dice.OneOf("", "", "", ", meta: {migration-threshold: 1}"));
+
+    private void Relate(Item item, Item earlier)
+    {
+        var followsRole = earlier.Shape == Shape.Promotable && !item.IsClone;
+        var order = $"order: {(followsRole ? "promote" : "start")} {earlier.Id} then start {item.Id}";
+        var colocation = $"colocation: {item.Id} with {(followsRole ? "promoted " : "")}{earlier.Id}";
+        string[] chosen = _dice.Below(6) switch
+        {
+            _ when item.IsClone && !earlier.IsClone => [order],
+            0 => [order],
+            1 => [colocation],
+            2 when followsRole || !earlier.IsClone => [$"{colocation}, score: -INFINITY"],
+            _ => [order, colocation],
+        };
+        Constraints.AddRange(chosen.Select(each => $"{{{each}}}"));
+    }
+
+    public sealed record Item(string Id, Shape Shape, string[] Members)
+    {
+        public bool IsClone => Shape is Shape.Clone or Shape.Promotable;
+    }
+}

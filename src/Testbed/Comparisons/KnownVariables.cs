@@ -1,0 +1,71 @@
+using Ocf.Lab;
+
+namespace Ocf.Cli;
+
+/// <summary>The <see cref="KnownDifference"/>s in the environment of an agent.</summary>
+internal static class KnownVariables
+{
+    private static readonly string[] Phases = ["demote", "stop", "start", "promote"];
+
+    private static readonly string[] Lists =
+        [.. Phases, "active", "inactive", "promoted", "unpromoted", "master", "slave"];
+
+    public static IReadOnlyList<KnownDifference> All { get; } =
+    [
+        new("own-variables", (it, _) => it.Pacemaker == ""
+            && it.Variable is "OCF_RUNNER" or "OCF_SOCKET" or "OCF_TOKEN" or "CRM_meta_notify_inactive_uname"),
+        new("explicit-defaults", (it, phase) => it.Pacemaker == "" && it.Ocf == DefaultOf(it, phase)),
+        new("scheduler-variables", (it, _) => it is
+        {
+            Ocf: "",
+            Variable: "CRM_meta_on_node_uuid" or "CRM_meta_record_pending" or "CRM_meta_on_fail"
+                or "CRM_meta_notify_available_uname" or "CRM_meta_notify_key_type" or "CRM_meta_notify_key_operation",
+        }),
+        new("installation", (it, _) => it is { Variable: "OCF_ROOT" or "crm_feature_set", Ocf: not "" }),
+        new("reload-timeout", (it, phase) =>
+            it is { Variable: "CRM_meta_timeout", Action: "reload", Pacemaker: "20000" }
+            && it.Ocf == $"{phase.After[it.Resource]?.StartTimeout.TotalMilliseconds}"),
+        new("instance-number", (it, _) => it is { Variable: "CRM_meta_clone", Pacemaker: not "", Ocf: "0" }),
+        new("promoted-monitor", (it, phase) =>
+            it is { Variable: "CRM_meta_interval" or "CRM_meta_role", Calls: var (a, b) }
+            && Reaction.Meta(a, "role") == "Promoted" && phase.After[it.Resource] is { Monitor: var interval }
+            && Reaction.Meta(a, "interval") == $"{interval.TotalMilliseconds + 1000}"
+            && Reaction.Meta(b, "interval") == $"{interval.TotalMilliseconds}"),
+        new("transition-bounds", (it, phase) => it.Calls is var (theirs, ours)
+            && it.Variable.Split('_') is ["CRM", "meta", "notify", var list, "uname" or "resource"]
+            && Lists.Contains(list) && StateAt(theirs, phase) == StateAt(ours, phase)),
+    ];
+
+    private static string? DefaultOf(Difference it, ComparedPhase phase) => it.Variable switch
+    {
+        "CRM_meta_globally_unique" => "false",
+        "CRM_meta_interval" or "OCF_CHECK_LEVEL" => "0",
+        "CRM_meta_name" => it.Action switch { "probe" => "monitor", "reload" => "reload-agent", var same => same },
+        "CRM_meta_promotable" => phase.Before[it.Resource] is { IsPromotable: true } ? "true" : "false",
+        _ => null,
+    };
+
+    /// <summary>
+    /// The active and the promoted instances within reach, as an agent derives them from the lists: those before the
+    /// transition, changed by its phases up to that of the call.
+    /// </summary>
+    private static (string Active, string Promoted) StateAt(RecordedCall call, ComparedPhase phase)
+    {
+        var action = call.Action == "notify" ? Reaction.Meta(call, "notify_operation") : call.Action;
+        var done = Phases.TakeWhile(each => each != action);
+        return (
+            Text(Nodes("active").Except(Changed("stop")).Union(Changed("start"))),
+            Text(Nodes("promoted").Except(Changed("demote")).Union(Changed("promote"))));
+
+        string[] Nodes(string list) =>
+            Reaction.Meta(call, $"notify_{list}_uname").Split(' ', StringSplitOptions.RemoveEmptyEntries);
+
+        string[] Changed(string list) => list == action || done.Contains(list) ? Nodes(list) : [];
+
+        string Text(IEnumerable<string> nodes) => string.Join(' ', nodes.Where(Counts).Order(StringComparer.Ordinal));
+
+        // Other instances may start or stop before, with or after this one.
+        bool Counts(string node) => node == call.Node || !(phase.AreApart(node, call.Node)
+            || (action is "start" or "stop" && phase.Ocf.CallsOf(call.Resource, node, action).Any()));
+    }
+}

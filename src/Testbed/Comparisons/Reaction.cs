@@ -1,0 +1,70 @@
+using Ocf.Lab;
+using Ocf.Resources;
+
+namespace Ocf.Cli;
+
+/// <summary>What one stack did between two rests.</summary>
+/// <param name="from">Null for the start of the cluster.</param>
+internal sealed class Reaction(Recording recording, RecordedRest? from, RecordedRest to)
+{
+    public IReadOnlyList<RecordedInstance> Before => from?.Placement ?? [];
+
+    public IReadOnlyList<RecordedInstance> After => to.Placement;
+
+    public IReadOnlyList<RecordedView> Views => to.Views;
+
+    public IReadOnlyList<RecordedCall> Calls => field ??= [.. recording.Calls.Where(call => Has(call.Begin))];
+
+    /// <summary>The calls that change a resource.</summary>
+    public IReadOnlyList<RecordedCall> Actions =>
+        field ??= [.. Calls.Where(call => call.Action is not ("monitor" or "probe" or "notify"))];
+
+    public IEnumerable<RecordedEvent> Fencings => recording.Fencings.Where(each => Has(each.At));
+
+    public IEnumerable<string> Refusals => recording.Refusals.Where(each => Has(each.At)).Select(each => each.Subject);
+
+    public IEnumerable<RecordedOutage> Outages => recording.Outages.Where(each => Has(each.Begin) && Has(each.End));
+
+    public static string TextOf(RecordedCall call) =>
+        call.Action + call.ExitCode switch { 0 => "", null => "(killed)", var code => $"({code})" };
+
+    public static string Meta(RecordedCall call, string name) =>
+        call.Environment.GetValueOrDefault($"OCF_RESKEY_CRM_meta_{name}", "").Trim();
+
+    public IEnumerable<RecordedCall> CallsOf(string resource, string node, string action) =>
+        Calls.Where(call => (call.Resource, call.Node, call.Action) == (resource, node, action));
+
+    public IEnumerable<RecordedCall> ActionsOf(string resource, string node) =>
+        Actions.Where(call => (call.Resource, call.Node) == (resource, node));
+
+    public bool Fences(string node) => Fencings.Any(each => each.Subject == node);
+
+    public bool Restarts(string resource, string node) =>
+        ActionsOf(resource, node).Select(TextOf).SequenceEqual(["stop", "start"]);
+
+    public bool Touches(string resource) => Actions.Any(call => call.Resource == resource);
+
+    public int CopiesOf(string resource) => After.Count(each => each.Resource == resource);
+
+    /// <summary>A call has failed, or a monitor has found another role than the instance had.</summary>
+    public bool HasFailed(string resource, string node) => Calls.Any(call => IsFailure(call, resource, node))
+        || CallsOf(resource, node, "monitor").Any(call => call.End <= ActionsOf(resource, node).FirstOrDefault()?.Begin
+            && !Before.Contains(new(resource, node, call.ExitCode == AgentVerdict.RunningPromoted)));
+
+    public bool HasFailedBefore(string resource, string node) =>
+        recording.Calls.Any(call => call.Begin < from?.At && IsFailure(call, resource, node));
+
+    /// <summary>At the end, the seconds since the agent of an instance last ran.</summary>
+    public double SilenceOf(RecordedInstance instance) =>
+        to.At - (LastCallOf(instance) is { } call ? Math.Max(call.Begin, call.End) : 0);
+
+    /// <summary>Also one of an earlier phase.</summary>
+    public RecordedCall? LastCallOf(RecordedInstance instance) => recording.Calls.LastOrDefault(
+        call => (call.Resource, call.Node) == (instance.Resource, instance.Node) && call.Begin < to.At);
+
+    private static bool IsFailure(RecordedCall call, string resource, string node) =>
+        (call.Resource, call.Node) == (resource, node) && call.ExitCode is not (0 or AgentVerdict.RunningPromoted)
+        && call is not { Action: "probe", ExitCode: AgentVerdict.NotRunning };
+
+    private bool Has(double time) => time >= (from?.At ?? 0) && time < to.At;
+}

@@ -1,0 +1,29 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Ocf.Lab;
+
+namespace Ocf.Cli;
+
+/// <summary>A <see cref="Recording"/> as JSON.</summary>
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, RespectNullableAnnotations = true,
+    RespectRequiredConstructorParameters = true)]
+[JsonSerializable(typeof(Recording))]
+internal sealed partial class RecordingFile : JsonSerializerContext
+{
+    public static void Write(string path, Recording recording) =>
+        File.WriteAllBytes(path, JsonSerializer.SerializeToUtf8Bytes(recording, Default.Recording));
+
+    /// <summary>Null if there is none, or only a part of one.</summary>
+    public static Recording? Read(string path)
+    {
+        try
+        {
+            return File.Exists(path) ? JsonSerializer.Deserialize(File.ReadAllBytes(path), Default.Recording) : null;
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,95 @@
+using System.CommandLine;
+using Ocf.Lab;
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary><c>ocf real compare</c> and <c>generate</c>: the same events on a live Pacemaker and on Ocf.</summary>
+internal static class CompareCommand
+{
+    private const ulong MaxGenerated = 10_000;
+
+    public static Command Create(Terminal terminal)
+    {
+        var files = ScenarioFiles.Argument("FILE|DIR", "Scenario files, or folders of them");
+        var seed = new Option<ulong?>("--seed") { Description = "The seed of the scenario's random choices" };
+        var jobs = new Option<int?>("--jobs") { Description = "Labs at once; the default is 2", HelpName = "N" };
+        var logs = new Option<string?>("--logs")
+        {
+            Description = "A folder for the recorded calls and the logs of the nodes",
+            HelpName = "DIR",
+        };
+        var reuse = new Option<string>("--reuse")
+        {
+            Description = "Use these recordings in --logs again, if their scenario and seed are the same",
+        }.AcceptOnlyFromAmong("pacemaker", "both");
+        var all = new Option<bool>("--all") { Description = "Also show each known difference, and all actions" };
+        var command = new Command("compare", "Play scenarios on Pacemaker and on Ocf, and show what differs for agents")
+        {
+            files, seed, jobs, logs, reuse, all,
+        };
+        command.SetAction(async parsed =>
+        {
+            if (parsed.GetValue(jobs) < 1) throw new CommandFailure(ExitCode.Usage, "--jobs must be at least 1");
+            if (parsed.GetValue(reuse) is not null && parsed.GetValue(logs) is null)
+                throw new CommandFailure(ExitCode.Usage, "--reuse needs --logs with the folder of an earlier run");
+            var scenarios = ScenarioFiles.Load(parsed.GetValue(files) ?? [], terminal);
+            if (scenarios.GroupBy(each => each.Name).FirstOrDefault(same => same.Count() > 1) is { Key: var name })
+                throw new CommandFailure(ExitCode.Usage, $"two scenarios are named '{name}'; rename one");
+            LabStacks.Require(
+                [.. scenarios.Select(each => each.For(SeedOf(each)))], LabStack.Pacemaker, compares: true, terminal);
+            await using var labs = new RecordingLabs(parsed.GetValue(logs), parsed.GetValue(jobs) ?? 2);
+            var runs = scenarios.Select(each => (
+                Scenario: each,
+                Pacemaker: labs.Record(each, SeedOf(each), LabStack.Pacemaker, parsed.GetValue(reuse) is not null),
+                Ocf: labs.Record(each, SeedOf(each), LabStack.Ocf, parsed.GetValue(reuse) == "both"))).ToList();
+            var report = new ComparisonReport(terminal.Output, parsed.GetValue(all));
+            foreach (var run in runs) report.Add(run.Scenario.FileName, new(await run.Pacemaker, await run.Ocf));
+            return report.Finish();
+
+            ulong SeedOf(Scenario scenario) => parsed.GetValue(seed) ?? scenario.Seeds.All().First();
+        });
+        return command;
+    }
+
+    public static Command Generate(Terminal terminal)
+    {
+        var folder = new Argument<string>("DIR") { Description = "The folder for the files, generated-SEED.yaml" };
+        var seeds = SeedOptions.Many();
+        (seeds.Description, seeds.Required) = ("A scenario for each of these seeds, such as 1..100", true);
+        var command = new Command("generate", "Write scenarios with random resources and events, for 'compare'")
+        {
+            folder, seeds,
+        };
+        command.SetAction(parsed =>
+        {
+            if (parsed.GetValue(seeds) is not { Count: <= MaxGenerated } wanted)
+                throw new CommandFailure(ExitCode.Usage, $"--seeds takes at most {MaxGenerated} seeds here");
+            var target = RecordingLabs.CreateFolder(parsed.GetRequiredValue(folder));
+            foreach (var seed in wanted.All())
+                File.WriteAllText(Path.Combine(target, $"generated-{seed}.yaml"), GeneratedEvents.Write(seed));
+            terminal.Output.WriteLine($"{Words.Count((long)wanted.Count, "scenario")} written to {target}");
+        });
+        return command;
+    }
+
+    public static Command Record()
+    {
+        var (file, target) = (new Argument<string>("FILE"), new Argument<string>("RECORDING"));
+        var (seed, folder, stack) = (new Argument<ulong>("SEED"), new Argument<string>("FOLDER"), LabStacks.Option());
+        var command = new Command("record", "One lab of a comparison, within its namespaces")
+        {
+            file, seed, target, folder, stack,
+        };
+        command.Hidden = true;
+        command.SetAction(parsed =>
+        {
+            var scenario = ScenarioFiles.Read(parsed.GetRequiredValue(file)).Value
+                ?? throw new CommandFailure(ExitCode.Usage, "the scenario has changed and has errors now");
+            RecordingFile.Write(parsed.GetRequiredValue(target), RecordedRun.Run(
+                scenario.For(parsed.GetValue(seed)) with { Text = scenario.Text }, parsed.GetValue(seed),
+                parsed.GetRequiredValue(folder), LabStacks.Of(parsed.GetValue(stack))));
+        });
+        return command;
+    }
+}

@@ -1,0 +1,70 @@
+using Ocf.Lab;
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary>Runs the labs of a comparison, some at a time.</summary>
+/// <param name="kept">The folder for recordings and logs; null to keep none.</param>
+internal sealed class RecordingLabs(string? kept, int jobs) : IAsyncDisposable
+{
+    private readonly string _folder =
+        kept is null ? Directory.CreateTempSubdirectory("ocf-compare-").FullName : CreateFolder(kept);
+
+    private readonly SemaphoreSlim _slots = new(jobs);
+    private readonly List<Task> _runs = [];
+    private volatile bool _isEnding;
+
+    /// <returns>The full path.</returns>
+    public static string CreateFolder(string path)
+    {
+        try
+        {
+            return Directory.CreateDirectory(path).FullName;
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw new CommandFailure(ExitCode.CannotCreate, $"cannot create the folder '{path}': {fault.Message}");
+        }
+    }
+
+    /// <param name="reuses">A finished recording of the same scenario and seed stands for the run.</param>
+    public Task<Recording> Record(Scenario scenario, ulong seed, LabStack stack, bool reuses)
+    {
+        var run = RecordAsync(scenario, seed, stack, reuses);
+        _runs.Add(run);
+        return run;
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        _isEnding = true;
+        await Task.WhenAll(_runs).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _slots.Dispose();
+        if (kept is null) Directory.Delete(_folder, recursive: true);
+    }
+
+    private async Task<Recording> RecordAsync(Scenario scenario, ulong seed, LabStack stack, bool reuses)
+    {
+        var folder = CreateFolder(Path.Combine(_folder, scenario.Name, stack.Word()));
+        var file = Path.Combine(folder, "recording.json");
+        if (reuses && RecordingFile.Read(file) is { Unfinished: null } earlier
+            && (earlier.Scenario, earlier.Seed) == (scenario.Text, seed))
+            return earlier;
+        await _slots.WaitAsync();
+        try
+        {
+            var code = _isEnding ? ExitCode.Interrupted : await LabLauncher.RunAsync(
+                ["real", "record", "--stack", stack.Word(), Path.GetFullPath(scenario.FileName), $"{seed}", file],
+                kept is null ? null : folder);
+            if (code == ExitCode.Success && RecordingFile.Read(file) is { } recording) return recording;
+            if (code != ExitCode.Interrupted)
+                return new Recording(scenario.Text, seed, [], [], [], [], [], $"the lab ended with exit code {code}");
+            _isEnding = true;
+            throw new CommandFailure(code, "interrupted");
+        }
+        finally
+        {
+            _slots.Release();
+        }
+    }
+}
