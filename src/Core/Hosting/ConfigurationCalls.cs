@@ -63,7 +63,11 @@ internal sealed record RevisionPrepared(long Id, string Error = "", bool KeepsKe
 /// <see cref="Reconfigured"/> and the reply, or starts a new incarnation.
 /// </summary>
 internal sealed record InstallRevision(long Id, ParsedFile File, ClusterConfiguration Next, bool IsLive)
-    : ConfigurationCall(Id);
+    : ConfigurationCall(Id)
+{
+    /// <summary>If the files cannot be written, the node runs the revision, and the world writes them later.</summary>
+    public bool MayWriteLater { get; init; }
+}
 
 internal sealed record RevisionInstalled(long Id, string Error = "") : Reply(Id);
 
@@ -85,6 +89,9 @@ internal enum FileState
     Outdated,
     Edited,
     Unreadable,
+
+    /// <summary>See <see cref="InstallRevision.MayWriteLater"/>.</summary>
+    Unwritten,
 }
 
 /// <summary>The world reports it at the start, and whenever the result changes.</summary>

@@ -43,6 +43,9 @@ internal sealed class ClusterFilePort(
     public NextConfiguration Running { get; private set; } =
         new(start.File, node.Configuration.Agreed with { IsNew = false });
 
+    /// <summary>The files lack <see cref="Running"/>; see <see cref="InstallRevision.MayWriteLater"/>.</summary>
+    public bool IsUnwritten { get; private set; }
+
     /// <summary>What that file says. The node's own thread takes it a moment later.</summary>
     public ClusterConfiguration Cluster => _installed;
 
@@ -84,12 +87,27 @@ internal sealed class ClusterFilePort(
     });
 
     /// <summary>Makes a revision durable. From then on the node never goes back to an earlier one.</summary>
-    public void Keep(NextConfiguration next)
+    /// <param name="mayWait">A failure is only a warning, and the write is repeated.</param>
+    public void Keep(NextConfiguration next, bool mayWait)
+    {
+        try
+        {
+            Write(next);
+            IsUnwritten = false;
+        }
+        catch (Exception fault) when (mayWait && fault is IOException or UnauthorizedAccessException)
+        {
+            if (!IsUnwritten) log.Warning("config", $"cannot write change {next.Agreed.Number} yet: {fault.Message}");
+            IsUnwritten = true;
+        }
+    }
+
+    private void Write(NextConfiguration next)
     {
         if (files.HasWritten(next)) return;
         var (number, text) = next.Agreed;
-        using var loan = node.Reserve.Lend();
-        if (files.Compare(Running.File) == FileState.Outdated)
+        using var loan = node.Reserve.LendForFiles();
+        if (!IsUnwritten && files.Compare(Running.File) == FileState.Outdated)
             log.Warning("config", $"{options.ConfigPath} is outdated, so revision {number} replaces it");
         RememberRunning();
         if (files.SaveIfForked(number, next.File) is { } saved)
@@ -125,6 +143,7 @@ internal sealed class ClusterFilePort(
             {
                 if (_isStopped || !ReferenceEquals(running, Running)) return;
                 Report(state);
+                if (IsUnwritten) Keep(Running, mayWait: true);
                 if (history.Length > 0) Remember(history);
             }).ConfigureAwait(false);
             await Task.Delay(CompareInterval).ConfigureAwait(false);
@@ -201,6 +220,7 @@ internal sealed class ClusterFilePort(
 
     private void Report(FileState state)
     {
+        if (IsUnwritten) state = FileState.Unwritten;
         if (state != _state) node.Pump.PostCommand(new FileCompared(Path.GetFullPath(options.ConfigPath), state));
         _state = state;
     }
@@ -254,10 +274,10 @@ internal sealed class ClusterFilePort(
                 _preparedKey = key;
                 return new RevisionPrepared(call.Id, KeepsKey: prepare.IsLive && node.Network.PrepareFor(key));
             case InstallRevision { File: Parsed file, IsLive: true } install:
-                Install(file, install.Next);
+                Install(file, install.Next, install.MayWriteLater);
                 return new RevisionInstalled(call.Id);
             case InstallRevision { File: Parsed file } restart:
-                using (node.Reserve.Lend())
+                using (node.Reserve.LendForFiles())
                 {
                     hosts.Save(restart.Next);
                     RememberRunning();
@@ -272,7 +292,7 @@ internal sealed class ClusterFilePort(
 
     private void Keep(KeepEvidence call)
     {
-        using var loan = node.Reserve.Lend();
+        using var loan = node.Reserve.LendForFiles();
         var copy = call.DropsRevision ? files.DropRevision(Running.File) : null;
         new RevisionFile(options.ConfigPath).Write(call.Evidence);
         if (copy is not null) log.Notice("config", $"that file is in {copy}");
@@ -286,16 +306,16 @@ internal sealed class ClusterFilePort(
         return _keys.Run(step, used) with { Arbiters = [.. node.Witnesses.WithPresentKey.Take(KeyResult.MaxArbiters)] };
     }
 
-    private void Install(Parsed file, ClusterConfiguration next)
+    private void Install(Parsed file, ClusterConfiguration next, bool mayWriteLater)
     {
         Invariant.That(_preparedKey is not null);
         var kept = new NextConfiguration(file.Bytes, next.Agreed with { IsNew = false });
         var addresses = node.Network.PrepareFor(hosts.EndPointsOf(next, node.Self));
         try
         {
-            using var loan = node.Reserve.Lend();
-            hosts.Save(next);
-            Keep(kept);
+            using var loan = node.Reserve.LendForFiles();
+            if (!mayWriteLater) hosts.Save(next);
+            Keep(kept, mayWriteLater);
         }
         catch
         {

@@ -8,7 +8,7 @@ namespace Ocf.Sim;
 /// <summary>
 /// The cluster file of one machine. MODEL: each call takes milliseconds, and a write now and then up to three
 /// seconds. Keys, addresses and parameters are always right. The file outlives every crash and every disk.
-/// The cluster's id cannot be written while the disk is full or fails; a revision has the store's reserve. The calls
+/// The cluster's id cannot be written while the disk is full or fails; nor can a revision that may wait. The calls
 /// that touch files are made one at a time, and have no timeout.
 /// </summary>
 internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, IWorldPart
@@ -44,6 +44,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
     public void Retry()
     {
         while (_held.TryDequeue(out var call)) world.Simulation.Schedule(0, call);
+        if (node is { IsRunning: true, Disk.Error: "", Program.Written: not null }) SetWritten(null);
     }
 
     public void Happen(in Occurrence occurrence)
@@ -55,7 +56,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         else if (call is KeepEvidence evidence) Keep(evidence, occurrence);
         else if (call is TryFile) Reply(occurrence, new FileTried(call.Id, error));
         else if (call is not InstallRevision install) Reply(occurrence, new RevisionPrepared(call.Id, error));
-        else if (error != "") Reply(occurrence, new RevisionInstalled(call.Id, error));
+        else if (error != "" && !install.MayWriteLater) Reply(occurrence, new RevisionInstalled(call.Id, error));
         else Install(install, occurrence);
     }
 
@@ -74,6 +75,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         ((SimFile)install.File).Applied?.Invoke(kept);
         world.Report(node.Id, new Told("reconfigure", $"applies change {next.Agreed.Number} of the configuration"));
         world.Truth.Changed |= Aspect.Scenario;
+        var former = node.Program.Written ?? node.Program.File;
         node.Program.File = next;
         node.FenceAgents.Remember();
         if (install.IsLive)
@@ -90,6 +92,14 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         }
 
         node.Program.File = node.Program.File with { Agreed = kept.Agreed };
+        if (install.MayWriteLater && node.Disk.Error != "") SetWritten(former);
+    }
+
+    private void SetWritten(ClusterConfiguration? written)
+    {
+        var state = written is null ? FileState.Same : FileState.Unwritten;
+        node.Schedule(0, NodeInput.Command, 0, new FileCompared("cluster.yaml", state));
+        node.Program.Written = written;
     }
 
     private void Keep(KeepEvidence call, in Occurrence occurrence)

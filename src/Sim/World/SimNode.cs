@@ -187,7 +187,7 @@ internal sealed class SimNode : IWorldPart, IClock
     public void StartDaemon()
     {
         if (!HasPower || IsRunning || _sleep.Postpones(StartDaemon)) return;
-        Program.File = FenceAgents.Scope(Program.File, running: null);
+        Program.File = FenceAgents.Scope(Program.Written ?? Program.File, running: null);
         if (FenceAgents.TakeDelay() is > 0 and var delay)
         {
             StartAfter(delay);

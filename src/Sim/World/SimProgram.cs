@@ -8,7 +8,10 @@ namespace Ocf.Sim;
 internal sealed class SimProgram(World world, NodeId node) : INetwork
 {
     /// <summary>The cluster file on the machine: the next start of the daemon reads it.</summary>
-    public ClusterConfiguration File { get; set; } = world.Configuration;
+    public ClusterConfiguration File { get; set => (field, Written) = (value, null); } = world.Configuration;
+
+    /// <summary>What the disk has instead, while the daemon runs a revision that it could not write.</summary>
+    public ClusterConfiguration? Written { get; set; }
 
     /// <summary>See <see cref="Started.Evidence"/>. It lies beside the cluster file.</summary>
     public Evidence Evidence { get; set; }

@@ -31,6 +31,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             OperatorRequestDone.Wire, ClusterSettledWanted.Wire, ClusterSettled.Wire, OperatorStateChosen.Wire,
             OperatorStateKept.Wire, DepartGranted.Wire, OrderGiven.Wire, OrderAnswered.Wire, GetStatus.Wire,
             StatusTold.Wire, LockedOut.Wire, RollCall.Wire, MemberStays.Wire, ActionsRevoked.Wire, DetachGranted.Wire,
+            ReturnAnnounced.Wire,
             QuorumEnding.Wire, StopCluster.Wire, ConfinedNodes.Wire, GetSurvival.Wire, SurvivalTold.Wire,
             SurvivalWanted.Wire, SurvivalReport.Wire, ReadinessWanted.Wire, ReadinessReport.Wire,
             GetHealthFacts.Wire, HealthFacts.Wire, WarningsWanted.Wire, WarningsReport.Wire, GetDatabases.Wire,
@@ -46,7 +47,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             typeof(ClockComparisonWanted),
             typeof(HistoryWanted), typeof(DecisionsLogged), typeof(Reconfigured), typeof(LeaveDecided),
             typeof(RestartsAwaited), typeof(AttributesCurrent), typeof(LeaveRequired), typeof(ResourcesLeftRunning),
-            typeof(LeaveAloneRequired), typeof(LaggingNodesChanged),
+            typeof(LeaveAloneRequired), typeof(LaggingNodesChanged), typeof(SelfFencingChanged),
             typeof(DetachRecorded), typeof(TicketLeasesChanged), typeof(StorageChanged), typeof(StorageUnused),
             typeof(StateBehind), typeof(RivalsChanged), typeof(DiskMeasured), typeof(HandoverDone), typeof(SiteClosed),
         ],
@@ -292,6 +293,10 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             case HandoverDone or HandoverOverdue:
                 _coordinator.Grants.OnHandover(input.Event, effects);
                 break;
+            case ReturnAnnounced or ReturnOverdue:
+                _coordinator.Grants.Returning.Take(input.From, input.Event);
+                _coordinator.Replan(effects);
+                break;
             case QuorumEnding ending:
                 _leaveCommands.OnQuorumEnding(input.From, ending, effects);
                 break;
@@ -365,7 +370,10 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 _coordinator.OnAttributesChanged(changed, effects);
                 break;
             case DiskMeasured measured:
-                if (_disk.OnMeasured(measured, effects)) _leaveCommands.LeaveForSpace(effects);
+                _disk.OnMeasured(measured, effects);
+                break;
+            case FullDiskKnown known:
+                _disk.OnKnown(known);
                 break;
             case DisksSettled due:
                 if (_coordinator.Disks.OnSettled(due)) _coordinator.Replan(effects);
@@ -384,6 +392,9 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
 
     private void AfterStep(Instant now, Effects effects)
     {
+        if (_disk.IsSpent && !HasLeft && OwnDisk.CanBeSpared(_view, _coordinator.Disks.Full, Standby))
+            _leaveCommands.LeaveForSpace(effects);
+        _leaveCommands.AnnounceReturn(effects);
         if (IsLeaving
             && _coordinator.Departure.TryFinish(
                 _commands.AwaitsOthers && !_leaveCommands.IsAwaitedByLowerNode, effects))
