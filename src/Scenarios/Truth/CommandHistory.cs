@@ -45,7 +45,7 @@ internal sealed class CommandHistory(Settling settling)
 
     /// <summary>Some node may not know yet that it is to manage the group there again.</summary>
     public bool WasLeftAlone(int group, NodeId node) =>
-        _maintained.Nodes.Contains(node) || settling.IsRecent(Of(group).ManagedAt);
+        _maintained.Nodes.Contains(node) || _unmanaged.Contains(group) || settling.IsRecent(Of(group).ManagedAt);
 
     public void Check(ITruth truth)
     {
@@ -62,7 +62,8 @@ internal sealed class CommandHistory(Settling settling)
         else if (action is OperatorAction.Unlock) _locked.Set(_locked.InForce - node);
         if (action is OperatorAction.Unstandby or OperatorAction.Unlock or OperatorAction.Unmaintenance)
             _freed.Mark(NodeSet.Of(node));
-        if (action is OperatorAction.Unmaintenance) _maintained.Mark(NodeSet.Of(node));
+        if (action is OperatorAction.Maintenance) _maintained.Set(_maintained.InForce + node);
+        if (action is OperatorAction.Unmaintenance) _maintained.Set(_maintained.InForce - node);
         if (action is not OperatorAction.Leave) return;
         _leaves.Add((node, incarnation));
         _leaving.Set(_leaving.InForce + node);

@@ -9,14 +9,16 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class PeerWord(World world, int resource)
 {
+    private readonly Dictionary<(NodeId Node, string Id), PeerNews> _last = [];
     private readonly Instance[] _instances = [.. world.Configuration.Nodes.Select(_ => new Instance())];
 
     /// <summary>How many changes began, or were followed by another, that an instance had not heard of.</summary>
     public int Missed { get; private set; }
 
-    public void Hears(NodeId node, PeerNews news)
+    /// <param name="id">During a rename an instance is called under two.</param>
+    public void Hears(NodeId node, string id, PeerNews news)
     {
-        _instances[node.Index].Last = news;
+        _last[(node, id)] = news;
         // A node that ends an instance by itself notifies only that one.
         if (news is { IsBefore: true, Transition: null } && news.Subjects == NodeSet.Of(node)
             && news.Action is AgentAction.Stop or AgentAction.Demote) return;
@@ -37,8 +39,9 @@ internal sealed class PeerWord(World world, int resource)
         }
     }
 
-    public bool Expects(NodeId node, AgentAction action) =>
-        _instances[node.Index].Last is { IsBefore: true } news && news.Action == action && news.Subjects.Contains(node);
+    public bool Expects(NodeId node, AgentCall call) =>
+        _last.GetValueOrDefault((node, call.Definition.Id)) is { IsBefore: true } news && news.Action == call.Action
+        && news.Subjects.Contains(node);
 
     public void Begins(NodeId node, AgentAction action)
     {
@@ -106,8 +109,6 @@ internal sealed class PeerWord(World world, int resource)
 
         /// <summary>What is about to change, as it was told last; null once it was told that it has.</summary>
         public PeerNews? Before { get; set; }
-
-        public PeerNews? Last { get; set; }
 
         /// <summary>Nodes whose change has ended, of which it has yet to hear.</summary>
         public NodeSet Owed { get; set; }

@@ -211,13 +211,14 @@ internal sealed class PhysicalTruth
     {
         if (IsWork(call))
             _world.Exemptions.Settling.OnActionBegins(node, call.Resource, _world.Simulation.Now, call.Timeout);
-        if (call is { Action: AgentAction.Notify, News: { } news }) _words[call.Resource]?.Hears(node, news);
+        if (call is { Action: AgentAction.Notify, News: { } news })
+            _words[call.Resource]?.Hears(node, call.Definition.Id, news);
         else if (call.Action.ChangesInstance()) _words[call.Resource]?.Begins(node, call.Action);
         var stops = call.Action is AgentAction.Stop or AgentAction.MigrateTo;
         if (stops) DryRuns.OnStop(call.Resource, node);
         if (!stops && call.Action is not (AgentAction.Start or AgentAction.Promote or AgentAction.Demote)) return;
         Touch(call.Resource);
-        var isUnannounced = _words[call.Resource]?.Expects(node, call.Action) == false;
+        var isUnannounced = _words[call.Resource]?.Expects(node, call) == false;
         NewlyBegun.Add(Prohibitions.Describe(node, call) with { IsUnannounced = isUnannounced });
         if (call.Action == AgentAction.Demote) return;
         if (call.Action == AgentAction.Promote) Demotions.OnPromotionBegins(NewlyBegun[^1]);

@@ -11,13 +11,18 @@ namespace Ocf.Sim.Tests;
 /// </summary>
 public sealed class IgnoredSettingTests
 {
-    /// <summary>Only a real process has a user and a control group; the tests of the agent runner show them.</summary>
-    private static readonly string[] OnlyReal = ["process user", "process cgroup"];
+    /// <summary>
+    /// These change nothing that a scenario can see. The tests of the agent runner, <c>MonitorTests</c> and
+    /// <c>HealthReportTests</c> show them.
+    /// </summary>
+    private static readonly string[] Unseen =
+        ["process user", "process cgroup", "watch jitter", "watch heartbeat-warning"];
 
     private static readonly Lazy<Scenario[]> Scenarios = new(() =>
     [
         .. from folder in (string[])["constraints", "resources", "fencing", "quorum"]
-        from path in Directory.GetFiles(Path.Combine(ScenarioFilesTests.RootOf(AppContext.BaseDirectory), "scenarios", folder), "*.yaml").Order()
+        from path in Directory.GetFiles(
+            Path.Combine(ScenarioFilesTests.RootOf(AppContext.BaseDirectory), "scenarios", folder), "*.yaml").Order()
         let text = File.ReadAllText(path)
         where !((string[])["drawn:", "chaos:", "reconfigure:", "edit:"]).Any(text.Contains)
         let scenario = ScenarioReader.Read(File.ReadAllBytes(path), path).Value
@@ -25,7 +30,7 @@ public sealed class IgnoredSettingTests
         select scenario,
     ]);
 
-    public static TheoryData<string> Names => [.. IgnoredSettings.All.Keys.Except(OnlyReal)];
+    public static TheoryData<string> Names => [.. IgnoredSettings.All.Keys.Except(Unseen)];
 
     [Theory, Slow, MemberData(nameof(Names))]
     public void Some_scenario_fails_if_the_nodes_ignore_it(string name)

@@ -6,7 +6,7 @@ namespace Ocf.Resources;
 /// <param name="Parameters">Each as <c>name=value</c>, like the limits.</param>
 /// <param name="IsManaged">If not, a deletion leaves the instance running.</param>
 /// <param name="IsInDoubt">A reload has begun and not succeeded, so the instance may have other parameters.</param>
-/// <param name="Successor">Of an orphan: the id that its definition has now; empty for none.</param>
+/// <param name="Successor">Of an orphan: the id of the resource that has taken its place; empty for none.</param>
 [Wire(6, 33), Since(FeatureLevel.Definitions)]
 internal sealed partial record DefinitionRecord(
     ulong Slot,

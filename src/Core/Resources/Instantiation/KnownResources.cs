@@ -64,14 +64,17 @@ internal abstract class KnownResources
     public bool IsManaged(LocalResource resource) => !Care.IsUnderMaintenance && StopsWhenDeleted(resource);
 
     /// <summary>
-    /// Whether it was found running in the place of an orphan, and may be the same thing. It restarts then, so that
-    /// the orphan is not stopped under their common dependents (a-replaced-file-system-stops-after-its-user).
+    /// Whether it has taken the place of an orphan that is to be stopped, and may be the same thing. If it runs it
+    /// restarts, so that their dependents stop first (a-replaced-file-system-stops-after-its-user).
     /// </summary>
     public bool MayEndWithOrphan(LocalResource resource) =>
-        resource is { IsNew: true, MayBeAlias: true, IsOrphan: false, Predecessor: null }
-        && Orphans.Any(each => each.Successor?.Predecessor != each && !each.IsGone && StopsWhenDeleted(each)
-            && each.OrphanDependencies?.Dependents.Any(
-                Dependencies.Of(resource.Definition, Configuration).Dependents.Contains) == true);
+        OrphanBefore(resource) is { State: not (ResourceState.StopFailed or ResourceState.Unknown) };
+
+    /// <summary>The instance that the resource has succeeded and not adopted.</summary>
+    protected LocalResource? OrphanBefore(LocalResource resource) =>
+        _orphans.Count == 0 || resource.Predecessor is not null
+            ? null
+            : Orphans.FirstOrDefault(each => each.Successor == resource && !each.IsGone);
 
     /// <summary>The resource whose call has ended; null if that is of another incarnation.</summary>
     public LocalResource? Awaiting(long call)
@@ -167,12 +170,20 @@ internal abstract class KnownResources
             IsUnderMaintenance = Care.IsUnderMaintenance || next.Properties.MaintenanceMode,
         };
         Arrange(next, (member, group, isUnprobed) => Carry(member, group, isUnprobed, effects));
+        var created = Array.FindAll(_all, each => former.FindResource(each.Definition.Id) < 0 && !each.IsUnprobed);
         foreach (var (resource, stays) in deleted)
         {
+            var dependencies = Dependencies.Of(resource.Definition, former);
             if (Find(renamed.GetValueOrDefault(resource.Definition.Id, "")) is { IsUnprobed: false } successor)
                 successor.Succeed(resource, effects);
-            resource.Orphan(Dependencies.Of(resource.Definition, former), stays && resource.Successor is null);
+            else if (!stays) FindReplacement(dependencies, created)?.Succeed(resource);
+            resource.Orphan(dependencies, stays && resource.Successor is null);
         }
+
+        // An orphan of an earlier change follows its successor to the next id.
+        foreach (var orphan in Orphans)
+            if (orphan.Successor is { IsOrphan: true } gone)
+                orphan.PassOn(gone.Successor);
 
         StoreAll(effects);
     }
@@ -181,6 +192,14 @@ internal abstract class KnownResources
     protected bool StopsWhenDeleted(LocalResource resource) => resource.IsOrphan
         ? !resource.IsReleased && (resource.Successor is not { } successor || StopsWhenDeleted(successor))
         : Care.IsManaged[_groupOf[resource.Definition.Index]] && !Configuration.Properties.MaintenanceMode;
+
+    /// <summary>The new resource that has most dependents of a deleted one; null if none has any.</summary>
+    private LocalResource? FindReplacement(Dependencies deleted, IEnumerable<LocalResource> created) => (
+        from each in deleted.Dependents.Count == 0 ? [] : created
+        let shared = Dependencies.Of(each.Definition, Configuration).Dependents.Count(deleted.Dependents.Contains)
+        where shared > 0
+        orderby shared descending
+        select each).FirstOrDefault();
 
     private void StoreAll(Effects effects)
     {

@@ -77,7 +77,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     /// <summary>It has come with a change whose orphans are not all gone, so it may be one of them anew.</summary>
     public bool IsNew { get; set; }
 
-    /// <summary>Of an orphan: the resource that has its definition under a new id.</summary>
+    /// <summary>Of an orphan: the resource that has its definition under a new id, or its dependents.</summary>
     public LocalResource? Successor { get; private set; }
 
     /// <summary>The orphan whose <see cref="Successor"/> this is, until a probe has looked for its instance.</summary>
@@ -88,6 +88,9 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
 
     /// <summary>See <see cref="ResourceStatus.IsFailedPrimary"/>.</summary>
     public bool IsFailedPrimary { get; private set; }
+
+    /// <summary>No probe is due or under way.</summary>
+    public bool IsKnown => State != ResourceState.Unknown && !_isDoubted;
 
     public bool MayBeDemoted => State == ResourceState.Promoted || (State == ResourceState.Failed && IsFailedPrimary);
 
@@ -200,7 +203,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         _hasOtherWatch |= (next.Monitor, next.MonitorTimeout) != (last.Monitor, last.MonitorTimeout)
             || !next.Watch.IsSameAs(last.Watch) || IsUnprobed != isNowUnprobed;
         if (IsOrphan || !next.HasSameDefinition(last)) RetireDefinition();
-        LeaveSuccessor();
+        PassOn(null);
         (Definition, IsUnprobed, OrphanDependencies, IsReleased) = (next, isNowUnprobed, null, false);
         Apply(Applied);
         if (next.FailureTimeout == last.FailureTimeout || FailCount == 0) return;
@@ -216,10 +219,10 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         RetireDefinition();
     }
 
-    /// <summary>Failures and tokens go with the definition, or a rename would move the resource.</summary>
+    /// <param name="effects">Given for a rename, whose failures go along, or the resource would move.</param>
     public void Succeed(LocalResource former, Effects? effects = null)
     {
-        former.LeaveSuccessor();
+        former.PassOn(null);
         (Predecessor, former.Successor) = (former, this);
         (Token, StartToken) = (Math.Max(Token, former.Token), former.StartToken);
         if (effects is null || former is { FailCount: 0, Ban: ResourceBan.None }) return;
@@ -229,10 +232,10 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         ArmExpiry(effects);
     }
 
-    public void LeaveSuccessor()
+    public void PassOn(LocalResource? successor)
     {
         if (Successor?.Predecessor == this) Successor.Predecessor = null;
-        Successor = null;
+        Successor = successor;
     }
 
     /// <summary>

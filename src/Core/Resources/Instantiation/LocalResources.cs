@@ -274,6 +274,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         if (View is null || _isOutdated) return;
         if (resource.IsOrphan)
         {
+            if (resource.Successor is { IsOrphan: false } successor) Report(successor, effects);
             if (View.Level >= FeatureLevel.Definitions)
                 effects.Send(View.Coordinator, new OrphanReport(View.Id, 0, [OrphanStatusOf(resource, View.Id)]));
             return;
@@ -303,6 +304,9 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     private ResourceStatus StatusOf(LocalResource resource, ViewId view)
     {
         var status = resource.StatusIn(view, IsManaged(resource), MayEndWithOrphan(resource));
+        // Nothing stops its former instance here, so it must not start elsewhere.
+        if (status.State == ResourceState.Stopped && !IsManaged(resource) && OrphanBefore(resource) is not null)
+            status = status with { State = ResourceState.Started };
         if (OverdueScores.Contains(resource.Definition.Id)) status = status with { HasOverdueScore = true };
         if (!IsAdmitted(resource)
             && status is { State: ResourceState.Stopped or ResourceState.Unknown, Ban: ResourceBan.None })

@@ -88,9 +88,9 @@ internal sealed class Reconciler(LocalResources resources, AgentCalls calls)
     {
         if (ended.CallAction != AgentAction.Stop || !(ended.IsOrphan || ended.IsOutdated)) return;
         var aliases = Array.FindAll(resources.All, other =>
-            other is { MayBeAlias: true, IsOrphan: false, IsOutdated: false }
-                and not { State: ResourceState.Unknown, CallId: 0 }
-            && (other.IsNew || other.Applied.Agent == ended.Applied.Agent));
+            other is { IsOrphan: false, IsOutdated: false } and not { State: ResourceState.Unknown, CallId: 0 }
+            && (other == ended.Successor
+                || (other.MayBeAlias && (other.IsNew || other.Applied.Agent == ended.Applied.Agent))));
         foreach (var alias in aliases) Doubt(alias, effects);
         if (aliases.Length > 0) calls.ProbeUnknown(effects);
     }
@@ -101,7 +101,7 @@ internal sealed class Reconciler(LocalResources resources, AgentCalls calls)
     /// </summary>
     public void TryAdopt(LocalResource successor, Effects effects)
     {
-        if (successor is not { Predecessor: { } orphan, State: not ResourceState.Unknown }) return;
+        if (successor is not { Predecessor: { } orphan, IsKnown: true }) return;
         var isAdopted = successor.TryAdopt();
         resources.Report(successor, effects);
         if (isAdopted) resources.Forget(orphan, effects);

@@ -22,7 +22,7 @@ internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan pla
         // A node that is to be fenced gets no stop, and its instance ends with its power.
         var awaitsNodes = awaitsOthers || !(plan.Fence | (plan.NotKnownOff - plan.Spared)).IsEmpty;
         for (var i = actions.Count - 1; i >= 0; i--)
-            if (AwaitsShutdown(actions[i]) || (awaitsNodes && FollowsStop(actions[i]))
+            if (AwaitsShutdown(actions[i]) || MeetsStuckRival(actions[i]) || (awaitsNodes && FollowsStop(actions[i]))
                 || (RankOf(actions[i]) is > 0 and var rank && MakesProgress(actions[i].Resource, rank)))
                 actions.RemoveAt(i);
     }
@@ -79,14 +79,20 @@ internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan pla
         && _situation.Table[step.Node, step.Resource].State == ResourceState.Started;
 
     /// <summary>What must not share a node with a role ends there before the role begins, and the reverse.</summary>
-    private bool FollowsRival(in PlannedAction step)
-    {
-        if (step.Action is not (AgentAction.Start or AgentAction.Promote or AgentAction.Expect)) return false;
-        foreach (var rival in model.RoleRivals[new StopStep(step.Resource, step.Action == AgentAction.Promote).Index])
-            if (IsAwaited(rival, step.Node))
-                return true;
-        return false;
-    }
+    private bool FollowsRival(PlannedAction step) => RivalsOf(step).Any(rival => IsAwaited(rival, step.Node));
+
+    /// <summary>A failed stop keeps the rival in its role, although placement has counted on its end.</summary>
+    private bool MeetsStuckRival(PlannedAction step) =>
+        RivalsOf(step).Any(rival => _situation.Table[step.Node, rival.Resource].State is var state
+            && (rival.IsDemotion ? state.HasRole() : state.IsRunning()))
+        && model.RelatedGroups[model.Related[step.Resource]].SelectMany(group => group.Members).Any(each =>
+            !(_situation.Table.In(each.Index, ResourceState.StopFailed)
+                | _situation.Table.Demanding(each.Index, OnFail.Block)).IsEmpty);
+
+    private IEnumerable<StopStep> RivalsOf(PlannedAction step) =>
+        step.Action is AgentAction.Start or AgentAction.Promote or AgentAction.Expect
+            ? model.RoleRivals[new StopStep(step.Resource, step.Action == AgentAction.Promote).Index]
+            : [];
 
     /// <summary>
     /// A failed primary has no score until it runs again, so a replica would take over. An unmanaged user could not

@@ -32,6 +32,8 @@ internal sealed class LostNodes(ManagerView view)
         Invariant.That(_last is null || begun.Id.CompareTo(_last.Id) > 0);
         Invariant.That(_last is null || _last.Nodes.Contains(reports.Reported));
         var reported = _last is null ? NodeSet.Empty : _last.Nodes & reports.Reported;
+        // An orphan may be any resource under a former id.
+        var withOrphans = reported.Those(reports.Orphans.AreOn);
         var staying = NodeSet.Empty;
         foreach (var node in begun.Nodes)
             if (_last?.IncarnationOf(node) == begun.IncarnationOf(node))
@@ -47,7 +49,7 @@ internal sealed class LostNodes(ManagerView view)
             // the first part of its report may say that a probe has found the resource.
             var idle = (reports.Table.In(i, ResourceState.Stopped) & reported) | (_idle[i] - reported);
             foreach (var node in idle)
-                if (actions.HasOn(i, node)
+                if (actions.HasOn(i, node) || withOrphans.Contains(node)
                     || reports.Table[node, i].State is not (ResourceState.Stopped or ResourceState.Unknown))
                     idle -= node;
             (_mayRun[i], _idle[i]) = (_mayRun[i] - (idle - begun.Nodes), idle & staying);

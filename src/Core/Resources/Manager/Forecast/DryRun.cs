@@ -27,6 +27,12 @@ internal sealed class DryRun : IForecastLog
         foreach (var index in group.Members.Select(member => member.Index))
         foreach (var node in start.Reloading(group, index))
             table.Set(node, index, table[node, index] with { Demands = OnFail.Restart, IsOutdated = false });
+        // What is managed again is probed, and a dead instance is then found stopped.
+        foreach (var group in Cluster.Groups.Where(each => start.IsManaged[each.Index]))
+        foreach (var node in (before.IsManaged[group.Index] ? before.Maintenance : start.Members) - start.Maintenance)
+        foreach (var index in group.Members.Select(member => member.Index))
+            if (table[node, index] is { State: ResourceState.Failed, Failed.ExitCode: AgentVerdict.NotRunning } dead)
+                table.Set(node, index, dead with { State = ResourceState.Stopped, IsFailedPrimary = false });
         _forecast = new Forecast(start) { HasQuorum = HasQuorum };
     }
 
