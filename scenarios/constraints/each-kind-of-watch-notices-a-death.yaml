@@ -6,7 +6,7 @@ cluster:
   nodes: [n1, n2, n3]
   fencing: [{id: pdu, agent: "sim:power-switch"}]
   resources:
-    - {id: unit, monitor: 0s, watch: {cgroup: /unit}}
+    - {id: unit, agent: "ocf:heartbeat:Dummy", monitor: 0s, watch: {cgroup: /unit}}
     - {id: web, agent: "ocf:heartbeat:Dummy", monitor: 0s, watch: {port: 80}}
     - {id: bus, agent: "ocf:heartbeat:Dummy", monitor: 0s, watch: {file: /run/bus}}
     - {id: deep, agent: "ocf:heartbeat:Dummy", monitor: 0s, watch: {monitors: [{interval: 2s, depth: 10}]}}

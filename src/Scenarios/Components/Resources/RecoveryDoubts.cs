@@ -20,6 +20,9 @@ internal sealed class RecoveryDoubts(
         foreach (var why in HoldingUp(group)) yield return (why, nodes);
         if (role == Role.Promoted && LacksState()) yield return (StateNotCurrent, nodes);
         if (!FailedOn(group.Members, OnFail.Stop).IsEmpty) yield return (AwaitsCleanup, nodes);
+        if (group.MultipleActive != MultipleActivePolicy.StopStart
+            && group.Members.Any(each => truth.Resource(each.Index).MostCopies > each.MaxActive))
+            yield return (AwaitsCleanup, nodes);
         // A dead instance that passes for running keeps its place on the node, and its role.
         if (group.SiblingsIn(truth.Cluster.Groups).Any(_recovery.MayPassForRunning))
             yield return (UnnoticedDeath, nodes);

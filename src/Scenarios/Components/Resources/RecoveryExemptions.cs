@@ -38,7 +38,7 @@ internal static class RecoveryExemptions
     public static Exemption AwaitsCleanup { get; } = new(
         "awaits-cleanup",
         "A resource has failed whose `on-fail` is `stop` (covers it), `block` (and tied ones) or `standby` (covers "
-        + "the node on which it failed).");
+        + "the node on which it failed). Or it has run twice, and its `multiple-active` is not `stop_start`.");
 
     public static Exemption FailedStop { get; } = new(
         "failed-stop",
