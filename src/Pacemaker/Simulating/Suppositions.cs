@@ -35,15 +35,15 @@ internal static class Suppositions
         ClusterConfiguration configuration, int index, ResourceStatus status, AgentAction action, AgentReply reply)
     {
         var (resource, ban) = (configuration.Resources[index], AgentVerdict.BanFor(reply));
-        if (action == AgentAction.Monitor && AgentVerdict.IsRunning(reply))
-            return status with
-            {
-                State = resource.IsPromotable && AgentVerdict.IsPromoted(reply)
-                    ? ResourceState.Promoted
-                    : ResourceState.Started,
-            };
-        if (AgentVerdict.Exited(reply, AgentVerdict.Success)) return Foresight.AfterSuccess(status, action);
-        status = status with { Reason = AgentVerdict.Describe(action, reply) };
+        var isFound = action == AgentAction.Monitor && AgentVerdict.IsRunning(reply);
+        var isPromoted = resource.IsPromotable && action == AgentAction.Monitor
+            && (AgentVerdict.IsPromoted(reply) || AgentVerdict.Exited(reply, AgentVerdict.FailedPromoted));
+        var role = isPromoted ? ResourceState.Promoted : ResourceState.Started;
+        if (isFound && (!status.State.IsRunning() || status.State == role || MonitorResults.AcceptsAnyRole(resource)))
+            return status with { State = role };
+        if (!isFound && AgentVerdict.Exited(reply, AgentVerdict.Success)) return Foresight.AfterSuccess(status, action);
+        status =
+            status with { Reason = isFound ? MonitorResults.WrongRole(role) : AgentVerdict.Describe(action, reply) };
         if (action == AgentAction.Monitor && !status.State.IsRunning())
         {
             ban = AgentVerdict.BanForProbe(reply);
@@ -67,7 +67,11 @@ internal static class Suppositions
             Demands = onFail > status.Demands && onFail != OnFail.Restart ? onFail : status.Demands,
         };
 
-        ResourceStatus Banned(ResourceState next) =>
-            status with { State = next, Ban = ban > status.Ban ? ban : status.Ban };
+        ResourceStatus Banned(ResourceState next) => status with
+        {
+            State = next, Ban = ban > status.Ban ? ban : status.Ban,
+            IsFailedPrimary = next == ResourceState.Failed && action != AgentAction.Demote
+                && (isPromoted || action == AgentAction.Promote || status.State.HasRole()),
+        };
     }
 }

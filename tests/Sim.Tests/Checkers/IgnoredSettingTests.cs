@@ -21,8 +21,8 @@ public sealed class IgnoredSettingTests
     private static readonly Lazy<Scenario[]> Scenarios = new(() =>
     [
         .. from folder in (string[])["constraints", "resources", "fencing", "quorum"]
-        from path in Directory.GetFiles(
-            Path.Combine(ScenarioFilesTests.RootOf(AppContext.BaseDirectory), "scenarios", folder), "*.yaml").Order()
+        let root = ScenarioFilesTests.RootOf(AppContext.BaseDirectory)
+        from path in Directory.GetFiles(Path.Combine(root, "scenarios", folder), "*.yaml").Order()
         let text = File.ReadAllText(path)
         where !((string[])["drawn:", "chaos:", "reconfigure:", "edit:"]).Any(text.Contains)
         let scenario = ScenarioReader.Read(File.ReadAllBytes(path), path).Value
@@ -39,10 +39,14 @@ public sealed class IgnoredSettingTests
         var options = new RunOptions { BuildStack = (file, self) => Composition.Build(drop(file), self) };
 
         var failing = Scenarios.Value.FirstOrDefault(each =>
-            SettingList.Of(drop(each.Cluster)).Hash != SettingList.Of(each.Cluster).Hash
+            Differ(each.Cluster, drop(each.Cluster))
             && ScenarioRunner.Run(each, 1, options) is { Verdict: Verdict.Failed, Bug: "" }
             && ScenarioRunner.Run(each, 1).Verdict == Verdict.Held);
 
         Assert.True(failing is not null, $"no scenario notices that '{name}' is ignored");
     }
+
+    private static bool Differ(ClusterConfiguration one, ClusterConfiguration other) =>
+        SettingList.Of(one).Hash != SettingList.Of(other).Hash || !one.Orders.SequenceEqual(other.Orders)
+        || !one.Colocations.SequenceEqual(other.Colocations);
 }

@@ -170,7 +170,8 @@ internal abstract class KnownResources
             IsUnderMaintenance = Care.IsUnderMaintenance || next.Properties.MaintenanceMode,
         };
         Arrange(next, (member, group, isUnprobed) => Carry(member, group, isUnprobed, effects));
-        var created = Array.FindAll(_all, each => former.FindResource(each.Definition.Id) < 0 && !each.IsUnprobed);
+        var created = _all.Where(each => former.FindResource(each.Definition.Id) < 0 && !each.IsUnprobed)
+            .ExceptBy(renamed.Values, each => each.Definition.Id).ToArray();
         foreach (var (resource, stays) in deleted)
         {
             var dependencies = Dependencies.Of(resource.Definition, former);

@@ -35,6 +35,14 @@ internal static class MonitorResults
         if (resource.Generation == generation) resource.Monitors.Repeat(effects);
     }
 
+    /// <summary>The copies of Ocf's own database take their roles from their record.</summary>
+    public static bool AcceptsAnyRole(Resource definition) =>
+        definition.IsDatabase || definition.OnFail.Monitor == OnFail.Ignore;
+
+    public static string WrongRole(ResourceState found) => found == ResourceState.Promoted
+        ? "monitor found it promoted, which the cluster has not ordered"
+        : "monitor found it no longer promoted";
+
     /// <summary>Does what <c>on-fail</c> says of a failed monitor.</summary>
     public static void Fail(
         LocalResources resources, LocalResource resource, string reason, FailedAction? failed, ResourceBan ban,
@@ -58,22 +66,18 @@ internal static class MonitorResults
 
     /// <summary>
     /// A replica that has promoted itself must not compete with the primary, and a primary that keeps losing its role
-    /// must reach its <c>migration-threshold</c>. But an operator may switch over what is unmanaged, and the copies of
-    /// Ocf's own database take their roles from their record.
+    /// must reach its <c>migration-threshold</c>. But an operator may switch over what is unmanaged.
     /// </summary>
     private static void OnWrongRole(LocalResources resources, LocalResource resource, AgentReply reply, Effects effects)
     {
         var (found, definition) = (resource.RoleIn(reply), resource.Definition);
-        if (!resources.IsManaged(resource) || resource.IsOrphan || definition.IsDatabase
-            || definition.OnFail.Monitor == OnFail.Ignore)
+        if (!resources.IsManaged(resource) || resource.IsOrphan || AcceptsAnyRole(definition))
         {
             resources.Enter(resource, found, effects);
             return;
         }
 
-        var reason = found == ResourceState.Promoted
-            ? "monitor found it promoted, which the cluster has not ordered"
-            : "monitor found it no longer promoted";
+        var reason = WrongRole(found);
         effects.Raise(new FailureNoticed(definition.Index, reason));
         Fail(resources, resource, reason, FailedAction.Of(AgentAction.Monitor, reply), ResourceBan.None, effects);
     }

@@ -67,9 +67,9 @@ public sealed class ExecutorRoleTests
 
     [Theory]
     [InlineData(0, ResourceState.Started)]
-    [InlineData(8, ResourceState.Promoted)]
-    [InlineData(191, ResourceState.Promoted)]
-    public void A_monitor_tells_the_role(int code, ResourceState state)
+    [InlineData(8, ResourceState.Failed)]
+    [InlineData(191, ResourceState.Failed)]
+    public void A_replica_that_is_found_promoted_has_failed(int code, ResourceState state)
     {
         var bench = ExecutorBench.Running(One);
         bench.Deliver(Assert.Single(bench.Timers));

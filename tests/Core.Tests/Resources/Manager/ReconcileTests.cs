@@ -141,13 +141,13 @@ public sealed class ReconcileTests
     }
 
     [Fact]
-    public void A_renamed_resource_is_started_although_its_probe_has_found_the_orphan()
+    public void A_renamed_resource_adopts_the_instance_that_its_probe_has_found()
     {
         var two = TestResources.Cluster(3, 1, 1);
         var cluster = Apply(Up(two), Without(two, "r1"));
         cluster.Agents.Fault = (node, call) =>
             call.Action == AgentAction.Monitor && cluster.Agents.ActiveOn(0).Contains(node) ? Exit(0) : null;
-        Assert.Equal("Stop r1, Stop r0, Start r1", Actions(Apply(cluster, Without(two, "r0"))));
+        Assert.Equal("Stop r1", Actions(Apply(cluster, Without(two, "r0"))));
     }
 
     [Fact]

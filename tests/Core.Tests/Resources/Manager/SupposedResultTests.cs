@@ -38,7 +38,7 @@ public sealed class SupposedResultTests
     }
 
     private static string Essence(ResourceStatus status) =>
-        $"{status.State} {status.FailCount} {status.Ban} {status.Demands}";
+        $"{status.State} {status.FailCount} {status.Ban} {status.Demands} {status.IsFailedPrimary}";
 
     private static ClusterConfiguration Cluster(OnFail onFail, bool isFatal) => TestResources.Cluster(
         3, ClusterProperties.Default with { StartFailureIsFatal = isFatal },

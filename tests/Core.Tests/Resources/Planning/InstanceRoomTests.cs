@@ -47,7 +47,7 @@ public sealed class InstanceRoomTests
     [InlineData("P.", ".P", "demote r1 n1")]
     [InlineData("R.", ".F", "stop r1 n1")]
     [InlineData("P.", "F.", "stop r0 n1")]
-    [InlineData("P.", "R.", "demote r0 n0, stop r0 n1")]
+    [InlineData("P.", "R.", "demote r0 n0")]
     public void The_instances_share_the_promoted_role(string one, string other, string actions)
     {
         var cluster = Cluster(promoted: 1);
