@@ -35,7 +35,7 @@ public sealed class FullDiskTests
         var revision = cluster.At("a/data/agreed-configuration");
         Directory.CreateDirectory(revision);
 
-        await cluster.RunAsync("a", "property", "set", "batch-limit=4");
+        await cluster.RunAsync("a", "property set batch-limit=4");
         await UntilStatusAsync(cluster, "a", "a runs revision 1, but cannot write it");
         Assert.True(cluster.Runs("httpd", "a"));
 
