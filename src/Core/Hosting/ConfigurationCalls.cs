@@ -13,6 +13,9 @@ internal abstract record ParsedFile(Payload Content, string Text, ClusterConfigu
 
     /// <summary>The user and the machine that it came from.</summary>
     public string By { get; init; } = "";
+
+    /// <summary>It records that a command has set a property such as <c>maintenance-mode</c>.</summary>
+    public bool HasCommandedModes { get; init; }
 }
 
 /// <summary>A step of a configuration change that needs the machine (paper 4.7).</summary>

@@ -1,3 +1,4 @@
+using System.Net;
 using Ocf.Configuration;
 using Ocf.Groups;
 using Ocf.Hosting;
@@ -66,6 +67,10 @@ internal sealed class ClusterFilePort(
                     call.Id, start.File, start.Settings, $"{Accounts.OwnName}@{Environment.MachineName}"),
                 ParseFile parse => await ParseAsync(parse).ConfigureAwait(false),
                 ParseRevision parse => Parse(parse),
+                EditFile edit => options.Edit?.Invoke(edit)
+                    ?? throw new ConfigurationFault("this program cannot edit a cluster file; use 'ocf config apply'"),
+                MakeKey make => _keys.Make(make),
+                ReachOutsiders outsiders => await ReachAsync(outsiders).ConfigureAwait(false),
                 TryFile trial => await TryAsync(trial).ConfigureAwait(false),
                 InspectChange inspect => await InspectAsync(inspect).ConfigureAwait(false),
                 _ => await _inTurn.StartNew(() => _isStopped ? null : Change(call)).ConfigureAwait(false),
@@ -158,6 +163,7 @@ internal sealed class ClusterFilePort(
             ? new(id, new Parsed(change.File, text, cluster, settings)
             {
                 By = change.By,
+                HasCommandedModes = settings.HasCommandedModes,
                 KeyFiles = [.. new[] { settings.KeyFile, settings.FormerKeyFile }.Except([""])],
             }, [])
             : new(id, null, [.. settings.Remarks.Where(remark => remark.IsError).Select(remark => remark.Text)]);
@@ -212,6 +218,25 @@ internal sealed class ClusterFilePort(
             .ConfigureAwait(false);
         if (tried is null || missing is null) return tried;
         return tried with { Doubt = tried.Doubt == "" ? missing : $"{missing}; {tried.Doubt}" };
+    }
+
+    /// <summary>The lookup is apart from that of the members, whose addresses it must not change.</summary>
+    private async Task<Reply?> ReachAsync(ReachOutsiders call)
+    {
+        var found = new HostNames(null);
+        await found.LookUpAsync(
+                call.Nodes.SelectMany(each => each.Addresses).Distinct().Where(host => found.AddressesOf(host) is []))
+            .ConfigureAwait(false);
+        node.Network.Reach(
+            call.Id,
+            [
+                .. from outsider in call.Nodes
+                   from host in outsider.Addresses.Index()
+                   from address in found.AddressesOf(host.Item).DistinctBy(each => each.AddressFamily)
+                   let port = outsider.Port > 0 ? outsider.Port : NodeConfiguration.DefaultPort
+                   select new OutsiderAddress(outsider.Id, host.Index, new IPEndPoint(address, port).Serialize()),
+            ]);
+        return null;
     }
 
     private Task<bool> RunsAsync(Resource resource) => node.AskAsync(stack =>
@@ -339,6 +364,8 @@ internal sealed class ClusterFilePort(
             InspectChange => new ChangeInspected(call.Id, [why], NodeSet.Empty),
             TryFile => new FileTried(call.Id, why),
             KeepEvidence => new EvidenceKept(call.Id, why),
+            EditFile => new FileEdited(call.Id, default, why),
+            MakeKey => new KeyMade(call.Id, "", [], why),
             KeyCall => new KeyReply(call.Id, new KeyResult(why, [])),
             PrepareRevision => new RevisionPrepared(call.Id, why),
             InstallRevision => new RevisionInstalled(call.Id, why),

@@ -40,6 +40,7 @@ internal sealed class SimNode : IWorldPart, IClock
         _sleep = new MachineSleep(world, this);
         Watchdog = new Watchdog(world, this);
         ClusterFile = new SimClusterFile(world, this);
+        Keys = new SimKeys(world, this);
         FenceAgents = new SimFenceAgents(world, this);
     }
 
@@ -58,6 +59,8 @@ internal sealed class SimNode : IWorldPart, IClock
     public Watchdog Watchdog { get; }
 
     public SimClusterFile ClusterFile { get; }
+
+    public SimKeys Keys { get; }
 
     public SimFenceAgents FenceAgents { get; }
 

@@ -25,7 +25,14 @@ internal sealed class SimProgram(World world, NodeId node) : INetwork
     /// <summary>The protocol level by which it sends.</summary>
     public int Level { get; set; } = ProtocolLevel.Newest;
 
-    public LevelRange Start() => Speaks = Installed;
+    /// <summary>The nodes outside its cluster file whose packets it accepts.</summary>
+    public NodeSet Outsiders { get; set; }
+
+    public LevelRange Start()
+    {
+        Outsiders = NodeSet.Empty;
+        return Speaks = Installed;
+    }
 
     public void Send(NodeSet to, Message message) => world.Network.Send(node, to, message);
 
@@ -37,7 +44,8 @@ internal sealed class SimProgram(World world, NodeId node) : INetwork
         switch (occurrence.Code, occurrence.Content)
         {
             case (NodeInput.Message, Message { Channel: not Channel.Local } message):
-                host.OnMessage(new NodeId((byte)number), Read(message));
+                var from = new NodeId((byte)number);
+                if (host.Stack.Context.Knows(from) || Outsiders.Contains(from)) host.OnMessage(from, Read(message));
                 break;
             case (NodeInput.Timer, Alarm timer):
                 host.OnAlarm(number, timer);

@@ -40,7 +40,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         Records = [OperatorRecord.Wire, SeenRecord.Wire],
         Hears =
         [
-            typeof(VoteOutlookChanged),
+            typeof(VoteOutlookChanged), typeof(NodesDismissed), typeof(RemovalConsidered), typeof(RemovalLeaveWanted),
             typeof(ElectorateEstablished), typeof(WitnessReached), typeof(DeviceCheckEnded), typeof(LeaseChanged),
             typeof(QuorumDecided), typeof(FencingChanged), typeof(ConnectivityChanged), typeof(EverythingStopped),
             typeof(AgreementHeldUp), typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(AttributesChanged),
@@ -55,7 +55,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         [
             typeof(NodeLeaving), typeof(FenceWanted), typeof(NodeDeparted), typeof(LeftCluster), typeof(CareChanged),
             typeof(LeavingWithQuorum), typeof(DiskJudged), typeof(TicketUsesChanged), typeof(SiteClosing),
-            typeof(HandoverWanted),
+            typeof(HandoverWanted), typeof(RemovalLeaveEnded),
             typeof(ComponentCommand), typeof(ProgramCommand), typeof(DecisionsWanted), typeof(LeaveProposed),
         ],
         Tells =
@@ -265,6 +265,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 _commands.OnFencingChanged(changed, effects);
                 break;
             case ViewLasted or ConnectivityChanged or AgreementHeldUp or DeadtimeOver or RestartsAwaited:
+            case NodesDismissed:
                 if (input.Event is ConnectivityChanged seen) _coordinator.Degraded?.OnHeard(seen.Connectivity, effects);
                 if (_coordinator.Missing.Step(input, effects)) _coordinator.Replan(effects);
                 if (_coordinator.Missing.Count()) _coordinator.Replan(effects);
@@ -276,7 +277,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             case OrderGiven { Action: OperatorAction.Switchover, Node: "", Once: "" } open:
                 _status.OnRequest(input.Now, open, effects);
                 break;
-            case OperatorCommand or OrderGiven or AwaitSettled or StopCluster:
+            case OperatorCommand or OrderGiven or AwaitSettled or StopCluster or RemovalLeaveWanted:
             case OperatorRequestDone or ClusterSettled or ForwardAgainDue or CommandOverdue or MoveOutcome:
                 _commands.Step(input, effects);
                 break;
@@ -351,7 +352,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             case GetStatus or PreviewRequest or GetConfiguredCib:
                 _status.OnRequest(input.Now, (HostedRequest)input.Event, effects);
                 break;
-            case ClusterPictureWanted:
+            case ClusterPictureWanted or RemovalConsidered:
                 _picture.OnWanted(effects);
                 break;
             case GetSurvival or SurvivalReport or SurvivalOverdue or SurvivalPollDue:
