@@ -1,6 +1,3 @@
-using System.Text;
-using Ocf.Hosting;
-using Ocf.Kernel;
 using Ocf.Scenarios;
 
 namespace Ocf.Tests;
@@ -51,8 +48,6 @@ public sealed class CommandedModesTests
     private static string Set(string running, string word) =>
         Apply(running, CommandedModes.Mark(running, new SetProperties([word]).Change(running, out _) ?? ""));
 
-    private static string Apply(string running, string file) => Encoding.UTF8.GetString(
-        NodeEdits.Answer(new KeepModes(1, PayloadOf(file), PayloadOf(running))).Content.Bytes.Span);
-
-    private static Payload PayloadOf(string text) => new(Encoding.UTF8.GetBytes(text));
+    private static string Apply(string running, string file) =>
+        CommandedModes.Prune(CommandedModes.Keep(running, file));
 }
