@@ -18,7 +18,7 @@ internal sealed class DetachCheck(LocalResources resources, AgentCalls calls, St
         _isAnswerDue = true;
         foreach (var resource in resources.All)
             if (resource is { State: ResourceState.Stopped, CallId: 0, IsOrphan: false, IsUnprobed: false }
-                && !resources.IsManaged(resource))
+                && !(resources.IsManaged(resource) && resources.Care.Maintenance.IsEmpty))
                 resources.Enter(resource, ResourceState.Unknown, effects);
         calls.ProbeUnknown(effects);
     }

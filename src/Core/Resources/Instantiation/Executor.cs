@@ -137,6 +137,7 @@ public sealed class Executor : IInstantiation, IDescribed
                 OnStarted(started, effects);
                 break;
             case QuorumDecided decided:
+                if (decided.View.Id != _resources.View?.Id) _reconciler.ProbeBesideMaintenance(effects);
                 _resources.Take(decided.WithRemotes(), effects);
                 _alone.OnQuorumDecided(decided);
                 _reconciler.ReloadOutdated(effects);

@@ -81,6 +81,19 @@ internal sealed class Reconciler(LocalResources resources, AgentCalls calls)
     }
 
     /// <summary>
+    /// A node under maintenance may be lost or restart, and its resources are then recovered. An operator may have
+    /// moved them here (a-service-that-was-moved-by-hand-outlasts-its-former-node).
+    /// </summary>
+    public void ProbeBesideMaintenance(Effects effects)
+    {
+        if (resources.Care.Maintenance.IsEmpty || resources.IsLeaving) return;
+        foreach (var resource in resources.All)
+            if (resource is { State: ResourceState.Stopped, IsOrphan: false })
+                Doubt(resource, effects);
+        calls.ProbeUnknown(effects);
+    }
+
+    /// <summary>
     /// A new resource may have been found running only because an old one is the same thing, also by another agent. It
     /// is unknown before the stop of the old one is reported, or the coordinator would start what depends on it.
     /// </summary>

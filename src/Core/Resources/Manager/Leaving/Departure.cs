@@ -69,7 +69,9 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     public void Begin(Effects effects)
     {
         Invariant.That(!IsLeaving && !HasLeft);
-        (IsLeaving, _awaitsProbes) = (true, decisions.IsUnderMaintenance || decisions.IsManaged.Contains(false));
+        IsLeaving = true;
+        _awaitsProbes = decisions.IsUnderMaintenance || !decisions.State.Maintenance.IsEmpty
+            || decisions.IsManaged.Contains(false);
         effects.Raise(new NodeLeaving(StopNow: IsAlone) { ProbesFirst = _awaitsProbes });
         Report(effects);
     }
