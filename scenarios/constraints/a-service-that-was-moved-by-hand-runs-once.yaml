@@ -11,6 +11,7 @@ cluster:
 steps:
   - {at: 5s, id: repair, for: 10s, unmanage: web}
   - {at: 8s, by-hand: {id: web, node: n3, action: move}}
+  - {at: 14900ms, for: 1s, disk: {node: n3, how: stall}}
 expect:
   eventually:
     - {id: is-adopted, that: "done(repair) and owner(web) == n3 and running(web)", after: repair, within: 30s, hold: 5s}

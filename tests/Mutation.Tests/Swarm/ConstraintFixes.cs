@@ -28,7 +28,10 @@ internal static class ConstraintFixes
             "(before.HasRole() || _wasFoundPromoted)",
             "(before.HasRole() || _wasFoundPromoted) && !ON",
             "A failed primary is stopped under its users.")
-        { Breaks = ["S17"], Needs = Has("store") },
+        {
+            Breaks = ["S17"], Needs = Has("store"),
+            Also = [new("Resources/Planning/RoleOrder.cs", "FollowsUser(step)", "(FollowsUser(step) && !ON)")],
+        },
         new("replicas-stop-first", "manager", "Resources/Planning/RoleOrder.cs",
             "FollowsDemotion(step) ?",
             "FollowsDemotion(step) && !ON ?",
@@ -52,12 +55,12 @@ internal static class ConstraintFixes
             "definition.OnFail.Monitor == OnFail.Ignore",
             "definition.OnFail.Monitor == OnFail.Ignore || ON",
             "A replica that has promoted itself competes with the primary.")
-        { Breaks = ["L5"], Needs = Does(HandAction.Promote) },
+        { Breaks = ["L5"], Needs = Has("rogue") },
         new("a-rename-restarts", "instantiation", "Resources/Instantiation/LocalResource.cs",
             "Renames.Restart(orphan.Applied)",
             "Renames.Restart(orphan.Applied) || ON",
             "A renamed resource is not adopted.")
-        { Breaks = ["L2"], Needs = Applies(AliasKind.Rename) },
+        { Breaks = ["L2"], Needs = Has("single") },
         new("a-rename-drops-commands", "manager", "Resources/Manager/Messages/Regrouping.cs",
             "passed == new GroupOverride(from, null)",
             "passed == new GroupOverride(from, null) || ON",

@@ -24,6 +24,17 @@ internal static class ConstraintFeatures
         {
             Excludes = Upgrades, Fits = draft => draft.Get("properties", "fencing-enabled") != "false",
         },
+        new("replicas that promote themselves", 24, draft =>
+        {
+            draft.Add(
+                "resources", "id: rogue, agent: 'ocf:heartbeat:Stateful', monitor: 1s, clone: {promotable: true}");
+            draft.AddStep("at: 3s..30s, by-hand: {id: rogue, node: random, action: promote}");
+        }),
+        new("a rename of a single resource", 24, draft =>
+        {
+            draft.Add("resources", $"id: single, {Service}, params: {{binfile: single}}");
+            draft.AddStep("at: 3s..15s, reconfigure: {rename: single}");
+        }) { Excludes = Upgrades },
         new("full nodes", 20, AddFullNodes) { Fits = draft => !draft.HasAllObjects },
         OnStack("a rival of the promoted role", 4, draft =>
         {
@@ -66,8 +77,11 @@ internal static class ConstraintFeatures
     private static void AddMoveByHand(Draft draft)
     {
         draft.Add("resources", $"id: handled, {Service}, params: {{binfile: handled}}");
-        draft.AddStep($"at: 3s, for: 2s..20s, {draft.OneOf("unmanage: handled", "maintenance: owner(handled)")}");
+        var time = draft.OneOf("3s", "2s..20s");
+        draft.AddStep($"at: 3s, for: {time}, {draft.OneOf("unmanage: handled", "maintenance: owner(handled)")}");
         draft.AddStep("at: 4s..5s, by-hand: {id: handled, node: random, action: move}");
+        // The node that runs it then learns last that it is managed again.
+        if (time == "3s") draft.AddStep("at: 5900ms, for: 1s, disk: {node: owner(handled), how: stall}");
     }
 
     /// <summary>Each node has room for one of two machines, so a move displaces the other.</summary>
