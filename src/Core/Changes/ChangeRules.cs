@@ -18,11 +18,14 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     /// <summary>The members that the file lacks will have left before it is committed.</summary>
     public bool MembersLeaveFirst { get; init; }
 
-    /// <summary>A new member catches up only in a view with quorum, so after an addition that would last.</summary>
+    /// <summary>
+    /// A new member catches up only in a view with quorum, so after an addition the loss would last. With quorum rules
+    /// the former electorate stays in force for that view.
+    /// </summary>
     public Objection QuorumLoss => new(
         $"the members would have no quorum by the new {(context.Quorum is null ? "votes" : "rules or votes")}; "
         + "first bring back the nodes that are away, or remove them",
-        CanBeForced: _now.MemberNodes.Contains(next.MemberNodes));
+        CanBeForced: context.Quorum is not null || _now.MemberNodes.Contains(next.MemberNodes));
 
     /// <summary>Null unless a node that no member can talk to would act alone.</summary>
     public static Objection? LeftWithOldKey(ClusterConfiguration cluster, NodeId node) =>
