@@ -49,7 +49,7 @@ public sealed class LifeCycleTests : ChangingCluster
         await StartAsync("a b", Text("a b", "web", Network) + Timing);
         foreach (var (revision, network) in new[] { (1, Network + 2), (2, Network) })
         {
-            (await OcfProgram.RunAsync(90, "cluster", "stop", "--socket", Socket)).Dispose();
+            (await OcfProgram.RunAsync(90, "cluster", "stop", "--all", "--socket", Socket)).Dispose();
             foreach (var node in Nodes.Values) Assert.Equal(0, await node.EndAsync(90));
             var next = $"{Text("a b", "web", network)}{Timing}revision: {revision}\n";
             await StartNodeAsync("a", next);
