@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Text;
 using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Real;
@@ -51,7 +50,6 @@ internal static class NodeCommand
                     Node = parsed.GetValue(node),
                     WriteCib = Pacemaker.CibWriter.Write,
                     WriteConfiguredCib = Pacemaker.CibWriter.Write,
-                    Edit = NodeEdits.Answer,
                     DataDirectory = parsed.GetValue(data),
                     ControlSocket = parsed.GetValue(socket),
                     LogFormat = parsed.GetValue(format),
@@ -74,10 +72,7 @@ internal static class NodeCommand
             diagnostic => new SettingsRemark(diagnostic.Severity == Severity.Error, diagnostic.ToString()));
         return new NodeSettings(
             read.Value?.Cluster, read.Value?.KeyFile ?? "", read.Value?.FormerKeyFile ?? "",
-            read.Value?.Access ?? new AccessOptions(), [.. remarks])
-        {
-            HasCommandedModes = CommandedModes.In(Encoding.UTF8.GetString(bytes)).Any(),
-        };
+            read.Value?.Access ?? new AccessOptions(), [.. remarks]);
     }
 
     private static Command KeyGen(Terminal terminal)

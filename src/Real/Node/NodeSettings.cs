@@ -14,11 +14,7 @@ public sealed record NodeSettings(
     string KeyFile,
     string FormerKeyFile,
     AccessOptions Access,
-    IReadOnlyList<SettingsRemark> Remarks)
-{
-    /// <inheritdoc cref="Hosting.ParsedFile.HasCommandedModes"/>
-    internal bool HasCommandedModes { get; init; }
-}
+    IReadOnlyList<SettingsRemark> Remarks);
 
 /// <summary>Something to say about a cluster file, with its place in it.</summary>
 public sealed record SettingsRemark(bool IsError, string Text);

@@ -71,8 +71,5 @@ public static class StandardVerbs
         Restore.Word,
         FailWitness.Word,
         FailDatabase.Word,
-        ProcedureVerb.Add,
-        ProcedureVerb.Remove,
-        ProcedureVerb.Rotate,
         ByHand.Word);
 }

@@ -21,7 +21,7 @@ public static class LivenessKinds
         [
             typeof(BeaconSet), typeof(Departing), typeof(PortClosed), typeof(CarrierChanged), typeof(DiskAnswered),
             typeof(Reconfigured), typeof(DeliveryStalled), typeof(PeersFenced), typeof(IncarnationsKnown),
-            typeof(ClusterIdentified), typeof(ServiceChanged), typeof(DifferencesExpected), typeof(PeersIgnored),
+            typeof(ClusterIdentified), typeof(ServiceChanged), typeof(DifferencesExpected),
         ],
         Commands = [typeof(PortClosed), typeof(CarrierChanged)],
         Raises =

@@ -25,8 +25,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
         [
             FenceExecute.Wire, FenceExecuted.Wire, OffNotice.Wire, FenceReport.Wire, FenceOrdered.Wire, FenceNode.Wire,
             NodeFenced.Wire, AbsenceReport.Wire, DetachAnnounced.Wire, DetachStored.Wire, WatchdogNotice.Wire,
-            TerminateNode.Wire, ReturnNotice.Wire, AskDlmRecovery.Wire, DlmRecoveryTold.Wire, AdmissionReport.Wire,
-            AdmissionStored.Wire,
+            TerminateNode.Wire, ReturnNotice.Wire, AskDlmRecovery.Wire, DlmRecoveryTold.Wire,
         ],
         Records = [OffRecord.Wire, FenceHistoryRecord.Wire, DetachRecord.Wire, WatchdogRecord.Wire],
         Hears =
@@ -34,13 +33,13 @@ public sealed class Fencer : IFencing, IDescribed, IReported
             typeof(QuorumDecided), typeof(FenceWanted), typeof(NodeDeparted), typeof(NodeLeaving), typeof(PeerLeft),
             typeof(DeviceDoubted), typeof(NodesKeptOut), typeof(LastingEventKept), typeof(Reconfigured),
             typeof(StorageChanged), typeof(ResourcesLeftRunning), typeof(LeaseChanged), typeof(WatchdogOpened),
-            typeof(PeerDiffers), typeof(DevicesCorrected), typeof(SelfFencingChanged),
+            typeof(PeerDiffers), typeof(DevicesCorrected),
         ],
         Raises =
         [
             typeof(FencingChanged), typeof(NodesKnownOff), typeof(LastingEvent), typeof(DeclaredOff),
             typeof(NodesBarred), typeof(PeersFenced), typeof(DetachRecorded), typeof(TakeoverBegun),
-            typeof(ReturnedFromReset), typeof(AdmissionChanged),
+            typeof(ReturnedFromReset),
         ],
         Tells = [typeof(FenceBegun), typeof(FenceEnded), typeof(Reattached)],
         Commands = [typeof(FenceNode), typeof(TerminateNode), typeof(AskDlmRecovery)],
@@ -56,7 +55,6 @@ public sealed class Fencer : IFencing, IDescribed, IReported
     private readonly OwnAccess _access;
     private readonly FenceBacklog _backlog = new();
     private readonly RebootLimit _reboots;
-    private readonly NodeAdmission _admission;
     private ClusterConfiguration _configuration;
     private ClusterConfiguration? _corrected;
     private ulong _incarnation;
@@ -72,15 +70,11 @@ public sealed class Fencer : IFencing, IDescribed, IReported
         _execution = new FenceExecution(_absences, _off.Detachments, _reboots, configuration);
         _orders = new FenceCommands(_off, configuration);
         _access = new OwnAccess(self);
-        _admission = new NodeAdmission(_off, _execution);
     }
 
     public NodeSet KnownOff => _attempts.Told.KnownOff;
 
     internal DetachedNodes Detached => _attempts.Told.Detached;
-
-    /// <summary>The nodes of the view that may get resources.</summary>
-    internal NodeSet Admitted => _admission.Admitted;
 
     public NodeSet Pending => _attempts.Told.Pending;
 
@@ -89,7 +83,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
     public string Reason => _attempts.Reason;
 
     IEnumerable<string> IReported.Warnings =>
-        _off.Watchdogs.Warnings.Concat(_orders.Warnings).Concat(_reboots.Warnings).Concat(_admission.Warnings);
+        _off.Watchdogs.Warnings.Concat(_orders.Warnings).Concat(_reboots.Warnings);
 
     /// <summary>The configuration whose devices are called.</summary>
     private ClusterConfiguration Devices => _corrected ?? _configuration;
@@ -112,16 +106,6 @@ public sealed class Fencer : IFencing, IDescribed, IReported
                 _rate.Forgive(left.Node);
                 _off.OnPeerLeft(left, effects);
                 break;
-            case PeerCheckDue:
-                _off.Stale.OnDue(effects);
-                break;
-            case PowerReply reply when _off.Stale.IsAnsweredBy(reply):
-                _off.OnPeerChecked(reply, effects);
-                _attempts.Reconcile(input.Now, effects);
-                break;
-            case SelfFencingChanged or AdmissionReport or AdmissionStored or AdmissionOverdue:
-                _admission.Take(input);
-                break;
             case PowerReply reply:
                 OnPowerReply(input.Now, reply, effects);
                 break;
@@ -133,7 +117,6 @@ public sealed class Fencer : IFencing, IDescribed, IReported
                 break;
             case StorageChanged storage:
                 if (storage.CutBy is [var device, ..]) _access.FencedBy = device.Id;
-                _admission.Take(input);
                 break;
             case NodesKeptOut keptOut:
                 _attempts.Take(keptOut);
@@ -238,7 +221,6 @@ public sealed class Fencer : IFencing, IDescribed, IReported
         }
 
         _reboots.Check(input.Now, effects);
-        _admission.Check(effects);
         _orders.Settle(effects);
         _attempts.ReportBarred(effects);
         _backlog.Offer(_configuration, effects);
@@ -251,7 +233,6 @@ public sealed class Fencer : IFencing, IDescribed, IReported
     {
         state.Add("wanted", _attempts.Wanted);
         state.Add("known off", KnownOff);
-        if (_off.View?.Nodes - Admitted is { IsEmpty: false } barred) state.Add("not admitted", barred);
         foreach (var attempt in _attempts.All)
             state.Add(
                 $"attempt on {state.NameOf(attempt.Target)}",

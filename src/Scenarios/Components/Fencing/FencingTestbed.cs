@@ -48,7 +48,7 @@ public static class FencingTestbed
         Promises = [FenceFirst, Thrifty],
         Metrics = [FenceSeconds, FencingCount],
         Probes = FencingProbes.All,
-        Observes = [typeof(StorageChanged), typeof(AdmissionChanged)],
+        Observes = [typeof(StorageChanged)],
         Facts =
         [
             .. LiveFacts.Fencing,
