@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-disabled-group-stays-stopped-when-it-is-renamed
 summary: A group is disabled for a repair, and gets another id. All daemons restart at about that time.

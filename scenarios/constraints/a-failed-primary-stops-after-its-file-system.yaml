@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-failed-primary-stops-after-its-file-system
 summary: The monitor of a primary fails. Its users stop first, so its storage is not busy and no node is fenced.

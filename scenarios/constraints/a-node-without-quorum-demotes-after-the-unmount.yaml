@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-node-without-quorum-demotes-after-the-unmount
 summary: With the policy demote a node without quorum stops the users of its primary, and then demotes it.

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-primary-is-recovered-beside-its-unmanaged-user
 summary: A primary crashes under an unmanaged service. It is promoted again on that node.

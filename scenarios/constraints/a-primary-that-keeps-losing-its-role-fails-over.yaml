@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-primary-that-keeps-losing-its-role-fails-over
 summary: A primary gives up its role by itself. That is a failure, and counts towards migration-threshold.

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-primary-whose-probe-fails-stops-after-its-file-system
 summary: A daemon restarts, and its probe of the primary fails without naming the role. The users stop first all the same.

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-promotion-waits-for-the-stop-of-its-rival
 summary: A backup must not run beside the primary, which moves to its node.

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-rename-under-maintenance-starts-no-second-instance
 summary: The agent knows its instance by the id, and nothing may stop that on a node under maintenance.

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-renamed-group-is-adopted
 summary: A group and its members get other ids, and their own back. Nothing stops.

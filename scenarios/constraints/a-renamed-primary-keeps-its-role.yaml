@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-renamed-primary-keeps-its-role
 summary: Replicated storage gets another id under its file system. Its promotion scores follow.

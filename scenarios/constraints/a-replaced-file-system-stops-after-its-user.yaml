@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-replaced-file-system-stops-after-its-user
 summary: A file system gets another id and another agent. It is not unmounted under its user, and runs afterwards.

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-replica-that-promoted-itself-does-not-displace-the-primary
 summary: A monitor finds a replica promoted, with the score of the primary. The replica is recovered.

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-resource-that-its-agent-knows-by-its-id-restarts-for-a-rename
 summary: The new id finds nothing. The old instance is stopped once it is managed again, and never runs beside the new one.

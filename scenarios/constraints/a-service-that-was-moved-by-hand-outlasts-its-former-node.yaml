@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-service-that-was-moved-by-hand-outlasts-its-former-node
 summary: An operator moves a service from a node under maintenance, which then loses its power. It is not started again.

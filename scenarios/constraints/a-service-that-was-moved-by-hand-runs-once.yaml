@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-service-that-was-moved-by-hand-runs-once
 summary: An operator moves a service that the cluster leaves alone. All nodes probe it before it is managed again.

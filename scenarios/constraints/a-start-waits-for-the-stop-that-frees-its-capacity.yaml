@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-start-waits-for-the-stop-that-frees-its-capacity
 summary: Each node has room for one of two machines, and an operator moves one to the node of the other.

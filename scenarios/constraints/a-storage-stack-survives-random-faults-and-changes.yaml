@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-storage-stack-survives-random-faults-and-changes
 summary: Replicated storage, its file system and their users are renamed and regrouped under faults and commands.

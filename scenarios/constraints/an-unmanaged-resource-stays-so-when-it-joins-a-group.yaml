@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: an-unmanaged-resource-stays-so-when-it-joins-a-group
 summary: A service is unmanaged and stopped by hand. A change puts it into a group, and does not start it.

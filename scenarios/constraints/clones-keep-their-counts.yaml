@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: clones-keep-their-counts
 summary: Instances start in turn, two are promoted, and a dependent waits for clone-min instances.

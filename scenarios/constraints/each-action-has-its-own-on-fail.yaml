@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: each-action-has-its-own-on-fail
 summary: A start, a promotion and a demotion fail once. With on-fail stop each resource stays down.

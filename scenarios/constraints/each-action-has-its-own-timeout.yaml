@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: each-action-has-its-own-timeout
 summary: A monitor, a stop and a live migration hang. Each fails after its own timeout.

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: each-kind-of-colocation-places-a-resource
 summary: Colocations that are optional, have roles, go by an attribute or have no influence.

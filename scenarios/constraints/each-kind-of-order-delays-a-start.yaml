@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: each-kind-of-order-delays-a-start
 summary: Optional and serializing orders, and one after a promotion, delay starts. With require-all off a restart does not spread.

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: each-kind-of-watch-notices-a-death
 summary: Resources without a plain monitor die, and their watches notice it. A start grace hides a failed monitor.

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: machines-that-migrate-swap-two-full-nodes
 summary: Each node has room for one of two machines, and an operator moves one to the node of the other.

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: meta-attributes-keep-resources-as-they-are
 summary: The options of members, maintenance and multiple-active each hold back what would happen without them.

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: replicas-outlast-the-users-of-the-primary-at-a-disable
 summary: The last writes of the users of a primary need its synchronous replicas.

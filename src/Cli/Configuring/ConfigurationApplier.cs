@@ -1,6 +1,7 @@
 using Ocf.Changes;
 using Ocf.Client;
 using Ocf.Configuration;
+using Ocf.Resources;
 using Ocf.Scenarios;
 
 namespace Ocf.Cli;
@@ -117,10 +118,15 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         if (now.Access != next.Access) lines.Add($"~ access: {Describe(now.Access)} -> {Describe(next.Access)}");
         if (lines.Count == 0) lines.Add("no setting differs from what this node runs");
         Add("reloads while it runs", [.. sent.Active.Except(sent.Stopped)]);
-        string[] deleted = [.. sent.Stopped.Where(id => next.Cluster.FindResource(id) < 0)];
-        Add("stops while it changes", [.. sent.Stopped.Except(deleted)]);
+        var renamed = Renames.Between(now.Cluster.Resources, next.Cluster.Resources);
+        var adopted = now.Cluster.Resources.Where(each => renamed.ContainsKey(each.Id) && !Renames.Restart(each));
+        string[] stopped = [.. sent.Stopped.Except(adopted.Select(each => each.Id))];
+        string[] deleted = [.. stopped.Where(id => next.Cluster.FindResource(id) < 0 && !renamed.ContainsKey(id))];
+        Add("is renamed, and restarts with its dependents if its agent knows it by the id",
+            [.. renamed.Select(each => $"{each.Key} -> {each.Value}")]);
+        Add("stops while it changes", [.. stopped.Except(deleted)]);
         Add("stops and is deleted", deleted);
-        if (sent.Stopped.Any() && (now.Cluster.Orders.Count > 0 || now.Cluster.Groups.Any(it => it.Members.Count > 1)))
+        if (stopped.Length > 0 && (now.Cluster.Orders.Count > 0 || now.Cluster.Groups.Any(it => it.Members.Count > 1)))
             lines.Add("later members of their groups, and resources ordered after them, may stop too");
         Add("unmanaged or in maintenance, so left running as before", sent.Unmanaged);
         Add("all nodes start again, and clients lose what they hold, for", sent.Decided.RestartsFor);

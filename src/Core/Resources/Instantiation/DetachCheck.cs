@@ -38,7 +38,7 @@ internal sealed class DetachCheck(LocalResources resources, AgentCalls calls, St
     private InstanceState[] Instances() =>
     [
         .. resources.All.OrderBy(each => each.State == ResourceState.Stopped).Take(InstanceState.MaxCount)
-            .Select(each => new InstanceState(each.Definition.Id, each.State)),
+            .Select(each => new InstanceState(each.Definition.Id, resources.StateWithOrphan(each))),
     ];
 
     private void Report(InstanceState[]? instances, Effects effects)

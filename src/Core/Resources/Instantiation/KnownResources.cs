@@ -70,8 +70,18 @@ internal abstract class KnownResources
     public bool MayEndWithOrphan(LocalResource resource) =>
         OrphanBefore(resource) is { State: not (ResourceState.StopFailed or ResourceState.Unknown) };
 
+    /// <summary>
+    /// A renamed resource that is left alone counts as its former instance, which nothing stops. Else it would be
+    /// started or promoted elsewhere (a-rename-under-maintenance-starts-no-second-instance).
+    /// </summary>
+    public ResourceState StateWithOrphan(LocalResource resource) =>
+        resource.State != ResourceState.Stopped || IsManaged(resource) || OrphanBefore(resource) is not { } orphan
+            ? resource.State
+            : orphan.State.HasRole() && resource.Definition.IsPromotable ? ResourceState.Promoted
+            : ResourceState.Started;
+
     /// <summary>The instance that the resource has succeeded and not adopted.</summary>
-    protected LocalResource? OrphanBefore(LocalResource resource) =>
+    private LocalResource? OrphanBefore(LocalResource resource) =>
         _orphans.Count == 0 || resource.Predecessor is not null
             ? null
             : Orphans.FirstOrDefault(each => each.Successor == resource && !each.IsGone);

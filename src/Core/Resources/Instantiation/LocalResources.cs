@@ -293,9 +293,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     private ResourceStatus StatusOf(LocalResource resource, ViewId view)
     {
         var status = resource.StatusIn(view, IsManaged(resource), MayEndWithOrphan(resource));
-        // Nothing stops its former instance here, so it must not start elsewhere.
-        if (status.State == ResourceState.Stopped && !IsManaged(resource) && OrphanBefore(resource) is not null)
-            status = status with { State = ResourceState.Started };
+        if (status.State == ResourceState.Stopped) status = status with { State = StateWithOrphan(resource) };
         if (OverdueScores.Contains(resource.Definition.Id)) status = status with { HasOverdueScore = true };
         if (HasStorage(resource) || status.State == ResourceState.Expected) return status;
         if (Storage == StorageAccess.Asked) return ResourceStatus.Unknown with { ActionId = status.ActionId };
