@@ -2,7 +2,7 @@
 ocf: 1
 name: a-disabled-group-stays-stopped-when-it-is-renamed
 summary: A group is disabled for a repair, and gets another id. All daemons restart at about that time.
-seeds: 1..20
+seeds: 1..50
 cluster:
   nodes: [n1, n2, n3]
   fencing: [{id: pdu, agent: "sim:power-switch"}]
@@ -21,3 +21,5 @@ expect:
     - {id: stopped, that: "active(fs) == 0", from: 9s}
   eventually:
     - {id: applied, that: "change(n1) == 1", after: change, within: 30s, hold: 5s}
+  sometimes:
+    - {id: has-run, that: "active(fs) > 0"}

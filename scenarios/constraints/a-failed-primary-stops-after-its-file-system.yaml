@@ -2,7 +2,7 @@
 ocf: 1
 name: a-failed-primary-stops-after-its-file-system
 summary: The monitor of a primary fails. Its users stop first, so its storage is not busy and no node is fenced.
-seeds: 1..20
+seeds: 1..50
 cluster:
   nodes: [n1, n2, n3]
   fencing: [{id: pdu, agent: "sim:power-switch"}]
@@ -24,3 +24,5 @@ expect:
     - {id: nobody-is-fenced, that: "up(n1) and up(n2) and up(n3)", from: 5s}
   eventually:
     - {id: recovers, that: "failcount(disk) == 1 and running(web)", after: fault, within: 30s, hold: 5s}
+  sometimes:
+    - {id: has-run, that: "active(disk) > 0"}

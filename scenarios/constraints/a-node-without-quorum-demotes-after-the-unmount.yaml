@@ -2,7 +2,7 @@
 ocf: 1
 name: a-node-without-quorum-demotes-after-the-unmount
 summary: With the policy demote a node without quorum stops the users of its primary, and then demotes it.
-seeds: 1..20
+seeds: 1..50
 cluster:
   nodes: [n1, n2, n3]
   properties: {no-quorum-policy: demote}
@@ -25,3 +25,5 @@ expect:
     - {id: never-busy, that: "failcount(disk) == 0 and failcount(fs) == 0", from: 5s}
   eventually:
     - {id: demotes, that: "promoted(disk) == 0 and active(disk) == 3", after: outage, within: 30s, hold: 5s}
+  sometimes:
+    - {id: has-run, that: "active(disk) > 0"}

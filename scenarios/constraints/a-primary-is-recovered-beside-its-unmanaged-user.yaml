@@ -2,7 +2,7 @@
 ocf: 1
 name: a-primary-is-recovered-beside-its-unmanaged-user
 summary: A primary crashes under an unmanaged service. It is promoted again on that node.
-seeds: 1..20
+seeds: 1..50
 cluster:
   nodes: [n1, n2, n3]
   properties: {resource-stickiness: 100}
@@ -26,3 +26,5 @@ expect:
     - {id: together, that: "active(fs) > 0 implies owner(fs) == owner(web)", from: 5s}
   eventually:
     - {id: recovers, that: "failcount(disk) == 1 and running(fs)", after: fault, within: 30s, hold: 5s}
+  sometimes:
+    - {id: has-run, that: "active(disk) > 0"}

@@ -2,7 +2,7 @@
 ocf: 1
 name: a-primary-whose-probe-fails-stops-after-its-file-system
 summary: A daemon restarts, and its probe of the primary fails without naming the role. The users stop first all the same.
-seeds: 1..20
+seeds: 1..50
 cluster:
   nodes: [n1, n2, n3]
   fencing: [{id: pdu, agent: "sim:power-switch"}]
@@ -23,3 +23,7 @@ steps:
 expect:
   eventually:
     - {id: recovers, that: "failcount(disk) == 1 and running(web)", after: fault, within: 30s, hold: 5s}
+  sometimes:
+    - {id: has-run, that: "active(disk) > 0"}
+  always:
+    - {id: peers-stay, that: "up(n2)", from: 5s}

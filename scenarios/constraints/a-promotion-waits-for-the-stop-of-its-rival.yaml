@@ -2,7 +2,7 @@
 ocf: 1
 name: a-promotion-waits-for-the-stop-of-its-rival
 summary: A backup must not run beside the primary, which moves to its node.
-seeds: 1..20
+seeds: 1..50
 cluster:
   nodes: [n1, n2, n3]
   fencing: [{id: pdu, agent: "sim:power-switch"}]
@@ -20,3 +20,7 @@ steps:
 expect:
   eventually:
     - {id: swapped, that: "primary(disk) == n2 and running(backup)", after: swap, within: 30s, hold: 5s}
+  sometimes:
+    - {id: has-run, that: "active(disk) > 0"}
+  always:
+    - {id: nobody-is-fenced, that: "not fenced(any)"}

@@ -2,7 +2,7 @@
 ocf: 1
 name: a-renamed-group-is-adopted
 summary: A group and its members get other ids, and their own back. Nothing stops.
-seeds: 1..20
+seeds: 1..50
 cluster:
   nodes: [n1, n2, n3]
   fencing: [{id: pdu, agent: "sim:power-switch"}]
@@ -19,3 +19,5 @@ expect:
     - {id: runs, that: "running(fs) and running(web)", from: 5s}
   eventually:
     - {id: applied, that: "change(n1) == 2", after: change, within: 30s, hold: 5s}
+  sometimes:
+    - {id: has-run, that: "active(fs) > 0"}

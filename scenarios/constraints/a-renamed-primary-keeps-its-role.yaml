@@ -2,7 +2,7 @@
 ocf: 1
 name: a-renamed-primary-keeps-its-role
 summary: Replicated storage gets another id under its file system. Its promotion scores follow.
-seeds: 1..20
+seeds: 1..50
 cluster:
   nodes: [n1, n2, n3]
   fencing: [{id: pdu, agent: "sim:power-switch"}]
@@ -24,3 +24,5 @@ expect:
     - {id: runs, that: "promoted(disk) == 1 and running(web)", from: 9s}
   eventually:
     - {id: applied, that: "change(n1) == 1", after: change, within: 30s, hold: 5s}
+  sometimes:
+    - {id: has-run, that: "active(disk) > 0"}

@@ -2,7 +2,7 @@
 ocf: 1
 name: a-replaced-file-system-stops-after-its-user
 summary: A file system gets another id and another agent. It is not unmounted under its user, and runs afterwards.
-seeds: 1..20
+seeds: 1..50
 cluster:
   nodes: [n1, n2, n3]
   fencing: [{id: pdu, agent: "sim:power-switch"}]
@@ -20,3 +20,5 @@ expect:
     - {id: never-busy, that: "failcount(fs) == 0", from: 5s}
   eventually:
     - {id: runs, that: "change(n1) == 1 and running(fs) and running(web)", after: change, within: 30s, hold: 5s}
+  sometimes:
+    - {id: has-run, that: "active(fs) > 0"}

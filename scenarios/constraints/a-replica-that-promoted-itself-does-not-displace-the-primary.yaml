@@ -2,7 +2,7 @@
 ocf: 1
 name: a-replica-that-promoted-itself-does-not-displace-the-primary
 summary: A monitor finds a replica promoted, with the score of the primary. The replica is recovered.
-seeds: 1..20
+seeds: 1..50
 cluster:
   nodes: [n1, n2, n3]
   fencing: [{id: pdu, agent: "sim:power-switch"}]
@@ -14,3 +14,7 @@ steps:
 expect:
   eventually:
     - {id: stays, that: "failcount(disk) == 1 and primary(disk) == n2 and active(disk) == 3", after: fault, within: 30s, hold: 5s}
+  sometimes:
+    - {id: has-run, that: "active(disk) > 0"}
+  always:
+    - {id: nobody-is-fenced, that: "not fenced(any)"}

@@ -2,7 +2,7 @@
 ocf: 1
 name: a-resource-that-its-agent-knows-by-its-id-restarts-for-a-rename
 summary: The new id finds nothing. The old instance is stopped once it is managed again, and never runs beside the new one.
-seeds: 1..20
+seeds: 1..50
 cluster:
   nodes: [n1, n2, n3]
   fencing: [{id: pdu, agent: "sim:power-switch"}]
@@ -15,3 +15,7 @@ steps:
 expect:
   eventually:
     - {id: moves, that: "done(repair) and owner(web) == n2 and running(web)", after: repair, within: 30s, hold: 5s}
+  sometimes:
+    - {id: has-run, that: "active(web) > 0"}
+  always:
+    - {id: nobody-is-fenced, that: "not fenced(any)"}

@@ -2,7 +2,7 @@
 ocf: 1
 name: a-service-that-was-moved-by-hand-outlasts-its-former-node
 summary: An operator moves a service from a node under maintenance, which then loses its power. It is not started again.
-seeds: 1..20
+seeds: 1..50
 cluster:
   nodes: [n1, n2, n3]
   properties: {resource-stickiness: 100}
@@ -17,3 +17,7 @@ steps:
 expect:
   always:
     - {id: stays, that: "owner(web) == n3", from: 9s}
+  sometimes:
+    - {id: has-run, that: "active(web) > 0"}
+  eventually:
+    - {id: settles, that: "stable and active(web) > 0", within: 60s, hold: 3s}

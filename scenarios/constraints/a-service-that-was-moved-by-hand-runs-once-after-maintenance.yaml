@@ -2,7 +2,7 @@
 ocf: 1
 name: a-service-that-was-moved-by-hand-runs-once-after-maintenance
 summary: An operator moves a service that the cluster leaves alone. All nodes probe it before it is managed again.
-seeds: 1..20
+seeds: 1..50
 cluster:
   nodes: [n1, n2, n3]
   properties: {resource-stickiness: 100}
@@ -15,3 +15,7 @@ steps:
 expect:
   eventually:
     - {id: is-adopted, that: "done(repair) and owner(web) == n3 and running(web)", after: repair, within: 30s, hold: 5s}
+  sometimes:
+    - {id: has-run, that: "active(web) > 0"}
+  always:
+    - {id: nobody-is-fenced, that: "not fenced(any)"}

@@ -34,3 +34,7 @@ steps:
 expect:
   sometimes:
     - {id: serves, that: running(client)}
+  always:
+    - {id: mounted-once, that: "active(fs) <= 1"}
+  eventually:
+    - {id: over, that: "done(swarm)", within: 2m}

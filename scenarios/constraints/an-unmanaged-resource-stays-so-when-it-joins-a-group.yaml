@@ -2,7 +2,7 @@
 ocf: 1
 name: an-unmanaged-resource-stays-so-when-it-joins-a-group
 summary: A service is unmanaged and stopped by hand. A change puts it into a group, and does not start it.
-seeds: 1..20
+seeds: 1..50
 cluster:
   nodes: [n1, n2, n3]
   fencing: [{id: pdu, agent: "sim:power-switch"}]
@@ -17,3 +17,5 @@ expect:
     - {id: stopped, that: "active(web) == 0", from: 8s}
   eventually:
     - {id: applied, that: "change(n1) == 1", after: change, within: 30s, hold: 5s}
+  sometimes:
+    - {id: has-run, that: "active(web) > 0"}

@@ -2,7 +2,7 @@
 ocf: 1
 name: clones-keep-their-counts
 summary: Instances start in turn, two are promoted, and a dependent waits for clone-min instances.
-seeds: 1..20
+seeds: 1..50
 cluster:
   nodes: [n1, n2, n3]
   fencing: [{id: pdu, agent: "sim:power-switch"}]
@@ -23,3 +23,7 @@ expect:
     - {id: two-primaries, that: "promoted(db) == 2", from: 15s}
     - {id: too-few, that: "active(app) == 0", from: 15s}
     - {id: in-turn, that: "done(early) or active(store) <= 1", from: 0s}
+  sometimes:
+    - {id: has-run, that: "active(store) > 0"}
+  eventually:
+    - {id: settles, that: "stable and active(store) > 0", within: 60s, hold: 3s}

@@ -2,7 +2,7 @@
 ocf: 1
 name: each-action-has-its-own-on-fail
 summary: A start, a promotion and a demotion fail once. With on-fail stop each resource stays down.
-seeds: 1..20
+seeds: 1..50
 cluster:
   nodes: [n1, n2, n3]
   fencing: [{id: pdu, agent: "sim:power-switch"}]
@@ -21,3 +21,7 @@ expect:
     - {id: start, that: "active(app) == 0", from: 15s}
     - {id: promotion, that: "active(db) == 0", from: 15s}
     - {id: demotion, that: "active(cache) == 0", from: 15s}
+  sometimes:
+    - {id: has-run, that: "promoted(cache) == 1"}
+  eventually:
+    - {id: all-fail, that: "failcount(app) == 1 and failcount(db) == 1 and failcount(cache) == 1", within: 30s}

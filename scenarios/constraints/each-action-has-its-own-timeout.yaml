@@ -2,7 +2,7 @@
 ocf: 1
 name: each-action-has-its-own-timeout
 summary: A monitor, a stop and a live migration hang. Each fails after its own timeout.
-seeds: 1..20
+seeds: 1..50
 cluster:
   nodes: [n1, n2, n3]
   fencing: [{id: pdu, agent: "sim:power-switch"}]
@@ -22,3 +22,7 @@ expect:
     - {id: monitor, that: "failcount(app) == 1", from: 15s}
     - {id: stop, that: "failcount(job) == 1", from: 15s}
     - {id: migration, that: "failcount(vm) == 1", from: 15s}
+  sometimes:
+    - {id: has-run, that: "active(app) > 0"}
+  eventually:
+    - {id: settles, that: "stable and active(app) > 0", within: 60s, hold: 3s}

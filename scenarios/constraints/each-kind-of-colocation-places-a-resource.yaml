@@ -2,7 +2,7 @@
 ocf: 1
 name: each-kind-of-colocation-places-a-resource
 summary: Colocations that are optional, have roles, go by an attribute or have no influence.
-seeds: 1..20
+seeds: 1..50
 cluster:
   nodes: {n1: {attributes: {rack: a}}, n2: {attributes: {rack: b}}, n3: {attributes: {rack: b}}}
   fencing: [{id: pdu, agent: "sim:power-switch"}]
@@ -29,3 +29,7 @@ expect:
     - {id: roles, that: "active(db) == 3 and primary(db) == n3 and owner(vip) == n3", from: 15s}
     - {id: attribute, that: "owner(near) == n2", from: 15s}
     - {id: no-influence, that: "owner(main) == n1", from: 15s}
+  sometimes:
+    - {id: has-run, that: "active(base) > 0"}
+  eventually:
+    - {id: settles, that: "stable and active(base) > 0", within: 60s, hold: 3s}

@@ -2,7 +2,7 @@
 ocf: 1
 name: each-kind-of-order-delays-a-start
 summary: Optional and serializing orders, and one after a promotion, delay starts. With require-all off a restart does not spread.
-seeds: 1..20
+seeds: 1..50
 cluster:
   nodes: [n1, n2, n3]
   fencing: [{id: pdu, agent: "sim:power-switch"}]
@@ -29,3 +29,7 @@ expect:
     - {id: optional, that: "active(soft) > 0 implies running(base)", from: 0s}
     - {id: serial, that: "active(serial) > 0 implies running(base)", from: 0s}
     - {id: any-instance, that: "running(app)", from: 5s}
+  sometimes:
+    - {id: has-run, that: "active(base) > 0"}
+  eventually:
+    - {id: settles, that: "stable and active(base) > 0", within: 60s, hold: 3s}

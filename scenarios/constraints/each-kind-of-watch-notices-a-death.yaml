@@ -2,7 +2,7 @@
 ocf: 1
 name: each-kind-of-watch-notices-a-death
 summary: Resources without a plain monitor die, and their watches notice it. A start grace hides a failed monitor.
-seeds: 1..20
+seeds: 1..50
 cluster:
   nodes: [n1, n2, n3]
   fencing: [{id: pdu, agent: "sim:power-switch"}]
@@ -23,3 +23,7 @@ expect:
   always:
     - {id: recovered, that: "running(unit) and running(web) and running(bus) and running(deep)", from: 15s}
     - {id: grace, that: "running(app)", from: 3s}
+  sometimes:
+    - {id: has-run, that: "active(unit) > 0"}
+  eventually:
+    - {id: settles, that: "stable and active(unit) > 0", within: 60s, hold: 3s}

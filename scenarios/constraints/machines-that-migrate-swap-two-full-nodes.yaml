@@ -2,7 +2,7 @@
 ocf: 1
 name: machines-that-migrate-swap-two-full-nodes
 summary: Each node has room for one of two machines, and an operator moves one to the node of the other.
-seeds: 1..20
+seeds: 1..50
 cluster:
   nodes: {n1: {utilization: {memory: 3}}, n2: {utilization: {memory: 3}}, n3: {}}
   properties: {placement-strategy: utilization}
@@ -17,3 +17,7 @@ steps:
 expect:
   eventually:
     - {id: swapped, that: "owner(large) == n2 and owner(lesser) == n1", after: swap, within: 30s, hold: 5s}
+  sometimes:
+    - {id: has-run, that: "active(large) > 0"}
+  always:
+    - {id: nobody-is-fenced, that: "not fenced(any)"}

@@ -2,7 +2,7 @@
 ocf: 1
 name: meta-attributes-keep-resources-as-they-are
 summary: The options of members, maintenance and multiple-active each hold back what would happen without them.
-seeds: 1..20
+seeds: 1..50
 cluster:
   nodes: [n1, n2, n3]
   fencing: [{id: pdu, agent: "sim:power-switch"}]
@@ -21,3 +21,7 @@ expect:
     - {id: stopped, that: "active(job) == 0", from: 15s}
     - {id: left-alone, that: "active(idle) == 0", from: 15s}
     - {id: ran-twice, that: "active(app) == 0", from: 15s}
+  sometimes:
+    - {id: has-run, that: "active(fs) > 0"}
+  eventually:
+    - {id: settles, that: "stable and active(fs) > 0", within: 60s, hold: 3s}

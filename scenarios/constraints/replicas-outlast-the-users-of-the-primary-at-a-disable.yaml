@@ -2,7 +2,7 @@
 ocf: 1
 name: replicas-outlast-the-users-of-the-primary-at-a-disable
 summary: The last writes of the users of a primary need its synchronous replicas.
-seeds: 1..20
+seeds: 1..50
 cluster:
   nodes: [n1, n2, n3]
   fencing: [{id: pdu, agent: "sim:power-switch"}]
@@ -24,3 +24,5 @@ expect:
     - {id: replicated, that: "active(fs) > 0 implies active(disk) == 3", from: 9s}
   eventually:
     - {id: stops, that: "active(disk) == 0", after: end, within: 30s, hold: 5s}
+  sometimes:
+    - {id: has-run, that: "active(disk) > 0"}

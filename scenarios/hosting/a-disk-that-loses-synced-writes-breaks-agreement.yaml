@@ -44,6 +44,7 @@ expect:
     - no-needless-demotion
     - no-fence-loop
     - one-site
+    - constraints-hold
     - site-fails-over
     - no-false-ok
     - true-dry-run

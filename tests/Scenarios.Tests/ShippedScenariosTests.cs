@@ -37,9 +37,9 @@ public sealed class ShippedScenariosTests
         var folders = Repository.Scenarios.Select(path => Path.GetFileName(Path.GetDirectoryName(path))).Distinct();
         Assert.Equal(
             [
-                "attributes", "barriers", "communication", "configuration", "events", "exploration", "fencing",
-                "hosting", "liveness", "locks", "membership", "messaging", "open", "operators", "quorum", "recovery",
-                "rehearsals", "resources", "scenarios", "state", "tickets", "transactions", "voting",
+                "attributes", "barriers", "communication", "configuration", "constraints", "events", "exploration",
+                "fencing", "hosting", "liveness", "locks", "membership", "messaging", "open", "operators", "quorum",
+                "recovery", "rehearsals", "resources", "scenarios", "state", "tickets", "transactions", "voting",
             ],
             folders.Order());
     }

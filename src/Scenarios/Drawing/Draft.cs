@@ -76,6 +76,12 @@ internal sealed class Draft
         Cluster = Cluster.Put("nodes", nodes.Put(node, Part(nodes, node).Put(key, Parse(yaml))));
     }
 
+    public void AddCapacity(string node, string name, string amount)
+    {
+        var nodes = Part(Cluster, "nodes");
+        Cluster = Cluster.Put("nodes", nodes.Put(node, Part(nodes, node).Put("utilization", name, amount)));
+    }
+
     /// <summary>Replaces a key of each item of a list of the cluster.</summary>
     public void SetOnEach(string list, string key, string yaml) => Cluster = Cluster.PutItems(
         list, [.. Cluster.ItemsOf(list).OfType<YamlMapping>().Select(each => each.Put(key, Parse(yaml)))]);

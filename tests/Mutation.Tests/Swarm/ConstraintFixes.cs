@@ -43,8 +43,8 @@ internal static class ConstraintFixes
             "A start does not wait for the stop that makes room.")
         { Breaks = ["S17"], Needs = Has("large") },
         new("a-promotion-meets-its-rival", "manager", "Resources/Planning/RoleOrder.cs",
-            "FollowsRival(step) ?",
-            "FollowsRival(step) && !ON ?",
+            "or AgentAction.Promote or AgentAction.Expect",
+            "or AgentAction.Promote or AgentAction.Expect && !ON",
             "A promotion does not wait for the stop of its rival.")
         { Breaks = ["S17"], Needs = Has("backup") },
     ];

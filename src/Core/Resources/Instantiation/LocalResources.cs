@@ -293,7 +293,8 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     private ResourceStatus StatusOf(LocalResource resource, ViewId view)
     {
         var status = resource.StatusIn(view, IsManaged(resource), MayEndWithOrphan(resource));
-        if (status.State == ResourceState.Stopped) status = status with { State = StateWithOrphan(resource) };
+        if (status.State == ResourceState.Stopped && StateWithOrphan(resource) is var state && state.IsRunning())
+            status = status with { State = state, IsOutdated = true };
         if (OverdueScores.Contains(resource.Definition.Id)) status = status with { HasOverdueScore = true };
         if (HasStorage(resource) || status.State == ResourceState.Expected) return status;
         if (Storage == StorageAccess.Asked) return ResourceStatus.Unknown with { ActionId = status.ActionId };

@@ -336,8 +336,10 @@ internal sealed class Coordinator
     private bool TrySettleOrphans(Effects effects)
     {
         if (Plan.Scheduled is null) return false;
-        var orphans = new OrphanPlan(Observe(Reports), Plan);
+        // When a maintenance ends, its orphans hold their successors back at once, and are stopped after the probes.
+        var orphans = new OrphanPlan(Observe(Reports) with { Maintenance = _decisions.State.Maintenance }, Plan);
         Plan.Actions.RemoveAll(orphans.Holds);
+        if (Reprobes.IsUnderWay) return false;
         foreach (var orphan in orphans.Due())
         {
             if (StopOrphan.NextIn(orphan.Status.State) is not { } action) continue;

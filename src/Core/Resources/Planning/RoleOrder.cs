@@ -7,8 +7,8 @@ namespace Ocf.Resources;
 /// The orders around the promoted role that no constraint states (paper 4.4.5), and that Pacemaker keeps too.
 /// </summary>
 /// <remarks>
-/// Constraints can demand the opposite. So a step waits only while something else is to happen that may lead to what
-/// it waits for, and this cannot deadlock.
+/// Constraints can demand the opposite. So most steps wait only while something else is to happen that may lead to
+/// what they wait for.
 /// </remarks>
 internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan plan)
 {
@@ -22,7 +22,7 @@ internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan pla
         // A node that is to be fenced gets no stop, and its instance ends with its power.
         var awaitsNodes = awaitsOthers || !(plan.Fence | (plan.NotKnownOff - plan.Spared)).IsEmpty;
         for (var i = actions.Count - 1; i >= 0; i--)
-            if (AwaitsShutdown(actions[i]) || MeetsStuckRival(actions[i]) || (awaitsNodes && FollowsStop(actions[i]))
+            if (AwaitsShutdown(actions[i]) || MeetsRival(actions[i]) || (awaitsNodes && FollowsStop(actions[i]))
                 || (RankOf(actions[i]) is > 0 and var rank && MakesProgress(actions[i].Resource, rank)))
                 actions.RemoveAt(i);
     }
@@ -78,16 +78,17 @@ internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan pla
         && model.GroupOf(step.Resource).IsPromotable
         && _situation.Table[step.Node, step.Resource].State == ResourceState.Started;
 
-    /// <summary>What must not share a node with a role ends there before the role begins, and the reverse.</summary>
-    private bool FollowsRival(PlannedAction step) => RivalsOf(step).Any(rival => IsAwaited(rival, step.Node));
+    /// <summary>
+    /// What must not share a node with a role ends there before the role begins, and the reverse. Placement may have
+    /// counted on an end that cannot happen, as behind a failed stop, so this wait has no way out.
+    /// </summary>
+    private bool MeetsRival(PlannedAction step) => RivalsOf(step).Any(rival =>
+        _situation.Table[step.Node, rival.Resource] is var status && (rival.IsDemotion
+            ? status.State.HasRole() || status.IsFailedPrimary
+            : status.State != ResourceState.Stopped && !model.Cluster.Resources[rival.Resource].AllowsMigration));
 
-    /// <summary>A failed stop keeps the rival in its role, although placement has counted on its end.</summary>
-    private bool MeetsStuckRival(PlannedAction step) =>
-        RivalsOf(step).Any(rival => _situation.Table[step.Node, rival.Resource].State is var state
-            && (rival.IsDemotion ? state.HasRole() : state.IsRunning()))
-        && model.RelatedGroups[model.Related[step.Resource]].SelectMany(group => group.Members).Any(each =>
-            !(_situation.Table.In(each.Index, ResourceState.StopFailed)
-                | _situation.Table.Demanding(each.Index, OnFail.Block)).IsEmpty);
+    /// <summary>A rival that migrates holds its node until it has arrived, which may wait for this step.</summary>
+    private bool FollowsRival(PlannedAction step) => RivalsOf(step).Any(rival => IsAwaited(rival, step.Node));
 
     private IEnumerable<StopStep> RivalsOf(PlannedAction step) =>
         step.Action is AgentAction.Start or AgentAction.Promote or AgentAction.Expect

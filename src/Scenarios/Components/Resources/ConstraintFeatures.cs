@@ -35,7 +35,7 @@ internal static class ConstraintFeatures
             draft.Add("resources", $"id: single, {Service}, params: {{binfile: single}}");
             draft.AddStep("at: 3s..15s, reconfigure: {rename: single}");
         }) { Excludes = Upgrades },
-        new("full nodes", 20, AddFullNodes) { Fits = draft => !draft.HasAllObjects },
+        new("full nodes", 20, AddFullNodes),
         OnStack("a rival of the promoted role", 4, draft =>
         {
             draft.Add("resources", $"id: backup, {Service}, params: {{binfile: backup}}");
@@ -88,11 +88,11 @@ internal static class ConstraintFeatures
     private static void AddFullNodes(Draft draft)
     {
         draft.SetProperty("placement-strategy", "utilization");
-        foreach (var node in draft.Nodes) draft.SetOnNode(node, "utilization", "{memory: 3}");
+        foreach (var node in draft.Nodes) draft.AddCapacity(node, "slots", "3");
         foreach (var (id, priority) in new[] { ("large", "10"), ("lesser", "0") })
             draft.Add(
                 "resources",
-                $"id: {id}, agent: 'ocf:heartbeat:VirtualDomain', utilization: {{memory: 2}}, "
+                $"id: {id}, agent: 'ocf:heartbeat:VirtualDomain', utilization: {{slots: 2}}, "
                 + $"meta: {{priority: {priority}, allow-migrate: {draft.OneOf("true", "false")}}}");
         draft.AddStep("at: 3s..25s, for: 2s..10s, move: {resource: large, to: random}");
     }
