@@ -81,7 +81,7 @@ internal sealed class Prohibitions(World world)
     public void OnSent(NodeId from, NodeId to, RunAction order)
     {
         world.Truth.Demotions.OnSent(to, order);
-        if (!order.Action.ChangesState()) return;
+        if (!IsJudged(order.Action)) return;
         var beliefs = world.Truth.Beliefs;
         var members = beliefs.ViewOf(from)?.Nodes ?? NodeSet.Empty;
         _sent.TryAdd((order.View, order.ActionId, to), new IssuedOrder(
@@ -93,7 +93,7 @@ internal sealed class Prohibitions(World world)
     {
         OnSent(from, to, order); // An order to the coordinator itself passes no network.
         var key = (to, order.Resource, Activates(order.Action));
-        if (order.Action.ChangesState() && order.Token > _orders.GetValueOrDefault(key).Token)
+        if (IsJudged(order.Action) && order.Token > _orders.GetValueOrDefault(key).Token)
             _orders[key] = _sent[(order.View, order.ActionId, to)];
     }
 
@@ -108,6 +108,9 @@ internal sealed class Prohibitions(World world)
         return new BegunAction(
             place, call.Resource, call.Action, order, mayBeForbidden ? [.. Against(call, place, order)] : []);
     }
+
+    private static bool IsJudged(AgentAction action) =>
+        Activates(action) || action is AgentAction.Stop or AgentAction.Demote;
 
     private static bool Activates(AgentAction action) =>
         action is AgentAction.Start or AgentAction.Promote or AgentAction.MigrateTo or AgentAction.MigrateFrom;

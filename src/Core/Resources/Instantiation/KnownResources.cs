@@ -75,7 +75,8 @@ internal abstract class KnownResources
     /// started or promoted elsewhere (a-rename-under-maintenance-starts-no-second-instance).
     /// </summary>
     public ResourceState StateWithOrphan(LocalResource resource) =>
-        resource.State != ResourceState.Stopped || IsManaged(resource) || OrphanBefore(resource) is not { } orphan
+        resource.State != ResourceState.Stopped || IsManaged(resource)
+        || (resource.Predecessor ?? OrphanBefore(resource)) is not { IsGone: false } orphan
             ? resource.State
             : orphan.State.HasRole() && resource.Definition.IsPromotable ? ResourceState.Promoted
             : ResourceState.Started;
