@@ -84,7 +84,7 @@ internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan pla
     /// </summary>
     private bool MeetsRival(PlannedAction step) => RivalsOf(step).Any(rival =>
         _situation.Table[step.Node, rival.Resource] is var status && (rival.IsDemotion
-            ? status.State.HasRole() || status.IsFailedPrimary
+            ? status.State.HasRole() || status is { IsFailedPrimary: true } or { State: ResourceState.Unknown }
             : status.State != ResourceState.Stopped && !model.Cluster.Resources[rival.Resource].AllowsMigration));
 
     /// <summary>A rival that migrates holds its node until it has arrived, which may wait for this step.</summary>

@@ -170,6 +170,7 @@ internal sealed class ScheduledPlan
         Invariant.That(before != now);
         if (before != ResourceState.Unknown) return !now.IsChanging();
         return _model.GroupOf(resource) is not { Members: [{ Utilization.Count: 0 }], CloneOptions: null }
+            || _model.RoleRivals.Contains(new StopStep(resource).Index)
             || _model.KeptApart[resource].Count > 0 || _situation.Table.In(resource, ResourceState.Unknown).IsEmpty;
     }
 
