@@ -15,6 +15,8 @@ cluster:
   constraints: [{colocation: vip with promoted db}, {order: promote db then start vip}]
 
 steps:
+  # The probe ends after the node has joined, so no late score keeps the primary in place.
+  - {at: 14s, fail-resource: {id: db, node: all, how: slow, action: monitor, takes: 1s}}
   - {at: 15s, fail-resource: {id: vip, how: die}}
   - {at: 15100ms, id: ended, kill: {node: primary(db), down-for: 1s}}
 

@@ -39,6 +39,7 @@ public sealed class ScenarioVerbTests
         ["resource manage"] = "manage: vip",
         ["resource report"] = "report: {resource: vip, node: n1}",
         ["resource update"] = "edit: resource update vip meta migration-threshold=2",
+        ["resource rename"] = "reconfigure: {rename: vip}",
         ["resource delete"] = "reconfigure: {remove: vip}",
         ["resource create"] = "reconfigure: {remove: vip}, for: 1s",
         ["constraint add"] = "edit: constraint add location vip avoids n2",
