@@ -99,6 +99,7 @@ internal abstract class KnownResources
     {
         var records = _store.Restore(started).ToArray();
         var renamed = Renames.Between([.. records.Select(each => each.ToResource())], Configuration.Resources);
+        var created = CreatedBeside(records.Select(each => each.Resource).Concat(renamed.Values));
         foreach (var record in records)
         {
             var resource = Find(record.Resource);
@@ -107,6 +108,7 @@ internal abstract class KnownResources
                 && (successor is not null || (record.IsManaged && !Configuration.Properties.MaintenanceMode)))
             {
                 _orphans.Add(record.Resource, resource = Create(record.ToResource(), isUnprobed: false));
+                successor ??= FindReplacement(record.Dependencies, created);
                 if (successor is { IsUnprobed: false }) successor.Succeed(resource);
                 resource.Orphan(record.Dependencies, isReleased: false);
             }
@@ -181,8 +183,7 @@ internal abstract class KnownResources
             IsUnderMaintenance = Care.IsUnderMaintenance || next.Properties.MaintenanceMode,
         };
         Arrange(next, (member, group, isUnprobed) => Carry(member, group, isUnprobed, effects));
-        var created = _all.Where(each => former.FindResource(each.Definition.Id) < 0 && !each.IsUnprobed)
-            .ExceptBy(renamed.Values, each => each.Definition.Id).ToArray();
+        var created = CreatedBeside(former.Resources.Select(each => each.Id).Concat(renamed.Values));
         foreach (var (resource, stays) in deleted)
         {
             var dependencies = Dependencies.Of(resource.Definition, former);
@@ -204,6 +205,9 @@ internal abstract class KnownResources
     protected bool StopsWhenDeleted(LocalResource resource) => resource.IsOrphan
         ? !resource.IsReleased && (resource.Successor is not { } successor || StopsWhenDeleted(successor))
         : Care.IsManaged[_groupOf[resource.Definition.Index]] && !Configuration.Properties.MaintenanceMode;
+
+    private LocalResource[] CreatedBeside(IEnumerable<string> known) =>
+        [.. _all.Where(each => !each.IsUnprobed).ExceptBy(known, each => each.Definition.Id)];
 
     /// <summary>The new resource that has most dependents of a deleted one; null if none has any.</summary>
     private LocalResource? FindReplacement(Dependencies deleted, IEnumerable<LocalResource> created) => (

@@ -27,8 +27,14 @@ internal static class ConstraintFeatures
         new("replicas that promote themselves", 24, draft =>
         {
             draft.Add(
-                "resources", "id: rogue, agent: 'ocf:heartbeat:Stateful', monitor: 1s, clone: {promotable: true}");
-            draft.AddStep("at: 3s..30s, by-hand: {id: rogue, node: random, action: promote}");
+                "resources",
+                "id: rogue, agent: 'ocf:linbit:drbd', params: {drbd_resource: r1}, monitor: 1s, "
+                + "clone: {promotable: true}");
+
+            // Of two primaries with equal scores, the first node would keep the role.
+            draft.AddStep($"at: 2s, for: 2s, move: {{resource: rogue, to: {draft.Nodes[^1]}}}");
+            draft.AddStep($"at: {draft.OneOf("3s..30s", "30s..40s")}, "
+                + "by-hand: {id: rogue, node: random, action: promote}");
         }),
         new("a rename of a single resource", 24, draft =>
         {

@@ -91,13 +91,13 @@ internal sealed class KeptConstraints(IServiceTruth truth) : IChecker
     {
         var (group, role) = (GroupOf(begun.Resource), truth.Promotion(begun.Resource));
         if (begun.Action != AgentAction.Stop || !(truth.DisabledSince(group) < truth.Now) || begun.Order.At == 0
-            || role.StartedOn.Contains(begun.Node) || truth.LastFaultAt >= begun.Order.At
-            || TiedGroups.Of(group, _newest).SelectMany(each => each.Members)
-                .Any(each => truth.Resource(each.Index).IsDisturbed))
-            return null;
+            || role.StartedOn.Contains(begun.Node)) return null;
+        var tied = TiedGroups.Of(group, _newest);
+        var doubt = truth.LastFaultAt >= begun.Order.At ? SharedExemptions.StaleDecision
+            : tied.SelectMany(each => each.Members).Any(each => truth.Resource(each.Index).IsDisturbed) ? UnseenChange
+            : null;
         foreach (var node in role.ActiveOn - role.DemotedOnRecord)
-            if (!TiedGroups.Of(group, _newest)
-                .Any(each => truth.Exempts(Excuse(begun, new(each.Members[0].Index), node))))
+            if (!tied.Exists(each => truth.Exempts(doubt ?? Excuse(begun, new(each.Members[0].Index), node))))
                 return $"its primary on {_newest.NameOf(node)} has yet to be demoted";
         return null;
     }

@@ -28,7 +28,10 @@ public static class ResourcesTestbed
         static truth => truth is IServiceTruth exact ? new KeptConstraints(exact) : null)
     {
         Exemptions =
-            [ConstraintExemptions.UnseenChange, ConstraintExemptions.LeftAlone, ConstraintExemptions.OutOfReach],
+        [
+            ConstraintExemptions.UnseenChange, ConstraintExemptions.LeftAlone, ConstraintExemptions.OutOfReach,
+            SharedExemptions.StaleDecision,
+        ],
         WhyUnknown = "no report shows what ran on the other nodes when an action began",
     };
 
