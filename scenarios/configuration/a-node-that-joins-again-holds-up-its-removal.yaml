@@ -3,7 +3,7 @@ ocf: 1
 name: a-node-that-joins-again-holds-up-its-removal
 summary: n4 starts again around the moment of its removal, and gets its resource back. No node forgets n4 before it has left once more.
 tags: [configuration]
-seeds: [1..50, 356]
+seeds: [1..50, 24]
 
 cluster:
   nodes: [n1, n2, n3, n4]
@@ -13,7 +13,7 @@ cluster:
     - {id: db, agent: "ocf:heartbeat:Dummy", prefer: {n4: INFINITY}}
 
 steps:
-  - {at: 3s, restart: {node: n4, down-for: 2600ms..4200ms}}
+  - {at: 3s, restart: {node: n4, down-for: 3600ms..4800ms}}
   - {at: 8s, id: remove, reconfigure: {without: [n4]}}
 
 expect:

@@ -15,8 +15,8 @@ cluster:
     - {id: app, agent: "ocf:heartbeat:Dummy", prefer: {n3: 100}}
 
 steps:
-  - {at: 20s, clock-drift: {node: n3, rate: -100000ppm}}
-  - {at: 20s, clock-drift: {node: [n1, n2], rate: 100000ppm}}
+  - {at: 20s, clock-drift: {node: n3, rate: -100000ppm}, for: 70s}
+  - {at: 20s, clock-drift: {node: [n1, n2], rate: 100000ppm}, for: 70s}
   - {at: 28s..32s, clock-freeze: n3, for: 20s}
   - {at: 28s..32s, pause: n3, for: 5s}
   - at: 30s

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: without-a-fencing-delay-both-nodes-are-fenced
-summary: Each node has a management board that acts late, and no delay is set. After a partition the nodes fence each other.
+summary: Each node has a management board that acts late, and no delay gives one of them a lead. After a partition the nodes fence each other.
 tags: [two-node, fencing, teaching]
 seeds: 1..50
 limit: 2m
@@ -11,8 +11,8 @@ cluster:
   nodes: [alice, bob]
   quorum: {two-node: true, wait-for-all: true}
   fencing:
-    - {id: ipmi-alice, agent: "sim:power-switch", targets: [alice], delay: {alice: 0s, bob: 0s}}
-    - {id: ipmi-bob, agent: "sim:power-switch", targets: [bob], delay: {alice: 0s, bob: 0s}}
+    - {id: ipmi-alice, agent: "sim:power-switch", targets: [alice], delay: {alice: 1ms, bob: 1ms}}
+    - {id: ipmi-bob, agent: "sim:power-switch", targets: [bob], delay: {alice: 1ms, bob: 1ms}}
   resources:
     - {id: app, agent: "ocf:heartbeat:Dummy"}
 

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-node-that-knows-its-peer-is-off-does-not-wait
-summary: n2 was fenced and stays off. n1 restarts alone, remembers that n2 is off, and is quorate without having seen n2.
+summary: n2 was fenced and stays off. n1 reboots alone, has the power switch confirm that n2 is still off, and is quorate without having seen n2.
 tags: [two-node, wait-for-all]
 seeds: 1..50
 limit: 3m

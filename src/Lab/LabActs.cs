@@ -16,6 +16,9 @@ internal sealed class LabActs(LabCluster lab) : IActs
 
     public IRecoveryActs Recovery => lab.Recovery;
 
+    public void Run(Changes.ProcedureKind procedure, NodeId node) =>
+        throw Impossible(procedure == Changes.ProcedureKind.RotateKey ? Act.RotateKey : Act.RemoveNode);
+
     public void Kill(NodeId node, string why)
     {
         lab[node].KillDaemon();

@@ -53,6 +53,10 @@ public sealed class ScenarioVerbTests
         ["fence disarm"] = "edit: property set fencing-disarmed=true",
         ["fence arm"] = "edit: property set fencing-disarmed=true, for: 1s",
         ["fence confirm"] = "fence-confirm: n1",
+        ["node add"] = "add-node: n2",
+        ["cluster invite"] = "add-node: n2",
+        ["node remove"] = "remove-node: n2",
+        ["cluster rotate-key"] = "rotate-key: n1",
         ["config apply"] = "reconfigure: {token: 2s}",
         ["config rollback"] = "reconfigure: {token: 2s}, for: 1s",
     };
@@ -81,11 +85,10 @@ public sealed class ScenarioVerbTests
         ]),
         ("It edits the file in the client. The cluster gets the request of 'config apply'.",
         [
-            "cluster invite", "constraint colocation", "constraint order", "fence device add", "fence device update",
+            "constraint colocation", "constraint order", "fence device add", "fence device update",
             "fence device delete", "quorum update", "quorum device add", "quorum device remove", "quorum disk add",
-            "quorum disk remove", "node add", "node remove", "resource edit", "resource meta",
+            "quorum disk remove", "resource edit", "resource meta",
         ]),
-        ("It writes key files, which a simulated machine lacks, and applies two files.", ["cluster rotate-key"]),
         ("Its only change is that of 'fence' with 'for'.", ["fence device test"]),
         ("It is a client. Scenarios have clients as workloads, whose checkers must know every request.",
         [

@@ -48,8 +48,9 @@ internal static class EditCommand
 
     public static byte[] Change(FileEdit order, byte[] file)
     {
-        if (order.Change(Encoding.UTF8.GetString(file), out var fault) is { } changed)
-            return Encoding.UTF8.GetBytes(changed);
+        var text = Encoding.UTF8.GetString(file);
+        if (order.Change(text, out var fault) is { } changed)
+            return Encoding.UTF8.GetBytes(order is SetProperties ? CommandedModes.Mark(text, changed) : changed);
         var code = fault?.Kind switch
         {
             EditFaultKind.Unknown => ExitCode.NoSuchObject,

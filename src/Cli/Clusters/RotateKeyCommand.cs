@@ -1,4 +1,6 @@
 using System.CommandLine;
+using Ocf.Changes;
+using Ocf.Scenarios;
 
 namespace Ocf.Cli;
 
@@ -21,8 +23,45 @@ internal static class RotateKeyCommand
         };
         command.SetAction((parsed, stop) => AppliedChange.RunAsync(
             new RunningCluster(parsed.GetValue(socket), TimeSpan.FromSeconds(parsed.GetValue(timeout)), stop),
-            cluster => new KeyRotation(cluster, terminal, parsed.GetValue(force))
-                .RunAsync(parsed.GetValue(key), parsed.GetValue(dryRun))));
+            cluster =>
+                RunAsync(cluster, parsed.GetValue(key), parsed.GetValue(force), parsed.GetValue(dryRun), terminal)));
         return command;
+    }
+
+    private static async Task RunAsync(
+        RunningCluster cluster, string? given, bool isForced, bool isDryRun, Terminal terminal)
+    {
+        var file = ConfigurationApplier.Read((await cluster.ReadAsync()).File, "the running configuration");
+        var old = file.FormerKeyFile == "" ? file.KeyFile : file.FormerKeyFile;
+        if (old != file.KeyFile && !isDryRun)
+            terminal.Output.WriteLine($"going on with the rotation from {old} to {file.KeyFile}");
+        var goal = new ProcedureGoal(ProcedureKind.RotateKey, OldKey: old, NewKey: given ?? "");
+        var decided = await new ProcedureClient(cluster, goal, isForced).RunAsync(isDryRun);
+        foreach (var each in decided.Objections) terminal.Error.WriteLine($"warning: {each.Why}");
+        var nodes = string.Join(
+            ", ", from each in (await cluster.StatusAsync()).Nodes where each.IsMember select each.Name);
+        if (isDryRun)
+        {
+            Foretell(file, given, nodes, terminal);
+            return;
+        }
+
+        var key = ConfigurationApplier.Read((await cluster.ReadAsync()).File, "the running configuration").KeyFile;
+        terminal.Output.WriteLine($"done: the key of {nodes} is {key}");
+    }
+
+    private static void Foretell(ClusterFile file, string? given, string nodes, Terminal terminal)
+    {
+        var (steps, old) = (new List<string>(), file.FormerKeyFile);
+        if (old == "" && given != file.KeyFile)
+        {
+            if (given is null) steps.Add($"store a new key on {nodes}");
+            steps.Add($"accept {given ?? "it"} beside {old = file.KeyFile}");
+        }
+
+        if (old != "") steps.Add($"drop and delete {old}, once all nodes and arbiters have the new key");
+        terminal.DryRun.Changes = steps.Count > 0;
+        terminal.Output.WriteLine($"rotate-key: the cluster would {(steps.Count == 0 ? "do nothing" : "do this:")}");
+        foreach (var step in steps) terminal.Output.WriteLine($"  {step}");
     }
 }

@@ -43,14 +43,22 @@ internal static class ConfigCommand
                     // The running file may be an edit that names a retired key.
                     await ApplyAsync(
                         parsed, cluster, parsed.GetValue(dryRun), $"change {wanted}",
-                        running => KeyChanges.KeepKeys(history.Last().Value?.File ?? running, earlier, terminal));
+                        running => KeepModes(
+                            running, KeyChanges.KeepKeys(history.Last().Value?.File ?? running, earlier, terminal),
+                            Scenarios.CommandedModes.KeepInRollback, terminal));
                 }),
         };
 
         Task ApplyFileAsync(ParseResult parsed, RunningCluster cluster, bool isDryRun)
         {
             var path = parsed.GetRequiredValue(file);
-            return ApplyAsync(parsed, cluster, isDryRun, path, _ => InputFiles.ReadBytes(path));
+            return ApplyAsync(parsed, cluster, isDryRun, path, running =>
+            {
+                // Errors must name the lines of the file as it is written.
+                var written = InputFiles.ReadBytes(path);
+                ConfigurationApplier.Read(written, path);
+                return KeepModes(running, written, Scenarios.CommandedModes.Keep, terminal);
+            });
         }
 
         async Task ApplyAsync(
@@ -80,6 +88,16 @@ internal static class ConfigCommand
         {
             terminal.Error.WriteLine($"warning: {fault.Message}");
         }
+    }
+
+    /// <summary>The node keeps them for any client. This makes the printed difference and steps true.</summary>
+    private static byte[] KeepModes(byte[] running, byte[] file, Func<string, string, string> keep, Terminal terminal)
+    {
+        var text = Encoding.UTF8.GetString(file);
+        var kept = keep(Encoding.UTF8.GetString(running), text);
+        foreach (var mode in Scenarios.CommandedModes.In(kept).Except(Scenarios.CommandedModes.In(text)))
+            terminal.Output.WriteLine($"{mode} stays as a command has set it");
+        return kept == text ? file : Encoding.UTF8.GetBytes(kept);
     }
 
     private static string Show(ConfigurationRevision runs, string? format) => format switch

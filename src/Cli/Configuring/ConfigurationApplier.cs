@@ -9,8 +9,6 @@ namespace Ocf.Cli;
 /// <summary>Sends a cluster file in one request, and reports what the cluster makes of it.</summary>
 internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal terminal, ChangeOptions options)
 {
-    public bool HasStartedNewNodes { get; init; }
-
     public static ClusterFile Read(byte[] file, string name)
     {
         var read = ClusterFileReader.Read(file, name);
@@ -130,15 +128,12 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
             lines.Add("later members of their groups, and resources ordered after them, may stop too");
         Add("unmanaged or in maintenance, so left running as before", sent.Unmanaged);
         Add("all nodes start again, and clients lose what they hold, for", sent.Decided.RestartsFor);
-        Add(
-            "to be started with this file before the change",
-            HasStartedNewNodes ? [] : [.. next.Cluster.Names.Except(now.Cluster.Names)],
-            "; otherwise the others wait, and then have to fence what they have never seen");
+        Add("to be started with this file before the change", [.. next.Cluster.Names.Except(now.Cluster.Names)]);
         foreach (var line in lines) terminal.Output.WriteLine(line);
 
-        void Add(string what, IReadOnlyList<string> names, string note = "")
+        void Add(string what, IReadOnlyList<string> names)
         {
-            if (names.Count > 0) lines.Add($"{what}: {string.Join(", ", names)}{note}");
+            if (names.Count > 0) lines.Add($"{what}: {string.Join(", ", names)}");
         }
     }
 

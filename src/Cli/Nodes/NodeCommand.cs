@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Text;
 using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Real;
@@ -50,6 +51,7 @@ internal static class NodeCommand
                     Node = parsed.GetValue(node),
                     WriteCib = Pacemaker.CibWriter.Write,
                     WriteConfiguredCib = Pacemaker.CibWriter.Write,
+                    Edit = NodeEdits.Answer,
                     DataDirectory = parsed.GetValue(data),
                     ControlSocket = parsed.GetValue(socket),
                     LogFormat = parsed.GetValue(format),
@@ -72,7 +74,10 @@ internal static class NodeCommand
             diagnostic => new SettingsRemark(diagnostic.Severity == Severity.Error, diagnostic.ToString()));
         return new NodeSettings(
             read.Value?.Cluster, read.Value?.KeyFile ?? "", read.Value?.FormerKeyFile ?? "",
-            read.Value?.Access ?? new AccessOptions(), [.. remarks]);
+            read.Value?.Access ?? new AccessOptions(), [.. remarks])
+        {
+            HasCommandedModes = CommandedModes.In(Encoding.UTF8.GetString(bytes)).Any(),
+        };
     }
 
     private static Command KeyGen(Terminal terminal)

@@ -1,90 +1,77 @@
 using System.CommandLine;
 using Ocf.Changes;
 using Ocf.Client;
-using Ocf.Nodes;
 using Ocf.Resources;
 using Ocf.Scenarios;
 
 namespace Ocf.Cli;
 
-/// <summary>
-/// <c>ocf node remove</c>: a leave, and then a change. No command can start the node again, so whatever would stop the
-/// change, the quorum or a service is looked for before the leave.
-/// </summary>
+/// <summary><c>ocf node remove</c>: shows what the removal does, and asks the cluster for it.</summary>
 internal static class RemoveNodeCommand
 {
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
-
     public static Command Create(Terminal terminal)
     {
         var node = new Argument<string>("NODE") { Description = "Another node than this one" };
         node.CompleteNodes();
-        var command = EditCommand.Create(
-            "remove", "Move the resources off a node, stop it, and take it out of the cluster", [node], terminal,
-            parsed => new((new RemoveNode(parsed.GetRequiredValue(node)), null)));
-        command.Aliases.Add("delete");
-        return command.Within(async (parsed, change, stop) =>
+        var (socket, dryRun) = (LocalNode.SocketOption(), ChangeCommand.DryRunOption());
+        var timeout = SecondsOption.Create("--timeout", "Seconds to wait for the cluster");
+        var (noWait, force) = (ConfigCommand.NoWaitOption(), ConfigCommand.ForceOption());
+        var command = new Command("remove", "Move the resources off a node, stop it, and take it out of the cluster")
         {
-            var socket = LocalNode.PathOf(parsed.GetValue<string?>("--socket"));
-            var cluster = new RunningCluster(socket, TimeSpan.FromSeconds(parsed.GetValue<int>("--timeout")), stop);
-            var (status, isDryRun) = (await cluster.StatusAsync(), parsed.GetValue<bool>("--dry-run"));
-            var name = status.Spell(parsed.GetRequiredValue(node));
-            if (name == status.Details.Node)
-                throw new CommandFailure(
-                    ExitCode.Unsatisfied, $"nothing was changed: this is {name}; run the command on a node that stays");
-            if (status.HasMember(name))
-            {
-                await AppliedChange.RunAsync(cluster, _ => LeaveAsync(cluster, socket, name, parsed, terminal));
-                if (isDryRun) return ExitCode.Success;
-            }
-
-            var code = await change();
-            if (!isDryRun) terminal.Output.WriteLine($"{name} still has the key; run 'ocf cluster destroy' there");
-            return code;
-        });
+            socket, timeout, dryRun, noWait, force, node,
+        };
+        command.Aliases.Add("delete");
+        command.SetAction((parsed, stop) => AppliedChange.RunAsync(
+            new RunningCluster(parsed.GetValue(socket), TimeSpan.FromSeconds(parsed.GetValue(timeout)), stop),
+            cluster => RunAsync(cluster, parsed.GetRequiredValue(node), parsed, terminal)));
+        return command;
     }
 
-    private static async Task LeaveAsync(
-        RunningCluster cluster, string socket, string node, ParseResult parsed, Terminal terminal)
+    private static async Task RunAsync(RunningCluster cluster, string given, ParseResult parsed, Terminal terminal)
     {
-        var (isDryRun, isForced) = (parsed.GetValue<bool>("--dry-run"), parsed.GetValue<bool>("--force"));
-        var running = await cluster.ReadAsync();
-        var file = EditCommand.Change(new RemoveNode(node), running.File);
+        var (status, running) = (await cluster.StatusAsync(), await cluster.ReadAsync());
+        var name = status.Spell(given);
+        if (name == status.Details.Node)
+            throw new CommandFailure(
+                ExitCode.Unsatisfied, $"nothing was changed: this is {name}; run the command on a node that stays");
+        var file = EditCommand.Change(new RemoveNode(name), running.File);
         var difference = new ConfigurationDifference(
             ConfigurationApplier.Read(running.File, "the running configuration").Cluster,
-            ConfigurationApplier.Read(file, $"the configuration without {node}").Cluster);
-        var decided = await cluster.Client.Configuration.ChangeAsync(
-            file, running.Revision, new ChangeOptions { IsDryRun = true, Timeout = cluster.Rest }, cluster.Stop);
-        var leave = new ClusterCommand(OperatorAction.Leave, null, node) { Timeout = cluster.Rest, Force = isForced };
-        var objections = decided.Objections.Except([ChangeRules.StillMember(node)]).ToList();
-        if (objections.TrueForAll(each => each.CanBeForced)) objections.AddRange(await JudgeAsync(cluster, leave));
-        foreach (var line in isDryRun ? difference.Lines : []) terminal.Output.WriteLine(line);
-        foreach (var each in objections)
-            terminal.Output.WriteLine($"{(each.CanBeForced ? "only with --force" : "refused")}: {each.Why}");
-        terminal.DryRun.Refusals.AddRange(from each in objections where !each.CanBeForced || !isForced select each.Why);
-        if (!isDryRun && objections.Exists(each => !each.CanBeForced || !isForced))
-            throw new CommandFailure(ExitCode.Unsatisfied, "nothing was changed");
-        await ChangeCommand.SendAsync(leave, socket, isDryRun, terminal, cluster.Stop);
-        // The others may need the vote of their witness now.
-        while (!isDryRun && !cluster.IsOverdue && await cluster.StatusAsync() is var status
-            && (!status.IsQuorate || status.HasMember(node)))
-            await Task.Delay(PollInterval, cluster.Stop);
-    }
+            ConfigurationApplier.Read(file, $"the configuration without {name}").Cluster);
+        var options = new ChangeOptions { IsForced = parsed.GetValue<bool>("--force") };
+        var removal = new ProcedureClient(cluster, ProcedureGoal.ToRemove(name), options.IsForced);
+        var check = await removal.CheckAsync();
+        foreach (var line in difference.Lines.Concat(check.Objections.Select(ProcedureClient.Describe)))
+            terminal.Output.WriteLine(line);
 
-    private static async Task<IEnumerable<Objection>> JudgeAsync(RunningCluster cluster, ClusterCommand leave)
-    {
-        var quorum = await cluster.CallAsync(QuorumCommand.AskAsync);
-        var loss = quorum.Nodes.FirstOrDefault(each => each.Name == leave.Node)?.Loss;
-        if (loss == LossEffect.LosesQuorum || (loss == LossEffect.NeedsWitness && quorum.Witness?.IsEnrolled != true))
-            return
-            [
-                new($"the others would have no quorum without {leave.Node}; bring back what 'ocf quorum' shows as "
-                    + $"missing, or first run: ocf node votes {leave.Node} 0"),
-            ];
-        var steps = await cluster.CallAsync((local, end) => local.Preview.CommandAsync(leave, end));
-        return from each in (await cluster.StatusAsync()).Resources
-               where each.RunsOn.ToList() is [var only] && only == leave.Node
-               where !steps.Any(step => step.Resource == each.Id && step.Node != leave.Node)
-               select new Objection($"no other node would run '{each.Id}'; see 'ocf why {each.Id}'", CanBeForced: true);
+        var leave = new PreviewCommand(OperatorAction.Leave, name, "");
+        var previews = new Previews($"leave {name}", parsed.GetValue<string?>("--socket"), terminal, cluster.Stop);
+        if (parsed.GetValue<bool>("--dry-run"))
+        {
+            if (status.HasMember(name))
+            {
+                terminal.DryRun.Refusals.AddRange(check.Objections.Where(removal.Stands).Select(each => each.Why));
+                Previews.Print($"leave {name}", await previews.GetAsync(leave), terminal);
+            }
+            else
+            {
+                await ChangePreview.PrintAsync(cluster, file, check, options, terminal);
+            }
+
+            return;
+        }
+
+        if (check.Objections.Any(removal.Stands)) throw new CommandFailure(ExitCode.Unsatisfied, "nothing was changed");
+        if (status.HasMember(name)) await previews.GuardAsync(leave);
+        else if (terminal.MayAsk) await ChangePreview.ConfirmAsync(cluster, file, running.Revision, options, terminal);
+        if (terminal.MayAsk) cluster.RestartTimeout();
+        var revision = (await removal.RunAsync()).Revision;
+        var change = new AppliedChange(cluster, revision, difference);
+        await change.AwaitInForceAsync();
+        if (status.HasMember(name)) terminal.Output.WriteLine($"leave {name}: done");
+        terminal.Output.WriteLine($"change {revision} is in force");
+        if (!parsed.GetValue<bool>("--no-wait"))
+            terminal.Output.WriteLine(await change.AwaitCarriedOutAsync(null) is { } why ? $"done, but {why}" : "done");
+        terminal.Output.WriteLine($"{name} still has the key; run 'ocf cluster destroy' there");
     }
 }

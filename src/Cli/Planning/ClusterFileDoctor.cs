@@ -61,8 +61,9 @@ internal sealed partial class ClusterFileDoctor(string path, YamlMapping file, C
             yield return Warning(
                 KeyIn(file, "nodes"), "single-link", "the nodes have one network, so a broken cable costs a node",
                 "name two 'networks', and give each node an address in both");
-        var hasDelay = cluster.Properties.PriorityFencingDelay > TimeSpan.Zero || cluster.Fencing.Any(device =>
-            device.LongestDelay > device.Delays.Min() || device.Parameters.Any(each => each.Key == "delay"));
+        var hasDelay = cluster.Properties.PriorityFencingDelay + PairLead.Of(cluster) > TimeSpan.Zero
+            || cluster.Fencing.Any(device =>
+                device.LongestDelay > device.Delays.Min() || device.Parameters.Any(each => each.Key == "delay"));
         if (cluster is { Quorum.TwoNode: true, Properties.FencingEnabled: true, Fencing.Count: > 0 } && !hasDelay)
             yield return Warning(
                 KeyIn(file, "fencing"), "fence-race", "after a cut link both nodes may fence each other at once",

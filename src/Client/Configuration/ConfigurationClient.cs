@@ -91,6 +91,33 @@ public sealed class ConfigurationClient : IConfigurationClient
         };
     }
 
+    /// <summary>Asks again if the node restarts meanwhile, as it may for the change itself.</summary>
+    internal async Task<ChangeDecided> RunAsync(RunProcedure request, CancellationToken cancellation)
+    {
+        var (began, rest) = (Stopwatch.GetTimestamp(), request.Timeout);
+        for (var isRetry = false; rest > TimeSpan.Zero; isRetry = true)
+        {
+            try
+            {
+                var asked = request with { Timeout = rest, By = $"{Environment.UserName}@{Environment.MachineName}" };
+                if (await AskAsync<ChangeDecided>(asked, rest, cancellation).ConfigureAwait(false) is [var decided]
+                    && !(isRetry && decided.Outcome == ChangeOutcome.Unavailable))
+                    return isRetry && !request.IsDryRun && decided.Outcome == ChangeOutcome.Refused
+                        ? decided with { Outcome = ChangeOutcome.Unknown }
+                        : decided;
+            }
+            catch (NodeUnavailableException) when (isRetry)
+            {
+                // It has yet to listen again.
+            }
+
+            await Task.Delay(ReconnectDelay, cancellation).ConfigureAwait(false);
+            rest = request.Timeout - Stopwatch.GetElapsedTime(began);
+        }
+
+        throw new OutcomeUnknownException($"the cluster may go on with it: {_cluster.WhyUnanswered}");
+    }
+
     private static Payload PayloadOf(ReadOnlyMemory<byte> file) => file.Length <= ChangeConfiguration.MaxFile
         ? new Payload(file)
         : throw new RequestRefusedException($"a cluster file has at most {ChangeConfiguration.MaxFile >> 20} MiB");

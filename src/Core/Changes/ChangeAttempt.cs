@@ -12,7 +12,8 @@ namespace Ocf.Changes;
 /// is valid for one view and one newest revision. If either changes, the request gets another attempt, so no commit
 /// rests on outdated reasons.
 /// </summary>
-internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower follower, ChangeConfiguration request)
+internal sealed class ChangeAttempt(
+    ChangeContext context, RevisionFollower follower, NodeStages stages, ChangeConfiguration request)
 {
     private readonly ViewId _view = context.View?.Id ?? ViewId.None;
     private readonly bool _canCommit = context is { IsQuorate: true, Level: >= FeatureLevel.ReplicatedState };
@@ -29,6 +30,8 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
     private ClusterConfiguration? _base;
     private long? _awaited;
     private MemberTrial? _trial;
+    private LearnerTrial? _learners;
+    private bool _keepsModes;
     private RenameRules? _renames;
     private bool _readsAttributes;
 
@@ -49,6 +52,7 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
         context.UnfencedPeer is { IsEmpty: false } peer ? DelayBy(context.Configuration.NameOf(peer.Lowest))
         : _history is null || _writer is not null ? "a quorum has not answered"
         : _awaited is not null || _trial is { IsOver: false } ? "the file or its agents are still being checked"
+        : _learners is { IsOver: false } ? "a new node has not answered all members"
         : "not all members run the last change yet";
 
     public void Begin(Effects effects)
@@ -58,9 +62,13 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
         else _history = new RevisionEntries();
     }
 
-    public void StepTrial(in Input input, Effects effects) => _trial?.Step(input, effects);
+    public void StepTrials(in Input input, Effects effects)
+    {
+        _trial?.Step(input, effects);
+        _learners?.Take(input.Event);
+    }
 
-    public void OnReply(Reply reply)
+    public void OnReply(Reply reply, Effects effects)
     {
         if (reply.Id != _awaited) return;
         _awaited = null;
@@ -68,6 +76,13 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
         {
             case ChangeInspected inspected:
                 _inspected = inspected;
+                break;
+            case FileEdited { Error: not "" and var error }:
+                Refuse(ChangeOutcome.Invalid, error);
+                break;
+            case FileEdited edited when edited.Content != request.File:
+                _file = null;
+                Ask(new ParseFile(context.NextId(), edited.Content, request.By), effects);
                 break;
             case FileParsed parsed when _file is not null:
                 _unapplied[^1] = (_unapplied[^1].Number, parsed.File);
@@ -97,8 +112,9 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
         IsVoid = (_canCommit && context.View?.Id != _view)
             || (_base is not null && !ReferenceEquals(_base, context.Configuration));
         if (IsVoid || _awaited is not null || _writer is not null || !follower.IsAtRest) return;
-        if (_readsAttributes) return;
+        if (_readsAttributes || _learners is { IsOver: false }) return;
         if (_file is not { } file || follower.Running is not { } running || _trial is { IsOver: false }) return;
+        if (AwaitsModes(running, file, effects)) return;
         if (_history is not { } history)
         {
             CorrectDevices(running, file, effects);
@@ -120,6 +136,15 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
         {
             Commit(running, file, history, effects);
         }
+    }
+
+    /// <summary>A nightly run of configuration management must not arm fencing in the middle of planned work.</summary>
+    private bool AwaitsModes(ParsedFile running, ParsedFile file, Effects effects)
+    {
+        if (_keepsModes || !(running.HasCommandedModes || file.HasCommandedModes)) return false;
+        (_keepsModes, _base) = (true, context.Configuration);
+        Ask(new KeepModes(context.NextId(), file.Content, running.Content), effects);
+        return true;
     }
 
     private string DelayBy(string peer) =>
@@ -167,7 +192,11 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
         }
 
         Conclude(inspected);
-        return Answer is null;
+        if (Answer is not null || _learners is not null || context.Level < FeatureLevel.Stages
+            || context.Configuration.AllNodes.Contains(file.Cluster.AllNodes)) return Answer is null;
+        _learners = new LearnerTrial(context, stages, file.Cluster);
+        _learners.Begin(request.Timeout, effects);
+        return false;
     }
 
     /// <summary>The newest revision that is a cluster file; without the file if this node's was edited.</summary>
@@ -201,19 +230,28 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
 
     private void Validate(ParsedFile running, ParsedFile file, ChangeInspected inspected)
     {
-        var rules = new ChangeRules(context, file.Cluster);
+        var rules = new ChangeRules(context, file.Cluster)
+        {
+            MembersLeaveFirst = request is { IsOfProcedure: true, IsDryRun: true },
+        };
         _restartsFor = context.RestartsFor(file.Cluster);
         _objections =
         [
             .. rules.Judge(), .. rules.JudgeSize(file.Text), .. rules.JudgeKeys(running, file, inspected.WithoutKey),
             .. _unapplied.SelectMany(each => rules.JudgeUnapplied(each.Number, each.File?.Cluster)),
             .. inspected.ParameterErrors.Select(error => new Objection(error, CanBeForced: true)),
-            .. _trial?.Objections ?? [], .. _renames?.Judge() ?? [],
+            .. _trial?.Objections ?? [], .. _renames?.Judge() ?? [], .. _learners?.Judge(!request.IsOfProcedure) ?? [],
         ];
         if (Newest(running) is var (number, newest) && newest?.Content != running.Content)
             _objections.Add(new Objection(
                 $"this node does not run change {number}, which this file would replace: "
-                + (follower.Obstacle ?? "its cluster file was edited, or it could not start with that change"), true));
+                + (follower.Obstacle ?? "its cluster file was edited, or it could not start with that change"),
+                CanBeForced: !request.IsOfProcedure));
+
+        // The force may be meant for another objection, and must not waive the quorum unseen.
+        if (request.IsOfProcedure || _objections.Count(each => each.CanBeForced) > 1)
+            _objections =
+                _objections.ConvertAll(each => each == rules.QuorumLoss ? each with { CanBeForced = false } : each);
     }
 
     private void Conclude(ChangeInspected inspected)
@@ -234,7 +272,9 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
         var revision = isFirst
             ? new AgreedText(0, running.Text)
             : new AgreedText(Math.Max(context.Revision, history.LastPossibleAt(_historyAt)) + 1, file.Text);
-        var preparations = isFirst ? null : _renames?.Preparations(revision.Number);
+        var preparations = isFirst
+            ? null
+            : _renames?.Preparations(revision.Number).Concat(stages.Preparations(file.Cluster, revision.Number));
         Write(_writer = new RevisionWriter(revision, history, request.Author, preparations), effects);
     }
 

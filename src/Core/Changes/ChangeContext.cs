@@ -15,6 +15,7 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
 {
     private FencingChanged? _fencing;
     private long _lastId;
+    private ViewId _currentIn;
 
     public NodeId Self => node.Self;
 
@@ -39,6 +40,9 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
     public RivalsChanged Rivals { get; private set; } = RivalsChanged.None;
 
     public bool IsQuorate { get; private set; }
+
+    /// <summary>It has quorum, and its state has all that was committed before its view.</summary>
+    public bool IsCurrent => IsQuorate && _currentIn == View?.Id;
 
     /// <summary>The decisions of operators at the end of this node's log; null while it has had none.</summary>
     public DecisionsLogged? Decisions { get; set; }
@@ -69,6 +73,7 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
         if (happened is Started started) (Cluster, Generation) = (started.Cluster, started.Generation);
         else if (happened is ClusterIdentified identified) Cluster = identified.Cluster;
         else if (happened is RivalsChanged rivals) Rivals = rivals;
+        else if (happened is StateCurrent current) _currentIn = current.View;
     }
 
     public void Take(QuorumDecided decided)
@@ -110,6 +115,10 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
 
     /// <summary>A number for a call or a timer.</summary>
     public long NextId() => ++_lastId;
+
+    /// <summary>A command whose reasons may not hold in the next view.</summary>
+    public ComponentCommand InThisView(StateCommand command, object purpose) =>
+        new(command, purpose) { OnlyIn = View?.Id ?? ViewId.None };
 
     public string LastNameOf(NodeId peer) => node.LastNameOf(peer);
 }

@@ -36,6 +36,9 @@ public sealed partial record ChangeConfiguration(
     /// <inheritdoc cref="ChangeState.Author"/>
     internal StateAuthor? Author { get; init; }
 
+    /// <summary>It is a step of a <see cref="Procedure"/>, whose force waives less.</summary>
+    internal bool IsOfProcedure { get; init; }
+
     internal override string? Audited => IsDryRun
         ? null
         : (Command == "" ? "config apply" : string.Concat(Command.Select(each => char.IsControl(each) ? ' ' : each)))

@@ -15,6 +15,27 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
 {
     private readonly ClusterConfiguration _now = context.Configuration;
 
+    /// <summary>The members that the file lacks will have left before it is committed.</summary>
+    public bool MembersLeaveFirst { get; init; }
+
+    /// <summary>
+    /// A new member catches up only in a view with quorum, so after an addition the loss would last. With quorum rules
+    /// the former electorate stays in force for that view.
+    /// </summary>
+    public Objection QuorumLoss => new(
+        $"the members would have no quorum by the new {(context.Quorum is null ? "votes" : "rules or votes")}; "
+        + "first bring back the nodes that are away, or remove them",
+        CanBeForced: context.Quorum is not null || _now.MemberNodes.Contains(next.MemberNodes));
+
+    /// <summary>Null unless a node that no member can talk to would act alone.</summary>
+    public static Objection? LeftWithOldKey(ClusterConfiguration cluster, NodeId node) =>
+        cluster.MemberNodes.Contains(node) && cluster is
+            ({ Quorum: { TwoNode: true, Waits: false } } or { Properties.NoQuorumPolicy: NoQuorumPolicy.Ignore })
+            ? new Objection(
+                $"'{cluster.NameOf(node)}' is away, and with the old key it would fence the others and run the "
+                + "resources when it starts; first bring it back, or remove and wipe it")
+            : null;
+
     /// <summary>The resources that are new, or get another agent or other parameters.</summary>
     public static IReadOnlyList<(Resource? Now, Resource Next)> Redefined(
         ClusterConfiguration now, ClusterConfiguration next) =>
@@ -77,7 +98,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
             ? new Objection(
                 $"'{_now.NameOf(node)}' does not have the key in {key}, and would be fenced; copy the key there, "
                 + "and start that node again")
-            : new Objection(
+            : LeftWithOldKey(_now, node) ?? new Objection(
                 $"'{_now.NameOf(node)}' is away and may not have the key in {key}; it could come back only with that "
                 + "key and this file copied to it",
                 CanBeForced: true));
@@ -128,7 +149,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         foreach (var node in _now.AllNodes)
         {
             var name = _now.NameOf(node);
-            if (next.FindNode(name) is not null) continue;
+            if (next.FindNode(name) is not null || (MembersLeaveFirst && context.Present.Contains(node))) continue;
             if (context.Present.Contains(node))
                 yield return StillMember(name);
             else if (!context.KnownOff.Contains(node))
@@ -162,9 +183,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         }
         else if (context.IsQuorate && QuorumForecast.IsLostByChange(_now, next, context.Quorum, context.Present))
         {
-            yield return new Objection(
-                $"the members would have no quorum by the new {(context.Quorum is null ? "votes" : "rules or votes")}; "
-                + "first bring back the nodes that are away", true);
+            yield return QuorumLoss;
         }
     }
 

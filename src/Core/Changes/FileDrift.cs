@@ -24,6 +24,8 @@ internal static class FileDrift
                 + $"written that file, and run there: {restore}",
             FileState.Edited => $"has drift: {path} differs from revision {number}, which it runs; to commit the "
                 + $"file, run there: ocf config apply {path}; to drop it: {restore}",
+            FileState.Unwritten => $"runs revision {number}, but cannot write it to {path} or to its data directory; "
+                + "it keeps trying, so free some space, or see its log",
             FileState.Unreadable => $"cannot read {path}, so it would not start again; run there: {restore}",
             _ => "",
         };

@@ -13,7 +13,7 @@ internal sealed class KeyRelay(ChangeContext context, RevisionFollower follower)
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
-    private readonly SortedList<long, ClientCall> _sent = [];
+    private readonly SortedList<long, Action<KeyResult, Effects>> _sent = [];
     private readonly SortedList<long, (NodeId From, KeyStepWanted Wanted)> _running = [];
     private ulong _incarnation;
 
@@ -33,31 +33,36 @@ internal sealed class KeyRelay(ChangeContext context, RevisionFollower follower)
             case KeyReply reply when _running.Remove(reply.Id, out var call):
                 effects.Send(call.From, new KeyStepDone(call.Wanted.Incarnation, call.Wanted.Id, reply.Result));
                 break;
-            case KeyStepDone done when done.Incarnation == _incarnation && _sent.Remove(done.Id, out var call):
-                effects.Answer(call, new KeyStepEnded(done.Result));
+            case KeyStepDone done when done.Incarnation == _incarnation && _sent.Remove(done.Id, out var then):
+                then(done.Result, effects);
                 break;
-            case ChangeTimer timer when _sent.Remove(timer.Id, out var call):
-                effects.Answer(call, new KeyStepEnded(Later("it does not answer")));
+            case ChangeTimer timer when _sent.Remove(timer.Id, out var then):
+                then(Later("it does not answer"), effects);
                 break;
         }
     }
 
-    private static KeyResult Later(string why) => new(why, [], IsTransient: true);
-
-    private void OnRequest(RunKeyStep request, Effects effects)
+    /// <param name="then">Is called once, also if the node does not answer.</param>
+    public void Send(NodeId? node, KeyStep step, Effects effects, Action<KeyResult, Effects> then)
     {
-        var node = context.Configuration.FindNode(request.Node);
         if (Refusal(node) is { } refusal)
         {
-            effects.Answer(request.Call, new KeyStepEnded(refusal));
+            then(refusal, effects);
             return;
         }
 
         var id = context.NextId();
-        _sent[id] = request.Call;
-        effects.Send(node.GetValueOrDefault(), new KeyStepWanted(_incarnation, id, request.Step));
+        _sent[id] = then;
+        effects.Send(node.GetValueOrDefault(), new KeyStepWanted(_incarnation, id, step));
         effects.After(Timeout, new ChangeTimer(id));
     }
+
+    private static KeyResult Later(string why) => new(why, [], IsTransient: true);
+
+    /// <summary>The command line of 0.3.0 takes the steps itself.</summary>
+    private void OnRequest(RunKeyStep request, Effects effects) => Send(
+        context.Configuration.FindNode(request.Node), request.Step, effects,
+        (result, later) => later.Answer(request.Call, new KeyStepEnded(result)));
 
     private KeyResult? Refusal(NodeId? node) =>
         context.IsRemote ? new("a remote node only runs resources: ask on a member", [])

@@ -31,7 +31,8 @@ internal sealed class MemberTrial(ChangeContext context, ParsedFile file)
     /// <param name="timeout">That of the request, half of which is left for the commit.</param>
     public void Begin(TimeSpan timeout, Effects effects)
     {
-        var peers = context.Level >= FeatureLevel.MemberTrials ? context.Present : NodeSet.Empty;
+        var peers =
+            context.Level >= FeatureLevel.MemberTrials ? context.Present & file.Cluster.AllNodes : NodeSet.Empty;
         _awaited = _asked = peers + context.Self;
         _rest = new TimeSpan(Math.Min(timeout.Ticks / 2, MaxWait.Ticks));
         effects.Ask(new TryFile(_id, file.Text));

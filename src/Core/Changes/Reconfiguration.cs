@@ -9,13 +9,12 @@ namespace Ocf.Changes;
 
 /// <summary>
 /// Changes the configuration of a running cluster (paper 4.7). It serves the requests of this node's clients one after
-/// the other (<see cref="ChangeAttempt"/>), and applies what any node has committed (<see cref="RevisionFollower"/>).
+/// the other (<see cref="ChangeQueue"/>), and applies what any node has committed (<see cref="RevisionFollower"/>).
 /// It does not receive the end of a call, so the death of a client cannot affect a change.
 /// </summary>
 internal sealed class Reconfiguration : IComponent, IDescribed, IReported
 {
-    /// <summary>The most requests of each kind that wait at one node.</summary>
-    private const int MaxWaiting = 64;
+    private const int MaxWaiting = ChangeQueue.MaxWaiting;
 
     private readonly ChangeContext _context;
     private readonly RemovalGuard _removal;
@@ -27,15 +26,14 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IReported
     private readonly TrialIntake _trials;
     private readonly LaggingNodes _lagging;
     private readonly LagHandover _handover;
-    private readonly List<(long Timer, ChangeConfiguration Request)> _changes = [];
+    private readonly NodeStages _stages;
+    private readonly OwnStage _ownStage;
+    private readonly ChangeQueue _changes;
+    private readonly ProcedureDriver _driver;
+    private readonly ProcedureCalls _procedures;
     private readonly List<(long? Timer, GetConfiguration Request)> _reads = [];
     private readonly List<(long Call, PreviewChange Request)> _previews = [];
 
-    // Both are of the first of the changes.
-    private ChangeAttempt? _attempt;
-    private bool _isInDoubt;
-
-    private ClusterConfiguration? _correction;
     private FileCompared? _file;
 
     private Reconfiguration(ChangeContext context)
@@ -50,14 +48,21 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IReported
         _trials = new TrialIntake(context);
         _lagging = new LaggingNodes(context, _follower);
         _handover = new LagHandover(context, _follower);
+        _stages = new NodeStages(context, _follower);
+        _ownStage = new OwnStage(context, _follower);
+        _changes = new ChangeQueue(context, _follower, _stages);
+        _driver = new ProcedureDriver(new ProcedureTools(context, _follower, _changes, _keys));
+        _procedures = new ProcedureCalls(context, _driver);
     }
 
     /// <inheritdoc cref="RevisionFollower.Obstacle"/>
     public string? Obstacle => _follower.Obstacle;
 
-    public IEnumerable<string> Warnings => _lagging.Warnings.Prepend(_allegiance.Warning)
+    public IEnumerable<string> Warnings => _lagging.Warnings.Prepend(_allegiance.Warning).Append(_driver.Warning)
         .Append(_file is null ? "" : FileDrift.WarningOf(_file, _context.Configuration.Agreed))
         .Where(warning => warning != "");
+
+    private bool IsAtWork => _changes.Count + _procedures.Count > 0 || _driver.Last is { IsOpen: true };
 
     public static ComponentKind With(RestartRule restarts) => new("reconfiguration", "revisions", 40)
     {
@@ -69,28 +74,30 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IReported
             ChangeConfiguration.Wire, ChangeDecided.Wire, GetConfiguration.Wire, ConfigurationTold.Wire,
             PreviewChange.Wire, RemovalProofWanted.Wire, RemovalProof.Wire, NodeRemoved.Wire, RecoverCluster.Wire,
             RecoveryPlan.Wire, GenerationStored.Wire, GetBackup.Wire, BackupTold.Wire, TrialPart.Wire,
-            TrialPartWanted.Wire, TrialResult.Wire, RevisionFailed.Wire,
+            TrialPartWanted.Wire, TrialResult.Wire, RevisionFailed.Wire, StageReport.Wire, LearnerReport.Wire,
+            StageWanted.Wire, StageStored.Wire, RunProcedure.Wire,
         ],
-        Records = [RemovalRecord.Wire, GenerationRecord.Wire, YieldRecord.Wire],
+        Records = [RemovalRecord.Wire, GenerationRecord.Wire, YieldRecord.Wire, StageRecord.Wire],
         Hears =
         [
             typeof(ConfigurationAgreed), typeof(RevisionSettled), typeof(QuorumDecided), typeof(FencingChanged),
             typeof(ComponentCommandDone), typeof(JoinersPromised), typeof(NewerGenerationSeen), typeof(StateCurrent),
             typeof(ElectorateEstablished), typeof(DefinitionsStored), typeof(ClusterIdentified), typeof(RivalsChanged),
             typeof(RivalsGone), typeof(PeerDiffers), typeof(DecisionsLogged), typeof(ConnectivityChanged),
-            typeof(FileCompared),
+            typeof(FileCompared), typeof(ClusterEntriesChanged), typeof(OutsiderHeard), typeof(LeaveBegun),
+            typeof(RemovalLeaveEnded),
         ],
         Raises =
         [
             typeof(ComponentCommand), typeof(NodesDismissed), typeof(RestartAnnounced), typeof(LeaveRequired),
             typeof(LeaveAloneRequired), typeof(LaggingNodesChanged), typeof(DifferencesExpected),
-            typeof(DevicesCorrected),
+            typeof(DevicesCorrected), typeof(RemovalConsidered), typeof(RemovalLeaveWanted),
         ],
-        Tells = [typeof(RevisionProgress), typeof(GenerationEnded)],
+        Tells = [typeof(RevisionProgress), typeof(GenerationEnded), typeof(StageChanged)],
         Commands =
         [
             typeof(ChangeConfiguration), typeof(GetConfiguration), typeof(PreviewChange), typeof(RecoverCluster),
-            typeof(GetBackup), typeof(RunKeyStep), typeof(FileCompared),
+            typeof(GetBackup), typeof(RunKeyStep), typeof(FileCompared), typeof(RunProcedure), typeof(OutsiderHeard),
         ],
     };
 
@@ -102,14 +109,17 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IReported
         _recovery.Step(input, effects);
         if (_recovery.IsRestarting) return;
         _keys.Step(input, effects);
-        _attempt?.StepTrial(input, effects);
+        _changes.Step(input, effects);
+        _driver.Step(input);
+        _procedures.Step(input, effects);
+        (_stages.Leaving, _ownStage.IsToBeRemoved) = (_driver.Leaving, _driver.Leaving == _context.Self);
+        _stages.Step(input, effects);
+        _ownStage.Step(input, effects);
         switch (input.Event)
         {
-            case ComponentCommandDone done:
-                if (done.Purpose != _attempt) return;
-                _isInDoubt |= _attempt.MayHaveCommitted && done.Result.Outcome == StateOutcome.Unknown;
-                _attempt.OnCommandDone(done, effects);
-                break;
+            case ComponentCommandDone or ClusterEntriesChanged or OutsiderHeard when !IsAtWork:
+                _stages.Advance(isChanging: false, effects);
+                return;
             case PeerDiffers:
             case DefinitionsStored: // Received only for its cause.
                 return;
@@ -149,9 +159,6 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IReported
             case Started or RevisionSettled or JoinersPromised or RemovalProofWanted or RemovalProof:
                 _removal.Step(input, effects);
                 break;
-            case ChangeConfiguration change:
-                OnChange(change, effects);
-                break;
             case GetConfiguration read:
                 _reads.Add((_reads.Count < MaxWaiting ? TrySetTimer(read.Timeout, effects) : null, read));
                 break;
@@ -167,15 +174,18 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IReported
                 break;
             case Reply reply:
                 _follower.OnReply(reply, effects);
-                _attempt?.OnReply(reply);
                 if (reply is FileParsed parsed) AnswerPreview(parsed, effects);
                 break;
         }
 
         if (!_context.IsConsistent) return;
-        _follower.Advance(needsFile: _changes.Count + _reads.Count > 0 || _recovery.IsAsked, effects);
-        ServeChanges(effects);
-        ReportCorrection(effects);
+        _follower.Advance(needsFile: IsAtWork || _reads.Count > 0 || _recovery.IsAsked, effects);
+        _changes.Advance(effects);
+        var waiting = _changes.Count;
+        _driver.Advance(input.Now, effects);
+        _procedures.Advance(input.Now, effects);
+        if (_changes.Count > waiting) _changes.Advance(effects);
+        _stages.Advance(isChanging: _changes.Count > 0, effects);
         ServeReads(effects);
         _recovery.Advance(effects);
         _lagging.Watch(input.Now, effects);
@@ -193,16 +203,6 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IReported
         var timer = new ChangeTimer(_context.NextId());
         effects.After(timeout, timer);
         return timer.Id;
-    }
-
-    private void OnChange(ChangeConfiguration change, Effects effects)
-    {
-        if (_context.IsRemote)
-            Reject(change, ChangeOutcome.Refused, "a remote node only runs resources: ask on a member", effects);
-        else if (_changes.Count >= MaxWaiting)
-            Reject(change, ChangeOutcome.Unavailable, $"{MaxWaiting} changes wait at this node; try again", effects);
-        else if (TrySetTimer(change.Timeout, effects) is { } timer) _changes.Add((timer, change));
-        else Reject(change, ChangeOutcome.Invalid, "the timeout must be above zero, and at most an hour", effects);
     }
 
     private void OnPreview(PreviewChange preview, Effects effects)
@@ -231,52 +231,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IReported
         _follower.OnTimer(id, effects);
         if (_reads.FindIndex(each => each.Timer == id) is >= 0 and var read)
             _reads[read] = (null, _reads[read].Request);
-        if (_changes.FindIndex(each => each.Timer == id) is not (>= 0 and var index)) return;
-        var attempt = index == 0 ? _attempt : null;
-        var isUnknown = attempt is not null && (_isInDoubt || attempt.MayHaveCommitted);
-        Reject(
-            _changes[index].Request, isUnknown ? ChangeOutcome.Unknown : ChangeOutcome.Unavailable,
-            $"timed out: {attempt?.Delay ?? "earlier changes are under way"}", effects);
-        Remove(index);
     }
-
-    private void ServeChanges(Effects effects)
-    {
-        while (_changes is [var (_, request), ..])
-        {
-            _attempt?.Advance(effects);
-            if (_attempt is null or { IsVoid: true })
-            {
-                _attempt = new ChangeAttempt(_context, _follower, request);
-                _attempt.Begin(effects);
-            }
-
-            if (_attempt.Answer is not { } answer) return;
-            if (_isInDoubt && answer.Outcome is not (ChangeOutcome.Committed or ChangeOutcome.Unchanged))
-                answer = answer with { Outcome = ChangeOutcome.Unknown };
-            effects.Answer(request.Call, answer);
-            Remove(0);
-        }
-    }
-
-    /// <summary>A correction ends with its attempt, so a change that has failed leaves nothing behind.</summary>
-    private void ReportCorrection(Effects effects)
-    {
-        if (ReferenceEquals(_correction, _attempt?.Correction)) return;
-        _correction = _attempt?.Correction;
-        if (_correction is not null)
-            effects.Raise(new RevisionProgress("a change waits for fencing, which uses its device settings meanwhile"));
-        effects.Raise(new DevicesCorrected(_correction));
-    }
-
-    private void Remove(int change)
-    {
-        _changes.RemoveAt(change);
-        if (change == 0) (_attempt, _isInDoubt) = (null, false);
-    }
-
-    private void Reject(ChangeConfiguration change, ChangeOutcome outcome, string why, Effects effects) =>
-        effects.Answer(change.Call, new ChangeDecided(outcome, _context.Revision, [new Objection(why)], [], []));
 
     private void ServeReads(Effects effects)
     {

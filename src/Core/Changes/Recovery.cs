@@ -18,7 +18,6 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
 {
     private ClusterGeneration? _next;
     private bool _isSpoken;
-    private ViewId _currentIn;
     private RecoverCluster? _request;
     private long _parsing;
     private FileParsed? _parsed;
@@ -42,9 +41,6 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
         {
             case Started started:
                 _isSpoken = started.Speaks.Contains(FeatureLevel.Generations);
-                break;
-            case StateCurrent current:
-                _currentIn = current.View;
                 break;
             case RecoverCluster request when IsAsked || IsRestarting:
                 effects.Answer(request.Call, new RecoveryPlan("another recovery is under way on this node"));
@@ -87,7 +83,7 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
         if ((context.Rivals.Serving & cluster.AllNodes) is { IsEmpty: false } serving)
             return new($"the cluster runs on {NamesOf(serving)} with another history, so nothing is lost; if this node "
                 + "has the right data, switch that side off first");
-        if (context.IsQuorate && (_currentIn == view.Id || view.Level < FeatureLevel.ReplicatedState))
+        if (context.IsQuorate && (context.IsCurrent || view.Level < FeatureLevel.ReplicatedState))
             return new("this partition has quorum and needs no recovery; for a lost node see 'ocf fence confirm'");
         if (!_isSpoken || (view.Level < FeatureLevel.Generations && view.Members.Count > 1))
             return new("a recovery needs protocol level 3: stop the other survivors, and run this node without "

@@ -146,6 +146,10 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
     private static bool Moves(NodeConfiguration now, NodeConfiguration next) =>
         now.Address != "" && (now.Port != next.Port || !now.Addresses.Any(next.Addresses.Contains));
 
+    private static IEnumerable<Setting> BindingSettingsOf(ClusterConfiguration cluster) =>
+        SettingList.Of(cluster).All.Where(each => each.Path.Split('.')[0]
+            is "nodes" or "networks" or "quorum" or "timing" or "tickets" or "fencing" or "fencing-topology");
+
     private Pending? Target() => _pending.FindLast(each => !each.IsSkipped);
 
     private long Enter(Phase phase)
@@ -218,7 +222,11 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
             // The plug-ins that run are those that the incarnation has loaded.
             Components = _isLive ? context.Configuration.Components : file.Cluster.Components,
         };
-        effects.Ask(new InstallRevision(Enter(Phase.Installing), file, next, _isLive));
+        // The store has the revision, so a node that restarts with the former file applies it again. It must not go
+        // back to other votes, devices, addresses or keys (a-change-needs-no-space-for-the-cluster-file).
+        var mayWait = _isLive && Running?.KeyFiles.SequenceEqual(file.KeyFiles) == true
+            && BindingSettingsOf(context.Configuration).SequenceEqual(BindingSettingsOf(next));
+        effects.Ask(new InstallRevision(Enter(Phase.Installing), file, next, _isLive) { MayWriteLater = mayWait });
     }
 
     private void Fail(Pending failed, string why, Effects effects)

@@ -13,6 +13,9 @@ internal abstract record ParsedFile(Payload Content, string Text, ClusterConfigu
 
     /// <summary>The user and the machine that it came from.</summary>
     public string By { get; init; } = "";
+
+    /// <summary>It records that a command has set a property such as <c>maintenance-mode</c>.</summary>
+    public bool HasCommandedModes { get; init; }
 }
 
 /// <summary>A step of a configuration change that needs the machine (paper 4.7).</summary>
@@ -63,7 +66,11 @@ internal sealed record RevisionPrepared(long Id, string Error = "", bool KeepsKe
 /// <see cref="Reconfigured"/> and the reply, or starts a new incarnation.
 /// </summary>
 internal sealed record InstallRevision(long Id, ParsedFile File, ClusterConfiguration Next, bool IsLive)
-    : ConfigurationCall(Id);
+    : ConfigurationCall(Id)
+{
+    /// <summary>If the files cannot be written, the node runs the revision, and the world writes them later.</summary>
+    public bool MayWriteLater { get; init; }
+}
 
 internal sealed record RevisionInstalled(long Id, string Error = "") : Reply(Id);
 
@@ -85,6 +92,9 @@ internal enum FileState
     Outdated,
     Edited,
     Unreadable,
+
+    /// <summary>See <see cref="InstallRevision.MayWriteLater"/>.</summary>
+    Unwritten,
 }
 
 /// <summary>The world reports it at the start, and whenever the result changes.</summary>

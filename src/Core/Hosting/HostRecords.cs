@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 
 namespace Ocf.Hosting;
@@ -30,3 +31,14 @@ internal sealed partial record IdentityRecord(ClusterIdentity Cluster) : Record;
 /// <param name="Generation">Its own when it wrote this. The record is void in any other.</param>
 [Wire(40, 34), Since(FeatureLevel.Identity)]
 internal sealed partial record YieldRecord(ulong Generation, NodeSet To) : Record;
+
+/// <summary>The newest report about this node's own stage. As a removed node it stands down at each start.</summary>
+/// <param name="Generation">Its own when it wrote this. The record is void in any other.</param>
+/// <param name="Revision">As in the report; zero if the node has left for a removal that was not committed yet.</param>
+/// <param name="Position">As in the report.</param>
+[Wire(40, 35), Since(FeatureLevel.Stages)]
+internal sealed partial record StageRecord(NodeStage Stage, ulong Generation, ulong Revision, ulong Position)
+    : Record, ILevelRecord
+{
+    int ILevelRecord.Level => FeatureLevel.Stages;
+}

@@ -39,3 +39,10 @@ internal sealed partial record KeyResult(
 internal sealed record KeyCall(long Id, KeyStep Step) : ConfigurationCall(Id);
 
 internal sealed record KeyReply(long Id, KeyResult Result) : Reply(Id);
+
+/// <summary>Generates a key, and encrypts it to each of these <see cref="KeyResult.PublicKey"/>s.</summary>
+/// <param name="Present">The key file of that revision, beside which the new one is to lie.</param>
+internal sealed record MakeKey(long Id, string Present, ulong Revision, IReadOnlyList<Payload> Receivers)
+    : ConfigurationCall(Id);
+
+internal sealed record KeyMade(long Id, string File, IReadOnlyList<Payload> Envelopes, string Error = "") : Reply(Id);

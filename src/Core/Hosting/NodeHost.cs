@@ -127,6 +127,8 @@ public sealed class NodeHost
             Generation = generation, YieldsTo = yielded?.To ?? NodeSet.Empty, Entropy = Entropy, Evidence = Evidence,
             Cluster = records.OfType<IdentityRecord>().SingleOrDefault()?.Cluster,
             History = records.OfType<IViewHistory>().SingleOrDefault(),
+            IsRemoved = records.OfType<StageRecord>()
+                .Any(it => it.Stage == NodeStage.Removed && it.Generation == (generation?.Number ?? 0)),
         };
         foreach (var (component, own) in _routes.ByOwner(records).Index())
             Dispatch(component, own is null ? started : started with { Records = own }, _written);
@@ -140,7 +142,16 @@ public sealed class NodeHost
 
     public void OnMessage(NodeId from, Message message)
     {
-        if (_stack.Context.Knows(from) && ReaderOf(message) is >= 0 and var reader) Run(reader, from, message);
+        if (!_stack.Context.Knows(from))
+        {
+            foreach (var hearer in _routes.HearersOf(typeof(OutsiderHeard)))
+                if (_hasStarted[hearer])
+                    Run(hearer, Self, new OutsiderHeard(from, message));
+        }
+        else if (ReaderOf(message) is >= 0 and var reader)
+        {
+            Run(reader, from, message);
+        }
     }
 
     public void OnAlarm(int component, Alarm alarm) => Run(component, Self, _ports.Dated(alarm));

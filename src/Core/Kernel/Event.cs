@@ -156,11 +156,14 @@ public sealed record Started(ulong Incarnation, IReadOnlyList<Record> Records) :
     /// <summary>The nodes that served an unrelated history, for which this one has stood down.</summary>
     internal NodeSet YieldsTo { get; init; }
 
+    /// <summary>The cluster has removed this node, or the node has left for that.</summary>
+    internal bool IsRemoved { get; init; }
+
     /// <summary>Whether the evidence is of neither this generation of that cluster nor an ancestor.</summary>
     internal bool IsEvidenceForeignTo(ulong cluster) => cluster != Evidence.Cluster
         || (Evidence.Generation != (Generation?.Number ?? 0)
             && Generation?.Ancestors.Contains(Evidence.Generation) != true);
 
     /// <summary>Other nodes run the resources, so this one has no peers and no quorum.</summary>
-    internal bool HasStoodDown => Generation?.Role == GenerationRole.StoodDown || !YieldsTo.IsEmpty;
+    internal bool HasStoodDown => Generation?.Role == GenerationRole.StoodDown || !YieldsTo.IsEmpty || IsRemoved;
 }

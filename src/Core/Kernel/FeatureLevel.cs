@@ -85,6 +85,10 @@ internal static class FeatureLevel
     public const int Databases = 4; // The agent `ocf:ocf:postgresql`
 
     public const int CopyConditions = 5; // A copy of a database reports that it is incomplete, unreachable or replaying
+    public const int PairBoots = 5; // One node of a pair stores in which boot it has learnt that its peer is off
+    public const int Admission = 5; // A node gets resources only once it can be fenced, and not while on probation
+    public const int AwaitedReturns = 5; // A leave waits for the nodes that restart for their watchdogs
+    public const int Stages = 5; // Learners, removed nodes that stand down, and procedures that outlive their node
     public const int QueueRetries = 5; // A message that fails keeps its place at first, and is then retried with pauses
     public const int UnseenMessages = 5; // A message that has not reached its worker goes back without an attempt
     public const int FailedPrimaries = 5; // A failed primary keeps its role until its users have stopped

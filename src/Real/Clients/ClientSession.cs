@@ -88,6 +88,8 @@ internal sealed class ClientSession(
                 if (ask?.Request is ChangeStateFor timed) ask = ask with { Request = timed with { Author = Sign() } };
                 if (ask?.Request is ChangeConfiguration file)
                     ask = ask with { Request = file with { Author = Sign(), By = _user?.AddTo(file.By) ?? file.By } };
+                if (ask?.Request is RunProcedure run)
+                    ask = ask with { Request = run with { Author = Sign(), By = _user?.AddTo(run.By) ?? run.By } };
                 if (!TryTake(ask)) break;
                 if (taken % ProgramCalls.MaxOpen == 0)
                     await port.CatchUpAsync().WaitAsync(stopping).ConfigureAwait(false);

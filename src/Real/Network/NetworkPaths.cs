@@ -32,6 +32,11 @@ internal sealed class NetworkPaths : IDisposable
     /// <summary>Each socket once, also those at former addresses.</summary>
     public NodeSocket[] Sockets { get; private set; } = [];
 
+    public IReadOnlyList<OutsiderAddress> Outsiders { get; set; } = [];
+
+    /// <summary>The configured nodes and the outsiders.</summary>
+    public NodeSet Peers => Outsiders.Aggregate(_nodes, (nodes, each) => nodes + each.Node);
+
     /// <param name="network">The only one to take; null for all.</param>
     /// <returns>How many paths the packets take.</returns>
     public int Add(NodeId to, int? network, ReadOnlySpan<byte> frames)
@@ -43,7 +48,7 @@ internal sealed class NetworkPaths : IDisposable
         for (var i = 0; i < _former.Length; i++)
             if ((network ?? i) == i && _former[i].TryAdd(to, frames))
                 taken++;
-        return taken;
+        return _nodes.Contains(to) ? taken : taken + AddForOutsider(to, frames);
     }
 
     public void Flush()
@@ -107,6 +112,20 @@ internal sealed class NetworkPaths : IDisposable
     private static SocketAddress?[] Serialized(IReadOnlyList<IPEndPoint?> network) =>
         [.. network.Select(each => each?.Serialize())];
 
+    private int AddForOutsider(NodeId to, ReadOnlySpan<byte> frames)
+    {
+        var taken = 0;
+        foreach (var (node, network, address) in Outsiders)
+        {
+            if (node != to || _current.ElementAtOrDefault(network)?.From is not { } socket) continue;
+            if (socket.Own.AddressFamily != address.Family) continue;
+            socket.Sender.Add(address, frames);
+            taken++;
+        }
+
+        return taken;
+    }
+
     private NodeAddresses Bind(EndPoints next)
     {
         var (own, bound) = (next.Of(_self), new List<NodeSocket>());
@@ -154,3 +173,6 @@ internal sealed class NetworkPaths : IDisposable
             new(From, [.. To.Select((each, i) => Equals(each, next?.To.ElementAtOrDefault(i)) ? null : each)]);
     }
 }
+
+/// <summary>Where a learner or a removed node listens in one network.</summary>
+internal sealed record OutsiderAddress(NodeId Node, int Network, SocketAddress Address);

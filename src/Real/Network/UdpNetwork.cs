@@ -25,6 +25,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
     private readonly Action<NodeId, Message> _deliver;
     private readonly NetworkPaths _paths;
     private NodeSet _heard;
+    private long _outsidersVersion;
     private bool _closed;
 
     /// <param name="endPoints">Those of this node are bound.</param>
@@ -144,6 +145,18 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
         lock (_gate) return _paths.PrepareFor(endPoints);
     }
 
+    /// <summary>Talks to these nodes too, in place of the last ones.</summary>
+    /// <param name="version">A list whose lookups were slow does not replace a later one.</param>
+    internal void Reach(long version, IReadOnlyList<OutsiderAddress> outsiders)
+    {
+        lock (_gate)
+        {
+            if (_closed || version < _outsidersVersion) return;
+            (_outsidersVersion, _paths.Outsiders) = (version, outsiders);
+            _channel.TalkTo(_paths.Peers);
+        }
+    }
+
     /// <summary>The sessions go on.</summary>
     /// <param name="overlap">For so long this node uses the former addresses too.</param>
     /// <param name="poller">Its thread calls this.</param>
@@ -153,7 +166,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
         {
             _paths.Flush();
             _paths.Move(next, Now + (long)overlap.TotalMilliseconds);
-            _channel.TalkTo(next.EndPoints.Nodes);
+            _channel.TalkTo(_paths.Peers);
             foreach (var bound in next.Bound) poller.JoinFirst(bound.Socket.SafeHandle);
         }
     }

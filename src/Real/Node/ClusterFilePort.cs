@@ -1,3 +1,4 @@
+using System.Net;
 using Ocf.Configuration;
 using Ocf.Groups;
 using Ocf.Hosting;
@@ -43,6 +44,9 @@ internal sealed class ClusterFilePort(
     public NextConfiguration Running { get; private set; } =
         new(start.File, node.Configuration.Agreed with { IsNew = false });
 
+    /// <summary>The files lack <see cref="Running"/>; see <see cref="InstallRevision.MayWriteLater"/>.</summary>
+    public bool IsUnwritten { get; private set; }
+
     /// <summary>What that file says. The node's own thread takes it a moment later.</summary>
     public ClusterConfiguration Cluster => _installed;
 
@@ -63,6 +67,10 @@ internal sealed class ClusterFilePort(
                     call.Id, start.File, start.Settings, $"{Accounts.OwnName}@{Environment.MachineName}"),
                 ParseFile parse => await ParseAsync(parse).ConfigureAwait(false),
                 ParseRevision parse => Parse(parse),
+                EditFile edit => options.Edit?.Invoke(edit)
+                    ?? throw new ConfigurationFault("this program cannot edit a cluster file; use 'ocf config apply'"),
+                MakeKey make => _keys.Make(make),
+                ReachOutsiders outsiders => await ReachAsync(outsiders).ConfigureAwait(false),
                 TryFile trial => await TryAsync(trial).ConfigureAwait(false),
                 InspectChange inspect => await InspectAsync(inspect).ConfigureAwait(false),
                 _ => await _inTurn.StartNew(() => _isStopped ? null : Change(call)).ConfigureAwait(false),
@@ -84,12 +92,27 @@ internal sealed class ClusterFilePort(
     });
 
     /// <summary>Makes a revision durable. From then on the node never goes back to an earlier one.</summary>
-    public void Keep(NextConfiguration next)
+    /// <param name="mayWait">A failure is only a warning, and the write is repeated.</param>
+    public void Keep(NextConfiguration next, bool mayWait)
+    {
+        try
+        {
+            Write(next);
+            IsUnwritten = false;
+        }
+        catch (Exception fault) when (mayWait && fault is IOException or UnauthorizedAccessException)
+        {
+            if (!IsUnwritten) log.Warning("config", $"cannot write change {next.Agreed.Number} yet: {fault.Message}");
+            IsUnwritten = true;
+        }
+    }
+
+    private void Write(NextConfiguration next)
     {
         if (files.HasWritten(next)) return;
         var (number, text) = next.Agreed;
-        using var loan = node.Reserve.Lend();
-        if (files.Compare(Running.File) == FileState.Outdated)
+        using var loan = node.Reserve.LendForFiles();
+        if (!IsUnwritten && files.Compare(Running.File) == FileState.Outdated)
             log.Warning("config", $"{options.ConfigPath} is outdated, so revision {number} replaces it");
         RememberRunning();
         if (files.SaveIfForked(number, next.File) is { } saved)
@@ -125,6 +148,7 @@ internal sealed class ClusterFilePort(
             {
                 if (_isStopped || !ReferenceEquals(running, Running)) return;
                 Report(state);
+                if (IsUnwritten) Keep(Running, mayWait: true);
                 if (history.Length > 0) Remember(history);
             }).ConfigureAwait(false);
             await Task.Delay(CompareInterval).ConfigureAwait(false);
@@ -139,6 +163,7 @@ internal sealed class ClusterFilePort(
             ? new(id, new Parsed(change.File, text, cluster, settings)
             {
                 By = change.By,
+                HasCommandedModes = settings.HasCommandedModes,
                 KeyFiles = [.. new[] { settings.KeyFile, settings.FormerKeyFile }.Except([""])],
             }, [])
             : new(id, null, [.. settings.Remarks.Where(remark => remark.IsError).Select(remark => remark.Text)]);
@@ -195,12 +220,32 @@ internal sealed class ClusterFilePort(
         return tried with { Doubt = tried.Doubt == "" ? missing : $"{missing}; {tried.Doubt}" };
     }
 
+    /// <summary>The lookup is apart from that of the members, whose addresses it must not change.</summary>
+    private async Task<Reply?> ReachAsync(ReachOutsiders call)
+    {
+        var found = new HostNames(null);
+        await found.LookUpAsync(
+                call.Nodes.SelectMany(each => each.Addresses).Distinct().Where(host => found.AddressesOf(host) is []))
+            .ConfigureAwait(false);
+        node.Network.Reach(
+            call.Id,
+            [
+                .. from outsider in call.Nodes
+                   from host in outsider.Addresses.Index()
+                   from address in found.AddressesOf(host.Item).DistinctBy(each => each.AddressFamily)
+                   let port = outsider.Port > 0 ? outsider.Port : NodeConfiguration.DefaultPort
+                   select new OutsiderAddress(outsider.Id, host.Index, new IPEndPoint(address, port).Serialize()),
+            ]);
+        return null;
+    }
+
     private Task<bool> RunsAsync(Resource resource) => node.AskAsync(stack =>
         node.Configuration.FindResource(resource.Id) is >= 0 and var index
         && stack.Of<IInstantiation>().StateOf(index) is var state && (state.IsRunning() || state.IsChanging()));
 
     private void Report(FileState state)
     {
+        if (IsUnwritten) state = FileState.Unwritten;
         if (state != _state) node.Pump.PostCommand(new FileCompared(Path.GetFullPath(options.ConfigPath), state));
         _state = state;
     }
@@ -254,10 +299,10 @@ internal sealed class ClusterFilePort(
                 _preparedKey = key;
                 return new RevisionPrepared(call.Id, KeepsKey: prepare.IsLive && node.Network.PrepareFor(key));
             case InstallRevision { File: Parsed file, IsLive: true } install:
-                Install(file, install.Next);
+                Install(file, install.Next, install.MayWriteLater);
                 return new RevisionInstalled(call.Id);
             case InstallRevision { File: Parsed file } restart:
-                using (node.Reserve.Lend())
+                using (node.Reserve.LendForFiles())
                 {
                     hosts.Save(restart.Next);
                     RememberRunning();
@@ -272,7 +317,7 @@ internal sealed class ClusterFilePort(
 
     private void Keep(KeepEvidence call)
     {
-        using var loan = node.Reserve.Lend();
+        using var loan = node.Reserve.LendForFiles();
         var copy = call.DropsRevision ? files.DropRevision(Running.File) : null;
         new RevisionFile(options.ConfigPath).Write(call.Evidence);
         if (copy is not null) log.Notice("config", $"that file is in {copy}");
@@ -286,16 +331,16 @@ internal sealed class ClusterFilePort(
         return _keys.Run(step, used) with { Arbiters = [.. node.Witnesses.WithPresentKey.Take(KeyResult.MaxArbiters)] };
     }
 
-    private void Install(Parsed file, ClusterConfiguration next)
+    private void Install(Parsed file, ClusterConfiguration next, bool mayWriteLater)
     {
         Invariant.That(_preparedKey is not null);
         var kept = new NextConfiguration(file.Bytes, next.Agreed with { IsNew = false });
         var addresses = node.Network.PrepareFor(hosts.EndPointsOf(next, node.Self));
         try
         {
-            using var loan = node.Reserve.Lend();
-            hosts.Save(next);
-            Keep(kept);
+            using var loan = node.Reserve.LendForFiles();
+            if (!mayWriteLater) hosts.Save(next);
+            Keep(kept, mayWriteLater);
         }
         catch
         {
@@ -319,6 +364,8 @@ internal sealed class ClusterFilePort(
             InspectChange => new ChangeInspected(call.Id, [why], NodeSet.Empty),
             TryFile => new FileTried(call.Id, why),
             KeepEvidence => new EvidenceKept(call.Id, why),
+            EditFile => new FileEdited(call.Id, default, why),
+            MakeKey => new KeyMade(call.Id, "", [], why),
             KeyCall => new KeyReply(call.Id, new KeyResult(why, [])),
             PrepareRevision => new RevisionPrepared(call.Id, why),
             InstallRevision => new RevisionInstalled(call.Id, why),

@@ -19,6 +19,14 @@ internal sealed class KeyFolder(string clusterFile, string cluster)
         Path.GetDirectoryName(present) ?? "",
         $"{cluster}.{revision}.{RandomNumberGenerator.GetHexString(8, lowercase: true)}.key");
 
+    public KeyMade Make(MakeKey call)
+    {
+        var secret = RandomNumberGenerator.GetBytes(ClusterKey.MinBytes);
+        return new KeyMade(
+            call.Id, NameOfNext(call.Present, cluster, call.Revision),
+            [.. call.Receivers.Select(each => new Payload(KeyEnvelope.Seal(secret, each.Bytes.Span)))]);
+    }
+
     /// <param name="used">The key files that the node runs with, the present one first.</param>
     public KeyResult Run(KeyStep step, string[] used)
     {

@@ -13,6 +13,9 @@ internal readonly record struct IncarnationEnd(int Code, NextConfiguration? Next
 {
     /// <summary>The next incarnation waits until this reserve is back; null if it begins at once.</summary>
     public StoreReserve? Awaited { get; init; }
+
+    /// <summary>The last incarnation has run the revision without having written it.</summary>
+    public bool IsUnwritten { get; init; }
 }
 
 /// <param name="File">The content of the cluster file.</param>
@@ -35,8 +38,8 @@ internal sealed class NodeIncarnation(
     private Departing? _departure;
     private ulong _refusedUpTo;
 
-    /// <inheritdoc cref="NodeHost.RefusedUpTo"/>
-    public ulong RefusedUpTo { get; init; }
+    /// <summary>How the incarnation before it in this process has ended.</summary>
+    public IncarnationEnd Last { get; init; }
 
     /// <summary>After its end: the node has run, and has not just found another file to begin with.</summary>
     public bool HasStarted => _ended.Task.IsCompleted;
@@ -80,7 +83,7 @@ internal sealed class NodeIncarnation(
         };
         if (agreed is { Text: not "" })
         {
-            port.Keep(new NextConfiguration(file, agreed));
+            port.Keep(new NextConfiguration(file, agreed), Last.IsUnwritten);
             events.ExpectDifferences();
         }
 
@@ -110,7 +113,8 @@ internal sealed class NodeIncarnation(
     {
         var stopped = port.StopAsync();
         await stopped.WaitAsync(WriteTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (stopped.IsCompleted) return said ?? new IncarnationEnd(0, port.Running, _refusedUpTo);
+        if (stopped.IsCompleted)
+            return said ?? new IncarnationEnd(0, port.Running, _refusedUpTo) { IsUnwritten = port.IsUnwritten };
         log.Error("end", $"{options.ConfigPath} or its key has not answered within {WriteTimeout.TotalSeconds} s");
         return said is { Next: null } last ? last : new IncarnationEnd(NodeExitCode.Store, null);
     }
@@ -133,7 +137,7 @@ internal sealed class NodeIncarnation(
             AdoptsOrphans = Environment.ProcessId == 1,
             Speaks = LevelRange.Ours with { Newest = options.MaxProtocolLevel },
             Evidence = new RevisionFile(options.ConfigPath).Evidence,
-            RefusedUpTo = RefusedUpTo,
+            RefusedUpTo = Last.RefusedUpTo,
             DiskProgram = DiskProcess.Program,
         };
 
@@ -195,7 +199,7 @@ internal sealed class NodeIncarnation(
 
         void Remember(ClusterConfiguration running)
         {
-            using var loan = node.Reserve.Lend();
+            using var loan = node.Reserve.LendForFiles();
             if (unfencing.Save(running) is { } why) log.Error("agents", why);
         }
     }

@@ -34,14 +34,14 @@ public static class NodeProcess
         Prepare(options, early);
         try
         {
-            var (file, refusedUpTo, hasRun) = (ReadFile(options.ConfigPath), 0UL, false);
+            var (file, end, hasRun) = (ReadFile(options.ConfigPath), default(IncarnationEnd), false);
             var (agreed, last) = (default(AgreedText), default(byte[]));
             while (true)
             {
                 var settings = read(file, options.ConfigPath);
                 Report(settings.Remarks, early);
                 if (settings.Cluster is null) return NodeExitCode.BadConfiguration;
-                var incarnation = new NodeIncarnation(options, read, log, signals) { RefusedUpTo = refusedUpTo };
+                var incarnation = new NodeIncarnation(options, read, log, signals) { Last = end };
                 // A member whose new address is missing must not wait for it, since its resources run on.
                 var wait = new AddressWait(early, signals.Asked)
                 {
@@ -50,12 +50,12 @@ public static class NodeProcess
                 };
                 try
                 {
-                    var end = await incarnation.RunAsync(file, settings, agreed, wait).ConfigureAwait(false);
+                    end = await incarnation.RunAsync(file, settings, agreed, wait).ConfigureAwait(false);
                     hasRun |= incarnation.HasStarted;
                     if (end.Next is not { } next) return end.Code;
                     if (end.Awaited is { } reserve && !await AwaitSpaceAsync(reserve, signals.Asked, early))
                         return NodeExitCode.Left;
-                    (file, agreed, last, refusedUpTo) = (next.File, next.Agreed, next.Fallback, end.RefusedUpTo);
+                    (file, agreed, last) = (next.File, next.Agreed, next.Fallback);
                 }
                 catch (ConfigurationFault fault) when (last is not null && agreed is not null)
                 {

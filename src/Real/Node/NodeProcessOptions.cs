@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Real;
@@ -32,6 +33,9 @@ public sealed record NodeProcessOptions(
 
     /// <summary>The same for a configuration alone.</summary>
     internal Func<ClusterConfiguration, string>? WriteConfiguredCib { get; init; }
+
+    /// <summary>Edits a cluster file; null if the program cannot.</summary>
+    internal Func<EditFile, FileEdited>? Edit { get; init; }
 
     /// <summary>How long a clean stop may take before the process gives up and ends all the same.</summary>
     public TimeSpan StopTimeout { get; init; } = TimeSpan.FromSeconds(60);

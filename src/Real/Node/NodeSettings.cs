@@ -14,7 +14,11 @@ public sealed record NodeSettings(
     string KeyFile,
     string FormerKeyFile,
     AccessOptions Access,
-    IReadOnlyList<SettingsRemark> Remarks);
+    IReadOnlyList<SettingsRemark> Remarks)
+{
+    /// <inheritdoc cref="Hosting.ParsedFile.HasCommandedModes"/>
+    internal bool HasCommandedModes { get; init; }
+}
 
 /// <summary>Something to say about a cluster file, with its place in it.</summary>
 public sealed record SettingsRemark(bool IsError, string Text);

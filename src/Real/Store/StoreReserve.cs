@@ -9,13 +9,12 @@ namespace Ocf.Real;
 /// </summary>
 internal sealed class StoreReserve(string directory)
 {
-    private const int Inodes = 16;
-    private const int Steps = 8;
+    private const int Inodes = 2 * ReserveShare.Inodes;
+    private const string FolderName = "reserve";
 
     private readonly Lock _lock = new();
-    private readonly string _folder = Path.Combine(directory, "reserve");
-    private long _bytes;
-    private int _inodes;
+    private readonly ReserveShare _forStore = new(Path.Combine(directory, FolderName), 0);
+    private readonly ReserveShare _forFiles = new(Path.Combine(directory, FolderName), ReserveShare.Inodes);
     private int _borrowers;
     private long _storeLength;
     private volatile bool _isJournalSpent;
@@ -45,15 +44,13 @@ internal sealed class StoreReserve(string directory)
 
     /// <summary>Frees the folder's space if the file system has little else, until the result is disposed.</summary>
     /// <param name="isNeeded">An allocation has failed already.</param>
-    public Loan Lend(bool isNeeded = false)
-    {
-        lock (_lock)
-        {
-            if (!isNeeded && !IsNeeded) return default;
-            if (_borrowers++ == 0) Try(Release);
-            return new Loan(this);
-        }
-    }
+    public Loan Lend(bool isNeeded = false) => isNeeded || IsNeeded ? Release(_forStore, _forFiles) : default;
+
+    /// <summary>
+    /// The same for the files of a configuration. A program that floods the disk takes each loan, so these get none of
+    /// the space without which the node must leave.
+    /// </summary>
+    public Loan LendForFiles() => IsNeeded ? Release(_forFiles) : default;
 
     /// <summary>Takes what the folder lacks, as far as there is space.</summary>
     public void Refill()
@@ -71,7 +68,7 @@ internal sealed class StoreReserve(string directory)
             // What is lent would count as free.
             if (_borrowers > 0) return _last is not null && _isJournalSpent ? _last with { HasReserve = false } : _last;
             Try(Take);
-            var hasReserve = !_isJournalSpent && 2 * _bytes >= Wanted && 2 * _inodes >= Inodes;
+            var hasReserve = !_isJournalSpent && _forStore.HasHalfOf(Wanted - Ahead);
             return _last = FileSpace.Of(directory) is { Bytes: > 0 } space
                 ? new DiskMeasured(space.Bytes, space.FreeBytes, space.Files, space.FreeFiles, hasReserve)
                 : null;
@@ -90,31 +87,20 @@ internal sealed class StoreReserve(string directory)
         }
     }
 
-    private string FileOf(int number) => Path.Combine(_folder, $"{number}");
-
     private void Take()
     {
-        // An operator who looks for space may have removed it.
-        if (!File.Exists(FileOf(0))) (_bytes, _inodes) = (0, 0);
-        if (_inodes == Inodes && _bytes >= Wanted) return;
-        Directory.CreateDirectory(_folder);
-        using var file = File.OpenHandle(FileOf(0), FileMode.OpenOrCreate, FileAccess.Write, FileShare.ReadWrite);
-        var wanted = Wanted;
-        _bytes = Math.Max(_bytes, Libc.AllocatedBytesOf(FileOf(0)));
-        if (FileSpace.TryAllocate(file, directory, _bytes, wanted)) _bytes = Math.Max(_bytes, wanted);
-        while (_bytes < wanted && FileSpace.TryAllocate(file, directory, _bytes, _bytes + wanted / Steps))
-            _bytes += wanted / Steps;
-        for (_inodes = Math.Max(1, _inodes); _inodes < Inodes; _inodes++)
-            if (!File.Exists(FileOf(_inodes)))
-                File.Create(FileOf(_inodes)).Dispose();
+        _forStore.Take(Wanted - Ahead);
+        _forFiles.Take(Ahead);
     }
 
-    private void Release()
+    private Loan Release(params ReserveShare[] shares)
     {
-        (_bytes, _inodes) = (0, 0);
-        if (!Directory.Exists(_folder)) return;
-        for (var i = 0; i < Inodes; i++) File.Delete(FileOf(i));
-        DurableFile.SyncEntry(FileOf(0)); // Else ext4 hands the blocks out only after its next commit.
+        lock (_lock)
+        {
+            _borrowers++;
+            foreach (var share in shares) Try(share.Release);
+            return new Loan(this);
+        }
     }
 
     private void TakeBack()
@@ -122,7 +108,7 @@ internal sealed class StoreReserve(string directory)
         lock (_lock)
         {
             if (--_borrowers > 0) return;
-            Try(() => DurableFile.SyncEntry(_folder));
+            Try(() => DurableFile.SyncEntry(Path.Combine(directory, FolderName)));
             Try(Take);
         }
     }

@@ -76,6 +76,8 @@ internal enum Act
     /// <summary>Apply a cluster file that lacks a node, and add that node again.</summary>
     RemoveNode,
 
+    RotateKey,
+
     /// <summary>Start, stop, promote or demote a resource without the cluster.</summary>
     ByHand,
 

@@ -88,6 +88,9 @@ internal interface IActs
     /// <summary>The resource itself ends, whatever its agent believes.</summary>
     void EndResource(NodeId node, int resource);
 
+    /// <param name="node">The one to add or remove, or at which to ask for a rotation.</param>
+    void Run(Changes.ProcedureKind procedure, NodeId node);
+
     void ByHand(NodeId node, int resource, HandAction action);
 
     /// <summary>An operator's command, given to a node that can take it.</summary>

@@ -9,7 +9,7 @@ internal sealed record KillClient : DirectVerb
         "kill-client", VerbFamily.Operator,
         """
         description: >-
-          Kills the client that carries out an edit or a reconfigure, if one is at work. Its request is not repeated.
+          Kills the clients of an edit, a reconfigure, add-node, remove-node or rotate-key. No request is repeated.
         type: string
         enum: [config]
         enumDescriptions: [The client that changes the configuration.]

@@ -71,5 +71,8 @@ public static class StandardVerbs
         Restore.Word,
         FailWitness.Word,
         FailDatabase.Word,
+        ProcedureVerb.Add,
+        ProcedureVerb.Remove,
+        ProcedureVerb.Rotate,
         ByHand.Word);
 }

@@ -12,6 +12,13 @@ internal sealed class AppliedFiles(World world, OperatorWishes wishes)
     /// <summary>The group that the newest file lacks.</summary>
     public int? Removed => _last.Removed;
 
+    public static AppliedFiles Of(World world, OperatorWishes wishes)
+    {
+        var applied = new AppliedFiles(world, wishes);
+        world.Drafts.Applied = (next, recipe) => applied.Add(next, recipe.Edited, recipe.Change);
+        return applied;
+    }
+
     /// <param name="edited">The cluster of the scenario with the edits in that file.</param>
     public void Add(ClusterConfiguration next, ClusterConfiguration edited, ClusterChange change)
     {

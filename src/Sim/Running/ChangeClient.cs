@@ -31,7 +31,7 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
     public void Apply(ClusterConfiguration edited, ClusterChange change)
     {
         if (_wanted is not null && _wanted != _sent) world.Report(null, CommandStory.FileReplaced);
-        var file = world.Drafts.Add(change.AppliedTo(edited), next => applied.Add(next, edited, change), change.Length);
+        var file = world.Drafts.Add(Rebased(edited, change));
         if (change is { Removed: null } and ({ Absent.IsEmpty: false } or { Devices.Count: > 0 })
             && world.Nodes.All(node => node.Steps == 0))
         {
@@ -59,6 +59,8 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
     {
         _isAtWork = _wanted is not null;
         if (_wanted is not { } file) return;
+        if (Rebased(file.Recipe.Edited, file.Recipe.Change) is var recipe && recipe != file.Recipe)
+            _wanted = file = world.Drafts.Add(recipe);
         var removed = world.Files[^1].AllNodes - file.Cluster.AllNodes;
         AskToLeave(removed);
         SimNode[] ready = [.. world.Nodes.Where(node => IsReady(node, removed))];
@@ -115,17 +117,18 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
         _call.Ask(request);
     }
 
-    /// <summary>An added node cannot tell the file from one that was edited by hand.</summary>
     private void Distribute(SimFile file, NodeSet added)
     {
         _distributed = file;
-        foreach (var node in added.Select(id => world.Nodes[id.Index]))
-        {
-            node.Program.File = file.Cluster with { Agreed = new AgreedText(node.Program.File.Agreed.Number, "") };
-            if (!node.IsRunning) continue;
-            node.StopDaemon("is restarted with the file that adds it");
-            node.StartDaemon();
-        }
+        foreach (var node in added) world.Nodes[node.Index].ClusterFile.Provision(file);
+    }
+
+    /// <summary>The operator's file keeps the keys and the nodes that commands have changed.</summary>
+    private FileRecipe Rebased(ClusterConfiguration edited, ClusterChange change)
+    {
+        var last = world.Drafts.RecipeOf(world.Files[^1]);
+        var added = ReferenceEquals(change, last.Change) ? last.Added : NodeSet.Empty;
+        return last with { Edited = edited, Change = change, Added = added };
     }
 
     private void AskToLeave(NodeSet nodes)

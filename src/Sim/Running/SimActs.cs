@@ -1,3 +1,4 @@
+using Ocf.Changes;
 using Ocf.Kernel;
 using Ocf.Resources;
 using Ocf.Scenarios;
@@ -8,13 +9,15 @@ namespace Ocf.Sim;
 internal sealed class SimActs(World world, WorldFacts facts, Script script) : IActs
 {
     private readonly SimOperator _orders = new(world, facts, script);
-    private readonly AppliedFiles _applied = new(world, facts.Wishes);
+    private readonly AppliedFiles _applied = AppliedFiles.Of(world, facts.Wishes);
+    private readonly ProcedureClients _procedures = new(world, script);
 
     public Cables Cables => world.Network.Cables;
 
     public OperatorWishes Wishes => facts.Wishes;
 
-    public IClusterEditor Editor => field ??= new EditedCluster(world.Edited[0], Changes.Apply, Changes.Kill);
+    public IClusterEditor Editor =>
+        field ??= new EditedCluster(world.Edited[0], Changes.Apply, () => Changes.Kill() | _procedures.Kill());
 
     public IRecoveryActs Recovery => field ??= new SimRecovery(world, _applied, script);
 
@@ -113,6 +116,8 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
 
     public void ByHand(NodeId node, int resource, HandAction action) =>
         new SimHands(world, facts).Do(node, resource, action);
+
+    public void Run(ProcedureKind procedure, NodeId node) => _procedures.Run(procedure, node);
 
     public void EndResource(NodeId node, int resource) => Machine(node).Agents.Die(resource);
 

@@ -30,7 +30,8 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, Script scri
             world.Truth.Changed |= Aspect.Fencing;
             var running = world.Nodes[node.Index].Program.File;
             var file = world.Drafts.Add(
-                Recovery.WithoutVotes(running, plan.Voteless), next => applied.AddRevived(next, running.Agreed.Number));
+                Recovery.WithoutVotes(running, plan.Voteless), world.Drafts.RecipeOf(running),
+                next => applied.AddRevived(next, running.Agreed.Number));
 
             // The command asks an operator for that only if the survivors cannot estimate it.
             var after = plan.IsUndated && _recovered.Overlaps(lost) ? world.Truth.Beliefs.LastEpoch : 0;
@@ -53,6 +54,7 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, Script scri
         if (why is null)
         {
             machine.Disk.Fill(restoration.RecordsOf(node, file.Cluster));
+            machine.Keys.Copy(file.KeyFiles);
             machine.Program.Installed = LevelRange.Ours;
             machine.Program.File = file.Cluster with { Agreed = new AgreedText(restoration.Revision, file.Text) };
             applied.AddRevived(machine.Program.File, file.Cluster.Agreed.Number);
@@ -74,7 +76,7 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, Script scri
             }
             else
             {
-                _backup = ([.. parts, part], world.Drafts.Add(world.Nodes[node.Index].Program.File));
+                _backup = ([.. parts, part], world.Nodes[node.Index].ClusterFile.Copy());
                 then(null);
             }
         });

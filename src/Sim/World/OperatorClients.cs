@@ -20,10 +20,19 @@ internal sealed class OperatorClients(World world) : IWorldPart
 
     public ConfirmedDecisions Confirmed { get; } = new(world);
 
-    public bool AnyGiven { get; private set; }
+    public bool AnyGiven { get; set; }
 
     /// <summary>The first answer that did not come, or came without having been asked for, in a sentence.</summary>
     public string? Offence { get; private set; }
+
+    /// <summary>The nodes whose removal an operator has asked for, unless it was refused.</summary>
+    public NodeSet ToRemove { get; set; }
+
+    public void OnRemovalLeave(NodeId node)
+    {
+        if (ToRemove.Contains(node)) world.Truth.Orders.Add(OperatorAction.Leave, node, 0);
+        else world.BlameAnswer($"{world.Configuration.NameOf(node)} is to leave for a removal that was refused");
+    }
 
     public GivenCommand Give(SimNode listener, OperatorAction action, NodeId node, int subject) =>
         Give(listener, new OperatorCommand(action, node, subject));

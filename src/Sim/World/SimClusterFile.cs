@@ -7,8 +7,8 @@ namespace Ocf.Sim;
 
 /// <summary>
 /// The cluster file of one machine. MODEL: each call takes milliseconds, and a write now and then up to three
-/// seconds. Keys, addresses and parameters are always right. The file outlives every crash and every disk.
-/// The cluster's id cannot be written while the disk is full or fails; a revision has the store's reserve. The calls
+/// seconds. Addresses and parameters are always right. The file outlives every crash and every disk.
+/// The cluster's id cannot be written while the disk is full or fails; nor can a revision that may wait. The calls
 /// that touch files are made one at a time, and have no timeout.
 /// </summary>
 internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, IWorldPart
@@ -26,11 +26,17 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
 
     public void Ask(int component, ConfigurationCall call)
     {
+        if (call is ReachOutsiders outsiders)
+        {
+            node.Program.Outsiders = outsiders.Nodes.Aggregate(NodeSet.Empty, (nodes, each) => nodes + each.Id);
+            return;
+        }
+
         var dice = _dice ??= new Dice(world.Choices, "changes", world.Configuration.NameOf(node.Id));
         var takes = call is KeepEvidence ? EvidenceTakes.Ticks
             : call is TryFile ? TrialTakes.Ticks
             : dice.Draw(call is InstallRevision { IsLive: true } && dice.Below(8) == 0 ? Slow : Quick);
-        if (call is InstallRevision or KeepEvidence or PrepareRevision or TryFile)
+        if (call is InstallRevision or KeepEvidence or PrepareRevision or TryFile or KeyCall)
         {
             world.Simulation.Schedule(takes, new(this, 0, node.IncarnationCount, component, call));
             return;
@@ -40,10 +46,25 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         node.Schedule(takes + node.FenceAgents.TakeDelay(), NodeInput.Reply, component, reply);
     }
 
+    /// <summary>The file as it is on this machine.</summary>
+    public SimFile Copy() => world.Drafts.Add(
+        node.Program.File, world.Drafts.RecipeOf(node.Program.File) with { Keys = node.Keys.InUse });
+
+    /// <summary>An operator puts the file that adds this node there. It looks like one edited by hand.</summary>
+    public void Provision(SimFile file)
+    {
+        node.Program.File = file.Cluster with { Agreed = new AgreedText(node.Program.File.Agreed.Number, "") };
+        node.Keys.Copy(file.KeyFiles);
+        if (!node.IsRunning) return;
+        node.StopDaemon("is restarted with the file that adds it");
+        node.StartDaemon();
+    }
+
     /// <summary>The disk has another fault, or none.</summary>
     public void Retry()
     {
         while (_held.TryDequeue(out var call)) world.Simulation.Schedule(0, call);
+        if (node is { IsRunning: true, Disk.Error: "", Program.Written: not null }) SetWritten(null);
     }
 
     public void Happen(in Occurrence occurrence)
@@ -51,11 +72,15 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         if (occurrence.Incarnation != node.IncarnationCount || occurrence.Content is not ConfigurationCall call) return;
         var fault = node.Disk.Fault;
         var error = fault == DiskFaultKind.ConfigError ? node.Disk.Error : "";
+        if (error == "")
+            error = node.Keys.WhyMissing(
+                call is TryFile trial ? world.Drafts.Find(trial.Text) : (call as PrepareRevision)?.File);
         if (fault == DiskFaultKind.ConfigStall) _held.Enqueue(occurrence);
         else if (call is KeepEvidence evidence) Keep(evidence, occurrence);
+        else if (call is KeyCall key) Reply(occurrence, new KeyReply(call.Id, node.Keys.Run(key.Step, error)));
         else if (call is TryFile) Reply(occurrence, new FileTried(call.Id, error));
         else if (call is not InstallRevision install) Reply(occurrence, new RevisionPrepared(call.Id, error));
-        else if (error != "") Reply(occurrence, new RevisionInstalled(call.Id, error));
+        else if (error != "" && !install.MayWriteLater) Reply(occurrence, new RevisionInstalled(call.Id, error));
         else Install(install, occurrence);
     }
 
@@ -74,7 +99,8 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         ((SimFile)install.File).Applied?.Invoke(kept);
         world.Report(node.Id, new Told("reconfigure", $"applies change {next.Agreed.Number} of the configuration"));
         world.Truth.Changed |= Aspect.Scenario;
-        node.Program.File = next;
+        var former = node.Program.Written ?? node.Program.File;
+        (node.Program.File, node.Keys.InUse) = (next, install.File.KeyFiles);
         node.FenceAgents.Remember();
         if (install.IsLive)
         {
@@ -90,6 +116,14 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         }
 
         node.Program.File = node.Program.File with { Agreed = kept.Agreed };
+        if (install.MayWriteLater && node.Disk.Error != "") SetWritten(former);
+    }
+
+    private void SetWritten(ClusterConfiguration? written)
+    {
+        var state = written is null ? FileState.Same : FileState.Unwritten;
+        node.Schedule(0, NodeInput.Command, 0, new FileCompared("cluster.yaml", state));
+        node.Program.Written = written;
     }
 
     private void Keep(KeepEvidence call, in Occurrence occurrence)
@@ -122,10 +156,11 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
     {
         ParseFile parse => Parsed(call, world.Drafts.Find(parse.Content)),
         ParseRevision parse => Parsed(call, world.Drafts.Find(parse.Revision.Text)),
-        ReadStartFile =>
-            Parsed(call, world.Drafts.Find(node.Program.File.Agreed.Text) ?? world.Drafts.Add(node.Program.File)),
-        InspectChange => new ChangeInspected(call.Id, [], NodeSet.Empty),
-        KeyCall => new KeyReply(call.Id, new KeyResult("a simulated machine has no key files", [])),
+        ReadStartFile => Parsed(call, world.Drafts.Find(node.Program.File.Agreed.Text) ?? Copy()),
+        InspectChange inspect =>
+            new ChangeInspected(call.Id, [], inspect.Key is { } key ? node.Keys.FindWithout(key) : NodeSet.Empty),
+        EditFile edit => world.Drafts.Edit(edit),
+        MakeKey make => node.Keys.Make(make),
         _ => throw new InvariantViolation($"the cluster file takes no {call.GetType().Name}"),
     };
 

@@ -3,28 +3,82 @@ using System.Text;
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Scenarios;
 
 namespace Ocf.Sim;
 
-/// <summary>A cluster file that an operator of the run has written.</summary>
+/// <summary>A cluster file that an operator or a node of the run has written.</summary>
 /// <param name="Applied">Called whenever a node applies it, with its revision.</param>
 internal sealed record SimFile(
-    Payload Content, string Text, ClusterConfiguration Cluster, Action<ClusterConfiguration>? Applied)
-    : ParsedFile(Content, Text, Cluster);
+    Payload Content, string Text, ClusterConfiguration Cluster, FileRecipe Recipe,
+    Action<ClusterConfiguration>? Applied) : ParsedFile(Content, Text, Cluster);
+
+/// <summary>What a simulated cluster file is made of.</summary>
+/// <param name="Edited">The cluster of the scenario with the edits in that file.</param>
+/// <param name="Removed">The nodes that commands have removed since, or before.</param>
+/// <param name="Added">The nodes that the change lacks, and that commands have added since.</param>
+internal sealed record FileRecipe(
+    ClusterConfiguration Edited, ClusterChange Change, IReadOnlyList<string> Keys, NodeSet Removed = default,
+    NodeSet Added = default)
+{
+    /// <summary>The commands set or clear <c>two-node</c> as the size needs.</summary>
+    public ClusterConfiguration Make()
+    {
+        var change = Change with { Absent = (Change.Absent | Removed) - Added };
+        if (!(Removed | Added).Overlaps(Edited.MemberNodes)) return change.AppliedTo(Edited);
+        var plain = (change with { IsPair = false }).AppliedTo(Edited);
+        var isPair = plain is { MemberNodes.Count: 2, Quorum.HasRules: false, Properties.FencingEnabled: true }
+            && plain.MemberNodes.Those(node => plain.Nodes[node.Index] is not { Votes: 1, Zone: "" }).IsEmpty
+            && plain.Fencing.All(device => device.IsShared);
+        return isPair ? (change with { IsPair = true }).AppliedTo(Edited) : plain;
+    }
+
+    public FileRecipe With(NodeId node) =>
+        this with { Removed = Removed - node, Added = (Added + node) & Change.Absent };
+
+    public FileRecipe Without(NodeId node) => this with { Removed = Removed + node, Added = Added - node };
+}
 
 /// <summary>
-/// The cluster files of a run. MODEL: the content of a file is its place in this list, so no YAML is written or parsed.
+/// The cluster files of a run. MODEL: the content of a file is its place in this list, so no YAML is written or parsed,
+/// and each file names all properties.
 /// </summary>
-internal sealed class SimFiles
+internal sealed class SimFiles(ClusterConfiguration first)
 {
     private readonly List<SimFile> _files = [];
+    private readonly Dictionary<FileRecipe, SimFile> _edits = [];
+    private readonly FileRecipe _first = new(first, new ClusterChange(), SimKeys.First);
+
+    /// <summary>Called whenever a node applies a file that was made by its recipe alone.</summary>
+    public Action<ClusterConfiguration, FileRecipe>? Applied { get; set; }
+
+    public SimFile Add(FileRecipe recipe) =>
+        Add(recipe.Make(), recipe, next => Applied?.Invoke(next, recipe), recipe.Change.Length);
 
     /// <param name="length">Of the file when it is packed; zero for a short one.</param>
-    public SimFile Add(ClusterConfiguration cluster, Action<ClusterConfiguration>? applied = null, int length = 0)
+    public SimFile Add(
+        ClusterConfiguration cluster, FileRecipe recipe, Action<ClusterConfiguration>? applied = null, int length = 0)
     {
         var name = _files.Count.ToString("D6", CultureInfo.InvariantCulture);
-        _files.Add(new SimFile(new Payload(Encoding.ASCII.GetBytes(name)), name.PadRight(length), cluster, applied));
+        var content = new Payload(Encoding.ASCII.GetBytes(name));
+        _files.Add(new SimFile(content, name.PadRight(length), cluster, recipe, applied) { KeyFiles = recipe.Keys });
         return _files[^1];
+    }
+
+    public FileRecipe RecipeOf(ClusterConfiguration revision) => Find(revision.Agreed.Text)?.Recipe ?? _first;
+
+    public FileEdited Edit(EditFile call)
+    {
+        if (Find(call.Content) is not { } file) return new FileEdited(call.Id, default, "that is no cluster file");
+        var recipe = call switch
+        {
+            EditInNode add => file.Recipe.With(add.Node.Id),
+            EditOutNode remove when file.Cluster.FindNode(remove.Node) is { } node => file.Recipe.Without(node),
+            EditKeys keys => file.Recipe with { Keys = keys.FormerKey == "" ? [keys.Key] : [keys.Key, keys.FormerKey] },
+            _ => throw new InvariantViolation($"a simulated file takes no {call.GetType().Name}"),
+        };
+        if (!_edits.TryGetValue(recipe, out var edited)) _edits.Add(recipe, edited = Add(recipe));
+        return new FileEdited(call.Id, edited.Content);
     }
 
     public SimFile? Find(Payload content) => _files.Find(file => file.Content == content);

@@ -40,6 +40,7 @@ internal sealed class SimNode : IWorldPart, IClock
         _sleep = new MachineSleep(world, this);
         Watchdog = new Watchdog(world, this);
         ClusterFile = new SimClusterFile(world, this);
+        Keys = new SimKeys(world, this);
         FenceAgents = new SimFenceAgents(world, this);
     }
 
@@ -58,6 +59,8 @@ internal sealed class SimNode : IWorldPart, IClock
     public Watchdog Watchdog { get; }
 
     public SimClusterFile ClusterFile { get; }
+
+    public SimKeys Keys { get; }
 
     public SimFenceAgents FenceAgents { get; }
 
@@ -187,7 +190,7 @@ internal sealed class SimNode : IWorldPart, IClock
     public void StartDaemon()
     {
         if (!HasPower || IsRunning || _sleep.Postpones(StartDaemon)) return;
-        Program.File = FenceAgents.Scope(Program.File, running: null);
+        Program.File = FenceAgents.Scope(Program.Written ?? Program.File, running: null);
         if (FenceAgents.TakeDelay() is > 0 and var delay)
         {
             StartAfter(delay);

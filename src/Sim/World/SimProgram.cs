@@ -8,7 +8,10 @@ namespace Ocf.Sim;
 internal sealed class SimProgram(World world, NodeId node) : INetwork
 {
     /// <summary>The cluster file on the machine: the next start of the daemon reads it.</summary>
-    public ClusterConfiguration File { get; set; } = world.Configuration;
+    public ClusterConfiguration File { get; set => (field, Written) = (value, null); } = world.Configuration;
+
+    /// <summary>What the disk has instead, while the daemon runs a revision that it could not write.</summary>
+    public ClusterConfiguration? Written { get; set; }
 
     /// <summary>See <see cref="Started.Evidence"/>. It lies beside the cluster file.</summary>
     public Evidence Evidence { get; set; }
@@ -22,7 +25,14 @@ internal sealed class SimProgram(World world, NodeId node) : INetwork
     /// <summary>The protocol level by which it sends.</summary>
     public int Level { get; set; } = ProtocolLevel.Newest;
 
-    public LevelRange Start() => Speaks = Installed;
+    /// <summary>The nodes outside its cluster file whose packets it accepts.</summary>
+    public NodeSet Outsiders { get; set; }
+
+    public LevelRange Start()
+    {
+        Outsiders = NodeSet.Empty;
+        return Speaks = Installed;
+    }
 
     public void Send(NodeSet to, Message message) => world.Network.Send(node, to, message);
 
@@ -34,7 +44,8 @@ internal sealed class SimProgram(World world, NodeId node) : INetwork
         switch (occurrence.Code, occurrence.Content)
         {
             case (NodeInput.Message, Message { Channel: not Channel.Local } message):
-                host.OnMessage(new NodeId((byte)number), Read(message));
+                var from = new NodeId((byte)number);
+                if (host.Stack.Context.Knows(from) || Outsiders.Contains(from)) host.OnMessage(from, Read(message));
                 break;
             case (NodeInput.Timer, Alarm timer):
                 host.OnAlarm(number, timer);

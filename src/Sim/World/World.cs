@@ -26,6 +26,7 @@ internal sealed class World : IHostObserver
     {
         (Configuration, Files, Edited) = (configuration, [configuration], [configuration]);
         _buildStack = buildStack;
+        Drafts = new SimFiles(configuration);
         (Format, Records) = (format, new DecodedRecords(format));
         Choices = choices;
         Options = options;
@@ -61,7 +62,7 @@ internal sealed class World : IHostObserver
     public List<ClusterConfiguration> Edited { get; }
 
     /// <summary>All cluster files of the run, whether committed or not.</summary>
-    public SimFiles Drafts { get; } = new();
+    public SimFiles Drafts { get; }
 
     public IWireFormat Format { get; }
 
@@ -215,6 +216,7 @@ internal sealed class World : IHostObserver
                 + $"  with receiver = {node}, sender = {wrong.Node}, message = {wrong.Message}");
         if (raised is UnfencingLearned learned) Nodes[node.Index].FenceAgents.Learn(learned.Agent);
         if (raised is OperatorAnswer answer) Operators.Answered(node, answer);
+        else if (raised is RemovalLeaveWanted removal) Operators.OnRemovalLeave(removal.Leave.Node);
         else if (raised is Departing departure) Nodes[node.Index].Departure = departure;
         else if (raised is Groups.GroupPrimaryFormed formed) Exemptions.Quorums.OnGroupPrimary(formed.Primary.Nodes);
         else if (raised is GoodbyeSaid) Nodes[node.Index].HasLeft = true;

@@ -96,7 +96,7 @@ internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster c
             yield return "An unplugged node cannot use a networked fence device. In a split both sides can.";
         if (given.Fencing.Count(DeviceKinds.IsSupply) > RehearsedFault.MostDevices)
             yield return $"Only the first {RehearsedFault.MostDevices} fence devices are made to fail.";
-        if (given.Quorum.TwoNode && given.Properties.PriorityFencingDelay == TimeSpan.Zero
+        if (given.Quorum.TwoNode && given.Properties.PriorityFencingDelay + PairLead.Of(cluster.Cluster) == default
             && given.Fencing.Any(each => each is { LeavesPower: false, IsWatchdog: false, IsKdump: false })
             && given.Fencing.All(each => each.LongestDelay + SimulatedCluster.AgentDelay(each) == TimeSpan.Zero))
             yield return "No delay decides the fence race after a split. Real devices may switch off both nodes, "
@@ -109,6 +109,7 @@ internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster c
     private bool OutlastsDelays(FencingDevice device) =>
         device is { LeavesPower: false, IsWatchdog: false, IsKdump: false }
         && cluster.OffTakes(device) - SimulatedCluster.AgentDelay(device) > given.Properties.PriorityFencingDelay
+        + PairLead.Of(cluster.Cluster)
         + given.Fencing.Max(each => each.LongestDelay + SimulatedCluster.AgentDelay(each));
 
     private string Services(Func<RehearsedService, bool> fits) =>

@@ -34,7 +34,7 @@ internal sealed record Rehearsal(
     /// <param name="minutes">How long random faults are tried; null for once with each seed.</param>
     public static Rehearsal Of(RehearsedInput input, KnownTimes known, RehearsalRunner runner, double? minutes)
     {
-        var cluster = RehearsedCluster.Of(input.Source.Cluster, known);
+        var cluster = RehearsedCluster.Of(input.Source.Cluster, known with { LacksLead = input.Origin is not null });
         var faults = RehearsedFault.For(cluster.Given).ToList();
         var measured = faults.SelectMany((fault, i) =>
                 runner.Run(cluster, fault, runner.Seeds, $"fault {i + 1} of {faults.Count}: {fault.Title}"))

@@ -63,7 +63,7 @@ internal sealed class RehearsedCluster
 
     /// <summary>How long a fault may go without an effect on a resource or a machine, if the devices work.</summary>
     public TimeSpan Hold => 5 * Cluster.Timing.Token + Cluster.Timing.Consensus + TimeSpan.FromSeconds(2)
-        + Cluster.Properties.PriorityFencingDelay
+        + Cluster.Properties.PriorityFencingDelay + PairLead.Of(Cluster)
         + Baseline.Agents.All.SelectMany(each => each.Value.Attributes).Select(one => one.Dampen).DefaultIfEmpty().Max()
         + OverLevels(device => device.IsWatchdog || device.IsKdump ? device.Timeout : OffTakes(device));
 

@@ -52,7 +52,7 @@ public sealed class ChangeRulesTests
     [InlineData("1 1 1", "3 1 1", false, "never: some nodes could have quorum by the old votes")]
     [InlineData("1 1 1", "1 1 2", true, "with force: the members would have no quorum")]
     [InlineData("1 1 1", "1 1 1 1", false, null)]
-    [InlineData("1 1 1", "1 1 1 1", true, "with force: the members would have no quorum")]
+    [InlineData("1 1 1", "1 1 1 1", true, "never: the members would have no quorum")]
     [InlineData("1 1 1 1", "1 1 1 1 1", true, null)]
     [InlineData("1", "1 1", false, null)]
     [InlineData("1 1 1 1", "1 1 1", false, "never: 'n3' is a member")]
@@ -90,7 +90,7 @@ public sealed class ChangeRulesTests
         AssertJudged(nodes, WithVotes(1, 1), "with force: no side of any split would have quorum");
         Lose(nodes, 1);
         AssertJudged(nodes, highest, null);
-        AssertJudged(nodes, WithVotes(1, 1), "with force: the members would have no quorum by the new rules");
+        AssertJudged(nodes, WithVotes(1, 1), "never: the members would have no quorum by the new rules");
     }
 
     [Fact]

@@ -49,7 +49,7 @@ internal static class Repetitions
             [
                 typeof(SetAttribute), typeof(EndBranch), typeof(RecoverBranches), typeof(DecideSubordinate),
                 typeof(PurgeLocks), typeof(ChangeConfiguration), typeof(StopCluster), typeof(RecoverCluster),
-                typeof(ChangeTicket), typeof(RunKeyStep),
+                typeof(ChangeTicket), typeof(RunKeyStep), typeof(RunProcedure),
             ]),
         (Repetition.BeginsAnew,
             [

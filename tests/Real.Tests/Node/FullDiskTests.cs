@@ -26,6 +26,26 @@ public sealed class FullDiskTests
     }
 
     [Fact]
+    [ReleaseOnly]
+    public async Task A_node_runs_a_change_that_it_cannot_write_and_writes_it_later()
+    {
+        using var cluster = new ReleaseCluster("a");
+        await cluster.StartAsync("a");
+        await Polling.UntilAsync(() => cluster.Runs("httpd", "a"), "a serves", 60);
+        var revision = cluster.At("a/data/agreed-configuration");
+        Directory.CreateDirectory(revision);
+
+        await cluster.RunAsync("a", "property set batch-limit=4");
+        await UntilStatusAsync(cluster, "a", "a runs revision 1, but cannot write it");
+        Assert.True(cluster.Runs("httpd", "a"));
+
+        Directory.Delete(revision);
+        await Polling.UntilAsync(() => File.Exists(revision), "it is written", 60);
+        await Polling.UntilAsync(
+            async () => !(await cluster.RunAsync("a", "status")).Contains("cannot write"), "no warning");
+    }
+
+    [Fact]
     public async Task A_node_shows_that_it_cannot_write_the_id_of_its_cluster()
     {
         using var cluster = new ReleaseCluster("a");

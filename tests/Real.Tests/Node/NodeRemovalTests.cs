@@ -28,7 +28,9 @@ public sealed class NodeRemovalTests : ChangingCluster
         var next = Text("a b d", "web", Network).Replace("  d: {", "  d: {number: 3, ")
             .Replace("freeze", "freeze, dc-deadtime: 1s");
         await File.WriteAllTextAsync(Folder.At("next"), next);
-        Assert.DoesNotContain("start again", await RunAsync("config", "apply", Folder.At("next")));
+        Assert.Contains("the new node 'd' has not answered", await FailToApplyAsync("--timeout", "10"));
+        Assert.DoesNotContain(
+            "start again", await RunAsync("config", "apply", "--force", "--timeout", "20", Folder.At("next")));
         await Polling.UntilAsync(
             () => File.ReadAllText(Folder.At("asked")).Contains("=d\n"), "d is to be fenced");
         Assert.Equal((1, 0), (Count("start", "web"), Count("stop", "web")));

@@ -55,5 +55,19 @@ public sealed class StoreReserveTests : IDisposable
         Assert.True(files.Reserve.Measure()!.AllowsReturn);
     }
 
+    [Fact]
+    public void A_program_that_takes_the_space_for_a_cluster_file_leaves_the_store_its_reserve()
+    {
+        using var files = new RecordFiles(Store);
+        _disk.FillBlocks();
+        using (files.Reserve.LendForFiles())
+        {
+            File.WriteAllBytes(_folder.At("disk/cluster.yaml"), new byte[10_000]);
+            _disk.FillBlocks();
+        }
+
+        Assert.True(files.Reserve.Measure()!.HasReserve);
+    }
+
     private static StoreChange Change(byte value) => StoreChange.Write(1, 0, [.. Enumerable.Repeat(value, 10_000)]);
 }

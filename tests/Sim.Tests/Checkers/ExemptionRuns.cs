@@ -38,7 +38,7 @@ internal static class ExemptionRuns
         ["lying-agent"] = Text(Trio,
             "{at: 5s, fail-resource: {id: app, action: stop, how: lie}}, {at: 6s, standby: owner(app)}"),
         ["replicated-state-lost/pair"] = Text(Pair,
-            "{at: 1s, power-off: n1}, {at: 5s, power-on: n1}, {at: 6s, disk: {node: n2, how: replaced}}"),
+            "{at: 1s, power-off: n1}, {at: 10s, power-on: n1}, {at: 11s, disk: {node: n2, how: replaced}}"),
         ["founded-anew"] = Text(Trio,
             "{at: 0s, power-off: n3}, {at: 5s, power-off: n1}, {at: 6s, disk: {node: n2, how: reinstalled}}, "
             + "{at: 7s, power-on: n3}"),

@@ -1,6 +1,8 @@
 using System.CommandLine;
+using Ocf.Changes;
 using Ocf.Client;
 using Ocf.Configuration;
+using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Scenarios;
 
@@ -37,8 +39,18 @@ internal static class InviteCommand
                 await RunAsync(socket, async cluster =>
                 {
                     var edit = new AddNode(added, parsed.GetValue(number) ?? await NextNumberAsync(cluster, now));
-                    text = await TryAsync(cluster, edit, isForced);
-                    admit = () => RunAsync(socket, later => AddAsync(later, edit, isForced, terminal));
+                    text = EditCommand.Change(edit, (await cluster.ReadAsync()).File);
+                    var key = ConfigurationApplier.Read(text, $"the configuration with {added.Name}").KeyFile;
+                    var goal = new ProcedureGoal(
+                        ProcedureKind.AddNode, NodeContact.Of(new NodeId((byte)edit.Number), added), added.Zone, key);
+
+                    // No key is handed out for a change that would be refused.
+                    await new ProcedureClient(cluster, goal, isForced).RunAsync(isDryRun: true);
+                    admit = () => RunAsync(socket, async later =>
+                    {
+                        var decided = await new ProcedureClient(later, goal, isForced).RunAsync();
+                        terminal.Output.WriteLine($"change {decided.Revision} is in force");
+                    });
                 });
             }
 
@@ -94,34 +106,5 @@ internal static class InviteCommand
         return (await cluster.ReadHistoryAsync()).Values
             .Select(change => ClusterFileReader.Read(change?.File, "").Value?.Cluster.Nodes.Count ?? 0)
             .Append(now.Nodes.Count).Max();
-    }
-
-    /// <summary>Returns the file with the node. No key is handed out for a change that would be refused.</summary>
-    private static async Task<byte[]> TryAsync(RunningCluster cluster, AddNode edit, bool isForced)
-    {
-        var running = await cluster.ReadAsync();
-        var file = EditCommand.Change(edit, running.File);
-        var decided = await cluster.Client.Configuration.ChangeAsync(
-            file, running.Revision, new ChangeOptions { IsDryRun = true, Timeout = cluster.Rest }, cluster.Stop);
-        var objections = decided.Objections.Where(each => !each.CanBeForced || !isForced)
-            .Select(each => $"{(each.CanBeForced ? "only with --force" : "refused")}: {each.Why}").ToList();
-        return objections.Count == 0
-            ? file
-            : throw new CommandFailure(ExitCode.Unsatisfied, string.Join("\nocf: ", objections));
-    }
-
-    private static async Task AddAsync(RunningCluster cluster, AddNode edit, bool isForced, Terminal terminal)
-    {
-        await new ConfigurationApplier(cluster, terminal, new ChangeOptions { IsForced = isForced })
-        {
-            HasStartedNewNodes = true,
-        }.EditAsync(file => EditCommand.Change(edit, file));
-        while (await cluster.StatusAsync() is var status && !(status.IsQuorate && status.HasMember(edit.Node.Name)))
-        {
-            if (cluster.IsOverdue)
-                throw new CommandFailure(
-                    ExitCode.Timeout, $"{edit.Node.Name} is added but no member; is UDP port {edit.Node.Port} open?");
-            await Task.Delay(TimeSpan.FromMilliseconds(200), cluster.Stop);
-        }
     }
 }

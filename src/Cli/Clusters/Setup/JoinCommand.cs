@@ -51,7 +51,7 @@ internal static class JoinCommand
             keys.Add((path, await channel.ReceiveAsync()));
         here.Write(text, keys, offer.Id);
         await here.StartAsync(offer.Node);
-        // The cluster would fence a node that it has added and does not see.
+        // The cluster adds only a node that answers, and waits just seconds for that.
         if (offer.IsNew) terminal.Error.WriteLine($"waiting until {offer.Node} runs; the cluster adds it then");
         while (offer.IsNew && await here.StatusOfAsync(offer.Node) is null)
             await Task.Delay(TimeSpan.FromMilliseconds(200), stop);

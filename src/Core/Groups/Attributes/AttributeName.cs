@@ -77,5 +77,9 @@ public readonly partial record struct AttributeName(
     /// </summary>
     internal static string BootKeyOf(string node) => $"{Prefix}{Transient}/{node}";
 
+    /// <summary>The entry above the permanent attributes of a node. A name that is too long has none below.</summary>
+    internal static string PermanentKeyOf(string node) =>
+        $"{Prefix}{Permanent}/{node[..Math.Min(node.Length, Longest + 1)]}";
+
     private static bool IsPlain(string part) => part != "" && !part.Contains(StateLimits.Below);
 }

@@ -29,6 +29,7 @@ public sealed class HeartbeatLiveness(
     private ulong _incarnation;
     private BeaconSet _beacon = new(0, 0, NodeSet.Empty, false);
     private BeaconSet? _told;
+    private PeersIgnored? _ignored;
     private Instant _beatAt;
     private ulong _beats;
 
@@ -109,6 +110,9 @@ public sealed class HeartbeatLiveness(
                 break;
             case GetLiveness request:
                 effects.Answer(request.Call, Reports.All(input.Now));
+                break;
+            case PeersIgnored ignored:
+                _ignored = ignored;
                 break;
             case PeersFenced fenced:
                 _farewell.Fenced = fenced.Nodes;
@@ -217,15 +221,17 @@ public sealed class HeartbeatLiveness(
         var missed = (_heard[from.Index].Hears - heartbeat.Hears) & Hears;
         if (!known) _heard[from.Index] = heartbeat;
         effects.Send(missed, _heard[self.Index]); // The machine of a node that has ended says so.
-        if (!Hears.Contains(from)) OnReturn(now, from, effects);
+        var isIgnored = _ignored?.Covers(from, heartbeat) == true;
+        if (!Hears.Contains(from) && !(isIgnored && _peers.Returning.Contains(from)))
+            OnReturn(now, from, isIgnored, effects);
         else if (!known) Report(effects);
     }
 
     /// <summary>A link that came and went is on trial first; the layers above know that it may soon count.</summary>
-    private void OnReturn(Instant now, NodeId from, Effects effects)
+    private void OnReturn(Instant now, NodeId from, bool isIgnored, Effects effects)
     {
         Invariant.That(!Hears.Contains(from));
-        if (!_peers[from].HasHeld(now, _peers.Pace.Token, !_beacon.IsMajority))
+        if (isIgnored || !_peers[from].HasHeld(now, _peers.Pace.Token, !_beacon.IsMajority))
         {
             if (_peers.Returning.Contains(from)) return;
             _peers.Returning += from;

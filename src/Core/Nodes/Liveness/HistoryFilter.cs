@@ -28,7 +28,7 @@ internal sealed class HistoryFilter
     {
         (Generation, _yieldsTo, _hasStoodDown) = (started.Generation, started.YieldsTo, started.HasStoodDown);
         _predatesIdentities = started is { Level: < FeatureLevel.Identity, History.IsNew: false };
-        var state = !_yieldsTo.IsEmpty ? ServiceState.Yielded
+        var state = !_yieldsTo.IsEmpty || started.IsRemoved ? ServiceState.Yielded
             : started.History is null || _hasStoodDown ? ServiceState.Idle
             : ServiceState.Contending;
         Report = new HistoryReport(started.Cluster?.Id ?? 0, started.Cluster?.IsOriginal == true, state);

@@ -194,3 +194,11 @@ public sealed record PeerLeft(NodeId Node, ulong Life) : Event;
 
 /// <summary>A member hands over because it has another configuration, and is to stay in contact meanwhile.</summary>
 internal sealed record DifferencesExpected : Event;
+
+/// <summary>This node is on probation, and makes no new contact with these peers.</summary>
+/// <param name="OnlyWithQuorum">It does with one that has no quorum, and so may need its vote.</param>
+internal sealed record PeersIgnored(NodeSet Peers, bool OnlyWithQuorum) : Event
+{
+    public bool Covers(NodeId peer, Heartbeat heartbeat) =>
+        Peers.Contains(peer) && (!OnlyWithQuorum || heartbeat.History?.State == ServiceState.Serving);
+}

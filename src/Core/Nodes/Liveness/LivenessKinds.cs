@@ -21,7 +21,7 @@ public static class LivenessKinds
         [
             typeof(BeaconSet), typeof(Departing), typeof(PortClosed), typeof(CarrierChanged), typeof(DiskAnswered),
             typeof(Reconfigured), typeof(DeliveryStalled), typeof(PeersFenced), typeof(IncarnationsKnown),
-            typeof(ClusterIdentified), typeof(ServiceChanged), typeof(DifferencesExpected),
+            typeof(ClusterIdentified), typeof(ServiceChanged), typeof(DifferencesExpected), typeof(PeersIgnored),
         ],
         Commands = [typeof(PortClosed), typeof(CarrierChanged)],
         Raises =

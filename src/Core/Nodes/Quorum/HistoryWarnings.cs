@@ -16,6 +16,8 @@ internal readonly record struct HistoryWarnings(
     /// <param name="others">The warnings that apply if the history is not the reason for anything.</param>
     public IEnumerable<string> Or(IEnumerable<string> others)
     {
+        if (Started.IsRemoved)
+            return ["has stood down, because it was removed from the cluster: run 'ocf cluster destroy' here"];
         if (Started.Generation?.Role == GenerationRole.StoodDown)
             return [$"has stood down, because the cluster was recovered without it: {Save}"];
         if (!Started.YieldsTo.IsEmpty)

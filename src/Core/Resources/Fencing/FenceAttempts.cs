@@ -229,6 +229,8 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         _attempts[target.Index] = attempt;
         var delay = attempt.NextDelay(configuration.LevelsOf(target), off.Self);
         if (Wanted.Contains(target)) delay += _delay;
+        if (OrderFor(target) is null && off.View?.Contains(target) == false)
+            delay += PairLead.For(target, configuration);
         if (OrderFor(target) is null && _joinsUntil[target.Index] is { } until && until > now + delay)
             delay = until - now;
         if (delay > TimeSpan.Zero) effects.After(delay, new FenceDue(target, attempt.Id));

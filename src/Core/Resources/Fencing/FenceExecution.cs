@@ -29,6 +29,12 @@ internal sealed class FenceExecution(
     private readonly SortedDictionary<long, Call> _calls = [];
     private long _nextCall;
 
+    /// <summary>The nodes whose storage or network a device may be about to cut.</summary>
+    public NodeSet Cutting => _calls.Count == 0
+        ? NodeSet.Empty
+        : _calls.Values.Where(call => call.Device.LeavesPower)
+            .Aggregate(NodeSet.Empty, (nodes, call) => nodes + call.Running.Order.Target);
+
     public void Take(ClusterConfiguration next) => configuration = next;
 
     /// <summary>Begins, or gives the result at once if it cannot; null if it is under way.</summary>

@@ -25,7 +25,8 @@ public sealed class Fencer : IFencing, IDescribed, IReported
         [
             FenceExecute.Wire, FenceExecuted.Wire, OffNotice.Wire, FenceReport.Wire, FenceOrdered.Wire, FenceNode.Wire,
             NodeFenced.Wire, AbsenceReport.Wire, DetachAnnounced.Wire, DetachStored.Wire, WatchdogNotice.Wire,
-            TerminateNode.Wire, ReturnNotice.Wire, AskDlmRecovery.Wire, DlmRecoveryTold.Wire,
+            TerminateNode.Wire, ReturnNotice.Wire, AskDlmRecovery.Wire, DlmRecoveryTold.Wire, AdmissionReport.Wire,
+            AdmissionStored.Wire,
         ],
         Records = [OffRecord.Wire, FenceHistoryRecord.Wire, DetachRecord.Wire, WatchdogRecord.Wire],
         Hears =
@@ -33,13 +34,13 @@ public sealed class Fencer : IFencing, IDescribed, IReported
             typeof(QuorumDecided), typeof(FenceWanted), typeof(NodeDeparted), typeof(NodeLeaving), typeof(PeerLeft),
             typeof(DeviceDoubted), typeof(NodesKeptOut), typeof(LastingEventKept), typeof(Reconfigured),
             typeof(StorageChanged), typeof(ResourcesLeftRunning), typeof(LeaseChanged), typeof(WatchdogOpened),
-            typeof(PeerDiffers), typeof(DevicesCorrected),
+            typeof(PeerDiffers), typeof(DevicesCorrected), typeof(SelfFencingChanged),
         ],
         Raises =
         [
             typeof(FencingChanged), typeof(NodesKnownOff), typeof(LastingEvent), typeof(DeclaredOff),
             typeof(NodesBarred), typeof(PeersFenced), typeof(DetachRecorded), typeof(TakeoverBegun),
-            typeof(ReturnedFromReset),
+            typeof(ReturnedFromReset), typeof(AdmissionChanged),
         ],
         Tells = [typeof(FenceBegun), typeof(FenceEnded), typeof(Reattached)],
         Commands = [typeof(FenceNode), typeof(TerminateNode), typeof(AskDlmRecovery)],
@@ -55,6 +56,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
     private readonly OwnAccess _access;
     private readonly FenceBacklog _backlog = new();
     private readonly RebootLimit _reboots;
+    private readonly NodeAdmission _admission;
     private ClusterConfiguration _configuration;
     private ClusterConfiguration? _corrected;
     private ulong _incarnation;
@@ -70,11 +72,15 @@ public sealed class Fencer : IFencing, IDescribed, IReported
         _execution = new FenceExecution(_absences, _off.Detachments, _reboots, configuration);
         _orders = new FenceCommands(_off, configuration);
         _access = new OwnAccess(self);
+        _admission = new NodeAdmission(_off, _execution);
     }
 
     public NodeSet KnownOff => _attempts.Told.KnownOff;
 
     internal DetachedNodes Detached => _attempts.Told.Detached;
+
+    /// <summary>The nodes of the view that may get resources.</summary>
+    internal NodeSet Admitted => _admission.Admitted;
 
     public NodeSet Pending => _attempts.Told.Pending;
 
@@ -83,7 +89,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
     public string Reason => _attempts.Reason;
 
     IEnumerable<string> IReported.Warnings =>
-        _off.Watchdogs.Warnings.Concat(_orders.Warnings).Concat(_reboots.Warnings);
+        _off.Watchdogs.Warnings.Concat(_orders.Warnings).Concat(_reboots.Warnings).Concat(_admission.Warnings);
 
     /// <summary>The configuration whose devices are called.</summary>
     private ClusterConfiguration Devices => _corrected ?? _configuration;
@@ -106,6 +112,16 @@ public sealed class Fencer : IFencing, IDescribed, IReported
                 _rate.Forgive(left.Node);
                 _off.OnPeerLeft(left, effects);
                 break;
+            case PeerCheckDue:
+                _off.Stale.OnDue(effects);
+                break;
+            case PowerReply reply when _off.Stale.IsAnsweredBy(reply):
+                _off.OnPeerChecked(reply, effects);
+                _attempts.Reconcile(input.Now, effects);
+                break;
+            case SelfFencingChanged or AdmissionReport or AdmissionStored or AdmissionOverdue:
+                _admission.Take(input);
+                break;
             case PowerReply reply:
                 OnPowerReply(input.Now, reply, effects);
                 break;
@@ -117,6 +133,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
                 break;
             case StorageChanged storage:
                 if (storage.CutBy is [var device, ..]) _access.FencedBy = device.Id;
+                _admission.Take(input);
                 break;
             case NodesKeptOut keptOut:
                 _attempts.Take(keptOut);
@@ -221,6 +238,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
         }
 
         _reboots.Check(input.Now, effects);
+        _admission.Check(effects);
         _orders.Settle(effects);
         _attempts.ReportBarred(effects);
         _backlog.Offer(_configuration, effects);
@@ -233,6 +251,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
     {
         state.Add("wanted", _attempts.Wanted);
         state.Add("known off", KnownOff);
+        if (_off.View?.Nodes - Admitted is { IsEmpty: false } barred) state.Add("not admitted", barred);
         foreach (var attempt in _attempts.All)
             state.Add(
                 $"attempt on {state.NameOf(attempt.Target)}",

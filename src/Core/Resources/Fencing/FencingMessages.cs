@@ -53,8 +53,9 @@ public sealed partial record FenceReport(FenceEntry Entry) : Message
 }
 
 /// <summary>An incarnation of a node is known to be over; one record for each node.</summary>
-[Wire(5, 32)]
-public sealed partial record OffRecord(OffFact Fact) : Record
+/// <param name="Boot">The <see cref="Started.Boot"/> in which this node has learnt that.</param>
+[Wire(5, 32), ReleasedAt(4)]
+public sealed partial record OffRecord(OffFact Fact, [Since(FeatureLevel.PairBoots), Max(255)] string Boot) : Record
 {
     public override ulong Key => Fact.Node.Index;
 }

@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
 
@@ -16,6 +17,10 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
     private OffNotice?[] _early = new OffNotice?[configuration.Nodes.Count];
     private IReadOnlyList<ulong> _seenBeforeStart = [];
     private bool _noticesOverdue;
+    private string _boot = "";
+
+    // The nodes with which this incarnation has installed a view.
+    private NodeSet _met;
 
     public NodeId Self => self;
 
@@ -24,6 +29,8 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
     public Detachments Detachments => field ??= new Detachments(this);
 
     public ArmedWatchdogs Watchdogs => field ??= new ArmedWatchdogs(this);
+
+    public StaleProof Stale => field ??= new StaleProof(this);
 
     /// <summary>Null until the first view of this incarnation.</summary>
     public View? View { get; private set; }
@@ -87,11 +94,11 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
         foreach (var detach in started.Records.OfType<DetachRecord>()) Detachments.Restore(detach);
         Watchdogs.OnStarted(started, effects);
         _takeover.OnStarted(started);
-        _seenBeforeStart = started.History?.LastSeen ?? [];
+        (_boot, _seenBeforeStart) = (started.Boot, started.History?.LastSeen ?? []);
         if (started.Recovering() is not { } generation)
         {
             foreach (var record in started.Records)
-                if (record is OffRecord off && _takeover.Trusts(off.Fact, configuration, started.Level))
+                if (record is OffRecord off && !Stale.TryDoubt(off, started, effects))
                     _ledger.Restore(off.Fact);
             return;
         }
@@ -113,11 +120,19 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
     public void OnPeerDiffers(PeerDiffers peer, Effects effects)
     {
         Watchdogs.OnPeerDiffers(peer, effects);
+        if (peer.IsServing) Stale.Refute();
         if (View is not null || !configuration.Quorum.TwoNode || !peer.IsKeptOut || !peer.IsServing) return;
         var seen = _seenBeforeStart.ElementAtOrDefault(peer.Node.Index);
         if (!Facts.Any(fact => fact.Node == peer.Node && seen <= fact.Life && fact.Life < peer.Incarnation)) return;
         _ledger.Forget(peer.Node);
         effects.Delete(new RecordRange(OffRecord.Wire.Tag, peer.Node.Index, peer.Node.Index));
+    }
+
+    public void OnPeerChecked(PowerReply reply, Effects effects)
+    {
+        if (Stale.OnReply(reply, effects) is not { } fact || !_ledger.Learn(fact)) return;
+        Remember(fact, effects);
+        Notify(effects);
     }
 
     public bool IsOver(NodeId node) => View is not null && _ledger.IsOver(node, View);
@@ -133,7 +148,8 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
         View = decided.View;
         IsQuorate = decided.Quorate;
         if (!isNew) return;
-        _noticesOverdue = false;
+        (_noticesOverdue, _met) = (false, _met | View.Nodes);
+        if (Stale.OnView(View) is { } stale) _ledger.Learn(stale);
         if (_takeover.OnView(View, effects) is { } held) Remember(held, effects);
         foreach (var notice in _early)
             if (notice?.View == View.Id)
@@ -162,6 +178,9 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
             return false;
         }
 
+        // This node has missed that view, so its log does not know that it is behind. The leave of its peer would let
+        // it commit alone (a-quick-rolling-restart-of-a-pair-forks-no-commit).
+        if (configuration.Quorum.TwoNode && !_met.Contains(from)) return false;
         var unaware = FencedMembers.Unaware;
         LearnAll(notice, effects);
         // The notice of an older view may have missed a fenced member, for whose restart all plans wait.
@@ -204,7 +223,9 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
     {
         Invariant.That(View is not null);
         if (!_ledger.Learn(fact)) return;
-        if (!_takeover.TryHold(fact, View, configuration, effects)) Remember(fact, effects);
+        // A node that restarts again and again must not use up the epochs.
+        var isRenewed = Stale.Fact is { } stale && stale.Node == fact.Node && stale.Life >= fact.Life;
+        if (isRenewed || !_takeover.TryHold(fact, View, configuration, effects)) Remember(fact, effects);
         Notify(effects);
     }
 
@@ -233,7 +254,7 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
 
     private void Remember(OffFact fact, Effects effects)
     {
-        if (MayStoreAbout(fact.Node)) effects.Write(new OffRecord(fact));
+        if (MayStoreAbout(fact.Node)) effects.Write(new OffRecord(fact, _boot));
     }
 
     public void Notify(Effects effects)

@@ -10,7 +10,6 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class PairTakeover
 {
-    private readonly List<OffFact> _stored = [];
     private bool _mayLackHistory;
     private (OffFact Fact, ulong Epoch)? _held;
 
@@ -20,21 +19,11 @@ internal sealed class PairTakeover
     /// <summary>An empty store must not win over that of the peer.</summary>
     public void OnStarted(Started started) => _mayLackHistory = started.History is { IsNew: false };
 
-    /// <summary>Without wait-for-all the peer may have taken over since, so it is fenced again.</summary>
-    public bool Trusts(OffFact stored, ClusterConfiguration cluster, int level)
-    {
-        if (!NodeQuorum.StartsAlone(cluster.Quorum, level) || !cluster.Properties.FencingEnabled) return true;
-        _stored.Add(stored);
-        return false;
-    }
-
     public bool TryHold(OffFact fact, View view, ClusterConfiguration cluster, Effects effects)
     {
         if (!_mayLackHistory || !cluster.Quorum.TwoNode || !cluster.MemberNodes.Contains(fact.Node)) return false;
 
-        // A node that restarts again and again must not use up the epochs.
-        if (view.Contains(fact.Node) || view.Id.Epoch > EpochGaps.MaxEpoch
-            || _stored.Exists(each => each.Node == fact.Node && each.Life >= fact.Life)) return false;
+        if (view.Contains(fact.Node) || view.Id.Epoch > EpochGaps.MaxEpoch) return false;
         _held = (fact, view.Id.Epoch + EpochGaps.Takeover);
         effects.Raise(new TakeoverBegun(_held.Value.Epoch));
         return true;

@@ -37,7 +37,7 @@ public sealed class Executor : IInstantiation, IDescribed
             typeof(LeavingWithQuorum), typeof(ScoresOverdue),
             typeof(CareChanged), typeof(StorageChanged), typeof(FailuresRecalled), typeof(ResourceProcessEnded),
             typeof(CallEnded), typeof(Reconfigured), typeof(NodeNewsWanted), typeof(TicketLeasesChanged),
-            typeof(LevelAdopted), typeof(ReturnedFromReset),
+            typeof(LevelAdopted), typeof(ReturnedFromReset), typeof(AdmissionChanged),
         ],
         Raises =
         [
@@ -155,6 +155,9 @@ public sealed class Executor : IInstantiation, IDescribed
             case NodeLeaving leaving:
                 _detach.OnNodeLeaving(leaving, effects);
                 _alone.OnNodeLeaving(leaving);
+                break;
+            case AdmissionChanged changed:
+                _resources.Take(changed, effects);
                 break;
             case LeaseChanged changed:
                 _resources.Take(changed, effects);

@@ -110,3 +110,10 @@ internal sealed record LeavingWithQuorum : Event;
 
 /// <summary>Sent by fencing: the members have had this node's watchdog end the incarnation before this one.</summary>
 internal sealed record ReturnedFromReset : Event;
+
+/// <summary>Sent by fencing: whether this node may get resources.</summary>
+/// <param name="Obstacle">Why not. Empty while the admission is about to come, and plans wait for it.</param>
+internal sealed record AdmissionChanged(bool IsAdmitted, string Obstacle) : Event
+{
+    public static AdmissionChanged Admitted { get; } = new(true, "");
+}

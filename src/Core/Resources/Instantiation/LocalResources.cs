@@ -21,6 +21,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     private long _revokedUpTo;
     private bool _hasQuorum;
     private long _weight;
+    private AdmissionChanged _admission = AdmissionChanged.Admitted;
 
     // The members that got a full report since the last change. One that was ahead waits for another.
     private NodeSet _reportedTo;
@@ -134,6 +135,12 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
                 Report(resource, effects);
     }
 
+    public void Take(AdmissionChanged changed, Effects effects)
+    {
+        _admission = changed;
+        if (View is not null) ReportAll(View.Coordinator, effects);
+    }
+
     public void Take(StorageChanged changed, Effects effects)
     {
         Invariant.That(Storage != StorageAccess.Cut || changed.CutBy.Count > _cutBy.Count);
@@ -168,7 +175,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
 
     /// <summary>A start is obeyed only with quorum, and only from a known stop.</summary>
     public bool MayStart(LocalResource resource) =>
-        MayBegin && !IsLeaving && HasStorage(resource)
+        MayBegin && !IsLeaving && HasStorage(resource) && IsAdmitted(resource)
         && resource is { State: ResourceState.Stopped, CallId: 0, IsUnprobed: false };
 
     /// <summary>What comes alive from another node is as dangerous as a start.</summary>
@@ -283,6 +290,10 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         level => level.PathsOf(resource) is { Count: > 0 } paths
             && paths.All(path => _cutBy.Any(device => device.Id == path.Id)));
 
+    /// <summary>A group that has begun to run here is completed, and not stopped for the rest of its members.</summary>
+    private bool IsAdmitted(LocalResource resource) => _admission.IsAdmitted || resource.IsOrphan
+        || GroupOf(resource.Definition.Index).Members[0].Index != resource.Definition.Index;
+
     private bool HasStorage(LocalResource resource) =>
         Storage == StorageAccess.Open || !resource.Definition.RequiresUnfencing;
 
@@ -296,6 +307,13 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         if (status.State == ResourceState.Stopped && StateWithOrphan(resource) is var state && state.IsRunning())
             status = status with { State = state, IsOutdated = true };
         if (OverdueScores.Contains(resource.Definition.Id)) status = status with { HasOverdueScore = true };
+        if (!IsAdmitted(resource)
+            && status is { State: ResourceState.Stopped or ResourceState.Unknown, Ban: ResourceBan.None })
+        {
+            if (_admission.Obstacle != "") return status with { Ban = ResourceBan.Here, Reason = _admission.Obstacle };
+            if (_hasQuorum) return status with { State = ResourceState.Unknown };
+        }
+
         if (HasStorage(resource) || status.State == ResourceState.Expected) return status;
         if (Storage == StorageAccess.Asked) return ResourceStatus.Unknown with { ActionId = status.ActionId };
         if (status.State != ResourceState.Stopped && !IsFenced(resource.Definition))

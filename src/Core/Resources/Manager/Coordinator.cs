@@ -148,6 +148,7 @@ internal sealed class Coordinator
         Actions.Forget();
         Peers.Begin(view);
         Grants.Forget();
+        Grants.Returning.OnView(view, effects);
         Requests.Forget();
         Confined.Begin();
         Confined.Report(effects);

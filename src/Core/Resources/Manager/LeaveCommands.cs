@@ -13,6 +13,7 @@ internal sealed class LeaveCommands(ManagerView view, Coordinator coordinator)
     // the operator was told that nothing will be done.
     private readonly List<Order> _orders = [];
     private bool _asksClients;
+    private bool _leavesWithQuorum;
 
     /// <summary>Of two nodes that both stop the cluster, the one with the lower number leaves last.</summary>
     public bool IsAwaitedByLowerNode { get; private set; }
@@ -53,7 +54,14 @@ internal sealed class LeaveCommands(ManagerView view, Coordinator coordinator)
         var restarts = coordinator.Departure.Restarts || !_asksClients;
         effects.Raise(new LeavingWithQuorum());
         LeaveUnasked(effects);
-        coordinator.Departure.Restarts = restarts;
+        (coordinator.Departure.Restarts, _leavesWithQuorum) = (restarts, true);
+    }
+
+    /// <summary>After each step.</summary>
+    public void AnnounceReturn(Effects effects)
+    {
+        if (_leavesWithQuorum && coordinator.Departure is { Restarts: true, AwaitsSpace: false, HasLeft: false })
+            coordinator.Grants.Returning.Announce(effects);
     }
 
     /// <summary>An operator who has asked for the leave, or asks for it later, gets the end of the daemon.</summary>

@@ -31,6 +31,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             OperatorRequestDone.Wire, ClusterSettledWanted.Wire, ClusterSettled.Wire, OperatorStateChosen.Wire,
             OperatorStateKept.Wire, DepartGranted.Wire, OrderGiven.Wire, OrderAnswered.Wire, GetStatus.Wire,
             StatusTold.Wire, LockedOut.Wire, RollCall.Wire, MemberStays.Wire, ActionsRevoked.Wire, DetachGranted.Wire,
+            ReturnAnnounced.Wire,
             QuorumEnding.Wire, StopCluster.Wire, ConfinedNodes.Wire, GetSurvival.Wire, SurvivalTold.Wire,
             SurvivalWanted.Wire, SurvivalReport.Wire, ReadinessWanted.Wire, ReadinessReport.Wire,
             GetHealthFacts.Wire, HealthFacts.Wire, WarningsWanted.Wire, WarningsReport.Wire, GetDatabases.Wire,
@@ -39,14 +40,14 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         Records = [OperatorRecord.Wire, SeenRecord.Wire],
         Hears =
         [
-            typeof(VoteOutlookChanged),
+            typeof(VoteOutlookChanged), typeof(NodesDismissed), typeof(RemovalConsidered), typeof(RemovalLeaveWanted),
             typeof(ElectorateEstablished), typeof(WitnessReached), typeof(DeviceCheckEnded), typeof(LeaseChanged),
             typeof(QuorumDecided), typeof(FencingChanged), typeof(ConnectivityChanged), typeof(EverythingStopped),
             typeof(AgreementHeldUp), typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(AttributesChanged),
             typeof(ClockComparisonWanted),
             typeof(HistoryWanted), typeof(DecisionsLogged), typeof(Reconfigured), typeof(LeaveDecided),
             typeof(RestartsAwaited), typeof(AttributesCurrent), typeof(LeaveRequired), typeof(ResourcesLeftRunning),
-            typeof(LeaveAloneRequired), typeof(LaggingNodesChanged),
+            typeof(LeaveAloneRequired), typeof(LaggingNodesChanged), typeof(SelfFencingChanged),
             typeof(DetachRecorded), typeof(TicketLeasesChanged), typeof(StorageChanged), typeof(StorageUnused),
             typeof(StateBehind), typeof(RivalsChanged), typeof(DiskMeasured), typeof(HandoverDone), typeof(SiteClosed),
         ],
@@ -54,7 +55,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         [
             typeof(NodeLeaving), typeof(FenceWanted), typeof(NodeDeparted), typeof(LeftCluster), typeof(CareChanged),
             typeof(LeavingWithQuorum), typeof(DiskJudged), typeof(TicketUsesChanged), typeof(SiteClosing),
-            typeof(HandoverWanted),
+            typeof(HandoverWanted), typeof(RemovalLeaveEnded),
             typeof(ComponentCommand), typeof(ProgramCommand), typeof(DecisionsWanted), typeof(LeaveProposed),
         ],
         Tells =
@@ -264,6 +265,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 _commands.OnFencingChanged(changed, effects);
                 break;
             case ViewLasted or ConnectivityChanged or AgreementHeldUp or DeadtimeOver or RestartsAwaited:
+            case NodesDismissed:
                 if (input.Event is ConnectivityChanged seen) _coordinator.Degraded?.OnHeard(seen.Connectivity, effects);
                 if (_coordinator.Missing.Step(input, effects)) _coordinator.Replan(effects);
                 if (_coordinator.Missing.Count()) _coordinator.Replan(effects);
@@ -275,7 +277,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             case OrderGiven { Action: OperatorAction.Switchover, Node: "", Once: "" } open:
                 _status.OnRequest(input.Now, open, effects);
                 break;
-            case OperatorCommand or OrderGiven or AwaitSettled or StopCluster:
+            case OperatorCommand or OrderGiven or AwaitSettled or StopCluster or RemovalLeaveWanted:
             case OperatorRequestDone or ClusterSettled or ForwardAgainDue or CommandOverdue or MoveOutcome:
                 _commands.Step(input, effects);
                 break;
@@ -291,6 +293,10 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 break;
             case HandoverDone or HandoverOverdue:
                 _coordinator.Grants.OnHandover(input.Event, effects);
+                break;
+            case ReturnAnnounced or ReturnOverdue:
+                _coordinator.Grants.Returning.Take(input.From, input.Event);
+                _coordinator.Replan(effects);
                 break;
             case QuorumEnding ending:
                 _leaveCommands.OnQuorumEnding(input.From, ending, effects);
@@ -346,7 +352,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             case GetStatus or PreviewRequest or GetConfiguredCib:
                 _status.OnRequest(input.Now, (HostedRequest)input.Event, effects);
                 break;
-            case ClusterPictureWanted:
+            case ClusterPictureWanted or RemovalConsidered:
                 _picture.OnWanted(effects);
                 break;
             case GetSurvival or SurvivalReport or SurvivalOverdue or SurvivalPollDue:
@@ -365,7 +371,10 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 _coordinator.OnAttributesChanged(changed, effects);
                 break;
             case DiskMeasured measured:
-                if (_disk.OnMeasured(measured, effects)) _leaveCommands.LeaveForSpace(effects);
+                _disk.OnMeasured(measured, effects);
+                break;
+            case FullDiskKnown known:
+                _disk.OnKnown(known);
                 break;
             case DisksSettled due:
                 if (_coordinator.Disks.OnSettled(due)) _coordinator.Replan(effects);
@@ -384,6 +393,9 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
 
     private void AfterStep(Instant now, Effects effects)
     {
+        if (_disk.IsSpent && !HasLeft && OwnDisk.CanBeSpared(_view, _coordinator.Disks.Full, Standby))
+            _leaveCommands.LeaveForSpace(effects);
+        _leaveCommands.AnnounceReturn(effects);
         if (IsLeaving
             && _coordinator.Departure.TryFinish(
                 _commands.AwaitsOthers && !_leaveCommands.IsAwaitedByLowerNode, effects))

@@ -98,6 +98,27 @@ internal static class FencingFeatures
             Fits = draft => !draft.IsPair,
             Excludes = ["a pair"],
         },
+        new("a pair without a fencing delay", 4, draft => draft.SetOnEach("fencing", "delay", "{}"))
+        {
+            IsLate = true, Fits = draft => draft.IsPair,
+        },
+        new("links that stay lossy", 24, draft => draft.AddStep(
+            $"at: 20s, for: 60s..100s, link: {{from: {draft.OneOf(draft.Members)}, both-ways: true, loss: 35%}}"))
+        {
+            IsLate = true, Fits = draft => draft.ChoosesFaults && draft.Members.Length > 1 && !IsUnfenced(draft),
+            Excludes = ["no fencing", "a cluster at rest"],
+        },
+        new("a leave beside a node that returns", 12, draft =>
+        {
+            var first = draft.OneOf(draft.Members);
+            var second = draft.OneOf([.. draft.Members.Except([first])]);
+            draft.AddStep($"at: 8s, restart: {{node: {first}, down-for: 3s, join-timeout: 20s}}");
+            draft.AddStep($"at: 10s..13s, restart: {{node: {second}, down-for: 1s..10s, join-timeout: 20s}}");
+        })
+        {
+            IsLate = true, Fits = draft => draft.ChoosesFaults && draft.Members.Length > 1,
+            Excludes = ["a node that never starts"],
+        },
         new("changes of fence devices", 5, ChangeDevice),
         new("a node that an agent terminates", 16, draft =>
             draft.AddStep($"at: 5s..25s, for: 5s..10s, terminate: {draft.OneOf(draft.Nodes)}"))

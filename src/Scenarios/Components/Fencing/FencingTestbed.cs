@@ -48,7 +48,7 @@ public static class FencingTestbed
         Promises = [FenceFirst, Thrifty],
         Metrics = [FenceSeconds, FencingCount],
         Probes = FencingProbes.All,
-        Observes = [typeof(StorageChanged)],
+        Observes = [typeof(StorageChanged), typeof(AdmissionChanged)],
         Facts =
         [
             .. LiveFacts.Fencing,

@@ -14,6 +14,15 @@ internal static class PortFeatures
         {
             Excludes = ["a node that never starts"],
         },
+        new("a change while all disks are full", 24, draft =>
+        {
+            draft.AddStep(
+                $"at: 4s, for: 10s..25s, disk: {{node: all, how: no-space{draft.OneOf("", ", takes: 100ms..8s")}}}");
+            draft.AddStep("at: 5s..12s, edit: property set batch-limit=5");
+        })
+        {
+            Excludes = ["a node that never starts"], IsLate = true,
+        },
         new("a cluster file that hangs or fails", 8, draft => draft.AddStep(
             $"at: {draft.OneOf("0s", "2s..20s", "2s..20s")}, for: 2s..20s, "
             + $"disk: {{node: {DrawNodes(draft)}, how: {draft.OneOf("config-stall", "config-error")}}}"))
@@ -47,6 +56,16 @@ internal static class PortFeatures
             // Below protocol level 4 no peer can tell a node that its agent unfences, so the file must say 'cuts'.
             Fits = draft => draft.File.Find("protocol-levels") is null || !draft.Cluster.ItemsOf("fencing")
                 .Any(each => (each as YamlMapping)?.TextOf("agent") == SimulatedCluster.UnfencingAgent),
+        },
+        new("a node that starts without the disk of its pill", 3, draft =>
+        {
+            var node = draft.OneOf(draft.Members);
+            draft.AddStep($"at: 5s, for: 10s..25s, fail-device: {{device: pill, from: {node}}}");
+            draft.AddStep($"at: 6s, restart: {{node: {node}, join-timeout: 10s}}");
+        })
+        {
+            IsLate = true, Excludes = ["a node that never starts"],
+            Fits = draft => draft.Cluster.ItemsOf("fencing").Any(each => (each as YamlMapping)?.TextOf("id") == "pill"),
         },
         new("a faulty driver of a watchdog", 3, draft => BreakDevices(
             draft, isWatchdog: true, $"at: {draft.OneOf("0s", "3s..25s", "3s..25s")}, for: 1s..15s",

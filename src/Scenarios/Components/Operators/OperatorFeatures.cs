@@ -43,6 +43,7 @@ internal static class OperatorFeatures
                 && !draft.Cluster.ItemsOf("constraints").Any(each => (each as YamlMapping)?.Find("location") != null),
             Excludes = ["routers", "an opt-in cluster"],
         },
+        new("a key rotation", 8, draft => AddProcedure(draft, $"rotate-key: {draft.OneOf(draft.Members)}")),
     ];
 
     /// <summary>The maintenance ends before the node is back, or after that.</summary>
@@ -54,10 +55,26 @@ internal static class OperatorFeatures
         draft.AddStep($"at: 8s..14s, restart: {{node: {node}, down-for: {down}, join-timeout: 60s}}");
     }
 
+    private static void AddProcedure(Draft draft, string step)
+    {
+        var second = draft.OneOf("2", "3", "6", "14");
+        draft.AddStep($"at: {second}s, {step}");
+        if (draft.OneOf("waits", "waits", "dies") == "dies")
+            draft.AddStep($"at: {second}s..{second}900ms, kill-client: config");
+    }
+
     /// <summary>Three members may become a pair, and a pair a single node, until the node is added again.</summary>
     private static void RemoveNode(Draft draft)
     {
         var node = draft.OneOf(draft.Nodes.AsSpan(draft.Members.Length == 2 && !draft.IsPair ? 2 : 1));
+        if (draft.OneOf("by a file", "by commands", "by commands") == "by commands")
+        {
+            AddProcedure(draft, $"for: 5s..20s, remove-node: {node}");
+            if (draft.Members.Length > 2 && draft.OneOf("one", "one", "two") == "two")
+                AddProcedure(draft, $"for: 5s..20s, remove-node: {draft.Members[0]}");
+            return;
+        }
+
         var canPair = draft.Members.Length == 3 && draft.Members.Contains(node)
             && draft.Members.All(each => each == node || draft.GetOfNode(each, "votes") is "" or "1")
             && draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>()

@@ -24,6 +24,7 @@ internal sealed class NodeCauses(IExactTruth truth)
     private readonly (int Count, long At)[] _fenced = new (int, long)[truth.Cluster.Nodes.Count];
     private NodeSet _unsteady;
     private NodeSet _unanswered;
+    private NodeSet _unadmitted;
 
     /// <summary>The nodes that have been absent, degraded or without quorum, or were to be fenced.</summary>
     public NodeSet Lost => _lost.Nodes;
@@ -67,6 +68,7 @@ internal sealed class NodeCauses(IExactTruth truth)
         _arrived.Mark((present - _present.InForce) | (_unsteady - unsteady) | (_lost.InForce & (present - unhealthy)));
         _unsteady = unsteady;
         NoteLateAnswers();
+        NoteLateAdmissions();
         NoteLags();
         _present.Set(present);
         _lost.Set((truth.Cluster.AllNodes - present) | unhealthy);
@@ -90,6 +92,17 @@ internal sealed class NodeCauses(IExactTruth truth)
             if (access != StorageAccess.Open || !_unanswered.Contains(node)) continue;
             _unanswered -= node;
             _arrived.Mark(NodeSet.Of(node));
+        }
+    }
+
+    /// <summary>A node that could not be fenced becomes available when it can.</summary>
+    private void NoteLateAdmissions()
+    {
+        for (var i = 0; i < truth.NewlyRaised.Count; i++)
+        {
+            if (truth.NewlyRaised[i] is not { Raised: AdmissionChanged changed, Node: var node }) continue;
+            if (changed.IsAdmitted) _arrived.Mark(_unadmitted & NodeSet.Of(node));
+            _unadmitted = changed.Obstacle == "" ? _unadmitted - node : _unadmitted + node;
         }
     }
 

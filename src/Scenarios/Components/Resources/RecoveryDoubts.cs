@@ -32,6 +32,8 @@ internal sealed class RecoveryDoubts(
         if (FollowsOneThatWaits(group) || MayWaitElsewhere(group)) yield return (WaitsInPlace, nodes);
         yield return (AwaitsCleanup, FailedOn(truth.Cluster.Resources, OnFail.Standby));
         yield return (FailedStop, StuckWithoutFencing());
+        foreach (var pill in truth.Cluster.Fencing.Where(each => !truth.IsDeviceHealthy(each.Index)))
+            yield return (FencingUnavailable, (truth as IExactTruth)?.UnregisteredOn(pill.Index) ?? NodeSet.Empty);
         yield return (UnevaluatedRule, nodes.Those(node => rules.Forbid(group, node, role) is null));
         yield return (WaitsInPlace, nodes.Those(node => !runnable.HasRoom(node, group, each =>
             truth.ActiveOn(each.Index) is var active && (active.Contains(node) || active.Count < each.MaxActive))));

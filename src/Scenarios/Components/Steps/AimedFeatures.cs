@@ -34,6 +34,10 @@ internal static class AimedFeatures
     [
         Aimed("faults at transitions", 2, AimInSwarm),
         Aimed("faults during the founding", 8, draft => Aim(draft, Agreements, "0ms..300ms", "3s")),
+        Aimed("faults during a procedure", 2, AimAtProcedures) with
+        {
+            Fits = draft => draft.ChoosesFaults && Procedures(draft).Any(),
+        },
         Aimed("faults during a recovery", 2, AimAtRepairs) with
         {
             Fits = draft => draft.ChoosesFaults && Repairs(draft).Any(),
@@ -51,6 +55,23 @@ internal static class AimedFeatures
         Transition[] likely = [.. Agreements, Transition.Fencing, .. CausedBy(draft), .. CausedBy(draft)];
         foreach (var from in (string[])["0s..8s", "4s..20s", "12s..30s"]) Aim(draft, likely, from, "38s");
     }
+
+    /// <summary>Each step of a procedure is a commit, a leave, a view or a revision.</summary>
+    private static void AimAtProcedures(Draft draft)
+    {
+        Transition[] steps = [Transition.Commit, Transition.Detach, Transition.View, Transition.Change];
+        foreach (var at in Procedures(draft).ToList())
+            foreach (var from in (string[])[$"{at}s..{at}200ms", $"{at}s..{at + 3}s", $"{at + 5}s..{at + 20}s"])
+                Aim(draft, steps, from, "38s");
+    }
+
+    /// <summary>The seconds at which an operator begins a procedure.</summary>
+    private static IEnumerable<int> Procedures(Draft draft) =>
+        from step in draft.File.ItemsOf("steps").OfType<YamlMapping>()
+        where (step.Find("remove-node") ?? step.Find("rotate-key")) is not null
+        let at = int.TryParse(step.TextOf("at").Split('s')[0], out var second) ? second : 0
+        where at is > 0 and < 18
+        select at;
 
     private static void AimAtRepairs(Draft draft)
     {

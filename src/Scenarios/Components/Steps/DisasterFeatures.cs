@@ -9,6 +9,7 @@ internal static class DisasterFeatures
     public static IReadOnlyList<Feature> All { get; } =
     [
         Disaster("a blackout of a pair", 20, draft => draft.IsPair, AddBlackout),
+        Disaster("a pair that serves by turns", 12, draft => draft.IsPair, AddTurns),
         Disaster("a lost majority", 25, draft => draft.Members.Length > 1, AddRecovery),
         Disaster("a restore", 50, _ => true, draft =>
         {
@@ -40,6 +41,20 @@ internal static class DisasterFeatures
         draft.AddStep($"at: 161s, power-on: {survivor}");
         draft.AddStep($"at: 180s, fence-confirm: {{node: {peer}, without-quorum: true}}");
         draft.AddStep("at: 181s..200s, power-on: all");
+    }
+
+    /// <summary>Each node works alone, and the first one boots before its link is up.</summary>
+    private static void AddTurns(Draft draft)
+    {
+        var first = draft.OneOf(draft.Members);
+        var second = draft.Members.First(each => each != first);
+        draft.AddStep($"at: 140s, power-off: {second}");
+        draft.AddStep("at: 175s, power-off: all");
+        draft.AddStep($"at: 176s, power-on: {second}");
+        draft.AddStep($"at: 195s, fence-confirm: {{node: {first}, without-quorum: true}}");
+        draft.AddStep($"at: 205s, for: 5s..25s, unplug: {first}");
+        draft.AddStep("at: 205s, power-on: all");
+        draft.AddStep("at: 240s, power-on: all");
     }
 
     /// <summary>Its peers may restart meanwhile, and then know its last incarnation only from their disks.</summary>

@@ -19,6 +19,9 @@ internal sealed record KnownTimes(AgentModels Agents, DeviceModels Devices, IRea
 {
     /// <summary>The wait of SBD stands on its disk, so an import may have had to estimate it.</summary>
     public bool IsPillEstimated { get; init; }
+
+    /// <summary>Pacemaker has no <see cref="PairLead"/>, so the rehearsal of its pair must show the race.</summary>
+    public bool LacksLead { get; init; }
 }
 
 /// <summary>The times of one resource agent or fence agent.</summary>
@@ -56,6 +59,12 @@ internal sealed class RehearsalModels
                 Time(device);
             else if (device.IsPoisonPill && known.IsPillEstimated)
                 _sources[device.Agent] = new(device.Agent, TimeBasis.Guessed, $"wait {Words.Exact(device.Timeout)}");
+        if (known.LacksLead && PairLead.Of(cluster) > TimeSpan.Zero)
+        {
+            TimeSpan[] equal = [.. cluster.Nodes.Select(_ => TimeSpan.FromMilliseconds(1))];
+            timed = timed with { Fencing = [.. timed.Fencing.Select(device => device with { Delays = equal })] };
+        }
+
         Text = SimulatedCluster.Write(timed, _devices) + AgentModelsWriter.Write(_agents);
     }
 

@@ -19,8 +19,8 @@ def check_cluster(module: AnsibleModule, node: Node) -> None:
     unseen = [name for name in module.params["absent_nodes"] if name.lower() not in known]
     if unseen:
         module.fail_json(
-            msg=f"The file adds {', '.join(unseen)}, which this play does not reach. The cluster would fence a node "
-                "that it has added and does not see, so include its host.")
+            msg=f"The file adds {', '.join(unseen)}, which this play does not reach. A new node must run before it is "
+                "added, so include its host.")
     for path in module.params["key_files"]:
         if not os.path.exists(path):
             module.fail_json(

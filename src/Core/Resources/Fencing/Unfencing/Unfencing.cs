@@ -24,10 +24,12 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
 
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan IntervalAfterJoin = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan MaxLateness = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan JoinTimeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan MinNotice = TimeSpan.FromMilliseconds(200);
 
     private readonly NodeId _self;
+    private readonly Probation _probation;
     private readonly List<Gate> _gates = [];
     private readonly AwaitedRestarts _restarts = new();
     private readonly SortedSet<string> _agentsOfPeers = new(StringComparer.Ordinal);
@@ -46,7 +48,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
 
     public Unfencing(NodeId self, ClusterConfiguration configuration)
     {
-        (_self, _configuration) = (self, configuration);
+        (_self, _configuration, _probation) = (self, configuration, new Probation(self, configuration));
         Invariant.That(configuration.AllNodes.Contains(self));
         foreach (var device in configuration.Fencing)
             if (device.LeavesPower && device.Targets.Contains(self))
@@ -58,20 +60,26 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
         RunsOnRemoteNodes = true,
         Create = node => new Unfencing(node.Self, node.Configuration),
         Messages = [StorageRestart.Wire, AgentUnfences.Wire],
-        Hears = [typeof(ViewInstalled), typeof(QuorumDecided), typeof(StorageUnused), typeof(Reconfigured)],
-        Raises = [typeof(StorageChanged), typeof(RestartsAwaited)],
+        Records = [ProbationRecord.Wire],
+        Hears =
+        [
+            typeof(ViewInstalled), typeof(QuorumDecided), typeof(StorageUnused), typeof(Reconfigured),
+            typeof(ConnectivityChanged), typeof(NodeLeaving),
+        ],
+        Raises = [typeof(StorageChanged), typeof(RestartsAwaited), typeof(PeersIgnored)],
         Tells = [typeof(StorageLifeOver), typeof(UnfencingLearned)],
         KeepsForLife = (cluster, path) => cluster.Fencing.Any(device => device.LeavesPower && device.Owns(path)),
     };
 
-    public IEnumerable<string> Warnings =>
+    public IEnumerable<string> Warnings => _probation.Warnings.Concat(
         from gate in _gates
         where gate.Access is StorageAccess.Cut or StorageAccess.Unclear
         let why = gate.Problem != "" ? gate.Problem
             : MayUnfence ? "it is being let in again"
+            : _probation.HoldsStorage ? "it is let in again after its probation"
             : _isUnused ? "it is let in again when it has quorum, or has waited 30 s for that"
             : "it is let in again when all that used the storage here has stopped"
-        select $"{(gate.Access == StorageAccess.Cut ? "is" : "may be")} fenced by {gate.Device.Id}: {why}";
+        select $"{(gate.Access == StorageAccess.Cut ? "is" : "may be")} fenced by {gate.Device.Id}: {why}");
 
     private bool MayAct => _isQuorate || _configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore;
 
@@ -81,9 +89,10 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
     /// restart. The wait is bounded, because the node may need the fenced network to join, or be the last of a pair.
     /// Where no restart can be announced, it had better come before the node joins.
     /// </summary>
-    private bool MayRestart => MayAct || _isJoinOverdue || (_view?.Level ?? _startLevel) < FeatureLevel.StorageRestarts;
+    private bool MayRestart =>
+        _isQuorate || _isJoinOverdue || (_view?.Level ?? _startLevel) < FeatureLevel.StorageRestarts;
 
-    private bool MayUnfence => _isUnused && MayRestart;
+    private bool MayUnfence => _isUnused && MayRestart && !_probation.HoldsStorage;
 
     /// <summary>The link retransmits a lost announcement after twice <c>join</c>.</summary>
     private TimeSpan Notice => new(Math.Max(MinNotice.Ticks, 4 * _configuration.Timing.Join.Ticks));
@@ -117,7 +126,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
             case QuorumDecided decided:
                 _isQuorate = decided.Quorate;
                 CheckAgain(effects);
-                if (_end is not null && MayAct) End(_end, effects);
+                if (_end is not null && _isQuorate) End(_end, effects);
                 Unfence(effects);
                 break;
             case JoinOverdue:
@@ -151,6 +160,9 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
         }
 
         Report(effects);
+        var wasHeld = _probation.HoldsStorage;
+        _probation.Step(input, _told, effects);
+        if (wasHeld && !_probation.HoldsStorage && _isUnused) AwaitQuorum(effects);
     }
 
     private void NotifyAgents(View view, Effects effects)
@@ -192,6 +204,12 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
     {
         Invariant.That(_told == StorageAccess.Cut && !_isUnused);
         _isUnused = true;
+        AwaitQuorum(effects);
+    }
+
+    private void AwaitQuorum(Effects effects)
+    {
+        _isJoinOverdue = false;
         effects.After(JoinTimeout, new JoinOverdue());
         Unfence(effects);
     }
@@ -235,11 +253,11 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
     }
 
     /// <summary>
-    /// A call that began while this node was away can act until its timeout. The node would then report resources as
+    /// A call that began while this node was away can act even after its timeout. The node would report resources as
     /// running that have no storage (a-node-that-is-fenced-after-it-has-rejoined-notices-that), so it checks often.
     /// </summary>
     private TimeSpan IntervalOf(Gate gate, Instant now) =>
-        _joinedAt is { } joined && now - joined < gate.Device.Timeout ? IntervalAfterJoin : Interval;
+        _joinedAt is { } joined && now - joined < gate.Device.Timeout + MaxLateness ? IntervalAfterJoin : Interval;
 
     /// <summary>
     /// Not if the next view has only lost nodes: the devices are then busy with fencing those. A node that was frozen

@@ -37,6 +37,9 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     /// <summary>Why it cannot be used; empty if it can.</summary>
     public string Problem { get; private set; } = "";
 
+    /// <summary>This incarnation has fed it, and has reported that.</summary>
+    public bool IsArmed => _reported == _own.Terms;
+
     public bool IsKeptStopped { get; private set; }
 
     /// <summary>While fencing is disarmed: null if no watchdog of an earlier incarnation counts any more.</summary>

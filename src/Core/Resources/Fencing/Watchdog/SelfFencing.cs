@@ -32,6 +32,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
     private QuorumDecided? _decided;
     private (ulong Hash, Votes Of) _votes;
     private ViewQuorum? _quorum;
+    private SelfFencingChanged? _told;
     private ulong _incarnation;
     private ulong _number;
     private NodeSet _granted;
@@ -60,7 +61,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
         Messages = [LeaseAsked.Wire, LeaseGranted.Wire, ResetYourself.Wire],
         Records = [WatchedBoot.Wire, ArmedBoot.Wire],
         Hears = [typeof(QuorumDecided), typeof(Departing), typeof(DeclaredOff), typeof(Reconfigured)],
-        Raises = [typeof(LeaseChanged), typeof(WatchdogOpened)],
+        Raises = [typeof(LeaseChanged), typeof(WatchdogOpened), typeof(SelfFencingChanged)],
+        Tells = [typeof(IncarnationRefused)],
 
         // The levels say which watchdog a node has. Votes are kept only beside an earlier release.
         KeepsForLife = (cluster, path) => cluster.Fencing.Any(device => device.IsWatchdog
@@ -80,8 +82,14 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
                 yield return $"starts no resources, because its watchdog cannot be used: {_device.Problem}";
             if (_pill is { Problem: not "" })
                 yield return $"cannot read {_watchdog?.Id}, and is reset if it loses the others: {_pill.Problem}";
+            if (LacksPill && _pill is { Problem: not "" })
+                yield return $"gets no resources until it can read {_watchdog?.Id}, because no node could fence it";
         }
     }
+
+    /// <summary>Only its poison pill can fence this node, which has not registered on that disk.</summary>
+    private bool LacksPill => _pill is { IsRegistered: false }
+        && _configuration.LevelsOf(_self).All(level => level.Devices.Any(each => each.IsWatchdog || each.IsKdump));
 
     public void Step(in Input input, Effects effects)
     {
@@ -142,6 +150,9 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
                 Hold(_device.OnReply(reply, _decided?.View.Level ?? 0, effects) && _isFed && _wasOpen, effects);
                 AskForSpare(effects);
                 break;
+            case PowerReply reply when !_isArmed && _pill?.IsForLaterIncarnation(reply) == true:
+                effects.Raise(new IncarnationRefused("finds a spent poison pill above its incarnation", reply.Life));
+                break;
             case PowerReply reply when _pill?.OnReply(reply) is { } mayGoOn && _isArmed:
                 if (mayGoOn) Feed(effects);
                 else _device.LetExpire(effects);
@@ -153,6 +164,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
                 break;
         }
 
+        if (_watchdog is not null) ReportReadiness(effects);
+
         // Nothing begins here that no watchdog would end.
         Invariant.That(!_isHeld || _isArmed);
     }
@@ -162,6 +175,15 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
         if (_watchdog is null) return;
         state.Add("holds a lease", _isHeld);
         state.Add("granted by", _granted);
+    }
+
+    private void ReportReadiness(Effects effects)
+    {
+        var isReady = _device.IsArmed && !LacksPill;
+        var obstacle = !_device.IsArmed && _device.Problem != "" ? "its watchdog cannot be used"
+            : LacksPill && _pill is { Problem: not "" } ? "no poison pill can reach it"
+            : "";
+        if (_told?.IsReady != isReady || _told.Obstacle != obstacle) effects.Raise(_told = new(isReady, obstacle));
     }
 
     private void OnStarted(Started started, Effects effects)
@@ -208,7 +230,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
             return;
         }
 
-        _pill?.OnView(decided.View, effects);
+        _pill?.OnView(decided.View, IsKnownToLaterQuorums(decided), effects);
         if (!_device.IsInherited || IsKnownToLaterQuorums(decided))
         {
             _pill?.Trust();

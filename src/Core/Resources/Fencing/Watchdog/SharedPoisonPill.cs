@@ -55,13 +55,25 @@ internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
     public void Trust() => _isTrusted = true;
 
     /// <summary>Before anything is started here, the next process must know since when the machine runs.</summary>
-    public void OnView(View view, Effects effects)
+    /// <param name="isKnown">
+    /// See <see cref="Trust"/>. Then no node waits for an earlier pill any more, and an empty store has not fed the
+    /// watchdog until now. So that pill is spent (an-old-pill-spares-a-node-with-a-new-disk).
+    /// </param>
+    public void OnView(View view, bool isKnown, Effects effects)
     {
         if (_boot is null || view.Level < FeatureLevel.WatchdogLeases) return;
         Invariant.That(view.Contains(self));
-        effects.Write(_boot);
+        if (isKnown) _firstOfBoot = _incarnation;
+        effects.Write(_boot with { FirstLife = _firstOfBoot });
         _boot = null;
     }
+
+    /// <summary>
+    /// The store is new and the clock has gone back. The pill would end each incarnation below it
+    /// (an-old-pill-spares-a-node-of-a-reinstalled-cluster).
+    /// </summary>
+    public bool IsForLaterIncarnation(PowerReply reply) =>
+        reply.Outcome == PowerOutcome.On && reply.Life > _incarnation && reply.Life < Incarnations.Max;
 
     public void Ask(long call, Effects effects)
     {

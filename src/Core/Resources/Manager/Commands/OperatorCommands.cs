@@ -32,6 +32,9 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
             case OperatorCommand command:
                 OnCommand(command, effects);
                 break;
+            case RemovalLeaveWanted wanted:
+                OnCommand(wanted.Leave, effects);
+                break;
             case OrderGiven order:
                 Calls.OnOrder(input.Now, order, effects);
                 break;
@@ -295,6 +298,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         OperatorCommand command, OperatorOutcome outcome, string why, Effects effects, bool wasSoAlready = false)
     {
         if (command.Call is { } call) Calls.OnAnswered(call, new OrderAnswered(outcome, why, wasSoAlready), effects);
+        else if (command.IsForRemoval) effects.Raise(new RemovalLeaveEnded(command, outcome, why));
         else effects.Raise(new OperatorAnswer(command, outcome, why, wasSoAlready));
     }
 

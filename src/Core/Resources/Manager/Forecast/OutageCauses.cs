@@ -165,14 +165,14 @@ internal sealed class OutageCauses(Situation after, NodeId failed, bool[] isLost
                 return new(
                     OutageCause.MissingAgent, $"the agent of {id}, or a program that it needs, is missing on {name}",
                     $"install it, then run 'ocf resource refresh {id}'");
-            if (Why.Schedule.OwnBanOn(group, node) == new Reason(ReasonKind.Failures, id)
-                || status.Demands is OnFail.Stop or OnFail.Block || status.State == ResourceState.StopFailed)
-                return Failure(id, $"{id} has failed on {name}");
             if (readiness.Refuses(new PlannedAction(index, node, AgentAction.Start)))
                 return new(
                     OutageCause.Fencing,
                     $"{name} {(readiness.WithoutLease.Contains(node) ? "cannot use its watchdog" : "is not unfenced")}",
                     $"see the warnings of 'ocf status' on {name}");
+            if (Why.Schedule.OwnBanOn(group, node) == new Reason(ReasonKind.Failures, id)
+                || status.Demands is OnFail.Stop or OnFail.Block || status.State == ResourceState.StopFailed)
+                return Failure(id, $"{id} has failed on {name}");
         }
 
         if (Why.Schedule.BanOn(group, node).Kind != ReasonKind.StandbyByFailure) return null;

@@ -17,6 +17,8 @@ internal sealed class Readiness(ManagerView view)
 
     private ReadinessReport _own = new(ViewId.None, false, false);
     private NodeSet _declaredLost;
+    private bool _lacksLease;
+    private bool _isUnarmed;
     private (ViewId View, NodeSet Reported, Instant AskAgainAt) _round;
 
     /// <summary>Grows with each change.</summary>
@@ -53,7 +55,12 @@ internal sealed class Readiness(ManagerView view)
                 OnChecked(check);
                 break;
             case LeaseChanged lease:
-                Report(_own with { LacksLease = !lease.IsHeld }, effects);
+                _lacksLease = !lease.IsHeld;
+                Report(_own with { LacksLease = _lacksLease || _isUnarmed }, effects);
+                break;
+            case SelfFencingChanged fencing:
+                _isUnarmed = !fencing.IsReady;
+                Report(_own with { LacksLease = _lacksLease || _isUnarmed }, effects);
                 break;
             case StorageChanged storage:
                 Report(_own with { LacksStorage = storage.Access != StorageAccess.Open }, effects);

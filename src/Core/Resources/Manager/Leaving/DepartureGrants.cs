@@ -23,6 +23,8 @@ internal sealed class DepartureGrants(
 
     public LockedNodes Locked => locked;
 
+    public ReturningNodes Returning { get; } = new(view);
+
     /// <summary>Asked before a member goes whose vote quorum needs; <see cref="SiteClosed"/> follows a no.</summary>
     public Func<Effects, bool> MayEndQuorum { get; set; } = _ => true;
 
@@ -98,6 +100,8 @@ internal sealed class DepartureGrants(
         var rest = view.Members - _drained.Granted - _detached.Granted - node;
         // These need a majority, which the last node of a pair is not.
         var awaited = reports.Detaching & rest;
+        if (MustWaitForReturn(node, rest, effects) is { } mustWait) return mustWait;
+
         // Drained members go together. The first ones could else be back before the last have gone, and would have to
         // leave again for their watchdogs (a-restart-of-most-watchdog-nodes-ends).
         var staying = (rest - _drained.Found) & view.Configuration.MemberNodes;
@@ -109,6 +113,28 @@ internal sealed class DepartureGrants(
             if (awaited.IsEmpty) return !MayEndQuorum(effects);
         }
 
+        return Await(awaited, effects);
+    }
+
+    /// <summary>
+    /// A member that has joined since the warning has quorum with the warned ones. It would else be sent away for their
+    /// leave (a-returning-node-ends-the-need-to-leave-with-the-quorum). So they restart first, on the votes of the
+    /// members that leave for longer.
+    /// </summary>
+    /// <returns>Null if that is not needed, or saves no quorum.</returns>
+    private bool? MustWaitForReturn(NodeId node, NodeSet rest, Effects effects)
+    {
+        var returning = Returning.Nodes;
+        var staying = (view.Members & view.Configuration.MemberNodes) - reports.Leaving - _warned - returning;
+        if (returning.IsEmpty || staying.IsEmpty || Wins(staying) || !Wins(staying | returning)) return null;
+        if (returning.Contains(node) && Wins(rest & view.Configuration.MemberNodes)) return false;
+        return Await(returning.Contains(node) ? returning - rest - node : returning, effects) ? true : null;
+
+        bool Wins(NodeSet nodes) => view.Quorum.WouldWin(view.Configuration, nodes);
+    }
+
+    private bool Await(NodeSet awaited, Effects effects)
+    {
         if (awaited.IsEmpty || (_isOverdue && !IsProgressing(awaited))) return false;
         if (!_isTimerSet) effects.After(StuckTimeout, new DeparturesOverdue(view.Id));
         (_isTimerSet, Awaited) = (true, Awaited | awaited);

@@ -42,6 +42,9 @@ public sealed record OperatorCommand(OperatorAction Action, NodeId Node, int Res
     /// <summary>It is one of the commands to leave that make up a <see cref="StopCluster"/>.</summary>
     internal bool StopsCluster { get; init; }
 
+    /// <summary>It has come in a <see cref="RemovalLeaveWanted"/>.</summary>
+    internal bool IsForRemoval { get; init; }
+
     /// <summary>The incarnation of the node that is to leave; zero for the first one that is found in a view.</summary>
     public ulong Life { get; init; }
 
@@ -103,3 +106,11 @@ public sealed record ClusterPictureTaken : Event;
 
 /// <summary>Raised on a node that has left cleanly or has detached: the process may end.</summary>
 public sealed record LeftCluster : Departing;
+
+/// <summary>A removal needs to know what all members run, as after a <see cref="ClusterPictureWanted"/>.</summary>
+internal sealed record RemovalConsidered : Event;
+
+/// <summary>A member is to leave for its removal. One <see cref="RemovalLeaveEnded"/> follows.</summary>
+internal sealed record RemovalLeaveWanted(OperatorCommand Leave) : Event;
+
+internal sealed record RemovalLeaveEnded(OperatorCommand Leave, OperatorOutcome Outcome, string Why) : Event;

@@ -12,6 +12,7 @@ internal sealed class MissingNodes(ManagerView view)
     private Connectivity? _contacts;
     private NodeSet _heard;
     private NodeSet _restarting;
+    private NodeSet _dismissed;
     private bool _isPeerOff;
     private bool _hasLasted;
     private bool _hasTimedOut;
@@ -115,6 +116,11 @@ internal sealed class MissingNodes(ManagerView view)
             case RestartsAwaited awaited:
                 _restarting = awaited.Nodes;
                 return false;
+            case NodesDismissed dismissed:
+                // They were off, and have been in no view with quorum since. A withdrawn proposal voids that for
+                // fencing, which would switch a removed node off (a-node-that-joins-again-holds-up-its-removal).
+                (_dismissed, Missed) = (dismissed.Nodes, Missed - dismissed.Nodes);
+                return true;
             case DeadtimeOver over when over.Turn != _additions:
                 return false;
             default:
@@ -187,7 +193,7 @@ internal sealed class MissingNodes(ManagerView view)
     {
         // A node that was cut off itself has missed all others, and knows nothing of which are gone when it is back.
         if (!_hasLasted || !view.IsQuorate || view.Current is null) return false;
-        var lost = view.Configuration.AllNodes - view.Members - _restarting;
+        var lost = view.Configuration.AllNodes - view.Members - _restarting - _dismissed;
         if (Missed.Contains(lost)) return false;
         var silent = lost - _heard - (_contacts?.Returning ?? NodeSet.Empty);
         var missed = Missed | (_hasTimedOut && !HasMemberMovedOn() ? lost : silent);

@@ -14,6 +14,8 @@ namespace Ocf.Resources;
 internal sealed class OwnDisk
 {
     private DiskMeasured? _last;
+    private long _fillings;
+    private bool _isKnown;
 
     public DiskLevel Level { get; private set; }
 
@@ -25,15 +27,36 @@ internal sealed class OwnDisk
         (_, { HasReserve: true } last) =>
             $"has no space for its data directory ({last.Describe()}), so resources prefer other nodes; free some",
         (_, { } last) => $"has no space for its data directory ({last.Describe()}) and has spent its reserve, so it "
-            + "leaves the cluster until there is space",
+            + "leaves the cluster until there is space, if the other nodes can serve without it",
     };
 
-    /// <returns>True if the node must leave.</returns>
-    public bool OnMeasured(DiskMeasured measured, Effects effects)
+    /// <summary>The reserve is spent, and other disks that have filled with this one have been reported.</summary>
+    public bool IsSpent => _isKnown && _last is { HasReserve: false };
+
+    /// <summary>
+    /// A leave that ends the service is worse than the failure that it prevents, so the last nodes that can serve stay
+    /// (the-last-node-that-can-serve-stays-without-its-reserve). Each counts only on those full disks that have a lower
+    /// number, so no two nodes leave for each other.
+    /// </summary>
+    public static bool CanBeSpared(ManagerView view, NodeSet full, NodeSet standby)
+    {
+        var heirs = view.Members - view.Self - (full - NodeSet.FirstNodes(view.Self.Index));
+        return view.IsQuorate && !standby.Contains(heirs)
+            && view.Quorum.WouldWinAfterLeave(view.Configuration, heirs & view.Configuration.MemberNodes);
+    }
+
+    public void OnKnown(FullDiskKnown known) => _isKnown |= known.Filling == _fillings;
+
+    public void OnMeasured(DiskMeasured measured, Effects effects)
     {
         var before = (Level, _last?.HasReserve ?? true);
         (Level, _last) = (measured.After(Level), measured);
         if ((Level, measured.HasReserve) != before) effects.Raise(new DiskJudged(Level, Warning));
-        return !measured.HasReserve;
+        if (Level != DiskLevel.Full || before.Level == DiskLevel.Full) return;
+        _isKnown = false;
+        effects.After(2 * DiskMeasured.Interval, new FullDiskKnown(++_fillings));
     }
 }
+
+/// <summary>Each member has measured its disk since this one has filled.</summary>
+internal sealed record FullDiskKnown(long Filling) : Alarm;

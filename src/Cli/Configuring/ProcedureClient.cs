@@ -1,0 +1,34 @@
+using Ocf.Changes;
+
+namespace Ocf.Cli;
+
+/// <summary>Sends the one request that adds or removes a node, or replaces the key, and reports the answer.</summary>
+internal sealed class ProcedureClient(RunningCluster cluster, ProcedureGoal goal, bool isForced)
+{
+    public static string Describe(Objection objection) =>
+        $"{(objection.CanBeForced ? "only with --force" : "refused")}: {objection.Why}";
+
+    /// <summary>The dry run, whose answer may be a refusal.</summary>
+    public Task<ChangeDecided> CheckAsync() => SendAsync(isDryRun: true);
+
+    /// <summary>Fails unless it is done, or would be accepted.</summary>
+    public async Task<ChangeDecided> RunAsync(bool isDryRun = false)
+    {
+        var decided = await SendAsync(isDryRun);
+        var reasons = decided.Objections.Where(Stands).ToList();
+        return decided.Outcome switch
+        {
+            ChangeOutcome.Committed or ChangeOutcome.Unchanged or ChangeOutcome.Acceptable => decided,
+            ChangeOutcome.Unknown => throw new CommandFailure(
+                cluster.IsOverdue ? ExitCode.Timeout : ExitCode.Indeterminate,
+                $"{goal.Command} is not finished: {string.Join("; ", reasons.Select(each => each.Why))}"),
+            _ => throw new CommandFailure(
+                ExitCode.Unsatisfied, string.Join("\nocf: ", reasons.Select(Describe).Append("nothing was changed"))),
+        };
+    }
+
+    public bool Stands(Objection objection) => !objection.CanBeForced || !isForced;
+
+    private Task<ChangeDecided> SendAsync(bool isDryRun) =>
+        cluster.Client.Configuration.RunAsync(new RunProcedure(goal, cluster.Rest, isForced, isDryRun), cluster.Stop);
+}

@@ -1,0 +1,31 @@
+using System.Text;
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>Makes the edits that a running node asks for.</summary>
+internal static class NodeEdits
+{
+    public static FileEdited Answer(EditFile call)
+    {
+        var (text, fault) = (Encoding.UTF8.GetString(call.Content.Bytes.Span), default(EditFault));
+        var edited = call switch
+        {
+            EditInNode add => new AddNode(NodeOf(add), add.Node.Id.Index).Change(text, out fault),
+            EditOutNode remove => new RemoveNode(remove.Node).Change(text, out fault),
+            EditKeys keys => new SetKeyFiles(keys.Key, keys.FormerKey).Change(text, out fault),
+            KeepModes modes =>
+                CommandedModes.Prune(CommandedModes.Keep(Encoding.UTF8.GetString(modes.Running.Bytes.Span), text)),
+            _ => throw new InvariantViolation($"{call.GetType().Name} is no known edit"),
+        };
+        return new FileEdited(call.Id, new Payload(Encoding.UTF8.GetBytes(edited ?? "")), fault?.Text ?? "");
+    }
+
+    private static NodeConfiguration NodeOf(EditInNode add) =>
+        new(add.Node.Name, Address: add.Node.Addresses is [var first, ..] ? first : "", Port: add.Node.Port)
+        {
+            FurtherAddresses = [.. add.Node.Addresses.Skip(1)], Zone = add.Zone,
+        };
+}

@@ -1,0 +1,132 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Resources;
+
+namespace Ocf.Changes;
+
+/// <summary>Serves the changes of this node's clients and procedures, one after the other.</summary>
+internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follower, NodeStages stages)
+{
+    /// <summary>The most requests of each kind that wait at one node.</summary>
+    public const int MaxWaiting = 64;
+
+    private readonly List<Waiting> _changes = [];
+
+    // Both are of the first of the changes.
+    private ChangeAttempt? _attempt;
+    private bool _isInDoubt;
+    private ClusterConfiguration? _correction;
+
+    public int Count => _changes.Count;
+
+    /// <summary>Why a request cannot even wait at this node; null if it can.</summary>
+    public static ChangeDecided? RefusalOf(ChangeContext node, TimeSpan timeout, int waiting) =>
+        node.IsRemote ? Failure(node, ChangeOutcome.Refused, "a remote node only runs resources: ask on a member")
+        : waiting >= MaxWaiting
+            ? Failure(node, ChangeOutcome.Unavailable, $"{MaxWaiting} changes wait at this node; try again")
+        : timeout <= TimeSpan.Zero || timeout > ChangeState.MaxPatience
+            ? Failure(node, ChangeOutcome.Invalid, "the timeout must be above zero, and at most an hour")
+        : null;
+
+    /// <param name="then">Gets the answer in place of a client.</param>
+    public void Add(ChangeConfiguration request, Effects effects, Action<ChangeDecided>? then = null)
+    {
+        var change = new Waiting(context.NextId(), context.View?.Id, request, then);
+        if (RefusalOf(context, request.Timeout, Count) is { } refusal)
+        {
+            change.Answer(refusal, effects);
+            return;
+        }
+
+        _changes.Add(change);
+        effects.After(request.Timeout, new ChangeTimer(change.Timer));
+    }
+
+    public void Step(in Input input, Effects effects)
+    {
+        _attempt?.StepTrials(input, effects);
+        switch (input.Event)
+        {
+            case ChangeConfiguration request:
+                Add(request, effects);
+                break;
+            case ComponentCommandDone done when done.Purpose == _attempt:
+                _isInDoubt |= _attempt.MayHaveCommitted && done.Result.Outcome == StateOutcome.Unknown;
+                _attempt.OnCommandDone(done, effects);
+                break;
+            case Reply reply:
+                _attempt?.OnReply(reply, effects);
+                break;
+            case ChangeTimer timer:
+                OnTimer(timer.Id, effects);
+                break;
+        }
+    }
+
+    public void Advance(Effects effects)
+    {
+        while (_changes is [var first, ..])
+        {
+            _attempt?.Advance(effects);
+            if (_attempt is null or { IsVoid: true })
+            {
+                // Another member may drive the procedure in the next view, and may have ended it.
+                if (first.Request.IsOfProcedure && (_attempt is not null || first.View != context.View?.Id))
+                {
+                    End(0, Failure(context, ChangeOutcome.Unknown, "the members or the file have changed"), effects);
+                    continue;
+                }
+
+                _attempt = new ChangeAttempt(context, follower, stages, first.Request);
+                _attempt.Begin(effects);
+            }
+
+            if (_attempt.Answer is not { } answer) break;
+            if (_isInDoubt && answer.Outcome is not (ChangeOutcome.Committed or ChangeOutcome.Unchanged))
+                answer = answer with { Outcome = ChangeOutcome.Unknown };
+            End(0, answer, effects);
+        }
+
+        ReportCorrection(effects);
+    }
+
+    private static ChangeDecided Failure(ChangeContext node, ChangeOutcome outcome, string why) =>
+        new(outcome, node.Revision, [new Objection(why)], [], []);
+
+    private void OnTimer(long id, Effects effects)
+    {
+        if (_changes.FindIndex(each => each.Timer == id) is not (>= 0 and var index)) return;
+        var attempt = index == 0 ? _attempt : null;
+        var isUnknown = attempt is not null && (_isInDoubt || attempt.MayHaveCommitted);
+        var why = $"timed out: {attempt?.Delay ?? "earlier changes are under way"}";
+        End(index, Failure(context, isUnknown ? ChangeOutcome.Unknown : ChangeOutcome.Unavailable, why), effects);
+    }
+
+    /// <summary>A correction ends with its attempt, so a change that has failed leaves nothing behind.</summary>
+    private void ReportCorrection(Effects effects)
+    {
+        if (ReferenceEquals(_correction, _attempt?.Correction)) return;
+        _correction = _attempt?.Correction;
+        if (_correction is not null)
+            effects.Raise(new RevisionProgress("a change waits for fencing, which uses its device settings meanwhile"));
+        effects.Raise(new DevicesCorrected(_correction));
+    }
+
+    private void End(int index, ChangeDecided answer, Effects effects)
+    {
+        _changes[index].Answer(answer, effects);
+        _changes.RemoveAt(index);
+        if (index == 0) (_attempt, _isInDoubt) = (null, false);
+    }
+
+    private sealed record Waiting(long Timer, ViewId? View, ChangeConfiguration Request, Action<ChangeDecided>? Then)
+    {
+        public void Answer(ChangeDecided answer, Effects effects)
+        {
+            if (Then is null) effects.Answer(Request.Call, answer);
+            else Then(answer);
+        }
+    }
+}

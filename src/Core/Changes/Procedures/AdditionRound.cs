@@ -1,0 +1,21 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Changes;
+
+/// <summary>Adds a node by one revision, which waits for its <see cref="LearnerTrial"/>.</summary>
+internal sealed class AdditionRound(ProcedureTools tools, Procedure procedure, bool isCheck)
+    : ProcedureRound(tools, procedure, isCheck)
+{
+    protected override RoundEnd? Run(ParsedFile running, Effects effects)
+    {
+        if (Goal.Node is not { } node) return Because(RoundEnd.Refused, "the request names no node");
+        if (Cluster.FindNode(node.Name) == node.Id)
+            return Context.Present.Contains(node.Id) && AreVotesInForce ? RoundEnd.Reached
+                : IsCheck ? RoundEnd.Acceptable
+                : Because(RoundEnd.Again, $"{node.Name} is added but no member; see its log");
+        if (running.KeyFiles is [var key, ..] && key != Goal.OldKey)
+            return Because(RoundEnd.Refused, $"the key has been replaced since {node.Name} was invited");
+        return Change(id => new EditInNode(id, running.Content, node, Goal.Zone), RoundEnd.Refused, effects);
+    }
+}

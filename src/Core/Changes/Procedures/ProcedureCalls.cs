@@ -1,0 +1,122 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// Serves the <see cref="RunProcedure"/> requests of this node's clients. Each waits for the procedure that runs, and
+/// is checked after it: two removals that are each safe could cost the quorum together (two-removals-take-turns).
+/// </summary>
+internal sealed class ProcedureCalls(ChangeContext context, ProcedureDriver driver)
+{
+    private readonly List<Call> _calls = [];
+    private long _timer;
+
+    public int Count => _calls.Count;
+
+    public void Step(in Input input, Effects effects)
+    {
+        if (input.Event is RunProcedure request) OnRequest(input.Now, request, effects);
+        foreach (var call in _calls) call.Check?.Take(input.Event);
+        if (input.Event is not ChangeTimer timer || timer.Id != _timer) return;
+        _timer = 0;
+        foreach (var call in _calls.Where(each => each.Check?.End is not null)) call.Check = null;
+    }
+
+    public void Advance(Instant now, Effects effects)
+    {
+        foreach (var call in _calls.ToArray())
+        {
+            if ((Serve(call, effects) ?? (now < call.Due ? null : TimeOut(call))) is not { } answer) continue;
+            effects.Answer(call.Request.Call, answer);
+            _calls.Remove(call);
+        }
+
+        if (_calls.Count > 0 && _timer == 0)
+            effects.After(context.Configuration.Timing.Heartbeat, new ChangeTimer(_timer = context.NextId()));
+    }
+
+    private void OnRequest(Instant now, RunProcedure request, Effects effects)
+    {
+        var refusal = ChangeQueue.RefusalOf(context, request.Timeout, _calls.Count) ?? (context.IsQuorate
+            ? null
+            : Answer(ChangeOutcome.Unavailable, [new("this node has no quorum; see 'ocf status'")]));
+        if (refusal is null) _calls.Add(new Call(request, now + request.Timeout));
+        else effects.Answer(request.Call, refusal);
+    }
+
+    private ChangeDecided? Serve(Call call, Effects effects)
+    {
+        var (request, last) = (call.Request, driver.Last);
+        var isSame = last?.Goal == request.Goal && !request.IsDryRun;
+        call.Follows = isSame && (call.Follows || last?.State == ProcedureState.Running);
+        call.MayHaveBegun |= call.Follows;
+        if (call.Follows && last is not null) return last.IsOpen ? null : ResultOf(last);
+        if (last?.State == ProcedureState.Running || driver.IsStoring || !context.IsQuorate) return null;
+
+        // The driver gives up early enough for its reasons to reach the client.
+        var procedure = new Procedure(
+            request.Goal, new TimeSpan(request.Timeout.Ticks - request.Timeout.Ticks / 8), request.IsForced, request.By,
+            request.Author, context.Self, context.GenerationNumber, context.Revision, ProcedureState.Running, []);
+        if (call.Check is null or { IsOutdated: true } || !ReferenceEquals(call.CheckedAfter, last))
+            (call.Check, call.CheckedAfter) = (driver.RoundOf(procedure, request.Host.Stack), last);
+        if (call.Check.End is not null) return null;
+        call.Check.Advance(effects);
+        if (call.Check.End is not { } end) return null;
+        call.Remarks = call.Check.Remarks;
+        if (end == RoundEnd.Again) return null;
+        if (end == RoundEnd.Reached) return Answer(ChangeOutcome.Unchanged, []);
+        if (end != RoundEnd.Acceptable)
+            return Answer(call.MayHaveBegun ? ChangeOutcome.Unknown : ChangeOutcome.Refused, call.Remarks);
+        if (request.IsDryRun) return Answer(ChangeOutcome.Acceptable, call.Remarks);
+        driver.Store(procedure, effects);
+        (call.IsStored, call.Follows, call.Remarks) = (true, !driver.IsStoring, []);
+        return null;
+    }
+
+    private static ChangeDecided ResultOf(Procedure ended) => new(
+        ended.State == ProcedureState.Done ? ChangeOutcome.Committed
+        : ended.State == ProcedureState.Refused ? ChangeOutcome.Refused
+        : ChangeOutcome.Unknown,
+        ended.Revision,
+        ended.State == ProcedureState.Abandoned
+            ? [new($"the removal was given up; start {ended.Goal.Name} again if it has left"), .. ended.Remarks]
+            : ended.Remarks,
+        [], []);
+
+    private ChangeDecided TimeOut(Call call)
+    {
+        var why = call.Follows ? "the cluster goes on with it"
+            : driver.Last is { State: ProcedureState.Running } other ? $"'{other.Goal.Command}' is under way"
+            : "a quorum or a member has not answered";
+        return Answer(
+            call.IsStored || call.MayHaveBegun ? ChangeOutcome.Unknown : ChangeOutcome.Unavailable,
+            [new($"timed out: {why}"), .. call.Follows ? driver.Last?.Remarks ?? [] : call.Remarks]);
+    }
+
+    private ChangeDecided Answer(ChangeOutcome outcome, IReadOnlyList<Objection> objections) => new(
+        outcome, context.Revision, [.. objections.OrderBy(each => each.CanBeForced).Take(ChangeDecided.MaxListed)], [],
+        []);
+
+    private sealed class Call(RunProcedure request, Instant due)
+    {
+        public RunProcedure Request => request;
+
+        public Instant Due => due;
+
+        public ProcedureRound? Check { get; set; }
+
+        public Procedure? CheckedAfter { get; set; }
+
+        /// <summary>Of the last check that has ended.</summary>
+        public IReadOnlyList<Objection> Remarks { get; set; } = [];
+
+        /// <summary>Its procedure was given to the log, which may have dropped it.</summary>
+        public bool IsStored { get; set; }
+
+        /// <summary>The last procedure is the one that it has asked for.</summary>
+        public bool Follows { get; set; }
+
+        public bool MayHaveBegun { get; set; }
+    }
+}

@@ -1,0 +1,137 @@
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// Takes the steps of the one open <see cref="Procedure"/> (paper 4.7): on the member that accepted it, or while that
+/// is away on the lowest one. An earlier release could not take over, so beside one the procedure is only in memory.
+/// </summary>
+internal sealed class ProcedureDriver(ProcedureTools tools)
+{
+    private readonly ChangeContext _context = tools.Context;
+    private ProcedureRound? _round;
+    private Instant? _since;
+    private (ulong Revision, Instant Since) _step;
+    private ulong _position;
+    private long _timer;
+
+    /// <summary>Null before the first one of this generation.</summary>
+    public Procedure? Last { get; private set; }
+
+    /// <summary>A write of this node is under way.</summary>
+    public bool IsStoring { get; private set; }
+
+    /// <summary>The node that the open procedure removes.</summary>
+    public NodeId? Leaving => Last is { IsOpen: true, Goal: { Kind: ProcedureKind.RemoveNode } goal }
+        ? _context.Configuration.FindNode(goal.Name)
+        : null;
+
+    /// <summary>A clause whose subject is this node; empty unless a procedure is overdue.</summary>
+    public string Warning => Last is { State: ProcedureState.Stalled } last && Drives(last)
+        ? $"has not finished 'ocf {last.Goal.Command}'; run it again to see why"
+        : "";
+
+    /// <param name="asked">For a check: the components of this node.</param>
+    public ProcedureRound RoundOf(Procedure procedure, Stack? asked, bool hasWaited = false) =>
+        procedure.Goal.Kind switch
+        {
+            ProcedureKind.AddNode => new AdditionRound(tools, procedure, asked is not null),
+            ProcedureKind.RemoveNode => new RemovalRound(tools, procedure, asked),
+            ProcedureKind.RotateKey => new RotationRound(tools, procedure, asked is not null, hasWaited),
+            _ => throw new InvariantViolation($"{procedure.Goal.Kind} has no steps"),
+        };
+
+    /// <summary>Replaces <see cref="Last"/>, unless the view changes or another member does so first.</summary>
+    public void Store(Procedure next, Effects effects)
+    {
+        Invariant.That(!IsStoring);
+        IsStoring = _context.Level >= FeatureLevel.Stages;
+        List<StateCondition> conditions = [new(Procedure.Key, _position)];
+
+        // A revision that this node has yet to learn of may be the work of an earlier round.
+        if (next.State == ProcedureState.Refused)
+            conditions.Add(new(ConfigurationChanges.KeyOf(tools.Follower.Newest + 1), 0));
+        var command = new StateCommand(conditions, [EntryText.WriteOf(Procedure.Key, next)]);
+        if (IsStoring) effects.Raise(_context.InThisView(command, this));
+        else Take(next);
+    }
+
+    public void Step(in Input input)
+    {
+        _round?.Take(input.Event);
+        switch (input.Event)
+        {
+            case ClusterEntriesChanged changed:
+                var entry = changed.Entries.LastOrDefault(each => each.Key == Procedure.Key);
+                if ((entry == default && !changed.IsWhole) || entry.Revision == _position) break;
+                _position = entry.Revision;
+                Take(EntryText.Read<Procedure>(entry.Value));
+                break;
+            case ComponentCommandDone done when done.Purpose == this:
+                IsStoring = false;
+                break;
+            case ChangeTimer timer when timer.Id == _timer:
+                (_timer, _round) = (0, _round?.End is null ? _round : null);
+                break;
+        }
+    }
+
+    public void Advance(Instant now, Effects effects)
+    {
+        if (Last is not { IsOpen: true } last || !_context.IsCurrent || !Drives(last)) return;
+        if (_timer == 0)
+            effects.After(_context.Configuration.Timing.Heartbeat, new ChangeTimer(_timer = _context.NextId()));
+        if (IsStoring) return;
+        if (_since is null || _step.Revision != _context.Revision) _step = (_context.Revision, now);
+        var isOverdue = now - (_since ??= now) >= last.Timeout;
+
+        // An earlier round may have committed that revision, so the running file does not show the next step.
+        if (tools.Follower.Newest != _context.Revision && !IsLeavingNodeBack)
+        {
+            var why = tools.Follower.Obstacle ?? "a member has yet to apply a change";
+            if (isOverdue) Enter(ProcedureState.Stalled, last, [new Objection(why)], effects);
+            return;
+        }
+
+        if (_round is null or { IsOutdated: true })
+            _round = RoundOf(last, null, hasWaited: (now - _step.Since).Ticks > last.Timeout.Ticks / 5);
+        if (_round.End is not null) return;
+        _round.Advance(effects);
+        if (StateAfter(_round.End, isOverdue) is { } state) Enter(state, last, _round.Remarks, effects);
+    }
+
+    /// <summary>It has joined again since the commit, which then waits until it leaves once more.</summary>
+    private bool IsLeavingNodeBack => Leaving is { } node && _context.Present.Contains(node);
+
+    private ProcedureState? StateAfter(RoundEnd? end, bool isOverdue) => end switch
+    {
+        RoundEnd.Reached => ProcedureState.Done,
+        RoundEnd.Refused when tools.Follower.Newest == _context.Revision => ProcedureState.Refused,
+        RoundEnd.Blocked when isOverdue => Leaving is null ? ProcedureState.Refused : ProcedureState.Abandoned,
+        not null when isOverdue => ProcedureState.Stalled,
+        _ => null,
+    };
+
+    private void Enter(ProcedureState state, Procedure last, List<Objection> remarks, Effects effects)
+    {
+        if (state == last.State) return;
+        Objection[] first = [.. remarks.Take(Procedure.MaxRemarks)];
+        Store(last with { State = state, Revision = _context.Revision, Remarks = first }, effects);
+    }
+
+    private bool Drives(Procedure procedure)
+    {
+        var members = (_context.View?.Nodes ?? NodeSet.Empty).Those(node => node != Leaving);
+        return members.Contains(_context.Self)
+            && _context.Self == (members.Contains(procedure.Driver) ? procedure.Driver : members.Lowest);
+    }
+
+    private void Take(Procedure? next)
+    {
+        Last = next?.Generation == _context.GenerationNumber ? next : null;
+        if (Last?.State != ProcedureState.Stalled) _since = null;
+        _round = null;
+    }
+}

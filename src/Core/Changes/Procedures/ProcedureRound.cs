@@ -1,0 +1,116 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Changes;
+
+/// <summary>How a <see cref="ProcedureRound"/> has ended.</summary>
+internal enum RoundEnd
+{
+    /// <summary>The goal is reached.</summary>
+    Reached,
+
+    /// <summary>Of a check: nothing speaks against the procedure.</summary>
+    Acceptable,
+
+    /// <summary>Another round follows, however long that goes on.</summary>
+    Again,
+
+    /// <summary>Another round follows, unless the procedure is overdue.</summary>
+    Blocked,
+
+    /// <summary>Nothing has changed, and no round follows.</summary>
+    Refused,
+}
+
+/// <summary>What rounds work with.</summary>
+internal sealed record ProcedureTools(
+    ChangeContext Context, RevisionFollower Follower, ChangeQueue Changes, KeyRelay Keys);
+
+/// <summary>
+/// The check of a procedure, or one attempt at its next step. It is valid for one view and one revision, and keeps
+/// nothing that the next round needs. So any member can go on where another one has crashed.
+/// </summary>
+/// <param name="isCheck">It changes nothing.</param>
+internal abstract class ProcedureRound(ProcedureTools tools, Procedure procedure, bool isCheck)
+{
+    private readonly ViewId? _view = tools.Context.View?.Id;
+    private long _call;
+    private Reply? _reply;
+    private bool _isSubmitted;
+    private ChangeDecided? _decided;
+
+    public RoundEnd? End { get; private set; }
+
+    public List<Objection> Remarks { get; } = [];
+
+    /// <summary>Its change waits, and may yet be committed.</summary>
+    public bool IsChanging => _isSubmitted && _decided is null;
+
+    public bool IsOutdated =>
+        !IsChanging && (_view != Context.View?.Id || !ReferenceEquals(Cluster, Context.Configuration));
+
+    protected ClusterConfiguration Cluster { get; } = tools.Context.Configuration;
+
+    protected ProcedureTools Tools => tools;
+
+    protected ChangeContext Context => tools.Context;
+
+    protected Procedure Procedure => procedure;
+
+    protected ProcedureGoal Goal => procedure.Goal;
+
+    protected bool IsCheck => isCheck;
+
+    /// <summary>All members run these nodes and votes, so the next procedure is judged by them.</summary>
+    protected bool AreVotesInForce => Context.View?.Votes == VoteChange.HashOf(Cluster);
+
+    protected bool HasObjection => Remarks.Exists(each => !each.CanBeForced || !procedure.IsForced);
+
+    public virtual void Take(Event happened)
+    {
+        if (happened is Reply reply && reply.Id == _call) _reply = reply;
+    }
+
+    public void Advance(Effects effects)
+    {
+        if (End is null && !IsChanging && tools.Follower is { IsAtRest: true, Running: { } running })
+            End = Run(running, effects);
+    }
+
+    /// <summary>Called after each step of the node, until it returns an end.</summary>
+    protected abstract RoundEnd? Run(ParsedFile running, Effects effects);
+
+    protected RoundEnd Because(RoundEnd end, string why)
+    {
+        // A UTF-16 unit takes at most three bytes.
+        Remarks.Insert(0, new Objection(why[..Math.Min(why.Length, 666)]));
+        return end;
+    }
+
+    /// <summary>Edits the running file, and has the result validated or committed. A round does that once.</summary>
+    /// <param name="onRefusal">What a refusal means at this step.</param>
+    protected RoundEnd? Change(Func<long, EditFile> edit, RoundEnd onRefusal, Effects effects)
+    {
+        if (_call == 0) effects.Ask(edit(_call = Context.NextId()));
+        if (_reply is not FileEdited edited) return null;
+        if (edited.Error != "") return Because(onRefusal, edited.Error);
+        if (!_isSubmitted)
+        {
+            _isSubmitted = true;
+            var request = new ChangeConfiguration(
+                edited.Content, Context.Revision, procedure.Timeout, procedure.IsForced, isCheck, By: procedure.By)
+            {
+                Author = procedure.Author, IsOfProcedure = true,
+            };
+            tools.Changes.Add(request, effects, decided => _decided = decided);
+        }
+
+        if (_decided is not { Outcome: var outcome }) return null;
+        Remarks.AddRange(_decided.Objections);
+        return outcome == ChangeOutcome.Acceptable || (isCheck && outcome == ChangeOutcome.Unchanged)
+            ? RoundEnd.Acceptable
+            : outcome is ChangeOutcome.Refused or ChangeOutcome.Invalid ? onRefusal : RoundEnd.Again;
+    }
+}

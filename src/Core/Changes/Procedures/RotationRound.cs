@@ -1,0 +1,113 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// Stores a key on all nodes and commits it beside the old one, then commits it alone, and then deletes the old one.
+/// The cluster works between any two of these steps.
+/// </summary>
+/// <param name="hasWaited">Arbiters have had their time, so a forced rotation goes on without them.</param>
+internal sealed class RotationRound(ProcedureTools tools, Procedure procedure, bool isCheck, bool hasWaited)
+    : ProcedureRound(tools, procedure, isCheck)
+{
+    private readonly NodeId[] _nodes = [.. tools.Context.Present];
+    private readonly SortedList<KeyAction, KeyResult?[]> _results = [];
+    private long _making;
+    private KeyMade? _made;
+
+    /// <summary>As in <see cref="KeyResult.Arbiters"/>.</summary>
+    public static IEnumerable<string> ArbitersOf(ClusterConfiguration cluster) =>
+        cluster.ArbitratedTickets.SelectMany(ticket => ticket.Arbiters).Append(cluster.Quorum.Device?.Arbiter)
+            .OfType<ArbiterAddress>().Select(each => $"{each.Host}:{each.Port}");
+
+    public override void Take(Event happened)
+    {
+        base.Take(happened);
+        if (happened is KeyMade made && made.Id == _making) _made = made;
+    }
+
+    protected override RoundEnd? Run(ParsedFile running, Effects effects)
+    {
+        if (running.KeyFiles is not [var key, ..]) return Because(RoundEnd.Refused, "the cluster file names no key");
+        var (isFirst, hasBoth) = (key == Goal.OldKey && key != Goal.NewKey, running.KeyFiles.Count > 1);
+        if (hasBoth && (isFirst || (Goal.NewKey != "" && Goal.NewKey != key)))
+            return Because(
+                RoundEnd.Refused, $"the rotation to {key} is unfinished; first run it again without --key");
+        var obstacle = isFirst || IsCheck ? RoundEnd.Blocked : RoundEnd.Again;
+        if (AskAll(KeyAction.Inspect, "", effects) is not { } reports) return null;
+        if (FailureOf(reports) is { } failure)
+            return Because(IsCheck && reports.Any(each => each.IsTransient) ? RoundEnd.Again : obstacle, failure);
+        Remarks.Clear();
+        Remarks.AddRange(Absences());
+        if (!IsCheck || isFirst) Remarks.AddRange(LaggingArbiters(reports, isFirst));
+        if (HasObjection) return obstacle;
+        if (IsCheck && !(isFirst && Goal.NewKey != "")) return RoundEnd.Acceptable;
+        if (isFirst) return Introduce(running, reports, effects);
+        return hasBoth ? Change(id => new EditKeys(id, running.Content, key, ""), obstacle, effects) : Delete(effects);
+    }
+
+    private IEnumerable<Objection> Absences() => (Cluster.AllNodes - Context.Present).Select(node =>
+        ChangeRules.LeftWithOldKey(Cluster, node) ?? new Objection(
+            $"{Cluster.NameOf(node)} is away and would miss the new key, and could return only by 'ocf cluster "
+            + "destroy' and 'ocf node add'; start all nodes", CanBeForced: true));
+
+    /// <summary>Only the old key can introduce the new one to an arbiter, which would otherwise refuse us.</summary>
+    private IEnumerable<Objection> LaggingArbiters(KeyResult[] reports, bool isFirst) =>
+        ArbitersOf(Cluster).Except(reports.SelectMany(each => each.Arbiters))
+            .Select(arbiter => new Objection(
+                $"no node reaches the arbiter {arbiter}, which would miss the new key; start it, or afterwards run "
+                + "'ocf arbiter request', and 'admit' with --force there", CanBeForced: isFirst || hasWaited));
+
+    private RoundEnd? Introduce(ParsedFile running, KeyResult[] reports, Effects effects)
+    {
+        if (Goal.NewKey == "")
+        {
+            if (_making == 0)
+                effects.Ask(new MakeKey(
+                    _making = Context.NextId(), Goal.OldKey, Context.Revision,
+                    [.. reports.Select(each => each.PublicKey)]));
+            if (_made is null) return null;
+            if (_made.Error != "") return Because(RoundEnd.Refused, _made.Error);
+            if (AskAll(KeyAction.Store, _made.File, effects) is not { } stored) return null;
+            if (FailureOf(stored) is { } failure)
+                return Because(
+                    stored.Any(each => each.IsTransient) ? RoundEnd.Blocked : RoundEnd.Refused,
+                    $"the new key was not stored on {failure}; try again, or copy a key yourself and give --key");
+        }
+
+        return Change(
+            id => new EditKeys(id, running.Content, _made?.File ?? Goal.NewKey, Goal.OldKey), RoundEnd.Refused,
+            effects);
+    }
+
+    private RoundEnd? Delete(Effects effects)
+    {
+        if (AskAll(KeyAction.Delete, Goal.OldKey, effects) is not { } deleted) return null;
+        if (FailureOf(deleted) is not { } failure) return RoundEnd.Reached;
+        return deleted.Any(each => each.IsTransient)
+            ? Because(RoundEnd.Again, failure)
+            : Because(RoundEnd.Reached, $"delete the old key {Goal.OldKey} yourself on {failure}");
+    }
+
+    private string? FailureOf(KeyResult[] results) => results.All(each => each.Error == "")
+        ? null
+        : string.Join("; ", _nodes.Zip(results).Where(each => each.Second.Error != "")
+            .Select(each => $"{Cluster.NameOf(each.First)}: {each.Second.Error}"));
+
+    /// <returns>Null until all nodes have answered, each by this revision or a later one.</returns>
+    private KeyResult[]? AskAll(KeyAction action, string file, Effects effects)
+    {
+        if (!_results.TryGetValue(action, out var results))
+        {
+            _results[action] = results = new KeyResult?[_nodes.Length];
+            foreach (var (i, node) in _nodes.Index())
+                Tools.Keys.Send(
+                    node, new KeyStep(action, Context.Revision, file, _made?.Envelopes[i] ?? default), effects,
+                    (result, _) => results[i] = result);
+        }
+
+        return results.Contains(null) ? null : [.. results.OfType<KeyResult>()];
+    }
+}

@@ -1,0 +1,47 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// Keeps the nodes that a file adds as learners until each has had a round trip with every member. A node behind a
+/// firewall would else raise the quorum, and be fenced (a-learner-behind-a-firewall-changes-nothing).
+/// </summary>
+internal sealed class LearnerTrial(ChangeContext context, NodeStages stages, ClusterConfiguration next)
+{
+    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(20);
+
+    private readonly NodeSet _learners = next.AllNodes - context.Configuration.AllNodes;
+    private readonly long _timer = context.NextId();
+    private int _invited;
+    private bool _isOverdue;
+
+    public bool IsOver => _isOverdue || _learners.Those(node => !UnreachedBy(node).IsEmpty).IsEmpty;
+
+    /// <param name="timeout">That of the request, half of which is left for the commit.</param>
+    public void Begin(TimeSpan timeout, Effects effects)
+    {
+        foreach (var node in _learners) effects.Raise(context.InThisView(stages.Invite(node, next), this));
+        effects.After(new TimeSpan(Math.Min(timeout.Ticks / 2, MaxWait.Ticks)), new ChangeTimer(_timer));
+    }
+
+    public void Take(Event happened)
+    {
+        if (happened is ComponentCommandDone done && done.Purpose == this) _invited++;
+        _isOverdue |= happened is ChangeTimer timer && timer.Id == _timer;
+    }
+
+    public IEnumerable<Objection> Judge(bool canBeForced) =>
+        from node in _learners
+        let members = UnreachedBy(node)
+        where !members.IsEmpty
+        select new Objection(
+            $"the new node '{next.NameOf(node)}' has not answered '{context.Configuration.NameOf(members.Lowest)}'; "
+            + "start it with this file and the present key, and open the cluster's UDP port in both directions",
+            canBeForced);
+
+    /// <summary>Until the entries are written, the answers are those to an earlier attempt.</summary>
+    private NodeSet UnreachedBy(NodeId learner) => (context.Present & context.Configuration.MemberNodes)
+        - (_invited < _learners.Count ? NodeSet.Empty : stages.ReachedBy(learner));
+}

@@ -1,0 +1,155 @@
+using System.Globalization;
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// The stages of the other nodes, as this member has them in the replicated state (paper 4.7). It probes learners,
+/// answers removed nodes, and settles the entries of a change that has ended.
+/// </summary>
+internal sealed class NodeStages(ChangeContext context, RevisionFollower follower)
+{
+    private readonly SortedList<string, Known> _entries = new(StringComparer.Ordinal);
+    private NodeContact[] _outsiders = [];
+    private bool _isSettling;
+    private bool _isDue;
+    private long _timer;
+
+    /// <summary>The node whose removal is under way, if any.</summary>
+    public NodeId? Leaving { get; set; }
+
+    /// <summary>The members with which that learner has had a round trip.</summary>
+    public NodeSet ReachedBy(NodeId learner) => Find(learner)?.Reached ?? NodeSet.Empty;
+
+    /// <summary>A node that an earlier release has removed may have left attributes under the learner's name.</summary>
+    public StateCommand Invite(NodeId node, ClusterConfiguration next)
+    {
+        var wasRemoved = Find(node)?.Entry is { Stage: NodeStage.Removed } or { WasRemoved: true };
+        var entry = new StageEntry(
+            NodeStage.Learner, NodeContact.Of(node, next.Nodes[node.Index]), context.Revision + 1, context.Self,
+            wasRemoved);
+        return StateCommand.Of(EntryText.WriteOf(entry.Key, entry), ClearAttributes(entry));
+    }
+
+    /// <summary>What is written before a revision that removes nodes.</summary>
+    public IEnumerable<StateCommand> Preparations(ClusterConfiguration next, ulong revision) =>
+        from node in context.Configuration.AllNodes - next.AllNodes
+        let contact = NodeContact.Of(node, context.Configuration.Nodes[node.Index])
+        where context.Level >= FeatureLevel.Stages
+        select StateCommand.Of(EntryText.WriteOf(
+            StageEntry.KeyOf(node), new StageEntry(NodeStage.Removed, contact, revision, context.Self)));
+
+    public void Step(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
+            case ClusterEntriesChanged changed:
+                OnEntriesChanged(changed, effects);
+                break;
+            case OutsiderHeard heard when Find(heard.Node) is { } known:
+                OnOutsider(known, heard.Message, effects);
+                break;
+            case StageWanted when !context.IsRemote && !IsBeingRemoved(input.From):
+                effects.Send(input.From, ReportOf(NodeStage.Voter, context.Configuration.NameOf(input.From)));
+                break;
+            case ComponentCommandDone done when done.Purpose == this:
+                _isSettling = false;
+                break;
+            case ChangeTimer timer when timer.Id == _timer:
+                (_timer, _isDue) = (0, true);
+                foreach (var each in _entries.Values) Probe(each, effects);
+                break;
+        }
+    }
+
+    /// <param name="isChanging">A change is under way at this node, and may have written entries.</param>
+    public void Advance(bool isChanging, Effects effects)
+    {
+        (var isDue, _isDue) = (_isDue, false);
+        if (_timer != 0 || !context.IsCurrent || _entries.Values.All(each => each.Entry.Awaits == 0)) return;
+        effects.After(context.Configuration.Timing.Heartbeat, new ChangeTimer(_timer = context.NextId()));
+        if (!isDue || isChanging || _isSettling || follower.Newest != context.Revision) return;
+        if (_entries.Values.FirstOrDefault(each => IsToSettle(each.Entry)) is { } open) Settle(open, effects);
+    }
+
+    private Known? Find(NodeId node) => _entries.GetValueOrDefault(StageEntry.KeyOf(node));
+
+    /// <summary>Its return would hold the removal up. But members without quorum may need it back.</summary>
+    private bool IsBeingRemoved(NodeId node) => context.IsQuorate && context.KnownOff.Contains(node)
+        && (node == Leaving || Find(node)?.Entry is { Stage: NodeStage.Removed, Awaits: > 0 });
+
+    private bool IsToSettle(StageEntry entry) => entry.Awaits > 0
+        && context.Self == (context.Present.Contains(entry.Sponsor) ? entry.Sponsor : context.View?.Coordinator);
+
+    private void OnEntriesChanged(ClusterEntriesChanged changed, Effects effects)
+    {
+        if (changed.IsWhole) _entries.Clear();
+        List<Known> written = [];
+        foreach (var (key, value, position) in changed.Entries)
+        {
+            if (!key.StartsWith(StageEntry.Prefix, StringComparison.Ordinal)) continue;
+            _entries.Remove(key);
+            if (EntryText.Read<StageEntry>(value) is { } entry && entry.Key == key && entry.Node.Id != context.Self)
+                written.Add(_entries[key] = new Known(entry, position));
+        }
+
+        NodeContact[] outsiders =
+            [.. from each in _entries.Values where each.Entry.Stage != NodeStage.Voter select each.Entry.Node];
+        if (!outsiders.SequenceEqual(_outsiders))
+            effects.Ask(new ReachOutsiders(context.NextId(), _outsiders = outsiders));
+        foreach (var each in written) Probe(each, effects);
+    }
+
+    private void Probe(Known known, Effects effects)
+    {
+        if (context.IsCurrent && known.Entry is { Stage: NodeStage.Learner, Node.Id: var node }
+            && !context.Configuration.AllNodes.Contains(node)) Report(known, effects);
+    }
+
+    private void OnOutsider(Known known, Message message, Effects effects)
+    {
+        if (known.Entry.Stage == NodeStage.Removed && message is Heartbeat) Report(known, effects);
+        if (message is not LearnerReport report || report.Position != known.Position) return;
+        (var isFirst, known.Reached) = (known.Reached is null, report.Members | (known.Reached ?? NodeSet.Empty));
+        if (isFirst) Probe(known, effects);
+    }
+
+    private void Report(Known known, Effects effects) => effects.Send(
+        known.Entry.Node.Id,
+        ReportOf(known.Entry.Stage, known.Entry.Node.Name, known.Position, known.Reached is not null));
+
+    private StageReport ReportOf(NodeStage stage, string name, ulong position = 0, bool isHeard = false) =>
+        new(stage, name, context.Cluster?.Id ?? 0, context.Revision, position, isHeard);
+
+    /// <summary>A revision may still be on its way into the log, and then this must not count it as failed.</summary>
+    private void Settle(Known known, Effects effects)
+    {
+        var (entry, cluster) = (known.Entry, context.Configuration);
+        var stage = cluster.AllNodes.Contains(entry.Node.Id) ? NodeStage.Voter : NodeStage.Removed;
+        List<StateAction> actions =
+        [
+            stage == NodeStage.Removed && entry is { Stage: NodeStage.Learner, WasRemoved: false }
+                ? new(StateActionKind.Remove, entry.Key)
+                : EntryText.WriteOf(entry.Key, new StageEntry(stage, entry.Node)),
+        ];
+        if (cluster.FindNode(entry.Node.Name) is null) actions.Add(ClearAttributes(entry));
+        var next = ConfigurationChanges.KeyOf(Math.Max(entry.Awaits, context.Revision + 1));
+        _isSettling = true;
+        effects.Raise(context.InThisView(new([new(entry.Key, known.Position), new(next, 0)], actions), this));
+    }
+
+    /// <summary>Transient attributes end with their boot anyway.</summary>
+    private StateAction ClearAttributes(StageEntry entry) => new(
+        StateActionKind.Renew, AttributeName.PermanentKeyOf(entry.Node.Name),
+        context.Revision.ToString(CultureInfo.InvariantCulture));
+
+    private sealed record Known(StageEntry Entry, ulong Position)
+    {
+        /// <summary>Of a learner; null until it has answered.</summary>
+        public NodeSet? Reached { get; set; }
+    }
+}

@@ -1,0 +1,106 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Resources;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// What this node does about its own stage. Its cluster file still has it after its removal, so as one of a pair it
+/// would fence its former peer and serve (a-removed-node-that-boots-again-stands-down). So it stores the removal, and
+/// stands down at each start until a member reports a later stage.
+/// </summary>
+internal sealed class OwnStage(ChangeContext context, RevisionFollower follower)
+{
+    private StageRecord _last = new(NodeStage.Voter, 0, 0, 0);
+    private LearnerReport _answer = new(0, NodeSet.Empty);
+    private bool _isSpoken;
+    private bool _hasStoodDown;
+    private bool _hearsPeers;
+    private bool _isLeaving;
+    private long _timer;
+
+    /// <summary>The removal of this node is under way.</summary>
+    public bool IsToBeRemoved { get; set; }
+
+    private bool IsRemoved => _last.Stage == NodeStage.Removed;
+
+    public void Step(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
+            case Started started:
+                (_isSpoken, _hasStoodDown) = (started.Speaks.Contains(FeatureLevel.Stages), started.IsRemoved);
+                _last = started.Records.OfType<StageRecord>()
+                    .FirstOrDefault(each => each.Generation == context.GenerationNumber, _last);
+                if (_hasStoodDown) AskMembers(effects);
+                break;
+            case ChangeTimer timer when timer.Id == _timer:
+                AskMembers(effects);
+                break;
+            case ConnectivityChanged changed:
+                _hearsPeers = !changed.Connectivity.Hears.IsEmpty;
+                break;
+            case LeaveBegun:
+                _isLeaving = true;
+                break;
+            case StageReport report when IsForThisNode(report):
+                OnReport(input.From, report, effects);
+                break;
+            case StageStored when input.From == context.Self && IsRemoved != _hasStoodDown:
+                EndIncarnation(effects);
+                break;
+        }
+
+        // It will be gone at the commit, and may next start where no member reaches it.
+        if (_isLeaving && IsToBeRemoved && !IsRemoved)
+            effects.Write(_last = new StageRecord(NodeStage.Removed, context.GenerationNumber, 0, 0));
+    }
+
+    private bool IsForThisNode(StageReport report) => _isSpoken
+        && report.Name == context.Configuration.NameOf(context.Self)
+        && (report.Cluster == 0 || report.Cluster == (context.Cluster?.Id ?? report.Cluster));
+
+    private void AskMembers(Effects effects)
+    {
+        effects.Send(context.Configuration.MemberNodes - context.Self, new StageWanted());
+        effects.After(context.Configuration.Timing.Heartbeat, new ChangeTimer(_timer = context.NextId()));
+    }
+
+    private void OnReport(NodeId from, StageReport report, Effects effects)
+    {
+        // The sender may have missed the revision that has added this node again.
+        var isOutdated = report.Stage == NodeStage.Removed
+            && (report.Revision <= context.Revision || report.Revision < follower.Newest);
+        if (isOutdated || (report.Revision, report.Position).CompareTo((_last.Revision, _last.Position)) < 0) return;
+        var (former, wasRemoved) = (_last, IsRemoved);
+        _last = new StageRecord(report.Stage, context.GenerationNumber, report.Revision, report.Position);
+        if (_last != former && (IsRemoved || wasRemoved))
+        {
+            effects.Write(_last);
+            effects.Send(context.Self, new StageStored());
+        }
+
+        if (report.Stage != NodeStage.Learner || _hasStoodDown || _isLeaving) return;
+        var before = _answer.Position == report.Position ? _answer.Members : NodeSet.Empty;
+        _answer = new LearnerReport(report.Position, report.IsHeard ? before + from : before);
+        effects.Send(_answer.Members == before ? NodeSet.Of(from) : _answer.Members, _answer);
+    }
+
+    /// <summary>A peer that has yet to apply the removal would fence a node that only vanished.</summary>
+    private void EndIncarnation(Effects effects)
+    {
+        if (_isLeaving) return;
+        if (IsRemoved && _hearsPeers)
+        {
+            effects.Raise(new RevisionProgress("the cluster has removed this node, so it leaves", IsError: true));
+            effects.Raise(new LeaveRequired());
+            return;
+        }
+
+        effects.Raise(new StageChanged(IsRemoved
+            ? "stands down, because the cluster has removed it"
+            : "no longer stands down, because the cluster wants it back"));
+    }
+}

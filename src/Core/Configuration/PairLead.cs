@@ -1,0 +1,32 @@
+using Ocf.Kernel;
+
+namespace Ocf.Configuration;
+
+/// <summary>
+/// After a split both nodes of a pair fence each other (paper 4.4.3). If the cluster file has no delay that decides
+/// that race, the first node gets a lead (a-pair-without-a-delay-does-not-switch-itself-off).
+/// </summary>
+internal static class PairLead
+{
+    /// <summary>A usual power switch has acted by then.</summary>
+    private static readonly TimeSpan Least = TimeSpan.FromSeconds(5);
+
+    /// <summary>Zero if the cluster is no pair, or has a delay.</summary>
+    public static TimeSpan Of(ClusterConfiguration cluster)
+    {
+        if (!cluster.Quorum.TwoNode || cluster.Properties.PriorityFencingDelay > TimeSpan.Zero
+            || cluster.Fencing.Any(device => device.Targets.Overlaps(cluster.MemberNodes) && HasDelay(device)))
+            return TimeSpan.Zero;
+
+        // One node may miss the other a token earlier. And the loser must read its pill before it writes one.
+        return cluster.Fencing.Where(device => device.IsPoisonPill).Select(pill => pill.Timeout / 3)
+            .Append(Least).Append(2 * cluster.Timing.Token).Max();
+    }
+
+    /// <summary>How long a node waits before it fences one that it has lost.</summary>
+    public static TimeSpan For(NodeId lost, ClusterConfiguration cluster) =>
+        lost == cluster.MemberNodes.Lowest ? Of(cluster) : TimeSpan.Zero;
+
+    private static bool HasDelay(FencingDevice device) => device.LongestDelay > TimeSpan.Zero
+        || device.Parameters.Any(each => each is { Key: "delay", Value: not "0" });
+}

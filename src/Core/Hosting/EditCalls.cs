@@ -1,0 +1,19 @@
+using Ocf.Kernel;
+
+namespace Ocf.Hosting;
+
+/// <summary>Makes another cluster file of this one, in memory. Core cannot read or write their language.</summary>
+internal abstract record EditFile(long Id, Payload Content) : ConfigurationCall(Id);
+
+internal sealed record EditInNode(long Id, Payload Content, NodeContact Node, string Zone) : EditFile(Id, Content);
+
+internal sealed record EditOutNode(long Id, Payload Content, string Node) : EditFile(Id, Content);
+
+/// <param name="FormerKey">Empty for none.</param>
+internal sealed record EditKeys(long Id, Payload Content, string Key, string FormerKey) : EditFile(Id, Content);
+
+/// <summary>Adds the modes that commands have set in the running file, unless this one names them.</summary>
+internal sealed record KeepModes(long Id, Payload Content, Payload Running) : EditFile(Id, Content);
+
+/// <param name="Error">Empty if there is a file.</param>
+internal sealed record FileEdited(long Id, Payload Content, string Error = "") : Reply(Id);

@@ -1,0 +1,21 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Hosting;
+
+/// <summary>A node and its addresses, apart from any cluster file.</summary>
+[Wire, Since(FeatureLevel.Stages)]
+internal sealed partial record NodeContact(
+    NodeId Id,
+    [Max(255)] string Name,
+    [Max(ClusterConfiguration.MaxNetworks, 255)] IReadOnlyList<string> Addresses,
+    [Max(ushort.MaxValue)] int Port)
+{
+    public static NodeContact Of(NodeId id, NodeConfiguration node) => new(id, node.Name, node.Addresses, node.Port);
+}
+
+/// <summary>From now on the network also carries the packets of these learners and removed nodes. No reply.</summary>
+internal sealed record ReachOutsiders(long Id, IReadOnlyList<NodeContact> Nodes) : ConfigurationCall(Id);
+
+/// <summary>In place of a message from a node that the configuration lacks, which its owner could not handle.</summary>
+internal sealed record OutsiderHeard(NodeId Node, Message Message) : Event;

@@ -1,0 +1,144 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// A member votes at once, and gets resources only once it can be fenced (paper 4.4.3): its watchdog is armed, it has
+/// registered on the disk of its pill, and a quorum has stored its report. The loss of any other node would need an
+/// operator (a-node-that-no-pill-can-reach-gets-no-resource). Nor does it get any while a device may be about to cut
+/// its storage (a-node-gets-no-resource-while-a-request-to-fence-it-is-open).
+/// </summary>
+/// <remarks>The replicated state cannot hold this, because its log may get a leader only through a fencing.</remarks>
+internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
+{
+    // The last one of each peer. It may overtake its view.
+    private readonly List<(NodeId From, AdmissionReport Report)> _reports = [];
+    private AdmissionReport _sent = new(ViewId.None, false, false, NodeSet.Empty);
+    private AdmissionChanged _told = AdmissionChanged.Admitted;
+    private SelfFencingChanged? _own;
+    private NodeSet _holders;
+    private NodeSet _unanswered;
+    private bool _lacksStorage;
+    private bool _isStored;
+    private bool _hasTimer;
+    private bool _isOverdue;
+
+    public NodeSet Admitted => _reports.Append((From: off.Self, Report: _sent))
+        .Where(each => each.Report.View == _sent.View && each.Report.IsBarred)
+        .Aggregate(off.View?.Nodes ?? NodeSet.Empty, (nodes, each) => nodes - each.From);
+
+    public IEnumerable<string> Warnings => Cutting.Select(node =>
+        $"knows that {off.Configuration.NameOf(node)} gets no resources until a request to fence it has ended");
+
+    /// <summary>The members whose storage some member is cutting.</summary>
+    private NodeSet Cutting
+    {
+        get
+        {
+            var nodes = _sent.Cutting;
+            foreach (var (_, report) in _reports)
+                if (report.View == _sent.View)
+                    nodes |= report.Cutting;
+            return nodes & (off.View?.Nodes ?? NodeSet.Empty);
+        }
+    }
+
+    public void Take(in Input input)
+    {
+        var from = input.From;
+        switch (input.Event)
+        {
+            case SelfFencingChanged own:
+                _own = own;
+                break;
+            case StorageChanged storage:
+                _lacksStorage = storage.Access is StorageAccess.Cut or StorageAccess.Unclear;
+                break;
+            case AdmissionReport report:
+                _reports.RemoveAll(each => each.From == from);
+                _reports.Add((from, report));
+                if (report.IsArmed) _unanswered += from;
+                break;
+            case AdmissionStored stored when stored.View == _sent.View:
+                _holders += from;
+                break;
+            case AdmissionOverdue:
+                _isOverdue = true;
+                break;
+        }
+    }
+
+    /// <summary>After each step.</summary>
+    public void Check(Effects effects)
+    {
+        // The first report of the resources must show it, or the coordinator stops one to move it here.
+        if (off.View is null) Tell(effects);
+        if (off.View is not { } view) return;
+        var isShared = view.Level >= FeatureLevel.Admission;
+        if (view.Id != _sent.View) (_sent, _holders) = (new(view.Id, false, false, default), NodeSet.Of(off.Self));
+        Answer(view, effects);
+        _isStored = _isStored || (_own is { IsReady: true } && off.IsQuorate && (!isShared || IsStoredIn(view)));
+        if (_own is not null && off.IsQuorate && !_hasTimer)
+        {
+            _hasTimer = true;
+            effects.After(off.Configuration.Timing.Patience, new AdmissionOverdue());
+        }
+
+        Tell(effects);
+        var (isBarred, isArmed) = (!_told.IsAdmitted || _lacksStorage, _own is { IsReady: true } && !_isStored);
+        var cutting = execution.Cutting & view.Nodes;
+        if (!isShared || (isBarred, isArmed, cutting) == (_sent.IsBarred, _sent.IsArmed, _sent.Cutting)) return;
+        effects.Send(view.Nodes - off.Self, _sent = new AdmissionReport(view.Id, isBarred, isArmed, cutting));
+    }
+
+    /// <summary>The answer waits for the write of the <see cref="WatchdogNotice"/>, which has come before.</summary>
+    private void Answer(View view, Effects effects)
+    {
+        foreach (var (from, report) in _reports)
+        {
+            if (report.View != view.Id || !_unanswered.Contains(from)) continue;
+            _unanswered -= from;
+            effects.Send(from, new AdmissionStored(view.Id));
+        }
+    }
+
+    private bool IsStoredIn(View view)
+    {
+        var (members, cluster) = (view.Nodes - view.Remotes, off.Configuration);
+        return _holders.Contains(members) || (ViewQuorum.Of(view, cluster)?.IsWriteQuorum(_holders & members)
+            ?? new MajorityRule(cluster.Nodes).IsQuorate(_holders & members));
+    }
+
+    private void Tell(Effects effects)
+    {
+        if (Judge() is var verdict && verdict != _told) effects.Raise(_told = verdict);
+    }
+
+    private AdmissionChanged Judge()
+    {
+        if (Cutting.Contains(off.Self)) return new(false, "a request to fence it is still open");
+        if (_own is null || (_isStored && _own.IsReady)) return AdmissionChanged.Admitted;
+        return new(false, _own.Obstacle == "" && _isOverdue ? "it cannot be fenced yet" : _own.Obstacle);
+    }
+}
+
+/// <summary>Sent to the view when it changes. Each view begins as if all fields were empty.</summary>
+/// <param name="IsBarred">The sender is not admitted to run resources.</param>
+/// <param name="IsArmed">It can fence itself, and waits for a quorum to store that.</param>
+/// <param name="Cutting">The members whose storage it has asked a device to cut.</param>
+[Wire(5, 13), Since(FeatureLevel.Admission)]
+internal sealed partial record AdmissionReport(ViewId View, bool IsBarred, bool IsArmed, NodeSet Cutting) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+}
+
+/// <summary>The sender has stored which watchdog the receiver has armed.</summary>
+[Wire(5, 14), Since(FeatureLevel.Admission)]
+internal sealed partial record AdmissionStored(ViewId View) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+}
+
+/// <summary>Plans have waited long enough for the admission of this node.</summary>
+internal sealed record AdmissionOverdue : Alarm;

@@ -1,0 +1,103 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// What one node of a pair has stored about its peer, and may no longer trust (paper 4.4.3). While this node was down
+/// the peer may have taken over, and no third node would know. So "the peer is off" ends with the boot
+/// (a-rebooted-node-of-a-pair-does-not-trust-an-old-fencing), until all devices of a level report it again.
+/// </summary>
+internal sealed class StaleProof(OffKnowledge off)
+{
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(10);
+
+    private readonly List<(long Call, string Device)> _open = [];
+    private readonly List<string> _confirming = [];
+    private readonly List<string> _denying = [];
+
+    // Far from the calls of FenceExecution and OwnAccess, which share the component.
+    private long _lastCall = long.MaxValue / 2;
+
+    // The peer has been on since, so it may have commits that this node lacks. Only an operator can give those up.
+    private bool _isRefuted;
+
+    /// <summary>Null if nothing is in doubt.</summary>
+    public OffFact? Fact { get; private set; }
+
+    private ClusterConfiguration Cluster => off.Configuration;
+
+    /// <returns>False if the record still counts.</returns>
+    public bool TryDoubt(OffRecord stored, Started started, Effects effects)
+    {
+        var (node, incarnation, _) = stored.Fact;
+        if (!Cluster.Quorum.TwoNode || !(Cluster.MemberNodes - off.Self).Contains(node)
+            || incarnation < started.History?.LastSeen.ElementAtOrDefault(node.Index)) return false;
+
+        // Without wait-for-all the peer may even have taken over during a restart, so it is fenced again.
+        _isRefuted = NodeQuorum.StartsAlone(Cluster.Quorum, started.Level) && Cluster.Properties.FencingEnabled;
+        if (!_isRefuted && IsOfThisBoot(stored, started, effects)) return false;
+        Fact = stored.Fact;
+        effects.After(TimeSpan.Zero, new PeerCheckDue());
+        return true;
+    }
+
+    public void Refute() => _isRefuted = true;
+
+    /// <returns>The fact, once the peer is a member. It is still true of that incarnation.</returns>
+    public OffFact? OnView(View view)
+    {
+        if (Fact is not { } fact || !view.Contains(fact.Node)) return null;
+        Fact = null;
+        return fact;
+    }
+
+    public void OnDue(Effects effects)
+    {
+        if (_isRefuted || Fact is not { Node: var peer } || off.IsOver(peer)) return;
+        _confirming.Clear();
+        foreach (var device in LevelsOf(peer).SelectMany(level => level.Switches).DistinctBy(each => each.Id))
+        {
+            _open.Add((++_lastCall, device.Id));
+            effects.Ask(new PowerCall(_lastCall, device, peer, PowerAction.Check, device.Timeout));
+        }
+    }
+
+    public bool IsAnsweredBy(PowerReply reply) => _open.Exists(each => each.Call == reply.Id);
+
+    /// <returns>The fact, if it counts again.</returns>
+    public OffFact? OnReply(PowerReply reply, Effects effects)
+    {
+        var asked = _open.Find(each => each.Call == reply.Id);
+        _open.Remove(asked);
+        if (_isRefuted || Fact is not { } fact) return null;
+        if (reply is { Outcome: PowerOutcome.Off, IsStateless: false }) _confirming.Add(asked.Device);
+        if (LevelsOf(fact.Node).Any(level => level.Switches.All(each => _confirming.Contains(each.Id)))) return fact;
+        if (reply.Outcome == PowerOutcome.On) _denying.Add(asked.Device);
+        if (_open.Count == 0) effects.After(RetryInterval, new PeerCheckDue());
+        return null;
+    }
+
+    /// <summary>
+    /// A record of an earlier protocol level names no boot. Boot notes show a restart, so the first incarnation of a
+    /// boot, which has none, deletes the record.
+    /// </summary>
+    private static bool IsOfThisBoot(OffRecord stored, Started started, Effects effects)
+    {
+        if (stored.Boot == started.Boot || (stored.Boot == "" && started.BootNotes.Count > 0)) return true;
+        if (stored.Boot == "") effects.Delete(new RecordRange(stored.Tag, stored.Key, stored.Key));
+        return false;
+    }
+
+    /// <summary>Those that can show the state of the peer, and have not shown it on.</summary>
+    private IEnumerable<FencingLevel> LevelsOf(NodeId peer) =>
+        from level in Cluster.MemberNodes.Contains(peer) ? Cluster.LevelsOf(peer) : []
+        where AgentScopes.WhyTooLittle(Cluster, level) is null && level.Switches.All(device =>
+            device is { IsWatchdog: false, IsKdump: false, IsHeuristic: false } && !_denying.Contains(device.Id))
+        select level;
+}
+
+/// <summary>Time to ask the devices whether the peer is still off.</summary>
+internal sealed record PeerCheckDue : Alarm;

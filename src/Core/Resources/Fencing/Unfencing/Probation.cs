@@ -1,0 +1,180 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Holds a node back that was fenced for bad links or a slow processor (paper 4.4.3). No other node can leave it off,
+/// because it boots after its watchdog or unfences itself. It would be fenced without end, and each round would hold up
+/// the others (a-node-with-lossy-links-stays-fenced-until-they-heal). So it neither joins nor unfences itself until it
+/// has been healthy for a time that doubles with each relapse, or until the <c>fence-loop-window</c> is over.
+/// </summary>
+/// <remarks>No safety rests on it: to the others the node is behind a broken link.</remarks>
+internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
+{
+    /// <summary>Fifty heartbeats, in which a lossy link shows.</summary>
+    private const int EvidenceTokens = 10;
+
+    private const int MaxDoublings = 10;
+
+    /// <summary>A node that has had quorum for so long after a loss of contact has not been fenced for it.</summary>
+    private static readonly TimeSpan Aftermath = TimeSpan.FromMinutes(1);
+
+    private static readonly ProbationRecord Clean = new("", NodeSet.Empty, 0, false);
+
+    private ProbationRecord _record = Clean;
+    private ProbationRecord _stored = Clean;
+    private Connectivity? _picture;
+    private QuorumDecided? _decided;
+    private (NodeSet Peers, Instant At) _bad;
+    private (NodeSet Peers, Instant At) _lost;
+    private Instant _changedAt;
+    private Instant _healthySince;
+    private Instant _heardAt;
+    private string _boot = "";
+    private bool _isLeaving;
+    private bool _hasTimer;
+
+    /// <summary>Not for a node that receives nothing, since it may be fenced from the network.</summary>
+    public bool HoldsStorage { get; private set; }
+
+    public IEnumerable<string> Warnings => _record.IsInForce
+        ?
+        [
+            "is on probation, because it was fenced while its links or its processor were degraded; it returns once "
+            + $"they have been healthy for {Term.Ticks / TimeSpan.TicksPerSecond} s, or if you restart Ocf there",
+        ]
+        : [];
+
+    private TimeSpan Evidence => EvidenceTokens * configuration.Timing.Token;
+
+    private TimeSpan Term => new(Evidence.Ticks << Math.Clamp(_record.Relapses - 1, 0, MaxDoublings));
+
+    private TimeSpan Window => configuration.Properties.FenceLoopWindow;
+
+    private bool Applies => !_isLeaving && Window > TimeSpan.Zero && configuration.Fencing.Any(
+        device => (device.IsWatchdog || device.LeavesPower) && device.Targets.Contains(self));
+
+    private NodeSet Audible => _picture is null ? NodeSet.Empty : _picture.Hears | _picture.Returning;
+
+    /// <summary>After each step of the component.</summary>
+    public void Step(in Input input, StorageAccess storage, Effects effects)
+    {
+        var now = input.Now;
+        NoteSymptoms(now);
+        switch (input.Event)
+        {
+            case Started started:
+                OnStarted(now, started, effects);
+                return;
+            case ConnectivityChanged { Connectivity: var picture }:
+                NoteLoss(now, (_picture?.Reachable ?? NodeSet.Empty) - picture.Reachable);
+                _picture = picture;
+                NoteSymptoms(now);
+                break;
+            case QuorumDecided decided:
+                if (!decided.Quorate) NoteLoss(now, configuration.MemberNodes);
+                _decided = decided;
+                break;
+            case Reconfigured changed:
+                configuration = changed.Next;
+                break;
+            case NodeLeaving:
+                _isLeaving = true;
+                break;
+            case ProbationDue:
+                _hasTimer = false;
+                break;
+        }
+
+        if (_record.IsInForce) Serve(now, storage, effects);
+        else Watch(now, storage, effects);
+        HoldsStorage = _record.IsInForce && now - _heardAt < Evidence;
+        if (_record != _stored) effects.Write(_stored = _record);
+        if (_record != Clean) SetTimer(effects);
+    }
+
+    /// <summary>It writes nothing, so that liveness has the peers before it receives their first heartbeats.</summary>
+    private void OnStarted(Instant now, Started started, Effects effects)
+    {
+        (_boot, _changedAt) = (started.Boot, now);
+        _record = _stored = started.Records.OfType<ProbationRecord>().SingleOrDefault() ?? Clean;
+        var wasReset = _record.Boot != _boot && configuration.WatchdogOf(self) is not null;
+        if (Applies && !_record.Peers.IsEmpty && (_record.IsInForce || wasReset)) Begin(now, effects);
+        if (_record != Clean) SetTimer(effects);
+    }
+
+    private void NoteSymptoms(Instant now)
+    {
+        var (heard, bad) = (Audible & configuration.MemberNodes, NodeSet.Empty);
+        if (_picture is { } picture)
+            bad = picture.Said[self.Index].HasSlowProcessor ? heard : picture.BadLinksOf(self, heard, heard);
+        if (!bad.IsEmpty) _bad = (Recent(_bad, now) | bad, now);
+        if (!heard.IsEmpty) _heardAt = now;
+        if (heard.IsEmpty || bad.Overlaps(_record.Peers)) _healthySince = now;
+    }
+
+    private void NoteLoss(Instant now, NodeSet peers)
+    {
+        if (_decided is { Quorate: true, View.Nodes: var members } && peers.Overlaps(members))
+            _lost = (Recent(_lost, now) | (peers & members), now);
+    }
+
+    private NodeSet Recent((NodeSet Peers, Instant At) noted, Instant now) =>
+        now - noted.At < Evidence ? noted.Peers : NodeSet.Empty;
+
+    /// <summary>A reset leaves no time to write, so the node stores each loss that may get it fenced.</summary>
+    private void Watch(Instant now, StorageAccess storage, Effects effects)
+    {
+        if (Recent(_bad, now).Overlaps(Recent(_lost, now)) && _decided?.View.Level >= FeatureLevel.Admission && Applies)
+            (_record, _changedAt) = (_record with { Boot = _boot, Peers = _record.Peers | _bad.Peers }, now);
+        if (_record == Clean) return;
+        if (!Applies || now - _changedAt >= Window) _record = Clean;
+        else if (storage == StorageAccess.Cut && !_record.Peers.IsEmpty) Begin(now, effects);
+        else if (_decided is { Quorate: true } && now - _changedAt >= Aftermath)
+            _record = _record.Relapses == 0 ? Clean : _record with { Peers = NodeSet.Empty };
+    }
+
+    private void Begin(Instant now, Effects effects)
+    {
+        if (!_record.IsInForce) _record = _record with { IsInForce = true, Relapses = _record.Relapses + 1 };
+        _changedAt = _healthySince = _heardAt = now;
+
+        // A node that acts alone would fence the peers that it ignores.
+        if (configuration is { Quorum: { TwoNode: true, Waits: false } }
+            or { Properties.NoQuorumPolicy: NoQuorumPolicy.Ignore }) return;
+
+        // A quorum over a bad link arms the watchdogs of all its members, and the next break resets them
+        // (a-degraded-link-resets-no-node-a-third-time).
+        var mayVote = _record.Relapses < 2 || configuration.WatchdogOf(self) is not { IsPoisonPill: false };
+        effects.Raise(new PeersIgnored(_record.Peers, OnlyWithQuorum: mayVote));
+    }
+
+    private void Serve(Instant now, StorageAccess storage, Effects effects)
+    {
+        var isBack = _decided is { Quorate: true } && storage == StorageAccess.Open;
+        if (Applies && !isBack && now - _healthySince < Term && now - _changedAt < Window) return;
+        _record = Applies ? _record with { Peers = NodeSet.Empty, IsInForce = false } : Clean;
+        (_changedAt, _lost) = (now, default);
+        effects.Raise(new PeersIgnored(NodeSet.Empty, OnlyWithQuorum: false));
+    }
+
+    private void SetTimer(Effects effects)
+    {
+        if (!_hasTimer) effects.After(configuration.Timing.Token, new ProbationDue());
+        _hasTimer = true;
+    }
+}
+
+/// <summary>Written only by a node that has lost contact while it was degraded.</summary>
+/// <param name="Boot">In which that happened.</param>
+/// <param name="Peers">The other ends of its bad links; empty once that is over.</param>
+/// <param name="Relapses">How often in a row it was fenced for that.</param>
+/// <param name="IsInForce">The node is on probation.</param>
+[Wire(18, 32), Since(FeatureLevel.Admission)]
+internal sealed partial record ProbationRecord(
+    [Max(255)] string Boot, NodeSet Peers, [Max(int.MaxValue)] int Relapses, bool IsInForce) : Record;
+
+internal sealed record ProbationDue : Alarm;

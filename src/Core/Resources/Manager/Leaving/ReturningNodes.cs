@@ -1,0 +1,52 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// The nodes that leave only for <see cref="QuorumEnding"/>, and start again at once. Each member keeps them, because
+/// the coordinator may be one of them.
+/// </summary>
+internal sealed class ReturningNodes(ManagerView view)
+{
+    /// <summary>For the next incarnation to join.</summary>
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
+
+    private readonly List<ReturnOverdue> _awaited = [];
+    private ViewId _announcedIn;
+
+    public NodeSet Nodes =>
+        _awaited.Aggregate(NodeSet.Empty, (nodes, each) => nodes + each.Node) & view.Configuration.MemberNodes;
+
+    public void Announce(Effects effects)
+    {
+        if (view.Current is not { Level: >= FeatureLevel.AwaitedReturns } current || current.Id == _announcedIn) return;
+        _announcedIn = current.Id;
+        effects.Send(current.Nodes, new ReturnAnnounced(current.IncarnationOf(view.Self)));
+    }
+
+    public void OnView(View next, Effects effects)
+    {
+        _awaited.RemoveAll(each => next.IncarnationOf(each.Node) > each.Incarnation);
+        foreach (var each in _awaited)
+            if (!next.Contains(each.Node))
+                effects.After(Timeout, each);
+    }
+
+    public void Take(NodeId from, Event happened)
+    {
+        if (happened is ReturnOverdue overdue) _awaited.Remove(overdue);
+        if (happened is not ReturnAnnounced announced) return;
+        _awaited.RemoveAll(each => each.Node == from);
+        _awaited.Add(new ReturnOverdue(from, announced.Incarnation));
+    }
+}
+
+/// <summary>That incarnation of the sender leaves, and the next one follows at once. Sent in each view.</summary>
+[Wire(7, 48), Since(FeatureLevel.AwaitedReturns)]
+internal sealed partial record ReturnAnnounced(ulong Incarnation) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+}
+
+internal sealed record ReturnOverdue(NodeId Node, ulong Incarnation) : Alarm;

@@ -1,0 +1,41 @@
+namespace Ocf.Real;
+
+/// <summary>A part of the <see cref="StoreReserve"/>: files that hold inodes, of which one holds the blocks.</summary>
+/// <param name="first">The number in the name of that one.</param>
+internal sealed class ReserveShare(string folder, int first)
+{
+    public const int Inodes = 8;
+    private const int Steps = 8;
+
+    private long _bytes;
+    private int _inodes;
+
+    public bool HasHalfOf(long wanted) => 2 * _bytes >= wanted && 2 * _inodes >= Inodes;
+
+    /// <summary>Takes what it lacks, as far as there is space.</summary>
+    public void Take(long wanted)
+    {
+        // An operator who looks for space may have removed it.
+        if (!File.Exists(FileOf(0))) (_bytes, _inodes) = (0, 0);
+        if (_inodes == Inodes && _bytes >= wanted) return;
+        Directory.CreateDirectory(folder);
+        using var file = File.OpenHandle(FileOf(0), FileMode.OpenOrCreate, FileAccess.Write, FileShare.ReadWrite);
+        _bytes = Math.Max(_bytes, Libc.AllocatedBytesOf(FileOf(0)));
+        if (FileSpace.TryAllocate(file, folder, _bytes, wanted)) _bytes = Math.Max(_bytes, wanted);
+        while (_bytes < wanted && FileSpace.TryAllocate(file, folder, _bytes, _bytes + wanted / Steps))
+            _bytes += wanted / Steps;
+        for (_inodes = Math.Max(1, _inodes); _inodes < Inodes; _inodes++)
+            if (!File.Exists(FileOf(_inodes)))
+                File.Create(FileOf(_inodes)).Dispose();
+    }
+
+    public void Release()
+    {
+        (_bytes, _inodes) = (0, 0);
+        if (!File.Exists(FileOf(0))) return;
+        for (var i = 0; i < Inodes; i++) File.Delete(FileOf(i));
+        DurableFile.SyncEntry(FileOf(0)); // Else ext4 hands the blocks out only after its next commit.
+    }
+
+    private string FileOf(int number) => Path.Combine(folder, $"{first + number}");
+}

@@ -1,0 +1,142 @@
+using Ocf.Changes;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// Operators who send <see cref="RunProcedure"/> as the command line does, never forced. Each asks the members in turn
+/// until one decides. L3 holds the answers against the files and the keys of the machines.
+/// </summary>
+internal sealed class ProcedureClients(World world, Script script)
+{
+    private const int MaxAttempts = 3;
+
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(20);
+    private static readonly long RetryDelay = TimeSpan.TicksPerSecond;
+
+    private readonly List<Client> _clients = [];
+
+    // The nodes for which some request may have begun a removal.
+    private NodeSet _inDoubt;
+    private int _turn;
+
+    private FileRecipe Newest => world.Drafts.RecipeOf(world.Files[^1]);
+
+    public void Run(ProcedureKind kind, NodeId node)
+    {
+        world.Operators.AnyGiven = true;
+        _clients.Add(new Client(kind, node));
+        Send(_clients[^1]);
+    }
+
+    /// <returns>False if no client runs.</returns>
+    public bool Kill()
+    {
+        var running = _clients.FindAll(each => each.Call is not null);
+        _clients.RemoveAll(running.Contains);
+        foreach (var client in running) client.Call?.Kill();
+        return running.Count > 0;
+    }
+
+    private void Send(Client client)
+    {
+        if (!_clients.Contains(client)) return;
+        var isRotation = client.Kind == ProcedureKind.RotateKey;
+        SimNode[] ready = [.. world.Nodes.Where(node => IsReady(node) && (isRotation || node.Id != client.Node))];
+        var isNext = isRotation
+            || _clients.Find(each => each.Node == client.Node && each.Kind != ProcedureKind.RotateKey) == client;
+        if (ready.Length == 0 || !isNext)
+        {
+            script.After(RetryDelay, () => Send(client));
+            return;
+        }
+
+        var member = Array.Find(ready, each => each.Id == client.Node) ?? ready[_turn++ % ready.Length];
+        var goal = client.Goal ??= GoalOf(client);
+        var request = new RunProcedure(
+            goal, Timeout, IsDryRun: client is { Kind: ProcedureKind.AddNode, IsInvited: false });
+        if (client.Kind == ProcedureKind.RemoveNode) world.Operators.ToRemove += client.Node;
+        if (!request.IsDryRun) world.Report(member.Id, new Told("command", $"is asked for '{goal.Command}'"));
+        world.Truth.DryRuns.OnDisturbed();
+
+        // The answer comes within a step of the node.
+        client.Call = new SimCall(
+            member, answer => script.After(0, () => OnAnswer(client, request, answer as ChangeDecided)));
+        client.Call.Ask(request);
+    }
+
+    private bool IsReady(SimNode node) => node is { IsHealthy: true, Stack.Context.IsRemote: false }
+        && world.Truth.Beliefs.IsQuorate(node.Id) && !world.Removed.Contains(node.Id);
+
+    private ProcedureGoal GoalOf(Client client)
+    {
+        var node = NodeContact.Of(client.Node, world.Configuration.Nodes[client.Node.Index]);
+        return client.Kind == ProcedureKind.RemoveNode ? ProcedureGoal.ToRemove(node.Name)
+            : client.Kind == ProcedureKind.AddNode ? new(client.Kind, node, OldKey: Newest.Keys[0])
+            : new(client.Kind, OldKey: Newest.Keys[^1]);
+    }
+
+    private void OnAnswer(Client client, RunProcedure request, ChangeDecided? decided)
+    {
+        var (outcome, command) = (decided?.Outcome ?? ChangeOutcome.Unknown, request.Goal.Command);
+        var why = decided?.Objections is [var first, ..] ? first.Why : "there is no answer";
+        client.Call = null;
+        if (client.Kind == ProcedureKind.RemoveNode)
+        {
+            if (outcome is not (ChangeOutcome.Refused or ChangeOutcome.Unavailable)) _inDoubt += client.Node;
+            if (!_inDoubt.Contains(client.Node)) world.Operators.ToRemove -= client.Node;
+        }
+
+        if (outcome == ChangeOutcome.Acceptable)
+        {
+            Invite(client);
+            return;
+        }
+
+        var isDone = outcome is ChangeOutcome.Committed or ChangeOutcome.Unchanged;
+        world.Report(null, isDone ? new Told("command", $"'{command}' is done")
+            : outcome == ChangeOutcome.Unknown ? CommandStory.InDoubt(command, why)
+            : CommandStory.NoEffect(command, why));
+        if (decided is { Outcome: ChangeOutcome.Committed }) JudgeDone(client.Node, request.Goal, decided);
+        if (isDone || outcome == ChangeOutcome.Refused || ++client.Attempts == MaxAttempts) _clients.Remove(client);
+        else script.After(RetryDelay, () => Send(client));
+    }
+
+    /// <summary>What <c>ocf cluster join</c> does on the new machine. MODEL: that keeps its store.</summary>
+    private void Invite(Client client)
+    {
+        var machine = world.Nodes[client.Node.Index];
+        if (world.Removed.Contains(client.Node))
+            machine.ClusterFile.Provision(world.Drafts.Add(Newest.With(client.Node)));
+        if (machine.HasBooted) machine.StartDaemon();
+        client.IsInvited = true;
+        Send(client);
+    }
+
+    private void JudgeDone(NodeId node, ProcedureGoal goal, ChangeDecided decided)
+    {
+        var file = world.Files[(int)decided.Revision];
+        var isTrue = goal.Kind == ProcedureKind.RotateKey
+            ? file.AllNodes.Select(each => world.Nodes[each.Index].Keys).All(keys =>
+                !keys.InUse.Contains(goal.OldKey) && (!keys.Has(goal.OldKey) || decided.Objections.Count > 0))
+            : file.AllNodes.Contains(node) == (goal.Kind == ProcedureKind.AddNode);
+        if (!isTrue) world.BlameAnswer($"'{goal.Command}' is confirmed, and is not done");
+    }
+
+    private sealed class Client(ProcedureKind kind, NodeId node)
+    {
+        public ProcedureKind Kind => kind;
+
+        public NodeId Node => node;
+
+        public ProcedureGoal? Goal { get; set; }
+
+        public SimCall? Call { get; set; }
+
+        public bool IsInvited { get; set; }
+
+        public int Attempts { get; set; }
+    }
+}

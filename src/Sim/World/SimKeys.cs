@@ -1,0 +1,51 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// The key files of one machine, which outlive every crash and every disk. Two nodes talk only while they use a common
+/// key. MODEL: a key is its file's name, and arbiters accept every key.
+/// </summary>
+internal sealed class SimKeys(World world, SimNode node)
+{
+    private readonly List<string> _stored = [.. First];
+    private int _made;
+
+    public static IReadOnlyList<string> First { get; } = ["cluster.key"];
+
+    /// <summary>Those that its cluster file names.</summary>
+    public IReadOnlyList<string> InUse { get; set; } = First;
+
+    /// <summary>An envelope opens only in the incarnation that it was made for.</summary>
+    private Payload PublicKey => new(BitConverter.GetBytes(node.IncarnationCount));
+
+    public bool Has(string key) => _stored.Contains(key);
+
+    public bool Understands(SimKeys peer) => ReferenceEquals(InUse, peer.InUse) || InUse.Any(peer.InUse.Contains);
+
+    /// <summary>An operator puts these keys on the machine, with a cluster file that names them.</summary>
+    public void Copy(IReadOnlyList<string> keys) => _stored.AddRange(InUse = keys);
+
+    /// <returns>Empty if it has all keys of the file.</returns>
+    public string WhyMissing(ParsedFile? file) =>
+        file?.KeyFiles.FirstOrDefault(key => !Has(key)) is { } missing ? $"{missing}: there is no key file" : "";
+
+    /// <summary>The peers that do not prove that they have a key of this node.</summary>
+    public NodeSet FindWithout(int key) => (node.Program.File.AllNodes - node.Id).Those(peer =>
+        world.Nodes[peer.Index] is var other && !(other.IsRunning && world.Network.AreConnected(node.Id, peer)
+            && other.Keys.InUse.Contains(InUse.ElementAtOrDefault(key))));
+
+    public KeyMade Make(MakeKey call) => new(call.Id, $"{call.Revision}.{node.Id.Index}.{++_made}.key", call.Receivers);
+
+    /// <param name="error">Why the machine cannot write its files; else empty.</param>
+    public KeyResult Run(KeyStep step, string error)
+    {
+        if (step.Action != KeyAction.Inspect && error != "") return new KeyResult(error, []);
+        if (step.Action == KeyAction.Store && step.Envelope != PublicKey) return new KeyResult("it has restarted", []);
+        if (step.Action == KeyAction.Store) _stored.Add(step.File);
+        if (step.Action == KeyAction.Delete && !InUse.Contains(step.File)) _stored.RemoveAll(key => key == step.File);
+        return new KeyResult("", [.. Changes.RotationRound.ArbitersOf(node.Program.File)], PublicKey);
+    }
+}
