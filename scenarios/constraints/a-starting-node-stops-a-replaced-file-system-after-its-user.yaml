@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-starting-node-stops-a-replaced-file-system-after-its-user
-summary: A file system gets another id and another agent. Its node applies that change as its daemon starts.
+summary: A file system gets another id and another agent. The nodes restart for that change.
 seeds: 1..50
 cluster:
   nodes: [n1, n2, n3]
-  fencing: [{id: pdu, agent: "sim:power-switch", delay: {n1: 10s, n2: 10s, n3: 10s}}]
+  fencing: [{id: lun, agent: fence_scsi}]
   resources:
     - id: site
       prefer: {n1: 10}
@@ -13,7 +13,7 @@ cluster:
         - {id: fs, agent: "ocf:heartbeat:Filesystem", params: {directory: /srv}, monitor: 60s}
         - {id: web, agent: "ocf:heartbeat:apache", params: {port: 80}}
 steps:
-  - {at: 10s, id: change, reconfigure: {replace: site}}
+  - {at: 10s, id: change, reconfigure: {replace: site, fencing: [{id: lun, timeout: 30s}]}}
 expect:
   always:
     - {id: nobody-is-fenced, that: "not fenced(any)", from: 5s}

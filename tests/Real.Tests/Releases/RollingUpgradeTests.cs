@@ -42,8 +42,7 @@ public sealed class RollingUpgradeTests : IDisposable
 
         await _cluster.UntilLoggedAsync("a", risen);
         await CountAsync(earlier);
-        foreach (var command in Questions)
-            Assert.Equal(await OutputAsync(earlier, command), await OutputAsync(OcfProgram.Tested, command));
+        foreach (var command in Questions) await AssertSameOutputAsync(earlier, command);
         await CountAsync(OcfProgram.Tested);
         await _cluster.AssertDecisionsAsync("c");
         Assert.False(_cluster.HasFenced);
@@ -67,6 +66,13 @@ public sealed class RollingUpgradeTests : IDisposable
             if (level == 2) Assert.Contains("the node runs an earlier release", ban.Error);
             else Assert.True(await ban.EndAsync(0) == 0, $"{ban}");
         }
+    }
+
+    /// <summary>The cluster may change between two requests, as when it first checks its fence device.</summary>
+    private async Task AssertSameOutputAsync(string earlier, string command)
+    {
+        var (expected, actual) = (await OutputAsync(earlier, command), await OutputAsync(OcfProgram.Tested, command));
+        Assert.Equal(expected.SequenceEqual(actual) ? expected : await OutputAsync(earlier, command), actual);
     }
 
     /// <summary>Without the version, times, the counters of components, and what this release has added.</summary>

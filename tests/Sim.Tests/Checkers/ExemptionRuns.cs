@@ -197,6 +197,7 @@ internal static class ExemptionRuns
         ["switchover-without-stop"] = "a-switchover-waits-for-no-stop",
         ["command-in-doubt/ban"] = Text(
             Pair, "{at: 3s, standby: n2}, {at: 5s, ban: {resource: app, node: n1, lifetime: 1h}}"),
+        ["not-admitted"] = "a-primary-follows-its-address-off-an-unadmitted-node",
         ["lossy-link"] = "a-loss-of-a-quarter-may-be-seen-too-late",
         ["degraded-member"] = "the-end-of-a-healed-link-may-still-lose-its-quorum",
         ["fenced-once-more"] = "a-broken-live-migration-leaves-one-copy",

@@ -274,7 +274,10 @@ public sealed class HeartbeatLiveness(
         Doubts = (_disk.IsSlow ? _peers.Lossy + self : _peers.Lossy) | (_probes.Narrow & _others);
         if (!NoteSilence(now, effects)) Beat(now, effects);
         if (!said.JudgesAs(_heard[self.Index])) Report(effects);
-        _probes.Beat(_peers.Processor.IsSlow ? NodeSet.Empty : Hears, _heard, _trips, _peers.Pace.Heartbeat, effects);
+        
+        // A link that is not probed stays narrow, and the probation would never end.
+        var probed = Hears | (_peers.Returning & (_ignored?.Peers ?? NodeSet.Empty));
+        _probes.Beat(_peers.Processor.IsSlow ? NodeSet.Empty : probed, _heard, _trips, _peers.Pace.Heartbeat, effects);
         if (_beacon.Level >= FeatureLevel.NetworkBeats) Reports.Networks?.Beat(Hears, _incarnation, _beats, effects);
         if (_fitness.Speaks.Contains(FeatureLevel.KeepAlives))
             KeepAlives.Ask(_peers.FindToAsk(now), _heard, _incarnation, effects);

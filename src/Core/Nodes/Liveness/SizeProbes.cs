@@ -90,6 +90,7 @@ internal sealed class SizeProbes(NodeId self)
         _awaited |= _tested;
         Invariant.That(Narrow.Contains(_losing));
         // A large probe would hold up the heartbeats of a slow link (a-slow-link-gets-no-routine-probes).
+        peers &= heard[self.Index].Hears;
         var routine = _routine.BesideNewBreaks(peers, heard);
         if (routine.IsEmpty && _beats > 0) return;
         var quick = AbleToAnswer(trips.Within(new TimeSpan(heartbeat.Ticks / 4), peers), heard);

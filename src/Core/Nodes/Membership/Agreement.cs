@@ -144,6 +144,8 @@ internal sealed class Agreement(MembershipState state, Promise promise)
             return;
         }
 
+        // It takes part after all. The refusal would break up the view that this node is about to join.
+        state.Refusals.End(from);
         Proposal = null;
         GivePromise(propose, from, effects);
         // Else a repetition of it would be rejected.

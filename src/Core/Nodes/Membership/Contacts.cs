@@ -295,6 +295,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
             foreach (var peer in peers)
             {
                 if (!(peer == self ? own : picture.Said[peer.Index].Refuses).Contains(node)) continue;
+                if (peer != self && IsForgiven(picture, peer, node)) continue;
                 count += _precedence.IsBefore(peer, node) ? peers.Count : 1;
             }
 
@@ -303,4 +304,12 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
 
         return refused;
     }
+
+    /// <summary>
+    /// The peer's last heartbeat is older than the view that it shares with the node, and that view ends its refusals.
+    /// A newcomer would else depose the leader for which it has waited (a-healed-node-does-not-depose-the-leader).
+    /// </summary>
+    private bool IsForgiven(Connectivity picture, NodeId peer, NodeId node) =>
+        _precedence.MembersWith(peer).Contains(node)
+        && ViewId.FromPacked(picture.Said[peer.Index].Beacon) != _precedence.ViewOf(peer);
 }

@@ -38,6 +38,8 @@ internal sealed class Refusals(NodeSet configured, TimeSpan first)
         effects.After(span, LookDue.Instance);
     }
 
+    public void End(NodeId node) => Nodes -= node;
+
     /// <summary>They took part: what they did not do before is forgotten.</summary>
     public void Forgive(NodeSet nodes)
     {

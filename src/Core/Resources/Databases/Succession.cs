@@ -57,7 +57,11 @@ internal static class Succession
         state.Record.Forced == node && !IsProvable(state, nodes, present, node);
 
     /// <summary>The promotion score of a standby; <c>-INFINITY</c> if it would decline.</summary>
-    public static int ScoreOf(DatabaseState state, NodeSet nodes, NodeSet present, NodeId node)
+    /// <param name="isSound">
+    /// Its instance has not failed. The last primary is then tried first, also if another copy starts a moment sooner
+    /// (a-database-that-is-enabled-again-keeps-its-primary). It declines if its recovery takes long.
+    /// </param>
+    public static int ScoreOf(DatabaseState state, NodeSet nodes, NodeSet present, NodeId node, bool isSound = false)
     {
         var (record, own) = (state.Record, state.ReportOf(node)?.Copy ?? LocalCopy.Empty);
         var hasData = own.Data == CopyData.Whole || state.ReportsOf(present).All(it => it.Copy.Data == CopyData.None);
@@ -69,6 +73,7 @@ internal static class Succession
         var name = new CopyName(node, own.Id);
         return isBehind && own.Obstacle != FollowObstacle.None ? Score.MinusInfinity
             : !CanServe(own) ? LastResortScore
+            : isSound && record.Primary == name && !record.IsElecting ? CompleteScore
             : own is { IsReplaying: true } or { Server: ServerState.Starting, IsFinal: false } ? ReplayingScore
             // An election that is still open was declined, perhaps because a firewall kept the candidate from the WAL.
             : record.IsElecting && isBehind ? FetchingScore

@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Nodes;
 
@@ -14,7 +15,7 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
 {
     // The last one of each peer. It may overtake its view.
     private readonly List<(NodeId From, AdmissionReport Report)> _reports = [];
-    private AdmissionReport _sent = new(ViewId.None, false, false, NodeSet.Empty);
+    private AdmissionReport _sent = new(ViewId.None, NodeStage.Admitted, false, NodeSet.Empty);
     private AdmissionChanged _told = AdmissionChanged.Admitted;
     private SelfFencingChanged? _own;
     private NodeSet _holders;
@@ -25,7 +26,7 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
     private bool _isOverdue;
 
     public NodeSet Admitted => _reports.Append((From: off.Self, Report: _sent))
-        .Where(each => each.Report.View == _sent.View && each.Report.IsBarred)
+        .Where(each => each.Report.View == _sent.View && each.Report.Stage != NodeStage.Admitted)
         .Aggregate(off.View?.Nodes ?? NodeSet.Empty, (nodes, each) => nodes - each.From);
 
     public IEnumerable<string> Warnings => Cutting.Select(node =>
@@ -76,7 +77,8 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
         if (off.View is null) Tell(effects);
         if (off.View is not { } view) return;
         var isShared = view.Level >= FeatureLevel.Admission;
-        if (view.Id != _sent.View) (_sent, _holders) = (new(view.Id, false, false, default), NodeSet.Of(off.Self));
+        if (view.Id != _sent.View)
+            (_sent, _holders) = (new(view.Id, NodeStage.Admitted, false, default), NodeSet.Of(off.Self));
         Answer(view, effects);
         _isStored = _isStored || (_own is { IsReady: true } && off.IsQuorate && (!isShared || IsStoredIn(view)));
         if (_own is not null && off.IsQuorate && !_hasTimer)
@@ -86,10 +88,10 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
         }
 
         Tell(effects);
-        var (isBarred, isArmed) = (!_told.IsAdmitted || _lacksStorage, _own is { IsReady: true } && !_isStored);
-        var cutting = execution.Cutting & view.Nodes;
-        if (!isShared || (isBarred, isArmed, cutting) == (_sent.IsBarred, _sent.IsArmed, _sent.Cutting)) return;
-        effects.Send(view.Nodes - off.Self, _sent = new AdmissionReport(view.Id, isBarred, isArmed, cutting));
+        var stage = _told.IsAdmitted && !_lacksStorage ? NodeStage.Admitted : NodeStage.Voter;
+        var (isArmed, cutting) = (_own is { IsReady: true } && !_isStored, execution.Cutting & view.Nodes);
+        if (!isShared || (stage, isArmed, cutting) == (_sent.Stage, _sent.IsArmed, _sent.Cutting)) return;
+        effects.Send(view.Nodes - off.Self, _sent = new AdmissionReport(view.Id, stage, isArmed, cutting));
     }
 
     /// <summary>The answer waits for the write of the <see cref="WatchdogNotice"/>, which has come before.</summary>
@@ -123,12 +125,12 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
     }
 }
 
-/// <summary>Sent to the view when it changes. Each view begins as if all fields were empty.</summary>
-/// <param name="IsBarred">The sender is not admitted to run resources.</param>
+/// <summary>Sent to the view when it changes. A member that has sent none is admitted.</summary>
+/// <param name="Stage">That of the sender: a voter, or admitted to run resources.</param>
 /// <param name="IsArmed">It can fence itself, and waits for a quorum to store that.</param>
 /// <param name="Cutting">The members whose storage it has asked a device to cut.</param>
 [Wire(5, 13), Since(FeatureLevel.Admission)]
-internal sealed partial record AdmissionReport(ViewId View, bool IsBarred, bool IsArmed, NodeSet Cutting) : Message
+internal sealed partial record AdmissionReport(ViewId View, NodeStage Stage, bool IsArmed, NodeSet Cutting) : Message
 {
     public override Channel Channel => Channel.Reliable;
 }

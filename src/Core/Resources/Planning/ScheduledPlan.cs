@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
 
@@ -223,7 +224,37 @@ internal sealed class ScheduledPlan
         // A related resource that is not probed yet counts as stopped, and may prove to run. Healthy dependents would
         // then have been stopped for nothing, so they wait for the probe.
         var isHealthy = _situation.Table[step.Node, step.Resource].State.IsRunning();
-        return !(isHealthy && _unprobed[related] > 0) && _rules.MayOrder(step);
+        var awaitsProbe = isHealthy
+            ? _unprobed[related] > 0 || MakesRoomForUnprobed(step)
+            : _unprobed[related] > 0 && MayHaveUnprobedUser(step);
+        return !awaitsProbe && _rules.MayOrder(step);
+    }
+
+    /// <summary>
+    /// A failed instance would else be stopped under its dependent (a-failed-probe-waits-for-that-of-a-dependent).
+    /// </summary>
+    private bool MayHaveUnprobedUser(PlannedAction step) => step.Action is AgentAction.Stop or AgentAction.Demote
+        && StopOrder.Of(_model.Cluster).Before(new(step.Resource, step.Action == AgentAction.Demote)).Any()
+        && _model.RelatedGroups[_model.Related[step.Resource]].SelectMany(group => group.Members)
+            .Any(other => other.Index != step.Resource && !ProbedOn(other.Index).IsEmpty);
+
+    /// <summary>Not where a probe has failed, since that may last.</summary>
+    private NodeSet ProbedOn(int resource) =>
+        (_situation.Table.In(resource, ResourceState.Unknown) & _situation.Members)
+        .Those(node => _situation.Table[node, resource].Failed is null);
+
+    /// <summary>
+    /// What is to take its capacity may prove to run elsewhere (a-probe-after-a-maintenance-displaces-no-resource).
+    /// </summary>
+    private bool MakesRoomForUnprobed(in PlannedAction step)
+    {
+        var (cluster, table) = (_situation.Configuration, _situation.Table);
+        if (cluster.Properties.PlacementStrategy == PlacementStrategy.Default
+            || cluster.Resources[step.Resource].Utilization.Count == 0) return false;
+        foreach (var other in table.HasAny(ResourceState.Unknown) ? cluster.Resources : [])
+            if (other.Utilization.Count > 0 && Schedule.ActiveOn(other.Index).Contains(step.Node)
+                && !(ProbedOn(other.Index) - step.Node).IsEmpty) return true;
+        return false;
     }
 
     private void Explain(ResourceGroup group) => _plan.Obstacles[group.Index] = ObstacleOf(group);

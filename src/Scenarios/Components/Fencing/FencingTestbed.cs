@@ -1,3 +1,4 @@
+using Ocf.Nodes;
 using Ocf.Resources;
 
 namespace Ocf.Scenarios;
@@ -48,7 +49,7 @@ public static class FencingTestbed
         Promises = [FenceFirst, Thrifty],
         Metrics = [FenceSeconds, FencingCount],
         Probes = FencingProbes.All,
-        Observes = [typeof(StorageChanged), typeof(AdmissionChanged)],
+        Observes = [typeof(StorageChanged), typeof(AdmissionChanged), typeof(PeersIgnored)],
         Facts =
         [
             .. LiveFacts.Fencing,

@@ -83,6 +83,8 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
                     ? null
                     : $"{by} has {target} fenced, which had no fault, while too few others were running";
         if (IsEitherEnd(entry.Target)) return null;
+        if (_causes.Nodes.OnProbation.Contains(entry.Target) && truth.Exempts(ThriftExemptions.NotAdmitted))
+            return null;
         foreach (var member in (truth.ViewOf(entry.By)?.Nodes ?? NodeSet.Empty) + entry.By)
             if (!HasLasted(truth.SoundSince(member)) && truth.Exemptions.Grant(ThriftExemptions.DegradedMember))
                 return null;

@@ -1,4 +1,5 @@
 using Ocf.Kernel;
+using Ocf.Nodes;
 using Ocf.Resources;
 
 namespace Ocf.Scenarios;
@@ -16,6 +17,8 @@ internal sealed class NodeCauses(IExactTruth truth)
     private readonly RecentNodes _arrived = new(truth.Exemptions.Settling);
     private readonly RecentNodes _degraded = new(truth.Exemptions.Settling);
     private readonly RecentNodes _lagging = new(truth.Exemptions.Settling);
+    private readonly RecentNodes _unadmitted = new(truth.Exemptions.Settling);
+    private readonly RecentNodes _onProbation = new(truth.Exemptions.Settling);
 
     // By node: the members of its view while it has quorum.
     private readonly NodeSet[] _peers = new NodeSet[truth.Cluster.Nodes.Count];
@@ -24,7 +27,6 @@ internal sealed class NodeCauses(IExactTruth truth)
     private readonly (int Count, long At)[] _fenced = new (int, long)[truth.Cluster.Nodes.Count];
     private NodeSet _unsteady;
     private NodeSet _unanswered;
-    private NodeSet _unadmitted;
 
     /// <summary>The nodes that have been absent, degraded or without quorum, or were to be fenced.</summary>
     public NodeSet Lost => _lost.Nodes;
@@ -40,6 +42,11 @@ internal sealed class NodeCauses(IExactTruth truth)
 
     /// <summary>The nodes that a fault of their cluster file has kept from a revision which another runs.</summary>
     public NodeSet Lagging => _lagging.Nodes;
+
+    /// <summary>The nodes that have refused resources, because they could not be fenced.</summary>
+    public NodeSet Unadmitted => _unadmitted.Nodes;
+
+    public NodeSet OnProbation => _onProbation.Nodes;
 
     /// <summary>The nodes that were fenced so often within an hour that resources prefer others.</summary>
     public NodeSet Unsteady => _unsteady;
@@ -100,9 +107,12 @@ internal sealed class NodeCauses(IExactTruth truth)
     {
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
         {
-            if (truth.NewlyRaised[i] is not { Raised: AdmissionChanged changed, Node: var node }) continue;
-            if (changed.IsAdmitted) _arrived.Mark(_unadmitted & NodeSet.Of(node));
-            _unadmitted = changed.Obstacle == "" ? _unadmitted - node : _unadmitted + node;
+            var (raised, node) = (truth.NewlyRaised[i].Raised, truth.NewlyRaised[i].Node);
+            if (raised is PeersIgnored ignored)
+                _onProbation.Set(ignored.Peers.IsEmpty ? _onProbation.InForce - node : _onProbation.InForce + node);
+            if (raised is not AdmissionChanged changed) continue;
+            if (changed.IsAdmitted) _arrived.Mark(_unadmitted.InForce & NodeSet.Of(node));
+            _unadmitted.Set(changed.Obstacle == "" ? _unadmitted.InForce - node : _unadmitted.InForce + node);
         }
     }
 

@@ -52,6 +52,7 @@ internal sealed class RecoveryDoubts(
     /// <summary>The same for a stop that depends on what is known of other groups.</summary>
     public IEnumerable<(Exemption Why, NodeSet Nodes)> AboutTies(ResourceGroup group, NodeSet nodes)
     {
+        if (FollowsOneThatWaits(group)) yield return (WaitsInPlace, nodes);
         foreach (var each in TiedGroups.Of(group, truth.Cluster))
         foreach (var doubt in AboutStops(each, nodes))
             yield return doubt;

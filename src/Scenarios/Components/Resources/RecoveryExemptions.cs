@@ -68,7 +68,7 @@ internal static class RecoveryExemptions
         "waits-in-place",
         "As in Pacemaker, a resource gets its node before orders count. One that does not run may so hold a node, "
         + "or its capacity, against a colocated resource, another instance of its interleaved clone, or any that "
-        + "needs the room.");
+        + "needs the room. What follows it may run there without it.");
 
     public static Exemption UnevaluatedRule { get; } = new(
         "unevaluated-rule",

@@ -19,9 +19,14 @@ internal static class ThriftExemptions
         "A node that is confirmed off is fenced once more: the proof is void when a member knows of a later "
         + "incarnation.");
 
+    public static Exemption NotAdmitted { get; } = new(
+        "not-admitted",
+        "A node on probation stays out although its links have healed, so a fencing that is not confirmed yet is "
+        + "repeated. Or a primary follows its dependents off a node that may start none, because it cannot be fenced.");
+
     public static IReadOnlyList<Exemption> All { get; } =
     [
         LossyLink, DegradedMember, FencedOnceMore, RecoveryExemptions.WaitsForAll, RecoveryExemptions.QuorumMoved,
-        SharedExemptions.VotesInTransition, SharedExemptions.WeighedPlacement,
+        SharedExemptions.VotesInTransition, SharedExemptions.WeighedPlacement, NotAdmitted,
     ];
 }

@@ -83,7 +83,7 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
             && !member.ActiveOn.Contains(node))) return false;
         var tied = TiedGroups.Of(group, cluster);
         return !_unchecked.Nodes.Contains(node) && !_causes.IsShunned(node)
-            && !tied.Exists(each => IsDrawnAway(each, node)) && !truth.Exempts(FindExemption(tied));
+            && !tied.Exists(each => IsDrawnAway(each, node)) && !truth.Exempts(FindExemption(tied, node));
     }
 
     /// <summary>What follows a primary takes it along.</summary>
@@ -96,7 +96,7 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
                 || (each.OnFail.Has(OnFail.Stop) && !known.FailedOn.IsEmpty))));
 
     /// <param name="tied">The group of the primary comes first.</param>
-    private Exemption? FindExemption(List<ResourceGroup> tied)
+    private Exemption? FindExemption(List<ResourceGroup> tied, NodeId node)
     {
         var (cluster, group) = (truth.Cluster, tied[0]);
         var isPlaced = group.Instance is not null || Placers.OrdersBefore(group, cluster).Any()
@@ -104,6 +104,7 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
             || cluster.Colocations.Any(each => tied.Exists(other => other.Has(each.Dependent))
                 && (each.Score < 0 || !group.Has(each.Primary)));
         return isPlaced && _causes.IsStirred ? SharedExemptions.WeighedPlacement
+            : tied.Count > 1 && _causes.Nodes.Unadmitted.Contains(node) ? ThriftExemptions.NotAdmitted
             : truth.MayHaveLostState ? SharedExemptions.StateLost
             : null;
     }

@@ -44,7 +44,7 @@ internal static class ServicesTestbed
         + "coordinator that planned from outdated promotion scores.",
         static truth => truth is IServiceTruth exact ? new NeedlessDemotions(exact) : null)
     {
-        Exemptions = [WeighedPlacement, StateLost],
+        Exemptions = [WeighedPlacement, StateLost, ThriftExemptions.NotAdmitted],
         WhyUnknown = "no report shows whether a primary was healthy when it was demoted",
     };
 

@@ -39,7 +39,7 @@ public sealed class AdmissionTests
     public void A_report_that_overtakes_its_view_is_answered_in_that_view()
     {
         var node = new ComponentBench(new Fencer(default, Cluster), default).Deliver(new Started(1, []))
-            .Deliver(Peer, new AdmissionReport(Trio.Id, true, true, NodeSet.Empty));
+            .Deliver(Peer, new AdmissionReport(Trio.Id, NodeStage.Voter, true, NodeSet.Empty));
         Assert.Empty(node.Take<AdmissionStored>());
         Assert.Single(node.Deliver(new QuorumDecided(Trio, true)).Take<AdmissionStored>());
     }

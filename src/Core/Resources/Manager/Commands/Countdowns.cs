@@ -14,7 +14,7 @@ internal sealed class Countdowns
     /// <summary>The date and the count are both in whole seconds.</summary>
     private const long Rounding = 2;
 
-    private SortedDictionary<(ulong Epoch, ulong Change), Instant> _ends = [];
+    private SortedDictionary<(ulong Epoch, ulong Change), (Instant At, long Date)> _ends = [];
     private Instant _now;
     private long _date;
 
@@ -25,20 +25,26 @@ internal sealed class Countdowns
         foreach (var each in lifetimes.Where(each => each.Left > 0))
         {
             var (key, end) = ((each.Epoch, each.Change), now + TimeSpan.FromSeconds(each.Left));
-            _ends[key] = known.TryGetValue(key, out var earlier) && earlier < end ? earlier : end;
+            var (earlier, shown) = known.GetValueOrDefault(key, (end, each.Until));
+            if (earlier < end) end = earlier;
+            var due = date + SecondsUntil(end);
+            _ends[key] = (end, Math.Abs(due - each.Until) <= 1 ? each.Until
+                : Math.Abs(due - shown) <= Rounding ? shown : Math.Clamp(due, 1, Lifetime.LastDate));
         }
     }
 
     /// <summary>In seconds, rounded up, as of the last <see cref="Follow"/>.</summary>
     public long LeftOf(Lifetime lifetime) =>
         lifetime.Left > 0 && _ends.TryGetValue((lifetime.Epoch, lifetime.Change), out var end)
-            ? ((end - _now).Ticks + TimeSpan.TicksPerSecond - 1) / TimeSpan.TicksPerSecond
+            ? SecondsUntil(end.At)
             : lifetime.Until - _date;
 
-    /// <summary>By this node's wall clock. Nodes whose clocks agree show the same second.</summary>
+    /// <summary>
+    /// By this node's wall clock. Nodes whose clocks agree show the same second, and rounding does not change it.
+    /// </summary>
     public long EndOf(Lifetime lifetime) =>
-        _date + LeftOf(lifetime) is var end && Math.Abs(end - lifetime.Until) > Rounding
-            ? Math.Clamp(end, 1, Lifetime.LastDate)
+        lifetime.Left > 0 && _ends.TryGetValue((lifetime.Epoch, lifetime.Change), out var end)
+            ? end.Date
             : lifetime.Until;
 
     /// <summary>A node that starts counts from the last record. Without one, each restart begins anew.</summary>
@@ -53,4 +59,7 @@ internal sealed class Countdowns
         var recorded = state.Lifetimes.Select(each => IsRecordDue(each) ? each with { Left = LeftOf(each) } : each);
         return state with { Lifetimes = [.. recorded] };
     }
+
+    private long SecondsUntil(Instant end) =>
+        ((end - _now).Ticks + TimeSpan.TicksPerSecond - 1) / TimeSpan.TicksPerSecond;
 }

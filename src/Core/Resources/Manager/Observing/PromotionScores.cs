@@ -17,7 +17,7 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
     private const string DataStatus = "-data-status";
 
     private readonly SortedDictionary<string, PromotionBan> _bans = new(StringComparer.Ordinal);
-    private (int? Transient, int? Permanent, bool IsOutdated, bool IsStreaming)[,]? _reported;
+    private (int? Transient, int? Permanent, string? Status)[,]? _reported;
 
     /// <summary>By resource and node; null where nothing has been said, and as a whole until then.</summary>
     public int?[,]? All { get; private set; }
@@ -82,22 +82,23 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
     {
         if (ResourceOf(name) is not { } id || configuration.FindNode(name.Owner) is not { } node) return false;
         if (configuration.FindResource(id) is not (>= 0 and var resource)) return false;
-        _reported ??= new (int?, int?, bool, bool)[configuration.Resources.Count, configuration.Nodes.Count];
+        _reported ??= new (int?, int?, string?)[configuration.Resources.Count, configuration.Nodes.Count];
         ref var reported = ref _reported[resource, node.Index];
-        if (name.PromotedResource != id) reported.IsOutdated = IsOutdated(configuration.Resources[resource], value);
+        if (name.PromotedResource != id) reported.Status = value;
         else if (name.Scope == AttributeName.Transient) reported.Transient = value is null ? null : Score.Parse(value);
         else reported.Permanent = value is null ? null : Score.Parse(value);
-        if (name.PromotedResource != id) reported.IsStreaming = value is "STREAMING|SYNC" or "STREAMING|ASYNC";
-        Update(resource, node);
+        foreach (var each in name.PromotedResource == id ? NodeSet.Of(node) : configuration.AllNodes)
+            Update(resource, each);
         return true;
     }
 
     private void Update(int resource, NodeId node)
     {
         var reported = _reported?[resource, node.Index] ?? default;
-        var score = reported.IsOutdated ? Score.MinusInfinity : reported.Transient ?? reported.Permanent;
+        var isOutdated = IsOutdated(configuration.Resources[resource], reported.Status);
+        var score = isOutdated ? Score.MinusInfinity : reported.Transient ?? reported.Permanent;
         Invariant.That(score is null or (>= Score.MinusInfinity and <= Score.Infinity));
-        var isElectable = reported is { IsStreaming: true, IsOutdated: false };
+        var isElectable = reported.Status is "STREAMING|SYNC" or "STREAMING|ASYNC" && !isOutdated;
         foreach (var ban in _bans.Values)
             if (configuration.Groups[configuration.FindGroup(ban.Group)].Has(configuration.Resources[resource].Id)
                 && ban.Covers(configuration.NameOf(node)))
@@ -115,11 +116,17 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
         _ => null,
     };
 
-    /// <summary>Whether the agent itself would refuse the promoted role with that status.</summary>
-    private static bool IsOutdated(Resource resource, string? status) =>
+    /// <summary>
+    /// Whether the agent itself would refuse the promoted role with that status. It takes none for a first start, but a
+    /// node that was added later may have any data (an-added-node-is-not-promoted-before-it-has-streamed).
+    /// </summary>
+    private bool IsOutdated(Resource resource, string? status) =>
         resource.Agent.EndsWith(":pgsql", StringComparison.Ordinal) && status switch
         {
-            null or "" or "LATEST" or "STREAMING|SYNC" => false,
+            null or "" => !configuration.AllNodes
+                .Those(node => _reported?[resource.Index, node.Index].Status is not (null or "" or "DISCONNECT"))
+                .IsEmpty,
+            "LATEST" or "STREAMING|SYNC" => false,
             "STREAMING|ASYNC" => resource.Parameters.Any(each => each is { Key: "rep_mode", Value: "sync" }),
             _ => true,
         };

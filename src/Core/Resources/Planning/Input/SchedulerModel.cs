@@ -31,12 +31,7 @@ internal sealed class SchedulerModel
         _names = [.. Groups.Select(group => new[] { NameOf(group) })];
         Definitions = [.. Groups.Select(group => With(Define(group), ResourceOptions.Group, group))];
         Related = Relate();
-        PrimariesOf = (
-            from each in configuration.Colocations
-            let primary = Groups[configuration.FindGroupWith(each.Primary)]
-            where each is { PrimaryRole: Role.Promoted, Score: > 0 } && primary.CloneOptions is not null
-            select (each.Dependent, primary))
-            .ToLookup(each => configuration.FindGroupWith(each.Dependent), each => each.primary);
+        PrimariesOf = FindPrimaries(configuration);
         RulesReadScores = configuration.Locations.SelectMany(each => each.Rules).SelectMany(NodeFacts.AttributesOf)
             .Any(name => name.StartsWith("master-", StringComparison.Ordinal));
         var related = Groups.ToLookup(group => Related[group.Members[0].Index]);
@@ -81,7 +76,9 @@ internal sealed class SchedulerModel
     /// <summary>By the first of related resources: their groups.</summary>
     public IReadOnlyList<ResourceGroup[]> RelatedGroups { get; }
 
-    /// <summary>By group: the clones whose promoted role it follows.</summary>
+    /// <summary>
+    /// By group: the resources and promoted roles that it follows, and the head of that chain, which stops last.
+    /// </summary>
     public ILookup<int, ResourceGroup> PrimariesOf { get; }
 
     public bool RulesReadScores { get; }
@@ -327,4 +324,22 @@ internal sealed class SchedulerModel
         configuration.FindGroup(id) is >= 0 and var group
             ? configuration.Groups[group].Members.Select(member => member.Index)
             : [configuration.FindResource(id)];
+
+    private ILookup<int, ResourceGroup> FindPrimaries(ClusterConfiguration cluster)
+    {
+        var direct = (
+            from each in cluster.Colocations
+            let primary = Groups[cluster.FindGroupWith(each.Primary)]
+            where primary.CloneOptions is null
+                ? each.Score >= Score.Infinity
+                : each is { PrimaryRole: Role.Promoted, Score: > 0 }
+            select (each.Dependent, primary))
+            .ToLookup(each => cluster.FindGroupWith(each.Dependent), each => each.primary);
+        var heads = Groups.Select(group => direct[group.Index].FirstOrDefault(group)).ToArray();
+        for (var reach = 1; reach < heads.Length; reach *= 2)
+            for (var i = 0; i < heads.Length; i++)
+                heads[i] = heads[heads[i].Index];
+        return direct.SelectMany(each => each.Append(heads[each.Key]), (each, primary) => (each.Key, primary))
+            .ToLookup(each => each.Key, each => each.primary);
+    }
 }

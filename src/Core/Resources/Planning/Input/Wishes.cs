@@ -123,8 +123,8 @@ internal readonly struct Wishes(SchedulerModel model, Situation situation, Losse
     {
         var running = situation.Table.RunningOn(group.Members[0].Index) & situation.Members;
         if (!running.IsEmpty) return running.Lowest;
-        // The scores of a follower count for the promoted role, so a mere hint for its place must not point elsewhere
-        // (a-stopped-follower-does-not-move-a-primary-that-returns).
+        // The scores of a follower count for what it follows, so a mere hint for its place must not point elsewhere
+        // (a-stopped-follower-does-not-move-a-primary-that-returns, stopped-followers-do-not-move-their-storage).
         var nodes = NodeSet.Empty;
         foreach (var primary in model.PrimariesOf[group.Index]) nodes |= situation.HomesOf(primary);
         nodes &= situation.Members;

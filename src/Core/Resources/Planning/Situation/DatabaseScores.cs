@@ -23,7 +23,7 @@ internal static class DatabaseScores
             return Score.MinusInfinity;
         var cluster = situation.Configuration;
         var nodes = DatabaseSettings.Of(cluster.Resources[resource]).NodesIn(cluster);
-        return Succession.ScoreOf(state, nodes, present, node);
+        return Succession.ScoreOf(state, nodes, present, node, isSound: situation.Table[node, resource].FailCount == 0);
     }
 
     /// <summary>The members on which an instance of the database would answer an election.</summary>
