@@ -2,7 +2,8 @@
 ocf: 1
 name: a-probation-ends-although-large-probes-were-lost
 summary: A lossy link passes for one that loses large packets. The node on probation goes on probing it, and returns.
-seeds: [70, 1..49]
+# With 459 the node is fenced twice before it has measured its links.
+seeds: [70, 459, 1..49]
 limit: 15m
 cluster:
   nodes: [n1, n2, n3]

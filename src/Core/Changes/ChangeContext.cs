@@ -113,6 +113,10 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
         return Math.Clamp(byAge, epoch, epoch + (EpochGaps.MaxEpoch - epoch) / 4);
     }
 
+    /// <summary>Whether the other members keep their quorum if that node leaves.</summary>
+    public bool CanSpare(NodeId node) => (Present & Configuration.MemberNodes) - node is { IsEmpty: false } staying
+        && new QuorumForecast(Quorum, null).WouldWinAfterLeave(Configuration, staying);
+
     /// <summary>A number for a call or a timer.</summary>
     public long NextId() => ++_lastId;
 

@@ -91,7 +91,12 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     public IEnumerable<Objection> JudgeKeys(ParsedFile running, ParsedFile file, NodeSet lacking)
     {
         if (running.KeyFiles is [var old, ..] && !running.KeyFiles.Any(file.KeyFiles.Contains))
-            return [new Objection($"while the key changes the nodes need both; add 'former-key-file: {old}'")];
+            return
+            [
+                new Objection(
+                    $"while the key changes the nodes need both; add 'former-key-file: {old}', or if this file is from "
+                    + $"before a rotation, set 'key-file: {old}'"),
+            ];
         if (KeyToProve(running, file) is not { } index) return [];
         var key = running.KeyFiles[index];
         return (lacking & next.AllNodes).Select(node => context.Present.Contains(node)

@@ -62,7 +62,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IReported
         .Append(_file is null ? "" : FileDrift.WarningOf(_file, _context.Configuration.Agreed))
         .Where(warning => warning != "");
 
-    private bool IsAtWork => _changes.Count + _procedures.Count > 0 || _driver.Last is { IsOpen: true };
+    private bool IsAtWork => _changes.Count + _procedures.Count > 0 || _driver.IsAtWork;
 
     public static ComponentKind With(RestartRule restarts) => new("reconfiguration", "revisions", 40)
     {
@@ -85,13 +85,13 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IReported
             typeof(ElectorateEstablished), typeof(DefinitionsStored), typeof(ClusterIdentified), typeof(RivalsChanged),
             typeof(RivalsGone), typeof(PeerDiffers), typeof(DecisionsLogged), typeof(ConnectivityChanged),
             typeof(FileCompared), typeof(ClusterEntriesChanged), typeof(OutsiderHeard), typeof(LeaveBegun),
-            typeof(RemovalLeaveEnded),
+            typeof(RemovalLeaveEnded), typeof(RemovalForeseen),
         ],
         Raises =
         [
             typeof(ComponentCommand), typeof(NodesDismissed), typeof(RestartAnnounced), typeof(LeaveRequired),
             typeof(LeaveAloneRequired), typeof(LaggingNodesChanged), typeof(DifferencesExpected),
-            typeof(DevicesCorrected), typeof(RemovalConsidered), typeof(RemovalLeaveWanted),
+            typeof(DevicesCorrected), typeof(RemovalConsidered), typeof(RemovalLeaveWanted), typeof(NodesDraining),
         ],
         Tells = [typeof(RevisionProgress), typeof(GenerationEnded), typeof(StageChanged)],
         Commands =
@@ -112,7 +112,8 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IReported
         _changes.Step(input, effects);
         _driver.Step(input);
         _procedures.Step(input, effects);
-        (_stages.Leaving, _ownStage.IsToBeRemoved) = (_driver.Leaving, _driver.Leaving == _context.Self);
+        _stages.Leaving = _driver.Leaving;
+        _ownStage.IsToBeRemoved = _driver.Leaving == _context.Self && _context.Present.Count > 1;
         _stages.Step(input, effects);
         _ownStage.Step(input, effects);
         switch (input.Event)

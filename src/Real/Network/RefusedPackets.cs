@@ -52,6 +52,14 @@ internal sealed class RefusedPackets
         Told?.Invoke(refusal);
     }
 
+    /// <summary>A new node runs before the members know of it. Any other stranger shows with its next packet.</summary>
+    public void ForgetUnknownNodes()
+    {
+        lock (_gate)
+            foreach (var key in _entries.Keys.Where(each => each.Fault == FrameFault.UnknownNode).ToArray())
+                _entries.Remove(key);
+    }
+
     private static bool IsOver(long since) => Stopwatch.GetElapsedTime(since) > Gap;
 
     private static PacketRefusal Refusal((FrameFault Fault, int Sender) key, Entry entry) =>

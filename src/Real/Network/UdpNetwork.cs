@@ -154,6 +154,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
             if (_closed || version < _outsidersVersion) return;
             (_outsidersVersion, _paths.Outsiders) = (version, outsiders);
             _channel.TalkTo(_paths.Peers);
+            Refused.ForgetUnknownNodes();
         }
     }
 

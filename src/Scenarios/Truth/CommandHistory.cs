@@ -16,6 +16,7 @@ internal sealed class CommandHistory(Settling settling)
     private readonly RecentNodes _standby = new(settling);
     private readonly RecentNodes _locked = new(settling);
     private readonly RecentNodes _full = new(settling);
+    private readonly RecentNodes _draining = new(settling);
     private readonly RecentNodes _leaving = new(settling);
     private readonly RecentNodes _maintained = new(settling);
     private readonly RecentNodes _freed = new(settling);
@@ -32,7 +33,7 @@ internal sealed class CommandHistory(Settling settling)
     public NodeSet Freed => _freed.Nodes;
 
     /// <summary>The nodes from which all groups are to move.</summary>
-    public NodeSet Emptied => _standby.Nodes | _locked.Nodes | _full.Nodes | _leaving.Nodes;
+    public NodeSet Emptied => _standby.Nodes | _locked.Nodes | _full.Nodes | _leaving.Nodes | _draining.Nodes;
 
     public NodeSet Off(int group)
     {
@@ -110,6 +111,13 @@ internal sealed class CommandHistory(Settling settling)
                 _freed.Mark(all);
                 break;
         }
+    }
+
+    /// <summary>The removal of these nodes is under way, and that of no other.</summary>
+    public void OnDraining(NodeSet nodes)
+    {
+        _freed.Mark(_draining.InForce - nodes);
+        _draining.Set(nodes);
     }
 
     /// <summary>An edit may stop the group on these nodes.</summary>

@@ -28,6 +28,13 @@ internal sealed class OperatorClients(World world) : IWorldPart
     /// <summary>The nodes whose removal an operator has asked for, unless it was refused.</summary>
     public NodeSet ToRemove { get; set; }
 
+    /// <summary>A drain that no operator has asked for is no cause of a stop.</summary>
+    public void OnDraining(NodeSet nodes)
+    {
+        world.Truth.DryRuns.OnDisturbed();
+        world.Exemptions.Commands.OnDraining(nodes & ToRemove);
+    }
+
     public void OnRemovalLeave(NodeId node)
     {
         if (ToRemove.Contains(node)) world.Truth.Orders.Add(OperatorAction.Leave, node, 0);

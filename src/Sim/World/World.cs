@@ -217,6 +217,7 @@ internal sealed class World : IHostObserver
         if (raised is UnfencingLearned learned) Nodes[node.Index].FenceAgents.Learn(learned.Agent);
         if (raised is OperatorAnswer answer) Operators.Answered(node, answer);
         else if (raised is RemovalLeaveWanted removal) Operators.OnRemovalLeave(removal.Leave.Node);
+        else if (raised is NodesDraining draining) Operators.OnDraining(draining.Nodes);
         else if (raised is Departing departure) Nodes[node.Index].Departure = departure;
         else if (raised is Groups.GroupPrimaryFormed formed) Exemptions.Quorums.OnGroupPrimary(formed.Primary.Nodes);
         else if (raised is GoodbyeSaid) Nodes[node.Index].HasLeft = true;

@@ -24,6 +24,10 @@ public sealed class SwarmSearchTests
     [Fact]
     public void Each_rule_of_identity_is_found() => AssertFound(SwarmTable.Identity.Swarm, SwarmTable.Identity.Wanted);
 
+    [Fact]
+    public void Each_rule_of_order_is_found() =>
+        AssertFound(SwarmTable.Constraints.Swarm, SwarmTable.Constraints.Mutants);
+
     private static void AssertFound(string swarm, IReadOnlyList<SwarmMutant> mutants)
     {
         var found = Search.Value.FindWithHints(swarm, mutants).Select(row => row.Id);

@@ -55,8 +55,19 @@ internal static class JoinCommand
         if (offer.IsNew) terminal.Error.WriteLine($"waiting until {offer.Node} runs; the cluster adds it then");
         while (offer.IsNew && await here.StatusOfAsync(offer.Node) is null)
             await Task.Delay(TimeSpan.FromMilliseconds(200), stop);
-        await channel.SendAsync([]);
-        await channel.ReceiveAsync();
+        try
+        {
+            await channel.SendAsync([]);
+            await channel.ReceiveAsync();
+        }
+        catch (IOException) when (offer.IsNew)
+        {
+            throw new CommandFailure(
+                ExitCode.Indeterminate,
+                $"the invitation has ended; if 'ocf status' on a member lacks {offer.Node}, run 'ocf cluster destroy' "
+                + "here and invite it again");
+        }
+
         terminal.Output.WriteLine($"this machine is node {offer.Node} of cluster {offer.Cluster}");
     }
 

@@ -1,6 +1,7 @@
 using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Resources;
 
 namespace Ocf.Changes;
 
@@ -10,18 +11,24 @@ namespace Ocf.Changes;
 /// </summary>
 internal sealed class ProcedureDriver(ProcedureTools tools)
 {
+    /// <summary>A rotation that waits so long for a node shows that, and blocks no other procedure.</summary>
+    private static readonly TimeSpan MaxRotationStep = TimeSpan.FromSeconds(10);
+
     private readonly ChangeContext _context = tools.Context;
     private ProcedureRound? _round;
     private Instant? _since;
     private (ulong Revision, Instant Since) _step;
     private ulong _position;
     private long _timer;
+    private NodeSet _draining;
 
     /// <summary>Null before the first one of this generation.</summary>
     public Procedure? Last { get; private set; }
 
     /// <summary>A write of this node is under way.</summary>
     public bool IsStoring { get; private set; }
+
+    public bool IsAtWork => Last is { IsOpen: true } || !_draining.IsEmpty;
 
     /// <summary>The node that the open procedure removes.</summary>
     public NodeId? Leaving => Last is { IsOpen: true, Goal: { Kind: ProcedureKind.RemoveNode } goal }
@@ -30,7 +37,8 @@ internal sealed class ProcedureDriver(ProcedureTools tools)
 
     /// <summary>A clause whose subject is this node; empty unless a procedure is overdue.</summary>
     public string Warning => Last is { State: ProcedureState.Stalled } last && Drives(last)
-        ? $"has not finished 'ocf {last.Goal.Command}'; run it again to see why"
+        ? $"has not finished 'ocf {last.Goal.Command}'; "
+            + (last.Remarks is [var first, ..] ? $"it was held up because {first.Why}" : "run it again to see why")
         : "";
 
     /// <param name="asked">For a check: the components of this node.</param>
@@ -80,6 +88,7 @@ internal sealed class ProcedureDriver(ProcedureTools tools)
 
     public void Advance(Instant now, Effects effects)
     {
+        Drain(effects);
         if (Last is not { IsOpen: true } last || !_context.IsCurrent || !Drives(last)) return;
         if (_timer == 0)
             effects.After(_context.Configuration.Timing.Heartbeat, new ChangeTimer(_timer = _context.NextId()));
@@ -99,18 +108,32 @@ internal sealed class ProcedureDriver(ProcedureTools tools)
             _round = RoundOf(last, null, hasWaited: (now - _step.Since).Ticks > last.Timeout.Ticks / 5);
         if (_round.End is not null) return;
         _round.Advance(effects);
-        if (StateAfter(_round.End, isOverdue) is { } state) Enter(state, last, _round.Remarks, effects);
+        var isSlow = last.Goal.Kind == ProcedureKind.RotateKey && now - _step.Since >= MaxRotationStep;
+        if (StateAfter(_round.End, isOverdue, isSlow) is { } state) Enter(state, last, _round.Remarks, effects);
+    }
+
+    /// <summary>
+    /// On every member, since any may coordinate. Unlike a leave it can be taken back, as when the node's peer dies
+    /// (the-last-node-of-a-pair-stays-despite-its-removal).
+    /// </summary>
+    private void Drain(Effects effects)
+    {
+        if (!_context.IsCurrent || _context.Level < FeatureLevel.Stages) return;
+        var nodes = Leaving is { } node && _context.CanSpare(node) ? NodeSet.Of(node) : NodeSet.Empty;
+        if (nodes != _draining) effects.Raise(new NodesDraining(_draining = nodes));
     }
 
     /// <summary>It has joined again since the commit, which then waits until it leaves once more.</summary>
     private bool IsLeavingNodeBack => Leaving is { } node && _context.Present.Contains(node);
 
-    private ProcedureState? StateAfter(RoundEnd? end, bool isOverdue) => end switch
+    private ProcedureState Failure => Leaving is null ? ProcedureState.Refused : ProcedureState.Abandoned;
+
+    private ProcedureState? StateAfter(RoundEnd? end, bool isOverdue, bool isSlow) => end switch
     {
         RoundEnd.Reached => ProcedureState.Done,
-        RoundEnd.Refused when tools.Follower.Newest == _context.Revision => ProcedureState.Refused,
-        RoundEnd.Blocked when isOverdue => Leaving is null ? ProcedureState.Refused : ProcedureState.Abandoned,
-        not null when isOverdue => ProcedureState.Stalled,
+        RoundEnd.Refused when tools.Follower.Newest == _context.Revision => Failure,
+        RoundEnd.Blocked when isOverdue => Failure,
+        not null when isOverdue || isSlow => ProcedureState.Stalled,
         _ => null,
     };
 
@@ -123,7 +146,9 @@ internal sealed class ProcedureDriver(ProcedureTools tools)
 
     private bool Drives(Procedure procedure)
     {
-        var members = (_context.View?.Nodes ?? NodeSet.Empty).Those(node => node != Leaving);
+        // The node that is to be removed drives only if it is alone, and then to give up.
+        var all = _context.View?.Nodes ?? NodeSet.Empty;
+        var members = all.Count == 1 ? all : all.Those(node => node != Leaving);
         return members.Contains(_context.Self)
             && _context.Self == (members.Contains(procedure.Driver) ? procedure.Driver : members.Lowest);
     }

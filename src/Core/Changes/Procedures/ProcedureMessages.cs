@@ -62,7 +62,7 @@ internal enum ProcedureState
     /// <summary>It has changed nothing.</summary>
     Refused,
 
-    /// <summary>The node is not removed, and may have left.</summary>
+    /// <summary>The node is not removed, and may have been drained, or have left.</summary>
     Abandoned,
 }
 

@@ -6,8 +6,9 @@ using Ocf.Resources;
 namespace Ocf.Changes;
 
 /// <summary>
-/// Has a node leave, and then removes it by one revision. No command can start the node again, so the check finds
-/// whatever would stop the change, the quorum or a service (a-refused-removal-stops-nothing).
+/// Drains a node, has it leave, and then removes it by one revision. No command can start the node again. So whatever
+/// would stop the change, the quorum or a service is looked for first (a-refused-removal-stops-nothing), and again
+/// when the resources have moved (a-removal-is-given-up-if-a-resource-starts-nowhere-else).
 /// </summary>
 /// <param name="asked">For a check: the components of this node.</param>
 internal sealed class RemovalRound(ProcedureTools tools, Procedure procedure, Stack? asked)
@@ -16,7 +17,8 @@ internal sealed class RemovalRound(ProcedureTools tools, Procedure procedure, St
     private OperatorCommand? _leave;
     private RemovalLeaveEnded? _ended;
     private RoundEnd? _changed;
-    private bool _isGathering;
+    private RemovalConsidered? _question;
+    private RemovalForeseen? _foreseen;
 
     private string QuorumLoss => $"the others would have no quorum without {Goal.Name}; bring back what 'ocf quorum' "
         + $"shows as missing, or first run: ocf node votes {Goal.Name} 0";
@@ -24,6 +26,7 @@ internal sealed class RemovalRound(ProcedureTools tools, Procedure procedure, St
     public override void Take(Event happened)
     {
         base.Take(happened);
+        if (happened is RemovalForeseen foreseen && foreseen.Question == _question) _foreseen ??= foreseen;
         if (happened is RemovalLeaveEnded ended && ReferenceEquals(ended.Leave, _leave)) _ended = ended;
     }
 
@@ -31,7 +34,7 @@ internal sealed class RemovalRound(ProcedureTools tools, Procedure procedure, St
     {
         if (Cluster.FindNode(Goal.Name) is not { } node)
             return AreVotesInForce ? RoundEnd.Reached : Because(RoundEnd.Again, "not all members run the change yet");
-        if (node == Context.Self)
+        if (node == Context.Self && IsCheck)
             return Because(RoundEnd.Refused, $"this is {Goal.Name}; run the command on a node that stays");
         var isPresent = Context.Present.Contains(node);
         if (isPresent && !IsCheck) return Leave(node, effects);
@@ -43,28 +46,23 @@ internal sealed class RemovalRound(ProcedureTools tools, Procedure procedure, St
 
     private RoundEnd? CheckLeave(NodeId node, Effects effects)
     {
-        if (asked?.Of<IManager>() is not ResourceManager manager)
+        if (asked is not null && asked.Of<IManager>() is not ResourceManager)
             return Because(RoundEnd.Refused, ChangeRules.StillMember(Goal.Name).Why);
-        if (!_isGathering)
+        if (_question is null) effects.Raise(_question = new RemovalConsidered(node, IsDraining: !IsCheck));
+        if (_foreseen is not var (_, obstacle, lost)) return null;
+        foreach (var id in obstacle == LeaveObstacle.None ? lost : [])
+            Remarks.Add(new($"no other node would run '{id}'; see 'ocf why {id}'", CanBeForced: true));
+        return obstacle switch
         {
-            _isGathering = true;
-            effects.Raise(new RemovalConsidered());
-            return null;
-        }
-
-        if (manager.Picture.Now is not { } now) return null;
-        var run = DryRun.OfCommand(now, manager.Decisions, OperatorAction.Leave, node, [""]);
-        if (run.Detached.Contains(node))
-            return Because(
+            LeaveObstacle.StillDraining => Because(RoundEnd.Again, $"the resources of {Goal.Name} are still moving"),
+            LeaveObstacle.Unmanaged => Because(
                 RoundEnd.Refused,
-                $"{Goal.Name} would leave resources running that are unmanaged or in maintenance; end that first");
-        if (!run.KeepsQuorum) return Because(RoundEnd.Refused, QuorumLoss);
-        if (run.After.Members.Contains(node))
-            return Because(RoundEnd.Refused, $"{Goal.Name} could not stop all its resources; see 'ocf status'");
-        foreach (var each in Cluster.Resources)
-            if (now.Table.RunningOn(each.Index) == NodeSet.Of(node) && run.After.Table.RunningOn(each.Index).IsEmpty)
-                Remarks.Add(new($"no other node would run '{each.Id}'; see 'ocf why {each.Id}'", CanBeForced: true));
-        return HasObjection ? RoundEnd.Refused : RoundEnd.Acceptable;
+                $"{Goal.Name} would leave resources running that are unmanaged or in maintenance; end that first"),
+            LeaveObstacle.Quorum => Because(IsCheck ? RoundEnd.Refused : RoundEnd.Blocked, QuorumLoss),
+            LeaveObstacle.FailedStop =>
+                Because(RoundEnd.Refused, $"{Goal.Name} could not stop all its resources; see 'ocf status'"),
+            _ => HasObjection ? RoundEnd.Refused : RoundEnd.Acceptable,
+        };
     }
 
     /// <summary>The view without the node ends this round. Another member may have gone since the check.</summary>
@@ -73,9 +71,8 @@ internal sealed class RemovalRound(ProcedureTools tools, Procedure procedure, St
         if (_ended is { Outcome: var outcome, Why: var why })
             return Because(outcome == OperatorOutcome.Refused ? RoundEnd.Refused : RoundEnd.Again, why);
         if (_leave is not null) return null;
-        var staying = (Context.Present & Cluster.MemberNodes) - node;
-        if (!new QuorumForecast(Context.Quorum, null).WouldWinAfterLeave(Cluster, staying))
-            return Because(RoundEnd.Blocked, QuorumLoss);
+        if (!Context.CanSpare(node)) return Because(RoundEnd.Blocked, QuorumLoss);
+        if (CheckLeave(node, effects) is var end and not RoundEnd.Acceptable) return end;
         _leave = new OperatorCommand(OperatorAction.Leave, node, 0)
         {
             Patience = Procedure.Timeout, IsForced = Procedure.IsForced, IsForRemoval = true,

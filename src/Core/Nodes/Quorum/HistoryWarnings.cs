@@ -17,7 +17,11 @@ internal readonly record struct HistoryWarnings(
     public IEnumerable<string> Or(IEnumerable<string> others)
     {
         if (Started.IsRemoved)
-            return ["has stood down, because it was removed from the cluster: run 'ocf cluster destroy' here"];
+            return
+            [
+                "has stood down, because it was removed from the cluster, or has left for that: if the others run "
+                + "without it, run 'ocf cluster destroy' here; if they are lost, see 'ocf cluster recover'",
+            ];
         if (Started.Generation?.Role == GenerationRole.StoodDown)
             return [$"has stood down, because the cluster was recovered without it: {Save}"];
         if (!Started.YieldsTo.IsEmpty)

@@ -64,6 +64,9 @@ internal sealed class Coordinator
 
     public DegradedNodes? Degraded => field ??= Configuration.Properties.SickNodeHandover.Ticks > 0 ? new(_view) : null;
 
+    /// <inheritdoc cref="NodesDraining"/>
+    public NodeSet Draining { get => field & Configuration.AllNodes; set; }
+
     /// <inheritdoc cref="LaggingNodesChanged"/>
     public NodeSet Lagging { get => field & Configuration.AllNodes; set; }
 
@@ -365,7 +368,7 @@ internal sealed class Coordinator
         Seen = reports.Seen, Remembered = reports.Remembered,
         Missed = Missing.Missed, Flapping = Missing.Flapping, Rejoining = Missing.Rejoining,
         DeadtimeOver = Missing.IsDeadtimeOver, IsRegrouping = Missing.IsRegrouping,
-        Standby = _decisions.State.Emptied, Locked = _decisions.State.Locked,
+        Standby = _decisions.State.Emptied | Draining, Locked = _decisions.State.Locked,
         Maintenance = _decisions.State.Maintenance | (Reprobes.IsUnderWay ? Reprobes.Maintenance : NodeSet.Empty),
         IsManaged = Reprobes.Limit(_decisions.IsManaged),
         Leaving = reports.Leaving, IsShuttingDown = reports.IsShuttingDown,

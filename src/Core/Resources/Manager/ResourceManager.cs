@@ -47,7 +47,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             typeof(ClockComparisonWanted),
             typeof(HistoryWanted), typeof(DecisionsLogged), typeof(Reconfigured), typeof(LeaveDecided),
             typeof(RestartsAwaited), typeof(AttributesCurrent), typeof(LeaveRequired), typeof(ResourcesLeftRunning),
-            typeof(LeaveAloneRequired), typeof(LaggingNodesChanged), typeof(SelfFencingChanged),
+            typeof(LeaveAloneRequired), typeof(LaggingNodesChanged), typeof(SelfFencingChanged), typeof(NodesDraining),
             typeof(DetachRecorded), typeof(TicketLeasesChanged), typeof(StorageChanged), typeof(StorageUnused),
             typeof(StateBehind), typeof(RivalsChanged), typeof(DiskMeasured), typeof(HandoverDone), typeof(SiteClosed),
         ],
@@ -55,7 +55,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         [
             typeof(NodeLeaving), typeof(FenceWanted), typeof(NodeDeparted), typeof(LeftCluster), typeof(CareChanged),
             typeof(LeavingWithQuorum), typeof(DiskJudged), typeof(TicketUsesChanged), typeof(SiteClosing),
-            typeof(HandoverWanted), typeof(RemovalLeaveEnded),
+            typeof(HandoverWanted), typeof(RemovalLeaveEnded), typeof(RemovalForeseen),
             typeof(ComponentCommand), typeof(ProgramCommand), typeof(DecisionsWanted), typeof(LeaveProposed),
         ],
         Tells =
@@ -75,6 +75,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
     private readonly Coordinator _coordinator;
     private readonly ClockComparison _clocks;
     private readonly ClusterPicture _picture;
+    private readonly RemovalForecast _removals;
     private readonly StatusCalls _status;
     private readonly ReportIntake _reports;
     private readonly QuorumLoss _quorumLoss;
@@ -92,6 +93,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         _coordinator = new Coordinator(_view, _decisions);
         _clocks = new ClockComparison(_view);
         _picture = new ClusterPicture(_view, _coordinator);
+        _removals = new RemovalForecast(_picture, _decisions);
         _status = new StatusCalls(_view, _picture, _commands.Calls);
         _reports = new ReportIntake(_view, _decisions, _coordinator, _picture);
         _quorumLoss = new QuorumLoss(_view);
@@ -352,7 +354,14 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             case GetStatus or PreviewRequest or GetConfiguredCib:
                 _status.OnRequest(input.Now, (HostedRequest)input.Event, effects);
                 break;
-            case ClusterPictureWanted or RemovalConsidered:
+            case NodesDraining draining:
+                _coordinator.Draining = draining.Nodes;
+                _coordinator.Replan(effects);
+                break;
+            case RemovalConsidered considered:
+                _removals.OnConsidered(considered, effects);
+                break;
+            case ClusterPictureWanted:
                 _picture.OnWanted(effects);
                 break;
             case GetSurvival or SurvivalReport or SurvivalOverdue or SurvivalPollDue:
@@ -401,6 +410,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 _commands.AwaitsOthers && !_leaveCommands.IsAwaitedByLowerNode, effects))
             _commands.OnLeft(effects);
         _coordinator.Moves.Advance(effects);
+        _removals.Advance(effects);
         _commands.Calls.Advance(now, effects);
         _status.AnswerDue(now, effects);
         Invariant.That(IsCoordinator || _coordinator.FencingWanted.IsEmpty);

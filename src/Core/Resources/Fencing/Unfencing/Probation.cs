@@ -128,7 +128,9 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     /// <summary>A reset leaves no time to write, so the node stores each loss that may get it fenced.</summary>
     private void Watch(Instant now, StorageAccess storage, Effects effects)
     {
-        if (Recent(_bad, now).Overlaps(Recent(_lost, now)) && _decided?.View.Level >= FeatureLevel.Admission && Applies)
+        var isSuspect = Recent(_bad, now).Overlaps(Recent(_lost, now))
+            || (storage == StorageAccess.Cut && _record == Clean && IsKeptOutFor(Recent(_bad, now)));
+        if (isSuspect && _decided?.View.Level >= FeatureLevel.Admission && Applies)
             (_record, _changedAt) = (_record with { Boot = _boot, Peers = _record.Peers | _bad.Peers }, now);
         if (_record == Clean) return;
         if (!Applies || now - _changedAt >= Window) _record = Clean;
@@ -136,6 +138,11 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
         else if (_decided is { Quorate: true } && now - _changedAt >= Aftermath)
             _record = _record.Relapses == 0 ? Clean : _record with { Peers = NodeSet.Empty };
     }
+
+    /// <summary>The incarnations that were fenced may all have been too short to measure their links.</summary>
+    private bool IsKeptOutFor(NodeSet badLinks) => _decided is { Quorate: false }
+        && Audible.Those(peer => _picture?.Said[peer.Index].History?.State == ServiceState.Serving) is var serving
+        && !serving.IsEmpty && badLinks.Contains(serving & configuration.MemberNodes);
 
     private void Begin(Instant now, Effects effects)
     {

@@ -46,6 +46,10 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
     private int _startLevel;
     private long _lastCall;
 
+    // Once the storage is back: until when the restart waits, and for which members.
+    private Instant? _restartBy;
+    private NodeSet _aware;
+
     public Unfencing(NodeId self, ClusterConfiguration configuration)
     {
         (_self, _configuration, _probation) = (self, configuration, new Probation(self, configuration));
@@ -59,7 +63,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
     {
         RunsOnRemoteNodes = true,
         Create = node => new Unfencing(node.Self, node.Configuration),
-        Messages = [StorageRestart.Wire, AgentUnfences.Wire],
+        Messages = [StorageRestart.Wire, AgentUnfences.Wire, RestartAwaited.Wire],
         Records = [ProbationRecord.Wire],
         Hears =
         [
@@ -93,6 +97,13 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
         _isQuorate || _isJoinOverdue || (_view?.Level ?? _startLevel) < FeatureLevel.StorageRestarts;
 
     private bool MayUnfence => _isUnused && MayRestart && !_probation.HoldsStorage;
+
+    /// <summary>
+    /// A member that has missed the announcement would fence this node again
+    /// (a-lossy-link-does-not-lose-the-announcement-of-a-restart). Nothing runs here meanwhile.
+    /// </summary>
+    private bool IsAnyMemberUnaware =>
+        _view is { Level: >= FeatureLevel.Admission } view && !_aware.Contains(view.Nodes - _self);
 
     /// <summary>The link retransmits a lost announcement after twice <c>join</c>.</summary>
     private TimeSpan Notice => new(Math.Max(MinNotice.Ticks, 4 * _configuration.Timing.Join.Ticks));
@@ -149,6 +160,13 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
                 break;
             case StorageRestart restart when _view is not null:
                 _restarts.OnAnnounced(input.From, restart.Life, _view, effects);
+                if (_view.Level >= FeatureLevel.Admission) effects.Send(input.From, new RestartAwaited(restart.Life));
+                break;
+            case RestartAwaited awaited when awaited.Incarnation == _view?.IncarnationOf(_self):
+                _aware += input.From;
+                break;
+            case RestartDue when input.Now < _restartBy && IsAnyMemberUnaware:
+                effects.After(Notice, new RestartDue());
                 break;
             case RestartOverdue overdue:
                 _restarts.OnOverdue(overdue, effects);
@@ -231,6 +249,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
         switch (gate.Action, reply.Outcome)
         {
             case (PowerAction.On, PowerOutcome.On):
+                _restartBy = now + JoinTimeout;
                 OnUnfenced(effects);
                 return;
             case (PowerAction.Check, PowerOutcome.Off) when before == StorageAccess.Open:

@@ -48,3 +48,10 @@ internal sealed record JoinOverdue : Alarm;
 
 /// <summary>Time to ask a device again, unless that has been done since this call.</summary>
 public sealed record AccessDue(long Call) : Alarm;
+
+/// <summary>The sender has received the <see cref="StorageRestart"/> of that incarnation.</summary>
+[Wire(18, 2), Since(FeatureLevel.Admission)]
+internal sealed partial record RestartAwaited(ulong Incarnation) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+}

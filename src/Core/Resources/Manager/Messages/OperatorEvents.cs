@@ -107,8 +107,25 @@ public sealed record ClusterPictureTaken : Event;
 /// <summary>Raised on a node that has left cleanly or has detached: the process may end.</summary>
 public sealed record LeftCluster : Departing;
 
-/// <summary>A removal needs to know what all members run, as after a <see cref="ClusterPictureWanted"/>.</summary>
-internal sealed record RemovalConsidered : Event;
+/// <summary>These members are about to be removed, and count as on standby until the next such event.</summary>
+internal sealed record NodesDraining(NodeSet Nodes) : Event;
+
+/// <summary>What would follow if that member left for its removal?</summary>
+/// <param name="IsDraining">Its resources are on their way to other nodes already.</param>
+internal sealed record RemovalConsidered(NodeId Node, bool IsDraining) : Event;
+
+internal enum LeaveObstacle
+{
+    None,
+    StillDraining,
+    Unmanaged,
+    Quorum,
+    FailedStop,
+}
+
+/// <param name="Lost">The resources that run only if the node stays.</param>
+internal sealed record RemovalForeseen(RemovalConsidered Question, LeaveObstacle Obstacle, IReadOnlyList<string> Lost)
+    : Event;
 
 /// <summary>A member is to leave for its removal. One <see cref="RemovalLeaveEnded"/> follows.</summary>
 internal sealed record RemovalLeaveWanted(OperatorCommand Leave) : Event;

@@ -1,0 +1,45 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>Answers each <see cref="RemovalConsidered"/> once all members have reported (paper 4.7).</summary>
+internal sealed class RemovalForecast(ClusterPicture picture, OperatorDecisions decisions)
+{
+    private readonly List<RemovalConsidered> _open = [];
+
+    public void OnConsidered(RemovalConsidered question, Effects effects)
+    {
+        if (!_open.Contains(question)) _open.Add(question);
+        picture.OnWanted(effects);
+    }
+
+    public void Advance(Effects effects)
+    {
+        if (_open.Count == 0 || picture.Now is not { } now) return;
+        var groups = now.Configuration.Groups;
+        foreach (var question in _open.Where(each => now.Members.Contains(each.Node)))
+            effects.Raise(question.IsDraining && groups.Any(each => IsMoving(each, question.Node, now))
+                ? new RemovalForeseen(question, LeaveObstacle.StillDraining, [])
+                : Foresee(question, now));
+        _open.Clear();
+    }
+
+    private bool IsMoving(ResourceGroup group, NodeId node, in Situation now) =>
+        picture.ObstacleOf(group).Kind == ObstacleKind.WaitsForAction
+        && (now.Table[node, group.Members[0].Index].State != ResourceState.Stopped
+            || now.HomesOf(group).IsEmpty || now.Table.RunningOn(group.Members[^1].Index).IsEmpty);
+
+    private RemovalForeseen Foresee(RemovalConsidered question, in Situation now)
+    {
+        var leave = DryRun.OfCommand(now, decisions.State, OperatorAction.Leave, question.Node, [""]);
+        var obstacle = leave.Detached.Contains(question.Node) ? LeaveObstacle.Unmanaged
+            : !leave.KeepsQuorum ? LeaveObstacle.Quorum
+            : leave.After.Members.Contains(question.Node) ? LeaveObstacle.FailedStop
+            : LeaveObstacle.None;
+        var stay = DryRun.Of(Foresight.Under(decisions.State, now));
+        var lost = now.Configuration.Resources.Where(each =>
+            leave.After.Table.RunningOn(each.Index).IsEmpty && !stay.After.Table.RunningOn(each.Index).IsEmpty);
+        return new RemovalForeseen(question, obstacle, [.. lost.Select(each => each.Id)]);
+    }
+}
