@@ -22,6 +22,8 @@ expect:
   always:
     - {id: serves, that: "owner(web) == n1 and not fenced(any)", from: add}
     - {id: rotated, that: "change(n1) >= 3", from: end}
+  eventually:
+    - {id: begins, that: "change(n1) >= 2", after: add, within: 30s}
   sometimes:
     - {id: joins, that: "quorate(n3)", from: end}
     - {id: is-turned-away, that: "not quorate(n3)", from: end}

@@ -3,7 +3,7 @@ ocf: 1
 name: a-node-that-joins-again-holds-up-its-removal
 summary: n4 starts again around the moment of its removal, and gets its resource back. No node forgets n4 before it has left once more.
 tags: [configuration]
-seeds: [1..50, 24]
+seeds: [1..10, 11..20, 21..50]
 
 cluster:
   nodes: [n1, n2, n3, n4]

@@ -24,5 +24,7 @@ expect:
   always:
     - {id: serves, that: "owner(web) == n1 and not fenced(n1)", from: death}
     - {id: stands-down, that: "not quorate(n2)", from: boot}
+  eventually:
+    - {id: removed, that: "change(n1) == 1", after: death, within: 30s}
   sometimes:
     - {id: is-back, that: "up(n2) and change(n1) == 1", from: boot}

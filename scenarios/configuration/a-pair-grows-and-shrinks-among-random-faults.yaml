@@ -3,7 +3,7 @@ ocf: 1
 name: a-pair-grows-and-shrinks-among-random-faults
 summary: Three nodes become a pair and three again, twice, among crashes, partitions and slow disks, with locks, groups and the state in use.
 tags: [configuration, chaos, workload]
-seeds: 1..50
+seeds: [1..10, 11..20, 21..50]
 limit: 10m
 
 cluster:

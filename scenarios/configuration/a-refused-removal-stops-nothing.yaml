@@ -22,5 +22,7 @@ steps:
 expect:
   always:
     - {id: stays, that: "quorate(n3) and active_on(n3, ping) == 1 and not fenced(n3)", from: first}
+  eventually:
+    - {id: whole, that: "members == all", after: last, within: 60s}
   sometimes:
     - {id: is-needed, that: "not up(n2)", from: last}

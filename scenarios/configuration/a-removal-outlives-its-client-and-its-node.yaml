@@ -20,5 +20,7 @@ steps:
 expect:
   eventually:
     - {id: removed, that: "change(n2) == 1 and not up(n5) and running(web)", after: loss, within: 30s, hold: 5s}
+  always:
+    - {id: leaves-cleanly, that: "not fenced(n5)"}
   sometimes:
     - {id: is-open, that: "up(n5) and change(n2) == 0", from: loss}

@@ -10,7 +10,7 @@ cluster:
   nodes: [n1, n2]
   quorum: {two-node: true}
   fencing:
-    - {id: pdu, agent: "sim:power-switch", action: reboot}
+    - {id: pdu, agent: "sim:power-switch", action: reboot, delay: {n2: 1ms}}
 
 workload:
   - {id: members, kind: group-member, clients: 3, keys: 2, think: exp(1s), until: 60s}

@@ -10,7 +10,7 @@ cluster:
   quorum: {two-node: true}
   properties: {shutdown-lock: true}
   fencing:
-    - {id: pdu, agent: "sim:power-switch"}
+    - {id: pdu, agent: "sim:power-switch", delay: {n2: 1ms}}
   resources:
     - {id: app, agent: "ocf:heartbeat:Dummy", prefer: {n2: 100}}
 

@@ -3,7 +3,7 @@ ocf: 1
 name: a-leaving-node-of-two-agrees-on-nothing-alone
 summary: alice leaves while a slow power switch still cuts off bob for it. bob returns alone, and knows all that was agreed on.
 tags: [two-node]
-seeds: 1..100
+seeds: [1..10, 11..20, 21..100]
 limit: 4m
 
 cluster:
@@ -16,7 +16,8 @@ cluster:
 
 steps:
   - {at: 10s, partition: [[alice], [bob]], for: 2s}
-  - {at: 12200ms..12300ms, restart: {node: alice, down-for: 4s}}
+  - {at: 12200ms..12300ms, leave: alice}
+  - {at: 18s, for: 30s, power-off: alice}
   - {when: fenced(bob), partition: [[alice], [bob]], for: 60s}
   - {after: 8s, power-on: bob}
 

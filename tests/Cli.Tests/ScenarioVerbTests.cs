@@ -132,7 +132,11 @@ public sealed class ScenarioVerbTests
             """,
             "command.yaml");
         Assert.True(read.Value is not null, string.Join('\n', read.Diagnostics));
-        Assert.Empty(LabLimits.Of(read.Value));
+
+        // The lab has a fixed set of nodes and one key. LifeCycleTests gives these commands to real nodes.
+        Assert.Equal(
+            read.Value.Steps[0].Verb.Kind.Name is "add-node" or "remove-node" or "rotate-key",
+            LabLimits.Of(read.Value).Any());
         Assert.Equal(Verdict.Held, Sim.ScenarioRunner.Run(read.Value, 1).Verdict);
     }
 

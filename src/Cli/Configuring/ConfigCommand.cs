@@ -52,13 +52,7 @@ internal static class ConfigCommand
         Task ApplyFileAsync(ParseResult parsed, RunningCluster cluster, bool isDryRun)
         {
             var path = parsed.GetRequiredValue(file);
-            return ApplyAsync(parsed, cluster, isDryRun, path, running =>
-            {
-                // Errors must name the lines of the file as it is written.
-                var written = InputFiles.ReadBytes(path);
-                ConfigurationApplier.Read(written, path);
-                return KeepModes(running, written, Scenarios.CommandedModes.Keep, terminal);
-            });
+            return ApplyAsync(parsed, cluster, isDryRun, path, running => ReadWithModes(path, running, terminal));
         }
 
         async Task ApplyAsync(
@@ -147,5 +141,13 @@ internal static class ConfigCommand
                     terminal.Output.WriteLine($"  {line}");
             last = file;
         }
+    }
+
+    private static byte[] ReadWithModes(string path, byte[] running, Terminal terminal)
+    {
+        // Errors must name the lines of the file as it is written.
+        var written = InputFiles.ReadBytes(path);
+        ConfigurationApplier.Read(written, path);
+        return KeepModes(running, written, Scenarios.CommandedModes.Keep, terminal);
     }
 }

@@ -70,8 +70,8 @@ internal static class RevertedFixes
     private static SwarmMutant[] Promotions =>
     [
         new("an-old-score-overrules-the-data-status", "manager", "Resources/Manager/Observing/PromotionScores.cs",
-            "reported.IsOutdated ?",
-            "reported.IsOutdated && !ON ?",
+            "isOutdated ?",
+            "isOutdated && !ON ?",
             "A standby that was away keeps its promotion score.") { Breaks = ["S14"], Needs = HasDatabase },
         new("a-stopped-follower-moves-the-primary", "manager", Wishes,
             "nodes |= situation.HomesOf(primary);",

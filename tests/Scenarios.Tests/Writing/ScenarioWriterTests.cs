@@ -25,6 +25,9 @@ public sealed class ScenarioWriterTests
         - {after: 1s, fail-device: {device: pdu, how: slow, takes: 5s, count: 2}}
         - {after: 1s, fail-resource: {id: store, node: alice, action: start, rc: 5, count: 1}}
         - {after: 1s, by-hand: {id: vip, node: any, action: move}}
+        - {after: 1s, remove-node: any}
+        - {after: 1s, add-node: any}
+        - {after: 1s, rotate-key: any}
         - {after: 1s, fail-resource: {id: vip, how: die}}
         - {after: 1s, link: {to: bob, corrupt: 3%, bandwidth: 9600bit, queue: 2kB, drop-larger: 1200B}}
         - {after: 1s, partition: bridge}

@@ -112,7 +112,7 @@ public sealed class ServiceBugTests
           nodes: [n1, n2, n3]
           fencing: [{id: san, agent: "sim:storage", off-takes: 1s..2s, status-takes: 1500ms..2s}]
           resources: [{id: db, agent: "ocf:heartbeat:Dummy", prefer: {n3: 100}}]
-        steps: [{at: 10s, kill: {node: n3, down-for: 10s}}]
+        steps: [{at: 10s, kill: {node: n3, down-for: 10s}}, {at: 3m, heal: all}]
         expect: {invariants: [no-fence-loop]}
         """,
         Planting.Does<StorageRestart>("unfencing", _ => null), "L6");

@@ -56,7 +56,7 @@ internal sealed class ProcedureDriver(ProcedureTools tools)
     {
         Invariant.That(!IsStoring);
         IsStoring = _context.Level >= FeatureLevel.Stages;
-        List<StateCondition> conditions = [new(Procedure.Key, _position)];
+        var conditions = new List<StateCondition> { new(Procedure.Key, _position) };
 
         // A revision that this node has yet to learn of may be the work of an earlier round.
         if (next.State == ProcedureState.Refused)

@@ -130,12 +130,12 @@ internal sealed class NodeStages(ChangeContext context, RevisionFollower followe
     {
         var (entry, cluster) = (known.Entry, context.Configuration);
         var stage = cluster.AllNodes.Contains(entry.Node.Id) ? NodeStage.Voter : NodeStage.Removed;
-        List<StateAction> actions =
-        [
+        var actions = new List<StateAction>
+        {
             stage == NodeStage.Removed && entry is { Stage: NodeStage.Learner, WasRemoved: false }
                 ? new(StateActionKind.Remove, entry.Key)
                 : EntryText.WriteOf(entry.Key, new StageEntry(stage, entry.Node)),
-        ];
+        };
         if (cluster.FindNode(entry.Node.Name) is null) actions.Add(ClearAttributes(entry));
         var next = ConfigurationChanges.KeyOf(Math.Max(entry.Awaits, context.Revision + 1));
         _isSettling = true;

@@ -274,7 +274,7 @@ public sealed class HeartbeatLiveness(
         Doubts = (_disk.IsSlow ? _peers.Lossy + self : _peers.Lossy) | (_probes.Narrow & _others);
         if (!NoteSilence(now, effects)) Beat(now, effects);
         if (!said.JudgesAs(_heard[self.Index])) Report(effects);
-        
+
         // A link that is not probed stays narrow, and the probation would never end.
         var probed = Hears | (_peers.Returning & (_ignored?.Peers ?? NodeSet.Empty));
         _probes.Beat(_peers.Processor.IsSlow ? NodeSet.Empty : probed, _heard, _trips, _peers.Pace.Heartbeat, effects);

@@ -101,6 +101,7 @@ internal static class FencingFeatures
         new("a pair without a fencing delay", 4, draft => draft.SetOnEach("fencing", "delay", "{}"))
         {
             IsLate = true, Fits = draft => draft.IsPair,
+            Excludes = ["watchdogs", "mixed kinds of fencing", "random fencing delays"],
         },
         new("links that stay lossy", 24, draft => draft.AddStep(
             $"at: 20s, for: 60s..100s, link: {{from: {draft.OneOf(draft.Members)}, both-ways: true, loss: 35%}}"))

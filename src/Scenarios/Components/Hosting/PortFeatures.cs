@@ -64,7 +64,7 @@ internal static class PortFeatures
             draft.AddStep($"at: 6s, restart: {{node: {node}, join-timeout: 10s}}");
         })
         {
-            IsLate = true, Excludes = ["a node that never starts"],
+            IsLate = true, Excludes = ["a node that never starts", "storage fencing", "fencing by reboot"],
             Fits = draft => draft.Cluster.ItemsOf("fencing").Any(each => (each as YamlMapping)?.TextOf("id") == "pill"),
         },
         new("a faulty driver of a watchdog", 3, draft => BreakDevices(

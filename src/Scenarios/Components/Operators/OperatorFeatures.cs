@@ -70,6 +70,9 @@ internal static class OperatorFeatures
         if (draft.OneOf("by a file", "by commands", "by commands") == "by commands")
         {
             AddProcedure(draft, $"for: 5s..20s, remove-node: {node}");
+
+            // The first addition may have been refused. If not, this one repeats it.
+            draft.AddStep($"at: 36s..40s, add-node: {node}");
             if (draft.Members.Length > 2 && draft.OneOf("one", "one", "two") == "two")
                 AddProcedure(draft, $"for: 5s..20s, remove-node: {draft.Members[0]}");
             return;
