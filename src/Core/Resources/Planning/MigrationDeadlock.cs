@@ -30,17 +30,25 @@ internal static class MigrationDeadlock
 
         bool MigratesWithRival(ScheduledStep step) => step.Action == AgentAction.MigrateFrom
             && model.GroupOf(step.Resource).Members.Any(
-                member => model.KeptApart[member.Index].Count > 0 || (!crowded.IsEmpty && HasNeeds(member.Index)));
+                member => model.KeptApart[member.Index].Count > 0
+                    || model.RoleRivals.Contains(new StopStep(member.Index).Index)
+                    || (!crowded.IsEmpty && HasNeeds(member.Index)));
 
         bool HasNeeds(int resource) => model.Cluster.Resources[resource].Utilization.Count > 0;
 
-        // The rule of StepRules, which the schedule does not contain.
+        // The rules of StepRules and RoleOrder, which the schedule does not contain.
         bool MakesRoomFor(ScheduledStep stop, ScheduledStep arrival) =>
-            arrival is { Action: AgentAction.MigrateFrom or AgentAction.Start, Resource: >= 0 }
-            && stop.Action == AgentAction.Stop && stop.Node == arrival.Node
-            && (model.KeptApart[arrival.Resource].Contains(stop.Resource)
-                || (crowded.Contains(stop.Node) && HasNeeds(arrival.Resource) && HasNeeds(stop.Resource)));
+            stop.Node == arrival.Node && arrival.Resource >= 0 && (EndsRivalRole(model, stop, arrival)
+                || (arrival.Action is AgentAction.MigrateFrom or AgentAction.Start && stop.Action == AgentAction.Stop
+                    && (model.KeptApart[arrival.Resource].Contains(stop.Resource)
+                        || (crowded.Contains(stop.Node) && HasNeeds(arrival.Resource) && HasNeeds(stop.Resource)))));
     }
+
+    private static bool EndsRivalRole(SchedulerModel model, ScheduledStep end, ScheduledStep begin) =>
+        begin.Action is AgentAction.MigrateFrom or AgentAction.Start or AgentAction.Promote
+        && end.Action is AgentAction.Stop or AgentAction.Demote
+        && model.RoleRivals[new StopStep(begin.Resource, begin.Action == AgentAction.Promote).Index]
+            .Contains(new StopStep(end.Resource, end.Action == AgentAction.Demote));
 
     /// <summary>Whether what is on the node and what comes to it do not fit together.</summary>
     private static bool IsCrowded(PlanningInput input, ScheduledStep[] steps, NodeId node)

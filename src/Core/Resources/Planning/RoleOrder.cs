@@ -29,8 +29,7 @@ internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan pla
 
     /// <summary>Zero for a step that waits for none. If all wait, those of the lowest rank go first.</summary>
     private int RankOf(in PlannedAction step) =>
-        FollowsStop(step) || FollowsRestart(step) ? 3
-        : FollowsRival(step) ? 2
+        FollowsStop(step) || FollowsRestart(step) ? 2
         : FollowsChoice(step) || FollowsUser(step) || FollowsDemotion(step) ? 1 : 0;
 
     /// <summary>
@@ -85,10 +84,7 @@ internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan pla
     private bool MeetsRival(PlannedAction step) => RivalsOf(step).Any(rival =>
         _situation.Table[step.Node, rival.Resource] is var status && (rival.IsDemotion
             ? status.State.HasRole() || status is { IsFailedPrimary: true } or { State: ResourceState.Unknown }
-            : status.State != ResourceState.Stopped && !model.Cluster.Resources[rival.Resource].AllowsMigration));
-
-    /// <summary>A rival that migrates holds its node until it has arrived, which may wait for this step.</summary>
-    private bool FollowsRival(PlannedAction step) => RivalsOf(step).Any(rival => IsAwaited(rival, step.Node));
+            : status.State != ResourceState.Stopped));
 
     private IEnumerable<StopStep> RivalsOf(PlannedAction step) =>
         step.Action is AgentAction.Start or AgentAction.Promote or AgentAction.Expect
