@@ -59,6 +59,9 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
 
     private NodeSet Audible => _picture is null ? NodeSet.Empty : _picture.Hears | _picture.Returning;
 
+    private NodeSet Serving => (Audible & configuration.MemberNodes)
+        .Those(peer => _picture?.Said[peer.Index].History?.State == ServiceState.Serving);
+
     /// <summary>After each step of the component.</summary>
     public void Step(in Input input, StorageAccess storage, Effects effects)
     {
@@ -113,7 +116,10 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
             bad = picture.Said[self.Index].HasSlowProcessor ? heard : picture.BadLinksOf(self, heard, heard);
         if (!bad.IsEmpty) _bad = (Recent(_bad, now) | bad, now);
         if (!heard.IsEmpty) _heardAt = now;
-        if (heard.IsEmpty || bad.Overlaps(_record.Peers)) _healthySince = now;
+
+        // A peer that the quorum has left out may be the faulty end (a-probation-ends-beside-another-lossy-node).
+        if (_record.IsInForce && (heard.IsEmpty || bad.Overlaps(_record.Peers & (Serving.IsEmpty ? heard : Serving))))
+            _healthySince = now;
     }
 
     private void NoteLoss(Instant now, NodeSet peers)
@@ -140,9 +146,8 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     }
 
     /// <summary>The incarnations that were fenced may all have been too short to measure their links.</summary>
-    private bool IsKeptOutFor(NodeSet badLinks) => _decided is { Quorate: false }
-        && Audible.Those(peer => _picture?.Said[peer.Index].History?.State == ServiceState.Serving) is var serving
-        && !serving.IsEmpty && badLinks.Contains(serving & configuration.MemberNodes);
+    private bool IsKeptOutFor(NodeSet badLinks) =>
+        _decided is { Quorate: false } && !Serving.IsEmpty && badLinks.Contains(Serving);
 
     private void Begin(Instant now, Effects effects)
     {
