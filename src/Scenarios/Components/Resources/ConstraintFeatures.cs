@@ -31,10 +31,11 @@ internal static class ConstraintFeatures
                 "id: rogue, agent: 'ocf:linbit:drbd', params: {drbd_resource: r1}, monitor: 1s, "
                 + "clone: {promotable: true}");
 
-            // Of two primaries with equal scores, the first node would keep the role.
-            draft.AddStep($"at: 2s, for: 2s, move: {{resource: rogue, to: {draft.Nodes[^1]}}}");
-            draft.AddStep($"at: {draft.OneOf("3s..30s", "30s..40s")}, "
-                + "by-hand: {id: rogue, node: random, action: promote}");
+            // Of two primaries with equal scores, the first node would keep the role. And L5 accepts most demotions
+            // until the cluster has been at rest.
+            var (moved, promoted) = draft.OneOf("early", "late") == "early" ? ("2s", "3s..30s") : ("65s", "110s");
+            draft.AddStep($"at: {moved}, for: 3s, move: {{resource: rogue, to: {draft.Nodes[^1]}}}");
+            draft.AddStep($"at: {promoted}, by-hand: {{id: rogue, node: random, action: promote}}");
         }),
         new("a rename of a single resource", 24, draft =>
         {
