@@ -33,10 +33,7 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
             && phase.Ocf.After.Any(each =>
                 !phase.Pacemaker.Touches(each.Resource) && phase.After.Follows(it.Resource, each.Resource))),
         new("clone-restart", (it, phase) => it is { Kind: Actions, Pacemaker: "", Ocf: "stop start" }
-            && phase.Ocf.Actions.Any(first => first.Action == "start" && first.Node != it.Node
-                && phase.After[first.Resource]?.CloneOptions is not null
-                && phase.After[it.Resource]?.CloneOptions is { IsInterleaved: false }
-                && first.Resource != it.Resource && phase.After.Follows(it.Resource, first.Resource))),
+            && FollowsNewInstance(it, phase)),
         new("restart-for-probe", (it, phase) => it is { Kind: Actions, Pacemaker: "stop start", Ocf: "" }
             && phase.Pacemaker.Calls.Any(call => call.Action == "probe"
                 && phase.After.Follows(it.Resource, call.Resource))),
@@ -81,6 +78,7 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
                 later => (later.Resource, later.Action) == (it.Resource, "start") && later.Begin > done.End))),
         new("start-not-needed", (it, phase) => it is { Kind: Notifications, Action: "start", Pacemaker: "pre" }
             && phase.Pacemaker.CallsOf(it.Resource, it.Peer, "probe").Any() && !phase.Pacemaker.Touches(it.Resource)),
+        new("abandoned-restart", IsForAbandonedRestart),
         .. KnownVariables.All,
     ];
 
@@ -89,6 +87,18 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
 
     private static bool OnlyEnds(Reaction side, Difference it) =>
         side.ActionsOf(it.Resource, it.Node).All(call => Dependencies.IsDown(call.Action));
+
+    /// <summary>The resource is a clone without <c>interleave</c>, behind one that has started elsewhere.</summary>
+    private static bool FollowsNewInstance(Difference it, ComparedPhase phase) =>
+        phase.After[it.Resource]?.CloneOptions is { IsInterleaved: false }
+        && phase.Ocf.Actions.Any(first => first.Action == "start" && first.Node != it.Node
+            && phase.After[first.Resource]?.CloneOptions is not null
+            && first.Resource != it.Resource && phase.After.Follows(it.Resource, first.Resource));
+
+    private static bool IsForAbandonedRestart(Difference it, ComparedPhase phase) =>
+        it is { Kind: Notifications } and ({ Action: "stop", Pacemaker: "pre" } or { Action: "start", Ocf: "pre" })
+        && !phase.Pacemaker.ActionsOf(it.Resource, it.Peer).Any() && !phase.Ocf.ActionsOf(it.Resource, it.Peer).Any()
+        && FollowsNewInstance(it, phase);
 
     /// <summary>How far an isolated node gets depends on when it loses its power.</summary>
     private static bool StopsBeforeFencing(Difference it, ComparedPhase phase) =>
