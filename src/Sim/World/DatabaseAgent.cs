@@ -37,6 +37,10 @@ internal sealed class DatabaseAgent(World world, SimNode node, int resource, Sim
         }
     }
 
+    /// <summary>It was added after the first promotion, and has not streamed since. It may have any data.</summary>
+    public bool IsUnrated => Find(StatusOf(node.Id)) is null
+        && !world.Configuration.AllNodes.Those(other => Find(StatusOf(other)) is not (null or Disconnected)).IsEmpty;
+
     private NodeSet Members => world.Truth.Beliefs.ViewOf(node.Id) is { } view ? view.Nodes | view.Remotes
         : world.Truth.Beliefs.IsQuorate(node.Id) ? world.Configuration.AllNodes
         : NodeSet.Of(node.Id);

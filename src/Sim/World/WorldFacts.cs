@@ -309,7 +309,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
         foreach (var member in group.Members)
         foreach (var node in world.Nodes)
             if (node.Agents.DatabaseAgentOf(member.Index) is { } agent
-                && !(member.Monitor > TimeSpan.Zero && agent.IsCandidate)) nodes -= node.Id;
+                && !(member.Monitor > TimeSpan.Zero && agent.IsCandidate && !agent.IsUnrated)) nodes -= node.Id;
         return nodes;
     }
 

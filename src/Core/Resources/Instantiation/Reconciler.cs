@@ -155,7 +155,8 @@ internal sealed class Reconciler(LocalResources resources, AgentCalls calls)
 
     /// <summary>The nodes on which an operator is free to start and stop the resource by hand.</summary>
     private NodeSet LeftAloneOn(LocalResource resource, CareChanged care) =>
-        care.IsUnderMaintenance
+        (care.IsUnderMaintenance
+            && (!care.Maintenance.Contains(resources.Self) || resources.Configuration.Properties.MaintenanceMode))
         || (!resource.IsOrphan && !care.IsManaged[resources.GroupOf(resource.Definition.Index).Index])
             ? resources.Configuration.AllNodes
             : care.Maintenance;

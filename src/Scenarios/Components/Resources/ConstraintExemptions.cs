@@ -10,7 +10,8 @@ internal static class ConstraintExemptions
     public static Exemption UnseenChange { get; } = new(
         "unseen-change",
         "The other resource of a constraint has died, was handled by hand or was stopped by its own node, or its agent "
-        + "has lied, and the coordinator could not know that when it ordered the action.");
+        + "has lied, and the coordinator could not know that when it ordered the action. Or a node stops alone, and "
+        + "cannot know that a live migration has arrived.");
 
     public static Exemption LeftAlone { get; } = new(
         "left-alone",

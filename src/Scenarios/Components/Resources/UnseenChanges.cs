@@ -25,6 +25,7 @@ internal sealed class UnseenChanges(IServiceTruth truth)
     public bool IsHidden(IssuedOrder order, int resource, NodeId node) =>
         (truth.Resource(resource).Unnoticed | truth.Promotion(resource).Unnoticed).Contains(node)
         || (order.At > 0 && truth.Resource(resource).IsDisturbed && Before(order, resource).Contains(node))
+        || (order.At == 0 && _known[resource].Arriving.Contains(node))
         || (order.At > 0 && !truth.ActiveOn(resource).Contains(node));
 
     public void Check()
@@ -34,6 +35,9 @@ internal sealed class UnseenChanges(IServiceTruth truth)
                 _known[begun.Resource].Ending += begun.Node;
             else if (begun.Action is AgentAction.Start or AgentAction.Promote)
                 _known[begun.Resource].Ending -= begun.Node;
+        foreach (var begun in truth.NewlyBegun)
+            if (begun.Action == AgentAction.MigrateTo) _known[begun.Resource].Arriving += begun.Node;
+            else _known[begun.Resource].Arriving -= begun.Node;
         for (var i = 0; i < _known.Length; i++) Check(i, ref _known[i]);
     }
 
@@ -47,5 +51,6 @@ internal sealed class UnseenChanges(IServiceTruth truth)
     }
 
     /// <param name="Ending">Where the last order was to stop or demote it.</param>
-    private record struct Known(NodeSet Active, NodeSet Promoted, NodeSet Ending, NodeSet Differing);
+    /// <param name="Arriving">Where a live migration has gone, and no action has followed.</param>
+    private record struct Known(NodeSet Active, NodeSet Promoted, NodeSet Ending, NodeSet Differing, NodeSet Arriving);
 }
