@@ -137,7 +137,7 @@ internal sealed class ProcedureDriver(ProcedureTools tools)
         _ => null,
     };
 
-    private void Enter(ProcedureState state, Procedure last, List<Objection> remarks, Effects effects)
+    private void Enter(ProcedureState state, Procedure last, IEnumerable<Objection> remarks, Effects effects)
     {
         if (state == last.State) return;
         Objection[] first = [.. remarks.Take(Procedure.MaxRemarks)];
