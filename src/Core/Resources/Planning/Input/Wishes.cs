@@ -54,8 +54,11 @@ internal readonly struct Wishes(SchedulerModel model, Situation situation, Losse
             Ban(group, members, ReasonKind.Setting, held.Node is null ? "multiple-active" : "shutdown-lock");
         if (ScopeRules.IsLost(group, situation)) Ban(group, members, ReasonKind.ZoneQuorum, group.QuorumScope);
 
-        // What is blocked cannot leave, and would only push away the resources that it follows.
-        for (var i = 0; i < group.Members.Count; i++) blocked |= table.Demanding(group.Members[i].Index, OnFail.Block);
+        // What is blocked cannot leave, and would only push away the resources that it follows. But what
+        // has not started would be tried there without end (a-blocking-start-that-cannot-run-is-not-repeated).
+        for (var i = 0; i < group.Members.Count; i++)
+            blocked |= table.Demanding(group.Members[i].Index, OnFail.Block)
+                - table.In(group.Members[i].Index, ResourceState.Stopped);
         Ban(group, situation.Banned[group.Index] - blocked, ReasonKind.OperatorBan);
         var full = InstanceLimits.FullFor(group, situation);
         Ban(group, full - blocked, ReasonKind.InstanceLimit, group.Instance?.Owner.Id);
