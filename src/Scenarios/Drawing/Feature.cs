@@ -9,6 +9,10 @@ namespace Ocf.Scenarios;
 /// <param name="OneIn">One of so many runs has it, among those that can.</param>
 internal sealed record Feature(string Name, int OneIn, Action<Draft> Add)
 {
+    /// <summary>The features that need <c>two-node</c>.</summary>
+    public static IReadOnlyList<string> OfPairs { get; } =
+        ["a pair", "a blackout of a pair", "a pair that serves by turns", "a pair without a fencing delay"];
+
     /// <summary>The features, earlier or later, that no run has together with this one.</summary>
     public IReadOnlyList<string> Excludes { get; init; } = [];
 

@@ -5,10 +5,6 @@ namespace Ocf.Scenarios;
 /// <summary>The votes and quorum policies of the one swarm.</summary>
 internal static class QuorumFeatures
 {
-    /// <summary>The features that need <c>two-node</c>.</summary>
-    public static IReadOnlyList<string> OfPairs { get; } =
-        ["a pair", "a blackout of a pair", "a pair that serves by turns", "a pair without a fencing delay"];
-
     public static IReadOnlyList<Feature> All { get; } =
     [
         Feature.Trait("a pair", cluster => cluster.Quorum.TwoNode),
@@ -16,7 +12,7 @@ internal static class QuorumFeatures
         Feature.Trait("remote nodes", cluster => !cluster.RemoteNodes.IsEmpty),
         Feature.Trait("unequal votes", cluster => cluster.Nodes.Any(node => node.Votes > 1)) with
         {
-            Excludes = OfPairs,
+            Excludes = Feature.OfPairs,
         },
         Feature.Trait(
             "resources that outlast quorum",

@@ -4,7 +4,7 @@ namespace Ocf.Scenarios;
 internal static class RuleFeatures
 {
     private static readonly string[] WithoutRules =
-        [.. QuorumFeatures.OfPairs, "an upgrade", "an upgrade by clean restarts"];
+        [.. Feature.OfPairs, "an upgrade", "an upgrade by clean restarts"];
 
     private static readonly string[] Zoned =
         ["zones", "quorum scopes", "a site is cut off", "a change of zones", "a change of scope"];

@@ -6,7 +6,7 @@ internal static class ZonesTestbed
     private const string Dummy = "agent: 'ocf:heartbeat:Dummy', monitor: 3s";
 
     private static readonly string[] WithoutZones =
-        [.. QuorumFeatures.OfPairs, "an upgrade", "an upgrade by clean restarts"];
+        [.. Feature.OfPairs, "an upgrade", "an upgrade by clean restarts"];
 
     private static readonly string[] WithoutScopes =
         [.. WithoutZones, "watchdogs", "a poison pill", "mixed kinds of fencing", "no fencing"];
