@@ -122,7 +122,10 @@ class Hold:
             self._lose(str(error))
         finally:
             self._lose("the gateway has ended the call")
-            self._stream.session.detach(self._stream.call)
+            # The stream ends before the answer to a release comes. A session without quorum ends with its last hold,
+            # which would cut that answer off and report the release as a loss.
+            with self._releasing:
+                self._stream.session.detach(self._stream.call)
             self._was_lost.set_result(not self._is_released)
         if not self._is_released:
             log.warning("%r is lost: %s", self.name, self._why_lost)

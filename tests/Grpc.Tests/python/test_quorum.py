@@ -5,7 +5,8 @@ from unittest import TestCase
 from unittest.mock import patch
 
 import ocf_client as ocf
-from ocf_client._session import Session
+from google.protobuf.message import Message
+from ocf_client._session import M, Session
 from programs import LONG, connect, enter, until
 
 
@@ -48,3 +49,19 @@ class Quorum(TestCase):
             self.isolated.update(["unix:first", "unix:second"])
             until(lambda: self.pings["unix:second"] > 2 or key.lost)
             self.assertFalse(key.lost)
+
+    def test_a_slow_release_of_the_last_hold_without_quorum_is_no_loss(self) -> None:
+        session = self.client._gateways.session()
+        real_call = session.call
+
+        def call(method: str, request: Message, response: type[M], timeout: float) -> M:
+            answer = real_call(method, request, response, timeout)
+            if method == "Release":
+                pings = self.pings["unix:first"]
+                until(lambda: self.pings["unix:first"] > pings + 10 or not session.is_valid())
+                self.assertTrue(session.is_valid(), "the session has ended before the answer to the release")
+            return answer
+
+        with patch.object(session, "call", call), self.client.ephemeral("released"):
+            self.isolated.update(["unix:first", "unix:second"])
+            until(lambda: self.pings["unix:second"] > 0)
