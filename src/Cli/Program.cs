@@ -1,6 +1,7 @@
 using Ocf.Cli;
 using Ocf.PostgreSql;
 using Ocf.Real;
+using Ocf.StandIns;
 
 if (args is [DiskServer.Argument, var disk, var lockFile, var memory])
     return DiskServer.Run(disk, lockFile, locksMemory: memory != "");

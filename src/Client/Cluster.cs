@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using Ocf.Groups;
-using Ocf.Nodes;
 
 namespace Ocf.Client;
 
@@ -8,7 +7,7 @@ namespace Ocf.Client;
 /// The cluster, as the node on this machine knows it (paper 3.3.2). Each watch has a connection, and connects again
 /// whenever the node does. Locks, elections and groups share connections if they use the same object.
 /// </summary>
-public sealed class Cluster : ICluster
+public sealed class Cluster : ICluster, INodeLink
 {
     /// <summary>Has the default options. It connects with the first call.</summary>
     /// <param name="socket">
@@ -33,16 +32,16 @@ public sealed class Cluster : ICluster
     public ClusterPreview Preview => field ??= new ClusterPreview(this);
 
     /// <summary>What the nodes keep in common.</summary>
-    public ClusterState State => field ??= new ClusterState(this);
+    public ClusterState State => field ??= new ClusterState(this, ElectionLines);
 
     /// <summary>The cluster file, and changes of it.</summary>
     public ConfigurationClient Configuration => field ??= new ConfigurationClient(this);
 
     /// <summary>Locks, each with one holder that writes or several that read.</summary>
-    public ClusterLocks Locks => field ??= new ClusterLocks(this);
+    public ClusterLocks Locks => field ??= new ClusterLocks(this, ElectionLines);
 
     /// <summary>Transactions over several databases or other stores.</summary>
-    public ClusterTransactions Transactions => field ??= new ClusterTransactions(this);
+    public ClusterTransactions Transactions => field ??= new ClusterTransactions(State);
 
     /// <summary>Reports and failures of the resources on this node.</summary>
     public ClusterHealth Health => field ??= new ClusterHealth(this);
@@ -53,7 +52,7 @@ public sealed class Cluster : ICluster
     /// <summary>The tickets that arbiters lease to one of several sites.</summary>
     public ClusterTickets Tickets => field ??= new ClusterTickets(this);
 
-    /// <summary>The clock of the leases of elections.</summary>
+    /// <inheritdoc cref="INodeLink.Time"/>
     internal TimeProvider Time { get; init; } = LeaseClock.OfMachine;
 
     /// <summary>Decodes the answers; null for those of all components.</summary>
@@ -65,18 +64,15 @@ public sealed class Cluster : ICluster
     internal NodeConnector Node =>
         field ?? LazyInitializer.EnsureInitialized(ref field, () => new(Options, Codec, Dial));
 
-    internal ElectionLines ElectionLines => LazyInitializer.EnsureInitialized(ref field, () => new(Node));
+    internal ElectionLines ElectionLines => LazyInitializer.EnsureInitialized(ref field, () => new(this));
 
-    internal LeaseTraffic Leases => LazyInitializer.EnsureInitialized(ref field, () => new(this));
+    private LeaseTraffic Leases => LazyInitializer.EnsureInitialized(ref field, () => new(this, State));
 
-    /// <summary>The message for a call whose connection has ended.</summary>
-    internal string WhyUnanswered => AtNode("the node ended before it answered, or is frozen");
-
-    internal GroupLines GroupLines => LazyInitializer.EnsureInitialized(ref field, () => new GroupLines(this));
+    private GroupLines GroupLines => LazyInitializer.EnsureInitialized(ref field, () => new GroupLines(this));
 
     /// <inheritdoc cref="NumberedMembership.WatchAsync"/>
     public IAsyncEnumerable<NumberedMembership> WatchNumberedMembershipAsync(CancellationToken cancellation = default)
-        => NumberedMembership.WatchAsync(this, cancellation);
+        => NumberedMembership.WatchAsync(State, cancellation);
 
     /// <inheritdoc cref="NodeLeave.WatchAsync"/>
     public IAsyncEnumerable<NodeLeave> WatchLeaveAsync(
@@ -84,10 +80,10 @@ public sealed class Cluster : ICluster
         NodeLeave.WatchAsync(this, program, allMembers, cancellation);
 
     /// <summary>Events that programs publish and read under a name. Only administrators make a new topic.</summary>
-    public Topic Topic(string name) => new(this, name);
+    public Topic Topic(string name) => new(State, name);
 
     /// <summary>Messages of which each goes to one of several programs. There is no need to make it first.</summary>
-    public ClusterQueue Queue(string name) => new(this, name);
+    public ClusterQueue Queue(string name) => new(State, name);
 
     /// <summary>
     /// Takes part in an election, and waits until this program leads. One program in the cluster leads at a time. If
@@ -97,7 +93,7 @@ public sealed class Cluster : ICluster
     /// <param name="text">What others can read about the leader under <c>elections/NAME</c>.</param>
     /// <param name="cancellation">Ends the wait.</param>
     public Task<Hold> LeadAsync(string election, string text = "", CancellationToken cancellation = default) =>
-        Hold.TakeAsync(this, new HoldEntry($"elections/{election}", text, IsExclusive: true), cancellation);
+        Hold.TakeAsync(ElectionLines, new HoldEntry($"elections/{election}", text, IsExclusive: true), cancellation);
 
     /// <summary>
     /// Takes part in an election, and leads for as long as this program renews a lease, which it does in the
@@ -110,7 +106,7 @@ public sealed class Cluster : ICluster
     /// <param name="cancellation">Ends the wait.</param>
     public Task<Hold> LeadAsync(
         string election, TimeSpan lease, string text = "", CancellationToken cancellation = default) =>
-        new Lease(this, election, lease).TakeAsync(text, cancellation);
+        new Lease(ElectionLines, Leases, election, lease).TakeAsync(text, cancellation);
 
     /// <summary>
     /// Joins a group: a name under which programs on all nodes find each other and speak. The program is a member from
@@ -129,11 +125,11 @@ public sealed class Cluster : ICluster
 
     /// <summary>Joins a group that has rules, or whose members keep a state in common.</summary>
     public Task<Group> JoinAsync(string group, GroupOptions options, CancellationToken cancellation = default) =>
-        Group.OpenAsync(this, group, options, cancellation);
+        Group.OpenAsync(this, GroupLines, group, options, cancellation);
 
     /// <summary>Hears what a group hears, and is not seen by its members.</summary>
     public Task<Group> ListenAsync(string group, CancellationToken cancellation = default) =>
-        Group.OpenAsync(this, group, null, cancellation);
+        Group.OpenAsync(this, GroupLines, group, null, cancellation);
 
     /// <summary>Becomes a party of a barrier (paper 4.3.5), which the first party makes.</summary>
     /// <param name="barrier">Its name, at most 128 bytes.</param>
@@ -203,41 +199,15 @@ public sealed class Cluster : ICluster
 
     /// <summary>The membership now.</summary>
     /// <exception cref="NodeUnavailableException">No node answers on this machine.</exception>
-    public async Task<Membership> GetMembershipAsync(CancellationToken cancellation = default)
-    {
-        using var connection = await ConnectAsync(cancellation).ConfigureAwait(false);
-        await connection.AskAsync(new WatchMembership(), cancellation).ConfigureAwait(false);
-        return await ReadAsync(connection, cancellation).ConfigureAwait(false)
-            ?? throw new NodeUnavailableException(connection.WhyUnanswered);
-    }
+    public Task<Membership> GetMembershipAsync(CancellationToken cancellation = default) =>
+        MembershipCalls.GetAsync(this, cancellation);
 
     /// <summary>
     /// The membership now, and again with every change, until the caller stops. While no node answers it is
     /// <see cref="Membership.Unknown"/>, without quorum: whatever needs the cluster must stop then.
     /// </summary>
-    public async IAsyncEnumerable<Membership> WatchMembershipAsync(
-        [EnumeratorCancellation] CancellationToken cancellation = default)
-    {
-        Membership? last = null;
-        var pause = TimeSpan.Zero;
-        while (true)
-        {
-            await Task.Delay(pause, cancellation).ConfigureAwait(false);
-            pause = NodeConnector.Longer(pause);
-            using var connection = await TryWatchAsync(cancellation).ConfigureAwait(false);
-            if (connection is null)
-            {
-                if (last != Membership.Unknown) yield return last = Membership.Unknown;
-                continue;
-            }
-
-            while (await ReadAsync(connection, cancellation).ConfigureAwait(false) is { } membership)
-            {
-                pause = TimeSpan.Zero;
-                yield return last = membership;
-            }
-        }
-    }
+    public IAsyncEnumerable<Membership> WatchMembershipAsync(CancellationToken cancellation = default) =>
+        MembershipCalls.WatchAsync(this, cancellation);
 
     /// <summary>
     /// Does some work while this node's members have quorum, and again each time that quorum comes back. Ends when the
@@ -251,7 +221,7 @@ public sealed class Cluster : ICluster
     /// <param name="cancellation">Ends the work and the wait.</param>
     public async Task WhileQuorateAsync(Func<CancellationToken, Task> work, CancellationToken cancellation = default)
     {
-        await EnsureNodeAsync(cancellation).ConfigureAwait(false);
+        await MembershipCalls.EnsureNodeAsync(this, cancellation).ConfigureAwait(false);
         while (true)
         {
             await UntilAsync(isQuorate: true, cancellation).ConfigureAwait(false);
@@ -272,6 +242,10 @@ public sealed class Cluster : ICluster
             }
         }
     }
+
+    NodeConnector INodeLink.Node => Node;
+
+    TimeProvider INodeLink.Time => Time;
 
     IClusterLiveness ICluster.Liveness => Liveness;
 
@@ -325,67 +299,10 @@ public sealed class Cluster : ICluster
         string group, GroupOptions options, int weight, CancellationToken cancellation) =>
         await JoinVotingAsync(group, options, weight, cancellation).ConfigureAwait(false);
 
-    /// <summary>Null if no node answers.</summary>
-    internal async Task<Connection?> TryConnectAsync(CancellationToken cancellation)
-    {
-        try
-        {
-            return await ConnectAsync(cancellation).ConfigureAwait(false);
-        }
-        catch (NodeUnavailableException)
-        {
-            return null;
-        }
-    }
-
-    /// <summary>Connects as soon as a node answers, within <see cref="ClusterOptions.ConnectTimeout"/>.</summary>
-    internal Task<Connection> WaitForNodeAsync(CancellationToken cancellation) =>
-        Node.RetryAsync(Node.OpenSessionAsync, Node.WaitLimit, cancellation);
-
-    /// <summary>For a call that takes a missing node for one without quorum, and so would hide a wrong path.</summary>
-    internal Task EnsureNodeAsync(CancellationToken cancellation) => Node.WaitLimit == TimeSpan.MaxValue
-        ? Task.CompletedTask
-        : Node.RetryAsync(GetMembershipAsync, Node.WaitLimit, cancellation);
-
-    internal Task<Connection> ConnectAsync(CancellationToken cancellation) => Node.OpenAsync(cancellation);
-
-    internal string AtNode(string message) => $"{Node.Path}: {message}";
-
     private async Task UntilAsync(bool isQuorate, CancellationToken cancellation)
     {
         await foreach (var now in WatchMembershipAsync(cancellation).ConfigureAwait(false))
             if (now.IsQuorate == isQuorate)
                 return;
     }
-
-    /// <summary>Null if no node answers.</summary>
-    private async Task<Connection?> TryWatchAsync(CancellationToken cancellation)
-    {
-        Connection? connection = null;
-        try
-        {
-            connection = await Node.OpenSessionAsync(cancellation).ConfigureAwait(false);
-            await connection.AskAsync(new WatchMembership(), cancellation).ConfigureAwait(false);
-            return connection;
-        }
-        catch (Exception fault) when (fault is NodeUnavailableException or IOException)
-        {
-            connection?.Dispose();
-            return null;
-        }
-        catch (OperationCanceledException)
-        {
-            // Its timer would keep it open, and probe the node, until the program ends.
-            connection?.Dispose();
-            throw;
-        }
-    }
-
-    /// <summary>Null if the node ended, or this program did not read for so long that answers were lost.</summary>
-    private static async Task<Membership?> ReadAsync(Connection connection, CancellationToken cancellation) =>
-        await connection.ReadAsync(cancellation).ConfigureAwait(false) is { Answer: MembershipTold told }
-            ? new Membership(
-                told.Node, told.View, told.IsQuorate,
-                [.. told.Members.Select(member => new Member(member.Name, member.Incarnation))])
-            : null;
 }

@@ -1,4 +1,5 @@
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace Ocf.Tests;
 
@@ -9,8 +10,8 @@ namespace Ocf.Tests;
 [Slow]
 public sealed class FolderTests
 {
-    /// <summary>The released entry to all services: it creates them, and they send their requests by it.</summary>
-    private const string Facade = "src/Client/Cluster.cs";
+    /// <summary>Groups take a <c>MessageKey</c>, whose released factory takes the <c>Cluster</c> above them.</summary>
+    private const string ReleasedCycle = "src/Client/Groups/MessageKey.cs";
 
     public static TheoryData<string> Projects =>
     [
@@ -29,7 +30,8 @@ public sealed class FolderTests
     /// <summary>One use for each pair of folders.</summary>
     private static IEnumerable<Use> UsesIn(string project) =>
         (from name in ProductCode.Names
-         where name.Name.SyntaxTree.FilePath.StartsWith(project + "/") && name.Name.SyntaxTree.FilePath != Facade
+         where name.Name.SyntaxTree.FilePath.StartsWith(project + "/")
+         where name.Name.SyntaxTree.FilePath != ReleasedCycle || name.Name.Parent is not ParameterSyntax
          let type = name.Meaning as INamedTypeSymbol ?? name.Meaning.ContainingType
          where type is not null
          from declaration in type.DeclaringSyntaxReferences

@@ -14,7 +14,7 @@ public sealed class LayerTests
         ["Config", "Pacemaker"],
         ["Real"],
         Clients,
-        ["PostgreSql", "Cli"],
+        ["Shell", "PostgreSql", "StandIns", "Mpi", "LockFiles", "Cli"],
         ["Scenarios", "Sim", "Sim.Coyote", "Lab", "Testing", "Templates", "Testbed"],
     ];
 

@@ -36,7 +36,7 @@ internal sealed class ContractReport(Terminal terminal)
 
     public static void WriteJUnit(AgentName agent, IReadOnlyList<RuleResult> rules, Stream stream)
     {
-        using var xml = XmlWriter.Create(stream, XmlText.Settings);
+        using var xml = XmlWriter.Create(stream, XmlOutput.Settings);
         xml.WriteStartElement("testsuites");
         xml.WriteStartElement("testsuite");
         xml.WriteAttributeString("name", agent.ToString());

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Ocf.Client;
+using Ocf.Hosting;
 using Ocf.Resources;
 
 namespace Ocf.Cli;
@@ -26,44 +27,29 @@ internal static class StopCommand
                 throw new CommandFailure(
                     ExitCode.Usage, $"{Name}: add --all to stop every node, or stop one with 'ocf node leave'");
             var path = LocalNode.PathOf(parsed.GetValue(socket));
+            var previews = new Previews(Name, path, terminal, stop);
+            if (parsed.GetValue(dryRun))
+            {
+                Previews.Print(Name, await previews.GetAsync(new PreviewStop()), terminal);
+                return ExitCode.Success;
+            }
+
             var status = await LocalNode.StatusAsync(path, stop);
-            if (parsed.GetValue(dryRun)) return await PreviewAsync(status, path, terminal, stop);
+            var foreseen = await previews.TryGetAsync(new PreviewStop());
             await StopAsync(path, TimeSpan.FromSeconds(parsed.GetValue(timeout)), stop);
-            return Report(status, terminal);
+            return Report(status, foreseen?.Steps ?? [], terminal);
         });
         return command;
     }
 
-    private static async Task<int> PreviewAsync(
-        ClusterStatus status, string socket, Terminal terminal, CancellationToken stop)
-    {
-        var tickets = await LocalNode.CallAsync(socket, (node, limit) => node.Tickets.ListAsync(limit), stop);
-        PreviewStep[] steps =
-        [
-            .. from each in InstancesOf(status).Reverse()
-               where !each.Stays
-               select new PreviewStep("stop", each.Id, each.Node),
-            .. from it in status.Nodes where it.IsMember select new PreviewStep(PreviewStep.StopNode, "", it.Name),
-        ];
-        Consequence[] consequences =
-        [
-            .. from each in InstancesOf(status)
-               where each.Stays
-               select new Consequence("node", $"leave {each.Id} on {each.Node} running", false),
-            .. from each in tickets
-               where each.State == TicketStatus.Granted
-               select Consequences.OfLostTickets(each.Ticket),
-            Consequences.OfAllClients(),
-        ];
-        Previews.Print(Name, new Previewed(OperatorOutcome.Done, "", steps, consequences, false, ""), terminal);
-        return ExitCode.Success;
-    }
-
-    private static IEnumerable<(string Id, string Node, bool Stays)> InstancesOf(ClusterStatus status) =>
-        from resource in status.Resources
-        from node in status.Nodes
-        where resource.MayBeOn(node.Name)
-        select (resource.Id, node.Name, !resource.IsManaged || node.IsInMaintenance || node.IsDetached);
+    /// <summary>No node is left to ask afterwards. An unmanaged resource with a lease is among the stops.</summary>
+    private static IEnumerable<(string Id, string Node)> LeftRunning(
+        ClusterStatus before, IReadOnlyList<PreviewStep> steps) =>
+        from resource in before.Resources
+        from node in before.Nodes
+        where resource.MayBeOn(node.Name) && (!resource.IsManaged || node.IsInMaintenance || node.IsDetached)
+            && !steps.Contains(new PreviewStep(AgentAction.Stop.Word(), resource.Id, node.Name))
+        select (resource.Id, node.Name);
 
     private static async Task StopAsync(string socket, TimeSpan timeout, CancellationToken stop)
     {
@@ -75,7 +61,7 @@ internal static class StopCommand
         {
             throw new CommandFailure(ExitCode.Interrupted, $"{Name}: interrupted; the nodes go on leaving");
         }
-        catch (Exception fault) when (LocalNode.ExitCodeOf(fault) is { } code)
+        catch (Exception fault) when (ExitCode.Of(fault) is { } code)
         {
             throw new CommandFailure(code, code == ExitCode.Indeterminate
                 ? $"{Name}: not known to be done: {fault.Message}; see 'ocf status' on each node"
@@ -83,10 +69,10 @@ internal static class StopCommand
         }
     }
 
-    private static int Report(ClusterStatus before, Terminal terminal)
+    private static int Report(ClusterStatus before, IReadOnlyList<PreviewStep> steps, Terminal terminal)
     {
         terminal.Output.WriteLine($"{Name}: stopped {Names(node => node.IsMember)}");
-        foreach (var (id, node, _) in InstancesOf(before).Where(each => each.Stays))
+        foreach (var (id, node) in LeftRunning(before, steps))
             terminal.Output.WriteLine($"  left running: {id} on {node}");
         if (Names(node => node.IsUnclean) is not "" and var lost)
             throw new CommandFailure(

@@ -14,21 +14,14 @@ internal sealed class LiveCondition(string text, string? socket)
         Description = "Such as 'running(vip) and quorate(alice)'; docs/reference/scenarios.md lists what can be asked",
     };
 
-    /// <summary>Null while the node cannot tell, since another member has not told what it runs.</summary>
+    /// <summary>Null while the node cannot tell, as for a lost node or an action that is under way.</summary>
     public bool? Check()
     {
-        var facts = new StatusFacts(LocalNode.Status(socket));
-        var condition = Read(facts);
-        var holds = condition.Judge(facts);
-        Explanation = condition.Explain(facts);
-        return facts.IsAskedTooMuch ? null : holds;
-    }
-
-    private Condition Read(StatusFacts facts)
-    {
+        var status = LocalNode.StatusWithFactsAsync(socket, "", default).GetAwaiter().GetResult();
         try
         {
-            return Condition.Of(text, facts.Cluster, facts.Askable);
+            (var holds, Explanation) = new StatusFacts(status.ToSnapshot()).Judge(text);
+            return holds;
         }
         catch (FormatException fault)
         {

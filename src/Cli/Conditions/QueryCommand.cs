@@ -9,7 +9,7 @@ internal static class QueryCommand
     {
         var text = LiveCondition.Argument();
         var socket = LocalNode.SocketOption();
-        var command = new Command("query", "Check whether a condition holds in the cluster (exit code 0, or 1 if not)")
+        var command = new Command("query", "Check a condition of the cluster (exit code 0 true, 1 false, 2 unknown)")
         {
             text, socket,
         };

@@ -1,4 +1,5 @@
 using Ocf.Client;
+using Ocf.Resources;
 
 namespace Ocf.Cli;
 
@@ -64,7 +65,7 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
                 $"the change is in force, and not known to be carried out: {fault.Message}; see 'ocf status'");
         }
 
-        var status = await cluster.StatusAsync();
+        var status = await cluster.StatusWithFactsAsync();
         var changed = difference.Outdated.Concat(difference.Created).ToHashSet();
         string[] failures =
         [
@@ -73,12 +74,17 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
                where each is { IsDisabled: false, IsManaged: true } && !each.RunsOn.Any()
                from failed in each.Instances.Where(instance => instance.FailCount > 0).Take(1)
                select $"'{each.Id}' does not run: it has failed on {failed.Node} ({failed.Reason})",
-            .. from warning in status.Warnings
-               where changed.Any(id => warning.Contains($"the deleted {id} could not", StringComparison.Ordinal))
-               select warning,
+            .. from each in status.Resources
+               where changed.Contains(each.Id) || (subject is not null && each.IsPartOf(subject))
+               from stuck in each.Instances
+               where stuck.State == ResourceState.StopFailed
+               select $"'{each.Id}' could not be stopped on {stuck.Node} ({stuck.Reason})",
+            .. from finding in status.ToSnapshot().Findings
+               where finding.Is(Orphan.StopFailed) && changed.Contains(finding.Subject)
+               select finding.Sentence,
         ];
         if (failures.Length > 0)
-            throw new CommandFailure(ExitCode.NotRunning, $"the change is in force, but {string.Join("; ", failures)}");
+            throw new CommandFailure(ExitCode.NotReached, $"the change is in force, but {string.Join("; ", failures)}");
         if (subject is not null) return status.ShortfallOf(subject);
         return status.Resources
             .FirstOrDefault(each => changed.Contains(each.Id) && each.Obstacle != "" && !each.RunsOn.Any())?.Obstacle;

@@ -40,8 +40,7 @@ internal static class ArmingCommands
         ", ",
         from node in status.Nodes
         where node.IsMember
-            ? status.Facts.Silent.Contains(node.Name)
-                || status.Warnings.Contains($"{node.Name} {SelfFencing.DisarmedWarning}") != disarms
+            ? status.ToSnapshot().Reports(node, SelfFencing.Disarmed) != disarms
             : node.IsUnclean || node.IsPending
         select node.Name);
 }

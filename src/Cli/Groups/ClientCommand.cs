@@ -101,7 +101,8 @@ internal static class ClientCommand
         }
         catch (Exception fault) when (fault is RequestRefusedException or BarrierBrokenException)
         {
-            throw new CommandFailure(ExitCode.Unsatisfied, fault.Message);
+            var isForbidden = fault is RequestRefusedException { IsForbidden: true };
+            throw new CommandFailure(isForbidden ? ExitCode.Forbidden : ExitCode.Unsatisfied, fault.Message);
         }
         catch (OutcomeUnknownException fault)
         {

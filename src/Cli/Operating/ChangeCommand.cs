@@ -73,6 +73,7 @@ internal static class ChangeCommand
         var commands = await ImpliedCommands.OfAsync(asked, socket, stop);
         if (commands.Length == 0) terminal.Output.WriteLine($"{asked}: nothing to change");
         terminal.DryRun.Changes ??= false;
+        ClusterStatus? last = null;
         foreach (var each in commands)
         {
             var previews = new Previews($"{each}", socket, terminal, stop);
@@ -86,7 +87,9 @@ internal static class ChangeCommand
             // No data is given up before the operator has been shown the loss.
             if (each.Action == OperatorAction.ForcePromote)
                 Previews.Confirm($"{each}", LossOf(each, await previews.GetAsync(PreviewOf(each))), terminal);
-            Report(each, await RunAsync(each, socket, stop), terminal);
+            var outcome = await RunAsync(each, socket, stop);
+            Report(each, outcome, terminal);
+            last = outcome.Status;
             if (each.Action != asked.Action && each.Lifetime == TimeSpan.Zero)
                 terminal.Error.WriteLine(
                     $"warning: {each.Resource} stays off {each.Node}, even if no other node is left, until "
@@ -94,7 +97,16 @@ internal static class ChangeCommand
         }
 
         await PacemakerPresence.WarnAsync(asked, socket, terminal, stop);
+        // One command may need the next, as when a group and a member of it are enabled, so only the end counts.
+        if (Array.Exists(commands, each => !IsReached(each, last)))
+            throw new CommandFailure(
+                ExitCode.NotReached,
+                $"{asked}: the command stays in force, but its state is not reached; see 'ocf status'");
     }
+
+    /// <summary>A command that does not wait has no status, and promises only that it is accepted.</summary>
+    private static bool IsReached(ClusterCommand command, ClusterStatus? after) =>
+        after is null || new CommandedState(after.ToSnapshot().Status, command.ToRequest()).IsReached;
 
     /// <summary>The others take nothing away, or only what they name and what needs that.</summary>
     private static bool MayHarm(OperatorAction action) => action is OperatorAction.Leave or OperatorAction.Lock
@@ -138,12 +150,11 @@ internal static class ChangeCommand
         {
             throw LocalNode.NoNode(socket);
         }
-        catch (Exception fault) when (LocalNode.ExitCodeOf(fault) is { } code)
+        catch (Exception fault) when (ExitCode.Of(fault) is { } code)
         {
             throw new CommandFailure(code, code switch
             {
-                ExitCode.Unsatisfied when fault.Message.StartsWith(MoveOutcome.Withdrawn, StringComparison.Ordinal) =>
-                    $"{asked}: {fault.Message}",
+                _ when fault is RequestRefusedException { IsWithdrawn: true } => $"{asked}: {fault.Message}",
                 ExitCode.Unsatisfied => $"{asked}: refused, nothing was changed: {fault.Message}",
                 ExitCode.Indeterminate => $"{asked}: not known to be done: {fault.Message}; see 'ocf status'",
                 ExitCode.NoSuchObject => $"{asked}: {fault.Message}",
@@ -157,8 +168,10 @@ internal static class ChangeCommand
         // Other commands leave a decision that stays in force; a restart has no result but the running resource.
         if (asked is { Action: OperatorAction.Restart, Resource: { } id } && outcome is (_, { } status, { } obstacle)
             && status.Resources.Any(each => each.IsPartOf(id) && !each.IsDisabled && !each.RunsOn.Any()))
-            throw new CommandFailure(ExitCode.NotRunning, $"{asked}: it does not run: {obstacle}");
-        var end = !outcome.HasChanged ? "nothing to change" : asked.NoWait ? "accepted" : "done";
+            throw new CommandFailure(ExitCode.NotReached, $"{asked}: it does not run: {obstacle}");
+        var end = !outcome.HasChanged ? "nothing to change"
+            : asked.NoWait || !IsReached(asked, outcome.Status) ? "accepted"
+            : "done";
         if (asked is { Action: OperatorAction.Switchover, Node: null, Resource: { } clone })
             end += (from resource in outcome.Status?.Resources ?? []
                     where resource.IsPartOf(clone)

@@ -73,6 +73,21 @@ internal sealed class Previews(string what, string? socket, Terminal terminal, C
         Confirm(what, found, terminal);
     }
 
+    /// <summary>Null if the node cannot plan in time, or runs an earlier release.</summary>
+    public async Task<Previewed?> TryGetAsync(PreviewRequest request)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        limit.CancelAfter(GuardTimeout);
+        try
+        {
+            return await ReadAsync(request, limit.Token);
+        }
+        catch (CommandFailure)
+        {
+            return null;
+        }
+    }
+
     private Task<Previewed> ReadAsync(PreviewRequest request, CancellationToken limit) =>
         LocalNode.CallAsync(socket, (node, end) => node.Preview.ReadAsync(request, end), limit);
 }

@@ -6,6 +6,7 @@ using Ocf.Configuration;
 using Ocf.Pacemaker;
 using Ocf.Real;
 using Ocf.Scenarios;
+using Ocf.StandIns;
 
 namespace Ocf.Cli;
 

@@ -105,7 +105,7 @@ internal static class TransitionCommand
                 return LocalNode.CallAsync(socket, (cluster, limit) => cluster.Preview.GetCibAsync(limit), default)
                     .GetAwaiter().GetResult();
             }
-            catch (CommandFailure failure) when (failure.ExitCode != ExitCode.NotConnected)
+            catch (CommandFailure failure) when (failure.ExitCode is not (ExitCode.NotConnected or ExitCode.Forbidden))
             {
                 throw new CommandFailure(ExitCode.Unsatisfied, $"{Running}: {failure.Message}");
             }

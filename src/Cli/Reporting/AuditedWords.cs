@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
-using Ocf.Resources;
+using Ocf.Kernel;
 
 namespace Ocf.Cli;
 
@@ -35,8 +35,9 @@ internal static class AuditedWords
     private static string Redact(string word, bool isOwn)
     {
         if (word.Split('=', 2) is not [var name, not "" and var value]) return word;
-        var isShown = !ParameterName.MayBeSecret(name)
-            && ((isOwn && !name.Contains("exec", StringComparison.Ordinal)) || Redactor.Harmless().IsMatch(value));
+        var isShown = isOwn && !name.Contains("exec", StringComparison.Ordinal)
+            ? !Secrets.IsSecret(name, value)
+            : Secrets.IsHarmless(name, value);
         return isShown ? word : $"{name}={Redactor.Hidden}";
     }
 }

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using System.Text.RegularExpressions;
+using Ocf.Kernel;
 using Ocf.Real;
 using Ocf.Resources;
 using Ocf.Scenarios;
@@ -7,7 +7,7 @@ using Ocf.Scenarios;
 namespace Ocf.Cli;
 
 /// <summary>Removes secrets from cluster files, and then those same secrets from other texts.</summary>
-internal sealed partial class Redactor
+internal sealed class Redactor
 {
     public const string Hidden = "(hidden)";
 
@@ -24,18 +24,16 @@ internal sealed partial class Redactor
     {
         foreach (var secret in _secrets.OrderByDescending(each => each.Length))
             text = text.Replace(secret, Hidden, StringComparison.Ordinal);
-        return ParameterMask.Embedded().Replace(text, $"${{before}}{Hidden}");
+        return Secrets.Mask(text, Hidden);
     }
 
     /// <summary>Remembers the secrets of a parameter, and returns whether its value may be shown.</summary>
     private bool Inspect(string name, string value)
     {
-        foreach (Match found in ParameterMask.Embedded().Matches(value))
-            Remember(found.Groups["secret"].Value.Trim('\'', '"'));
+        foreach (var secret in Secrets.Within(value)) Remember(secret);
         if (ParameterName.IsFromFile(name)) RememberFile(value);
-        if (!ParameterName.MayBeSecret(name)) return Harmless().IsMatch(value);
-        if (value is not ("true" or "false")) Remember(value);
-        return false;
+        if (Secrets.IsSuspect(name) && value is not ("true" or "false")) Remember(value);
+        return Secrets.IsHarmless(name, value);
     }
 
     private void RememberFile(string path)
@@ -61,8 +59,4 @@ internal sealed partial class Redactor
                 JsonEncodedText.Encode(line, JsonText.Options.Encoder).Value,
             ]);
     }
-
-    /// <summary>A short number or duration, a flag, an IPv4 address or a path.</summary>
-    [GeneratedRegex(@"^(\d{1,5}[a-z]{0,2}|true|false|yes|no|on|off|\d+(\.\d+){3}(/\d+)?|(/[\w.:-]+)+/?)\z")]
-    public static partial Regex Harmless();
 }

@@ -5,6 +5,7 @@ using System.Text;
 using Ocf.Client;
 using Ocf.Events;
 using Ocf.Groups;
+using Ocf.Kernel;
 using Ocf.Real;
 using Ocf.Resources;
 
@@ -106,7 +107,7 @@ internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<i
         await AddAsync("fence-history.txt", FenceHistoryLine.Prefix, each => FenceHistoryLine.Of(each.Value));
         await AddAsync("resource-history.txt", StateTopic.PrefixOf(ResourceHistory.Key), each => each.Value);
         await AddAsync("attributes.txt", AttributeName.Prefix, each =>
-            $"{each.Key}: {(ParameterName.MayBeSecret(each.Key) ? ParameterName.Redacted : each.Value)}");
+            $"{each.Key}: {(Secrets.IsSecret(each.Key, each.Value) ? Secrets.Masked : each.Value)}");
         // The keys of applications are their data.
         await AddAsync("audit.txt", StateTopic.PrefixOf(Topics.Audit), each => string.Join(
             '\n',

@@ -51,20 +51,11 @@ internal static class LocalNode
         {
             throw NoNode(path);
         }
-        catch (Exception fault) when (ExitCodeOf(fault) is { } code)
+        catch (Exception fault) when (ExitCode.Of(fault) is { } code)
         {
             throw new CommandFailure(code, fault.Message);
         }
     }
-
-    /// <summary>Null for an exception that is no failure of a call.</summary>
-    public static int? ExitCodeOf(Exception fault) => fault switch
-    {
-        NodeUnavailableException or RequestRefusedException { IsForbidden: true } => ExitCode.NotConnected,
-        RequestRefusedException refused => refused.IsNotFound ? ExitCode.NoSuchObject : ExitCode.Unsatisfied,
-        OutcomeUnknownException => ExitCode.Indeterminate,
-        _ => null,
-    };
 
     /// <summary>The socket of the node that is meant; <c>OCF_SOCKET</c> names it as it does for programs.</summary>
     public static string PathOf(string? socket)

@@ -7,8 +7,6 @@ namespace Ocf.Cli;
 /// <summary>Detects a Pacemaker that runs on Ocf's libraries, by the process group of its controllers.</summary>
 internal static class PacemakerPresence
 {
-    public const string Notice = "Pacemaker manages resources and fences in this cluster; see crm_mon";
-
     private static readonly string Controllers = GroupName.Of("crmd\0"u8);
 
     public static async Task<bool> RunsAsync(Cluster cluster, CancellationToken stop)
@@ -33,7 +31,7 @@ internal static class PacemakerPresence
             if (await cluster.ListMembersAsync(Controllers, limit.Token) is [_, ..] members)
                 return string.Join(", ", members.Select(each => each.Node).Distinct().Order());
         }
-        catch (Exception fault) when (fault is OperationCanceledException || LocalNode.ExitCodeOf(fault) is not null)
+        catch (Exception fault) when (fault is OperationCanceledException || ExitCode.Of(fault) is not null)
         {
             // The message is true without the names.
         }

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Ocf.Client;
 using Ocf.Resources;
+using Ocf.StandIns;
 
 namespace Ocf.Cli;
 
@@ -100,7 +101,7 @@ internal static class StatusCommand
         {
             if (status is { Resources: [], Details.Devices: [] }
                 && await LocalNode.CallAsync(socket, PacemakerPresence.RunsAsync, stop))
-                return WithUnknownSurvival(status with { Notice = PacemakerPresence.Notice }, "Pacemaker decides");
+                return WithUnknownSurvival(status with { IsBesidePacemaker = true }, "Pacemaker decides");
 
             return status with
             {

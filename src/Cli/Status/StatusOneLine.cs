@@ -1,4 +1,5 @@
 using Ocf.Client;
+using Ocf.Kernel;
 using Ocf.Resources;
 
 namespace Ocf.Cli;

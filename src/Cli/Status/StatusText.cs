@@ -25,10 +25,6 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false)
         return $"{device.Id} ({device.Agent}): {answered}{(device.Problem == "" ? "" : $"; {device.Problem}")}";
     }
 
-    /// <summary>Seconds since 1970, as <c>crm_mon</c> writes a time; in UTC.</summary>
-    public static string TimeOf(long seconds) =>
-        DateTimeOffset.FromUnixTimeSeconds(seconds).ToString("ddd MMM d HH:mm:ss yyyy", CultureInfo.InvariantCulture);
-
     public void Write(ClusterStatus status, DateTimeOffset now)
     {
         var rows = ResourceRow.AllOf(status);
@@ -54,7 +50,7 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false)
     private void WriteHealth(ClusterStatus status)
     {
         var verdict = status.Judge();
-        string[] findings = [.. verdict.Findings.Select(each => each.Text).Except(status.Warnings)];
+        string[] findings = [.. verdict.Findings.Where(each => !each.IsReported).Select(each => each.Text).Distinct()];
         writer.WriteLine($"Health: {verdict.Level.Word()}");
         foreach (var finding in findings.Take(MaxFindings)) Item(finding);
         if (findings.Length > MaxFindings) Item($"and {findings.Length - MaxFindings} more");
@@ -90,9 +86,9 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false)
         var quorum = status.Details.IsQuorate ? "partition with quorum" : "partition WITHOUT quorum";
         var coordinator = $"{status.Coordinator} (view {status.ViewName}) - {quorum}";
         Item($"Current DC: {(status.Coordinator == "" ? "NONE" : coordinator)}");
-        Item($"Last updated: {TimeOf(now.ToUnixTimeSeconds())} UTC on {status.Details.Node}");
+        Item($"Last updated: {Words.TimeOf(now.ToUnixTimeSeconds())} UTC on {status.Details.Node}");
         if (status.Details is { ChangedAt: > 0 and var changed, ChangedBy: var by })
-            Item($"Last change: {TimeOf(changed)} UTC{(by == "" ? "" : $" by {by}")}");
+            Item($"Last change: {Words.TimeOf(changed)} UTC{(by == "" ? "" : $" by {by}")}");
         Item($"{Words.Count(status.Nodes.Count, "node")} configured");
         var disabled = rows.Count(row => row.Resource.IsDisabled) is > 0 and var count ? $" ({count} DISABLED)" : "";
         Item($"{Words.Count(rows.Count, "resource instance")} configured{disabled}");
@@ -102,7 +98,7 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false)
     private void WriteNodes(ClusterStatus status)
     {
         Title("Node List");
-        var lost = status.Notice == PacemakerPresence.Notice
+        var lost = status.IsBesidePacemaker
             ? "lost (crm_mon shows whether Pacemaker has fenced it)"
             : "UNCLEAN (offline)";
         foreach (var node in status.Nodes)
@@ -255,7 +251,7 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false)
         return string.Join(' ', words.Where(word => word != ""));
     }
 
-    private static string At(long seconds) => seconds == 0 ? "" : $" at {TimeOf(seconds)} UTC";
+    private static string At(long seconds) => seconds == 0 ? "" : $" at {Words.TimeOf(seconds)} UTC";
 
     private void Title(string title) => writer.WriteLine(title + ":");
 

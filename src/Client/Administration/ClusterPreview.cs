@@ -10,9 +10,9 @@ namespace Ocf.Client;
 /// <exception cref="NodeUnavailableException">No node answers on this machine.</exception>
 public sealed class ClusterPreview : IClusterPreview
 {
-    private readonly Cluster _cluster;
+    private readonly INodeLink _link;
 
-    internal ClusterPreview(Cluster cluster) => _cluster = cluster;
+    internal ClusterPreview(INodeLink link) => _link = link;
 
     /// <summary>After an operator's command.</summary>
     public Task<IReadOnlyList<PreviewStep>> CommandAsync(
@@ -34,7 +34,7 @@ public sealed class ClusterPreview : IClusterPreview
     /// <summary>The configuration and state of the cluster as a CIB, which <c>ocf simulate</c> reads.</summary>
     public async Task<string> GetCibAsync(CancellationToken cancellation = default)
     {
-        var (parts, _) = await _cluster.CallAsync<CibPart>(new GetCib(), cancellation).ConfigureAwait(false);
+        var (parts, _) = await _link.CallAsync<CibPart>(new GetCib(), cancellation).ConfigureAwait(false);
         var xml = new List<byte>();
         foreach (var part in parts) xml.AddRange(part.Xml.Bytes.Span);
         return xml.Count > 0
@@ -45,7 +45,7 @@ public sealed class ClusterPreview : IClusterPreview
     /// <summary>The parts of an answer as one, whatever its outcome.</summary>
     internal async Task<Previewed> ReadAsync(PreviewRequest request, CancellationToken cancellation)
     {
-        var (parts, _) = await _cluster.CallAsync<Previewed>(request, cancellation).ConfigureAwait(false);
+        var (parts, _) = await _link.CallAsync<Previewed>(request, cancellation).ConfigureAwait(false);
         return parts[0] with { Steps = [.. parts.SelectMany(part => part.Steps)] };
     }
 

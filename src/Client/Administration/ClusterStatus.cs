@@ -13,6 +13,8 @@ namespace Ocf.Client;
 public sealed record ClusterStatus(
     ulong View, bool IsQuorate, IReadOnlyList<NodeSummary> Nodes, IReadOnlyList<ResourceSummary> Resources)
 {
+    internal const string PacemakerNotice = "Pacemaker manages resources and fences in this cluster; see crm_mon";
+
     private const string EarlierVersion = "0.1.0";
 
     /// <summary>The node that answers, its view, fencing, bans and components.</summary>
@@ -24,8 +26,8 @@ public sealed record ClusterStatus(
     /// <summary>None unless it was read by <see cref="GetWithFactsAsync"/>.</summary>
     internal HealthFacts Facts { get; init; } = HealthFacts.None;
 
-    /// <summary>Shown among the warnings, though it is no fault; empty for none.</summary>
-    internal string Notice { get; init; } = "";
+    /// <summary>Pacemaker manages the resources, and fences. The warnings say so, though it is no fault.</summary>
+    internal bool IsBesidePacemaker { get; init; }
 
     /// <summary>Null unless they were asked for.</summary>
     internal IReadOnlyList<Groups.ListedAttribute>? Attributes { get; init; }
@@ -48,11 +50,11 @@ public sealed record ClusterStatus(
             if (IsOfEarlierRelease)
                 yield return $"this node runs release {EarlierVersion}, and reports only nodes and resources to a "
                     + "later client; a node that is shown offline may be unclean";
-            foreach (var warning in NodeWarnings.OfAll(Details, Facts)) yield return warning;
+            foreach (var finding in ToSnapshot().Findings) yield return finding.Sentence;
             foreach (var resource in Resources)
                 foreach (var instance in resource.Instances.Where(each => each.IsDegraded))
                     yield return $"{resource.Id} on {instance.Node} is {instance.Reason}";
-            if (Notice != "") yield return $"{self}: {Notice}";
+            if (IsBesidePacemaker) yield return $"{self}: {PacemakerNotice}";
             if (Details.View is not null && !IsComplete)
                 yield return $"{self} knows its own resources only: another member has not reported what it runs";
         }
@@ -85,39 +87,41 @@ public sealed record ClusterStatus(
     public string? ShortfallOf(string id) =>
         Resources.FirstOrDefault(each => each.Obstacle != "" && each.IsPartOf(id))?.Obstacle;
 
-    internal HealthVerdict Judge() => new(new StatusTold(Nodes, Resources, Details), Facts, Survival);
+    internal ClusterSnapshot ToSnapshot() => new(new StatusTold(Nodes, Resources, Details), Facts);
+
+    internal HealthVerdict Judge() => new(ToSnapshot(), Survival);
 
     /// <summary>The status as people and monitors get it: with the warnings of all members.</summary>
     internal static async Task<ClusterStatus> GetWithFactsAsync(
-        Cluster cluster, string explain, CancellationToken cancellation)
+        INodeLink link, string explain, CancellationToken cancellation)
     {
         var request = new GetHealthFacts(GetStatus.InteractiveTimeout, explain);
         try
         {
-            var (parts, standing) = await cluster.CallAsync<ClientAnswer>(request, cancellation).ConfigureAwait(false);
-            var (nodes, resources, details) = StatusTold.Join([.. parts.OfType<StatusTold>()]);
-            return new ClusterStatus(standing.View, standing.IsQuorate, nodes, resources)
+            var (parts, standing) = await link.CallAsync<ClientAnswer>(request, cancellation).ConfigureAwait(false);
+            var whole = ClusterSnapshot.Join(parts);
+            return new ClusterStatus(standing.View, standing.IsQuorate, whole.Status.Nodes, whole.Status.Resources)
             {
-                Details = details ?? StatusDetails.Empty, Facts = HealthFacts.Join([.. parts.OfType<HealthFacts>()]),
+                Details = whole.Details, Facts = whole.Facts,
             };
         }
         catch (RequestRefusedException refusal) when (!refusal.IsForbidden)
         {
-            return await GetAsync(cluster, request.Status, cancellation).ConfigureAwait(false); // An earlier release.
+            return await GetAsync(link, request.Status, cancellation).ConfigureAwait(false); // An earlier release.
         }
     }
 
     internal static async Task<ClusterStatus> GetAsync(
-        Cluster cluster, GetStatus request, CancellationToken cancellation)
+        INodeLink link, GetStatus request, CancellationToken cancellation)
     {
-        var (parts, standing) = await cluster.CallAsync<StatusTold>(request, cancellation).ConfigureAwait(false);
+        var (parts, standing) = await link.CallAsync<StatusTold>(request, cancellation).ConfigureAwait(false);
         var (nodes, resources, details) = StatusTold.Join(parts);
         var status = new ClusterStatus(standing.View, standing.IsQuorate, nodes, resources);
         if (details is not null) return status with { Details = details };
         if (request.Explain != "") throw RequestRefusedException.ByEarlierRelease();
         try
         {
-            return status.OfEarlierRelease(await cluster.GetMembershipAsync(cancellation).ConfigureAwait(false));
+            return status.OfEarlierRelease(await MembershipCalls.GetAsync(link, cancellation).ConfigureAwait(false));
         }
         catch (RequestRefusedException)
         {

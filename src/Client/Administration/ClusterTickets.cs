@@ -5,19 +5,19 @@ namespace Ocf.Client;
 /// <summary>The tickets that arbiters lease to this cluster or to another site.</summary>
 public sealed class ClusterTickets : IClusterTickets
 {
-    private readonly Cluster _cluster;
+    private readonly INodeLink _link;
 
-    internal ClusterTickets(Cluster cluster) => _cluster = cluster;
+    internal ClusterTickets(INodeLink link) => _link = link;
 
     /// <summary>As this node knows them. A node of an earlier release has none.</summary>
     public async Task<IReadOnlyList<TicketStatus>> ListAsync(CancellationToken cancellation = default)
     {
         try
         {
-            var listed = await _cluster.CallAsync<TicketsListed>(new ListTickets(), cancellation).ConfigureAwait(false);
+            var listed = await _link.CallAsync<TicketsListed>(new ListTickets(), cancellation).ConfigureAwait(false);
             return listed.Parts[0].Tickets;
         }
-        catch (RequestRefusedException fault) when (fault.Message == RequestRefusedException.ByEarlierRelease().Message)
+        catch (RequestRefusedException fault) when (fault.IsOfEarlierRelease)
         {
             return [];
         }
@@ -26,8 +26,8 @@ public sealed class ClusterTickets : IClusterTickets
     /// <summary>Ends when a majority of the arbiters has stored the command.</summary>
     public async Task ChangeAsync(ChangeTicket change, CancellationToken cancellation = default)
     {
-        var answer = (await _cluster.TryCallAsync<OrderAnswered>(change, cancellation).ConfigureAwait(false))?.Parts[0]
-            ?? throw new OutcomeUnknownException(_cluster.WhyUnanswered);
+        var answer = (await _link.TryCallAsync<OrderAnswered>(change, cancellation).ConfigureAwait(false))?.Parts[0]
+            ?? throw new OutcomeUnknownException(_link.WhyUnanswered);
         if (answer.Outcome == OperatorOutcome.Refused) throw new RequestRefusedException(answer.Why);
         if (answer.Outcome != OperatorOutcome.Done) throw new OutcomeUnknownException(answer.Why);
     }

@@ -24,9 +24,9 @@ public sealed class Orders : IOrders
     /// <summary>A node that runs answers by itself when the time is over, and says what it still waits for.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(10);
 
-    private readonly Cluster _cluster;
+    private readonly INodeLink _link;
 
-    internal Orders(Cluster cluster) => (_cluster, Patience) = (cluster, cluster.Options.CommandTimeout);
+    internal Orders(INodeLink link) => (_link, Patience) = (link, link.Options.CommandTimeout);
 
     /// <summary>The time within which a command is answered: at most an hour.</summary>
     public TimeSpan Patience { get; init; }
@@ -149,7 +149,7 @@ public sealed class Orders : IOrders
     public async Task StopClusterAsync(TimeSpan timeout, CancellationToken cancellation = default)
     {
         string daemon;
-        using (var connection = await _cluster.ConnectAsync(cancellation).ConfigureAwait(false))
+        using (var connection = await _link.ConnectAsync(cancellation).ConfigureAwait(false))
             daemon = $"/proc/{connection.ReadProcessId()}";
         var answer = await SendOnceAsync(new StopCluster(timeout), timeout, cancellation).ConfigureAwait(false);
         Judge(answer, mayBeDone: false);
@@ -179,11 +179,12 @@ public sealed class Orders : IOrders
         limit.CancelAfter(Grace);
         try
         {
-            return await _cluster.GetStatusAsync(GetStatus.InteractiveTimeout, null, limit.Token).ConfigureAwait(false);
+            return await ClusterStatus.GetAsync(_link, new(IsDetailed: true, GetStatus.InteractiveTimeout), limit.Token)
+                .ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
-            throw new NodeUnavailableException(_cluster.AtNode("the node has not answered in time"));
+            throw new NodeUnavailableException(_link.AtNode("the node has not answered in time"));
         }
     }
 
@@ -196,12 +197,12 @@ public sealed class Orders : IOrders
         limit.CancelAfter(timeout + Grace);
         try
         {
-            var told = await _cluster.TryCallAsync<OrderAnswered>(request, limit.Token, timeout).ConfigureAwait(false);
-            return told?.Parts[0] ?? throw new OutcomeUnknownException(_cluster.WhyUnanswered);
+            var told = await _link.TryCallAsync<OrderAnswered>(request, limit.Token, timeout).ConfigureAwait(false);
+            return told?.Parts[0] ?? throw new OutcomeUnknownException(_link.WhyUnanswered);
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
-            throw new OutcomeUnknownException(_cluster.AtNode("the node has not answered in time"));
+            throw new OutcomeUnknownException(_link.AtNode("the node has not answered in time"));
         }
     }
 
@@ -238,18 +239,18 @@ public sealed class Orders : IOrders
         catch (OperationCanceledException)
         {
             cancellation.ThrowIfCancellationRequested();
-            throw new OutcomeUnknownException(_cluster.AtNode("the node has not answered in time"));
+            throw new OutcomeUnknownException(_link.AtNode("the node has not answered in time"));
         }
 
-        throw new OutcomeUnknownException(_cluster.WhyUnanswered);
+        throw new OutcomeUnknownException(_link.WhyUnanswered);
     }
 
     /// <summary>Null if the node has ended.</summary>
     private async Task<OrderAnswered?> AttemptAsync(OrderGiven order, CancellationToken cancellation)
     {
         using var connection = order.IsRetry
-            ? await _cluster.TryConnectAsync(cancellation).ConfigureAwait(false)
-            : await _cluster.Node.OpenAsync(Patience, cancellation).ConfigureAwait(false);
+            ? await _link.TryConnectAsync(cancellation).ConfigureAwait(false)
+            : await _link.Node.OpenAsync(Patience, cancellation).ConfigureAwait(false);
         if (connection is null) return null;
         if (order.IsRetry) await connection.EnsureSafeRetryAsync(cancellation).ConfigureAwait(false);
         await connection.AskAsync(order, cancellation).ConfigureAwait(false);
@@ -261,6 +262,9 @@ public sealed class Orders : IOrders
     {
         if (answer.Outcome == OperatorOutcome.Done) return;
         if (answer.Outcome == OperatorOutcome.Unknown || mayBeDone) throw new OutcomeUnknownException(answer.Why);
-        throw new RequestRefusedException(answer.Why) { IsNotFound = answer.IsNotFound };
+        throw new RequestRefusedException(answer.Why)
+        {
+            IsNotFound = answer.IsNotFound, IsWithdrawn = answer.IsWithdrawn || ReleasedTexts.SaysWithdrawn(answer),
+        };
     }
 }

@@ -71,6 +71,14 @@ internal static class StatusJson
             json.WriteString("level", finding.Level.Word());
             json.WriteString("text", finding.Text);
             if (finding.Reason != "") json.WriteString("reason", finding.Reason);
+            var (code, _, _, node, subject, arguments, _, remedy) = finding.Finding;
+            json.WriteString("code", code);
+            if (node != "") json.WriteString("node", node);
+            if (subject != "") json.WriteString("subject", subject);
+            json.WriteStartObject("arguments");
+            foreach (var (name, value) in arguments) json.WriteString(name, value);
+            json.WriteEndObject();
+            json.WriteString("remedy", remedy);
         });
     }
 

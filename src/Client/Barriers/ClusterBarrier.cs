@@ -11,13 +11,13 @@ public sealed class ClusterBarrier : IClusterBarrier
     /// <summary>A withdrawal waits so long for its answer. A new leader of the log takes a few seconds.</summary>
     private static readonly TimeSpan WithdrawalTimeout = TimeSpan.FromSeconds(10);
 
-    private readonly Cluster _cluster;
+    private readonly INodeLink _link;
     private readonly ServiceSession _session;
     private readonly string _name;
     private readonly BarrierOptions _options;
 
-    private ClusterBarrier(Cluster cluster, ServiceSession session, string name, BarrierOptions options) =>
-        (_cluster, _session, _name, _options) = (cluster, session, name, options);
+    private ClusterBarrier(INodeLink link, ServiceSession session, string name, BarrierOptions options) =>
+        (_link, _session, _name, _options) = (link, session, name, options);
 
     /// <summary>Waits until all parties have entered.</summary>
     /// <param name="text">What the other parties are told, at most 256 bytes.</param>
@@ -52,15 +52,15 @@ public sealed class ClusterBarrier : IClusterBarrier
     public ValueTask DisposeAsync() => _session.DisposeAsync();
 
     internal static async Task<ClusterBarrier> JoinAsync(
-        Cluster cluster, string name, BarrierOptions options, CancellationToken cancellation)
+        INodeLink link, string name, BarrierOptions options, CancellationToken cancellation)
     {
         TextLimit.Check(name, SessionLimits.Name, "the name of a barrier");
         var parties = options.Parties is not null ? BarrierParties.Count
             : options.Nodes.Count > 0 ? BarrierParties.Nodes
             : BarrierParties.Joined;
         var join = new JoinBarrier(name, parties, options.Parties ?? 0, options.Nodes, options.OnLoss);
-        var session = await ServiceSession.OpenAsync(cluster, join, cancellation).ConfigureAwait(false);
-        return new ClusterBarrier(cluster, session, name, options);
+        var session = await ServiceSession.OpenAsync(link, join, cancellation).ConfigureAwait(false);
+        return new ClusterBarrier(link, session, name, options);
     }
 
     private async Task<BarrierTold> WaitAsync(string text, CancellationToken cancellation)
@@ -121,7 +121,8 @@ public sealed class ClusterBarrier : IClusterBarrier
     {
         try
         {
-            await _cluster.Fencing.FenceAsync(node, $"the barrier '{_name}'", cancellation).ConfigureAwait(false);
+            await new ClusterFencing(_link).FenceAsync(node, $"the barrier '{_name}'", cancellation)
+                .ConfigureAwait(false);
             return null;
         }
         catch (RequestRefusedException refused)

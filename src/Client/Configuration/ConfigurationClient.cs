@@ -17,9 +17,9 @@ public sealed class ConfigurationClient : IConfigurationClient
     /// <summary>How much later than its timeout a node may answer.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(5);
 
-    private readonly Cluster _cluster;
+    private readonly INodeLink _link;
 
-    internal ConfigurationClient(Cluster cluster) => _cluster = cluster;
+    internal ConfigurationClient(INodeLink link) => _link = link;
 
     /// <summary>The file that the node on this machine runs. That needs no quorum.</summary>
     public Task<ConfigurationRevision> GetAsync(CancellationToken cancellation = default) =>
@@ -44,7 +44,7 @@ public sealed class ConfigurationClient : IConfigurationClient
             $"{Environment.UserName}@{Environment.MachineName}", options.Command);
         var answers = await AskAsync<ChangeDecided>(request, options.Timeout, cancellation).ConfigureAwait(false);
         if (answers is [{ Outcome: not ChangeOutcome.Unknown } decided]) return decided;
-        var why = answers is [{ Objections: [var first, ..] }] ? first.Why : _cluster.WhyUnanswered;
+        var why = answers is [{ Objections: [var first, ..] }] ? first.Why : _link.WhyUnanswered;
         throw new OutcomeUnknownException($"the change may have been committed, or may yet be: {why}");
     }
 
@@ -115,7 +115,7 @@ public sealed class ConfigurationClient : IConfigurationClient
             rest = request.Timeout - Stopwatch.GetElapsedTime(began);
         }
 
-        throw new OutcomeUnknownException($"the cluster may go on with it: {_cluster.WhyUnanswered}");
+        throw new OutcomeUnknownException($"the cluster may go on with it: {_link.WhyUnanswered}");
     }
 
     private static Payload PayloadOf(ReadOnlyMemory<byte> file) => file.Length <= ChangeConfiguration.MaxFile
@@ -125,7 +125,7 @@ public sealed class ConfigurationClient : IConfigurationClient
     private async Task<ConfigurationRevision> ReadAsync(GetConfiguration request, CancellationToken cancellation)
     {
         var parts = await AskAsync<ConfigurationTold>(request, request.Timeout, cancellation).ConfigureAwait(false);
-        if (parts is not [var first, ..]) throw new NodeUnavailableException(_cluster.WhyUnanswered);
+        if (parts is not [var first, ..]) throw new NodeUnavailableException(_link.WhyUnanswered);
         return new ConfigurationRevision(first.Revision, [.. parts.SelectMany(each => each.Part.Bytes.ToArray())])
         {
             Obstacle = first.Obstacle == "" ? null : first.Obstacle,
@@ -144,7 +144,7 @@ public sealed class ConfigurationClient : IConfigurationClient
         limit.CancelAfter(timeout + Grace);
         try
         {
-            return (await _cluster.TryCallAsync<T>(request, limit.Token, timeout).ConfigureAwait(false))?.Parts ?? [];
+            return (await _link.TryCallAsync<T>(request, limit.Token, timeout).ConfigureAwait(false))?.Parts ?? [];
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {

@@ -14,20 +14,20 @@ public sealed class Topic : ITopic
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
-    private readonly Cluster _cluster;
+    private readonly ClusterState _state;
     private readonly string _name;
     private readonly ulong? _generation;
 
-    internal Topic(Cluster cluster, string name, ulong? generation = null)
+    internal Topic(ClusterState state, string name, ulong? generation = null)
     {
         TextLimit.Check(name, Topics.MaxName, "the name of a topic");
-        (_cluster, _name, _generation) = (cluster, name, generation);
+        (_state, _name, _generation) = (state, name, generation);
     }
 
     /// <summary>The topic that has this name now, and still after <see cref="UnlinkAsync"/>, as an open file.</summary>
     public async Task<Topic> OpenAsync(CancellationToken cancellation = default) => _generation is not null
         ? this
-        : new(_cluster, _name, await InsistAsync(TopicAct.Bind, "", null, cancellation).ConfigureAwait(false));
+        : new(_state, _name, await InsistAsync(TopicAct.Bind, "", null, cancellation).ConfigureAwait(false));
 
     /// <summary>An administrator makes the topic if there is none. Other users can then publish to it.</summary>
     public Task CreateAsync(CancellationToken cancellation = default) =>
@@ -55,7 +55,7 @@ public sealed class Topic : ITopic
         if (news.Bytes?.Length is > StateLimits.Bytes and var length)
             throw new RequestRefusedException($"the event has {length} bytes, and may have {StateLimits.Bytes}");
         Payload? bytes = news.Bytes is { } given ? new Payload(given) : null;
-        var result = await _cluster.State.ChangeAsync(
+        var result = await _state.ChangeAsync(
             (session, rest) => new PublishEvent(
                 _name, news.Text, news.Subject, news.Publisher, news.Priority, news.Retention, "", rest, _generation,
                 bytes, news.Reference, session),
@@ -111,7 +111,7 @@ public sealed class Topic : ITopic
         if (wanted.OtherTopics.Count > OtherTopics.MaxTopics)
             throw new RequestRefusedException($"a reader has at most {OtherTopics.MaxTopics} other topics");
         var (topics, places) = (new List<Topic>(), new List<TopicPlace>());
-        foreach (var topic in wanted.OtherTopics.Except([_name]).Select(_cluster.Topic).Prepend(this))
+        foreach (var topic in wanted.OtherTopics.Except([_name]).Select(name => new Topic(_state, name)).Prepend(this))
         {
             var open = await topic.OpenAsync(cancellation).ConfigureAwait(false);
             var last = await open.InsistAsync(TopicAct.Open, wanted.Cursor, wanted.After, cancellation)
@@ -122,7 +122,7 @@ public sealed class Topic : ITopic
 
         // The topics were opened one after the other. From this revision on none of them has a gap.
         var begin = wanted is { After: null, Cursor: "" } && places.Count > 1
-            ? await _cluster.State.GetRevisionAsync(cancellation).ConfigureAwait(false)
+            ? await _state.GetRevisionAsync(cancellation).ConfigureAwait(false)
             : 0;
         return new TopicReading(
             FollowAsync(wanted, [.. places], begin, CancellationToken.None),
@@ -138,7 +138,7 @@ public sealed class Topic : ITopic
         var missed = new ulong[places.Length];
         while (true)
         {
-            using var connection = await _cluster.WaitForNodeAsync(cancellation).ConfigureAwait(false);
+            using var connection = await _state.Link.WaitForNodeAsync(cancellation).ConfigureAwait(false);
             while (await NextAsync(connection, wanted, places, cancellation).ConfigureAwait(false) is { } told)
             {
                 if (told.IsLeaving && wanted.EndsWithNode) yield break;
@@ -175,7 +175,7 @@ public sealed class Topic : ITopic
 
     internal async Task<ulong> InsistAsync(TopicAct act, string cursor, ulong? number, CancellationToken cancellation)
     {
-        var node = _cluster.Node;
+        var node = _state.Link.Node;
         var (answers, silentSince) = (node.Answers, Stopwatch.GetTimestamp());
         while (true)
         {
@@ -189,7 +189,7 @@ public sealed class Topic : ITopic
                 await Task.Delay(Pause, cancellation).ConfigureAwait(false);
                 if (node.Answers != answers) (answers, silentSince) = (node.Answers, Stopwatch.GetTimestamp());
                 else if (Stopwatch.GetElapsedTime(silentSince) / ChangeSender.NodeShare >= node.WaitLimit)
-                    throw fault as NodeUnavailableException ?? new(_cluster.WhyUnanswered);
+                    throw fault as NodeUnavailableException ?? new(_state.Link.WhyUnanswered);
             }
         }
     }
@@ -199,7 +199,7 @@ public sealed class Topic : ITopic
         TextLimit.Check(cursor, Topics.MaxCursor, "the name of a cursor");
         // What a reader asks for is idempotent, and a user who may only read gets no session.
         var isReading = act is TopicAct.Open or TopicAct.Bind or TopicAct.Acknowledge;
-        var (outcome, last, _) = await _cluster.State.ChangeAsync(
+        var (outcome, last, _) = await _state.ChangeAsync(
             (session, rest) => new UseTopic(_name, act, cursor, number, "", rest, _generation, session),
             cancellation, isReading ? SessionScope.None : SessionScope.Cluster).ConfigureAwait(false);
         return outcome == StateOutcome.Done

@@ -12,9 +12,9 @@ public sealed record DeviceTest(string Device, string Target, string Problem);
 /// <summary>Fences nodes, and tests the devices that do it (paper 4.4.3). For administrators.</summary>
 public sealed class ClusterFencing : IClusterFencing
 {
-    private readonly Cluster _cluster;
+    private readonly INodeLink _link;
 
-    internal ClusterFencing(Cluster cluster) => (_cluster, Patience) = (cluster, cluster.Options.FenceTimeout);
+    internal ClusterFencing(INodeLink link) => (_link, Patience) = (link, link.Options.FenceTimeout);
 
     /// <summary>The time within which an order is answered: at most an hour.</summary>
     public TimeSpan Patience { get; init; }
@@ -31,7 +31,7 @@ public sealed class ClusterFencing : IClusterFencing
     internal async Task<ulong> IncarnationOfAsync(string node, bool isOff, CancellationToken cancellation)
     {
         var told = await AskAsync(new FenceNode(node, "", isOff, Patience), cancellation).ConfigureAwait(false)
-            ?? throw new NodeUnavailableException(_cluster.WhyUnanswered);
+            ?? throw new NodeUnavailableException(_link.WhyUnanswered);
         return told.Life ?? throw new RequestRefusedException(told.Why);
     }
 
@@ -74,13 +74,13 @@ public sealed class ClusterFencing : IClusterFencing
     public async IAsyncEnumerable<DeviceTest> TestDevicesAsync(
         string? device = null, [EnumeratorCancellation] CancellationToken cancellation = default)
     {
-        using var connection = await _cluster.ConnectAsync(cancellation).ConfigureAwait(false);
+        using var connection = await _link.ConnectAsync(cancellation).ConfigureAwait(false);
         await connection.AskAsync(new TestDevices(device ?? ""), cancellation).ConfigureAwait(false);
         for (var isLast = false; !isLast;)
         {
             var told = await connection.ReadAsync(cancellation).ConfigureAwait(false);
             if (told is not { Answer: DeviceTested test })
-                throw new NodeUnavailableException(_cluster.WhyUnanswered);
+                throw new NodeUnavailableException(_link.WhyUnanswered);
             yield return new DeviceTest(test.Device, test.Target, test.Problem);
             isLast = told.IsLast;
         }
@@ -88,7 +88,7 @@ public sealed class ClusterFencing : IClusterFencing
 
     private async Task<NodeFenced?> AskAsync(FenceNode order, CancellationToken cancellation)
     {
-        using var connection = await _cluster.Node.OpenAsync(Patience, cancellation).ConfigureAwait(false);
+        using var connection = await _link.Node.OpenAsync(Patience, cancellation).ConfigureAwait(false);
         await connection.AskAsync(order, cancellation).ConfigureAwait(false);
         return (await connection.ReadAsync(cancellation).ConfigureAwait(false))?.Answer as NodeFenced;
     }
@@ -106,7 +106,7 @@ public sealed class ClusterFencing : IClusterFencing
             case NodeFenced { Why: var why }:
                 throw new OutcomeUnknownException(why);
             default:
-                throw new OutcomeUnknownException(_cluster.WhyUnanswered);
+                throw new OutcomeUnknownException(_link.WhyUnanswered);
         }
     }
 }

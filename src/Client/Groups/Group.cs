@@ -206,7 +206,7 @@ public sealed class Group : IGroup
     }
 
     internal static async Task<Group> OpenAsync(
-        Cluster cluster, string name, GroupOptions? options, CancellationToken cancellation)
+        INodeLink link, GroupLines lines, string name, GroupOptions? options, CancellationToken cancellation)
     {
         CheckName(name);
         if (options?.Admission is not null)
@@ -228,8 +228,8 @@ public sealed class Group : IGroup
             WantsViews = options is { WantsViews: true },
         };
         var hasHandler = options?.Handler is not null;
-        var place = await cluster.GroupLines.JoinAsync(join, hasHandler, cancellation).ConfigureAwait(false);
-        return new Group(place, name, options, cluster.Options.RequestTimeout);
+        var place = await lines.JoinAsync(join, hasHandler, cancellation).ConfigureAwait(false);
+        return new Group(place, name, options, link.Options.RequestTimeout);
     }
 
     internal static void CheckName(string name)

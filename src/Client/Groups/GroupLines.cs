@@ -6,7 +6,7 @@ namespace Ocf.Client;
 /// The connections of the groups of one <see cref="Cluster"/>. A connection costs the node about 10 kB, which is more
 /// than a group does, so many groups share connections. The first ones do not: sharing costs a change of thread.
 /// </summary>
-internal sealed class GroupLines(Cluster cluster)
+internal sealed class GroupLines(INodeLink link)
 {
     /// <summary>So many groups at a time have a connection of their own, besides those with a handler.</summary>
     public const int MaxUnshared = 8;
@@ -19,8 +19,8 @@ internal sealed class GroupLines(Cluster cluster)
     /// <param name="cancellation">Ends the wait for a node.</param>
     public async Task<GroupPlace> JoinAsync(JoinGroup join, bool readsInPlace, CancellationToken cancellation)
     {
-        var place = await cluster.Node
-            .RetryAsync(stop => TakePlaceAsync(readsInPlace, stop), cluster.Node.WaitLimit, cancellation)
+        var place = await link.Node
+            .RetryAsync(stop => TakePlaceAsync(readsInPlace, stop), link.Node.WaitLimit, cancellation)
             .ConfigureAwait(false);
         await place.JoinAsync(join, cancellation).ConfigureAwait(false);
         return place;
@@ -34,7 +34,7 @@ internal sealed class GroupLines(Cluster cluster)
             _lines.RemoveAll(line => line.IsOver);
             var shares = !readsInPlace && _lines.Count(line => !line.IsShared) >= MaxUnshared;
             if (shares && _lines.FindLast(line => line.TryReserve()) is { } roomy) return new GroupPlace(roomy);
-            var connection = await cluster.Node.OpenSessionAsync(cancellation).ConfigureAwait(false);
+            var connection = await link.Node.OpenSessionAsync(cancellation).ConfigureAwait(false);
             connection.MakeRoom(GroupSender.MaxOpen * ItemsOrdered.Length);
             connection.ReadsInPlace = readsInPlace;
             var opened = new GroupLine(connection, shares);

@@ -6,12 +6,12 @@ namespace Ocf.Client;
 internal static class GroupListing
 {
     public static async Task<IReadOnlyDictionary<string, int>> NamesAsync(
-        Cluster cluster, CancellationToken cancellation)
+        INodeLink link, CancellationToken cancellation)
     {
         var groups = new SortedDictionary<string, int>(StringComparer.Ordinal);
         for (var after = ""; ;)
         {
-            using var connection = await cluster.ConnectAsync(cancellation).ConfigureAwait(false);
+            using var connection = await link.ConnectAsync(cancellation).ConfigureAwait(false);
             await connection.AskAsync(new ListGroups(after), cancellation).ConfigureAwait(false);
             if (await connection.ReadAsync(cancellation).ConfigureAwait(false) is not { Answer: GroupsTold told })
                 throw new NodeUnavailableException(connection.WhyUnanswered);
@@ -22,10 +22,10 @@ internal static class GroupListing
     }
 
     public static async Task<IReadOnlyList<GroupMember>> MembersAsync(
-        Cluster cluster, string group, CancellationToken cancellation)
+        INodeLink link, string group, CancellationToken cancellation)
     {
         Group.CheckName(group);
-        using var connection = await cluster.ConnectAsync(cancellation).ConfigureAwait(false);
+        using var connection = await link.ConnectAsync(cancellation).ConfigureAwait(false);
         // A long list comes in parts, and the view marks its end.
         var listen = new JoinGroup(group, "", IsMember: false, WantsViews: true);
         await connection.AskAsync(listen, cancellation).ConfigureAwait(false);

@@ -29,9 +29,9 @@ public sealed record GroupService(int LargestAtomic, long MaxWaiting, long Waiti
         ? how & (GroupSend.Safe | GroupSend.WithQuorum)
         : throw new NotSupportedException($"{how} is no level; there are {string.Join(", ", Levels.Keys)}");
 
-    internal static async Task<GroupService> GetAsync(Cluster cluster, CancellationToken cancellation)
+    internal static async Task<GroupService> GetAsync(INodeLink link, CancellationToken cancellation)
     {
-        using var connection = await cluster.ConnectAsync(cancellation).ConfigureAwait(false);
+        using var connection = await link.ConnectAsync(cancellation).ConfigureAwait(false);
         await connection.AskAsync(new AskGroupService(), cancellation).ConfigureAwait(false);
         return await connection.ReadAsync(cancellation).ConfigureAwait(false) is { Answer: GroupServiceTold told }
             ? new GroupService(told.LargestAtomic, (long)told.MaxWaiting, (long)told.Waiting, told.IsBusy)

@@ -20,7 +20,7 @@ public sealed record MessageKey(string Text, string Node, ulong Life)
     public static async Task<MessageKey> CreateAsync(
         Cluster cluster, string text, CancellationToken cancellation = default)
     {
-        var own = await cluster.WatchMembershipAsync(cancellation)
+        var own = await MembershipCalls.WatchAsync(cluster, cancellation)
             .SelectMany(now => now.Members.Where(member => member.Name == now.Node))
             .FirstAsync(cancellation).ConfigureAwait(false);
         return new MessageKey(text, own.Name, own.Incarnation);

@@ -7,9 +7,9 @@ namespace Ocf.Client;
 /// <summary>The health of the resources on this machine's node (paper 4.4.2).</summary>
 public sealed class ClusterHealth : IClusterHealth
 {
-    private readonly Cluster _cluster;
+    private readonly INodeLink _link;
 
-    internal ClusterHealth(Cluster cluster) => _cluster = cluster;
+    internal ClusterHealth(INodeLink link) => _link = link;
 
     /// <summary>Reports about a resource. Its <c>watch</c> in the cluster file must allow reports.</summary>
     /// <param name="resource">Its id; null for the resource whose agent has started this program.</param>
@@ -28,7 +28,7 @@ public sealed class ClusterHealth : IClusterHealth
     }
 
     /// <summary>Reports about the instance of a resource that was started with that fencing token.</summary>
-    public HealthReporter Of(string resource, ulong token) => new(_cluster, resource, token);
+    public HealthReporter Of(string resource, ulong token) => new(_link, resource, token);
 
     /// <summary>
     /// The first failure of a resource since its cleanup or the start of the node, and the latest failures, with their
@@ -42,7 +42,7 @@ public sealed class ClusterHealth : IClusterHealth
     public async IAsyncEnumerable<TraceEntry> TraceAsync(
         string resource, bool follow = false, [EnumeratorCancellation] CancellationToken cancellation = default)
     {
-        using var connection = await _cluster.ConnectAsync(cancellation).ConfigureAwait(false);
+        using var connection = await _link.ConnectAsync(cancellation).ConfigureAwait(false);
         await connection.AskAsync(new TraceResource(resource, follow), cancellation).ConfigureAwait(false);
         do
         {

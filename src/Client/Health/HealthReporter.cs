@@ -5,13 +5,13 @@ namespace Ocf.Client;
 /// <summary>Tells the node how one instance of a resource is. Keeps no connection.</summary>
 public sealed class HealthReporter : IHealthReporter
 {
-    private readonly Cluster _cluster;
+    private readonly INodeLink _link;
     private readonly string _resource;
     private readonly ulong _token;
     private readonly ulong? _instance;
 
-    internal HealthReporter(Cluster cluster, string resource, ulong token, ulong? instance = null) =>
-        (_cluster, _resource, _token, _instance) = (cluster, resource, token, instance);
+    internal HealthReporter(INodeLink link, string resource, ulong token, ulong? instance = null) =>
+        (_link, _resource, _token, _instance) = (link, resource, token, instance);
 
     /// <summary>
     /// A heartbeat: the resource is healthy. Call it from the loop that does the work, not from a timer that would go
@@ -56,7 +56,7 @@ public sealed class HealthReporter : IHealthReporter
     {
         var question = new ReportHealth(_resource, _token, ResourceHealth.Ok, "", "", Instance: 0);
         var noted = await AskAsync(question, cancellation).ConfigureAwait(false);
-        return new HealthReporter(_cluster, _resource, _token, noted.Instance);
+        return new HealthReporter(_link, _resource, _token, noted.Instance);
     }
 
     async Task<IHealthReporter> IHealthReporter.PinAsync(CancellationToken cancellation) =>
@@ -64,7 +64,7 @@ public sealed class HealthReporter : IHealthReporter
 
     private async Task<HealthNoted> AskAsync(ReportHealth report, CancellationToken cancellation)
     {
-        using var connection = await _cluster.ConnectAsync(cancellation).ConfigureAwait(false);
+        using var connection = await _link.ConnectAsync(cancellation).ConfigureAwait(false);
         await connection.AskAsync(report, cancellation).ConfigureAwait(false);
         if (await connection.ReadAsync(cancellation).ConfigureAwait(false) is not { Answer: HealthNoted noted })
             throw new NodeUnavailableException(connection.WhyUnanswered);

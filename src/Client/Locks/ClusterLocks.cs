@@ -12,9 +12,11 @@ public sealed class ClusterLocks : LockScope, IClusterLocks
     private readonly SemaphoreSlim _connecting = new(1);
     private LockLine? _line;
 
-    internal ClusterLocks(Cluster cluster) => Cluster = cluster;
+    internal ClusterLocks(INodeLink link, ElectionLines lines) => (Link, Lines) = (link, lines);
 
-    private protected override Cluster Cluster { get; }
+    private protected override INodeLink Link { get; }
+
+    private protected override ElectionLines Lines { get; }
 
     /// <summary>Opens a lockspace, and creates it if no client has it open.</summary>
     /// <param name="name">1 to 64 bytes.</param>
@@ -53,7 +55,7 @@ public sealed class ClusterLocks : LockScope, IClusterLocks
     public async Task<LockList> FindAsync(LockFilter filter, CancellationToken cancellation = default)
     {
         var all = new List<LockEntry>();
-        using var connection = await Cluster.ConnectAsync(cancellation).ConfigureAwait(false);
+        using var connection = await Link.ConnectAsync(cancellation).ConfigureAwait(false);
         for (var after = ""; ;)
         {
             await connection.AskAsync(new ListLocks(after, filter), cancellation).ConfigureAwait(false);
@@ -77,7 +79,7 @@ public sealed class ClusterLocks : LockScope, IClusterLocks
     {
         cancellation.ThrowIfCancellationRequested();
         if (_line is { } line && line.TryUse()) return new(line);
-        var node = Cluster.Node;
+        var node = Link.Node;
         var limit = wait == Timeout.InfiniteTimeSpan ? node.WaitLimit : node.LimitOfTry(wait);
         return new(node.RetryAsync(ConnectOnceAsync, limit, cancellation));
     }
@@ -88,7 +90,7 @@ public sealed class ClusterLocks : LockScope, IClusterLocks
         try
         {
             if (_line?.TryUse() != true)
-                _line = new LockLine(await Cluster.Node.OpenSessionAsync(cancellation).ConfigureAwait(false));
+                _line = new LockLine(await Link.Node.OpenSessionAsync(cancellation).ConfigureAwait(false));
             return _line;
         }
         finally
@@ -105,7 +107,7 @@ public sealed class ClusterLocks : LockScope, IClusterLocks
             var line = await ConnectAsync(Timeout.InfiniteTimeSpan, cancellation).ConfigureAwait(false);
             var hold = new LockHold(line, open.Name, LockOptions.Default);
             var outcome = await hold.TakeAsync(open, cancellation).ConfigureAwait(false);
-            if (outcome == LockOutcome.Granted) return new Lockspace(Cluster, hold);
+            if (outcome == LockOutcome.Granted) return new Lockspace(Link, Lines, hold);
             if (outcome == LockOutcome.NotFound) return null;
             await Task.Delay(Pause, cancellation).ConfigureAwait(false);
         }

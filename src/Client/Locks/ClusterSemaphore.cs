@@ -5,7 +5,7 @@ using Ocf.Locks;
 namespace Ocf.Client;
 
 /// <inheritdoc/>
-internal sealed class ClusterSemaphore(Cluster cluster, string name, int limit) : IClusterSemaphore
+internal sealed class ClusterSemaphore(ElectionLines lines, string name, int limit) : IClusterSemaphore
 {
     /// <summary>A free permit takes a commit, so even a try without a wait has to give the cluster some time.</summary>
     private static readonly TimeSpan CommitTimeout = TimeSpan.FromSeconds(3);
@@ -15,7 +15,7 @@ internal sealed class ClusterSemaphore(Cluster cluster, string name, int limit) 
         for (var pause = TimeSpan.Zero; ; pause = NodeConnector.Longer(pause))
         {
             await Task.Delay(pause, cancellation).ConfigureAwait(false);
-            if (await Hold.TryPermitAsync(cluster, NewRequest(), default, cancellation).ConfigureAwait(false)
+            if (await Hold.TryPermitAsync(lines, NewRequest(), default, cancellation).ConfigureAwait(false)
                 is { } hold) return hold;
         }
     }
@@ -32,7 +32,7 @@ internal sealed class ClusterSemaphore(Cluster cluster, string name, int limit) 
             for (var pause = TimeSpan.Zero; ; pause = NodeConnector.Longer(pause))
             {
                 await Task.Delay(pause, over.Token).ConfigureAwait(false);
-                var hold = await Hold.TryPermitAsync(cluster, NewRequest(), waited.Token, over.Token)
+                var hold = await Hold.TryPermitAsync(lines, NewRequest(), waited.Token, over.Token)
                     .ConfigureAwait(false);
                 if (hold is not null || waited.IsCancellationRequested) return hold;
             }
@@ -41,7 +41,8 @@ internal sealed class ClusterSemaphore(Cluster cluster, string name, int limit) 
         {
             cancellation.ThrowIfCancellationRequested();
             // A wrong path must not look like a busy semaphore.
-            if (!cluster.Node.IsKnown) (await cluster.ConnectAsync(cancellation).ConfigureAwait(false)).Dispose();
+            if (!lines.Link.Node.IsKnown)
+                (await lines.Link.ConnectAsync(cancellation).ConfigureAwait(false)).Dispose();
             return null;
         }
     }

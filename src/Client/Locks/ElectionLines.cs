@@ -3,14 +3,16 @@ using Ocf.Hosting;
 namespace Ocf.Client;
 
 /// <summary>The connections that the candidates and leaders of one <see cref="Cluster"/> share.</summary>
-internal sealed class ElectionLines(NodeConnector node)
+internal sealed class ElectionLines(INodeLink link)
 {
     private readonly Dictionary<LockLine, int> _reserved = [];
     private readonly SemaphoreSlim _connecting = new(1);
 
+    public INodeLink Link => link;
+
     /// <summary>A line with room for one open call, until <see cref="Return"/>.</summary>
     public Task<LockLine> ReserveAsync(CancellationToken cancellation) =>
-        node.RetryAsync(AttemptAsync, node.WaitLimit, cancellation);
+        link.Node.RetryAsync(AttemptAsync, link.Node.WaitLimit, cancellation);
 
     public void Return(LockLine line)
     {
@@ -25,7 +27,7 @@ internal sealed class ElectionLines(NodeConnector node)
         try
         {
             if (TryReserve() is { } open) return open;
-            var line = new LockLine(await node.OpenSessionAsync(cancellation).ConfigureAwait(false));
+            var line = new LockLine(await link.Node.OpenSessionAsync(cancellation).ConfigureAwait(false));
             lock (_reserved) _reserved.Add(line, 1);
             return line;
         }

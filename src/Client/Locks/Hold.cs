@@ -27,8 +27,8 @@ public sealed class Hold : IHold
     private Task _renewing = Task.CompletedTask;
     private Func<Task>? _giveBack;
 
-    private Hold(Cluster cluster, LockLine line, string key) =>
-        (_lines, _line, _key, _lost) = (cluster.ElectionLines, line, key, new(Timeout.InfiniteTimeSpan, cluster.Time));
+    private Hold(ElectionLines lines, LockLine line, string key) =>
+        (_lines, _line, _key, _lost) = (lines, line, key, new(Timeout.InfiniteTimeSpan, lines.Link.Time));
 
     /// <summary>
     /// Greater than that of everyone who had it before. Storage that has seen a greater one can refuse what comes with
@@ -81,7 +81,7 @@ public sealed class Hold : IHold
         Renewed?.Invoke();
     }
 
-    internal static async Task<Hold> TakeAsync(Cluster cluster, HoldEntry entry, CancellationToken cancellation)
+    internal static async Task<Hold> TakeAsync(ElectionLines lines, HoldEntry entry, CancellationToken cancellation)
     {
         TextLimit.Check(entry.Key, StateLimits.Key, entry.IsExclusive ? "the key of an election" : "a key");
         TextLimit.Check(entry.Value, StateLimits.Value, entry.IsExclusive ? "the text of a leader" : "a value");
@@ -89,8 +89,8 @@ public sealed class Hold : IHold
         for (var pause = TimeSpan.Zero; ; pause = NodeConnector.Longer(pause))
         {
             await Task.Delay(pause, cancellation).ConfigureAwait(false);
-            var line = await cluster.ElectionLines.ReserveAsync(cancellation).ConfigureAwait(false);
-            var hold = new Hold(cluster, line, entry.Key);
+            var line = await lines.ReserveAsync(cancellation).ConfigureAwait(false);
+            var hold = new Hold(lines, line, entry.Key);
             try
             {
                 // A candidate loses its place while its node is out of the view, and gets none in a full queue.
@@ -104,16 +104,16 @@ public sealed class Hold : IHold
         }
     }
 
-    /// <param name="cluster">Has the connection.</param>
+    /// <param name="lines">Has the connection.</param>
     /// <param name="permit">The request.</param>
     /// <param name="waited">Ends the wait for other clients, but not that for the first answer.</param>
     /// <param name="cancellation">Ends any wait.</param>
     /// <returns>Null also if the request has lost its place, or has got none.</returns>
     internal static async Task<Hold?> TryPermitAsync(
-        Cluster cluster, HoldPermit permit, CancellationToken waited, CancellationToken cancellation)
+        ElectionLines lines, HoldPermit permit, CancellationToken waited, CancellationToken cancellation)
     {
-        var line = await cluster.ElectionLines.ReserveAsync(cancellation).ConfigureAwait(false);
-        var hold = new Hold(cluster, line, permit.Key);
+        var line = await lines.ReserveAsync(cancellation).ConfigureAwait(false);
+        var hold = new Hold(lines, line, permit.Key);
         return await hold.TryTakeAsync(permit, waited, cancellation).ConfigureAwait(false) ? hold : null;
     }
 

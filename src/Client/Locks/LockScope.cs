@@ -15,7 +15,10 @@ public abstract class LockScope : ILockScope
     /// <summary>The lock that stands for the lockspace; null for the default one.</summary>
     private protected virtual LockHold? Root => null;
 
-    private protected abstract Cluster Cluster { get; }
+    private protected abstract INodeLink Link { get; }
+
+    /// <summary>The connections of semaphores.</summary>
+    private protected abstract ElectionLines Lines { get; }
 
     /// <summary>A semaphore. There is no need to make it first, and a lock of the same name is another thing.</summary>
     /// <param name="name">1 to 128 bytes, without <c>#</c>.</param>
@@ -27,7 +30,7 @@ public abstract class LockScope : ILockScope
         if (SessionLimits.ObjectionToName(name) is { } why) throw new ArgumentException(why, nameof(name));
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(limit);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(limit, HoldPermit.MaxLine);
-        return new ClusterSemaphore(Cluster, Root is null ? name : StateTopic.PrefixOf(Root.Name) + name, limit);
+        return new ClusterSemaphore(Lines, Root is null ? name : StateTopic.PrefixOf(Root.Name) + name, limit);
     }
 
     /// <summary>Takes a lock, and waits until the clients that have it allow that.</summary>
@@ -153,7 +156,7 @@ public abstract class LockScope : ILockScope
         // To give up an adoption would release the orphan, and the node answers at once.
         var adopts = options.Flags.HasFlag(LockFlags.Adopt);
         var isTimed = wait > TimeSpan.Zero && wait <= TakeLock.MaxPatience && !adopts;
-        var line = parent?.Line ?? (isTimed && Cluster.Node.IsKnown
+        var line = parent?.Line ?? (isTimed && Link.Node.IsKnown
             ? await TryConnectAsync(wait, cancellation).ConfigureAwait(false)
             : await ConnectAsync(wait, cancellation).ConfigureAwait(false));
         if (line is null) return null;

@@ -10,7 +10,8 @@ public sealed class Lockspace : LockScope, ILockspace
 {
     private readonly LockHold _hold;
 
-    internal Lockspace(Cluster cluster, LockHold hold) => (Cluster, _hold) = (cluster, hold);
+    internal Lockspace(INodeLink link, ElectionLines lines, LockHold hold) =>
+        (Link, Lines, _hold) = (link, lines, hold);
 
     /// <summary>The name of the lockspace.</summary>
     public string Name => _hold.Name;
@@ -20,7 +21,9 @@ public sealed class Lockspace : LockScope, ILockspace
 
     private protected override LockHold Root => _hold;
 
-    private protected override Cluster Cluster { get; }
+    private protected override INodeLink Link { get; }
+
+    private protected override ElectionLines Lines { get; }
 
     /// <summary>Closes the lockspace, or releases the locks that this client has in it, or both.</summary>
     /// <exception cref="RequestRefusedException">The lockspace is to be closed alone, and has such locks.</exception>

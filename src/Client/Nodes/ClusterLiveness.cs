@@ -10,15 +10,15 @@ namespace Ocf.Client;
 /// </summary>
 public sealed class ClusterLiveness : IClusterLiveness
 {
-    private readonly Cluster _cluster;
+    private readonly INodeLink _link;
 
-    internal ClusterLiveness(Cluster cluster) => _cluster = cluster;
+    internal ClusterLiveness(INodeLink link) => _link = link;
 
     /// <summary>The judgement of each other configured node now, and then of each router.</summary>
     /// <exception cref="NodeUnavailableException">No node answers on this machine.</exception>
     public async Task<IReadOnlyList<PeerEvidence>> GetAsync(CancellationToken cancellation = default)
     {
-        using var connection = await _cluster.ConnectAsync(cancellation).ConfigureAwait(false);
+        using var connection = await _link.ConnectAsync(cancellation).ConfigureAwait(false);
         var peers = new List<PeerEvidence>();
         foreach (var (index, request) in new ClientRequest[] { new GetLiveness(), new WatchRouters() }.Index())
         {
@@ -37,13 +37,13 @@ public sealed class ClusterLiveness : IClusterLiveness
     public async IAsyncEnumerable<PeerEvidence> WatchAsync(
         [EnumeratorCancellation] CancellationToken cancellation = default)
     {
-        using var connection = await _cluster.ConnectAsync(cancellation).ConfigureAwait(false);
+        using var connection = await _link.ConnectAsync(cancellation).ConfigureAwait(false);
         await connection.AskAsync(new WatchLiveness(), cancellation).ConfigureAwait(false);
         await connection.AskAsync(new WatchRouters(), cancellation, 2).ConfigureAwait(false);
         while (await ReadAsync(connection, cancellation).ConfigureAwait(false) is { } peers)
             foreach (var peer in peers)
                 yield return peer;
-        throw new NodeUnavailableException(_cluster.AtNode("the node has ended or is frozen, or changes were lost"));
+        throw new NodeUnavailableException(_link.AtNode("the node has ended or is frozen, or changes were lost"));
     }
 
     private static async Task<IReadOnlyList<PeerEvidence>?> ReadAsync(

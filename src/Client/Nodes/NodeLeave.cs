@@ -34,16 +34,16 @@ public sealed class NodeLeave
     /// Validate and Start until the client asks for the next step, for a limited time. The watch outlives a node that
     /// crashes: the step Staying then ends all steps that were open.
     /// </summary>
-    /// <param name="cluster">Has the socket of the node.</param>
+    /// <param name="link">Has the socket of the node.</param>
     /// <param name="program">A name for operators. The first 64 bytes are kept.</param>
     /// <param name="allMembers">Also the steps of the other members. A remote node tells only its own.</param>
     /// <param name="cancellation">Ends the watch.</param>
     internal static async IAsyncEnumerable<NodeLeave> WatchAsync(
-        Cluster cluster, string program, bool allMembers, [EnumeratorCancellation] CancellationToken cancellation)
+        INodeLink link, string program, bool allMembers, [EnumeratorCancellation] CancellationToken cancellation)
     {
         while (true)
         {
-            using var connection = await cluster.WaitForNodeAsync(cancellation).ConfigureAwait(false);
+            using var connection = await link.WaitForNodeAsync(cancellation).ConfigureAwait(false);
             var call = Watch;
             await connection.AskAsync(new WatchLeave(program, allMembers), cancellation, call).ConfigureAwait(false);
             while (await connection.ReadAsync(cancellation).ConfigureAwait(false) is { } told)

@@ -21,11 +21,11 @@ public sealed record NumberedMembership(ulong Sequence, IReadOnlyList<Member> Me
     /// that the others have had meanwhile, as far as they are kept: a jump of the sequence says how many are not.
     /// </summary>
     internal static async IAsyncEnumerable<NumberedMembership> WatchAsync(
-        Cluster cluster, [EnumeratorCancellation] CancellationToken cancellation)
+        ClusterState state, [EnumeratorCancellation] CancellationToken cancellation)
     {
-        await cluster.EnsureNodeAsync(cancellation).ConfigureAwait(false);
+        await MembershipCalls.EnsureNodeAsync(state.Link, cancellation).ConfigureAwait(false);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        var views = cluster.WatchMembershipAsync(ended.Token).GetAsyncEnumerator(ended.Token);
+        var views = MembershipCalls.WatchAsync(state.Link, ended.Token).GetAsyncEnumerator(ended.Token);
         await using var closing = views.ConfigureAwait(false);
         var next = views.MoveNextAsync().AsTask();
         NumberedMembership? told = null;
@@ -37,7 +37,7 @@ public sealed record NumberedMembership(ulong Sequence, IReadOnlyList<Member> Me
                 next = views.MoveNextAsync().AsTask();
                 var lost = now.Members.Count == 0 ? MembershipEvent.Evicted : MembershipEvent.NotPrimary;
                 if (now.IsQuorate)
-                    await foreach (var each in UntilAsync(next, FollowAsync(cluster, now, told)).ConfigureAwait(false))
+                    await foreach (var each in UntilAsync(next, FollowAsync(state, now, told)).ConfigureAwait(false))
                         yield return told = each;
                 else if (told is { Event: not MembershipEvent.Evicted } && told.Event != lost)
                     yield return told = told with { Event = lost };
@@ -51,11 +51,11 @@ public sealed record NumberedMembership(ulong Sequence, IReadOnlyList<Member> Me
 
     /// <summary>What follows that which was told, while the node is in one view with quorum.</summary>
     private static async IAsyncEnumerable<NumberedMembership> FollowAsync(
-        Cluster cluster, Membership now, NumberedMembership? told,
+        ClusterState state, Membership now, NumberedMembership? told,
         [EnumeratorCancellation] CancellationToken cancellation = default)
     {
         // Equal members prove nothing, because the others may have gone on without this node meanwhile.
-        var topic = cluster.Topic(Topics.Lives);
+        var topic = new Topic(state, Topics.Lives);
         var last = await topic.InsistAsync(TopicAct.Open, "", null, cancellation).ConfigureAwait(false);
         if (told is { Event: MembershipEvent.NotPrimary or MembershipEvent.Evicted } && told.Sequence == last
             && now.Members.ToHashSet().SetEquals(told.Members))

@@ -9,13 +9,13 @@ namespace Ocf.Client;
 /// </summary>
 public sealed class ClusterQueue : IClusterQueue
 {
-    private readonly Cluster _cluster;
+    private readonly ClusterState _state;
     private readonly string _name;
 
-    internal ClusterQueue(Cluster cluster, string name)
+    internal ClusterQueue(ClusterState state, string name)
     {
         TextLimit.Check(name, SessionLimits.Name, "the name of a queue");
-        (_cluster, _name) = (cluster, name);
+        (_state, _name) = (state, name);
     }
 
     /// <summary>Adds a message, once. The errors are those of a change of the <see cref="ClusterState"/>.</summary>
@@ -42,7 +42,7 @@ public sealed class ClusterQueue : IClusterQueue
             throw new ArgumentOutOfRangeException(nameof(order), order, "must be Default, Strict or Loose");
         TextLimit.Check(text, StateLimits.Value, "the text of a message");
         // The oldest request that says it all also works in a cluster with nodes of earlier releases.
-        var result = await _cluster.State.ChangeAsync(
+        var result = await _state.ChangeAsync(
             (session, rest) => (order, maxAttempts) switch
             {
                 (QueueOrder.Default, null) => new PutInQueue(_name, text, priority, "", rest, session),
@@ -58,7 +58,7 @@ public sealed class ClusterQueue : IClusterQueue
     public async Task<IReadOnlyList<QueueItem>> ListAsync(CancellationToken cancellation = default)
     {
         var all = new List<QueueItem>();
-        using var connection = await _cluster.ConnectAsync(cancellation).ConfigureAwait(false);
+        using var connection = await _state.Link.ConnectAsync(cancellation).ConfigureAwait(false);
         for (var after = 0UL; ; after = all[^1].Number)
         {
             await connection.AskAsync(new ListQueue(_name, after), cancellation).ConfigureAwait(false);
@@ -82,7 +82,7 @@ public sealed class ClusterQueue : IClusterQueue
 
     /// <summary>Becomes a worker. Without quorum the call waits until there is one.</summary>
     public async Task<QueueWorker> JoinAsync(CancellationToken cancellation = default) =>
-        new(await ServiceSession.OpenAsync(_cluster, new JoinQueue(_name), cancellation).ConfigureAwait(false));
+        new(await ServiceSession.OpenAsync(_state.Link, new JoinQueue(_name), cancellation).ConfigureAwait(false));
 
     async Task<IQueueWorker> IClusterQueue.JoinAsync(CancellationToken cancellation) =>
         await JoinAsync(cancellation).ConfigureAwait(false);
@@ -94,7 +94,7 @@ public sealed class ClusterQueue : IClusterQueue
 
     private async Task<bool> EditAsync(ulong number, bool retries, CancellationToken cancellation)
     {
-        var result = await _cluster.State.ChangeAsync(
+        var result = await _state.ChangeAsync(
             (session, rest) => new EditQueue(_name, number, retries, "", rest, session), cancellation)
             .ConfigureAwait(false);
         return result.Outcome == StateOutcome.Done;

@@ -14,14 +14,17 @@ public sealed class ClusterState : IClusterState
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
-    private readonly Cluster _cluster;
+    private readonly ElectionLines _lines;
     private readonly Dictionary<SessionScope, ChangeSender> _senders;
 
-    internal ClusterState(Cluster cluster)
+    internal ClusterState(INodeLink link, ElectionLines lines)
     {
-        (_cluster, Patience) = (cluster, cluster.Options.RequestTimeout);
-        _senders = Enum.GetValues<SessionScope>().ToDictionary(each => each, each => new ChangeSender(cluster, each));
+        (Link, _lines, Patience) = (link, lines, link.Options.RequestTimeout);
+        _senders = Enum.GetValues<SessionScope>().ToDictionary(each => each, each => new ChangeSender(link, each));
     }
+
+    /// <summary>For the services that are built on the state.</summary>
+    internal INodeLink Link { get; }
 
     /// <summary>The limit of a change: <see cref="ClusterOptions.RequestTimeout"/>.</summary>
     public TimeSpan Patience { get; init; }
@@ -82,7 +85,7 @@ public sealed class ClusterState : IClusterState
     /// <param name="cancellation">Ends the wait. Without quorum the call waits until there is one.</param>
     /// <exception cref="RequestRefusedException">The entry exists, or the state is full.</exception>
     public Task<Hold> HoldAsync(string key, string value, CancellationToken cancellation = default) =>
-        Hold.TakeAsync(_cluster, new HoldEntry(key, value, IsExclusive: false), cancellation);
+        Hold.TakeAsync(_lines, new HoldEntry(key, value, IsExclusive: false), cancellation);
 
     /// <summary>Adds to an integer, or to zero if there is no entry, in one step of the cluster.</summary>
     /// <returns>The sum.</returns>
@@ -171,7 +174,7 @@ public sealed class ClusterState : IClusterState
         var (last, hasBegun) = (after, after > 0);
         while (true)
         {
-            using var connection = await _cluster.WaitForNodeAsync(cancellation).ConfigureAwait(false);
+            using var connection = await Link.WaitForNodeAsync(cancellation).ConfigureAwait(false);
             await connection.AskAsync(new ReadState(prefix, true, false, true, last), cancellation)
                 .ConfigureAwait(false);
             var parts = new List<StateTold>();
@@ -200,7 +203,7 @@ public sealed class ClusterState : IClusterState
         string key, bool isPrefix, bool isNewest, CancellationToken cancellation)
     {
         TextLimit.Check(key, StateLimits.Key, "a key");
-        var node = _cluster.Node;
+        var node = Link.Node;
         while (true)
         {
             using var connection =
@@ -268,8 +271,8 @@ public sealed class ClusterState : IClusterState
             + "the keys of events/, votes/, barriers/, queues/ and queued/ can only be read; "
             + "those of local/ cannot be changed together with others"),
         StateOutcome.Unavailable =>
-            new NodeUnavailableException(_cluster.AtNode("no node with quorum answered in time; nothing was changed")),
-        _ => new OutcomeUnknownException(_cluster.AtNode("the cluster has not said whether it made the change")),
+            new NodeUnavailableException(Link.AtNode("no node with quorum answered in time; nothing was changed")),
+        _ => new OutcomeUnknownException(Link.AtNode("the cluster has not said whether it made the change")),
     };
 
     private static StateUpdate UpdateOf(List<StateTold> parts) => new(

@@ -8,7 +8,7 @@ namespace Ocf.Client;
 /// unless one of them changes first. The cluster then gives the lead to the next client.
 /// </summary>
 /// <remarks>The rules are in <see cref="LeaseTerms"/>, so that the simulator runs them too.</remarks>
-internal sealed class Lease(Cluster cluster, string election, TimeSpan length)
+internal sealed class Lease(ElectionLines lines, LeaseTraffic traffic, string election, TimeSpan length)
 {
     private readonly LeaseTerms _terms = new(election, length);
 
@@ -36,14 +36,14 @@ internal sealed class Lease(Cluster cluster, string election, TimeSpan length)
 
     private async Task<Hold> WaitAsync(HoldEntry entry, CancellationToken cancellation)
     {
-        cluster.Leases.AddCandidate(election, length);
+        traffic.AddCandidate(election, length);
         try
         {
-            return await Hold.TakeAsync(cluster, entry, cancellation).ConfigureAwait(false);
+            return await Hold.TakeAsync(lines, entry, cancellation).ConfigureAwait(false);
         }
         finally
         {
-            cluster.Leases.RemoveCandidate(election, length);
+            traffic.RemoveCandidate(election, length);
         }
     }
 
@@ -51,7 +51,7 @@ internal sealed class Lease(Cluster cluster, string election, TimeSpan length)
     {
         while (true)
         {
-            await Task.Delay(_terms.BetweenRenewals, cluster.Time, hold.Lost).ConfigureAwait(false);
+            await Task.Delay(_terms.BetweenRenewals, lines.Link.Time, hold.Lost).ConfigureAwait(false);
             await TryRenewAsync(hold, hold.Lost).ConfigureAwait(false);
         }
     }
@@ -59,15 +59,15 @@ internal sealed class Lease(Cluster cluster, string election, TimeSpan length)
     private async Task GiveBackAsync(Hold hold)
     {
         using var limit = new CancellationTokenSource(length);
-        await cluster.Leases.TryChangeAsync(_terms.Resignation(hold.Token), limit.Token).ConfigureAwait(false);
+        await traffic.TryChangeAsync(_terms.Resignation(hold.Token), limit.Token).ConfigureAwait(false);
     }
 
     private async Task<bool> TryRenewAsync(Hold hold, CancellationToken cancellation)
     {
-        var asked = cluster.Time.GetTimestamp();
-        var isDone = await cluster.Leases.TryChangeAsync(_terms.Renewal(hold.Token), cancellation)
+        var asked = lines.Link.Time.GetTimestamp();
+        var isDone = await traffic.TryChangeAsync(_terms.Renewal(hold.Token), cancellation)
             .ConfigureAwait(false);
-        var rest = _terms.Validity - cluster.Time.GetElapsedTime(asked);
+        var rest = _terms.Validity - lines.Link.Time.GetElapsedTime(asked);
         if (!isDone || rest <= TimeSpan.Zero) return false;
         hold.LoseAfter(rest);
         return true;

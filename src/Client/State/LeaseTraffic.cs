@@ -6,7 +6,7 @@ namespace Ocf.Client;
 /// The reads and writes of all elections with a lease in one <see cref="Cluster"/>. Each takes a connection, so only
 /// some run at once, and the candidates of one election share the watch for an expired lease.
 /// </summary>
-internal sealed class LeaseTraffic(Cluster cluster)
+internal sealed class LeaseTraffic(INodeLink link, ClusterState state)
 {
     // Apart, so that candidates cannot delay the renewals of leaders.
     private readonly SemaphoreSlim _writes = new(32);
@@ -38,7 +38,7 @@ internal sealed class LeaseTraffic(Cluster cluster)
         await _writes.WaitAsync(cancellation).ConfigureAwait(false);
         try
         {
-            var result = await cluster.State.ChangeAsync(
+            var result = await state.ChangeAsync(
                 (session, rest) => new ChangeState(change.Conditions, change.Writes, "", rest, session), cancellation)
                 .ConfigureAwait(false);
             return result.Outcome == StateOutcome.Done;
@@ -56,14 +56,14 @@ internal sealed class LeaseTraffic(Cluster cluster)
     /// <summary>Takes the lead from each leader whose lease runs out, until it is cancelled.</summary>
     private async Task EndExpiredAsync(LeaseTerms terms, CancellationToken cancellation)
     {
-        var began = cluster.Time.GetTimestamp();
+        var began = link.Time.GetTimestamp();
         while (true)
         {
-            await Task.Delay(terms.BetweenLooks, cluster.Time, cancellation).ConfigureAwait(false);
+            await Task.Delay(terms.BetweenLooks, link.Time, cancellation).ConfigureAwait(false);
             try
             {
                 if (await TryReadAsync(terms, cancellation).ConfigureAwait(false) is not var (lead, renewal)) continue;
-                var now = cluster.Time.GetElapsedTime(began);
+                var now = link.Time.GetElapsedTime(began);
                 if (terms.Look(lead?.Value ?? "", lead?.Revision ?? 0, renewal?.Revision ?? 0, now) is { } removal)
                     await TryChangeAsync(removal, cancellation).ConfigureAwait(false);
             }
@@ -79,8 +79,8 @@ internal sealed class LeaseTraffic(Cluster cluster)
         await _reads.WaitAsync(cancellation).ConfigureAwait(false);
         try
         {
-            var lead = await cluster.State.GetAsync(terms.LeadKey, cancellation).ConfigureAwait(false);
-            return (lead, await cluster.State.GetAsync(terms.RenewalKey, cancellation).ConfigureAwait(false));
+            var lead = await state.GetAsync(terms.LeadKey, cancellation).ConfigureAwait(false);
+            return (lead, await state.GetAsync(terms.RenewalKey, cancellation).ConfigureAwait(false));
         }
         catch (NodeUnavailableException)
         {

@@ -14,10 +14,10 @@ public sealed class ClusterTransactions : IClusterTransactions
     private static readonly TimeSpan LongPause = TimeSpan.FromSeconds(5);
     private const int RoundsBetweenReports = 12;
 
-    private readonly Cluster _cluster;
+    private readonly ClusterState _state;
     private readonly string _quorumOf;
 
-    internal ClusterTransactions(Cluster cluster, string quorumOf = "") => (_cluster, _quorumOf) = (cluster, quorumOf);
+    internal ClusterTransactions(ClusterState state, string quorumOf = "") => (_state, _quorumOf) = (state, quorumOf);
 
     /// <summary>Transactions that are rolled back unless a voting group has quorum when they are decided.</summary>
     /// <param name="group">The name of a <see cref="VotingGroup"/>.</param>
@@ -26,12 +26,12 @@ public sealed class ClusterTransactions : IClusterTransactions
         TextLimit.Check(group, SessionLimits.Name, "the name of a group", nameof(group));
         return SessionLimits.ObjectionToName(group) is { } why
             ? throw new ArgumentException(why, nameof(group))
-            : new ClusterTransactions(_cluster, group);
+            : new ClusterTransactions(_state, group);
     }
 
     /// <summary>The store of the node on this machine.</summary>
     public async Task<NodeStore> OpenNodeStoreAsync(CancellationToken cancellation = default) =>
-        new(_cluster, (await _cluster.GetMembershipAsync(cancellation).ConfigureAwait(false)).Node);
+        new(_state.Link, (await MembershipCalls.GetAsync(_state.Link, cancellation).ConfigureAwait(false)).Node);
 
     /// <summary>This cluster as a store in the transactions of a superior coordinator.</summary>
     /// <param name="name">1 to 60 bytes without a slash. Each superior uses another name.</param>
@@ -39,7 +39,7 @@ public sealed class ClusterTransactions : IClusterTransactions
     {
         TextLimit.Check(name, TransactionLimits.Participant, "the name of a store", nameof(name));
         return TransactionEntries.IsParticipant(name)
-            ? new SubordinateStore(_cluster, name)
+            ? new SubordinateStore(_state, name)
             : throw new ArgumentException($"'{name}' has a slash, or is empty", nameof(name));
     }
 
@@ -55,7 +55,7 @@ public sealed class ClusterTransactions : IClusterTransactions
             patience ?? TimeSpan.FromMinutes(1), TransactionInfo.Describe(client), _quorumOf);
         while (true)
         {
-            var connection = await _cluster.WaitForNodeAsync(cancellation).ConfigureAwait(false);
+            var connection = await _state.Link.WaitForNodeAsync(cancellation).ConfigureAwait(false);
             try
             {
                 await connection.AskAsync(begin, cancellation).ConfigureAwait(false);
@@ -137,7 +137,7 @@ public sealed class ClusterTransactions : IClusterTransactions
     /// <exception cref="NodeUnavailableException">The node has no quorum, or has ended.</exception>
     public async Task<int> RecoverAsync(ITransactionStore store, CancellationToken cancellation = default)
     {
-        using var connection = await _cluster.ConnectAsync(cancellation).ConfigureAwait(false);
+        using var connection = await _state.Link.ConnectAsync(cancellation).ConfigureAwait(false);
         // What is found before the questions is still open, or will never be committed if the cluster says nothing.
         var prepared = await store.ListPreparedAsync(cancellation).ConfigureAwait(false);
         BranchReport[] reports = [.. prepared.Where(TransactionEntries.IsBranch)
@@ -149,7 +149,7 @@ public sealed class ClusterTransactions : IClusterTransactions
             await connection.AskAsync(recover, cancellation, call).ConfigureAwait(false);
             var told = await connection.ReadAsync(cancellation).ConfigureAwait(false);
             if (told?.Answer is not TransactionTold { Outcome: TransactionOutcome.Open } answer)
-                throw new NodeUnavailableException(_cluster.AtNode("the node has no quorum, or does not answer"));
+                throw new NodeUnavailableException(_state.Link.AtNode("the node has no quorum, or does not answer"));
             var tried = await Task.WhenAll(answer.Orders.Select(order => TryEndAsync(store, order, cancellation)))
                 .ConfigureAwait(false);
             BranchReport[] done = [.. tried.OfType<BranchReport>()];
@@ -163,7 +163,7 @@ public sealed class ClusterTransactions : IClusterTransactions
     /// <summary>The transactions that the cluster has not done with. Only an administrator may see them.</summary>
     public async Task<IReadOnlyList<TransactionInfo>> ListAsync(CancellationToken cancellation = default) =>
         TransactionInfo.Read(
-            await _cluster.State.ListAsync(TransactionEntries.Prefix, cancellation).ConfigureAwait(false));
+            await _state.ListAsync(TransactionEntries.Prefix, cancellation).ConfigureAwait(false));
 
     /// <summary>
     /// Rolls an open transaction back, or forgets its heuristic outcome. Only an administrator may do so.
@@ -176,7 +176,7 @@ public sealed class ClusterTransactions : IClusterTransactions
             .Where(each => each.Progress is not (TransactionProgress.Committing or TransactionProgress.InDoubt))
             .ToArray();
         foreach (var key in known.SelectMany(each => each.Keys))
-            await _cluster.State.RemoveAsync(key, cancellation).ConfigureAwait(false);
+            await _state.RemoveAsync(key, cancellation).ConfigureAwait(false);
         return known.Length > 0;
     }
 

@@ -9,9 +9,9 @@ namespace Ocf.Client;
 /// </summary>
 public sealed class NodeStore : ITransactionStore
 {
-    private readonly Cluster _cluster;
+    private readonly INodeLink _link;
 
-    internal NodeStore(Cluster cluster, string node) => (_cluster, Name) = (cluster, $"node:{node}");
+    internal NodeStore(INodeLink link, string node) => (_link, Name) = (link, $"node:{node}");
 
     /// <inheritdoc/>
     public string Name { get; }
@@ -20,7 +20,7 @@ public sealed class NodeStore : ITransactionStore
     public async Task<ITransactionBranch> BeginAsync(string branch, CancellationToken cancellation)
     {
         // Fails here rather than in the middle of the work.
-        using var connection = await _cluster.ConnectAsync(cancellation).ConfigureAwait(false);
+        using var connection = await _link.ConnectAsync(cancellation).ConfigureAwait(false);
         return new NodeStoreBranch(this, branch);
     }
 
@@ -39,7 +39,7 @@ public sealed class NodeStore : ITransactionStore
     internal async Task<T> AskAsync<T>(ClientRequest request, CancellationToken cancellation)
         where T : ClientAnswer
     {
-        using var connection = await _cluster.ConnectAsync(cancellation).ConfigureAwait(false);
+        using var connection = await _link.ConnectAsync(cancellation).ConfigureAwait(false);
         if (request is PrepareBranch { IsRetry: true })
             await connection.EnsureSafeRetryAsync(cancellation).ConfigureAwait(false);
         await connection.AskAsync(request, cancellation).ConfigureAwait(false);

@@ -9,9 +9,9 @@ namespace Ocf.Client;
 /// </summary>
 public sealed class SubordinateStore : ITransactionStore
 {
-    private readonly Cluster _cluster;
+    private readonly ClusterState _state;
 
-    internal SubordinateStore(Cluster cluster, string name) => (_cluster, Name) = (cluster, name);
+    internal SubordinateStore(ClusterState state, string name) => (_state, Name) = (state, name);
 
     /// <inheritdoc/>
     public string Name { get; }
@@ -23,7 +23,8 @@ public sealed class SubordinateStore : ITransactionStore
     {
         TextLimit.Check(branch, TransactionLimits.Branch, "the name of a branch", nameof(branch));
         ArgumentException.ThrowIfNullOrEmpty(branch);
-        var transaction = await _cluster.Transactions.BeginAsync(cancellation: cancellation).ConfigureAwait(false);
+        var transaction = await new ClusterTransactions(_state).BeginAsync(cancellation: cancellation)
+            .ConfigureAwait(false);
         return new SubordinateBranch(this, branch, transaction);
     }
 
@@ -49,11 +50,11 @@ public sealed class SubordinateStore : ITransactionStore
 
     private async Task<Message> AskAsync(ClientRequest request, CancellationToken cancellation)
     {
-        using var connection = await _cluster.ConnectAsync(cancellation).ConfigureAwait(false);
+        using var connection = await _state.Link.ConnectAsync(cancellation).ConfigureAwait(false);
         await connection.AskAsync(request, cancellation).ConfigureAwait(false);
         var answer = (await connection.ReadAsync(cancellation).ConfigureAwait(false))?.Answer;
         return answer is null or TransactionTold { Outcome: TransactionOutcome.Unavailable }
-            ? throw new NodeUnavailableException(_cluster.AtNode("the node has no quorum, or does not answer"))
+            ? throw new NodeUnavailableException(_state.Link.AtNode("the node has no quorum, or does not answer"))
             : answer;
     }
 }

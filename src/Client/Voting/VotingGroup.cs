@@ -68,10 +68,10 @@ public sealed class VotingGroup : IVotingGroup
     /// <summary>Leaves the group. In a vote that is under way the client counts with the default vote.</summary>
     public ValueTask DisposeAsync() => _session.DisposeAsync();
 
-    internal static async Task<VotingGroup> JoinAsync(Cluster cluster, JoinVoting join, CancellationToken cancellation)
+    internal static async Task<VotingGroup> JoinAsync(INodeLink link, JoinVoting join, CancellationToken cancellation)
     {
         TextLimit.Check(join.Group, SessionLimits.Name, "the name of a group");
         TextLimit.Check(join.Text, SessionLimits.Text, "the text of a voter");
-        return new VotingGroup(await ServiceSession.OpenAsync(cluster, join, cancellation).ConfigureAwait(false));
+        return new VotingGroup(await ServiceSession.OpenAsync(link, join, cancellation).ConfigureAwait(false));
     }
 }

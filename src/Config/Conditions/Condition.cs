@@ -57,11 +57,10 @@ public sealed class Condition
     public bool? Judge(IFacts facts, NodeId loopNode = default) => _root.Holds(new Scope(facts, loopNode));
 
     /// <summary>The values of its parts, for people: <c>active(vip) is 2, fenced(bob) is false</c>.</summary>
-    public string Explain(IFacts facts, NodeId loopNode = default)
-    {
-        var scope = new Scope(facts, loopNode);
-        return string.Join(", ", _parts.Select(node => $"{node.Text} is {Show(node, scope)}").Distinct());
-    }
+    public string Explain(IFacts facts, NodeId loopNode = default) => Explain(new Scope(facts, loopNode));
+
+    /// <summary>For a condition of <see cref="StatusFacts"/>, which need no world.</summary>
+    internal (bool? Holds, string Explanation) Evaluate() => (_root.Holds(default), Explain(default(Scope)));
 
     /// <summary>Whether it calls the function with that name.</summary>
     internal bool Asks(string fact) =>
@@ -87,6 +86,9 @@ public sealed class Condition
     }
 
     public override string ToString() => Text;
+
+    private string Explain(Scope scope) =>
+        string.Join(", ", _parts.Select(node => $"{node.Text} is {Show(node, scope)}").Distinct());
 
     private string Show(ConditionNode node, Scope scope)
     {

@@ -1,11 +1,14 @@
+using Ocf.Groups;
 using Ocf.Kernel;
+using Ocf.Locks;
 using Ocf.Nodes;
 using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// The facts that a condition can ask of a running cluster. The testbed adds those that need the physical truth.
+/// The facts that a condition can ask of a running cluster, as a testbed answers them. It adds those that need the
+/// physical truth. <see cref="StatusFacts"/> answers the same from the status.
 /// </summary>
 public static class LiveFacts
 {
@@ -14,7 +17,7 @@ public static class LiveFacts
         Fact.OfNode(
             "impaired",
             "impaired(alice): how many links to the peers that it hears are lossy or down, counted by network",
-            static (facts, node) => NumberOf(facts, node, "liveness", "impaired links")),
+            static (facts, node) => NumberOf(facts, node, PeerReports.ImpairedLinks)),
     ];
 
     internal static IReadOnlyList<Fact> Membership { get; } =
@@ -51,7 +54,7 @@ public static class LiveFacts
         Fact.OfNode(
             "group_members",
             "group_members(alice): how many members of groups it knows",
-            static (facts, node) => NumberOf(facts, node, "messaging", "members of groups")),
+            static (facts, node) => NumberOf(facts, node, GroupMessaging.MembersGauge)),
     ];
 
     internal static IReadOnlyList<Fact> State { get; } =
@@ -59,7 +62,7 @@ public static class LiveFacts
         Fact.OfNode(
             "revision",
             "revision(alice): how many commands its copy of the replicated state has applied",
-            static (facts, node) => NumberOf(facts, node, "state", "revision")),
+            static (facts, node) => NumberOf(facts, node, ReplicatedState.RevisionGauge)),
     ];
 
     internal static IReadOnlyList<Fact> Transactions { get; } =
@@ -68,7 +71,7 @@ public static class LiveFacts
             "commits",
             "commits(alice): how many transactions of clients on it were committed in several stores, in its "
             + "current incarnation",
-            static (facts, node) => NumberOf(facts, node, "transactions", "committed for programs here")),
+            static (facts, node) => NumberOf(facts, node, TransactionMonitor.CommitsGauge)),
     ];
 
     internal static IReadOnlyList<Fact> Attributes { get; } =
@@ -76,7 +79,7 @@ public static class LiveFacts
         Fact.OfNode(
             "attributes",
             "attributes(alice): how many attributes of nodes it knows",
-            static (facts, node) => NumberOf(facts, node, "attributes", "known")),
+            static (facts, node) => NumberOf(facts, node, NodeAttributes.KnownGauge)),
     ];
 
     internal static IReadOnlyList<Fact> Locks { get; } =
@@ -84,15 +87,15 @@ public static class LiveFacts
         Fact.OfNode(
             "locks",
             "locks(alice): how many locks clients on it have or want, while it has quorum",
-            static (facts, node) => facts.Quorate(node) ? NumberOf(facts, node, "locks", "locks of programs here") : 0),
+            static (facts, node) => facts.Quorate(node) ? NumberOf(facts, node, LockManager.LocksGauge) : 0),
         Fact.OfNode(
             "grants",
             "grants(alice): how many locks, and new modes of locks, clients on it got in this incarnation",
-            static (facts, node) => NumberOf(facts, node, "locks", "grants to programs here")),
+            static (facts, node) => NumberOf(facts, node, LockManager.GrantsGauge)),
         Fact.OfNode(
             "deadlocks",
             "deadlocks(alice): how many requests for locks it refused in this incarnation to end a deadlock",
-            static (facts, node) => NumberOf(facts, node, "locks", "deadlocks ended here")),
+            static (facts, node) => NumberOf(facts, node, LockManager.DeadlocksGauge)),
     ];
 
     internal static IReadOnlyList<Fact> Fencing { get; } =
@@ -158,8 +161,9 @@ public static class LiveFacts
         .. Locks, .. Fencing, .. Resources, .. Operators,
     ];
 
-    private static int NumberOf(IFacts facts, NodeId node, string component, string name) =>
-        (int)(facts.StatusOf(node, component)?.NumberOf(name) ?? 0);
+    /// <summary>Null beyond the numbers of conditions, as the revision is after a recovery.</summary>
+    private static int? NumberOf(IFacts facts, NodeId node, Gauge gauge) =>
+        (gauge.In(facts.StatusOf(node, gauge.Component)) ?? 0) is <= int.MaxValue and var number ? (int)number : null;
 
     private static int? FailCount(IFacts facts, int[] resources)
     {

@@ -7,11 +7,18 @@ namespace Ocf.Alerts;
 /// Hands the configured alerts to one monitor on this node (paper 4.6), and warns while they are not delivered. The
 /// node runs no alert agent itself, so none can delay it. Nothing here needs quorum.
 /// </summary>
-internal sealed class AlertBroker(ComponentContext node) : IComponent, IReported
+internal sealed class AlertBroker(ComponentContext node) : IComponent, IInspected
 {
     public const string MonitorUser = "ocf-monitor";
 
     private const int MaxTests = 16;
+
+    private static readonly FindingKind NoDelivery = new(
+        "alerts-not-delivered", "delivers no alerts: {why}",
+        "start the monitor there: systemctl enable --now ocf-monitor");
+
+    private static readonly FindingKind FailedDelivery = new(
+        "alert-failed", "cannot deliver alert {alert}: {why}", "fix its agent or recipient, and run 'ocf alert test'");
 
     private readonly SortedList<ulong, ClientCall> _tests = [];
     private IReadOnlyList<AlertResult> _results = [];
@@ -37,10 +44,10 @@ internal sealed class AlertBroker(ComponentContext node) : IComponent, IReported
 
     private static TimeSpan ReportTimeout { get; } = TimeSpan.FromSeconds(30);
 
-    public IEnumerable<string> Warnings =>
+    public IEnumerable<Finding> Findings =>
         !Targets.Any() ? []
-        : Obstacle is { } why ? [$"delivers no alerts: {why}"]
-        : _results.Where(each => each.Fault != "").Select(each => $"cannot deliver alert {each.Target}: {each.Fault}");
+        : Obstacle is { } why ? [NoDelivery.Of(why)]
+        : _results.Where(each => each.Fault != "").Select(each => FailedDelivery.About(each.Target, each.Fault));
 
     private IEnumerable<AlertTarget> Targets => node.Configuration.Alerts.SelectMany(AlertTarget.Of);
 

@@ -21,8 +21,8 @@ internal sealed class Allegiance(ChangeContext context)
     /// <summary>The change is written, and this incarnation only waits for its end.</summary>
     public bool IsRestarting => _ending is not null;
 
-    /// <inheritdoc cref="EvidenceKeeper.Warning"/>
-    public string Warning => _evidence.Warning;
+    /// <inheritdoc cref="EvidenceKeeper.Failure"/>
+    public Finding? Failure => _evidence.Failure;
 
     private bool MustYield =>
         context.Rivals is { Serving.IsEmpty: false, IsOwnServed: false } && !_isServing && !_started.HasStoodDown;

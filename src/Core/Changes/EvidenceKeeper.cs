@@ -9,13 +9,27 @@ namespace Ocf.Changes;
 /// </summary>
 internal sealed class EvidenceKeeper(ChangeContext context)
 {
+    private const int MaxError = 300;
+
+    private static readonly FindingKind ForeignRevision = new(
+        "foreign-revision-kept",
+        "cannot drop change {revision} of another history from its files, so it cannot join the cluster; it tries "
+        + "again every 10 s: {error}",
+        "make the folder of the cluster file writable");
+
+    private static readonly FindingKind Unwritten = new(
+        "cluster-id-unwritten",
+        "cannot write the cluster's id beside the cluster file, so with an empty data directory it could found "
+        + "another cluster, unless 'initial-cluster-state' is 'existing'; it tries again every 10 s: {error}",
+        "make the folder of the cluster file writable");
+
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(10);
 
     private (KeepEvidence Call, ulong Revision)? _open;
     private long _timer;
 
-    /// <summary>A clause whose subject is this node; empty unless the last attempt has failed.</summary>
-    public string Warning { get; private set; } = "";
+    /// <summary>Null unless the last attempt has failed.</summary>
+    public Finding? Failure { get; private set; }
 
     public void Keep(Evidence evidence, bool dropsRevision, Effects effects)
     {
@@ -27,20 +41,16 @@ internal sealed class EvidenceKeeper(ChangeContext context)
     public void OnKept(EvidenceKept kept, Effects effects)
     {
         if (_open is not var (call, revision) || call.Id != kept.Id) return;
-        var warning = kept.Error == "" ? ""
-            : call.DropsRevision
-                ? $"cannot drop change {revision} of another history from its files, so it cannot join the cluster; "
-                    + $"it tries again every 10 s: {kept.Error}"
-                : "cannot write the cluster's id beside the cluster file, so with an empty data directory it could "
-                    + "found another cluster, unless 'initial-cluster-state' is 'existing'; it tries again every 10 s: "
-                    + kept.Error;
-        if (warning.Length > StatusSection.MaxWarning / 2) warning = warning[..(StatusSection.MaxWarning / 2)];
-        if (warning != Warning)
-            effects.Raise(warning == ""
+        var error = kept.Error[..Math.Min(kept.Error.Length, MaxError)];
+        var failure = error == "" ? null
+            : call.DropsRevision ? ForeignRevision.Of($"{revision}", error)
+            : Unwritten.Of(error);
+        if (failure != Failure)
+            effects.Raise(failure is null
                 ? new RevisionProgress("this node has now written the cluster's id beside the cluster file")
-                : new RevisionProgress($"this node {warning}", IsError: true));
-        Warning = warning;
-        if (warning == "") _open = null;
+                : new RevisionProgress($"this node {failure.Text}", IsError: true));
+        Failure = failure;
+        if (failure is null) _open = null;
         else effects.After(RetryInterval, new ChangeTimer(_timer = context.NextId()));
     }
 

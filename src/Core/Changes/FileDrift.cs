@@ -1,33 +1,54 @@
 using Ocf.Configuration;
 using Ocf.Hosting;
+using Ocf.Kernel;
 
 namespace Ocf.Changes;
 
 /// <summary>How a node's cluster file differs from the committed revision, with the command that ends that.</summary>
 internal static class FileDrift
 {
-    /// <returns>Empty if it does not.</returns>
-    public static string WarningOf(FileCompared file, AgreedText runs)
+    private static readonly FindingKind StartedEdited = new(
+        "started-with-edited-file",
+        "has drift: it has started with an edited {file} instead of revision {revision}; {remedy}",
+        "to keep the edit, run there: ocf config apply --force {file}; to drop it, restore the file and restart that "
+        + "node, or run: ocf config rollback --force {revision}");
+
+    private static readonly FindingKind StartedBefore = new(
+        "started-with-earlier-file",
+        "cannot run change {revision} of the configuration, and has started with the file before it; {remedy}",
+        "its log says why; fix that, and restart it");
+
+    private static readonly FindingKind Outdated = new(
+        "file-outdated", "has an outdated {file}, and runs revision {revision} instead; {remedy}",
+        "update what has written that file, and run there: ocf config show > {file}");
+
+    private static readonly FindingKind Edited = new(
+        "file-edited", "has drift: {file} differs from revision {revision}, which it runs; {remedy}",
+        "to commit the file, run there: ocf config apply {file}; to drop it: ocf config show > {file}");
+
+    private static readonly FindingKind Unwritten = new(
+        "file-unwritten",
+        "runs revision {revision}, but cannot write it to {file} or to its data directory; it keeps trying, so "
+        + "{remedy}",
+        "free some space, or see its log");
+
+    private static readonly FindingKind Unreadable = new(
+        "file-unreadable", "cannot read {file}, so it would not start again; {remedy}",
+        "run there: ocf config show > {file}");
+
+    /// <returns>Null if it does not.</returns>
+    public static Finding? Of(FileCompared file, AgreedText runs)
     {
-        var (path, number) = (file.Path, runs.Number);
-        var restore = $"ocf config show > {path}";
-        if (runs.VotesBeforeEdit != 0)
-            return $"has drift: it has started with an edited {path} instead of revision {number}; to keep the edit, "
-                + $"run there: ocf config apply --force {path}; to drop it, restore the file and restart that node, or "
-                + $"run: ocf config rollback --force {number}";
-        if (runs is { Number: > 0, Text: "" })
-            return $"cannot run change {number} of the configuration, and has started with the file before it; its log "
-                + "says why; fix that, and restart it";
+        var (path, number) = (file.Path, $"{runs.Number}");
+        if (runs.VotesBeforeEdit != 0) return StartedEdited.Of(path, number);
+        if (runs is { Number: > 0, Text: "" }) return StartedBefore.Of(number);
         return file.State switch
         {
-            FileState.Outdated => $"has an outdated {path}, and runs revision {number} instead; update what has "
-                + $"written that file, and run there: {restore}",
-            FileState.Edited => $"has drift: {path} differs from revision {number}, which it runs; to commit the "
-                + $"file, run there: ocf config apply {path}; to drop it: {restore}",
-            FileState.Unwritten => $"runs revision {number}, but cannot write it to {path} or to its data directory; "
-                + "it keeps trying, so free some space, or see its log",
-            FileState.Unreadable => $"cannot read {path}, so it would not start again; run there: {restore}",
-            _ => "",
+            FileState.Outdated => Outdated.Of(path, number),
+            FileState.Edited => Edited.Of(path, number),
+            FileState.Unwritten => Unwritten.Of(number, path),
+            FileState.Unreadable => Unreadable.Of(path),
+            _ => null,
         };
     }
 }

@@ -9,6 +9,15 @@ namespace Ocf.Changes;
 /// </summary>
 internal sealed class LaggingNodes(ChangeContext context, RevisionFollower follower)
 {
+    private static readonly FindingKind OwnLag = new(
+        "change-not-applied", "cannot run change {revision} of the configuration: {why}; {remedy}",
+        "fix that, or see 'ocf config rollback'");
+
+    private static readonly FindingKind PeerLag = new(
+        "peer-change-not-applied",
+        "knows that {peer} cannot run change {revision} of the configuration: {why}; {remedy}",
+        "fix that, or see 'ocf config rollback'") { Form = FindingForm.Shared };
+
     /// <summary>With a token it is less than the time for which peers accept another configuration.</summary>
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(4);
 
@@ -20,11 +29,11 @@ internal sealed class LaggingNodes(ChangeContext context, RevisionFollower follo
 
     public NodeSet Nodes => _lags.Aggregate(NodeSet.Empty, (nodes, each) => nodes + each.Node);
 
-    public IEnumerable<string> Warnings =>
+    public IEnumerable<Finding> Findings =>
         from lag in _lags
-        let subject = lag.Node == context.Self ? "" : $"knows that {context.LastNameOf(lag.Node)} "
-        select $"{subject}cannot run change {lag.Report.Revision} of the configuration: {lag.Report.Why}; fix that, "
-            + "or see 'ocf config rollback'";
+        select lag.Node == context.Self
+            ? OwnLag.Of($"{lag.Report.Revision}", lag.Report.Why)
+            : PeerLag.About(context.LastNameOf(lag.Node), $"{lag.Report.Revision}", lag.Report.Why);
 
     public void Take(Instant now, NodeId node, RevisionFailed report)
     {

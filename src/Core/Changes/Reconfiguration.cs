@@ -12,7 +12,7 @@ namespace Ocf.Changes;
 /// the other (<see cref="ChangeQueue"/>), and applies what any node has committed (<see cref="RevisionFollower"/>).
 /// It does not receive the end of a call, so the death of a client cannot affect a change.
 /// </summary>
-internal sealed class Reconfiguration : IComponent, IDescribed, IReported
+internal sealed class Reconfiguration : IComponent, IDescribed, IInspected
 {
     private const int MaxWaiting = ChangeQueue.MaxWaiting;
 
@@ -58,9 +58,8 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IReported
     /// <inheritdoc cref="RevisionFollower.Obstacle"/>
     public string? Obstacle => _follower.Obstacle;
 
-    public IEnumerable<string> Warnings => _lagging.Warnings.Prepend(_allegiance.Warning).Append(_driver.Warning)
-        .Append(_file is null ? "" : FileDrift.WarningOf(_file, _context.Configuration.Agreed))
-        .Where(warning => warning != "");
+    public IEnumerable<Finding> Findings => _lagging.Findings.Prepend(_allegiance.Failure).Append(_driver.Stall)
+        .Append(_file is null ? null : FileDrift.Of(_file, _context.Configuration.Agreed)).OfType<Finding>();
 
     private bool IsAtWork => _changes.Count + _procedures.Count > 0 || _driver.IsAtWork;
 

@@ -19,21 +19,20 @@ public readonly partial record struct Setting(
     /// <summary>In bytes.</summary>
     public const int MaxText = 800;
 
-    /// <summary>The value for a log or a screen, which never show a password.</summary>
-    public string Shown => IsSecretParameter || IsSecretOfAlert ? ParameterName.Redacted : Value;
+    /// <summary>The value for a log or the screen of an administrator, which never show a password.</summary>
+    public string Shown => IsOfAlert || (IsParameter && Secrets.IsSecret(Name, Value)) ? Secrets.Masked : Value;
 
-    private bool IsSecretParameter =>
-        (Path.Contains(".params.", StringComparison.Ordinal) || Path.Contains(".exec.", StringComparison.Ordinal))
-        && (ParameterName.MayBeSecret(Path[(Path.LastIndexOf('.') + 1)..]) || HasCredentials);
+    /// <summary>The value for the status, whose readers may not read the configuration.</summary>
+    internal string ShownToReaders => IsParameter && !Secrets.IsHarmless(Name, Value) ? Secrets.Masked : Shown;
+
+    private string Name => Path[(Path.LastIndexOf('.') + 1)..];
+
+    private bool IsParameter =>
+        Path.Contains(".params.", StringComparison.Ordinal) || Path.Contains(".exec.", StringComparison.Ordinal);
 
     /// <summary>No name gives these away: <c>trap_options</c> holds passwords, and a webhook's URL is one.</summary>
-    private bool IsSecretOfAlert =>
+    private bool IsOfAlert =>
         Path.Split('.') is ["alerts", _, .., "params" or "recipients", var name] && !ParameterName.IsFromFile(name);
-
-    /// <summary>As in <c>postgres://user:password@host</c>, or <c>host=db password=x</c>.</summary>
-    private bool HasCredentials =>
-        (Value.Split("://", 2) is [_, var rest] && rest.IndexOf(':') is >= 0 and var at && at < rest.LastIndexOf('@'))
-        || Value.Split('=')[..^1].Any(before => ParameterName.IsPassword(before.TrimEnd()));
 
     public int CompareTo(Setting other) =>
         IsVital != other.IsVital ? (IsVital ? -1 : 1) : string.CompareOrdinal(Path, other.Path);

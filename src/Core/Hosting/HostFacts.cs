@@ -18,6 +18,12 @@ public sealed record MachineFacts(string Version, IReadOnlyList<string> Missing,
     /// <summary>What should be fixed, and keeps nothing from running.</summary>
     public IReadOnlyList<string> Concerns { get; init; } = [];
 
+    /// <summary>The same with codes. Each has the form of a clause.</summary>
+    internal IReadOnlyList<Finding> Findings { get; init; } = [];
+
+    /// <summary>The host names of nodes that have no address now, each with the reason.</summary>
+    internal IReadOnlyList<string> Unresolved { get; init; } = [];
+
     /// <summary>When the configuration was changed, in seconds since 1970, and by whom.</summary>
     public (long At, string By) LastChange { get; init; } = (0, "");
 }

@@ -96,4 +96,5 @@ internal static class FeatureLevel
     public const int OrderedShutdown = 5; // At a stop of the cluster, replicas wait for the node of their primary
     public const int Reprobes = 5; // What is managed again waits for its probes on all nodes
     public const int Renames = 5; // Commands and promotion scores follow a rename or a regrouping
+    public const int Findings = 5; // Members report findings with codes, and the gauges that conditions ask for
 }

@@ -14,8 +14,21 @@ namespace Ocf.Locks;
 /// members knows all that there are, once the <see cref="Tenure"/> of every other node is over: it grants nothing
 /// before that. This is the whole recovery, after the loss of a member, of a master and of the network.
 /// </remarks>
-public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
+public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
 {
+    internal static readonly Gauge LocksGauge = new("locks", "locks of programs here");
+    internal static readonly Gauge GrantsGauge = new("locks", "grants to programs here");
+    internal static readonly Gauge DeadlocksGauge = new("locks", "deadlocks ended here");
+    internal static readonly Gauge MasteredGauge = new("locks", "names mastered here");
+
+    private static readonly FindingKind AwaitsFencing = new(
+        "locks-await-fencing", "grants no locks before these nodes are known to be off: {nodes}",
+        "start them, or switch them off and run 'ocf fence confirm'");
+
+    private static readonly FindingKind AwaitsLease = new(
+        "locks-await-lease", "grants no locks before a majority has renewed the lease of this node",
+        "start or reconnect the absent nodes");
+
     private readonly NodeId _self;
     private readonly LockPost _post;
     private readonly DelegatedNames _delegated = new();
@@ -75,16 +88,18 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
 
     public IEnumerable<StatusValue> Status =>
     [
-        new("locks of programs here", Locks),
-        new("grants to programs here", _wishes.Grants),
-        new("deadlocks ended here", _report.Deadlocks),
-        new("names mastered here", _term?.Names ?? 0),
+        LocksGauge.Of(Locks),
+        GrantsGauge.Of(_wishes.Grants),
+        DeadlocksGauge.Of(_report.Deadlocks),
+        MasteredGauge.Of(_term?.Names ?? 0),
         new("names delegated to this node", _delegated.Count),
     ];
 
-    public IEnumerable<string> Warnings => !Awaited.IsEmpty && Waiting > 0
-        ? [$"grants no locks before these nodes are known to be off: {string.Join(' ', NamesOf(Awaited))}"]
-        : !_tenure.IsValid && Waiting > 0 ? ["grants no locks before a majority has renewed the lease of this node"]
+    public IEnumerable<string> Warnings => this.Texts();
+
+    IEnumerable<Finding> IInspected.Findings => Waiting == 0 ? []
+        : !Awaited.IsEmpty ? [AwaitsFencing.Of(string.Join(' ', NamesOf(Awaited)))]
+        : !_tenure.IsValid ? [AwaitsLease.Of()]
         : [];
 
     private int Waiting => _locks.All.Count(each => each.Wish is not null);

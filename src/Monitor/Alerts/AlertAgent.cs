@@ -1,4 +1,5 @@
 using Ocf.Alerts;
+using Ocf.Kernel;
 using Ocf.Resources;
 
 namespace Ocf.Monitor;
@@ -100,7 +101,7 @@ internal sealed class AlertAgent(string tools, string? socket, TimeProvider time
     /// <summary>Word by word, because an agent splits a parameter that holds options.</summary>
     private static string Redact(string output, IEnumerable<string> secrets)
     {
-        output = PlainText.Line(output);
+        output = Secrets.Mask(PlainText.Line(output), "***");
         var words = secrets.SelectMany(each => PlainText.Clean(each).Split()).Where(each => each.Length >= MinRedacted);
         foreach (var word in words.Distinct().OrderByDescending(each => each.Length))
             output = output.Replace(word, "***", StringComparison.Ordinal);

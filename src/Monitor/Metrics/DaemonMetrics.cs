@@ -1,3 +1,4 @@
+using Ocf.Kernel;
 using Ocf.Resources;
 using static Ocf.Monitor.Metric;
 
@@ -16,6 +17,11 @@ internal static class DaemonMetrics
         new Metric("ocf_health", ["state"], "Whether the verdict of the status is ok, unknown, warning or critical.",
             s => SamplesOf(s.Judge().Level)),
         Number("ocf_warnings", "The warnings of all members in the status.", s => s.Status.Warnings.Count()),
+        new Metric("ocf_findings", ["code", "level", "node", "subject"], "How many such findings the status has.",
+            s => s.Judge().Findings.Select(each => each.Finding)
+                .CountBy(each => (each.Code, each.Level, each.Node, each.Subject))
+                .Select(same => new Sample(
+                    same.Value, same.Key.Code, same.Key.Level.Word(), same.Key.Node, same.Key.Subject))),
         new Metric("ocf_events_total", ["kind"], "Events that this node saw, such as node-left and fence-confirmed.",
             s => (s.Inventory?.Events ?? []).Select(each => new Sample(each.Count, each.Kind.Name()))),
         new LatencyMetric("ocf_journal_sync_duration_seconds", "A histogram of the waits for a durable journal.",

@@ -1,4 +1,5 @@
 using Ocf.Groups;
+using Ocf.Kernel;
 using Ocf.Locks;
 using Ocf.Resources;
 
@@ -18,23 +19,18 @@ internal sealed record NodeCounters(
     /// <summary>Null unless the node reports them all.</summary>
     public static NodeCounters? Of(StatusDetails details)
     {
-        var (state, locks, transactions) = ("state", LockManager.Kind.Role, TransactionMonitor.Kind.Role);
         var isComplete = true;
         var counters = new NodeCounters(
-            Get(state, "bytes used"), Get(state, "bytes limit"), Get(state, "entries"), Get(state, "revision"),
-            Get(state, "client sessions"), Get(locks, "locks of programs here"), Get(locks, "grants to programs here"),
-            Get(locks, "deadlocks ended here"), Get(locks, "names mastered here"),
-            Get(transactions, "transactions of programs here"), Get(transactions, "committed for programs here"),
-            Get(transactions, "in doubt"), Find(transactions, "age of the oldest in doubt in seconds"),
-            Find(state, QueueHealth.FailedMessages));
+            Get(StateUsage.BytesUsed), Get(StateUsage.BytesLimit), Get(ReplicatedState.EntriesGauge),
+            Get(ReplicatedState.RevisionGauge), Get(StateUsage.Sessions), Get(LockManager.LocksGauge),
+            Get(LockManager.GrantsGauge), Get(LockManager.DeadlocksGauge), Get(LockManager.MasteredGauge),
+            Get(TransactionMonitor.OpenGauge), Get(TransactionMonitor.CommitsGauge), Get(DoubtfulTransactions.InDoubt),
+            DoubtfulTransactions.OldestAge.In(details.Components), QueueHealth.FailedMessages.In(details.Components));
         return isComplete ? counters : null;
 
-        long? Find(string role, string name) =>
-            details.Components.FirstOrDefault(section => section.Component == role)?.NumberOf(name);
-
-        long Get(string role, string name)
+        long Get(Gauge gauge)
         {
-            var number = Find(role, name);
+            var number = gauge.In(details.Components);
             isComplete &= number is not null;
             return number ?? 0;
         }

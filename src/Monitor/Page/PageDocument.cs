@@ -1,3 +1,4 @@
+using Ocf.Kernel;
 using Ocf.Resources;
 
 namespace Ocf.Monitor;

@@ -1,3 +1,4 @@
+using Ocf.Kernel;
 using Ocf.Resources;
 
 namespace Ocf.Pacemaker;
@@ -63,7 +64,7 @@ internal sealed class ImportLedger(string file, CibTree tree)
     /// <summary>A remark may end up in a report, so it shows no password.</summary>
     public static string Describe(string name, string value, CibElement? place)
     {
-        var isSecret = ParameterName.MayBeSecret(name)
+        var isSecret = Secrets.IsSecret(name, value)
             || place?.Parent is { Name: "instance_attributes", Parent.Name: "alert" or "recipient" };
         while (place is { Name: "nvpair" or "instance_attributes" or "meta_attributes" or "utilization" })
             place = place.Parent;

@@ -79,9 +79,10 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
         return faults;
 
         static IEnumerable<(string Names, string Values)> UniqueValuesOf(AgentDescription agent, Resource resource) =>
-            from names in ParameterCheck.ClashesOf(agent, resource.Parameters, resource.Parameters)
-            let given = names.Split(" and ").Select(name => resource.Parameters.FirstOrDefault(one => one.Key == name))
-            select (names, string.Join('\0', given));
+            from names in ParameterCheck.UniqueGroupsOf(agent)
+            let given = names.Select(name => resource.Parameters.FirstOrDefault(one => one.Key == name))
+            where given.Any(each => each.Key is not null)
+            select (string.Join(" and ", names), string.Join('\0', given));
     }
 
     /// <summary>

@@ -106,7 +106,7 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
                 break;
             case PeerMisbehaved wrong when Environment.TickCount64 >= _quietUntil[wrong.Node.Index]:
                 _quietUntil[wrong.Node.Index] = Environment.TickCount64 + BetweenComplaints;
-                log.Error("peer", $"this node {Complaints.Describe(wrong, configuration)}");
+                log.Error("peer", $"this node {Complaints.FindingOf(wrong, configuration).Text}");
                 break;
             case LifeOver over:
                 log.Error(

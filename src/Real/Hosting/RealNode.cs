@@ -60,6 +60,17 @@ internal enum NodeEnd
 /// </summary>
 internal sealed class RealNode : IClusterFile, IDisposable
 {
+    private static readonly FindingKind SecretExposed = new(
+        "secret-exposed", "{fault}", "keep the secret in a file that only root can read")
+    { Form = FindingForm.Clause };
+
+    private static readonly FindingKind ParametersWrong = new(
+        "parameters-wrong", "{fault}", "fix the parameter with: ocf resource update") { Form = FindingForm.Clause };
+
+    private static readonly FindingKind KeyFileUnusable = new(
+        "key-file-unusable", "the next start of Ocf would fail: {fault}",
+        "copy the key file from another node, with the mode 600") { Form = FindingForm.Clause };
+
     private static readonly string Version = (typeof(RealNode).Assembly
         .GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion ?? "unknown").Split('+')[0];
 
@@ -211,6 +222,9 @@ internal sealed class RealNode : IClusterFile, IDisposable
     /// <summary>The result of the last check of the files that hold parameters.</summary>
     public SecretCheck Secrets { get; set; } = new([], []);
 
+    /// <summary>Why the key files would not let this node start and join again; null if they would.</summary>
+    internal string? KeyFault { get; set; }
+
     /// <summary>Reads the time and the author of a revision.</summary>
     public Func<AgreedText, (long At, string By)> LastChange { get; set; } = _ => (0, "");
 
@@ -338,9 +352,15 @@ internal sealed class RealNode : IClusterFile, IDisposable
 
     private MachineFacts ReadMachine() => new(
         Version, [.. Missing, .. Secrets.Unusable],
-        [.. Unresolved, .. Network.Refused.Recent.Select(new StrangerText(Configuration).Of)])
+        [.. Network.Refused.Recent.Select(new StrangerText(Configuration).Of)])
     {
-        Concerns = [.. Secrets.Exposed, .. WrongParameters],
+        Unresolved = Unresolved,
+        Findings =
+        [
+            .. Secrets.Exposed.Select(fault => SecretExposed.Of(fault)),
+            .. WrongParameters.Select(fault => ParametersWrong.Of(fault)),
+            .. KeyFault is { } why ? [KeyFileUnusable.Of(why)] : Array.Empty<Finding>(),
+        ],
         LastChange = LastChange(Configuration.Agreed),
     };
 

@@ -77,6 +77,9 @@ internal sealed class SecureChannel : IDisposable
         return true;
     }
 
+    /// <summary>Whether a node with those keys would be understood.</summary>
+    public bool Knows(ClusterKey key) => Array.Exists(key.Known, each => _key.IndexOf(each) >= 0);
+
     /// <summary>Takes other keys. The sessions go on.</summary>
     public void Replace(ClusterKey key)
     {

@@ -131,6 +131,12 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
         lock (_gate) return !_closed && _channel.PrepareFor(next);
     }
 
+    /// <inheritdoc cref="SecureChannel.Knows"/>
+    internal bool Knows(ClusterKey key)
+    {
+        lock (_gate) return _channel.Knows(key);
+    }
+
     /// <inheritdoc cref="SecureChannel.Replace"/>
     internal void Replace(ClusterKey key)
     {

@@ -28,6 +28,7 @@ internal sealed class ClusterFilePort(
     private Parsed? _lastParsed;
     private ClusterKey? _preparedKey;
     private ClusterConfiguration _installed = node.Configuration;
+    private NodeSettings _settings = start.Settings;
     private ulong _lastRead;
     private ulong _failed;
     private ulong? _remembered;
@@ -134,20 +135,22 @@ internal sealed class ClusterFilePort(
         }
     }
 
-    /// <summary>Reports when something else writes the cluster file, until <see cref="StopAsync"/>.</summary>
+    /// <summary>Reports when something else changes the cluster file or a key, until <see cref="StopAsync"/>.</summary>
     public async Task WatchFileAsync()
     {
         while (!Volatile.Read(ref _isStopped))
         {
             // The read may hang, so it takes no turn. A revision that is installed meanwhile voids the result.
             var running = Running;
-            var state = files.Compare(running.File);
+            var (state, keyFault) = (files.Compare(running.File), FindKeyFault());
             var history = await node.AskAsync(stack => stack.Components.OfType<ConfigurationChanges>()
                 .FirstOrDefault()?.HistoryAfter(_remembered) ?? []).ConfigureAwait(false);
             await _inTurn.StartNew(() =>
             {
                 if (_isStopped || !ReferenceEquals(running, Running)) return;
                 Report(state);
+                if (keyFault is not null && keyFault != node.KeyFault) log.Error("config", keyFault);
+                node.KeyFault = keyFault;
                 if (IsUnwritten) Keep(Running, mayWait: true);
                 if (history.Length > 0) Remember(history);
             }).ConfigureAwait(false);
@@ -242,6 +245,21 @@ internal sealed class ClusterFilePort(
     private Task<bool> RunsAsync(Resource resource) => node.AskAsync(stack =>
         node.Configuration.FindResource(resource.Id) is >= 0 and var index
         && stack.Of<IInstantiation>().StateOf(index) is var state && (state.IsRunning() || state.IsChanging()));
+
+    /// <summary>A node keeps its key in memory, so a lost file would go unnoticed until the next start.</summary>
+    private string? FindKeyFault()
+    {
+        try
+        {
+            return node.Network.Knows(options.LoadSharedKey(_settings, _installed))
+                ? null
+                : $"{_settings.KeyFile} is not the key that the nodes use; copy that from another node";
+        }
+        catch (Exception fault) when (fault is ConfigurationFault or IOException or UnauthorizedAccessException)
+        {
+            return fault.Message;
+        }
+    }
 
     private void Report(FileState state)
     {
@@ -351,7 +369,7 @@ internal sealed class ClusterFilePort(
         node.Network.Replace(_preparedKey);
         node.Witnesses.Replace(_preparedKey);
         node.Take(next, addresses);
-        (Running, _installed) = (kept, next);
+        (_settings, _installed, Running) = (file.Settings, next, kept);
         Report(files.Compare(kept.File));
         Installed?.Invoke(file.Settings.Access);
     }

@@ -1,5 +1,5 @@
 using System.Text;
-using System.Text.RegularExpressions;
+using Ocf.Kernel;
 using Ocf.Resources;
 
 namespace Ocf.Real;
@@ -8,7 +8,7 @@ namespace Ocf.Real;
 /// Removes the values of parameters from an agent's message. The message becomes part of the status, whose readers,
 /// such as the monitor, may not read the configuration.
 /// </summary>
-internal static partial class ParameterMask
+internal static class ParameterMask
 {
     /// <summary>A message of this length may have been cut in the middle of a value.</summary>
     private const int ShortestCut = 300;
@@ -32,13 +32,6 @@ internal static partial class ParameterMask
         return masked.ToString();
     }
 
-    /// <summary>A password in a connection string, on a command line, or in a URL.</summary>
-    [GeneratedRegex(
-        """(?<before>(pass(word|wd|phrase)?|pwd|secret|api.?key) ?= ?|--pass(word)? )"""
-        + """(?<secret>'[^'\n]*'|\\?"[^"\n]+"|[^\s"\\]+)|(?<before>://[^\s:/@]*:)(?<secret>[^\s/"]+)(?=@)""",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    public static partial Regex Embedded();
-
     private static IEnumerable<Value> ValuesOf(string name, string value)
     {
         if (value is "true" or "false" || name.StartsWith("pcmk_", StringComparison.Ordinal)) yield break;
@@ -47,9 +40,7 @@ internal static partial class ParameterMask
         foreach (var line in value.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
             if (line.Length >= ResolvedParameters.MinRedacted || ParameterName.IsPassword(name))
                 yield return new(line, ParameterName.MayBeSecret(name) ? ParameterName.Redacted : $"${name}");
-        foreach (Match found in Embedded().Matches(value))
-            if (found.Groups["secret"].Value.Trim('\'', '"') is not "" and var secret)
-                yield return new(secret, ParameterName.Redacted);
+        foreach (var secret in Secrets.Within(value)) yield return new(secret, ParameterName.Redacted);
     }
 
     private sealed record Value(string Text, string Mask)

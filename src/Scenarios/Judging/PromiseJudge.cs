@@ -108,6 +108,7 @@ public sealed class PromiseJudge
         _exemptions.IsProvisional = true;
         foreach (var (invariant, checker, isOn) in _checkers)
         {
+            _exemptions.Judging = invariant.Id;
             if (checker.Missing() is null)
             {
                 _completeAt[checker] = sinceLastFault;
@@ -120,9 +121,32 @@ public sealed class PromiseJudge
             if (isOn && waited > ConvergenceBound && checker.Overdue(waited) is { } missing) Record(invariant, missing);
         }
 
-        _exemptions.IsProvisional = false;
+        (_exemptions.IsProvisional, _exemptions.Judging) = (false, null);
         return isComplete;
     }
+
+    /// <summary>Whether L1 is judged, and demands something that has not come about.</summary>
+    internal bool LacksService()
+    {
+        var (invariant, checker, isOn) = _checkers.Find(each => each.Invariant == ResourcesTestbed.Converges);
+        if (!isOn) return false;
+        (_exemptions.IsProvisional, _exemptions.Judging) = (true, invariant.Id);
+        var missing = checker.Missing();
+        (_exemptions.IsProvisional, _exemptions.Judging) = (false, null);
+        return missing is not null;
+    }
+
+    /// <summary>An operator has acted after the last fault, so the times for recovery begin again.</summary>
+    internal void RestartDeadlines()
+    {
+        _completeAt.Clear();
+        (_bootTook, _booted) = (TimeSpan.Zero, NodeSet.Empty);
+    }
+
+    /// <summary>A fault that no cluster can detect may have left a false status.</summary>
+    internal bool MayBeDeceived => _excuses.Count > 0 || _excusedBy.Count > 0;
+
+    internal bool IsJudged(Promise invariant) => _expect.Promises.Contains(invariant);
 
     /// <summary>A step of the scenario waited in vain.</summary>
     public void Fail(string why) => Record(StepsTestbed.Wait, why);

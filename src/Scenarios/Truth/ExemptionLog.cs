@@ -8,6 +8,9 @@ public sealed class ExemptionLog
     /// <summary>The name of an exemption that a test has taken out.</summary>
     internal string? Denied { get; set; }
 
+    /// <summary>An operator follows the status, so L1 excuses no wait for one.</summary>
+    internal bool HasOperator { get; set; }
+
     internal Settling Settling { get; } = new();
 
     internal CommandHistory Commands => field ??= new CommandHistory(Settling);
@@ -49,7 +52,8 @@ public sealed class ExemptionLog
     }
 
     /// <summary>Whether it would be granted.</summary>
-    internal bool Allows(Exemption exemption) => exemption.Name != Denied;
+    internal bool Allows(Exemption exemption) => exemption.Name != Denied
+        && !(HasOperator && Judging == ResourcesTestbed.Converges.Id && exemption.AwaitsOperator);
 
     internal IEnumerable<string> GrantedTo(string invariant, IReadOnlyList<Exemption> declared) =>
         from each in _granted

@@ -22,6 +22,7 @@ internal sealed class ScenarioRun
     private readonly WorldFacts _facts;
     private readonly ClaimJudge _judge;
     private readonly Script _script;
+    private readonly SimStage _stage;
     private readonly StepDriver _steps;
     private readonly PromiseJudge _invariants;
     private readonly MeterPanel _meters;
@@ -34,6 +35,9 @@ internal sealed class ScenarioRun
 
     // The failures of liveness that have a standstill.
     private (int Claims, int Invariants) _stalled;
+    private Epilogue? _epilogue;
+    private Ending? _ending;
+    private TimeSpan _limit;
     private long _lastChange;
     private long _calmSince;
     private long _nextGlance;
@@ -48,6 +52,7 @@ internal sealed class ScenarioRun
     {
         _scenario = scenario;
         _options = options;
+        _limit = scenario.Limit;
         _world = WorldOf(scenario, seed, options);
         _world.Exemptions.Denied = options.DeniedExemption;
         _world.Watcher.Coverage.CountFeatures(scenario.Features);
@@ -63,10 +68,10 @@ internal sealed class ScenarioRun
             _facts, scenario.Testbed, scenario.Expect, offence => _world.Report(null, new PromiseBroken(offence)));
         _meters = new MeterPanel(_facts, scenario.Testbed);
         _story = new ComponentStory(_facts, scenario.Testbed.Story, _world.Report);
-        var stage = new SimStage(
+        _stage = new SimStage(
             _world, _facts, _script, _deeds, _invariants.Excuse, _invariants.Fail, () => _isStopped = true);
-        _steps = new StepDriver(scenario.Steps, stage, _judge);
-        _commands = new CommandClients(stage, scenario.Workloads);
+        _steps = new StepDriver(scenario.Steps, _stage, _judge);
+        _commands = new CommandClients(_stage, scenario.Workloads);
         if (options.Record) _world.Simulation.Recorder = _recorder = new Recorder(_world);
         if (options.OnKeyEvent is { } listener) _world.Chronicle.Told += told => listener(told, _facts);
     }
@@ -75,6 +80,8 @@ internal sealed class ScenarioRun
 
     /// <summary>The run up to now; null unless <see cref="RunOptions.Record"/>.</summary>
     public Recording? Recording => _recorder?.Finish(_world.Truth);
+
+    private bool AreStepsOver => _steps.AllDone && _workloads.AreOver && _commands.AreOver;
 
     public RunResult Run(ulong seed)
     {
@@ -93,14 +100,14 @@ internal sealed class ScenarioRun
         }
 
         var now = new TimeSpan(_world.Simulation.Now);
-        if (now >= _scenario.Limit && _steps.Blocked is { } step) _invariants.NoteUnfinished(step);
-        var isCutShort = now >= _scenario.Limit && !_steps.AreUnderWay && _workloads.AreOver && _commands.AreOver;
+        if (now >= _limit && _steps.Blocked is { } step) _invariants.NoteUnfinished(step);
+        var isCutShort = now >= _limit && !_steps.AreUnderWay && _workloads.AreOver && _commands.AreOver;
         var invariants = _invariants.Results(isCutShort);
+        var (claims, meters, fencing) = _ending ?? End(now);
         var result = new RunResult(
-            seed, [.. _judge.Finish(now).Where(each => Applies(each, invariants))], invariants, now,
-            _world.Simulation.Events, _world.Steps, _world.Trace.Hash, _world.Trace.Checkpoints, _meters.Finish(),
-            [.. _world.Truth.Fencing.Entries], _world.Chronicle.Events, bug,
-            Recording)
+            seed, [.. claims.Where(each => Applies(each, invariants))], invariants, now,
+            _world.Simulation.Events, _world.Steps, _world.Trace.Hash, _world.Trace.Checkpoints, meters, fencing,
+            _world.Chronicle.Events, bug, Recording)
         {
             CrashStates = _world.CrashStates,
             Coverage = _world.Watcher.Coverage,
@@ -154,7 +161,7 @@ internal sealed class ScenarioRun
 
     private void Advance()
     {
-        _world.Simulation.Step(_scenario.Limit.Ticks);
+        _world.Simulation.Step(_limit.Ticks);
         _recorder?.Changes?.Note();
         if (_world.Truth.Changed != Aspect.None) Check();
     }
@@ -172,9 +179,9 @@ internal sealed class ScenarioRun
         _story.Check();
         _invariants.Look(changed);
         _workloads.Check(changed);
-        if (HasBegun()) _judge.Observe(now, _facts);
+        if (_ending is null && HasBegun()) _judge.Observe(now, _facts);
         if (_options.Observer is { } observer) observer(_world, changed);
-        else _meters.Look();
+        else if (_ending is null) _meters.Look();
         _world.Truth.Observed();
         _script.Check();
         _world.Transitions.Observed();
@@ -200,18 +207,40 @@ internal sealed class ScenarioRun
     {
         var now = _world.Simulation.Now;
         NoteStandstill(now == _lastChange ? _judge.LivenessFailures : _stalled.Claims);
-        if (_isStopped || now >= _scenario.Limit.Ticks) return true;
+        if (_isStopped) return true;
+        // A cluster that retries a broken fence device waits for an operator too, and never comes to rest.
+        if (now >= _limit.Ticks)
+            return _epilogue is not null || _options.Observer is not null || !AreStepsOver
+                || !_invariants.IsComplete(new TimeSpan(now) - _steps.LastDeed) || !TryBeginEpilogue(now);
         if (_end < 0 && _options.StopAtFailure
             && (_invariants.AnyFailed || (_options.StopAtBrokenClaim && now == _lastChange && _judge.AnyFailed)))
             _end = now + _options.Aftermath.Ticks;
         if (_end >= 0 && now >= _end) return true;
-        if (now < _nextGlance) return false;
+        if (now < _nextGlance || _epilogue is { IsPolling: true }) return false;
         _nextGlance = now + Glance;
         if (_options.IsGivenUp()) return true;
         if (_options.Observer is not null) return false;
         _invariants.Poll();
-        return _steps.AllDone && _workloads.AreOver && _commands.AreOver && IsSettled(now);
+        if (_epilogue is not null) return _epilogue.IsOver(new TimeSpan(now), now - _calmSince >= Calm);
+        return AreStepsOver && IsSettled(now) && !TryBeginEpilogue(now);
     }
+
+    /// <summary>A rehearsal shows the last status, and a search would spend its choices on what follows it.</summary>
+    private bool TryBeginEpilogue(long now)
+    {
+        if (_options is { KeepsLastStatus: true } or { Reordering: not null } or { HasFaultyPeer: true }
+            || _invariants.AnyFailed || _invariants.MayBeDeceived) return false;
+        _ending = End(new TimeSpan(now));
+        if (_ending.Claims.Any(each => each.Verdict != Verdict.Held)) return false;
+        var administrator = _options.HasOperator ? new SimAdministrator(_world, _stage, _invariants.Excuse) : null;
+        _epilogue = new Epilogue(_world, _facts, _invariants, administrator, isAtRest: now - _calmSince >= Calm);
+        if (_epilogue.IsOver(new TimeSpan(now), isCalm: true)) return false;
+        (_limit, _nextGlance) = (new TimeSpan(now) + Epilogue.Limit, now);
+        return true;
+    }
+
+    private Ending End(TimeSpan now) =>
+        new([.. _judge.Finish(now)], _meters.Finish(), [.. _world.Truth.Fencing.Entries]);
 
     private void NoteStandstill(int claims)
     {
@@ -250,4 +279,9 @@ internal sealed class ScenarioRun
             scenario.Cluster, options.BuildStack, new CodecFormat(Composition.CodecOf(scenario.Cluster)),
             options.Choices(seed), world, options.Window);
     }
+
+    /// <summary>What the result has of the scenario alone, without its <see cref="Epilogue"/>.</summary>
+    private sealed record Ending(
+        IReadOnlyList<ClaimResult> Claims, IReadOnlyDictionary<string, IReadOnlyList<long>> Meters,
+        IReadOnlyList<FencingEntry> Fencing);
 }

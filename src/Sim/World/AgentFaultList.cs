@@ -19,6 +19,13 @@ internal sealed class AgentFaultList
         _stuck.Remove(fault);
     }
 
+    /// <summary>An operator fixes the cause of each failure of that resource.</summary>
+    public void Repair(int resource)
+    {
+        _faults.RemoveAll(fault => fault.Resource == resource);
+        _stuck.RemoveAll(fault => fault.Resource == resource);
+    }
+
     /// <summary>Will its agent go wrong here, so that nobody can demand that it runs?</summary>
     public bool IsBroken(int resource)
     {

@@ -106,7 +106,7 @@ internal sealed class DryRunChecker(World world) : IChecker
         return _open is { Difference: { } difference } ? Describe(_open, difference) : _offence;
     }
 
-    private static ResourceManager? ManagerOf(SimNode node) =>
+    private static IPlanningManager? ManagerOf(SimNode node) =>
         node.Stack is { } stack && stack.Kinds.Any(kind => kind.Interface == typeof(IManager))
             ? stack.Of<IManager>() as ResourceManager
             : null;

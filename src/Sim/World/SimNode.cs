@@ -80,6 +80,9 @@ internal sealed class SimNode : IWorldPart, IClock
     /// <summary>Grows when nothing can run here any more that ran before.</summary>
     public int Boots => PowerGeneration + _departures;
 
+    /// <summary>Its daemon runs, and has a status. A test may build a stack of a few components.</summary>
+    public bool HasManager => Stack?.Kinds.Any(kind => kind.Interface == typeof(Resources.IManager)) == true;
+
     public bool IsRunning => _host is not null;
 
     /// <summary>Zero while its daemon does not run.</summary>

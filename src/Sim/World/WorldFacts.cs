@@ -10,7 +10,7 @@ namespace Ocf.Sim;
 
 /// <summary>The truth in the form in which scenarios, checkers and meters ask for it.</summary>
 internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
-    : IServiceTruth, ITransitionTruth, IDryRunTruth
+    : IServiceTruth, ITransitionTruth, IDryRunTruth, IConditionTruth
 {
     public OperatorWishes Wishes { get; } = new(world.Configuration);
 
@@ -197,6 +197,12 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     public long? DisabledSince(ResourceGroup group) => world.Truth.Prohibitions.DisabledSince(group);
 
     public IChecker DryRuns => world.Truth.DryRuns;
+
+    public ConditionComparison Conditions => field ??= new(this);
+
+    public bool IsFencingPending => world.Nodes.Any(node => node.Stack?.Of<IFencing>().Pending.IsEmpty == false);
+
+    public bool IsFenceDeviceBusy => Enumerable.Range(0, world.Power.Count).Any(i => world.Power[i].IsBusy);
 
     public NodeSet Detached => world.Truth.Beliefs.Detached;
 

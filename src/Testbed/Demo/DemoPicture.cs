@@ -29,7 +29,7 @@ internal static class DemoPicture
         var told = Told(frames);
         var axis = Top + frames[0].Nodes.Count * RowHeight;
         var height = axis + 56 + told.Count * LineHeight;
-        using var svg = XmlWriter.Create(stream, XmlText.Settings);
+        using var svg = XmlWriter.Create(stream, XmlOutput.Settings);
         svg.WriteStartElement("svg", "http://www.w3.org/2000/svg");
         Attributes(svg, ("viewBox", $"0 0 {Width} {height}"), ("font-family", "sans-serif"), ("font-size", "13"));
         Rectangle(svg, 0, 0, Width, height, "#ffffff", "");

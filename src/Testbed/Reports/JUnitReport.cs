@@ -12,7 +12,7 @@ internal static class JUnitReport
 {
     public static void Write(RunReport report, Stream stream)
     {
-        using var xml = XmlWriter.Create(stream, XmlText.Settings);
+        using var xml = XmlWriter.Create(stream, XmlOutput.Settings);
         xml.WriteStartElement("testsuites");
         xml.WriteAttributeString("time", Seconds(report.WallTime));
         foreach (var scenario in report.Scenarios) WriteSuite(xml, report, scenario);

@@ -1,5 +1,6 @@
-using Ocf.Cli;
 using Ocf.Client;
+using Ocf.Hosting;
+using Ocf.Resources;
 using Ocf.Scenarios;
 
 namespace Ocf.Tests;
@@ -37,10 +38,27 @@ public sealed class StatusFactsTests
         Assert.Contains(words, fault.Message);
     }
 
-    private static bool? Judge(string text, ClusterStatus status)
+    [Fact]
+    public void A_cluster_can_be_asked_all_that_a_scenario_can() => Assert.Equal(
+        LiveFacts.All.Select(each => each.Usage),
+        new StatusFacts(StatusCommandTests.Coordinator.ToSnapshot()).All.Select(each => each.Usage));
+
+    /// <summary>A start that fails passes through these states, and so does a service that has died.</summary>
+    [Theory]
+    [InlineData(ResourceState.Starting, null, null)]
+    [InlineData(ResourceState.Failed, AgentAction.Start, null)]
+    [InlineData(ResourceState.Failed, AgentAction.Monitor, false)]
+    [InlineData(ResourceState.Stopping, AgentAction.Start, null)]
+    [InlineData(ResourceState.StopFailed, AgentAction.Stop, null)]
+    public void Only_what_its_agent_has_found_running_runs(ResourceState state, AgentAction? failed, bool? runs)
     {
-        var facts = new StatusFacts(status);
-        var holds = Condition.Of(text, facts.Cluster, LiveFacts.All).Judge(facts);
-        return facts.IsAskedTooMuch ? null : holds;
+        var status = StatusCommandTests.Coordinator;
+        var reply = new AgentReply(0, AgentOutcome.Exited, AgentVerdict.NotRunning, "");
+        var failure = failed is { } action ? FailedAction.Of(action, reply) : (FailedAction?)null;
+        var vip = status["vip"] with { Instances = [new("bob", state, 1, "", false, failure)] };
+        Assert.Equal(runs, Judge("running(vip)", status with { Resources = [vip] }));
     }
+
+    private static bool? Judge(string text, ClusterStatus status) =>
+        new StatusFacts(status.ToSnapshot()).Judge(text).Holds;
 }

@@ -5,6 +5,7 @@ using Ocf.Client;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Resources;
+using Ocf.StandIns;
 using OutageCause = Ocf.Resources.OutageCause;
 using static Ocf.Tests.StatusSamples;
 

@@ -18,14 +18,14 @@ public sealed class EvidenceKeeperTests
         for (var i = 0; i < 3; i++)
         {
             _keeper.OnKept(new EvidenceKept(All<KeepEvidence>()[i].Id, "read-only"), _effects);
-            Assert.StartsWith(warning, _keeper.Warning);
+            Assert.StartsWith(warning, _keeper.Failure?.Text);
             _keeper.OnTimer(All<ChangeTimer>()[i], _effects);
         }
 
         Assert.Single(All<RevisionProgress>());
         Assert.Single(All<KeepEvidence>().DistinctBy(call => (call.Evidence, call.DropsRevision)));
         _keeper.OnKept(new EvidenceKept(All<KeepEvidence>()[3].Id), _effects);
-        Assert.Equal("", _keeper.Warning);
+        Assert.Null(_keeper.Failure);
     }
 
     private List<T> All<T>() => [.. Enumerable.Range(0, _effects.Count).Select(i => _effects[i].Event).OfType<T>()];

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Ocf.Cli;
+using Ocf.StandIns;
 
 namespace Ocf.Tests;
 

@@ -1,4 +1,5 @@
 using Ocf.Cli;
+using Ocf.StandIns;
 
 namespace Ocf.Tests;
 

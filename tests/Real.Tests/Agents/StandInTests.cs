@@ -2,6 +2,7 @@ using System.Xml.Linq;
 using System.Xml.XPath;
 using Ocf.Cli;
 using Ocf.Resources;
+using Ocf.StandIns;
 
 namespace Ocf.Tests;
 

@@ -42,7 +42,8 @@ internal static class Repetitions
             [
                 typeof(ReadStore), typeof(ListBranches), typeof(ListSubordinates), typeof(TestDevices),
                 typeof(TraceResource), typeof(PreviewCommand), typeof(PreviewLoss), typeof(PreviewAttribute),
-                typeof(GetCib), typeof(AwaitSettled), typeof(GetConfiguration), typeof(PreviewChange),
+                typeof(PreviewStop), typeof(GetCib), typeof(AwaitSettled),
+                typeof(GetConfiguration), typeof(PreviewChange),
                 typeof(GetBackup), typeof(GetAttributes), typeof(GetConfiguredCib), typeof(Ocf.Alerts.TestAlert),
             ]),
         (Repetition.Idempotent,

@@ -65,7 +65,7 @@ public abstract class ChangingCluster : IDisposable
             case $1 in
                 monitor) [ -e "$file" ] || exit 7 ;;
                 start) touch "$file" ;;
-                stop) rm -f "$file" ;;
+                stop) [ ! -e "$file.stuck" ] || exit 1; while [ -e "$file.slow" ]; do sleep 0.1; done; rm -f "$file" ;;
             esac
             echo "$1 $OCF_RESOURCE_INSTANCE" >> {{Folder.At("agents.log")}}
             """);
@@ -107,6 +107,14 @@ public abstract class ChangingCluster : IDisposable
         using var program = await OcfProgram.RunAsync(90, [.. arguments, "--socket", Socket]);
         var errors = program.Error.Split('\n').Where(line => line != "" && !line.Contains(": the cluster will "));
         Assert.True(!errors.Any(), $"{program}\n{string.Join('\n', Nodes.Values)}");
+        return program.Output;
+    }
+
+    /// <summary>Gives a command that the cluster records, and whose state it does not reach.</summary>
+    private protected async Task<string> FallShortAsync(params string[] arguments)
+    {
+        using var program = await OcfProgram.RunAsync(90, [.. arguments, "--socket", Socket]);
+        Assert.True(await program.EndAsync(1) == Cli.ExitCode.NotReached, $"{program}");
         return program.Output;
     }
 

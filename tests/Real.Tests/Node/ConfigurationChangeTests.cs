@@ -1,6 +1,7 @@
 using System.Net.NetworkInformation;
 using Ocf.Client;
 using Ocf.Real;
+using Ocf.StandIns;
 
 namespace Ocf.Tests;
 
@@ -102,7 +103,7 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         Assert.Contains("neither monitor nor recover", await RunAsync("fence", "disarm", "--dry-run"));
         Assert.Contains("done", await RunAsync("fence", "disarm"));
         Assert.Contains("c has fencing disarmed", await RunAsync("status"));
-        Assert.Contains("done, but web is left as it is", await RunAsync("resource", "disable", "web"));
+        Assert.Contains("accepted, but web is left as it is", await FallShortAsync("resource", "disable", "web"));
         await RunAsync("resource", "enable", "web");
         Assert.Contains("done", await RunAsync("fence", "arm"));
         Assert.DoesNotContain("fencing disarmed", await RunAsync("status"));
@@ -286,7 +287,7 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         Assert.DoesNotContain("start again", await RunAsync("config", "apply", Folder.At("next")));
         await UntilMembersAsync("a b c d");
         using var seenByAgents = new StringWriter();
-        await new Cli.StandInProgram(new(seenByAgents, seenByAgents), name => name == "OCF_SOCKET" ? Socket : null)
+        await new StandInProgram(new(seenByAgents, seenByAgents), name => name == "OCF_SOCKET" ? Socket : null)
             .RunAsync("crm_node", ["-p"]);
         Assert.Equal("a b c d", $"{seenByAgents}".Trim());
 

@@ -89,7 +89,7 @@ public sealed class LeavingNodeTests : ChangingCluster
         Assert.Contains("this node is locked and leaves", Nodes["c"].Error);
         await UntilStatusSaysAsync("c is locked");
         Assert.False(await cluster.Orders.LockNodeAsync("c"));
-        Assert.StartsWith("lock b: done, but the node stays a member", await RunAsync("node", "lock", "b"));
+        Assert.StartsWith("lock b: accepted, but the node stays a member", await FallShortAsync("node", "lock", "b"));
 
         Assert.True(await cluster.Orders.UnlockNodeAsync("c"));
         await StartNodeAsync("c", text);

@@ -49,6 +49,11 @@ internal sealed class NodeNamespaces : IDisposable
             + $"ip saddr . ip daddr {{ {string.Join(", ", pairs)} }} drop; }}; }}");
     }
 
+    /// <summary>Drops a share of the packets from one node to another, until <see cref="Heal"/>.</summary>
+    public void Lose(string from, string to, int percent) =>
+        Ip($"netns exec {_bridge} nft table bridge cut {{ chain cut {{ type filter hook forward priority 0; "
+            + $"ip saddr {AddressOf(from)} ip daddr {AddressOf(to)} numgen random mod 100 < {percent} drop; }}; }}");
+
     public void Heal() => Ip($"netns exec {_bridge} nft delete table bridge cut");
 
     public void Dispose()

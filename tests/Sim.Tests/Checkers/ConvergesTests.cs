@@ -46,7 +46,7 @@ public sealed class ConvergesTests
         var text = Text("disk: {node: n3, how: replaced}", 3);
         if (isOneOff) text = text.Replace("steps:\n", "steps:\n  - {at: 10s, power-off: n1}\n");
         var bug = Planting.Does<QuorumDecided>("quorum", decided => decided with { Quorate = false });
-        var result = ScenarioRunner.Run(ScenarioTexts.Read(text), 1, bug);
+        var result = ScenarioRunner.Run(ScenarioTexts.Read(text), 1, bug with { HasOperator = false });
         Assert.Equal(isDemanded, result.Promises.Any(each => each is { Promise.Id: "L1", Violation: not null }));
     }
 

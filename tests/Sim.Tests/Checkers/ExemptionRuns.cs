@@ -28,6 +28,10 @@ internal static class ExemptionRuns
     {
         ["lying-disk"] = Text(Trio,
             "{at: 0s, disk: {node: all, how: lose-sync}}, {when: members == all, crash: {node: all, down-for: 1s}}"),
+        ["unheard-node"] = Text(Trio,
+            "{at: 5s, for: 20s, power-off: n3}, {at: 20s, partition: [[n1, n2], [n3]]}, {at: 90s, standby: n2}"),
+        ["unheard-device"] = Text($"nodes: [n1, n2, n3], {Pill}", "{at: 20s, power-off: n3}", "prefer: {n1: 100}"),
+        ["unmonitored-resource"] = Text(Trio, Dies, "monitor: 0s"),
         ["by-hand"] = "a-replica-that-promoted-itself-does-not-displace-the-primary",
         ["left-alone"] = "a-primary-is-recovered-beside-its-unmanaged-user",
         ["unseen-change"] = Text($"{Trio}, constraints: [{{order: app then user}}]",

@@ -30,7 +30,11 @@ public sealed class ExemptionTests
     {
         var name = ExemptionRuns.NameOf(key);
         var scenario = ExemptionRuns.Of(key, Root) with { Limit = TimeSpan.FromMinutes(10) };
-        var options = new RunOptions { StopAtFailure = false };
+        var options = new RunOptions
+        {
+            StopAtFailure = false,
+            HasOperator = !Declared.Any(each => each.Key.Name == name && each.Key.AwaitsOperator),
+        };
         var seen = new SortedSet<string>(StringComparer.Ordinal);
         for (ulong seed = 1; seed <= Seeds; seed++)
         {
@@ -49,7 +53,9 @@ public sealed class ExemptionTests
     public void The_manual_lists_them_all()
     {
         var path = Path.Combine(Root, "docs/test/verdicts.md");
-        var rows = Declared.Select(each => $"| `{each.Key.Name}` | {Invariants(each)} | {each.Key.Reason} |\n");
+        var rows = Declared.Select(each =>
+            $"| `{each.Key.Name}` | {Invariants(each)} | {each.Key.Reason}"
+            + $"{(each.Key.AwaitsOperator ? " *Awaits an operator.*" : "")} |\n");
         var invariants = Testbed.Promises.Select(each => $"| {each.Id} | `{each.Word}` | {each.Sentence} |\n");
         GeneratedFile.AssertCurrent(
             File.ReadAllText(path).Split(TableHead)[0] + TableHead + string.Concat(rows)

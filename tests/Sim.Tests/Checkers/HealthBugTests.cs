@@ -75,9 +75,9 @@ public sealed class HealthBugTests
             .Single(each => each.Promise.Id == "L8").Verdict;
     }
 
-    private sealed class SeesItElsewhere(IComponent sound) : IComponent, IReported
+    private sealed class SeesItElsewhere(IComponent sound) : IComponent, ITicketStates
     {
-        public IEnumerable<StatusValue> Status => [new("geo", Text: "elsewhere")];
+        public IEnumerable<TicketStatus> Tickets => [new("geo", TicketStatus.Elsewhere, "south", "")];
 
         public void Step(in Input input, Effects effects) => sound.Step(input, effects);
     }

@@ -1,4 +1,7 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
 using Ocf.Resources;
+using Ocf.Scenarios;
 
 namespace Ocf.Sim.Tests;
 
@@ -84,7 +87,7 @@ public sealed class HealthTests
     public void A_member_that_withholds_its_warnings_is_not_taken_for_healthy()
     {
         var isSilent = false;
-        var trial = Settle($"{Pair}, {App}", "", Planting.Does<WarningsReport>("manager", it => isSilent ? null : it));
+        var trial = Settle($"{Pair}, {App}", "", Planting.Does<FindingsReport>("manager", it => isSilent ? null : it));
         Assert.Equal(HealthLevel.Ok, Judge(trial, trial["n1"]).Level);
         isSilent = true;
         Assert.Equal("no report from: n2", Judge(trial, trial["n1"]).Summary);
@@ -105,7 +108,7 @@ public sealed class HealthTests
     [Fact]
     public void The_forecast_knows_of_old_votes_at_the_arbiter()
     {
-        var trial = Settle(Arbiter, "", Planting.Hears<Hosting.ArbiterReply>("witness", reply =>
+        var trial = Settle(Arbiter, "", Planting.Hears<ArbiterReply>("witness", reply =>
             reply.Answer is Nodes.VoteVerdict verdict
                 ? reply with { Answer = verdict with { Newest = new(1000, default) } }
                 : reply));
@@ -136,17 +139,68 @@ public sealed class HealthTests
         Assert.Equal("ocf resource enable ip", remedy.Command);
     }
 
-    private static HealthVerdict Judge(SurvivalTrial trial, SimNode node)
+    /// <summary>The work on the network is over, and the switch has taken a node with it.</summary>
+    [Theory]
+    [InlineData(Pair)]
+    [InlineData(Three)]
+    public void A_disarmed_cluster_is_told_to_fence_a_lost_node_before_it_arms(string cluster)
     {
-        var parts = trial.Call(node, new GetHealthFacts(GetStatus.InteractiveTimeout, ""));
-        return new HealthVerdict(
-            StatusTold.Join([.. parts.OfType<StatusTold>()]), HealthFacts.Join([.. parts.OfType<HealthFacts>()]),
-            trial.Ask(node));
+        const string Lost = "{at: 20s, edit: property set fencing-disarmed=true}, {at: 40s, power-off: n1}";
+        Assert.Equal("ocf fence n1", FirstCommand(Settle($"{cluster}, {App}", Lost)));
+        Assert.Equal("ocf fence arm", FirstCommand(Settle($"{cluster}, {App}", Lost + ", {at: 60s, fence: n1}")));
+
+        static string FirstCommand(SurvivalTrial trial) => Snapshot(trial, trial["n2"]).Details.Waits
+            .SelectMany(wait => wait.Remedies).First(each => each.Condition == "").Command;
     }
 
-    private static SurvivalTrial Settle(string cluster, string steps, RunOptions? options = null) => new(
+    [Theory]
+    [InlineData(4)]
+    [InlineData(5)]
+    public void Many_findings_of_one_kind_hide_no_other_kind(int level)
+    {
+        var trial = Settle($"{Pair}, {App}", "", Planting.In("attributes", site => new Worries(site.Sound)), level);
+        var snapshot = Snapshot(trial, trial["n1"]);
+        var texts = snapshot.Findings.Where(each => each.Node == "n2").Select(each => each.Text).ToList();
+        Assert.Equal(level == 4 ? 10 : 12, texts.Count);
+        Assert.True(snapshot.Reports(snapshot.Status.Nodes[1], SelfFencing.Disarmed));
+        Assert.Equal(31, snapshot.Findings.Count(each => each.Node == "n1"));
+    }
+
+    [Theory]
+    [InlineData("{at: 20s, for: 10s, standby: n3}", "stable and running(app) and owner(app) == n1", true)]
+    [InlineData("{at: 20s, config: {disable: app}}", "stable and not running(app)", true)]
+    [InlineData("{at: 20s, power-off: n1}", "fenced(n1) and active_on(n1) == 0 and running(app)", true)]
+    [InlineData("{at: 20s, power-off: n1}", "revision(n1) > 0", null)]
+    [InlineData(DeadPdu + ", {at: 21s, power-off: n1}", "running(app)", null)]
+    [InlineData(DeadPdu + ", {at: 21s, power-off: n1}", "active_on(n2) == 0 and not fenced(n1)", true)]
+    [InlineData(DeadPdu + ", {at: 21s, power-off: n3}", "running(app)", true)]
+    public void Every_member_gives_a_condition_the_same_value(string steps, string condition, bool? holds)
+    {
+        var trial = Settle($"{Three}, {App}", steps);
+        foreach (var node in trial.World.Nodes.Where(each => each.IsRunning))
+            Assert.Equal(holds, new StatusFacts(Snapshot(trial, node)).Judge(condition).Holds);
+    }
+
+    private static ClusterSnapshot Snapshot(SurvivalTrial trial, SimNode node) => ClusterSnapshot.Join(
+        [.. trial.Call(node, new GetHealthFacts(GetStatus.InteractiveTimeout, "")).OfType<ClientAnswer>()]);
+
+    private static HealthVerdict Judge(SurvivalTrial trial, SimNode node) =>
+        new(Snapshot(trial, node), trial.Ask(node));
+
+    private static SurvivalTrial Settle(string cluster, string steps, RunOptions? options = null, int level = 5) => new(
         ScenarioTexts.Read(
             $"ocf: 1\nname: health\nlimit: 1h\ncluster: {{{cluster}}}\nexpect: {{sometimes: [{{that: stable}}]}}\n"
+            + (level == 4 ? "protocol-levels: {from: 4, to: 5}\n" : "")
             + $"steps: [{(steps == "" ? "" : $"{steps}, ")}{{at: 200s, stop: {{}}}}]\n"),
         1, options);
+
+    private sealed class Worries(IComponent sound) : IComponent, IInspected
+    {
+        private static readonly FindingKind Worry = new("worry", "worries about {device}", "wait");
+
+        public IEnumerable<Finding> Findings =>
+            Enumerable.Range(0, 30).Select(each => Worry.About($"pdu{each}")).Append(SelfFencing.Disarmed.Of());
+
+        public void Step(in Input input, Effects effects) => sound.Step(input, effects);
+    }
 }

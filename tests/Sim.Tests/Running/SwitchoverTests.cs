@@ -1,3 +1,4 @@
+using Ocf.Kernel;
 using Ocf.Resources;
 
 namespace Ocf.Sim.Tests;
@@ -55,7 +56,7 @@ public sealed class SwitchoverTests
     {
         var trial = Settle("");
         var status = Read(trial).Status;
-        var now = Assert.IsType<ResourceManager>(trial["n3"].Stack?.Of<IManager>()).Picture.Known;
+        var now = Assert.IsAssignableFrom<IPlanningManager>(trial["n3"].Stack?.Of<IManager>()).Picture.Known;
         var state = Assert.IsType<DatabaseState>(now.Databases?[0]);
         var (node, _, copy) = state.Reports[1];
         copy = why switch
@@ -74,7 +75,7 @@ public sealed class SwitchoverTests
         Assert.Contains(why, check.WhyRefused(node));
         Assert.Equal(trial["n3"].Id, check.Choose());
         var facts = HealthFacts.None with { Databases = [Assert.IsType<DatabaseCopies>(check.Copies).Summarize()] };
-        var verdict = new HealthVerdict(status, facts, []);
+        var verdict = new HealthVerdict(new(status, facts), []);
         Assert.Equal(why.StartsWith("lags") ? "" : "not streaming: db on n2", verdict.Summary);
     }
 
@@ -113,8 +114,8 @@ public sealed class SwitchoverTests
     public void A_forced_promotion_that_has_failed_does_not_happen_later()
     {
         var trial = Settle(Alone + "{at: 90s, fail-resource: {id: db, node: n2, how: fail, action: promote}},");
-        Assert.StartsWith(MoveOutcome.Withdrawn, Give(trial, Force).Why);
-        var manager = Assert.IsType<ResourceManager>(trial["n3"].Stack?.Of<IManager>());
+        Assert.True(Give(trial, Force).IsWithdrawn);
+        var manager = Assert.IsAssignableFrom<IPlanningManager>(trial["n3"].Stack?.Of<IManager>());
         trial.Run(TimeSpan.FromSeconds(1));
         Assert.True(manager.Picture.Known.Databases is [{ Record.Forced: null }]);
     }
@@ -143,12 +144,12 @@ public sealed class SwitchoverTests
     {
         var trial = Settle("");
         var status = Read(trial).Status;
-        var now = Assert.IsType<ResourceManager>(trial["n3"].Stack?.Of<IManager>()).Picture.Known;
+        var now = Assert.IsAssignableFrom<IPlanningManager>(trial["n3"].Stack?.Of<IManager>()).Picture.Known;
         var state = Assert.IsType<DatabaseState>(now.Databases?[0]);
         state = state.With(state.Reports[0] with { Copy = state.Reports[0].Copy with { IsUnreachable = true } });
         var copies = DatabaseCopies.Of(now.Configuration.Groups[0], now with { Databases = [state] });
         var facts = HealthFacts.None with { Databases = [Assert.IsType<DatabaseCopies>(copies).Summarize()] };
-        var verdict = new HealthVerdict(status, facts, []);
+        var verdict = new HealthVerdict(new(status, facts), []);
         Assert.Equal((HealthLevel.Critical, "primary unreachable: db"), (verdict.Level, verdict.Summary));
     }
 
@@ -173,7 +174,7 @@ public sealed class SwitchoverTests
     {
         var trial = Settle(Alone);
         Read(trial);
-        var now = Assert.IsType<ResourceManager>(trial["n3"].Stack?.Of<IManager>()).Picture.Known;
+        var now = Assert.IsAssignableFrom<IPlanningManager>(trial["n3"].Stack?.Of<IManager>()).Picture.Known;
         var state = Assert.IsType<DatabaseState>(now.Databases?[0]);
         var forks = new TimelineForks([new(1, 256)]);
         CopyReport At(int node, WalPosition end) => state.Reports[node] with
@@ -210,7 +211,7 @@ public sealed class SwitchoverTests
     private static HealthVerdict Judge(SurvivalTrial trial)
     {
         var (status, facts) = Read(trial);
-        return new HealthVerdict(status, facts, []);
+        return new HealthVerdict(new(status, facts), []);
     }
 
     private static (StatusTold Status, HealthFacts Facts) Read(SurvivalTrial trial)

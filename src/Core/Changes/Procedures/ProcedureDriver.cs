@@ -11,6 +11,9 @@ namespace Ocf.Changes;
 /// </summary>
 internal sealed class ProcedureDriver(ProcedureTools tools)
 {
+    private static readonly FindingKind Stalled = new(
+        "procedure-stalled", "has not finished 'ocf {command}'; {why}", "run it again: ocf {command}");
+
     /// <summary>A rotation that waits so long for a node shows that, and blocks no other procedure.</summary>
     private static readonly TimeSpan MaxRotationStep = TimeSpan.FromSeconds(10);
 
@@ -36,10 +39,11 @@ internal sealed class ProcedureDriver(ProcedureTools tools)
         : null;
 
     /// <summary>A clause whose subject is this node; empty unless a procedure is overdue.</summary>
-    public string Warning => Last is { State: ProcedureState.Stalled } last && Drives(last)
-        ? $"has not finished 'ocf {last.Goal.Command}'; "
-            + (last.Remarks is [var first, ..] ? $"it was held up because {first.Why}" : "run it again to see why")
-        : "";
+    public Finding? Stall => Last is { State: ProcedureState.Stalled } last && Drives(last)
+        ? Stalled.Of(
+            last.Goal.Command,
+            last.Remarks is [var first, ..] ? $"it was held up because {first.Why}" : "run it again to see why")
+        : null;
 
     /// <param name="asked">For a check: the components of this node.</param>
     public ProcedureRound RoundOf(Procedure procedure, Stack? asked, bool hasWaited = false) =>

@@ -19,6 +19,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
 {
     private const string Routers = "routers";
 
+    internal static readonly Gauge KnownGauge = new("attributes", "known");
+
     // After a short outage some nodes may take the router for dead, and need three seconds to count it again.
     private static readonly TimeSpan RoutersCalm = TimeSpan.FromSeconds(4);
 
@@ -66,7 +68,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         Commands = [typeof(SetAttribute)],
     };
 
-    public IEnumerable<StatusValue> Status => [new("known", _known.Count)];
+    public IEnumerable<StatusValue> Status => [KnownGauge.Of(_known.Count)];
 
     public string? Find(AttributeName name) => _known.TryGetValue(name.Key, out var entry) ? entry.Value : null;
 

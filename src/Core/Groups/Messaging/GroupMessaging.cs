@@ -17,6 +17,8 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
 {
     private const int MaxEffects = 4096;
 
+    internal static readonly Gauge MembersGauge = new("messaging", "members of groups");
+
     private readonly NodeId _self;
     private readonly ComponentContext _node;
     private readonly GroupTable _table = new();
@@ -67,7 +69,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
 
     public IEnumerable<StatusValue> Status =>
     [
-        new("members of groups", _table.Count),
+        MembersGauge.Of(_table.Count),
         new("programs in groups", _clients.Count),
     ];
 

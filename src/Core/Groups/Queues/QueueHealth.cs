@@ -5,23 +5,26 @@ namespace Ocf.Groups;
 /// <summary>The failed messages of all queues, for the health and the metrics.</summary>
 internal static class QueueHealth
 {
-    /// <summary>The name of their count in the status of the replicated state.</summary>
-    public const string FailedMessages = "failed messages";
-
     /// <summary>All queues share one warning, so that they crowd out no other.</summary>
     private const int MaxNamed = 5;
 
-    public static IEnumerable<StatusValue> StatusOf(StateEditor state) => [new(FailedMessages, Failed(state).Count())];
+    public static readonly Gauge FailedMessages = new("state", "failed messages");
+
+    private static readonly FindingKind FailedInQueues = new(
+        "messages-failed", "knows that messages have failed in the {queues}: {remedy}",
+        "see 'ocf queue list QUEUE --failed'") { Form = FindingForm.Shared };
+
+    public static IEnumerable<StatusValue> StatusOf(StateEditor state) => [FailedMessages.Of(Failed(state).Count())];
 
     /// <summary>It has no count of messages: members whose states differ for a moment would each be listed.</summary>
-    public static IEnumerable<string> WarningsOf(StateEditor state)
+    public static IEnumerable<Finding> FindingsOf(StateEditor state)
     {
         var queues = new SortedSet<string>(
             Failed(state).Select(each => WorkQueue.NameIn(each.Key)), StringComparer.Ordinal);
         if (queues.Count == 0) yield break;
         var more = queues.Count > MaxNamed ? $" and {queues.Count - MaxNamed} more" : "";
-        yield return $"knows that messages have failed in the queue{(queues.Count > 1 ? "s" : "")} "
-            + $"{string.Join(", ", queues.Take(MaxNamed).Select(Quoted))}{more}: see 'ocf queue list QUEUE --failed'";
+        yield return FailedInQueues.Of(
+            $"queue{(queues.Count > 1 ? "s" : "")} {string.Join(", ", queues.Take(MaxNamed).Select(Quoted))}{more}");
     }
 
     private static IEnumerable<StateEntry> Failed(StateEditor state) =>

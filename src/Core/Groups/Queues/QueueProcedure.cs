@@ -40,7 +40,7 @@ internal sealed class QueueProcedure : StateProcedure
 
     internal override IEnumerable<StatusValue> StatusOf(StateEditor state) => QueueHealth.StatusOf(state);
 
-    internal override IEnumerable<string> WarningsOf(StateEditor state) => QueueHealth.WarningsOf(state);
+    internal override IEnumerable<Finding> FindingsOf(StateEditor state) => QueueHealth.FindingsOf(state);
 
     /// <summary>Only the end of a pause has the key of a single message.</summary>
     private static bool IsTimer(StateAction call) => call.Key.Contains(StateTopic.Separator);

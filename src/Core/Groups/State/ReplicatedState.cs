@@ -15,8 +15,14 @@ namespace Ocf.Groups;
 /// other has, the numbers grow, and a node is in one view at a time, so nobody votes: the coordinator of the view asks
 /// its members how far their logs go, and names the one that leads. A view without quorum agrees on nothing.
 /// </remarks>
-public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklog
+public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBacklog
 {
+    /// <summary>In the status: the name of the node that leads the log, or an empty text.</summary>
+    internal const string LeaderKey = "leader";
+
+    internal static readonly Gauge RevisionGauge = new("state", "revision");
+    internal static readonly Gauge EntriesGauge = new("state", "entries");
+
     private readonly NodeId _self;
     private readonly ComponentContext _node;
     private readonly ReplicatedLog _log = new();
@@ -104,16 +110,18 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
 
     public IEnumerable<StatusValue> Status =>
     [
-        new("leader", Text: _member.Leader is { } leader ? _node.Configuration.NameOf(leader) : ""),
-        new("revision", (long)_machine.At.Position),
-        new("entries", _machine.Count),
+        new(LeaderKey, Text: _member.Leader is { } leader ? _node.Configuration.NameOf(leader) : ""),
+        RevisionGauge.Of((long)_machine.At.Position),
+        EntriesGauge.Of(_machine.Count),
         .. new StateUsage(_machine, _level).Status,
         .. _machine.Procedures.SelectMany(each => each.StatusOf(_editor)),
         new("cluster", Text: _identity.Cluster is { } cluster ? ClusterIdentity.TextOf(cluster.Id) : ""),
     ];
 
-    public IEnumerable<string> Warnings => _member.Warnings.Concat(new StateUsage(_machine, _level).Warnings)
-        .Concat(_machine.Procedures.SelectMany(each => each.WarningsOf(_editor)));
+    public IEnumerable<string> Warnings => this.Texts();
+
+    IEnumerable<Finding> IInspected.Findings => _member.Findings.Concat(new StateUsage(_machine, _level).Findings)
+        .Concat(_machine.Procedures.SelectMany(each => each.FindingsOf(_editor)));
 
     public bool IsCongested => _requests.IsCongested;
 

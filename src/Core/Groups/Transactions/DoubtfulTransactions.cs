@@ -10,6 +10,9 @@ internal sealed class DoubtfulTransactions
 {
     private const string Format = "2000-01-01T00:00:00Z";
 
+    public static readonly Gauge InDoubt = new("transactions", "in doubt");
+    public static readonly Gauge OldestAge = new("transactions", "age of the oldest in doubt in seconds");
+
     /// <summary>The entries that say so, by key. The state that holds them bounds them.</summary>
     private readonly SortedDictionary<string, string> _entries = new(StringComparer.Ordinal);
 
@@ -38,9 +41,9 @@ internal sealed class DoubtfulTransactions
 
     private IEnumerable<StatusValue> Describe()
     {
-        yield return new StatusValue("in doubt", All.Count);
+        yield return InDoubt.Of(All.Count);
         if (All is [{ BeganAt: { } oldest }, ..])
-            yield return new StatusValue("age of the oldest in doubt in seconds") { Since = oldest };
+            yield return new StatusValue(OldestAge.Key) { Since = oldest };
     }
 
     private DoubtfulTransaction[] List()

@@ -18,6 +18,9 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
     /// <summary>The most transactions of clients on one node. More are refused, and can be begun later.</summary>
     private const int MaxTransactions = 1000;
 
+    internal static readonly Gauge OpenGauge = new("transactions", "transactions of programs here");
+    internal static readonly Gauge CommitsGauge = new("transactions", "committed for programs here");
+
     private readonly SortedDictionary<ulong, Transaction> _transactions = [];
     private readonly DoubtfulTransactions _doubtful = new();
     private ulong _incarnation;
@@ -47,8 +50,8 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
 
     public IEnumerable<StatusValue> Status =>
     [
-        new("transactions of programs here", Count),
-        new("committed for programs here", _committed),
+        OpenGauge.Of(Count),
+        CommitsGauge.Of(_committed),
         .. _doubtful.Status,
     ];
 

@@ -84,7 +84,7 @@ internal sealed class FencingRecorder(ChangeHistory history)
         var (kind, result) = line.Outcome switch
         {
             FenceLine.Pending => (ChangeKind.FenceRequested, "was requested"),
-            "confirmed" => (ChangeKind.FenceConfirmed, "is confirmed"),
+            FenceLine.Confirmed => (ChangeKind.FenceConfirmed, "is confirmed"),
             _ => (ChangeKind.FenceFailed, $"has failed: {line.Text}"),
         };
         var device = line.Device == "" ? "" : $" with {line.Device}";

@@ -127,8 +127,8 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
         Invariant.That(here is not null || there is not null);
         var order = here is not { } mine ? 1 : there is not { } theirs ? -1 : mine.CompareTo(theirs);
         var path = (order > 0 ? there : here)?.Path;
-        var valueHere = order > 0 ? "not set" : here?.Shown;
-        var valueThere = order < 0 ? "not set" : there?.Shown;
+        var valueHere = order > 0 ? "not set" : here?.ShownToReaders;
+        var valueThere = order < 0 ? "not set" : there?.ShownToReaders;
         return $"{path}: {valueHere} here, {valueThere} at {name}";
     }
 

@@ -14,7 +14,7 @@ namespace Ocf.Nodes;
 public sealed class HeartbeatLiveness(
     NodeId self, NodeSet members, TimingOptions timing, ulong configuration, Func<NodeId, string> nameOf,
     Func<NodeId, ILinkDetector?>? detectors = null, IReadOnlyList<string>? networks = null)
-    : IComponent, IDescribed, IReported
+    : IComponent, IDescribed, IInspected
 {
     private readonly FailureDetector _peers = new(members - self, timing, detectors);
     private readonly DiskWatch _disk = new(timing);
@@ -47,8 +47,10 @@ public sealed class HeartbeatLiveness(
     /// <summary>The peers of which many heartbeats are lost or late, and this node if its disk is slow.</summary>
     public NodeSet Doubts { get; private set; }
 
-    public IEnumerable<string> Warnings => Reports.Warnings.Concat(_histories.WarningsAbout(_others, nameOf))
-        .Concat(_incarnations.WarningsAbout(_others, nameOf));
+    public IEnumerable<string> Warnings => this.Texts();
+
+    IEnumerable<Finding> IInspected.Findings => Reports.Findings.Concat(_histories.FindingsAbout(_others, nameOf))
+        .Concat(_incarnations.FindingsAbout(_others, nameOf));
 
     public IEnumerable<StatusValue> Status => Reports.Status();
 

@@ -11,6 +11,31 @@ internal sealed class HistoryFilter
     /// <summary>The remedy where two unrelated histories are both in use.</summary>
     public const string Choose = "stop the side that is wrong, and start it with empty data directories";
 
+    private const string Wipe = "stop that node, move its data directory away and start it again";
+
+    private static readonly FindingKind Restored = new(
+        "peer-restored", "keeps {peer} out, which was restored from a backup: {remedy}",
+        "restore all nodes, or start that node with an empty data directory and the cluster file of this one");
+
+    private static readonly FindingKind Foreign = new(
+        "peer-of-other-cluster",
+        "keeps {peer} out, whose data are of another cluster with the same name and key: {remedy}",
+        "{advice}");
+
+    private static readonly FindingKind OtherRecovery = new(
+        "peer-of-other-recovery", "keeps {peer} out, whose data are of another recovery of this cluster: {remedy}",
+        "{advice}");
+
+    private static readonly FindingKind Recovered = new(
+        "peer-recovered", "keeps {peer} out, which was recovered without this node",
+        "stop this node, move its data directory away and start it again");
+
+    private static readonly FindingKind StoodDown = new(
+        "peer-stood-down", "keeps {peer} out, which has stood down; {remedy}", "see its status");
+
+    private static readonly FindingKind Outdated = new(
+        "peer-before-recovery", "keeps {peer} out, whose data are from before a recovery or restore: {remedy}", Wipe);
+
     private Peer?[] _peers = [];
     private RivalsChanged _rivals = RivalsChanged.None;
     private NodeSet _yieldsTo;
@@ -102,30 +127,22 @@ internal sealed class HistoryFilter
         if (rivals != _rivals) effects.Raise(_rivals = rivals);
     }
 
-    public IEnumerable<string> WarningsAbout(NodeSet others, Func<NodeId, string> nameOf) =>
-        from node in _hasStoodDown ? NodeSet.Empty : others
-        let why = _peers.ElementAtOrDefault(node.Index) is { } peer ? WhyKeptOut(peer) : ""
-        where why != ""
-        select $"keeps {nameOf(node)} out, {why}";
+    public IEnumerable<Finding> FindingsAbout(NodeSet others, Func<NodeId, string> nameOf) =>
+        (_hasStoodDown ? NodeSet.Empty : others)
+        .Select(node => _peers.ElementAtOrDefault(node.Index) is { } peer ? WhyKeptOut(peer, nameOf(node)) : null)
+        .OfType<Finding>();
 
-    private string WhyKeptOut(Peer peer)
+    private Finding? WhyKeptOut(Peer peer, string name) => peer switch
     {
-        const string Wipe = "stop that node, move its data directory away and start it again";
-        return peer switch
-        {
-            { Kinship: Kinship.Same, HasStoodDown: false } => "",
-            { Kinship: Kinship.Descendant or Kinship.Sibling, Generation.Lost.IsEmpty: true } =>
-                "which was restored from a backup: restore all nodes, or start that node with an empty data directory "
-                + "and the cluster file of this one",
-            { Kinship: Kinship.Foreign } =>
-                $"whose data are of another cluster with the same name and key: {(peer.HasStoodDown ? Wipe : Choose)}",
-            { Kinship: Kinship.Sibling } when Generation is not { Lost.IsEmpty: true } =>
-                $"whose data are of another recovery of this cluster: {(peer.HasStoodDown ? Wipe : Choose)}",
-            { Kinship: Kinship.Descendant } => "which was recovered without this node",
-            { Kinship: Kinship.Same, State: ServiceState.Yielded } => "which has stood down; see its status",
-            _ => $"whose data are from before a recovery or restore: {Wipe}",
-        };
-    }
+        { Kinship: Kinship.Same, HasStoodDown: false } => null,
+        { Kinship: Kinship.Descendant or Kinship.Sibling, Generation.Lost.IsEmpty: true } => Restored.About(name),
+        { Kinship: Kinship.Foreign } => Foreign.About(name, peer.HasStoodDown ? Wipe : Choose),
+        { Kinship: Kinship.Sibling } when Generation is not { Lost.IsEmpty: true } =>
+            OtherRecovery.About(name, peer.HasStoodDown ? Wipe : Choose),
+        { Kinship: Kinship.Descendant } => Recovered.About(name),
+        { Kinship: Kinship.Same, State: ServiceState.Yielded } => StoodDown.About(name),
+        _ => Outdated.About(name),
+    };
 
     private sealed class Peer
     {

@@ -10,6 +10,12 @@ namespace Ocf.Nodes;
 /// </summary>
 internal sealed class IncarnationFilter
 {
+    private static readonly FindingKind TooLow = new(
+        "peer-incarnation-too-low",
+        "keeps {peer} out, whose incarnation is below an earlier one, as with a new disk and a clock that is behind: "
+        + "{remedy}",
+        "set its clock and restart it, or upgrade it");
+
     private ulong[] _last = [];
 
     // Their release cannot be told a number.
@@ -34,7 +40,6 @@ internal sealed class IncarnationFilter
         return false;
     }
 
-    public IEnumerable<string> WarningsAbout(NodeSet others, Func<NodeId, string> nameOf) => (_stuck & others).Select(
-        node => $"keeps {nameOf(node)} out, whose incarnation is below an earlier one, as with a new disk and a clock "
-            + "that is behind: set its clock and restart it, or upgrade it");
+    public IEnumerable<Finding> FindingsAbout(NodeSet others, Func<NodeId, string> nameOf) =>
+        (_stuck & others).Select(node => TooLow.About(nameOf(node)));
 }

@@ -12,6 +12,20 @@ internal sealed class PeerReports(
     NodeId self, NodeSet others, FailureDetector detector, RoundTrips trips, DiskWatch disk, SizeProbes probes,
     Heartbeat[] heard, Func<NodeId, string> nameOf, IReadOnlyList<string> networks)
 {
+    public static readonly Gauge ImpairedLinks = new("liveness", "impaired links");
+
+    private static readonly FindingKind ImpairedNetwork = new(
+        "network-impaired", "finds the network {network} lossy or down to {peers}; {remedy}",
+        "check its cables and switches");
+
+    private static readonly FindingKind SlowDisk = new(
+        "disk-slow", "has a slow disk, so the others recover without it",
+        "check the disk of its data directory, and what else writes to it");
+
+    private static readonly FindingKind LowMtu = new(
+        "large-packets-lost", "gets no large packets from {peers}; {remedy}",
+        "the MTU of the path must be 1280 at least");
+
     private Judgement[] _told = new Judgement[heard.Length];
     private (NodeSet Suspects, NodeSet Returning) _sets;
     private NodeSet _withOtherNetworks;
@@ -22,23 +36,22 @@ internal sealed class PeerReports(
     /// <summary>Null with a single network.</summary>
     public NetworkWatch? Networks { get; private set; } = networks.Count > 1 ? new(self, networks) : null;
 
-    public IEnumerable<string> Warnings
+    public IEnumerable<Finding> Findings
     {
         get
         {
             Invariant.That(!probes.Narrow.Contains(self));
-            foreach (var warning in NetworkWarnings) yield return warning;
-            if (disk.IsSlow) yield return "has a slow disk, so the others recover without it";
-            if ((probes.Narrow & detector.Hears) is { IsEmpty: false } narrow)
-                yield return $"gets no large packets from {NamesOf(narrow)}; the MTU of the path must be 1280 at least";
+            foreach (var finding in OfNetworks) yield return finding;
+            if (disk.IsSlow) yield return SlowDisk.Of();
+            if ((probes.Narrow & detector.Hears) is { IsEmpty: false } narrow) yield return LowMtu.Of(NamesOf(narrow));
         }
     }
 
-    private IEnumerable<string> NetworkWarnings =>
+    private IEnumerable<Finding> OfNetworks =>
         from network in (Networks?.Names ?? []).Index()
         let peers = Networks?.ImpairedOn(network.Index, detector.Hears) ?? NodeSet.Empty
         where !peers.IsEmpty
-        select $"finds the network {network.Item} lossy or down to {NamesOf(peers)}; check its cables and switches";
+        select ImpairedNetwork.About(network.Item, NamesOf(peers));
 
     public void Take(NodeSet peers, Heartbeat[] said, IReadOnlyList<string> next)
     {
@@ -92,8 +105,10 @@ internal sealed class PeerReports(
         var values = new List<StatusValue>();
         if (detector.Processor.IsSlow) values.Add(new("slow processor", Flag: true));
         if (Networks is { } watch)
-            values.Add(new(
-                "impaired links", watch.Names.Select((_, i) => watch.ImpairedOn(i, detector.Hears).Count).Sum()));
+            values.Add(ImpairedLinks.Of(
+                watch.Names.Select((_, i) => watch.ImpairedOn(i, detector.Hears).Count).Sum()));
+        else if ((detector.Lossy & detector.Hears) is { IsEmpty: false } lossy)
+            values.Add(ImpairedLinks.Of(lossy.Count));
         foreach (var peer in detector.Hears)
             if (trips.To(peer) is { } trip)
                 values.Add(new($"microseconds to {nameOf(peer)} and back", trip.Ticks / TimeSpan.TicksPerMicrosecond));

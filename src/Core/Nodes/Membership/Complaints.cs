@@ -16,6 +16,11 @@ internal sealed class Complaints(MembershipState state)
 {
     private const int MaxDoublings = 5;
 
+    private static readonly FindingKind InvalidMessage = new(
+        "invalid-message", "has dropped an invalid {message} message of {peer}: {remedy}",
+        "if this recurs, run 'ocf report', then restart the node that the warnings have in common; if it goes on, "
+        + "stop that node, move its data directory away and start it again");
+
     /// <summary>How long after the last dropped message a complaint is forgotten.</summary>
     private static readonly TimeSpan Memory = TimeSpan.FromMinutes(10);
 
@@ -27,8 +32,8 @@ internal sealed class Complaints(MembershipState state)
     private int _renewals;
     private bool _isRenewalWanted;
 
-    public IEnumerable<string> Warnings =>
-        _open.Select(each => each.Last).OfType<PeerMisbehaved>().Select(last => Describe(last, state.Configuration));
+    public IEnumerable<Finding> Findings =>
+        _open.Select(each => each.Last).OfType<PeerMisbehaved>().Select(last => FindingOf(last, state.Configuration));
 
     /// <summary>
     /// Some messages go only to the coordinator. If another view has not helped, this node lets the next member
@@ -53,11 +58,11 @@ internal sealed class Complaints(MembershipState state)
         }
     }
 
-    /// <summary>A sentence about the receiver, without its subject.</summary>
-    public static string Describe(PeerMisbehaved wrong, ClusterConfiguration configuration) =>
-        $"has dropped an invalid {wrong.Message.GetType().Name} message of {configuration.NameOf(wrong.Node)}: if this "
-        + "recurs, run 'ocf report', then restart the node that the warnings have in common; if it goes on, stop that "
-        + "node, move its data directory away and start it again";
+    public static Finding FindingOf(PeerMisbehaved wrong, ClusterConfiguration configuration)
+    {
+        var peer = configuration.NameOf(wrong.Node);
+        return InvalidMessage.Of(wrong.Message.GetType().Name, peer) with { Subject = peer };
+    }
 
     public void Take(Instant now, PeerMisbehaved wrong, Effects effects)
     {

@@ -13,8 +13,14 @@ namespace Ocf.Nodes;
 /// Agreement is by the epoch: a node accepts once in an epoch and a founder proposes once in it, both remembered
 /// through a crash, so two different member lists never carry one id whatever is lost, late or doubled.
 /// </remarks>
-public sealed class Membership : IMembership, IDescribed, IReported
+public sealed class Membership : IMembership, IDescribed, IInspected
 {
+    private static readonly FindingKind LevelHeldBack = new(
+        "protocol-level-held-back",
+        "stays at protocol level {level} until all nodes are members at once, because an absent node may have an "
+        + "earlier release{missing}",
+        "start or remove the absent nodes");
+
     public static ComponentKind Kind { get; } = new("membership", "agreed-views", 3)
     {
         Interface = typeof(IMembership),
@@ -62,17 +68,19 @@ public sealed class Membership : IMembership, IDescribed, IReported
 
     public View? View => _state.View;
 
-    public IEnumerable<string> Warnings => _state.Complaints.Warnings.Concat(LevelWarnings);
+    public IEnumerable<string> Warnings => this.Texts();
 
-    private IEnumerable<string> LevelWarnings =>
+    IEnumerable<Finding> IInspected.Findings => _state.Complaints.Findings.Concat(OfLevel);
+
+    private IEnumerable<Finding> OfLevel =>
         View is { } view && view.Level < _state.Speaks.Newest && view.Nodes != _state.Configured
             ?
             [
-                $"stays at protocol level {view.Level} until all nodes are members at once, because an absent node may "
-                + "have an earlier release"
-                + (view.Level < FeatureLevel.ReplicatedState
-                    ? "; locks, groups and the replicated state need level 2"
-                    : ""),
+                LevelHeldBack.Of(
+                    $"{view.Level}",
+                    view.Level < FeatureLevel.ReplicatedState
+                        ? "; locks, groups and the replicated state need level 2"
+                        : ""),
             ]
             : [];
 

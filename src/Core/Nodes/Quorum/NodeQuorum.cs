@@ -14,8 +14,22 @@ namespace Ocf.Nodes;
 /// Nothing is written here, on purpose: waiting begins anew with every start, so a crash cannot forget it. What ends it
 /// early is durable where it is decided: fencing remembers the nodes that are off, membership those seen since.
 /// </remarks>
-public sealed class NodeQuorum : IQuorum, IDescribed, IReported
+public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
 {
+    private static readonly FindingKind WaitsForAll = new(
+        "waits-for-all", "has just started and waits until it has seen every node (wait-for-all)",
+        "start the absent nodes, or make sure that they are off and run 'ocf fence confirm'");
+
+    private static readonly FindingKind PairHasNotMet = new(
+        "pair-has-not-met", "has no quorum until both nodes of the pair have met since 'two-node' changed; {remedy}",
+        "start the absent one");
+
+    private static readonly FindingKind NewDiskHasNoVote = new(
+        "new-disk-has-no-vote",
+        "has no quorum, because a member with a new data directory has no vote until it has caught up in a view with "
+        + "quorum; {remedy}",
+        "start the absent nodes");
+
     public static ComponentKind Majority { get; } = Of(
         "majority",
         configuration => configuration.Quorum.TwoNode ? "'two-node' lets one node act without a majority" : null,
@@ -71,13 +85,15 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
     /// <summary>Another history, or the lack of one, keeps this node from quorum. Its warning has the remedy.</summary>
     internal bool LacksHistory => HasStoodDown || (!IsQuorate && (_rivals.BarsQuorum || OnlyJoins));
 
-    public IEnumerable<string> Warnings => _node is null || _started is null
-        ? WaitWarnings
-        : new HistoryWarnings(_started, _node.Configuration, _decided, _rivals, OnlyJoins, _mayHaveLostWrites)
-            .Or(WaitWarnings)
+    public IEnumerable<string> Warnings => this.Texts();
+
+    IEnumerable<Finding> IInspected.Findings => _node is null || _started is null
+        ? Waits
+        : new HistoryFindings(_started, _node.Configuration, _decided, _rivals, OnlyJoins, _mayHaveLostWrites)
+            .Or(Waits)
             .Concat(_decided is null || LacksHistory
                 ? []
-                : ElectorateWarnings.Of(_decided, Quorum, _node.Configuration));
+                : ElectorateFindings.Of(_decided, Quorum, _node.Configuration));
 
     /// <summary>
     /// All members are new, and may not found a cluster. A view that has founded one still calls its members new, and
@@ -87,17 +103,12 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
         && (view.OnlyJoins || (view.Newcomers == view.Nodes
             && _started?.Generation is null && _node?.Configuration.Properties.IsFounded == true));
 
-    private IEnumerable<string> WaitWarnings =>
-        IsWaiting ? ["has just started and waits until it has seen every node (wait-for-all)"]
-        : View?.Nodes.Contains(View.Required) == false
-            ? ["has no quorum until both nodes of the pair have met since 'two-node' changed; start the absent one"]
+    private IEnumerable<Finding> Waits =>
+        IsWaiting ? [WaitsForAll.Of()]
+        : View?.Nodes.Contains(View.Required) == false ? [PairHasNotMet.Of()]
         : View is { } view && !IsQuorate && Ruling?.IsLost != false
             && (Quorum is null ? _rule.IsQuorate(view.Nodes) : !Quorum.Decide(view.Nodes).IsLost)
-            ?
-            [
-                "has no quorum, because a member with a new data directory has no vote until it has caught up in a "
-                + "view with quorum; start the absent nodes",
-            ]
+            ? [NewDiskHasNoVote.Of()]
             : [];
 
     /// <summary>The majority, with a plug-in's rule for exact ties.</summary>

@@ -13,8 +13,12 @@ namespace Ocf.Nodes;
 /// No safety rests on the time after which a node without a coordinator stops its resources: the members fence it.
 /// </remarks>
 public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configuration)
-    : IComponent, IDescribed, IReported
+    : IComponent, IDescribed, IInspected
 {
+    private static readonly FindingKind NotAttached = new(
+        "remote-node-not-attached", "is a remote node that no member with quorum has attached",
+        "see 'ocf status' on a member");
+
     private Started? _started;
     private Connectivity? _picture;
     private int _level;
@@ -48,8 +52,9 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
     public IEnumerable<StatusValue> Status =>
         View is { } view ? [new("attached to", Text: configuration.NameOf(view.Coordinator))] : [];
 
-    public IEnumerable<string> Warnings =>
-        View is null ? ["is a remote node that no member with quorum has attached"] : [];
+    public IEnumerable<string> Warnings => this.Texts();
+
+    IEnumerable<Finding> IInspected.Findings => View is null ? [NotAttached.Of()] : [];
 
     /// <summary>The last view that it has taken; none before the first.</summary>
     private ViewId Last { get; set; }

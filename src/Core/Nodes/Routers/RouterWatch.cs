@@ -8,8 +8,12 @@ namespace Ocf.Nodes;
 /// Routers as pseudo-members (paper 4.2.1): this node pings each of them, and tells its judgement as that of a peer. A
 /// router has no vote, and membership knows nothing of it.
 /// </summary>
-public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent, IDescribed, IReported
+public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent, IDescribed, IInspected
 {
+    private static readonly FindingKind Unreachable = new(
+        "router-unreachable", "does not reach the router {router}{why}",
+        "check the network between that node and the router");
+
     // Routers limit how often they answer, so a short token must not hasten the pings.
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
@@ -29,10 +33,12 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
     private long _lastCall;
     private bool _isArmed;
 
-    public IEnumerable<string> Warnings =>
+    public IEnumerable<string> Warnings => this.Texts();
+
+    IEnumerable<Finding> IInspected.Findings =>
         from router in _routers
         where !router.IsReached && router.Condition != PeerCondition.Unknown
-        select $"does not reach the router {router.Address}{(router.Fault == "" ? "" : ": ")}{router.Fault}";
+        select Unreachable.About(router.Address, router.Fault == "" ? "" : $": {router.Fault}");
 
     public void Step(in Input input, Effects effects)
     {

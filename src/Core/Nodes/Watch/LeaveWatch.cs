@@ -13,9 +13,15 @@ namespace Ocf.Nodes;
 /// The times are shares of the command's own time: a tenth for the question and a half for the work. So a client that
 /// hangs leaves half of the time for the resources to move, before a stop is given up and the node is fenced.
 /// </remarks>
-public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, IReported
+public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, IInspected
 {
     private const int MaxWarnings = 10;
+
+    internal static readonly FindingKind AsksClient = new(
+        "leave-asks-client", "asks {client} whether it may leave", "wait for the reply, or end that client");
+
+    internal static readonly FindingKind AwaitsClient = new(
+        "leave-awaits-client", "waits for {client} before it leaves", "wait for it, or end that client");
 
     // A service manager allows half an hour for a stop, because a database may need that.
     private static readonly TimeSpan LongestStep = TimeSpan.FromMinutes(2);
@@ -48,11 +54,12 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
     /// <summary>How many clients watch.</summary>
     public int Watchers => _watchers.Count;
 
-    public IEnumerable<string> Warnings =>
+    public IEnumerable<string> Warnings => this.Texts();
+
+    IEnumerable<Finding> IInspected.Findings =>
         from watcher in _awaited.Take(MaxWarnings)
-        select OneLine(_current.Step == LeaveStep.Validate
-            ? $"asks {NameOf(watcher)} whether it may leave"
-            : $"waits for {NameOf(watcher)} before it leaves");
+        let client = OneLine(NameOf(watcher))
+        select _current.Step == LeaveStep.Validate ? AsksClient.Of(client) : AwaitsClient.Of(client);
 
     public void Step(in Input input, Effects effects)
     {

@@ -62,7 +62,8 @@ internal sealed class QuorumExplanation(Stack stack, QuorumDecided? decided)
         var isEnrolled = _builtIn?.Quorum?.InForce.All(each => link.Serves(each.Identity)) == true;
         return new WitnessReport(
             disk is not null, Truncated(device?.Arbiter.Host ?? string.Join(", ", disk?.Devices ?? [])),
-            link.IsReached, isEnrolled, Truncated(string.Join("; ", link.Warnings)));
+            link.IsReached, isEnrolled,
+            Truncated(string.Join("; ", link.Findings.Select(each => each.Text))));
     }
 
     private LossEffect EffectOf(NodeSet lost, WitnessReport? witness)

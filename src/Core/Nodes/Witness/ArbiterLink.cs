@@ -7,6 +7,25 @@ namespace Ocf.Nodes;
 /// <summary>Polls an arbiter. Polls overlap, so that a long round trip does not make this node look dead.</summary>
 internal sealed class ArbiterLink(ArbiterAddress arbiter, Func<long> nextCall) : IWitnessLink
 {
+    private static readonly FindingKind Unreachable = new(
+        "arbiter-unreachable", "does not reach {arbiter}: {why}",
+        "check the network, and see 'ocf arbiter status' there");
+
+    private static readonly FindingKind TakenForClone = new(
+        "taken-for-clone",
+        "gets no vote from {arbiter}, which takes it for a clone of a node that runs elsewhere; {remedy}",
+        "stop one of them");
+
+    private static readonly FindingKind SharedWithClone = new(
+        "arbiter-shared-with-clone", "shares {arbiter} with a clone of a node, which gets no vote; {remedy}",
+        "'ocf arbiter status' shows its address");
+
+    private static readonly FindingKind SharedWithNamesake = new(
+        "arbiter-shared-with-namesake",
+        "shares {arbiter} with another cluster of this name, such as a restored backup, and each has votes of its "
+        + "own; {remedy}",
+        "'ocf arbiter status' shows the addresses");
+
     // The calls of this link that are neither answered nor overtaken. Each gets a reply.
     private readonly List<long> _calls = [];
     private VoteVerdict? _verdict;
@@ -20,17 +39,11 @@ internal sealed class ArbiterLink(ArbiterAddress arbiter, Func<long> nextCall) :
 
     public bool IsDegraded => false;
 
-    public IEnumerable<string> Warnings => _fault != "" ? [$"does not reach {Name}: {_fault}"] : _verdict switch
+    public IEnumerable<Finding> Findings => _fault != "" ? [Unreachable.Of(Name, _fault)] : _verdict switch
     {
-        { Outcome: VoteOutcome.Copy } =>
-            [$"gets no vote from {Name}, which takes it for a clone of a node that runs elsewhere; stop one of them"],
-        { Namesakes: Namesakes.Copy } =>
-            [$"shares {Name} with a clone of a node, which gets no vote; 'ocf arbiter status' shows its address"],
-        { Namesakes: Namesakes.OtherCluster } =>
-        [
-            $"shares {Name} with another cluster of this name, such as a restored backup, and each has votes of its "
-            + "own; 'ocf arbiter status' shows the addresses",
-        ],
+        { Outcome: VoteOutcome.Copy } => [TakenForClone.Of(Name)],
+        { Namesakes: Namesakes.Copy } => [SharedWithClone.Of(Name)],
+        { Namesakes: Namesakes.OtherCluster } => [SharedWithNamesake.Of(Name)],
         _ => [],
     };
 

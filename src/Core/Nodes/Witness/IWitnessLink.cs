@@ -17,7 +17,7 @@ internal interface IWitnessLink
     /// <summary>It can vote, but a part of it does not answer.</summary>
     bool IsDegraded { get; }
 
-    IEnumerable<string> Warnings { get; }
+    IEnumerable<Finding> Findings { get; }
 
     /// <summary>Whether it could vote as that enrolled store now.</summary>
     bool Serves(ulong identity);

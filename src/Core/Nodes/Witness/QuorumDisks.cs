@@ -11,6 +11,13 @@ namespace Ocf.Nodes;
 internal sealed class QuorumDisks(NodeId self, ulong incarnation, IReadOnlyList<string> paths, Func<long> nextCall)
     : IWitnessLink
 {
+    private static readonly FindingKind Unusable = new(
+        "quorum-disk-unusable", "cannot use the quorum disk {disk}: {why}",
+        "fix the disk, or the path of that node to it");
+
+    private static readonly FindingKind NamedTwice = new(
+        "quorum-disk-named-twice", "finds the same quorum disk under two paths; {remedy}", "name each disk once");
+
     // The configured devices, and then the former ones whose vote the view needs.
     private readonly List<QuorumDisk> _devices = [.. paths.Select(path => new QuorumDisk(self, path, nextCall))];
     private readonly VoteContest _contest = new();
@@ -33,9 +40,8 @@ internal sealed class QuorumDisks(NodeId self, ulong incarnation, IReadOnlyList<
 
     public bool IsDegraded => IsReached && (HasTwins || !Configured.All(device => device.IsReached));
 
-    public IEnumerable<string> Warnings => _devices.Where(device => device.Fault != "")
-        .Select(device => $"cannot use the quorum disk {device.Path}: {device.Fault}")
-        .Concat(HasTwins ? ["finds the same quorum disk under two paths; name each disk once"] : []);
+    public IEnumerable<Finding> Findings => _devices.Where(device => device.Fault != "")
+        .Select(device => Unusable.About(device.Path, device.Fault)).Concat(HasTwins ? [NamedTwice.Of()] : []);
 
     private IEnumerable<QuorumDisk> Configured => _devices.Take(paths.Count);
 

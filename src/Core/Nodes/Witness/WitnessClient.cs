@@ -8,8 +8,41 @@ namespace Ocf.Nodes;
 /// Reports this node to the arbiter or quorum disk, and claims the vote for a view that needs it (paper 4.2.4). A vote
 /// lasts as long as its view, so the loss of the witness alone is only a warning.
 /// </summary>
-internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescribed, IReported
+internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescribed, IInspected
 {
+    private static readonly FindingKind Deferred = new(
+        "vote-deferred", "waits for the vote of {witness}, which other nodes may claim too", "wait");
+
+    private static readonly FindingKind HeldByOthers = new(
+        "vote-held-by-others", "gets no vote from {witness}, because {nodes} had it and may have newer state; {remedy}",
+        "bring that side back, or go on without it by 'ocf cluster recover'");
+
+    private static readonly FindingKind Behind = new(
+        "vote-needs-absent-nodes", "gets no vote from {witness}, because absent nodes may have newer state; {remedy}",
+        "start them, or go on without them by 'ocf cluster recover'");
+
+    private static readonly FindingKind NotEnrolled = new(
+        "witness-is-new",
+        "gets no vote from {witness}, which is new or has lost its store, until the cluster has had quorum without "
+        + "it; {remedy}",
+        "start the absent nodes, or run 'ocf cluster recover'");
+
+    private static readonly FindingKind OlderGeneration = new(
+        "witness-knows-recovery", "is refused by {witness}, because the cluster was recovered or restored since",
+        "stop that node, move its data directory away and start it again");
+
+    private static readonly FindingKind Full = new(
+        "arbiter-full",
+        "is refused by {witness}, which serves {clusters} other clusters, or {histories} of this name; {remedy}",
+        "see 'ocf arbiter status' there");
+
+    private static readonly FindingKind LaterView = new(
+        "witness-voted-later", "finds that {witness} has voted for a later view; {remedy}",
+        "if the cluster was set up anew, clear the old votes by '{command}'");
+
+    private static readonly FindingKind HeuristicsFail = new(
+        "heuristics-fail", "fails its heuristics: {why}", "fix what that command checks");
+
     public static ComponentKind Kind { get; } = new("witness", "polling", 41)
     {
         Create = node => new WitnessClient(node),
@@ -53,11 +86,11 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
 
     public IEnumerable<StatusValue> Status => Link is null ? [] : [new("reached", Flag: Link.IsReached)];
 
-    public IEnumerable<string> Warnings => Links.Voter is not { } voter
+    public IEnumerable<Finding> Findings => Links.Voter is not { } voter
         ? []
-        : Links.All.SelectMany(link => link.Warnings).Append(WarningOf(voter.Name))
-            .Append(Heuristics.Result == HeuristicsResult.Failed ? $"fails its heuristics: {Heuristics.Fault}" : "")
-            .Where(warning => warning != "");
+        : Links.All.SelectMany(link => link.Findings).Append(OfVerdict(voter.Name))
+            .Append(Heuristics.Result == HeuristicsResult.Failed ? HeuristicsFail.Of(Heuristics.Fault) : null)
+            .OfType<Finding>();
 
     /// <summary>Only to be read; null without a witness.</summary>
     public IWitnessLink? Link => Links.Configured;
@@ -242,7 +275,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
 
     private void ReportWarning(Effects effects)
     {
-        var warning = string.Join("; ", Warnings);
+        var warning = string.Join("; ", this.Texts());
         if (warning != _warning) effects.Raise(new WitnessWarningChanged(_warning = warning));
         if (_verdict is not null && _expectsRefusal != VoteOutlookChanged.Refuses(_verdict, _isQuorate && !IsChanging))
             effects.Raise(new VoteOutlookChanged(_expectsRefusal = !_expectsRefusal));
@@ -317,22 +350,17 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     private bool MayClaim(Instant now) => !IsChanging && (!Links.AimsAtFormer
         || now >= _wantedSince + new TimeSpan(Math.Min(Timing.Token.Ticks, Timeout.Ticks / 2)));
 
-    private string WarningOf(string witness) => _verdict?.Outcome switch
+    private Finding? OfVerdict(string witness) => _verdict?.Outcome switch
     {
-        VoteOutcome.Deferred when !_isQuorate => $"waits for the vote of {witness}, which other nodes may claim too",
-        VoteOutcome.Behind when !_verdict.Needed.IsEmpty => $"gets no vote from {witness}, because "
-            + string.Join(", ", _verdict.Needed.Select(node.Configuration.NameOf))
-            + " had it and may have newer state; bring that side back, or go on without it by 'ocf cluster recover'",
-        VoteOutcome.Behind => $"gets no vote from {witness}, because absent nodes may have newer state; start them, "
-            + "or go on without them by 'ocf cluster recover'",
-        VoteOutcome.NotEnrolled => $"gets no vote from {witness}, which is new or has lost its store, until the "
-            + "cluster has had quorum without it; start the absent nodes, or run 'ocf cluster recover'",
-        VoteOutcome.OlderGeneration => $"is refused by {witness}, because the cluster was recovered or restored since",
-        VoteOutcome.Full => $"is refused by {witness}, which serves {VoteService.MaxClusters} other clusters, or "
-            + $"{VoteService.MaxHistories} of this name; see 'ocf arbiter status' there",
+        VoteOutcome.Deferred when !_isQuorate => Deferred.Of(witness),
+        VoteOutcome.Behind when !_verdict.Needed.IsEmpty =>
+            HeldByOthers.Of(witness, string.Join(", ", _verdict.Needed.Select(node.Configuration.NameOf))),
+        VoteOutcome.Behind => Behind.Of(witness),
+        VoteOutcome.NotEnrolled => NotEnrolled.Of(witness),
+        VoteOutcome.OlderGeneration => OlderGeneration.Of(witness),
+        VoteOutcome.Full => Full.Of(witness, $"{VoteService.MaxClusters}", $"{VoteService.MaxHistories}"),
         VoteOutcome.Noted when _verdict.Newest.Packed > ViewId.Packed && _isQuorate && !IsChanging =>
-            $"finds that {witness} has voted for a later view; if the cluster was set up anew, clear the old votes by "
-            + (Link is QuorumDisks ? "'ocf quorum disk init --force'" : "'ocf arbiter remove'"),
-        _ => "",
+            LaterView.Of(witness, Link is QuorumDisks ? "ocf quorum disk init --force" : "ocf arbiter remove"),
+        _ => null,
     };
 }

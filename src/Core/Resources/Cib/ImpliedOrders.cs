@@ -45,7 +45,7 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
         }
 
         if (resource is { Clone: not null, Definition.IsImplied: false } && state.Has(Quirk.InstancesTakeTurns)
-            && resource.Meta.Flag("ordered", resource.Parent is not null))
+            && (resource.Settings.IsOrdered ?? resource.Parent is not null))
             foreach (var task in (string[])["start", "promote", "stop", "demote"])
                 Chain((task is "start" or "promote" ? resource.Children : Enumerable.Reverse(resource.Children))
                     .Select(each => Of(each, task)));

@@ -10,7 +10,7 @@ public static class Scheduler
 
     internal static Schedule Plan(SchedulerInput input, Predicate<Quirk> quirks)
     {
-        var state = new ClusterState(input, plansFencing: true) { Has = quirks, PromotionScoreOf = PromotionScoreOf };
+        var state = new ClusterState(input) { Has = quirks, PromotionScoreOf = PromotionScoreOf };
         var (nodes, resources) = Expansion.Of(input);
         new NodeReader(state).Read(nodes);
         var tree = new ResourceTree(state);

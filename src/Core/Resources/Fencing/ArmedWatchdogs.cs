@@ -19,20 +19,23 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
 {
     private const string Remedy = "start Ocf there, or switch it off and run 'ocf fence confirm'";
 
+    private static readonly FindingKind NoProof = new(
+        "watchdog-cannot-fence", "cannot fence {peer} by {device}: {why}", Remedy);
+
     private readonly SortedDictionary<int, WatchdogFact> _facts = [];
     private readonly SortedDictionary<int, WatchdogNotice> _notices = [];
     private NodeSet _unstored;
     private ulong _incarnation;
     private int _level;
 
-    public IEnumerable<string> Warnings
+    public IEnumerable<Finding> Findings
     {
         get
         {
             if (off is not { IsQuorate: true, View: { } view, HaveAllNoticed: true }) yield break;
             foreach (var node in Cluster.AllNodes - view.Nodes - off.KnownOff - off.Detachments.Away.Nodes)
                 if (Cluster.WatchdogOf(node) is { } device && WhyNoProof(node, device) is { } why)
-                    yield return $"cannot fence {Cluster.NameOf(node)} by {device.Id}: {why}";
+                    yield return NoProof.About(Cluster.NameOf(node), device.Id, why);
         }
     }
 

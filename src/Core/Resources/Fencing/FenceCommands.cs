@@ -12,6 +12,9 @@ internal sealed class FenceCommands(OffKnowledge off, ClusterConfiguration confi
     /// <summary>Orders that one node keeps at a time; more are refused.</summary>
     private const int MaxWaiting = 64;
 
+    private static readonly FindingKind Terminated = new(
+        "fencing-requested", "is to be fenced, as {caller} has asked", "wait, and see 'ocf fence history'");
+
     private readonly List<Order> _waiting = [];
     private ulong _last;
     private bool _isArmed;
@@ -19,7 +22,7 @@ internal sealed class FenceCommands(OffKnowledge off, ClusterConfiguration confi
     // Who wants this incarnation fenced. That stands until it ends.
     private string? _terminatedBy;
 
-    public IEnumerable<string> Warnings => _terminatedBy is { } by ? [$"is to be fenced, as {by} has asked"] : [];
+    public IEnumerable<Finding> Findings => _terminatedBy is { } by ? [Terminated.Of(by)] : [];
 
     public void Take(ClusterConfiguration next) => configuration = next;
 

@@ -48,6 +48,7 @@ public sealed partial record FenceLine(
     [Max(WireBounds.Text)] string Why, long At)
 {
     public const string Pending = "pending";
+    internal const string Confirmed = "confirmed";
 
     /// <summary>Without a reason and a time.</summary>
     public FenceLine(

@@ -14,7 +14,7 @@ namespace Ocf.Resources;
 /// <remarks>
 /// Each target: Delaying (a race of two halves) -> Executing -> confirmed, or Backing off -> Executing ...
 /// </remarks>
-public sealed class Fencer : IFencing, IDescribed, IReported
+public sealed class Fencer : IFencing, IDescribed, IInspected
 {
     public static ComponentKind Kind { get; } = new("fencing", "power-off", 5)
     {
@@ -88,8 +88,11 @@ public sealed class Fencer : IFencing, IDescribed, IReported
 
     public string Reason => _attempts.Reason;
 
-    IEnumerable<string> IReported.Warnings =>
-        _off.Watchdogs.Warnings.Concat(_orders.Warnings).Concat(_reboots.Warnings).Concat(_admission.Warnings);
+    IEnumerable<Finding> IInspected.Findings =>
+        _off.Watchdogs.Findings.Concat(_orders.Findings).Concat(_reboots.Findings).Concat(_admission.Findings);
+
+    /// <summary>Those of <see cref="KnownOff"/> that did not leave by themselves.</summary>
+    internal NodeSet Fenced => _off.Fenced;
 
     /// <summary>The configuration whose devices are called.</summary>
     private ClusterConfiguration Devices => _corrected ?? _configuration;

@@ -13,6 +13,10 @@ namespace Ocf.Resources;
 /// <remarks>The replicated state cannot hold this, because its log may get a leader only through a fencing.</remarks>
 internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
 {
+    private static readonly FindingKind FencingOpen = new(
+        "peer-may-be-fenced", "knows that {peer} gets no resources until a request to fence it has ended",
+        "wait, and see 'ocf fence history'") { Form = FindingForm.Shared };
+
     // The last one of each peer. It may overtake its view.
     private readonly List<(NodeId From, AdmissionReport Report)> _reports = [];
     private AdmissionReport _sent = new(ViewId.None, NodeStage.Admitted, false, NodeSet.Empty);
@@ -29,8 +33,7 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
         .Where(each => each.Report.View == _sent.View && each.Report.Stage != NodeStage.Admitted)
         .Aggregate(off.View?.Nodes ?? NodeSet.Empty, (nodes, each) => nodes - each.From);
 
-    public IEnumerable<string> Warnings => Cutting.Select(node =>
-        $"knows that {off.Configuration.NameOf(node)} gets no resources until a request to fence it has ended");
+    public IEnumerable<Finding> Findings => Cutting.Select(node => FencingOpen.About(off.Configuration.NameOf(node)));
 
     /// <summary>The members whose storage some member is cutting.</summary>
     private NodeSet Cutting

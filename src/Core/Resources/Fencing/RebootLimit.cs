@@ -21,6 +21,10 @@ internal sealed class RebootLimit(OffKnowledge off)
 
     private const string Relapse = "was fenced again within the 'fence-loop-window' of its return";
 
+    private static readonly FindingKind LeftOff = new(
+        "peer-left-off", "has left {peer} off, which " + Relapse + "; {remedy}",
+        "fix the cause that 'ocf fence history' shows, and switch it on");
+
     // The last of each node. The window counts from it, because a server may take as long to boot.
     private readonly List<Return> _returns = [];
 
@@ -30,9 +34,8 @@ internal sealed class RebootLimit(OffKnowledge off)
     private NodeSet _fenced;
     private NodeSet _leftOff;
 
-    public IEnumerable<string> Warnings => (_leftOff & Cluster.AllNodes).Select(node =>
-        $"has left {Cluster.NameOf(node)} off, which {Relapse}; fix the cause that 'ocf fence history' shows, and "
-        + "switch it on");
+    public IEnumerable<Finding> Findings =>
+        (_leftOff & Cluster.AllNodes).Select(node => LeftOff.About(Cluster.NameOf(node)));
 
     private ClusterConfiguration Cluster => off.Configuration;
 

@@ -11,7 +11,6 @@ namespace Ocf.Resources;
 public static class AgentVerdict
 {
     /// <summary>Follows the action in the reason of a call for which the node could start no process.</summary>
-    internal const string NotRun = "could not be run by the node";
 
     public const int Success = 0;
     public const int InvalidHere = 2;
@@ -88,7 +87,7 @@ public static class AgentVerdict
         {
             AgentOutcome.TimedOut => "timed out",
             AgentOutcome.Broken => "was killed",
-            AgentOutcome.CouldNotRun => NotRun,
+            AgentOutcome.CouldNotRun => "could not be run by the node",
             _ => "exited with " + reply.ExitCode.ToString(CultureInfo.InvariantCulture),
         };
         var name = action.Word();

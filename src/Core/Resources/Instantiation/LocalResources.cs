@@ -306,6 +306,8 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         var status = resource.StatusIn(view, IsManaged(resource), MayEndWithOrphan(resource));
         if (status.State == ResourceState.Stopped && StateWithOrphan(resource) is var state && state.IsRunning())
             status = status with { State = state, IsOutdated = true };
+        if (status.IsDegraded && resource.Health is { IsUnmonitored: true })
+            status = status with { IsUnmonitored = true };
         if (OverdueScores.Contains(resource.Definition.Id)) status = status with { HasOverdueScore = true };
         if (!IsAdmitted(resource)
             && status is { State: ResourceState.Stopped or ResourceState.Unknown, Ban: ResourceBan.None })

@@ -40,12 +40,12 @@ internal sealed class LocalTickets(KnownResources resources)
     }
 
     /// <summary>The resources that may be active without a lease.</summary>
-    /// <param name="isLeaving">No node may detach from such a resource, because nothing would stop it later.</param>
     public IEnumerable<(LocalResource Resource, bool IsPromotedOnly)> FindExpired(bool isLeaving)
     {
         foreach (var binding in _bindings)
             if (FindActive(binding) is { } resource
-                && (Now >= LeaseOf(binding)?.Until || (isLeaving && !resources.IsManaged(resource))))
+                && (Now >= LeaseOf(binding)?.Until
+                    || TicketBinding.EndsWithDaemon(isLeaving, resources.IsManaged(resource))))
                 yield return (resource, binding.IsPromotedOnly);
     }
 

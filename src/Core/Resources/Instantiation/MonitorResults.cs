@@ -25,6 +25,7 @@ internal static class MonitorResults
             : AgentVerdict.Describe(AgentAction.Monitor, reply);
         // A node that cannot ask has learnt nothing: that is no reason to stop what runs.
         var isBad = !isRunning && reply.Outcome != AgentOutcome.CouldNotRun;
+        health.IsUnmonitored = reply.Outcome == AgentOutcome.CouldNotRun;
         var isTooOften = health.NoteResult(resource.Monitors.Current, isBad, concern);
         var ban = AgentVerdict.BanFor(reply);
         // To ask again does not fix these.

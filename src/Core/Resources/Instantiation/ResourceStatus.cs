@@ -87,6 +87,7 @@ public enum ResourceBan
 /// <param name="FailedAt">The time of the last failure, in seconds since 1970; zero if unknown.</param>
 /// <param name="IsFailedPrimary">It has failed in the promoted role, and its demotion has not ended.</param>
 /// <param name="HasOverdueScore">Its agent has set a promotion score that the log has not committed in time.</param>
+/// <param name="IsUnmonitored">It is degraded because its node could not launch the agent.</param>
 [Wire, ReleasedAt(2, 4)]
 public readonly partial record struct ResourceStatus(
     ResourceState State,
@@ -101,7 +102,8 @@ public readonly partial record struct ResourceStatus(
     [Since(3)] bool MayBeFenced = false,
     [Since(3)] long FailedAt = 0,
     [Since(FeatureLevel.FailedPrimaries)] bool IsFailedPrimary = false,
-    [Since(FeatureLevel.OverdueScores)] bool HasOverdueScore = false)
+    [Since(FeatureLevel.OverdueScores)] bool HasOverdueScore = false,
+    [Since(FeatureLevel.Findings)] bool IsUnmonitored = false)
 {
     /// <summary>A longer reason is cut, so that a report of many failures still fits a datagram.</summary>
     public const int MaxReason = 100;

@@ -7,6 +7,12 @@ namespace Ocf.Resources;
 /// <param name="IsPromotedOnly">It may run unpromoted without the ticket.</param>
 internal sealed record TicketBinding(string Ticket, Resource Resource, bool IsPromotedOnly)
 {
+    /// <summary>
+    /// A daemon that ends leaves unmanaged resources running, but not those with a lease. Nothing would stop them when
+    /// the lease expires, and another site would start them too.
+    /// </summary>
+    public static bool EndsWithDaemon(bool isLeaving, bool isManaged) => isLeaving && !isManaged;
+
     public static IEnumerable<TicketBinding> Of(ClusterConfiguration cluster) =>
         from each in cluster.Tickets
         where cluster.FindArbitrated(each.Ticket) is not null

@@ -15,8 +15,23 @@ namespace Ocf.Resources;
 /// Nothing that was ordered in one view is remembered in the next: each view begins with full reports, in which actions
 /// still under way show as Starting or Stopping. A coordinator may therefore die between any two steps.
 /// </remarks>
-public sealed class ResourceManager : IManager, IDescribed, IReported
+public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, IInspected
 {
+    private static readonly FindingKind LeavesHeldBack = new(
+        "leaves-held-back", "holds back leaving nodes until {peer} is ready to leave too", "wait");
+
+    private static readonly FindingKind PeerDetached = new(
+        "peer-detached", "knows that {peer} has detached, and nothing monitors its resources; {remedy}",
+        "start Ocf there") { Form = FindingForm.Shared };
+
+    private static readonly FindingKind PeerLocked = new(
+        "node-locked", "knows that {peer} is locked; 'ocf node unlock' ends that", "run: ocf node unlock {peer}")
+    { Form = FindingForm.Shared };
+
+    private static readonly FindingKind PeerDegraded = new(
+        "node-degraded", "finds {peer} degraded, so resources prefer other nodes",
+        "see 'ocf node liveness' for its links, disk and processor");
+
     public static ComponentKind Kind { get; } = new("manager", "coordinator", 7)
     {
         Interface = typeof(IManager),
@@ -35,7 +50,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             QuorumEnding.Wire, StopCluster.Wire, ConfinedNodes.Wire, GetSurvival.Wire, SurvivalTold.Wire,
             SurvivalWanted.Wire, SurvivalReport.Wire, ReadinessWanted.Wire, ReadinessReport.Wire,
             GetHealthFacts.Wire, HealthFacts.Wire, WarningsWanted.Wire, WarningsReport.Wire, GetDatabases.Wire,
-            ProbesBegun.Wire,
+            ProbesBegun.Wire, FindingsReport.Wire, PreviewStop.Wire,
         ],
         Records = [OperatorRecord.Wire, SeenRecord.Wire],
         Hears =
@@ -108,34 +123,30 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
     /// <summary>This node was asked to leave.</summary>
     public bool IsLeaving => _coordinator.Departure.IsLeaving;
 
-    internal bool HasLeft => _coordinator.Departure.HasLeft;
+    bool IPlanningManager.HasLeft => HasLeft;
+
+    private bool HasLeft => _coordinator.Departure.HasLeft;
 
     IEnumerable<StatusValue> IReported.Status => ShortOfSpace is { IsEmpty: false } nodes
         ? [new(ShortDisks.StatusName, nodes.Count)]
         : [];
 
-    public IEnumerable<string> Warnings
-    {
-        get
-        {
-            if (_disk.Warning != "") yield return _disk.Warning;
-            foreach (var warning in _coordinator.Disks.WarningsOn(_view.Self, _view.Members)) yield return warning;
-            foreach (var warning in _coordinator.Departure.Warnings) yield return warning;
-            foreach (var warning in _quorumLoss.Warnings) yield return warning;
-            foreach (var warning in _clocks.Warnings) yield return warning;
-            foreach (var node in _coordinator.Grants.Awaited)
-                yield return $"holds back leaving nodes until {Configuration.NameOf(node)} is ready to leave too";
-            foreach (var node in _coordinator.Detached)
-                yield return $"knows that {Configuration.NameOf(node)} has detached, and nothing monitors its "
-                    + "resources; start Ocf there";
-            foreach (var node in _decisions.State.Locked & Configuration.AllNodes)
-                yield return $"knows that {Configuration.NameOf(node)} is locked; 'ocf node unlock' ends that";
-            foreach (var node in _coordinator.Degraded?.Nodes ?? NodeSet.Empty)
-                yield return $"finds {Configuration.NameOf(node)} degraded, so resources prefer other nodes";
-            foreach (var orphan in _picture.Reports.Orphans.All.OrderBy(each => !each.HasFailedToStop).Take(10))
-                yield return $"knows that {orphan.Describe(Configuration)}";
-        }
-    }
+    public IEnumerable<string> Warnings => this.Texts();
+
+    IEnumerable<Finding> IInspected.Findings =>
+    [
+        .. _disk.Shortage is { } shortage ? [shortage] : Array.Empty<Finding>(),
+        .. _coordinator.Disks.FindingsOn(_view.Self, _view.Members), .. _coordinator.Departure.Findings,
+        .. _quorumLoss.Findings, .. _clocks.Findings,
+        .. _coordinator.Grants.Awaited.Select(node => LeavesHeldBack.About(Configuration.NameOf(node))),
+        .. _coordinator.Detached.Select(node => PeerDetached.About(Configuration.NameOf(node))),
+        .. (_decisions.State.Locked & Configuration.AllNodes)
+            .Select(node => PeerLocked.About(Configuration.NameOf(node))),
+        .. (_coordinator.Degraded?.Nodes ?? NodeSet.Empty)
+            .Select(node => PeerDegraded.About(Configuration.NameOf(node))),
+        .. _picture.Reports.Orphans.All.OrderBy(each => !each.HasFailedToStop).Take(10)
+            .Select(each => each.FindingIn(Configuration)),
+    ];
 
     public NodeSet Standby => _decisions.State.Emptied;
 
@@ -158,15 +169,15 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
 
     public OperatorState Decisions => _decisions.State;
 
-    internal Countdowns Countdowns => _decisions.Countdowns;
+    Countdowns IPlanningManager.Countdowns => _decisions.Countdowns;
 
-    internal ManagerView View => _view;
+    ManagerView IPlanningManager.View => _view;
 
     public bool KnowsAll => _picture.IsWhole;
 
-    internal ClusterPicture Picture => _picture;
+    ClusterPicture IPlanningManager.Picture => _picture;
 
-    internal NodeSet GivenUp => _readiness.GivenUp;
+    NodeSet IPlanningManager.GivenUp => _readiness.GivenUp;
 
     public Scheduling.SchedulerInput? Description => _picture.Now is { } now ? ClusterDescription.Of(now) : null;
 
@@ -347,8 +358,8 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             case HistoryDue due:
                 _coordinator.History?.OnDue(due, effects);
                 break;
-            case WarningsWanted or WarningsReport:
-                _status.Warnings.Step(input, effects);
+            case WarningsWanted or WarningsReport or FindingsReport:
+                _status.Exchange.Step(input, effects);
                 break;
             case GetHealthFacts or GetDatabases:
             case GetStatus or PreviewRequest or GetConfiguredCib:

@@ -31,10 +31,10 @@ internal sealed class OptionTable<TOwner>(string section, TOwner defaults)
     public IEnumerable<ResourceOption<TOwner>> Differing(TOwner owner, TOwner baseline) =>
         _options.Where(option => !option.Get(owner).Equals(option.Get(baseline)));
 
-    /// <summary>The options that have those traits and are not at their default, as meta attributes of a CIB.</summary>
-    public IEnumerable<(string Name, string Value)> Attributes(TOwner owner, OptionTraits traits = OptionTraits.None) =>
+    /// <summary>The options that are not at their default, as meta attributes of a CIB.</summary>
+    public IEnumerable<(string Name, string Value)> Attributes(TOwner owner) =>
         from option in Differing(owner, defaults)
-        where option.Traits.HasFlag(traits) && !option.Traits.HasFlag(OptionTraits.Summed)
+        where !option.Traits.HasFlag(OptionTraits.Summed)
         select (option.Name, option.TextOf(owner));
 }
 
@@ -65,9 +65,6 @@ internal enum OptionTraits
     /// differ from every older one.
     /// </summary>
     AlwaysListed = 2,
-
-    /// <summary>The scheduler gets the configured value, as a meta attribute of the same name.</summary>
-    Scheduled = 4,
 
     /// <summary>The scheduler and a CIB get one sum of the values of a group and its first member.</summary>
     Summed = 8,

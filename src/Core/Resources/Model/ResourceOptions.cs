@@ -2,8 +2,8 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Declares each option of a resource that has a single value (paper 4.4.4). The reader, writer, editor and schema of
-/// the cluster file, the list of settings, the import and export of a CIB and the scheduler's model loop over these
-/// tables. A new option needs a property, a row, and the code that obeys it.
+/// the cluster file, the list of settings, and the import and export of a CIB loop over these tables.
+/// A new option needs a property, a row, and the code that obeys it.
 /// </summary>
 internal static class ResourceOptions
 {
@@ -76,7 +76,7 @@ internal static class ResourceOptions
             "migration-threshold", new LimitType(), it => it.MigrationThreshold,
             (it, value) => it with { MigrationThreshold = value },
             "At this fail count on a node the resource may not run there. 0 and INFINITY set no limit.",
-            OptionTraits.AlwaysListed | OptionTraits.Scheduled)
+            OptionTraits.AlwaysListed)
         .Add(
             "failure-timeout", Duration, it => it.FailureTimeout, (it, value) => it with { FailureTimeout = value },
             "The fail count is cleared after this time without a failure; 0s keeps it.", OptionTraits.AlwaysListed)
@@ -89,7 +89,7 @@ internal static class ResourceOptions
             "critical", Flag, it => it.IsCritical, (it, value) => it with { IsCritical = value },
             "With false the resource stops where it cannot run, and does not move the earlier members of its group "
             + "or what it is colocated with. It is the default of 'influence'.",
-            OptionTraits.Vital | OptionTraits.Scheduled)
+            OptionTraits.Vital)
         .Add(
             "requires", Requirements, it => it.Requires, (it, value) => it with { Requires = value },
             "What a lost node must have lost at least, before the resource is recovered from it.",
@@ -109,7 +109,7 @@ internal static class ResourceOptions
             "Whether the resource should run.", OptionTraits.AlwaysListed)
         .Add(
             "priority", AnyScore, it => it.Priority, (it, value) => it with { Priority = value },
-            "Where not all resources can run, those with the highest priority do.", OptionTraits.Scheduled)
+            "Where not all resources can run, those with the highest priority do.")
         .Add(
             "multiple-active", Recoveries, it => it.MultipleActive, (it, value) => it with { MultipleActive = value },
             "What follows when the resource is found running on several nodes.")
@@ -133,7 +133,7 @@ internal static class ResourceOptions
             "That of a member adds to that of its group while the member runs.", OptionTraits.Summed)
         .Add(
             "target-role", Roles, it => it.Started, (it, value) => it with { Started = value },
-            "A member runs only if its group and the members before it do.", OptionTraits.Scheduled);
+            "A member runs only if its group and the members before it do.");
 
     /// <summary>Of an anonymous clone. Its counts are no rows, because the number of nodes bounds them.</summary>
     public static OptionTable<CloneOptions> Clone { get; } = new OptionTable<CloneOptions>(
@@ -141,11 +141,11 @@ internal static class ResourceOptions
         .Add(
             "interleave", Flag, it => it.IsInterleaved, (it, value) => it with { IsInterleaved = value },
             "Whether an instance waits only for the instances on its own node of the clones before it.",
-            OptionTraits.Vital | OptionTraits.AlwaysListed | OptionTraits.Scheduled)
+            OptionTraits.Vital | OptionTraits.AlwaysListed)
         .Add(
             "ordered", Flag, it => it.IsOrdered, (it, value) => it with { IsOrdered = value },
             "Whether the instances start one after the other.",
-            OptionTraits.Vital | OptionTraits.AlwaysListed | OptionTraits.Scheduled)
+            OptionTraits.Vital | OptionTraits.AlwaysListed)
         .Add(
             "notify", Flag, it => it.Notifies, (it, value) => it with { Notifies = value },
             "Whether the agents are notified before and after instances start, stop or change their role.",

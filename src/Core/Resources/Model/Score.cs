@@ -19,6 +19,8 @@ public static class Score
         return (int)Math.Clamp(isNegative ? -value : value, MinusInfinity, Infinity);
     }
 
+    internal static int Clamp(int number) => Math.Clamp(number, MinusInfinity, Infinity);
+
     public static int Add(int left, int right)
     {
         if (left <= MinusInfinity || right <= MinusInfinity) return MinusInfinity;

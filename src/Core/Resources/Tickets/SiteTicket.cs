@@ -11,6 +11,20 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
     public const string Namesake = "reserved for another cluster with the name of this site, or for this one before "
         + "all its daemons ended; stop any clone or restored backup, and wait until the reservation expires";
 
+    private static readonly FindingKind NoAnswer = new(
+        "ticket-arbiter-unreachable", "gets no answer for the ticket {ticket} from the arbiter {arbiter}",
+        "check the network, and see 'ocf arbiter status' there");
+
+    private static readonly FindingKind TimesDiffer = new(
+        "ticket-times-differ", "has another 'expire' or 'acquire-after' for the ticket {ticket} than the site {site}",
+        "set the same times at all sites");
+
+    private static readonly FindingKind AskedByClone = new(
+        "ticket-asked-by-clone",
+        "holds the ticket {ticket}, for which a clone or a restored backup of this site asks too, and would get it "
+        + "in a failover; {remedy}",
+        "'ocf arbiter status' shows its address");
+
     // By node index: the last term in which that node was idle.
     private readonly SortedDictionary<int, TicketTerm> _idleIn = [];
     private Instant _graceUntil = graceUntil;
@@ -32,17 +46,16 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
     public NodeSet Drained => _idleIn.Where(each => each.Value == Client.Term)
         .Aggregate(NodeSet.Empty, (all, each) => all + new NodeId((byte)each.Key));
 
-    public IEnumerable<string> Warnings
+    public IEnumerable<Finding> Findings
     {
         get
         {
             foreach (var fault in Client.Faults.Union(Routes.Faults).Order(StringComparer.Ordinal))
-                yield return $"gets no answer for the ticket {Id} from the arbiter {fault}";
+                yield return NoAnswer.About(Id, fault);
             if (Client.Answers.FirstOrDefault(each => each.Differing != "") is { Differing: var other })
-                yield return $"has another 'expire' or 'acquire-after' for the ticket {Id} than the site {other}";
+                yield return TimesDiffer.About(Id, other);
             if (Client.Answers.Any(each => each.HasCopy && each.Holder == site) && !Client.IsHeldByNamesake)
-                yield return $"holds the ticket {Id}, for which a clone or a restored backup of this site asks too, "
-                    + "and would get it in a failover; 'ocf arbiter status' shows its address";
+                yield return AskedByClone.About(Id);
         }
     }
 
@@ -104,11 +117,14 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
     {
         if (Client.StateAt(now) == LeaseState.Held) return new(Id, TicketStatus.Granted, site, "this site holds it");
         if (Client.Holder is not { } holder)
-            return new(Id, "unknown", "", "this node has no lease, and no majority of the arbiters names a holder");
+            return new(
+                Id, TicketStatus.Unknown, "", "this node has no lease, and no majority of the arbiters names a holder");
         if (holder != "" && Client.Answers.All(each => each.Holder != holder || each.HeldIn.Precedes(Client.Term)))
-            return new(Id, "releasing", holder, $"{holder} keeps it until its resources have stopped, or it expires");
-        if (Client.IsHeldElsewhere) return new(Id, "elsewhere", holder, $"{holder} holds it");
-        if (Client.IsHeldByNamesake) return new(Id, "elsewhere", holder, $"it is {Namesake}");
+            return new(
+                Id, TicketStatus.Releasing, holder,
+                $"{holder} keeps it until its resources have stopped, or it expires");
+        if (Client.IsHeldElsewhere) return new(Id, TicketStatus.Elsewhere, holder, $"{holder} holds it");
+        if (Client.IsHeldByNamesake) return new(Id, TicketStatus.Elsewhere, holder, $"it is {Namesake}");
         if (!Client.Term.IsGrant) return new(Id, TicketStatus.Revoked, "", "no site takes it until it is granted");
         var wait = Client.Answers.Select(each => each.Quarantine.Ticks).Order().ElementAt(Client.Ticket.Majority - 1);
         return new(Id, "vacant", "", wait > 0

@@ -11,6 +11,14 @@ internal sealed class TicketHandover(string site, TicketClient client)
     /// <summary>Sites that forget their failures would else pass the ticket to and fro without end.</summary>
     private const int MaxStreak = 3;
 
+    private static readonly FindingKind WouldNotTake = new(
+        "ticket-not-usable", "would not take the ticket {ticket}, because this site could not run {resource}",
+        "run: ocf why {resource}");
+
+    private static readonly FindingKind HeldInVain = new(
+        "ticket-held-in-vain", "holds the ticket {ticket}, but this site cannot run {resource}; {outlook}",
+        "run: ocf why {resource}");
+
     /// <summary>A service that has run for so long ends a streak.</summary>
     private static readonly TimeSpan ProvingTime = TimeSpan.FromMinutes(10);
 
@@ -25,14 +33,15 @@ internal sealed class TicketHandover(string site, TicketClient client)
 
     private int Streak => HasServed ? 0 : client.Term.Streak;
 
-    public string? WarningAt(Instant now)
+    public Finding? FindingAt(Instant now)
     {
         var (id, state) = (client.Ticket.Id, client.StateAt(now));
         if (state == LeaseState.None && client.Term.IsGrant
             && _use is { Shortfall: TicketUse.Unusable, Missing: not "" })
-            return $"would not take the ticket {id}, because this site could not run {_use.Missing}";
+            return WouldNotTake.About(id, _use.Missing);
         if (state != LeaseState.Held || !_use.MayMove) return null;
-        return $"holds the ticket {id}, but this site cannot run {_use.Missing}; " + (
+        return HeldInVain.About(
+            id, _use.Missing,
             Streak >= MaxStreak ? $"after {MaxStreak} handovers in vain it stays here until it is revoked and granted"
             : client.Successor is { } successor ? $"if that lasts, it goes to {successor}"
             : "no other site is known to do better");

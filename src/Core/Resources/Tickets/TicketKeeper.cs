@@ -10,8 +10,17 @@ namespace Ocf.Resources;
 /// quorate view acquires, renews and releases, and shares the lease with all nodes: each of them ends it by its own
 /// clock, and passes it to the next coordinator.
 /// </summary>
-internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster) : IComponent, IDescribed, IReported
+internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
+    : IComponent, IDescribed, IInspected, ITicketStates
 {
+    private static readonly FindingKind Draining = new(
+        "ticket-draining", "keeps the revoked ticket {ticket} until {peer} has stopped its resources, or is off",
+        "wait, or see 'ocf status' there");
+
+    private static readonly FindingKind HeldByNamesake = new(
+        "ticket-held-by-namesake", "does not get the ticket {ticket}, which is " + SiteTicket.Namesake,
+        "wait until that has expired; 'ocf arbiter status' shows who has it");
+
     private List<SiteTicket> _tickets = [];
     private QuorumDecided? _decided;
     private FencingChanged? _fencing;
@@ -54,19 +63,21 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster) : 
         Raises = [typeof(TicketLeasesChanged), typeof(SiteClosed)],
     };
 
-    public IEnumerable<StatusValue> Status => _tickets.Select(each => each.StatusAt(_now)).SelectMany(each =>
+    public IEnumerable<TicketStatus> Tickets => _tickets.Select(each => each.StatusAt(_now));
+
+    public IEnumerable<StatusValue> Status => Tickets.SelectMany(each =>
         new StatusValue[] { new(each.Ticket, Text: each.State), new($"{each.Ticket} holder", Text: each.Holder) });
 
-    public IEnumerable<string> Warnings => _tickets.SelectMany(each => each.Warnings).Concat(
+    public IEnumerable<Finding> Findings => _tickets.SelectMany(each => each.Findings).Concat(
         from each in _tickets
         where each.Client.StateAt(_now) == LeaseState.Draining && DutyOf(each) == TicketDuty.Keep
         from node in Undrained(each).Select(cluster.NameOf)
-        select $"keeps the revoked ticket {each.Id} until {node} has stopped its resources, or is off").Concat(
+        select Draining.About(each.Id, node)).Concat(
         from each in _tickets
         where IsCoordinator && _decided is { Quorate: true } && each.Client.IsHeldByNamesake
             && each.LeaseAt(_now, awaitsPeers: false).State == LeaseState.None
-        select $"does not get the ticket {each.Id}, which is {SiteTicket.Namesake}").Concat(
-        _tickets.Select(each => each.Handover.WarningAt(_now)).OfType<string>());
+        select HeldByNamesake.About(each.Id)).Concat(
+        _tickets.Select(each => each.Handover.FindingAt(_now)).OfType<Finding>());
 
     private bool IsCoordinator => _decided?.View.Coordinator == self;
 

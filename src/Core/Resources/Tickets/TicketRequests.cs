@@ -45,4 +45,13 @@ public sealed partial record TicketStatus(
 {
     public const string Granted = "granted";
     public const string Revoked = "revoked";
+    internal const string Elsewhere = "elsewhere";
+    internal const string Releasing = "releasing";
+    internal const string Unknown = "unknown";
+}
+
+/// <summary>The component that keeps the arbitrated tickets, as the status reads it.</summary>
+internal interface ITicketStates
+{
+    IEnumerable<TicketStatus> Tickets { get; }
 }

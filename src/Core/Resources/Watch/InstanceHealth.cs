@@ -58,6 +58,9 @@ internal sealed class InstanceHealth(Resource resource, int number)
         if (over.Generation == _grace) _grace = 0;
     }
 
+    /// <summary>The node could not launch the agent for the last monitor.</summary>
+    public bool IsUnmonitored { get; set; }
+
     /// <summary>True if the monitor has now failed as often as makes a failure of the resource.</summary>
     public bool NoteResult(int monitor, bool isBad, string? concern)
     {

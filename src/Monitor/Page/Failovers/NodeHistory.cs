@@ -15,7 +15,7 @@ internal sealed class NodeHistory(Dictionary<string, Band[]> bands)
             - snapshot.Peers.FirstOrDefault(peer => peer.Node == node && peer.Condition == PeerCondition.Dead)?.Silence;
 
     public static bool WasFenced(Snapshot snapshot, string node, long afterTicks, long untilTicks = long.MaxValue) =>
-        snapshot.Status.Details.Fencing.Any(line => line.Target == node && line.Outcome == "confirmed"
+        snapshot.Status.Details.Fencing.Any(line => line.Target == node && line.Outcome == FenceLine.Confirmed
             && DateTimeOffset.FromUnixTimeMilliseconds(line.At).UtcTicks is var at
             && at > afterTicks && at <= untilTicks);
 

@@ -1,4 +1,5 @@
 using Ocf.Client;
+using Ocf.Kernel;
 using Ocf.Resources;
 using static Ocf.Monitor.Wording;
 
@@ -22,8 +23,8 @@ internal sealed class Assessment
         Findings =
         [
             .. from each in verdict.Findings
-               group each by (each.Level, each.Problem, each.Reason, string.Concat(each.Remedies)) into same
-               select same.First() with { Subject = Some(same.Select(each => each.Subject)) },
+               group each by (each.Level, each.Finding.Sentence, each.Reason, string.Concat(each.Remedies)) into same
+               select same.First() with { Where = Some(same.Select(each => each.Where)) },
         ];
     }
 

@@ -38,7 +38,7 @@ internal sealed class FencingSection(Assessment cluster)
 
     private Html Attempt(FenceLine line)
     {
-        var outcome = line.Outcome == "confirmed"
+        var outcome = line.Outcome == FenceLine.Confirmed
             ? $"{line.Target} was fenced" : $"fencing {line.Target}: {line.Outcome}";
         string[] notes = [line.Why, line.Text];
         return $"""

@@ -1,3 +1,4 @@
+using Ocf.Kernel;
 using Ocf.Resources;
 using static Ocf.Monitor.Wording;
 
@@ -29,8 +30,14 @@ internal sealed class OverviewSection(Assessment cluster)
 
     private static Html Item(HealthFinding finding) => $"""
         <li class="sign {finding.Level}" data-key="{finding.Text}">{finding.Text}
-        {(finding.Reason == "" ? "" : $"({finding.Reason})")}{Html.Each(finding.Remedies, Command)}</li>
+        {(finding.Reason == "" ? "" : $"({finding.Reason})")}
+        {Html.Each(finding.Remedies, Command)}{Advice(finding)}</li>
         """;
+
+    /// <summary>The other findings are joined over their subjects, and have the commands of their waits.</summary>
+    private static Html Advice(HealthFinding finding) => Html.If(
+        finding is { IsReported: true, Finding.FurtherRemedy: not "" },
+        $"<p class=\"quiet\">{finding.Finding.FurtherRemedy}</p>");
 
     private static Html Command(Remedy remedy) =>
         $"<p class=\"quiet\">{(remedy.Condition == "" ? "run" : remedy.Condition)}: <code>{remedy.Command}</code></p>";

@@ -1,3 +1,5 @@
+using Ocf.Client;
+
 namespace Ocf.Native;
 
 /// <summary>What <c>ocf_lock_open</c> returns.</summary>

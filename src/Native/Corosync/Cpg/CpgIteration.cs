@@ -42,7 +42,8 @@ internal sealed class CpgIteration : IDisposable
     public static CpgAddress[] ReadMembers(CorosyncHandle handle, string group)
     {
         using var limit = new CancellationTokenSource(CorosyncHandle.TimeoutMilliseconds);
-        var members = GroupListing.MembersAsync(new(handle.SocketPath), group, limit.Token).GetAwaiter().GetResult();
+        var members = GroupListing.MembersAsync(new Cluster(handle.SocketPath), group, limit.Token)
+            .GetAwaiter().GetResult();
         return CpgAddress.Sorted(members.Select(member => CpgAddress.Of(member)));
     }
 
@@ -53,6 +54,6 @@ internal sealed class CpgIteration : IDisposable
     private static IEnumerable<string> ReadGroups(CorosyncHandle handle)
     {
         using var limit = new CancellationTokenSource(CorosyncHandle.TimeoutMilliseconds);
-        return GroupListing.NamesAsync(new(handle.SocketPath), limit.Token).GetAwaiter().GetResult().Keys;
+        return GroupListing.NamesAsync(new Cluster(handle.SocketPath), limit.Token).GetAwaiter().GetResult().Keys;
     }
 }

@@ -47,12 +47,15 @@ public static class ParameterCheck
         AgentDescription agent,
         IReadOnlyList<KeyValuePair<string, string>> one,
         IReadOnlyList<KeyValuePair<string, string>> other) =>
-        from parameter in agent.Parameters
-        where parameter.UniqueGroup != ""
-        group parameter.Name by parameter.UniqueGroup into names
+        from names in UniqueGroupsOf(agent)
         let own = one.Where(each => names.Contains(each.Key)).ToHashSet()
         where own.Count > 0 && own.SetEquals(other.Where(each => names.Contains(each.Key)))
         select string.Join(" and ", names);
+
+    internal static IEnumerable<IEnumerable<string>> UniqueGroupsOf(AgentDescription agent) =>
+        from parameter in agent.Parameters
+        where parameter.UniqueGroup != ""
+        group parameter.Name by parameter.UniqueGroup;
 
     public static IEnumerable<string> DeprecatedOf(
         AgentDescription agent, IReadOnlyList<KeyValuePair<string, string>> given) =>

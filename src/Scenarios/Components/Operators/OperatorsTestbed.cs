@@ -36,10 +36,26 @@ public static class OperatorsTestbed
         WhyUnknown = "no report shows whether the cluster was calm",
     };
 
+    internal static Promise TrueConditions { get; } = new(
+        "L10",
+        "true-conditions",
+        FailureKind.Liveness,
+        "when a run has come to rest, `ocf query` on each node gives the true value of each fact, or unknown",
+        "A node has answered a condition wrongly. Look for what it takes as known and cannot know.",
+        static truth => (truth as IConditionTruth)?.Conditions)
+    {
+        WhyUnknown = "the lab takes some of its facts from the status",
+        Exemptions =
+        [
+            ConditionComparison.UnheardNode, ConditionComparison.UnheardDevice, ConditionComparison.UnmonitoredResource,
+            SharedExemptions.SplitPair, RecoveryExemptions.BrokenAgent, RecoveryExemptions.CommandInDoubt,
+        ],
+    };
+
     public static TestbedSlice Slice { get; } = new("operators")
     {
         Features = OperatorFeatures.All,
-        Promises = [Answered, TrueDryRun],
+        Promises = [Answered, TrueDryRun, TrueConditions],
         Observes = [typeof(OrderTaken), typeof(ProgramTalked)],
         Workloads = [WorkloadKind.RepeatedOrders, LeaveWatchers],
         Facts = LiveFacts.Operators,

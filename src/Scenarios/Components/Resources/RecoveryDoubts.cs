@@ -69,7 +69,7 @@ internal sealed class RecoveryDoubts(
         if (truth is IExactTruth exact && !(exact.Detached - core).Those(node => StaysDetached(node, exact)).IsEmpty)
             yield return FencingUnavailable;
         if (!hasFencing && resources.Exists(each => !core.Contains(truth.ActiveOn(each.Index))))
-            yield return FencingUnavailable;
+            yield return FencingUnavailable with { AwaitsOperator = false }; // The cluster waits for nobody.
         if (LacksState() && (truth.Exemptions.Copies.IsLastAndBehind(truth, Member) || tied.Exists(NeedsState)))
             yield return StateNotCurrent;
         if (StuckWith(resources).Overlaps(StuckWithoutFencing())) yield return FailedStop;

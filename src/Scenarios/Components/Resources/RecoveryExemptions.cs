@@ -11,39 +11,46 @@ internal static class RecoveryExemptions
     public static Exemption QuorumMoved { get; } = new(
         "quorum-moved",
         "A majority lacks quorum because absent nodes may have gone on by `last-man-standing` or `lms`, the arbiter "
-        + "of `lms` is faulty or not enrolled, or a change of rules, zones or votes may be incomplete.");
+        + "of `lms` is faulty or not enrolled, or a change of rules, zones or votes may be incomplete.")
+    { AwaitsOperator = true };
 
     public static Exemption WaitsForAll { get; } = new(
         "waits-for-all",
         "With `wait-for-all` or `two-node`, nodes that have started lack quorum while another is missing or "
-        + "degraded. A restarted daemon then stops its resources.");
+        + "degraded. A restarted daemon then stops its resources.")
+    { AwaitsOperator = true };
 
     public static Exemption EmptyDisks { get; } = new(
         "empty-disks",
         "The core is a majority only with stores that have never caught up, whose votes do not count yet: new "
-        + "disks, or nodes that have not finished their first join.");
+        + "disks, or nodes that have not finished their first join.")
+    { AwaitsOperator = true };
 
     public static Exemption FencingUnavailable { get; } = new(
         "fencing-unavailable",
         "A node that must be fenced or unfenced first cannot be. Fencing is disabled and the resource is still "
         + "active there; or its device is missing, broken, only kdump, or a poison pill that it has not registered "
-        + "on; or it has detached under maintenance or from its only watchdog. L3 and L7 wait for any unfenced node.");
+        + "on; or it has detached under maintenance or from its only watchdog. L3 and L7 wait for any unfenced node.")
+    { AwaitsOperator = true };
 
     public static Exemption StateNotCurrent { get; } = new(
         "state-not-current",
         "The last node of a pair has not caught up since it met its peer, which covers all starts. Or it has "
         + "started alone without fencing, or a majority needs a new disk that has not caught up. That covers "
-        + "promotions, and resources that need the replicated state or are tied to one that does.");
+        + "promotions, and resources that need the replicated state or are tied to one that does.")
+    { AwaitsOperator = true };
 
     public static Exemption AwaitsCleanup { get; } = new(
         "awaits-cleanup",
         "A resource has failed whose `on-fail` is `stop` (covers it), `block` (and tied ones) or `standby` (covers "
-        + "the node on which it failed). Or it has run twice, and its `multiple-active` is not `stop_start`.");
+        + "the node on which it failed). Or it has run twice, and its `multiple-active` is not `stop_start`.")
+    { AwaitsOperator = true };
 
     public static Exemption FailedStop { get; } = new(
         "failed-stop",
         "A stop has failed on a node that is not fenced. Covers that node, the resource and tied ones while the "
-        + "others cannot fence it, and the ticket that the resource needs.");
+        + "others cannot fence it, and the ticket that the resource needs.")
+    { AwaitsOperator = true };
 
     public static Exemption UnnoticedDeath { get; } = new(
         "unnoticed-death", "The resource or a tied one is dead, and has no monitor or one whose failures are ignored.");
@@ -56,7 +63,8 @@ internal static class RecoveryExemptions
         "frozen-by-ticket", "A tied resource with `loss-policy: freeze` has run, and has lost its ticket.");
 
     public static Exemption ShutdownLock { get; } = new(
-        "shutdown-lock", "With `shutdown-lock`, the resource has run on a node that is leaving, or is still away.");
+        "shutdown-lock", "With `shutdown-lock`, the resource has run on a node that is leaving, or is still away.")
+    { AwaitsOperator = true };
 
     public static Exemption CommandInDoubt { get; } = new(
         "command-in-doubt",

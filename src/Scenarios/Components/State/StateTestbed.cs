@@ -49,7 +49,7 @@ public static class StateTestbed
     };
 
     private static long RevisionOf(IFacts facts, NodeId node) =>
-        facts.StatusOf(node, "state")?.NumberOf("revision") ?? 0;
+        ReplicatedState.RevisionGauge.In(facts.StatusOf(node, ReplicatedState.RevisionGauge.Component)) ?? 0;
 
     private static long NewestOf(IFacts facts)
     {

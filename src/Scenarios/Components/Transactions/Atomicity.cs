@@ -1,3 +1,4 @@
+using Ocf.Groups;
 using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
@@ -48,6 +49,7 @@ internal sealed class Atomicity(IExactTruth truth) : IChecker
         // A node that leads the log can decide, however it has learnt that its peer is off.
         var absent = truth.Cluster.MemberNodes - truth.RemovedNodes - node;
         return (truth.AreSwitchesHealthy && absent.Those(each => truth.Fenced(each) && !truth.HasPower(each)) == absent)
-            || truth.StatusOf(node, "state")?.Values.Any(each => each is { Name: "leader", Text.Length: > 0 }) == true;
+            || truth.StatusOf(node, "state")?.Values
+                .Any(each => each is { Name: ReplicatedState.LeaderKey, Text.Length: > 0 }) == true;
     }
 }

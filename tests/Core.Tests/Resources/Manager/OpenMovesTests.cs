@@ -49,7 +49,7 @@ public sealed class OpenMovesTests
     {
         FailStartsElsewhere();
         var answer = Ask(isAway ? Move with { Action = OperatorAction.Ban, Node = "n1", IsMove = true } : Move);
-        Assert.StartsWith(MoveOutcome.Withdrawn, answer.Why);
+        Assert.StartsWith("the move has failed, and is withdrawn", answer.Why);
         Assert.Equal(new GroupOverride("g0", null), Decided);
         Assert.Equal(1, _cluster.Where(0).Index);
     }

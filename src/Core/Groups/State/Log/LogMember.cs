@@ -18,6 +18,21 @@ internal sealed class LogMember(
     /// </summary>
     private const int MaxBackoff = 6;
 
+    private static readonly FindingKind BehindPeer = new(
+        "state-behind-peer", "may lack changes that only the other node has, and starts nothing: {remedy}",
+        "start that node, or go on without it by 'ocf cluster recover'");
+
+    private static readonly FindingKind BehindAbsent = new(
+        "state-behind-absent-nodes",
+        "may lack changes that only the absent nodes have, because a member with a new data directory has not caught "
+        + "up: attributes, tickets and promotions wait; {remedy}",
+        "start the absent nodes");
+
+    private static readonly FindingKind Forked = new(
+        "state-forked",
+        "finds that {peer} has another history of the replicated state, as after the loss of most disks: {remedy}",
+        "read there what you need, then stop that node, move its data directory away and start it again");
+
     private readonly CommitRule _rule = new(mandate);
     private readonly SnapshotIntake _intake = new();
     private LogReport?[] _reports = new LogReport?[configuration.Nodes.Count];
@@ -52,22 +67,16 @@ internal sealed class LogMember(
     /// <summary>The others have committed more while this node caught up with earlier views.</summary>
     public bool HasBacklog => log.Last.Position < _backlogEnd;
 
-    public IEnumerable<string> Warnings
+    public IEnumerable<Finding> Findings
     {
         get
         {
             // Of two nodes the other one was lost after this one came back, and before it had caught up.
-            if (IsBehind && _rule.IsTwoNode && View?.Members.Count == 1)
-                yield return "may lack changes that only the other node has, and starts nothing: start that node, or "
-                    + "go on without it by 'ocf cluster recover'";
+            if (IsBehind && _rule.IsTwoNode && View?.Members.Count == 1) yield return BehindPeer.Of();
             if (View is { Members.Count: > 1 } view && Leader is null
-                && view.Members.All(each => _reports[each.Node.Index] is not null))
-                yield return "may lack changes that only the absent nodes have, because a member with a new data "
-                    + "directory has not caught up: attributes, tickets and promotions wait; start the absent nodes";
+                && view.Members.All(each => _reports[each.Node.Index] is not null)) yield return BehindAbsent.Of();
             foreach (var node in Leading?.Diverged ?? NodeSet.Empty)
-                yield return $"finds that {configuration.NameOf(node)} has another history of the replicated state, "
-                    + "as after the loss of most disks: read there what you need, then stop that node, move its data "
-                    + "directory away and start it again";
+                yield return Forked.About(configuration.NameOf(node));
         }
     }
 

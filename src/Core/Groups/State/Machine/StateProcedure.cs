@@ -44,8 +44,8 @@ public abstract class StateProcedure
     /// <summary>What it adds to the status of the replicated state.</summary>
     internal virtual IEnumerable<StatusValue> StatusOf(StateEditor state) => [];
 
-    /// <inheritdoc cref="IReported.Warnings"/>
-    internal virtual IEnumerable<string> WarningsOf(StateEditor state) => [];
+    /// <inheritdoc cref="IInspected.Findings"/>
+    internal virtual IEnumerable<Finding> FindingsOf(StateEditor state) => [];
 
     /// <summary>A command has changed entries of any kind. The procedure may add changes of its own entries.</summary>
     internal virtual void OnChanged(StateEditor state, StateAuthor? author)

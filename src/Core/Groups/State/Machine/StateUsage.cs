@@ -6,16 +6,24 @@ namespace Ocf.Groups;
 /// <param name="level">The protocol level in force.</param>
 internal readonly struct StateUsage(StateMachine machine, int level)
 {
+    public static readonly Gauge BytesUsed = new("state", "bytes used");
+    public static readonly Gauge BytesLimit = new("state", "bytes limit");
+    public static readonly Gauge Sessions = new("state", "client sessions");
+
+    private static readonly FindingKind NearlyFull = new(
+        "state-nearly-full", "finds the replicated state {percent}% full. A full state refuses new {refused}: {remedy}",
+        "find large entries with 'ocf state list', and remove them with 'ocf state remove'");
+
     public IEnumerable<StatusValue> Status =>
     [
-        new("bytes used", Shared),
-        new("bytes limit", StateLimits.Total),
+        BytesUsed.Of(Shared),
+        BytesLimit.Of(StateLimits.Total),
         new(StateLimits.PercentUsed, Percent),
         new("bytes in reserves", machine.Bytes - Shared),
-        new("client sessions", machine.Sessions),
+        Sessions.Of(machine.Sessions),
     ];
 
-    public IEnumerable<string> Warnings
+    public IEnumerable<Finding> Findings
     {
         get
         {
@@ -23,8 +31,7 @@ internal readonly struct StateUsage(StateMachine machine, int level)
             var refused = level < FeatureLevel.StateReserves
                 ? "data of clients, and until all nodes are upgraded also configurations, attributes and elections"
                 : "data of clients";
-            yield return $"finds the replicated state {Percent}% full. A full state refuses new {refused}: find large "
-                + "entries with 'ocf state list', and remove them with 'ocf state remove'";
+            yield return NearlyFull.Of($"{Percent}", refused);
         }
     }
 

@@ -13,7 +13,7 @@ public static class ClusterDescription
 {
     /// <summary>The configuration alone, with the parameters of its agents and without fence devices.</summary>
     public static SchedulerInput Of(ClusterConfiguration configuration) =>
-        Complete(configuration, SchedulerModel.Of(configuration).Input);
+        Complete(configuration, SettingsText.Of(SchedulerModel.Of(configuration).Input));
 
     /// <summary>The cluster once all its nodes are up and all that can run does.</summary>
     /// <param name="date">In seconds since 1970.</param>
@@ -46,7 +46,7 @@ public static class ClusterDescription
     internal static SchedulerInput Of(Situation situation)
     {
         var (now, lost) = (Planner.InputOf(situation), FencingNeed.In(situation).NotKnownOff);
-        var input = Complete(situation.Configuration, now.Configuration());
+        var input = Complete(situation.Configuration, SettingsText.Of(now.Configuration()));
         return input with
         {
             // Fencing without devices: as resources they would count in the load of their nodes.

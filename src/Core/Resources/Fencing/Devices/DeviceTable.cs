@@ -6,6 +6,10 @@ namespace Ocf.Resources;
 /// <summary>What each member last found out about each fence device.</summary>
 internal sealed class DeviceTable(ClusterConfiguration configuration)
 {
+    private static readonly FindingKind Unreliable = new(
+        "fence-device-unreliable", "cannot rely on the fence device {device}: {why}",
+        "fix the device, and run: ocf fence test {device}");
+
     private readonly Instant?[] _answered = new Instant?[configuration.Fencing.Count];
     private readonly string[,] _problems = new string[configuration.Fencing.Count, configuration.Nodes.Count];
 
@@ -56,12 +60,11 @@ internal sealed class DeviceTable(ClusterConfiguration configuration)
         }
     }
 
-    /// <summary>As clauses about that node.</summary>
-    public IEnumerable<string> Problems(NodeId node) =>
+    public IEnumerable<Finding> FindingsOf(NodeId node) =>
         from device in configuration.Fencing
         let problem = _problems[device.Index, node.Index]
         where problem is not (null or "")
-        select $"cannot rely on the fence device {device.Id}: {problem}";
+        select Unreliable.About(device.Id, problem);
 
     private NodeSet DoubtersOf(FencingDevice device)
     {

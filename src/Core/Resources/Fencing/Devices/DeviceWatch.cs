@@ -14,8 +14,12 @@ namespace Ocf.Resources;
 /// interval whatever the size of the cluster, and in time each member knows that it reaches each device. A device
 /// of remote nodes alone is checked by the coordinator, to which they are attached, and which keeps the result.
 /// </remarks>
-public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration) : IFenceDevices, IReported
+public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration) : IFenceDevices, IInspected
 {
+    private static readonly FindingKind WeakLevel = new(
+        "fencing-level-too-weak", "cannot be fenced by one of its levels: {why}",
+        "add a device to that level, or change the resource's 'requires'");
+
     /// <summary>How often each device is asked.</summary>
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
 
@@ -40,11 +44,13 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
 
     public IReadOnlyList<DeviceHealth> Health => _table.Health;
 
-    public IEnumerable<string> Warnings => _table.Problems(self).Concat(
+    public IEnumerable<string> Warnings => this.Texts();
+
+    IEnumerable<Finding> IInspected.Findings => _table.FindingsOf(self).Concat(
         from level in configuration.LevelsOf(self)
         let why = AgentScopes.WhyTooLittle(configuration, level)
         where why is not null
-        select $"cannot be fenced by one of its levels: {why}");
+        select WeakLevel.Of(why));
 
     public void Step(in Input input, Effects effects)
     {

@@ -19,6 +19,12 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
 
     private const int MaxDoublings = 10;
 
+    private static readonly FindingKind OnProbation = new(
+        "on-probation",
+        "is on probation, because it was fenced while its links or its processor were degraded; it returns once they "
+        + "have been healthy for {seconds} s, or if you restart Ocf there",
+        "fix its links or its load, and wait or restart Ocf there");
+
     /// <summary>A node that has had quorum for so long after a loss of contact has not been fenced for it.</summary>
     private static readonly TimeSpan Aftermath = TimeSpan.FromMinutes(1);
 
@@ -40,13 +46,8 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     /// <summary>Not for a node that receives nothing, since it may be fenced from the network.</summary>
     public bool HoldsStorage { get; private set; }
 
-    public IEnumerable<string> Warnings => _record.IsInForce
-        ?
-        [
-            "is on probation, because it was fenced while its links or its processor were degraded; it returns once "
-            + $"they have been healthy for {Term.Ticks / TimeSpan.TicksPerSecond} s, or if you restart Ocf there",
-        ]
-        : [];
+    public IEnumerable<Finding> Findings =>
+        _record.IsInForce ? [OnProbation.Of($"{Term.Ticks / TimeSpan.TicksPerSecond}")] : [];
 
     private TimeSpan Evidence => EvidenceTokens * configuration.Timing.Token;
 

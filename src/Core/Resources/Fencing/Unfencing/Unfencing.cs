@@ -15,8 +15,15 @@ namespace Ocf.Resources;
 /// incarnation. The node asks again in each view, because it may have been fenced while it was away, and now and then,
 /// because a device may be late. A network, or the path of a single resource, is given back in the same way.
 /// </remarks>
-public sealed class Unfencing : IComponent, IDescribed, IReported
+public sealed class Unfencing : IComponent, IDescribed, IInspected
 {
+    internal static readonly FindingKind Fenced = new(
+        "storage-fenced", "is fenced by {device}: {why}", "wait until it is let in again, or fix the device");
+
+    internal static readonly FindingKind MayBeFenced = new(
+        "storage-may-be-fenced", "may be fenced by {device}: {why}",
+        "fix the device, and run: ocf fence test {device}");
+
     /// <summary>Until the first answer nothing is planned for this node, so it is not waited for long.</summary>
     private static readonly TimeSpan FirstTimeout = TimeSpan.FromSeconds(5);
 
@@ -75,7 +82,9 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
         KeepsForLife = (cluster, path) => cluster.Fencing.Any(device => device.LeavesPower && device.Owns(path)),
     };
 
-    public IEnumerable<string> Warnings => _probation.Warnings.Concat(
+    public IEnumerable<string> Warnings => this.Texts();
+
+    IEnumerable<Finding> IInspected.Findings => _probation.Findings.Concat(
         from gate in _gates
         where gate.Access is StorageAccess.Cut or StorageAccess.Unclear
         let why = gate.Problem != "" ? gate.Problem
@@ -83,7 +92,9 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
             : _probation.HoldsStorage ? "it is let in again after its probation"
             : _isUnused ? "it is let in again when it has quorum, or has waited 30 s for that"
             : "it is let in again when all that used the storage here has stopped"
-        select $"{(gate.Access == StorageAccess.Cut ? "is" : "may be")} fenced by {gate.Device.Id}: {why}");
+        select gate.Access == StorageAccess.Cut
+            ? Fenced.About(gate.Device.Id, why)
+            : MayBeFenced.About(gate.Device.Id, why));
 
     private bool MayAct => _isQuorate || _configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore;
 

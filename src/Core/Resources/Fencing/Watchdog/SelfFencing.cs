@@ -15,13 +15,30 @@ namespace Ocf.Resources;
 /// The watchdog is fed by answers and never by a timer, and it runs before the first question. So an answer that comes
 /// late finds the node reset, and the clock of the node has no say in that.
 /// </remarks>
-public sealed class SelfFencing : IComponent, IDescribed, IReported
+public sealed class SelfFencing : IComponent, IDescribed, IInspected
 {
-    /// <summary>The warning of each node that could lose all its links now without being reset.</summary>
-    internal const string DisarmedWarning =
-        "has fencing disarmed, so no resource is monitored or recovered; after the work run: ocf fence arm";
-
     private const int RequestsPerPeriod = 16;
+
+    /// <summary><c>ocf fence disarm</c> ends when each member reports this.</summary>
+    internal static readonly FindingKind Disarmed = new(
+        "fencing-disarmed", "has fencing disarmed, so no resource is monitored or recovered; {remedy}",
+        "after the work run: ocf fence arm");
+
+    private static readonly FindingKind StillArmed = new(
+        "watchdog-still-armed", "is to disarm fencing, but its watchdog may still reset it: {why}",
+        "wait with the work on the network until this has ended");
+
+    private static readonly FindingKind NoWatchdog = new(
+        "watchdog-unusable", "starts no resources, because its watchdog cannot be used: {why}",
+        "fix the watchdog, or load its driver");
+
+    private static readonly FindingKind PillUnreadable = new(
+        "poison-pill-unreadable", "cannot read {device}, and is reset if it loses the others: {why}",
+        "fix the disk, or the path of that node to it");
+
+    private static readonly FindingKind NotRegistered = new(
+        "poison-pill-not-registered", "gets no resources until it can read {device}, because no node could fence it",
+        "fix the disk, or the path of that node to it");
 
     private readonly NodeId _self;
     private readonly FencingDevice? _watchdog;
@@ -70,20 +87,18 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
                 is ["fencing-topology", ..] or ["nodes", .., "votes"] or ["properties", "fencing-disarmed"])),
     };
 
-    public IEnumerable<string> Warnings
+    public IEnumerable<string> Warnings => this.Texts();
+
+    IEnumerable<Finding> IInspected.Findings
     {
         get
         {
             if (_configuration.Properties.IsFencingDisarmed)
-                yield return _device.WhyNotStopped is { } why
-                    ? $"is to disarm fencing, but its watchdog may still reset it: {why}"
-                    : DisarmedWarning;
-            else if (_device.Problem != "")
-                yield return $"starts no resources, because its watchdog cannot be used: {_device.Problem}";
-            if (_pill is { Problem: not "" })
-                yield return $"cannot read {_watchdog?.Id}, and is reset if it loses the others: {_pill.Problem}";
-            if (LacksPill && _pill is { Problem: not "" })
-                yield return $"gets no resources until it can read {_watchdog?.Id}, because no node could fence it";
+                yield return _device.WhyNotStopped is { } why ? StillArmed.Of(why) : Disarmed.Of();
+            else if (_device.Problem != "") yield return NoWatchdog.Of(_device.Problem);
+            if (_pill is not { Problem: not "" and var problem } || _watchdog is not { Id: var device }) yield break;
+            yield return PillUnreadable.About(device, problem);
+            if (LacksPill) yield return NotRegistered.About(device);
         }
     }
 

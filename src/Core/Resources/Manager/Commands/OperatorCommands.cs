@@ -291,13 +291,17 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         Invariant.That((outcome == OperatorOutcome.Done) == (why == ""));
         var wasWaiting = _waiting.Remove(waiting);
         Invariant.That(wasWaiting);
-        Answer(waiting.Command, outcome, why, effects, waiting.WasSoAlready && outcome == OperatorOutcome.Done);
+        var isWithdrawn = outcome == OperatorOutcome.Refused && waiting is { IsChecked: true, IsKept: true };
+        var wasSoAlready = outcome == OperatorOutcome.Done && waiting.WasSoAlready;
+        Answer(waiting.Command, outcome, why, effects, wasSoAlready, isWithdrawn);
     }
 
     private void Answer(
-        OperatorCommand command, OperatorOutcome outcome, string why, Effects effects, bool wasSoAlready = false)
+        OperatorCommand command, OperatorOutcome outcome, string why, Effects effects, bool wasSoAlready = false,
+        bool isWithdrawn = false)
     {
-        if (command.Call is { } call) Calls.OnAnswered(call, new OrderAnswered(outcome, why, wasSoAlready), effects);
+        if (command.Call is { } call)
+            Calls.OnAnswered(call, new OrderAnswered(outcome, why, wasSoAlready, false, isWithdrawn), effects);
         else if (command.IsForRemoval) effects.Raise(new RemovalLeaveEnded(command, outcome, why));
         else effects.Raise(new OperatorAnswer(command, outcome, why, wasSoAlready));
     }

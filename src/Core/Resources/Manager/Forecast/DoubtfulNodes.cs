@@ -9,15 +9,12 @@ namespace Ocf.Resources;
 /// </summary>
 internal readonly record struct DoubtfulNodes(NodeSet FullDisks, NodeSet WithoutAgents)
 {
-    private const string Unmonitored = $"{ResourceStatus.Degraded}monitor {AgentVerdict.NotRun}";
-
     public static DoubtfulNodes Of(ClusterConfiguration cluster, ResourceTable table, NodeSet fullDisks)
     {
         var nodes = NodeSet.Empty;
         for (var i = 0; i < cluster.Resources.Count; i++)
             foreach (var node in table.RunningOn(i))
-                if (table[node, i] is { IsDegraded: true, Reason: var reason }
-                    && reason.StartsWith(Unmonitored, StringComparison.Ordinal))
+                if (table[node, i].IsUnmonitored || ReleasedTexts.SaysUnmonitored(table[node, i]))
                     nodes += node;
         return new(fullDisks, nodes);
     }

@@ -13,6 +13,7 @@ internal sealed class DryRun : IForecastLog
 {
     private readonly Forecast _forecast;
     private readonly bool _isQuorate;
+    private readonly List<(int Resource, NodeId Node)> _leftRunning = [];
     private NodeSet _leaving;
 
     /// <param name="supposed">Just after the command.</param>
@@ -65,20 +66,29 @@ internal sealed class DryRun : IForecastLog
     public static DryRun OfCommand(
         Situation now, OperatorState decisions, OperatorAction action, NodeId node, IReadOnlyList<string> subjects)
     {
-        var (kind, next) = (OperatorActionKind.Of(action), Settle(now));
+        var (kind, next, draining) = (OperatorActionKind.Of(action), Settle(now), now.Standby - decisions.Emptied);
         foreach (var subject in subjects)
         {
             decisions = kind.Change?.Invoke(decisions, node, subject) ?? decisions;
             next = Foresight.After(kind, subject, next);
         }
 
-        var run = new DryRun(now, Foresight.Under(decisions, next));
+        var run = new DryRun(now, Foresight.Under(decisions, next) with { Standby = decisions.Emptied | draining });
         if (action == OperatorAction.Leave) run.Leave(node);
         if (action == OperatorAction.Reload)
             run.Steps.AddRange(
                 from id in subjects
                 from each in run.After.Table.RunningOn(now.Configuration.FindResource(id)).Select(run.Cluster.NameOf)
                 select new PreviewStep(kind.Word, id, each));
+        return run.Play();
+    }
+
+    /// <summary>All members leave at once. See <see cref="StopCluster"/>.</summary>
+    public static DryRun OfClusterStop(Situation now)
+    {
+        var quorate = now with { Quorate = true };
+        var run = new DryRun(quorate, quorate with { IsShuttingDown = true }, now.Quorate) { _leaving = now.Members };
+        run._forecast.Leave(now.Members);
         return run.Play();
     }
 
@@ -97,6 +107,10 @@ internal sealed class DryRun : IForecastLog
         run._forecast.Lose(NodeSet.Of(node));
         return run.Play();
     }
+
+    /// <summary>Whether it goes on without a daemon there, also where that has ended before.</summary>
+    public bool LeavesRunning(Resource resource, NodeId node) => _leftRunning.Contains((resource.Index, node))
+        || (!Before.Members.Contains(node) && Before.Detached.IsActiveOn(node, resource.Id));
 
     void IForecastLog.OnPlacing(in Situation now)
     {
@@ -169,10 +183,20 @@ internal sealed class DryRun : IForecastLog
             Rest();
         }
 
+        // Without quorum no coordinator lets a node go. It ends by itself once it is empty.
+        if (After.Leaving.Those(node => !GroupsOn(node).Any()) is { IsEmpty: false } empty && !_isQuorate)
+        {
+            Add(PreviewStep.StopNode, empty);
+            _forecast.Lose(empty);
+        }
+
         Detached = After.Leaving.Those(node => Cluster.Properties.MaintenanceMode || After.Maintenance.Contains(node)
             || GroupsOn(node).All(group => !After.IsManaged[group.Index]));
         if (Detached.IsEmpty) return this;
         Add(PreviewStep.DetachNode, Detached);
+        foreach (var resource in Cluster.Resources)
+        foreach (var node in Detached - After.Table.In(resource.Index, ResourceState.Stopped))
+            _leftRunning.Add((resource.Index, node));
         _forecast.Lose(Detached);
         // With quorum nothing follows: the others neither fence a detached node nor recover from it.
         if (!KeepsQuorum) Rest();

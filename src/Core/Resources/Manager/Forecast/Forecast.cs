@@ -54,6 +54,7 @@ internal sealed class Forecast(Situation initial)
     {
         _steps = steps;
         Probe();
+        StopLeasedBeforeDetach();
         // Each round but the last one takes nodes out.
         while (true)
         {
@@ -153,7 +154,7 @@ internal sealed class Forecast(Situation initial)
         ExpireTickets();
         if (properties.NoQuorumPolicy != NoQuorumPolicy.Fence) return;
         var off = NodeSet.Empty;
-        foreach (var node in _now.Members)
+        foreach (var node in _now.Members - _now.Leaving)
             if (_configuration.LevelsOf(node).Any(level => !level.Devices.Any(device => device.LeavesPower)))
                 off += node;
         _steps?.Fence(off, _ => reason);
@@ -169,9 +170,20 @@ internal sealed class Forecast(Situation initial)
             StopAlone(node, $"the ticket {ticket} expires", isUrgent: true, [new(bound.Index, isPromotedOnly)]);
     }
 
+    private void StopLeasedBeforeDetach()
+    {
+        foreach (var (ticket, bound, isPromotedOnly) in _now.Leaving.IsEmpty ? [] : TicketBinding.Of(_configuration))
+        foreach (var node in _now.Table.RunningOn(bound.Index))
+            if (TicketBinding.EndsWithDaemon(_now.Leaving.Contains(node), IsManaged(bound.Index, node)))
+                StopAlone(node, $"nothing would renew the ticket {ticket}", true, [new(bound.Index, isPromotedOnly)]);
+    }
+
+    private bool IsManaged(int resource, NodeId node) =>
+        _now.IsManaged[SchedulerModel.Of(_configuration).GroupOf(resource).Index]
+        && !_now.Maintenance.Contains(node) && !_configuration.Properties.MaintenanceMode;
+
     private void StopAlone(NodeId node, string reason, bool isUrgent, StopStep[] due)
     {
-        var model = SchedulerModel.Of(_configuration);
         while (true)
         {
             var plan = new StopPlan(_configuration.Resources.Count, SubjectOf, StopOrder.Of(_configuration).Before);
@@ -184,8 +196,7 @@ internal sealed class Forecast(Situation initial)
         StopSubject SubjectOf(int resource)
         {
             var status = _now.Table[node, resource];
-            var isManaged = _now.IsManaged[model.GroupOf(resource).Index];
-            return new(status.State, status.State.HasRole() || status.IsFailedPrimary, isManaged);
+            return new(status.State, status.State.HasRole() || status.IsFailedPrimary, IsManaged(resource, node));
         }
     }
 

@@ -10,6 +10,16 @@ namespace Ocf.Resources;
 /// <param name="report">Sends this node's <see cref="MemberReport"/> to the coordinator.</param>
 internal sealed class Departure(ManagerView view, OperatorDecisions decisions, Action<Effects> report)
 {
+    private static readonly FindingKind Leaving = new("leaving", "is leaving the cluster", "wait");
+
+    private static readonly FindingKind KeepsWatchdog = new(
+        "detach-keeps-watchdog", "cannot detach, because it may stop its watchdog only with a majority; {remedy}",
+        "start other nodes");
+
+    private static readonly FindingKind NeedsMajority = new(
+        "detach-needs-majority", "cannot detach without a majority, which would take it for off unfenced; {remedy}",
+        "start other nodes");
+
     private DetachRecorded? _recorded;
     private (bool IsDetaching, bool IsDetached) _reported;
     private bool _awaitsProbes;
@@ -43,15 +53,13 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     public bool IsDetached => _leavesResources && (IsKnownToMajority
         || (!MayPassForOff && (_recorded?.View == view.Id || view.Decided is { Quorate: false })));
 
-    public IEnumerable<string> Warnings
+    public IEnumerable<Finding> Findings
     {
         get
         {
-            if (IsLeaving) yield return "is leaving the cluster";
+            if (IsLeaving) yield return Leaving.Of();
             if (_leavesResources && !IsDetached && _recorded?.View == view.Id)
-                yield return MayHaveStartedWatchdog
-                    ? "cannot detach, because it may stop its watchdog only with a majority; start other nodes"
-                    : "cannot detach without a majority, which would take it for off unfenced; start other nodes";
+                yield return MayHaveStartedWatchdog ? KeepsWatchdog.Of() : NeedsMajority.Of();
         }
     }
 

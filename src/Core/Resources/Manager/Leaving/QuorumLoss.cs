@@ -11,6 +11,12 @@ namespace Ocf.Resources;
 /// <remarks>A node that never had quorum in this incarnation stays on, or no cluster could boot node by node.</remarks>
 internal sealed class QuorumLoss(ManagerView view)
 {
+    private static readonly FindingKind OnlyZoneQuorum = new(
+        "only-zone-quorum",
+        "has the quorum of the zone {zone}, but not the cluster's: resources with that quorum-scope keep running, "
+        + "and none is started or recovered",
+        "start or reconnect the nodes of the other zones");
+
     private bool _wasQuorate;
     private long _loss;
 
@@ -47,10 +53,9 @@ internal sealed class QuorumLoss(ManagerView view)
     }
 
     /// <summary>For the status of a partition without the cluster's quorum.</summary>
-    public IEnumerable<string> Warnings =>
+    public IEnumerable<Finding> Findings =>
         from zone in ZoneQuorum.Of(view.Configuration).ScopedGroups.Select(each => each.QuorumScope).Distinct()
         where !view.IsQuorate && view.Configuration.MemberNodes.Contains(view.Self)
             && ZoneQuorum.Of(view.Configuration).IsQuorate(zone, view.Members, hasClusterQuorum: false)
-        select $"has the quorum of the zone {zone}, but not the cluster's: resources with that quorum-scope keep "
-            + "running, and none is started or recovered";
+        select OnlyZoneQuorum.About(zone);
 }

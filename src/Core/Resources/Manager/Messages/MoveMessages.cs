@@ -18,8 +18,5 @@ internal sealed partial record MoveOutcomeWanted(
 [Wire(7, 35), Since(FeatureLevel.CheckedMoves)]
 internal sealed partial record MoveOutcome(ViewId View, long Id, [Max(400)] string Failure) : Message
 {
-    /// <summary>How the failure of a move begins that was tried, and so may have restarted the group.</summary>
-    public const string Withdrawn = "the move has failed, and is withdrawn";
-
     public override Channel Channel => Channel.Reliable;
 }

@@ -65,18 +65,20 @@ public sealed partial record OrderGiven(
 /// It is done, and is known to have changed nothing: NO_OP in SA Forum's CLM. False where that is not certain.
 /// </param>
 /// <param name="IsNotFound">It is refused because it names a node or subject that does not exist.</param>
-[Wire(7, 12), Since(2)]
+/// <param name="IsWithdrawn">A move was tried before it was refused, so the group may have restarted.</param>
+[Wire(7, 12), Since(2), ReleasedAt(3)]
 public sealed partial record OrderAnswered(
-    OperatorOutcome Outcome, [Max(400)] string Why, bool WasSoAlready, [Since(3)] bool IsNotFound) : ClientAnswer
+    OperatorOutcome Outcome, [Max(400)] string Why, bool WasSoAlready, [Since(3)] bool IsNotFound,
+    [Since(FeatureLevel.Findings)] bool IsWithdrawn) : ClientAnswer
 {
     /// <summary>With the fields of protocol level 2.</summary>
     public OrderAnswered(OperatorOutcome Outcome, string Why, bool WasSoAlready = false)
-        : this(Outcome, Why, WasSoAlready, false)
+        : this(Outcome, Why, WasSoAlready, false, false)
     {
     }
 
     public void Deconstruct(out OperatorOutcome Outcome, out string Why, out bool WasSoAlready) =>
-        (Outcome, Why, WasSoAlready, _) = this;
+        (Outcome, Why, WasSoAlready, _, _) = this;
 
     internal override string Audited => Worded(Outcome, Why);
 }

@@ -14,6 +14,10 @@ internal sealed class ClockComparison(ManagerView view)
     /// <summary>The error of a reading: dates have whole seconds, and an answer takes up to one more.</summary>
     private const long ErrorSeconds = 2;
 
+    private static readonly FindingKind Skew = new(
+        "clock-skew", "finds a clock skew: {peer} is {seconds} s {direction} {reference}; {remedy}",
+        "synchronize the clocks by NTP");
+
     private static readonly TimeSpan MaxRoundTrip = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(3);
@@ -23,7 +27,7 @@ internal sealed class ClockComparison(ManagerView view)
     private bool _isOn;
 
     /// <summary>The median is the reference, so that one wrong clock is blamed and not all others.</summary>
-    public IEnumerable<string> Warnings
+    public IEnumerable<Finding> Findings
     {
         get
         {
@@ -31,9 +35,9 @@ internal sealed class ClockComparison(ManagerView view)
             foreach (var (node, offset) in known)
                 if (known[known.Count / 2] is var median && offset - median.Value is var skew
                     && Math.Abs(skew) > ToleratedSeconds)
-                    yield return $"finds a clock skew: {view.Configuration.NameOf(node)} is {Math.Abs(skew)} s "
-                        + $"{(skew > 0 ? "ahead of" : "behind")} {view.Configuration.NameOf(median.Key)}; "
-                        + "synchronize the clocks by NTP";
+                    yield return Skew.About(
+                        view.Configuration.NameOf(node), $"{Math.Abs(skew)}", skew > 0 ? "ahead of" : "behind",
+                        view.Configuration.NameOf(median.Key));
         }
     }
 

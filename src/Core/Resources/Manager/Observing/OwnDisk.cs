@@ -13,21 +13,32 @@ namespace Ocf.Resources;
 /// </remarks>
 internal sealed class OwnDisk
 {
+    private static readonly FindingKind Low = new(
+        "disk-low", "is short of space for its data directory ({space}); {remedy}", "free some");
+
+    private static readonly FindingKind Full = new(
+        "disk-full", "has no space for its data directory ({space}), so resources prefer other nodes; {remedy}",
+        "free some");
+
+    private static readonly FindingKind Spent = new(
+        "disk-reserve-spent",
+        "has no space for its data directory ({space}) and has spent its reserve, so it leaves the cluster until "
+        + "there is space, if the other nodes can serve without it",
+        "free some space");
+
     private DiskMeasured? _last;
     private long _fillings;
     private bool _isKnown;
 
     public DiskLevel Level { get; private set; }
 
-    /// <summary>Empty while the disk has room.</summary>
-    public string Warning => (Level, _last) switch
+    /// <summary>Null while the disk has room.</summary>
+    public Finding? Shortage => (Level, _last) switch
     {
-        (DiskLevel.Roomy, _) or (_, null) => "",
-        (DiskLevel.Low, { } last) => $"is short of space for its data directory ({last.Describe()}); free some",
-        (_, { HasReserve: true } last) =>
-            $"has no space for its data directory ({last.Describe()}), so resources prefer other nodes; free some",
-        (_, { } last) => $"has no space for its data directory ({last.Describe()}) and has spent its reserve, so it "
-            + "leaves the cluster until there is space, if the other nodes can serve without it",
+        (DiskLevel.Roomy, _) or (_, null) => null,
+        (DiskLevel.Low, { } last) => Low.Of(last.Describe()),
+        (_, { HasReserve: true } last) => Full.Of(last.Describe()),
+        (_, { } last) => Spent.Of(last.Describe()),
     };
 
     /// <summary>The reserve is spent, and other disks that have filled with this one have been reported.</summary>
@@ -51,7 +62,7 @@ internal sealed class OwnDisk
     {
         var before = (Level, _last?.HasReserve ?? true);
         (Level, _last) = (measured.After(Level), measured);
-        if ((Level, measured.HasReserve) != before) effects.Raise(new DiskJudged(Level, Warning));
+        if ((Level, measured.HasReserve) != before) effects.Raise(new DiskJudged(Level, Shortage?.Text ?? ""));
         if (Level != DiskLevel.Full || before.Level == DiskLevel.Full) return;
         _isKnown = false;
         effects.After(2 * DiskMeasured.Interval, new FullDiskKnown(++_fillings));

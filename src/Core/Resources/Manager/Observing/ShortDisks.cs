@@ -12,6 +12,19 @@ internal sealed class ShortDisks(ClusterConfiguration configuration, ShortDisks?
     /// <summary>The value of the manager's status that counts them. It is absent while there are none.</summary>
     public const string StatusName = "nodes short of disk space";
 
+    private static readonly FindingKind PeerLow = new(
+        "peer-disk-low", "knows that {peer} is short of space for its data directory; {remedy}", "free some")
+    { Form = FindingForm.Shared };
+
+    private static readonly FindingKind PeerFull = new(
+        "peer-disk-full",
+        "knows that {peer} has no space for its data directory, so resources prefer other nodes; {remedy}",
+        "free some") { Form = FindingForm.Shared };
+
+    private static readonly FindingKind AbsentFull = new(
+        "absent-peer-disk-full", "knows that {peer} had no space for its data directory when it was last a member",
+        "free some space there, and start it") { Form = FindingForm.Shared };
+
     private static readonly TimeSpan SettleTime = 3 * DiskMeasured.Interval;
 
     private bool _isKnown = former?._isKnown ?? false;
@@ -57,15 +70,13 @@ internal sealed class ShortDisks(ClusterConfiguration configuration, ShortDisks?
     public bool OnSettled(DisksSettled due) => due.Timer == _timer && Settle();
 
     /// <summary>A node that is away cannot take its report back.</summary>
-    public IEnumerable<string> WarningsOn(NodeId self, NodeSet members)
+    public IEnumerable<Finding> FindingsOn(NodeId self, NodeSet members)
     {
-        foreach (var node in (Low & members) - self)
-            yield return $"knows that {configuration.NameOf(node)} is short of space for its data directory; "
-                + "free some";
+        foreach (var node in (Low & members) - self) yield return PeerLow.About(configuration.NameOf(node));
         foreach (var node in (Full & configuration.AllNodes) - self)
-            yield return $"knows that {configuration.NameOf(node)} " + (members.Contains(node)
-                ? "has no space for its data directory, so resources prefer other nodes; free some"
-                : "had no space for its data directory when it was last a member");
+            yield return members.Contains(node)
+                ? PeerFull.About(configuration.NameOf(node))
+                : AbsentFull.About(configuration.NameOf(node));
     }
 
     private bool Settle()

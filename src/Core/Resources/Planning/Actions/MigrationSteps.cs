@@ -12,7 +12,7 @@ internal sealed class MigrationSteps(ActionGraph graph)
     public static bool IsPossible(Instance instance)
     {
         Invariant.That(instance.IsPrimitive);
-        var isAllowed = instance.Meta.Flag("allow-migrate", instance is { RemoteNode: not null, Container: null });
+        var isAllowed = instance.Settings.AllowsMigration ?? instance is { RemoteNode: not null, Container: null };
         if (!isAllowed || instance.IsFailed || instance.IsOnlyInferred || instance.IsStarting) return false;
         if (instance.Target is not { } target) return false;
         if (instance.PartialMigration is { } half) return half.Target == target;

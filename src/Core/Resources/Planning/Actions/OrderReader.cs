@@ -68,7 +68,7 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
     private void ReadGroups(Instance instance)
     {
         foreach (var child in instance.Children) ReadGroups(child);
-        if (instance.Kind != ResourceKind.Group || !instance.Meta.Flag("ordered", true)) return;
+        if (instance.Kind != ResourceKind.Group || instance.Settings.IsOrdered == false) return;
         for (var index = 1; index < instance.Children.Length; index++)
         {
             // A container goes on while its address is brought back.

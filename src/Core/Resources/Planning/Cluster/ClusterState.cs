@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 
 namespace Ocf.Resources.Scheduling;
@@ -9,13 +10,12 @@ internal sealed class ClusterState
     private bool? _hasFenceDevice;
     private Instance[]? _primitives;
 
-    /// <param name="plansFencing">False in a cluster of Ocf, where lost nodes are planned for separately.</param>
-    public ClusterState(SchedulerInput input, bool plansFencing)
+    public ClusterState(SchedulerInput input)
     {
         Input = input;
         _instances = new InstanceIndex(input.Resources.Count);
         Rules = new RuleContext(input.Now);
-        Options = new ClusterOptions(Rules.Evaluate(input.Options), plansFencing);
+        Options = input.Settings ?? MetaAttributes.OfCluster(Rules.Evaluate(input.Options));
         Nodes = new List<Node>(input.Nodes.Count);
         Resources = new List<Instance>(input.Resources.Count);
     }
@@ -75,10 +75,11 @@ internal sealed class ClusterState
     public void SetAttributes(Node node, IReadOnlyList<AttributeBlock> reported)
     {
         node.Attributes = AttributesOf(node, reported);
-        if (Options.HealthStrategy != "none") node.Health = new NodeHealth(Options).Judge(node.Attributes);
+        if (Options.HealthStrategy != NodeHealthStrategy.None)
+            node.Health = new NodeHealth(Options).Judge(node.Attributes);
         var rules = Rules with { NodeAttributes = node.Attributes };
-        foreach (var (name, value) in rules.Evaluate(node.Definition.Utilization).All)
-            node.Capacity[name] = Written.Score(value);
+        var capacity = node.Definition.Capacity ?? MetaAttributes.Amounts(rules.Evaluate(node.Definition.Utilization));
+        foreach (var (name, amount) in capacity) node.Capacity[name] = amount;
     }
 
     /// <summary>Reported values override configured ones. A rule sees the attributes before its block.</summary>

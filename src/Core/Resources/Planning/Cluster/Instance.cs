@@ -5,7 +5,8 @@ namespace Ocf.Resources.Scheduling;
 /// <summary>
 /// A resource as the scheduler works on it: a primitive, a group, a clone, or one numbered instance inside a clone.
 /// </summary>
-internal sealed class Instance(ResourceDefinition definition, string id, Instance? parent, Values meta, int nodes)
+internal sealed class Instance(
+    ResourceDefinition definition, string id, Instance? parent, ResourceSettings settings, int nodes)
 {
     private Instance[]? _primitives;
     private Reason[]? _bans;
@@ -33,15 +34,19 @@ internal sealed class Instance(ResourceDefinition definition, string id, Instanc
     /// <summary>The instances of a clone as they were given their places.</summary>
     public IReadOnlyList<Instance> PlacingOrder { get => field ?? Children; set; }
 
-    public Values Meta { get; } = meta;
+    /// <summary>With all that it inherits.</summary>
+    public ResourceSettings Settings { get; } = settings;
+
+    /// <summary>For the rules of a CIB, and its options that Ocf lacks. Empty in a cluster of Ocf.</summary>
+    public Values Meta { get; init; }
 
     /// <summary>Set for clones alone.</summary>
-    public CloneSettings? Clone { get; init; }
+    public CloneSettings? Clone { get; } = settings.AsClone;
 
     /// <summary>Its number in the clone above it; -1 outside of clones.</summary>
     public int Number { get; init; } = -1;
 
-    public int Priority { get; } = meta.Score("priority");
+    public int Priority { get; } = settings.Priority ?? 0;
 
     public bool IsOrphan { get; init; }
 

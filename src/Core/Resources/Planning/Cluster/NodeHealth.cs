@@ -1,21 +1,31 @@
+using Ocf.Configuration;
+
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>What a node's health attributes (<c>#health-...</c>) do to the score of every resource there.</summary>
 internal sealed class NodeHealth(ClusterOptions options)
 {
+    private HealthScores Scores => options.HealthScores;
+
     public (int Score, Reason Reason) Judge(Values attributes)
     {
         var all = attributes.All.Where(each => each.Key.StartsWith("#health", StringComparison.Ordinal)).ToList();
         var score = all.Select(each => ScoreOf(each.Value))
-            .Aggregate(options.HealthStrategy == "progressive" ? options.HealthBase : 0, Score.Add);
+            .Aggregate(options.HealthStrategy == NodeHealthStrategy.Progressive ? Scores.Base : 0, Score.Add);
         var complaints = from each in all where ScoreOf(each.Value) < 0 select $"{each.Key}={each.Value}";
         return (score, new(ReasonKind.Health, string.Join(" and ", complaints.DefaultIfEmpty("too little health"))));
     }
 
     private int ScoreOf(string value) => options.HealthStrategy switch
     {
-        "migrate-on-red" => value == "red" ? Score.MinusInfinity : 0,
-        "only-green" => value is "red" or "yellow" ? Score.MinusInfinity : 0,
-        _ => options.HealthScore(value),
+        NodeHealthStrategy.MigrateOnRed => value == "red" ? Score.MinusInfinity : 0,
+        NodeHealthStrategy.OnlyGreen => value is "red" or "yellow" ? Score.MinusInfinity : 0,
+        _ => value switch
+        {
+            "red" => Scores.Red,
+            "yellow" => Scores.Yellow,
+            "green" => Scores.Green,
+            _ => Written.Score(value),
+        },
     };
 }

@@ -76,7 +76,7 @@ internal static class RemoteNodes
         Invariant.That(node.IsRemote);
         if (node.Connection is not { } connection) return;
         node.IsShuttingDown = connection.IsActive
-            && (connection.IsOrphan || connection.Meta["target-role"]?.ToLowerInvariant() == "stopped");
+            && (connection.IsOrphan || connection.Settings.TargetRole == Role.Stopped);
         if (node.Attributes["shutdown"] is not (null or "" or "0"))
         {
             node.IsShuttingDown = true;

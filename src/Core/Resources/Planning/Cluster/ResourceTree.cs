@@ -66,19 +66,21 @@ internal sealed class ResourceTree(ClusterState state)
     private Instance Build(ResourceDefinition definition, Instance? parent, int number, bool isOrphan = false)
     {
         Invariant.That(parent is not null || number < 0);
-        var meta = MetaOf(definition, parent);
+        var meta = definition.Settings is null ? MetaOf(definition, parent) : default;
+        var settings = definition.Settings?.Within(parent?.Settings)
+            ?? MetaAttributes.OfResource(meta, definition.Kind == ResourceKind.Clone, NodeCount);
         // The replicas of a bundle are named one by one.
         var isNamed = number < 0 || (parent?.Top.Kind == ResourceKind.Bundle && definition.IsImplied)
-            || meta.Flag(CloneSettings.NamedInstances);
+            || (parent?.Clone ?? parent?.EnclosingClone?.Clone) is { HasNamedInstances: true };
         var id = isNamed ? definition.Id : definition.Id + ":" + number.ToString(CultureInfo.InvariantCulture);
-        var instance = new Instance(definition, id, parent, meta, NodeCount)
+        var instance = new Instance(definition, id, parent, settings, NodeCount)
         {
             Index = state.InstanceCount,
             Needs = NeedsOf(definition),
-            Clone = definition.Kind == ResourceKind.Clone ? new CloneSettings(meta, NodeCount) : null,
+            Meta = meta,
             Number = number,
             IsOrphan = isOrphan,
-            IsManaged = IsManaged(meta),
+            IsManaged = settings.IsManaged != false && !state.Options.Maintenance && !state.LacksFencing,
         };
         state.Register(instance);
         if (instance.Clone is { } clone)
@@ -113,15 +115,9 @@ internal sealed class ResourceTree(ClusterState state)
         Invariant.That(parent?.Definition != definition);
         var rules = state.Rules with { Resource = definition };
         var meta = rules.Evaluate(definition.Meta).And(parent?.Meta.All ?? []);
-        return rules.Evaluate(state.Input.ResourceDefaults, meta).And(state.Options.ResourceDefaults.All);
+        return rules.Evaluate(state.Input.ResourceDefaults, meta).And(state.Options.ResourceDefaults);
     }
 
-    private bool IsManaged(Values meta) =>
-        (meta.Flag("is-managed", true) || meta["is-managed"] is "default" or "#default") && !meta.Flag("maintenance")
-        && !state.Options.Maintenance && !state.LacksFencing;
-
-    private KeyValuePair<string, int>[] NeedsOf(ResourceDefinition definition) =>
-        definition.Utilization.Count == 0 ? []
-            : [.. state.Rules.Evaluate(definition.Utilization).All.Select(
-                need => KeyValuePair.Create(need.Key, Written.Score(need.Value)))];
+    private KeyValuePair<string, int>[] NeedsOf(ResourceDefinition definition) => definition.Needs
+        ?? MetaAttributes.Amounts(state.Rules.Evaluate(definition.Utilization));
 }

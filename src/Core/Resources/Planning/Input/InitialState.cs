@@ -13,7 +13,7 @@ internal sealed class InitialState
     public InitialState(PlanningInput input, List<int> grounded)
     {
         var model = input.Model;
-        State = new ClusterState(input.Configuration(grounded), plansFencing: false)
+        State = new ClusterState(input.Configuration(grounded))
         {
             Has = _ => false,
             PromotionScoreOf = (instance, node) => input[instance.Definition.Index, model.IdOf(node)].PromotionScore,

@@ -32,15 +32,14 @@ internal static class InstanceRoles
         new(ResourceKind.Clone, clone.Id + SchedulerModel.CloneEnding)
         {
             Children = [.. instances.Take(clone.Max)],
-            Meta =
-            [
-                SchedulerModel.Block(
-                    ("globally-unique", "true"), (CloneSettings.NamedInstances, "true"), ("promotable", "true"),
-                    ("clone-max", SchedulerModel.Text(clone.Max)),
-                    ("clone-node-max", SchedulerModel.Text(clone.NodeMax)),
-                    ("promoted-max", SchedulerModel.Text(clone.PromotedMax)),
-                    ("promoted-node-max", SchedulerModel.Text(clone.PromotedNodeMax)),
-                    ("priority", SchedulerModel.Text(clone.Pattern.Priority))),
-            ],
+            Settings = new()
+            {
+                Priority = Score.Clamp(clone.Pattern.Priority),
+                AsClone = new(clone.Max, IsPromotable: true, clone.PromotedMax)
+                {
+                    IsUnique = true, HasNamedInstances = true, NodeMax = Math.Max(1, clone.NodeMax),
+                    PromotedNodeMax = clone.PromotedNodeMax,
+                },
+            },
         };
 }

@@ -126,9 +126,9 @@ internal sealed class PlanningInput
     {
         var (definition, now) = (Model.Definitions[group.Index], Groups[group.Index]);
         if (now.EnabledMembers != group.StartedMembers) definition = WithEnabled(definition, now.EnabledMembers);
-        if (now.Stop != ReasonKind.None) definition = SchedulerModel.With(definition, "target-role", "Stopped");
-        if (!now.IsManaged) definition = SchedulerModel.With(definition, "is-managed", "false");
-        return now.MayMigrate && !isGrounded ? SchedulerModel.With(definition, "allow-migrate", "true") : definition;
+        if (now.Stop != ReasonKind.None) definition = definition.With(it => it with { TargetRole = Role.Stopped });
+        if (!now.IsManaged) definition = definition.With(it => it with { IsManaged = false });
+        return now.MayMigrate && !isGrounded ? definition.With(it => it with { AllowsMigration = true }) : definition;
     }
 
     /// <summary>An enabled member has no role of its own, so that it inherits that of a disabled group.</summary>
@@ -136,12 +136,9 @@ internal sealed class PlanningInput
     {
         Children =
         [
-            .. parent.Children.Select((child, i) => parent.Kind == ResourceKind.Clone ? WithEnabled(child, members)
-                : i == members ? SchedulerModel.With(child, "target-role", "Stopped")
-                : child with { Meta = [.. child.Meta.Select(WithoutRole)] }),
+            .. parent.Children.Select((child, i) => parent.Kind == ResourceKind.Clone
+                ? WithEnabled(child, members)
+                : child.With(it => it with { TargetRole = i == members ? Role.Stopped : null })),
         ],
     };
-
-    private static AttributeBlock WithoutRole(AttributeBlock block) =>
-        block with { Values = [.. block.Values.Where(each => each.Key != "target-role")] };
 }

@@ -29,7 +29,7 @@ internal sealed class SchedulerModel
         Invariant.That(configuration.Resources.All(each => configuration.FindResource(each.Id) == each.Index));
         (Cluster, Groups) = (configuration, [.. configuration.Groups]);
         _names = [.. Groups.Select(group => new[] { NameOf(group) })];
-        Definitions = [.. Groups.Select(group => With(Define(group), ResourceOptions.Group, group))];
+        Definitions = [.. Groups.Select(Define)];
         Related = Relate();
         PrimariesOf = FindPrimaries(configuration);
         RulesReadScores = configuration.Locations.SelectMany(each => each.Rules).SelectMany(NodeFacts.AttributesOf)
@@ -105,15 +105,6 @@ internal sealed class SchedulerModel
         return new AttributeBlock("", 0, null, pairs);
     }
 
-    public static ResourceDefinition With(ResourceDefinition definition, string name, string value) =>
-        definition with { Meta = [Block((name, value)), .. definition.Meta] };
-
-    private static ResourceDefinition With<TOwner>(
-        ResourceDefinition definition, OptionTable<TOwner> table, TOwner owner) =>
-        table.Attributes(owner, OptionTraits.Scheduled).ToArray() is [_, ..] values
-            ? definition with { Meta = [Block(values), .. definition.Meta] }
-            : definition;
-
     /// <summary>Only a configured score, or what stands in for a rule, admits to a node of an opt-in cluster.</summary>
     public LocationConstraint LocationOf(in Wish wish, NodeId node) => new(
         "", wish.Member < 0 ? _names[wish.Group] : [Cluster.Resources[wish.Member].Id], Cluster.NameOf(node),
@@ -153,12 +144,12 @@ internal sealed class SchedulerModel
         return new SchedulerInput
         {
             Now = 0,
-            Options = [OptionsOf(configuration.Properties)],
+            Settings = OptionsOf(configuration.Properties),
             Nodes = _nodes.Select(node => new NodeDefinition(
                 Cluster.NameOf(node), Cluster.NameOf(node), NodeKind.Member)
             {
                 IsAttached = configuration.RemoteNodes.Contains(node),
-                Utilization = Amounts(configuration.Nodes[node.Index].Utilization),
+                Capacity = Amounts(configuration.Nodes[node.Index].Utilization),
             }).ToArray(),
             Resources = InstanceRoles.Gather(configuration.Groups, Definitions),
             Locations = locations,
@@ -181,15 +172,12 @@ internal sealed class SchedulerModel
         };
     }
 
-    private static AttributeBlock OptionsOf(ClusterProperties properties) => Block(((string, string)[])
-    [
-        ("placement-strategy", properties.PlacementStrategy.ToString().ToLowerInvariant()),
-        ("maintenance-mode", Text(properties.MaintenanceMode)),
-        ("stop-all-resources", Text(properties.StopAllResources)),
-        ("symmetric-cluster", Text(properties.SymmetricCluster)),
-        ("node-health-strategy", properties.NodeHealthStrategy.Word()),
-        .. properties.HealthScores.Given.Select(each => (each.Name, Text(each.Score))).ToArray(),
-    ]);
+    private static ClusterOptions OptionsOf(ClusterProperties properties) => new()
+    {
+        PlacementStrategy = properties.PlacementStrategy, Maintenance = properties.MaintenanceMode,
+        StopAll = properties.StopAllResources, Symmetric = properties.SymmetricCluster,
+        HealthStrategy = properties.NodeHealthStrategy, HealthScores = properties.HealthScores,
+    };
 
     /// <summary>
     /// One of several resources may be enough for what follows. A group is done with its last step. What follows
@@ -224,56 +212,60 @@ internal sealed class SchedulerModel
 
     private static ResourceDefinition Define(ResourceGroup group)
     {
-        var members = group.Members.Select((member, i) => Define(member, group.StickinessOf(i)));
-        // The group as a whole is allowed to migrate, whenever the situation is right.
-        if (group.Members[0].AllowsMigration)
-            members = members.Select(
-                (member, i) => group.Members[i].AllowsMigration ? member : With(member, "allow-migrate", "false"));
-        var isAlone = group.Members.Count == 1 && group.Members[0].Id == group.Id;
-        var inner = isAlone
+        var members = group.Members.Select((member, i) => Define(member, group, group.StickinessOf(i)));
+        var outer = group.Members.Count == 1 && group.Members[0].Id == group.Id
             ? members.First()
             : new ResourceDefinition(ResourceKind.Group, group.Id)
             {
                 Children = [.. members],
                 // Else that of its clone would count, which is about the instances.
-                Meta = [Block(("ordered", "true"))],
+                Settings = new() { IsOrdered = true },
             };
-        if (group.CloneOptions is not { } clone) return WithRole(inner, group);
-        var outer = new ResourceDefinition(ResourceKind.Clone, NameOf(group))
+        if (group.CloneOptions is { } clone)
+            outer = new ResourceDefinition(ResourceKind.Clone, NameOf(group))
+            {
+                Children = [outer],
+                Settings = new()
+                {
+                    IsOrdered = clone.IsOrdered ? true : null,
+                    AsClone = new(clone.Max, clone.IsPromotable, clone.PromotedMax)
+                    {
+                        IsInterleaved = clone.IsInterleaved, Min = clone.Min,
+                    },
+                },
+            };
+        return outer.With(it => it with
         {
-            Children = [inner],
-            Meta =
-            [
-                Block(
-                    ("clone-max", Text(clone.Max)), ("promotable", Text(clone.IsPromotable)),
-                    ("promoted-max", Text(clone.PromotedMax)), ("clone-min", Text(clone.Min))),
-            ],
-        };
-        return WithRole(With(outer, ResourceOptions.Clone, clone), group);
+            TargetRole = group.StaysUnpromoted ? Role.Unpromoted : it.TargetRole,
+            Priority = group.Priority == 0 ? null : Score.Clamp(group.Priority),
+        });
     }
 
-    private static ResourceDefinition WithRole(ResourceDefinition definition, ResourceGroup group) =>
-        group.StaysUnpromoted ? With(definition, "target-role", "Unpromoted") : definition;
-
-    private static ResourceDefinition Define(Resource resource, int stickiness)
+    private static ResourceDefinition Define(Resource resource, ResourceGroup group, int stickiness)
     {
         var (kind, provider, type) = PartsOf(resource.Agent);
-        var primitive = new ResourceDefinition(ResourceKind.Primitive, resource.Id)
+        return new ResourceDefinition(ResourceKind.Primitive, resource.Id)
         {
             Index = resource.Index,
             Class = kind,
             Provider = provider,
             Type = type,
-            Meta = [Block(("resource-stickiness", Text(stickiness)))],
-            Utilization = Amounts(resource.Utilization),
+            Needs = Amounts(resource.Utilization),
+            Settings = new()
+            {
+                TargetRole = resource.Started ? null : Role.Stopped,
+                // The group as a whole is allowed to migrate, whenever the situation is right.
+                AllowsMigration = group.Members[0].AllowsMigration && !resource.AllowsMigration ? false : null,
+                MigrationThreshold = resource.MigrationThreshold == 0 ? null : resource.MigrationThreshold,
+                IsCritical = resource.IsCritical ? null : false,
+                Stickiness = Score.Clamp(stickiness),
+            },
         };
-        return With(With(primitive, ResourceOptions.Meta, resource), ResourceOptions.Member, resource);
     }
 
-    private static IReadOnlyList<AttributeBlock> Amounts(IReadOnlyList<KeyValuePair<string, int>> amounts) =>
-        amounts.Count == 0 ? [] : [Block([.. amounts.Select(each => (each.Key, Text(each.Value)))])];
-
-    private static string Text(bool value) => value ? "true" : "false";
+    /// <summary>As in Pacemaker an amount counts as a score, so no sum of them overflows.</summary>
+    private static KeyValuePair<string, int>[] Amounts(IReadOnlyList<KeyValuePair<string, int>> amounts) =>
+        [.. amounts.Select(each => KeyValuePair.Create(each.Key, Score.Clamp(each.Value)))];
 
     /// <summary>A union-find in which the lowest resource stands for its set.</summary>
     private int[] Relate()

@@ -22,6 +22,9 @@ public sealed record NodeDefinition(string Id, string Name, NodeKind Kind)
     public IReadOnlyList<AttributeBlock> Attributes { get; init; } = [];
 
     public IReadOnlyList<AttributeBlock> Utilization { get; init; } = [];
+
+    /// <summary>In a cluster of Ocf, in the place of <see cref="Utilization"/>.</summary>
+    internal KeyValuePair<string, int>[]? Capacity { get; init; }
 }
 
 /// <summary>What the cluster has recorded of a node, with Pacemaker's names.</summary>

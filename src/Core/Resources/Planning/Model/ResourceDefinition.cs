@@ -35,6 +35,15 @@ public sealed record ResourceDefinition(ResourceKind Kind, string Id)
 
     /// <summary>Of a primitive in a cluster of Ocf: its <see cref="Resource.Index"/>.</summary>
     internal int Index { get; init; }
+
+    /// <summary>In a cluster of Ocf, in the place of <see cref="Meta"/>.</summary>
+    internal ResourceSettings? Settings { get; init; }
+
+    /// <summary>In a cluster of Ocf, in the place of <see cref="Utilization"/>.</summary>
+    internal KeyValuePair<string, int>[]? Needs { get; init; }
+
+    internal ResourceDefinition With(Func<ResourceSettings, ResourceSettings> change) =>
+        this with { Settings = change(Settings ?? ResourceSettings.None) };
 }
 
 /// <summary>How an agent's action is called: a recurring monitor, or what differs from the defaults.</summary>

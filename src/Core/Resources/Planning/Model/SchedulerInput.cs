@@ -16,6 +16,9 @@ public sealed record SchedulerInput
 
     public IReadOnlyList<AttributeBlock> Options { get; init; } = [];
 
+    /// <summary>In a cluster of Ocf, in the place of <see cref="Options"/>.</summary>
+    internal ClusterOptions? Settings { get; init; }
+
     public IReadOnlyList<AttributeBlock> ResourceDefaults { get; init; } = [];
 
     public IReadOnlyList<AttributeBlock> OperationDefaults { get; init; } = [];

@@ -281,7 +281,7 @@ internal sealed class ClonePlacement(
         : instance.Primitives[0] is { Target: { } node } one && one.RunningOn.Contains(node) ? one.Role : Role.Stopped;
 
     private static bool MayPromote(Instance instance) =>
-        instance.Meta["target-role"]?.ToLowerInvariant() is not ("unpromoted" or "slave" or "stopped")
+        instance.Settings.TargetRole is not (Role.Unpromoted or Role.Stopped)
         && !Array.Exists(instance.Primitives, each => each.HasFailedToPromote);
 
     private int PromotionScore(Instance instance)

@@ -28,7 +28,7 @@ internal sealed class ColocationReader(ClusterState state)
         if (instance.Kind != ResourceKind.Group || !instance.Meta.Flag("collocated", true)) return;
         for (var index = 1; index < instance.Children.Length; index++)
             Add(new Colocation(Colocation.OfGroup, instance.Children[index], Role.Unknown, instance.Children[index - 1],
-                Role.Unknown, Score.Infinity, "#uname", instance.Children[index].Meta.Flag("critical", true)
+                Role.Unknown, Score.Infinity, "#uname", instance.Children[index].Settings.IsCritical != false
                     && instance.Children[index] is not { Definition.IsImplied: true, RemoteNode: not null }));
     }
 
@@ -85,7 +85,7 @@ internal sealed class ColocationReader(ClusterState state)
                     Add(new Colocation(
                         constraint.Id, one, RoleIn(one, dependentRole), other, RoleIn(other, primaryRole), score,
                         constraint.NodeAttribute ?? "#uname",
-                        constraint.Influence ?? one.Meta.Flag("critical", true)));
+                        constraint.Influence ?? one.Settings.IsCritical ?? true));
     }
 
     /// <summary>What is never promoted has no roles to tell apart.</summary>

@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 
 namespace Ocf.Resources.Scheduling;
@@ -58,8 +59,9 @@ internal sealed class NodeChoice(ClusterState state)
         Invariant.That(instance.IsPrimitive);
         var order = instance.Scores[other.Index].CompareTo(instance.Scores[one.Index]);
         if (order == 0) order = IsLastChoice(instance, one).CompareTo(IsLastChoice(instance, other));
-        if (order == 0 && state.Options.PlacementStrategy == "balanced") order = Utilization.Compare(one, other);
-        if (order == 0 && state.Options.PlacementStrategy == "minimal")
+        if (order == 0 && state.Options.PlacementStrategy == PlacementStrategy.Balanced)
+            order = Utilization.Compare(one, other);
+        if (order == 0 && state.Options.PlacementStrategy == PlacementStrategy.Minimal)
             return string.CompareOrdinal(one.Name, other.Name);
         if (order == 0) order = one.Load.CompareTo(other.Load);
         if (order == 0 && HomeOf(instance) is { } home)

@@ -85,7 +85,7 @@ internal sealed class Placement(ClusterState state)
     {
         Invariant.That(instance.Phase == PlacingPhase.Placing);
         var mustStop = instance.NextRole == Role.Stopped || state.Options.StopAll || instance.IsOrphan
-            || instance.Meta["target-role"]?.ToLowerInvariant() == "stopped";
+            || instance.Settings.TargetRole == Role.Stopped;
         if (!IsManaged(instance)) return instance.RunningOn.FirstOrDefault();
         if (state.Options.StopAll)
             foreach (var node in state.Nodes)

@@ -38,7 +38,7 @@ internal sealed class Preferences(ClusterState state)
         var hasHealth = (instance.IsPrimitive || instance.Clone is not null)
             && !instance.Meta.Flag("allow-unhealthy-nodes");
         var isOptIn = !state.Options.Symmetric
-            && !(instance.Clone is not null && instance.Meta.Flag(CloneSettings.NamedInstances));
+            && instance.Clone is not { HasNamedInstances: true };
         foreach (var node in state.Nodes)
         {
             // The connection with a guest goes with its container.
@@ -149,8 +149,8 @@ internal sealed class Preferences(ClusterState state)
         // What the cluster does not manage sticks to every node on which it runs.
         if (instance.RunningOn.Length > 1 && (instance.IsBlocked || Placement.IsManaged(instance))) return;
         var stickiness = !Placement.IsManaged(instance) ? Score.Infinity
-            : instance.Meta.Score(
-                "resource-stickiness", instance.EnclosingClone is null || instance.Definition.IsImplied ? 0 : 1);
+            : instance.Settings.Stickiness
+                ?? (instance.EnclosingClone is null || instance.Definition.IsImplied ? 0 : 1);
         foreach (var node in instance.RunningOn)
             instance.Scores[node.Index] = Score.Add(instance.Scores[node.Index], stickiness);
     }

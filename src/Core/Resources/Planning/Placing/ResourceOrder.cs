@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 
 namespace Ocf.Resources.Scheduling;
@@ -10,7 +11,7 @@ internal static class ResourceOrder
 {
     public static List<Instance> Of(ClusterState state)
     {
-        var nodes = state.Options.PlacementStrategy == "balanced"
+        var nodes = state.Options.PlacementStrategy == PlacementStrategy.Balanced
             ? state.Nodes.Order(Comparer<Node>.Create(Utilization.Compare)).ToList()
             : state.Nodes.OrderBy(node => node.Name, StringComparer.Ordinal).ToList();
         nodes = [.. nodes.OrderBy(node => !node.IsAvailable)];

@@ -1,0 +1,79 @@
+using System.CommandLine;
+using Ocf.Mpi;
+
+namespace Ocf.Cli;
+
+/// <summary><c>ocf mpi</c>: a process manager for MPICH, as a client of the cluster (paper 5.3).</summary>
+internal static class MpiCommand
+{
+    public static Command Create(Terminal terminal) =>
+        new("mpi", "Run MPICH programs across the members") { Run(), Serve(terminal) };
+
+    private static Command Run()
+    {
+        var program = new Argument<string>("PROGRAM") { Description = "The program, at the same path on each node" };
+        var arguments = new VerbatimArguments("ARGS") { Description = "Its arguments" };
+        var ranks = NumberOption.Optional(
+            "--ranks", "N", "The number of processes (default: one per node)", most: MpiJob.MaxRanks);
+        ranks.Aliases.Add("-n");
+        ranks.Aliases.Add("-np");
+        var hosts = new Option<string>("--hosts")
+        {
+            Description = "The nodes, as in alice,bob (default: all members with a launcher)", HelpName = "NODES",
+        };
+        var directory = new Option<string>("--wdir")
+        {
+            Description = "The working directory of the ranks (default: the current one)", HelpName = "DIR",
+        };
+        var variables = new Option<string[]>("--env")
+        {
+            Description = "A variable for the ranks; NAME alone passes its current value", HelpName = "NAME=VALUE",
+        };
+        var timeout = SecondsOption.Create("--timeout", "Seconds to wait for the job to start");
+        return ClientCommand.CreateVerdict(
+            "run", "Run a job as mpiexec does; for administrators", [program, arguments],
+            [ranks, hosts, directory, variables, timeout], (parsed, cluster, stop) =>
+            {
+                var name = parsed.GetRequiredValue(program);
+                if (name.StartsWith("-host", StringComparison.Ordinal))
+                    throw new CommandFailure(ExitCode.Usage, $"there is no option '{name}'; use '--hosts NODE,NODE'");
+                if (name.StartsWith('-'))
+                    throw new CommandFailure(ExitCode.Usage, $"there is no option '{name}'; try 'ocf mpi run --help'");
+                var command = new RankCommand(
+                    [name, .. parsed.GetValue(arguments) ?? []], Path.GetFullPath(parsed.GetValue(directory) ?? "."),
+                    [.. (parsed.GetValue(variables) ?? []).Select(Assignment)]);
+                var submission = new JobSubmission(command, parsed.GetValue(ranks), parsed.GetValue(hosts)?.Split(','));
+                return submission.RunAsync(cluster, TimeSpan.FromSeconds(parsed.GetValue(timeout)), stop);
+            });
+    }
+
+    private static Command Serve(Terminal terminal)
+    {
+        var user = new Option<string>("--user")
+        {
+            Description = "The unprivileged user that runs the ranks", HelpName = "NAME", Required = true,
+        };
+        var proxy = new Option<string>("--proxy") { Description = "Run one job's ranks on this node", Hidden = true };
+        return ClientCommand.CreateEndless(
+            "serve", "Be the launcher that lets this node run ranks; needs root", [], async (parsed, cluster, _) =>
+            {
+                var account = RankUser.Find(parsed.GetRequiredValue(user));
+                if (parsed.GetValue(proxy) is { } node) await JobProxy.RunAsync(cluster, node, account, terminal.Input);
+                else await new MpiLauncher(cluster, parsed.GetValue<string?>("--socket"), account, terminal).RunAsync();
+                return ExitCode.Success;
+            }).With(user, proxy);
+    }
+
+    private static string Assignment(string variable)
+    {
+        var name = variable.Split('=')[0];
+        if (name == "" || char.IsDigit(name[0]) || !name.All(each => each == '_' || char.IsAsciiLetterOrDigit(each)))
+            throw new CommandFailure(ExitCode.Usage, $"--env: '{name}' is no name of a variable; use NAME=VALUE");
+        if (name is "PMI_FD" or "PMI_RANK" or "PMI_SIZE" or "MPI_LOCALNRANKS" or "MPI_LOCALRANKID")
+            throw new CommandFailure(ExitCode.Usage, $"--env: the launcher sets {name}; leave it out");
+        if (name != variable) return variable;
+        return Environment.GetEnvironmentVariable(name) is { } value
+            ? $"{name}={value}"
+            : throw new CommandFailure(ExitCode.Usage, $"--env: {name} is not set; use {name}=VALUE");
+    }
+}

@@ -1,0 +1,126 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using System.Security.Cryptography;
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Client;
+
+/// <summary>Makes the request of one attempt, which the node is to answer within the timeout.</summary>
+internal delegate ClientRequest ChangeRequest(SessionSequence? session, TimeSpan timeout);
+
+/// <summary>Which table of sessions recognises the retry of a change.</summary>
+internal enum SessionScope
+{
+    Cluster,
+
+    /// <summary>For keys under <c>local/</c>.</summary>
+    Node,
+
+    /// <summary>The request is not retried once it may have taken effect.</summary>
+    None,
+}
+
+/// <summary>
+/// Sends changes by the rules of <see cref="ChangeRetry"/>. It has as many sessions as it had changes under way at
+/// once, and uses the most recent one first, which is the last to expire.
+/// </summary>
+internal sealed class ChangeSender(INodeLink link, SessionScope scope)
+{
+    /// <summary>The node gets this share of the time, so that its own verdict arrives within the limit.</summary>
+    public const double NodeShare = 0.9;
+
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+
+    private readonly ConcurrentStack<SessionSequence> _idle = new();
+    private readonly IdleConnections _connections = new(link.Time);
+
+    public async Task<StateResult> SendAsync(ChangeRequest request, TimeSpan timeout, CancellationToken cancellation)
+    {
+        var retry = new ChangeRetry(_idle.TryPop(out var idle) ? idle : null);
+        var began = Stopwatch.GetTimestamp();
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        limit.CancelAfter(timeout);
+        var usable = timeout * NodeShare;
+        NodeUnavailableException? missing = null;
+        try
+        {
+            for (var rest = usable; rest > TimeSpan.Zero; rest = usable - Stopwatch.GetElapsedTime(began))
+            {
+                try
+                {
+                    missing = null;
+                    if (await AttemptAsync(retry, request, rest, limit.Token).ConfigureAwait(false) is { } result)
+                    {
+                        if (retry.Idle is { } free) _idle.Push(free);
+                        return result;
+                    }
+                }
+                catch (NodeUnavailableException fault)
+                {
+                    missing = fault;
+                    if (!retry.IsInDoubt && Stopwatch.GetElapsedTime(began) >= link.Node.QueryLimit) break;
+                }
+
+                await Task.Delay(Pause, limit.Token).ConfigureAwait(false);
+            }
+        }
+        catch (RequestRefusedException refused) when (retry.IsInDoubt)
+        {
+            throw new OutcomeUnknownException($"the node ended before it answered, and then: {refused.Message}");
+        }
+        catch (OperationCanceledException)
+        {
+            cancellation.ThrowIfCancellationRequested();
+        }
+
+        return missing is null || retry.IsInDoubt ? retry.AtTimeout : throw missing;
+    }
+
+    private async Task<StateResult?> AttemptAsync(
+        ChangeRetry retry, ChangeRequest request, TimeSpan timeout, CancellationToken cancellation)
+    {
+        // The node may close an idle connection just as it is used again. Only a session makes the retry safe.
+        var connection = (retry.NeedsSession ? null : _connections.Take())
+            ?? await link.ConnectAsync(cancellation).ConfigureAwait(false);
+        try
+        {
+            return await ExchangeAsync(connection, retry, request, timeout, cancellation).ConfigureAwait(false);
+        }
+        finally
+        {
+            // An idle session has had its last answer, so no call is open. Many clients make only one change.
+            if (retry.Idle is not { Sequence: > 1 } || !_connections.TryKeep(connection)) connection.Dispose();
+        }
+    }
+
+    private async Task<StateResult?> ExchangeAsync(
+        Connection connection, ChangeRetry retry, ChangeRequest request, TimeSpan timeout,
+        CancellationToken cancellation)
+    {
+        if (retry.NeedsSession && scope != SessionScope.None)
+        {
+            var open = new OpenClientSession(IsLocal: scope == SessionScope.Node);
+            await connection.AskAsync(open, cancellation).ConfigureAwait(false);
+            var told = await connection.ReadAnyAsync(cancellation).ConfigureAwait(false);
+            if (told is null or { Status: ClientStatus.Lost }) return null;
+            // A node of an earlier release finds the request invalid, and gets the change without a session.
+            if (told.Status != ClientStatus.Invalid && Connection.Accept(told)?.Answer is ClientSessionOpened opened)
+                retry.OnOpened(opened, BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))));
+        }
+
+        try
+        {
+            await connection.AskAsync(request(retry.Session, timeout), cancellation).ConfigureAwait(false);
+            var answer = (await connection.ReadAsync(cancellation).ConfigureAwait(false))?.Answer;
+            if (answer is ProgramRefused refused) throw new RequestRefusedException(refused.Why);
+            return retry.OnAttempt((answer as StateChanged)?.Result);
+        }
+        catch (OperationCanceledException)
+        {
+            retry.OnAttempt(null);
+            throw;
+        }
+    }
+}

@@ -1,0 +1,72 @@
+using System.Runtime.CompilerServices;
+
+namespace Ocf.Client;
+
+/// <summary>No node answers on this machine. It may be starting, or have left the cluster.</summary>
+public sealed class NodeUnavailableException(string message) : IOException(message);
+
+/// <summary>The cluster has not said whether it did what it was told. It may have, or may yet.</summary>
+public sealed class OutcomeUnknownException(string message) : TimeoutException(message);
+
+/// <summary>The cluster does not do what it was asked, or its release cannot. Nothing was done.</summary>
+public sealed class RequestRefusedException(string message) : InvalidOperationException(message)
+{
+    /// <summary>
+    /// Why a group, barrier or queue has refused it; else null. A message gets <c>TryAgain</c> from flow control,
+    /// <c>TooFewVoters</c> without quorum, and <c>NotAdmitted</c> where only members speak.
+    /// </summary>
+    public Groups.RefusalReason? Reason { get; init; }
+
+    /// <summary>The user of this program lacks the right that the request needs.</summary>
+    public bool IsForbidden { get; init; }
+
+    /// <summary>A command or preview names a node, resource or ticket that does not exist.</summary>
+    public bool IsNotFound { get; init; }
+
+    /// <inheritdoc cref="Resources.OrderAnswered.IsWithdrawn"/>
+    internal bool IsWithdrawn { get; init; }
+
+    /// <summary>The node does not know the request.</summary>
+    internal bool IsOfEarlierRelease { get; private init; }
+
+    internal static RequestRefusedException ByEarlierRelease() =>
+        new("the node runs an earlier release; restart it with this one, or use the 'ocf' of its release")
+        {
+            IsOfEarlierRelease = true,
+        };
+}
+
+/// <summary>For members that a type has gained since its release.</summary>
+internal static class LaterMember
+{
+    public const string Overload = "By its lower priority, calls of the released overloads keep their meaning.";
+
+    public static NotSupportedException MissingIn(object implementation, [CallerMemberName] string member = "") =>
+        new($"{implementation.GetType().Name} does not implement this form of {member}");
+}
+
+/// <summary>A watch cannot go on without a gap: the node does not have the next changes any more.</summary>
+public sealed class RevisionCompactedException(ulong revision) : InvalidOperationException(
+    $"this node no longer has the changes after revision {revision}; watch from the present state instead")
+{
+    /// <summary>The program has been told all changes up to this one.</summary>
+    public ulong Revision => revision;
+}
+
+/// <summary>
+/// The lock was not granted, because programs would wait for each other for ever. The program has to release what it
+/// has, and begin anew.
+/// </summary>
+public sealed class DeadlockException(string message) : InvalidOperationException(message);
+
+/// <summary>The programs on this node have as many locks as a node can keep. Nothing was done.</summary>
+public sealed class TooManyLocksException(string message) : InvalidOperationException(message);
+
+/// <summary>A transaction was not committed in any store. The program can begin it anew.</summary>
+public sealed class TransactionRolledBackException(string message) : InvalidOperationException(message);
+
+/// <summary>
+/// A transaction was committed in some stores, and a store had rolled it back by itself or by hand, or the other way
+/// round. The cluster remembers it until an administrator has forgotten it.
+/// </summary>
+public sealed class TransactionMixedException(string message) : InvalidOperationException(message);

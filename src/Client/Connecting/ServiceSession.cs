@@ -1,0 +1,180 @@
+using System.Collections.Concurrent;
+using System.Threading.Channels;
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Client;
+
+/// <summary>The connection by which a client is at a barrier, voting group or queue, and its requests there.</summary>
+internal sealed class ServiceSession : IAsyncDisposable
+{
+    /// <summary>The call by which the client has joined.</summary>
+    public const ulong Place = 1;
+
+    /// <summary>The most answers that wait for the client. Beyond that its news end as lost.</summary>
+    private const int MaxWaiting = 4096;
+
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+
+    private readonly Connection _connection;
+    private readonly ConcurrentDictionary<ulong, Channel<Message>> _open = new();
+    private readonly ConcurrentDictionary<ulong, bool> _optional = new();
+    private readonly Channel<Message> _news;
+    private readonly SemaphoreSlim _turn = new(1);
+    private readonly Task _hearing;
+    private volatile Message? _end;
+    private ulong _last = Place;
+    private bool _isDisposed;
+
+    private ServiceSession(Connection connection, Message first)
+    {
+        (_connection, First, _news) = (connection, first, Open(Place));
+        _hearing = ReceiveAsync();
+    }
+
+    /// <summary>The answer to the join.</summary>
+    public Message First { get; }
+
+    public Connection Connection => _connection;
+
+    /// <summary>Joins as soon as a node with quorum answers.</summary>
+    public static async Task<ServiceSession> OpenAsync(INodeLink link, ClientRequest join, CancellationToken stop)
+    {
+        while (true)
+        {
+            var connection = await link.WaitForNodeAsync(stop).ConfigureAwait(false);
+            ServiceSession? session = null;
+            try
+            {
+                await connection.AskAsync(join, stop, Place).ConfigureAwait(false);
+                var answer = (await connection.ReadAsync(stop).ConfigureAwait(false))?.Answer;
+                if (answer is not (null or ProgramRefused { Reason: RefusalReason.TryAgain or RefusalReason.Lost }))
+                    return session = new ServiceSession(connection, Checked(answer));
+            }
+            finally
+            {
+                if (session is null) await LeaveAsync(connection).ConfigureAwait(false);
+            }
+
+            await Task.Delay(Pause, stop).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>The next answer to the join.</summary>
+    public Task<Message> NextAsync(CancellationToken stop) => NextAsync(_news, stop);
+
+    /// <summary>Asks for something, and withdraws the request if the wait ends before its last answer.</summary>
+    /// <param name="request">What the client asks for in its session.</param>
+    /// <param name="stop">Ends the wait.</param>
+    /// <param name="goesOn">Deals with an answer, and says whether another one follows.</param>
+    /// <param name="onSent">Is given the number of the call.</param>
+    /// <param name="isOptional">The session goes on if the node is of a release that lacks the request.</param>
+    public async Task<T> AskAsync<T>(
+        ClientRequest request, CancellationToken stop, Func<T, bool>? goesOn = null, Action<ulong>? onSent = null,
+        bool isOptional = false)
+        where T : ClientAnswer
+    {
+        ObjectDisposedException.ThrowIf(_isDisposed, this);
+        await _turn.WaitAsync(stop).ConfigureAwait(false);
+        var call = ++_last;
+        var answers = Open(call);
+        if (isOptional) _optional[call] = true;
+        try
+        {
+            await SendAsync(request, call).ConfigureAwait(false);
+            onSent?.Invoke(call);
+            while (true)
+                if ((T)await NextAsync(answers, stop).ConfigureAwait(false) is var told && goesOn?.Invoke(told) != true)
+                    return told;
+        }
+        finally
+        {
+            if (_open.TryRemove(call, out _))
+            {
+                await _turn.WaitAsync(CancellationToken.None).ConfigureAwait(false);
+                await SendAsync(null, call).ConfigureAwait(false);
+            }
+        }
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        if (Interlocked.Exchange(ref _isDisposed, true)) return;
+        await _turn.WaitAsync().ConfigureAwait(false);
+        _end ??= new ProgramRefused(RefusalReason.Lost, "the client has left");
+        await LeaveAsync(_connection).ConfigureAwait(false);
+        _turn.Release();
+        await _hearing.ConfigureAwait(false);
+    }
+
+    /// <summary>Without a word the others would take the client for dead.</summary>
+    private static async Task LeaveAsync(Connection connection)
+    {
+        await connection.AskAsync(null, default, Place).ConfigureAwait(false);
+        connection.Dispose();
+    }
+
+    private static Message Checked(Message answer) => answer switch
+    {
+        ProgramRefused { Reason: RefusalReason.Lost } lost => throw new OutcomeUnknownException(lost.Why),
+        ProgramRefused refused => throw new RequestRefusedException(refused.Why) { Reason = refused.Reason },
+        _ => answer,
+    };
+
+    private Channel<Message> Open(ulong call)
+    {
+        var answers = _open[call] = System.Threading.Channels.Channel.CreateBounded<Message>(MaxWaiting);
+        if (_end is not null) answers.Writer.TryComplete();
+        return answers;
+    }
+
+    /// <summary>Gives the turn back. Calls must reach the node in the order of their numbers.</summary>
+    private async Task SendAsync(ClientRequest? request, ulong call)
+    {
+        try
+        {
+            if (_end is null) await _connection.AskAsync(request, default, call).ConfigureAwait(false);
+        }
+        finally
+        {
+            _turn.Release();
+        }
+    }
+
+    private async Task<Message> NextAsync(Channel<Message> answers, CancellationToken stop)
+    {
+        while (await answers.Reader.WaitToReadAsync(stop).ConfigureAwait(false))
+            if (answers.Reader.TryRead(out var answer))
+                return Checked(answer);
+        return Checked(_end ?? new ProgramRefused(RefusalReason.Lost, "this client did not read in time"));
+    }
+
+    private async Task ReceiveAsync()
+    {
+        try
+        {
+            while (_end is null && await _connection.ReadAnyAsync(default).ConfigureAwait(false) is { } told)
+            {
+                // A node cannot name the call of a request that it cannot read, but refuses such requests in order.
+                if (told is { Call: 0, Status: ClientStatus.Invalid } && !_optional.IsEmpty)
+                    told = told with { Call = _optional.Keys.Min() };
+                _optional.TryRemove(told.Call, out _);
+                var answer = told.Answer ?? (told.Status == ClientStatus.Lost
+                    ? new ProgramRefused(RefusalReason.Lost, "the node could not keep the answers of this client")
+                    : new ProgramRefused(RefusalReason.Invalid, told.Why));
+                if (told is { Call: <= Place, IsLast: true }) _end = answer;
+                if (!_open.TryGetValue(told.Call, out var answers)) continue;
+                if (told.IsLast) _open.TryRemove(told.Call, out _);
+                if (!answers.Writer.TryWrite(answer)) answers.Writer.TryComplete();
+            }
+        }
+        catch (ObjectDisposedException)
+        {
+            // The client leaves.
+        }
+
+        _end ??= new ProgramRefused(RefusalReason.Lost, _connection.WhyUnanswered);
+        foreach (var answers in _open.Values.Append(_news)) answers.Writer.TryComplete();
+    }
+}

@@ -1,0 +1,35 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Client;
+
+/// <summary>One request on a connection of its own, with all its answers.</summary>
+internal static class WholeCall
+{
+    /// <summary>For a request that changes nothing.</summary>
+    public static async Task<(IReadOnlyList<T> Parts, Standing Standing)> CallAsync<T>(
+        this INodeLink link, ClientRequest request, CancellationToken cancellation)
+        where T : ClientAnswer =>
+        await link.TryCallAsync<T>(request, cancellation).ConfigureAwait(false)
+        ?? throw new NodeUnavailableException(link.WhyUnanswered);
+
+    /// <summary>Null if the connection ends before the last answer.</summary>
+    public static async Task<(IReadOnlyList<T> Parts, Standing Standing)?> TryCallAsync<T>(
+        this INodeLink link, ClientRequest request, CancellationToken cancellation, TimeSpan? timeout = null)
+        where T : ClientAnswer
+    {
+        using var connection = await link.Node.OpenAsync(timeout ?? TimeSpan.MaxValue, cancellation)
+            .ConfigureAwait(false);
+        await connection.AskAsync(request, cancellation).ConfigureAwait(false);
+        for (var parts = new List<T>(); await connection.ReadAnyAsync(cancellation).ConfigureAwait(false) is { } told;)
+        {
+            // A node that cannot decode a request does not know the number of its call either.
+            if (told is { Call: 0, Status: ClientStatus.Invalid }) throw RequestRefusedException.ByEarlierRelease();
+            if (Connection.Accept(told)?.Answer is not T part) break;
+            parts.Add(part);
+            if (told.IsLast) return (parts, told.Standing);
+        }
+
+        return null;
+    }
+}

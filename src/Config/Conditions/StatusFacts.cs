@@ -1,0 +1,85 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Locks;
+using Ocf.Nodes;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>Binds the words of <see cref="LiveFacts"/> to the answers of one snapshot.</summary>
+internal sealed class StatusFacts(ClusterSnapshot snapshot)
+{
+    private readonly ClusterConditions _nodes = new(snapshot);
+
+    public IReadOnlyList<Fact> All =>
+    [
+        Number("impaired", node => _nodes.Read(PeerReports.ImpairedLinks, node)),
+        Fact.Of("members", UsageOf("members"), _ => _nodes.Members),
+        Fact.OfNode("members", UsageOf("members("), (_, node) => _nodes.MembersOf(node)),
+        Truth("member", node => _nodes.Members?.Contains(node)),
+        Number("level", _nodes.LevelOf),
+        Fact.Of("dc", UsageOf("dc"), _ => _nodes.Coordinator),
+        Truth("quorate", _nodes.IsQuorate),
+        Number("group_members", node => _nodes.Read(GroupMessaging.MembersGauge, node)),
+        Number("revision", node => _nodes.Read(ReplicatedState.RevisionGauge, node)),
+        Number("commits", node => _nodes.Read(TransactionMonitor.CommitsGauge, node)),
+        Number("attributes", node => _nodes.Read(NodeAttributes.KnownGauge, node)),
+        Number("locks", _nodes.LocksOn),
+        Number("grants", node => _nodes.Read(LockManager.GrantsGauge, node)),
+        Number("deadlocks", node => _nodes.Read(LockManager.DeadlocksGauge, node)),
+        Truth("fenced", _nodes.IsFenced),
+        Truth("has_storage", _nodes.HasStorage),
+        Fact.OfResources("active", UsageOf("active("), (_, some) => Resources.ActiveOn(some)?.Count),
+        Fact.OfResources("running", UsageOf("running("), (_, some) => Resources.AreRunning(some)),
+        Fact.OfResources("owner", UsageOf("owner("), (_, some) => Resources.ActiveOn(some)),
+        Fact.OfResources("promoted", UsageOf("promoted("), (_, some) => Resources.PromotedOn(some)?.Count),
+        Fact.OfResources("primary", UsageOf("primary("), (_, some) => Resources.PromotedOn(some)),
+        Fact.OfResources("failcount", UsageOf("failcount("), (_, some) => Resources.FailCount(some)),
+        Fact.OfNodeAndResources(
+            "active_on", UsageOf("active_on("), (_, node, some) => Resources.CountActiveOn(node, some)),
+        Truth("standby", _nodes.IsStandby),
+        Fact.Of("stable", UsageOf("stable"), _ => _nodes.IsStable),
+        Number("awaited", _nodes.ClientsAwaitedBy),
+    ];
+
+    private ResourceConditions Resources => _nodes.Resources;
+
+    /// <summary>True, false or null for unknown, and the values of its parts.</summary>
+    /// <exception cref="FormatException">The condition cannot be read.</exception>
+    public (bool? Holds, string Explanation) Judge(string condition) =>
+        Condition.Of(condition, ClusterOf(snapshot.Status), All).Evaluate();
+
+    private static Fact Truth(string name, Func<NodeId, bool?> ask) =>
+        Fact.OfNode(name, UsageOf($"{name}("), (_, node) => ask(node));
+
+    private static Fact Number(string name, Func<NodeId, int?> ask) =>
+        Fact.OfNode(name, UsageOf($"{name}("), (_, node) => ask(node));
+
+    /// <param name="start">The name of a word, or that of a function and a parenthesis.</param>
+    private static string UsageOf(string start) =>
+        LiveFacts.All.First(each => each.Name + (each.Parameters.Count > 0 ? "(" : "") == start).Usage;
+
+    /// <summary>As much of the configuration as its names need.</summary>
+    private static ClusterConfiguration ClusterOf(StatusTold status)
+    {
+        var nodes = Enumerable.Repeat(NodeConfiguration.Gap, status.Nodes.Max(node => node.Number) + 1).ToArray();
+        foreach (var node in status.Nodes)
+            nodes[node.Number] = new NodeConfiguration(node.Name) { IsRemote = node.IsRemote };
+        var count = 0;
+        var groups = new List<ResourceGroup>();
+        foreach (var its in status.Resources.GroupBy(one => one.Group))
+        {
+            Resource[] members =
+            [
+                .. from one in its
+                   select new Resource(
+                       count++, one.Id, one.Agent, [], default, default, default, default, 0, default),
+            ];
+            groups.Add(new ResourceGroup(groups.Count, its.Key, members, [], 0, !its.First().IsDisabled));
+        }
+
+        return new ClusterConfiguration(
+            "", nodes, new QuorumOptions(), TimingOptions.Default, ClusterProperties.Default, [], groups);
+    }
+}

@@ -1,0 +1,74 @@
+namespace Ocf.Kernel;
+
+/// <summary>
+/// Something that an administrator should know or fix, made by a <see cref="FindingKind"/>. Code reads its code,
+/// subject and arguments. The two texts are for people, and travel with it because a reader may not know the kind.
+/// </summary>
+/// <param name="Node">The node that reports it, or on which it is so; empty if it is about no single node.</param>
+/// <param name="Subject">The resource, device, ticket or other node that it is about; else empty.</param>
+[Wire]
+internal sealed partial record Finding(
+    [Max(100)] string Code,
+    HealthLevel Level,
+    FindingForm Form,
+    [Max(255)] string Node,
+    [Max(Finding.MaxValue)] string Subject,
+    [Max(Finding.MaxArguments)] IReadOnlyList<FindingArgument> Arguments,
+    [Max(Finding.MaxText)] string Text,
+    [Max(Finding.MaxText)] string Remedy)
+{
+    public const int MaxArguments = 8;
+
+    public const int MaxValue = 1000;
+
+    private const int MaxText = 1500;
+
+    /// <summary>The text with the name of its node.</summary>
+    public string Sentence => Form switch
+    {
+        FindingForm.OfCluster => Text,
+        FindingForm.Clause => $"{Node}: {Text}",
+        _ => $"{Node} {Text}",
+    };
+
+    /// <summary>For an output that shows both texts; empty where the first includes the remedy.</summary>
+    public string FurtherRemedy => Text.Contains(Remedy, StringComparison.Ordinal) ? "" : Remedy;
+
+    public bool Is(FindingKind kind) => Code == kind.Code;
+}
+
+[Wire]
+internal readonly partial record struct FindingArgument([Max(100)] string Name, [Max(Finding.MaxValue)] string Value);
+
+/// <summary>How much attention something needs, least first.</summary>
+internal enum HealthLevel
+{
+    /// <summary>It is not meant to run. No cluster has this level.</summary>
+    Inactive,
+    Ok,
+    Unknown,
+    Warning,
+    Critical,
+}
+
+/// <summary>Whom a finding is about, and so how its text becomes a sentence.</summary>
+internal enum FindingForm
+{
+    /// <summary>The name of the node comes before it: "has a slow disk".</summary>
+    Predicate,
+
+    /// <summary>The same for what all members know, which is listed once: "knows that bob is locked".</summary>
+    Shared,
+
+    /// <summary>The name of the node and a colon come before it.</summary>
+    Clause,
+
+    /// <summary>It follows from the reports of all members, and no node has reported it: "resource down".</summary>
+    OfCluster,
+}
+
+internal static class HealthLevels
+{
+    /// <summary>As JSON, metrics, traps and alerts spell it.</summary>
+    public static string Word(this HealthLevel level) => level.ToString().ToLowerInvariant();
+}

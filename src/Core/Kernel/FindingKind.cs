@@ -1,0 +1,50 @@
+using System.Text;
+
+namespace Ocf.Kernel;
+
+/// <summary>
+/// The declaration of a <see cref="Finding"/>: a static field beside the code that detects it. Nothing else lists it.
+/// Every output of the status shows what an <see cref="IInspected"/> component yields, and the manual's table is
+/// generated from these fields.
+/// </summary>
+/// <param name="code">Alert rules and scripts name it, so it never changes once it is released.</param>
+/// <param name="wording">
+/// Each <c>{name}</c> stands for an argument. <c>{remedy}</c> stands for the remedy, where the sentence includes that.
+/// </param>
+/// <param name="remedy">What ends it, or where to look. It may have arguments too.</param>
+internal sealed class FindingKind(string code, string wording, string remedy)
+{
+    public string Code => code;
+
+    public string Wording { get; } = wording.Replace("{remedy}", remedy, StringComparison.Ordinal);
+
+    public string Remedy => remedy;
+
+    public HealthLevel Level { get; init; } = HealthLevel.Warning;
+
+    public FindingForm Form { get; init; }
+
+    /// <summary>The names of the arguments, as they first occur in the wording and then in the remedy.</summary>
+    public string[] Parameters =>
+        field ??= [.. $"{Wording} {remedy}".Split('{').Skip(1).Select(part => part.Split('}')[0]).Distinct()];
+
+    /// <param name="values">One for each of the <see cref="Parameters"/>, which <c>FindingTests</c> checks.</param>
+    public Finding Of(params string[] values)
+    {
+        // Errors of agents and libraries may quote a password, and any reader of the status gets a finding.
+        FindingArgument[] all = [.. Parameters.Zip(values, (name, it) => new FindingArgument(name, Secrets.Mask(it)))];
+        return new(code, Level, Form, "", "", all, Fill(Wording, all), Fill(remedy, all));
+    }
+
+    /// <summary>The same, where the first argument is the finding's subject.</summary>
+    public Finding About(params string[] values) => Of(values) with { Subject = values[0] };
+
+    private static string Fill(string template, FindingArgument[] arguments)
+    {
+        var text = new StringBuilder();
+        // Every second part is a name. A value is never searched, so it may have braces.
+        foreach (var (place, part) in template.Split('{', '}').Index())
+            text.Append(place % 2 == 0 ? part : Array.Find(arguments, each => each.Name == part).Value);
+        return text.ToString();
+    }
+}

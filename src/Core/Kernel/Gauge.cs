@@ -1,0 +1,17 @@
+namespace Ocf.Kernel;
+
+/// <summary>
+/// The declaration of a number that a component reports and other code reads, such as a condition or a metric.
+/// </summary>
+/// <param name="Component">The role of the component.</param>
+/// <param name="Key">Its key in the JSON of the status. That is released, and so identifies it in all releases.</param>
+internal sealed record Gauge(string Component, string Key)
+{
+    public StatusValue Of(long number) => new(Key, number);
+
+    /// <summary>Null if the component is absent, or does not report it.</summary>
+    public long? In(StatusSection? section) => section?.NumberOf(Key);
+
+    public long? In(IEnumerable<StatusSection> sections) =>
+        In(sections.FirstOrDefault(each => each.Component == Component));
+}

@@ -1,0 +1,16 @@
+namespace Ocf.Kernel;
+
+/// <summary>A component that has findings. A plug-in has only the sentences of <see cref="IReported"/>.</summary>
+internal interface IInspected : IReported
+{
+    /// <summary>Those that hold now. The status adds the name of the node.</summary>
+    IEnumerable<Finding> Findings { get; }
+
+    IEnumerable<string> IReported.Warnings => this.Texts();
+}
+
+internal static class Inspections
+{
+    /// <summary>For the released <see cref="IReported.Warnings"/>.</summary>
+    public static IEnumerable<string> Texts(this IInspected component) => component.Findings.Select(each => each.Text);
+}

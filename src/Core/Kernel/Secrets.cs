@@ -1,0 +1,125 @@
+using System.Text;
+
+namespace Ocf.Kernel;
+
+/// <summary>The one rule for what an output may show of the parameters of agents.</summary>
+/// <remarks>
+/// No rule recognises every secret: <c>-p hunter2</c> may be a port. So there are two audiences. Administrators can
+/// read the configuration anyway, and only what <see cref="IsSecret"/> is kept off their screens and out of their logs.
+/// Everybody else, such as a reader of the status or of a support archive, sees only what <see cref="IsHarmless"/>.
+/// </remarks>
+internal static class Secrets
+{
+    /// <summary>Stands in place of a secret.</summary>
+    public const string Masked = "(a secret)";
+
+    /// <summary>With this ending a parameter names the file that has its value.</summary>
+    public const string FileSuffix = "@file";
+
+    private static readonly string[] Suspects = ["pass", "pwd", "secret", "key", "token", "community", "credential"];
+
+    private static readonly string[] Passwords =
+        ["password", "passwd", "passphrase", "_pass", "secret", "secret_key", "api_key", "token", "community"];
+
+    private static readonly string[] Abbreviations = ["pass", "pwd", "apikey"];
+
+    /// <summary>A wide guess, for hiding a value.</summary>
+    public static bool IsSuspect(string name) => !name.EndsWith(FileSuffix, StringComparison.Ordinal)
+        && Array.Exists(Suspects, word => name.Contains(word, StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>A narrow guess, for a warning: <c>password_script</c> and <c>keyfile</c> name files.</summary>
+    public static bool IsPassword(string name) => EndsWithAny(name.Replace('-', '_'), Passwords);
+
+    public static bool IsSecret(string name, string value) => IsSuspect(name) || Within(value).Any();
+
+    /// <summary>A short number or duration, a flag, an IPv4 address or a path, unless its name is suspect.</summary>
+    public static bool IsHarmless(string name, string value) => !IsSuspect(name) && value.Split('/') switch
+    {
+        ["true" or "false" or "yes" or "no" or "on" or "off"] => true,
+        ["", var first, .. var rest] => first != "" && rest.Prepend(first).All(IsFileName),
+        [var address, var length] => IsAddress(address) && IsNumber(length),
+        [var word] => IsAddress(word) || IsAmount(word),
+        _ => false,
+    };
+
+    /// <summary>The passwords in a connection string, a command line or a URL, without their quotes.</summary>
+    public static IEnumerable<string> Within(string text) =>
+        Find(text).Select(each => text[each].Trim('\'', '"', '\\')).Where(each => each != "");
+
+    /// <summary>The text without the passwords <see cref="Within"/> it.</summary>
+    public static string Mask(string text, string mask = Masked)
+    {
+        var (masked, end) = (new StringBuilder(), 0);
+        foreach (var secret in Find(text))
+        {
+            masked.Append(text[end..secret.Start]).Append(mask);
+            end = secret.End.Value;
+        }
+
+        return end == 0 ? text : masked.Append(text[end..]).ToString();
+    }
+
+    private static IEnumerable<Range> Find(string text)
+    {
+        for (var at = 0; at < text.Length; at++)
+        {
+            if (!IsInName(text[at])) continue;
+            var start = at;
+            while (at < text.Length && IsInName(text[at])) at++;
+            if ((AfterScheme(text, at) ?? AfterName(text, text[start..at], at)) is not { } secret) continue;
+            yield return secret;
+            at = secret.End.Value - 1;
+        }
+    }
+
+    /// <summary>As in <c>postgres://user:password@host</c>.</summary>
+    private static Range? AfterScheme(string text, int at)
+    {
+        if (!text.AsSpan(at).StartsWith("://")) return null;
+        var start = at + "://".Length;
+        var authority = text.AsSpan(start..EndOf(text, start, " \t\n\""));
+        var (colon, host) = (authority.IndexOfAny(':', '/'), authority.LastIndexOf('@'));
+        return colon >= 0 && authority[colon] == ':' && colon + 1 < host ? (start + colon + 1)..(start + host) : null;
+    }
+
+    /// <summary>As in <c>password=x</c>, <c>password = 'x y'</c> and <c>--password x</c>.</summary>
+    private static Range? AfterName(string text, string name, int at)
+    {
+        if (!IsPassword(name) && !EndsWithAny(name, Abbreviations)) return null;
+        var rest = text.AsSpan(at);
+        var gap = rest switch
+        {
+            [' ', '=', ' ', ..] => 3,
+            [' ', '=', ..] or ['=', ' ', ..] => 2,
+            ['=', ..] => 1,
+            [' ', ..] when name.StartsWith('-') => rest.Length - rest.TrimStart(' ').Length,
+            _ => 0,
+        };
+        var start = at + gap;
+        var value = text.AsSpan(start);
+        // A text may come here twice, and the mask has a space.
+        if (gap == 0 || value.StartsWith(Masked)) return null;
+        var quote = value switch { ['\\', '"', ..] => 1, ['\'' or '"', ..] => 0, _ => -1 };
+        var closing = quote < 0 ? -1 : text.IndexOf(value[quote], start + quote + 1);
+        var end = closing >= 0 ? closing + 1 : EndOf(text, start + quote + 1, " \t\r\n\"\\");
+        return end > start ? start..end : null;
+    }
+
+    private static int EndOf(string text, int start, string stops) =>
+        text.AsSpan(start).IndexOfAny(stops) is >= 0 and var length ? start + length : text.Length;
+
+    private static bool EndsWithAny(string name, string[] endings) =>
+        Array.Exists(endings, ending => name.EndsWith(ending, StringComparison.OrdinalIgnoreCase));
+
+    private static bool IsInName(char letter) => char.IsAsciiLetterOrDigit(letter) || letter is '_' or '-';
+
+    private static bool IsFileName(string text) => text.All(each => IsInName(each) || each is '.' or ':');
+
+    private static bool IsNumber(string text) => text != "" && text.All(char.IsAsciiDigit);
+
+    private static bool IsAddress(string text) => text.Split('.') is { Length: 4 } parts && parts.All(IsNumber);
+
+    private static bool IsAmount(string text) =>
+        text.TakeWhile(char.IsAsciiDigit).Count() is > 0 and <= 5 and var digits
+        && text.Length <= digits + 2 && text.Skip(digits).All(char.IsAsciiLetterLower);
+}

@@ -1,0 +1,72 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>Explains where quorum differs from what the cluster file would suggest.</summary>
+internal static class ElectorateFindings
+{
+    private const string Remedy = "start the absent nodes, or go on without them by 'ocf cluster recover'";
+
+    private static readonly FindingKind LevelTooLow = new(
+        "quorum-rules-need-level", "counts a plain majority until the cluster has protocol level {level}",
+        "upgrade all nodes");
+
+    private static readonly FindingKind ByHandover = new(
+        "quorum-by-handover", "has quorum only by the vote that leaving nodes have handed over, until they are back",
+        "start the nodes that have left");
+
+    private static readonly FindingKind EarlierRules = new(
+        "quorum-rules-pending",
+        "keeps the earlier quorum rules, because the members would have no quorum by the new ones",
+        "start the absent nodes");
+
+    private static readonly FindingKind HandedOver = new(
+        "vote-handed-over",
+        "has no quorum without {nodes}, which got the deciding vote at a clean leave and may have newer state; "
+        + "{remedy}",
+        Remedy);
+
+    private static readonly FindingKind TieLost = new(
+        "tie-lost", "loses the tie to the side of {nodes}; {remedy}", Remedy);
+
+    private static readonly FindingKind TieLostByPlugIn = new(
+        "tie-lost-by-plug-in", "loses the tie by the plug-in '{name}'; {remedy}", Remedy);
+
+    private static readonly FindingKind NoWitness = new(
+        "witness-not-enrolled", "cannot win the tie, because no arbiter or quorum disk is enrolled; {remedy}", Remedy);
+
+    private static readonly FindingKind LastVoters = new(
+        "last-voters-absent", "lacks a majority of the last voters ({nodes}), which may have newer state; {remedy}",
+        Remedy);
+
+    private static readonly FindingKind PlainMajority = new(
+        "plain-majority-needed", "needs a plain majority once, before the quorum rules apply; {remedy}", Remedy);
+
+    public static IEnumerable<Finding> Of(QuorumDecided decided, ViewQuorum? quorum, ClusterConfiguration cluster)
+    {
+        var (view, isQuorate) = decided;
+        if (isQuorate && view.Level < FeatureLevel.Electorates && Electorate.IsUsedBy(cluster))
+            return [LevelTooLow.Of($"{FeatureLevel.Electorates}")];
+        if (quorum is null) return [];
+        if (isQuorate && quorum is { InForce: [{ HandedOverIn: not 0 }], Target: not null, ReachableTarget: null })
+            return [ByHandover.Of()];
+        if (isQuorate) return quorum is { Target: not null, ReachableTarget: null } ? [EarlierRules.Of()] : [];
+
+        var lost = quorum.InForce.FirstOrDefault(each => each.Decide(view.Nodes, cluster).IsLost);
+        return lost?.Decide(view.Nodes, cluster).Rule switch
+        {
+            not null when lost.HandedOverIn != 0 && (lost.Witness == WitnessScope.All || lost.Weigh(view.Nodes) == 0) =>
+                [HandedOver.Of(Names(lost.TieBreaker.IsEmpty ? lost.Voters : lost.TieBreaker))],
+            DecidingRule.AutoTieBreaker => [TieLost.Of(Names(lost.TieBreaker))],
+            DecidingRule.PlugIn => [TieLostByPlugIn.Of(lost.PlugIn)],
+            DecidingRule.Witness => [NoWitness.Of()],
+            DecidingRule.Majority when lost.Voters != Electorate.PlainOf(cluster).Voters =>
+                [LastVoters.Of(Names(lost.Voters))],
+            DecidingRule.Majority when lost.IsPlain && quorum.Target?.Weigh(view.Nodes) >= 0 => [PlainMajority.Of()],
+            _ => [],
+        };
+
+        string Names(NodeSet nodes) => string.Join(", ", nodes.Select(cluster.NameOf));
+    }
+}

@@ -1,0 +1,98 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>What is left for the operator to do after a recovery, a restore, or the loss of disks.</summary>
+/// <param name="OnlyJoins">All members are new, and may not found a cluster.</param>
+/// <param name="MayHaveLostWrites">The newcomers of the view could commit by themselves before.</param>
+internal readonly record struct HistoryFindings(
+    Started Started, ClusterConfiguration Cluster, QuorumDecided? Decided, RivalsChanged Rivals, bool OnlyJoins,
+    bool MayHaveLostWrites)
+{
+    private const string Save = "save what only it may have with 'ocf cluster backup --local FILE', then stop it, move "
+        + "its data directory away and start it again";
+
+    private static readonly FindingKind Removed = new(
+        "node-removed", "has stood down, because it was removed from the cluster, or has left for that: {remedy}",
+        "if the others run without it, run 'ocf cluster destroy' here; if they are lost, see 'ocf cluster recover'");
+
+    private static readonly FindingKind GivenUp = new(
+        "node-given-up", "has stood down, because the cluster was recovered without it: {remedy}", Save);
+
+    private static readonly FindingKind Yielded = new(
+        "node-yielded", "has stood down, because {peers} ran the cluster with an unrelated history: {remedy}",
+        $"{Save}; or do that with the other side, if this node has the right data");
+
+    private static readonly FindingKind RivalServes = new(
+        "rival-serves", "starts nothing, because {peers} also run the cluster, with an unrelated history: {remedy}",
+        HistoryFilter.Choose);
+
+    private static readonly FindingKind RivalBarsQuorum = new(
+        "rival-bars-quorum", "takes no quorum beside {peers}, whose history is unrelated: {remedy}",
+        HistoryFilter.Choose);
+
+    private static readonly FindingKind ChangesLost = new(
+        "changes-may-be-lost",
+        "may have lost changes that were only on the former disks of {nodes}: {remedy}; this warning ends with the "
+        + "next view",
+        "check the configuration, disables, bans and standby");
+
+    private static readonly FindingKind WithoutVote = new(
+        "vote-missing-since-recovery", "counts no vote for {peer} since the recovery; {remedy}",
+        "run: ocf node votes {peer} 1");
+
+    private static readonly FindingKind WithoutData = new(
+        "node-without-data",
+        "has no data, and founds no cluster because this one exists already: {remedy}. To found an empty cluster, "
+        + "{founding}",
+        "start a node that has the data, or use 'ocf cluster restore'");
+
+    private static readonly FindingKind RolledBack = new(
+        "disk-rolled-back",
+        "has no quorum, because the data directory of {nodes} has gone back in time, as to a snapshot, and has no "
+        + "vote until it has caught up; {remedy}",
+        "start the absent nodes, or go on without them by 'ocf cluster recover'");
+
+    private static readonly FindingKind AwaitsSurvivors = new(
+        "recovery-awaits-nodes", "has no quorum without {nodes}; {remedy}",
+        "start them, or go on without them by 'ocf cluster recover'");
+
+    /// <param name="others">The findings that apply if the history is not the reason for anything.</param>
+    public IEnumerable<Finding> Or(IEnumerable<Finding> others)
+    {
+        if (Started.IsRemoved) return [Removed.Of()];
+        if (Started.Generation?.Role == GenerationRole.StoodDown) return [GivenUp.Of()];
+        if (!Started.YieldsTo.IsEmpty) return [Yielded.Of(Names(Started.YieldsTo))];
+        return Decided switch
+        {
+            null => others,
+            { Quorate: true } => [.. WithQuorum(Decided.View), .. Started.Generation is null ? others : []],
+            _ => WithoutQuorum(Decided.View) is { } why ? [why] : others,
+        };
+    }
+
+    private IEnumerable<Finding> WithQuorum(View view)
+    {
+        if (!Rivals.Serving.IsEmpty) yield return RivalServes.Of(Names(Rivals.Serving));
+        if (MayHaveLostWrites) yield return ChangesLost.Of(Names(view.Newcomers));
+        foreach (var node in Started.Generation is { } generation ? view.Nodes - generation.Founders : NodeSet.Empty)
+            if (Cluster.Nodes[node.Index] is { Votes: 0, Name: var name })
+                yield return WithoutVote.About(name);
+    }
+
+    private Finding? WithoutQuorum(View view)
+    {
+        if (Rivals.BarsQuorum) return RivalBarsQuorum.Of(Names(Rivals.Serving | Rivals.Contending));
+        if (OnlyJoins)
+            return WithoutData.Of(Cluster.Properties.IsFounded
+                ? "remove 'initial-cluster-state' from the cluster file, and start all nodes"
+                : "start all nodes; or stop these, and delete their data directories and the file *.revision beside "
+                    + "each cluster file");
+        if (!view.WentBack.IsEmpty) return RolledBack.Of(Names(view.WentBack));
+        var awaited = (view.Newcomers == view.Nodes ? Cluster.MemberNodes : view.Required) - view.Nodes;
+        return Started.Generation is null || awaited.IsEmpty ? null : AwaitsSurvivors.Of(Names(awaited));
+    }
+
+    private string Names(NodeSet nodes) => string.Join(", ", (nodes & Cluster.AllNodes).Select(Cluster.NameOf));
+}

@@ -1,0 +1,139 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// The coordinator keeps or withdraws each accepted move once the cluster has settled. A move that has failed would
+/// otherwise happen at some later cleanup or reboot, when no operator expects the interruption.
+/// </summary>
+/// <remarks>The mark is part of the decisions, so this depends neither on the client nor on one coordinator.</remarks>
+internal sealed class OpenMoves(ManagerView view, OperatorDecisions decisions, Coordinator coordinator)
+{
+    /// <summary>A question beyond this is dropped, and its sender repeats it.</summary>
+    private const int MaxAsked = 1000;
+
+    private readonly List<(NodeId From, MoveOutcomeWanted Move)> _asked = [];
+
+    // The switchovers whose candidate this node has seen in its promotion.
+    private readonly List<GroupOverride> _attempted = [];
+
+    // By database: the revision of its record that this node has last tried to replace.
+    private readonly SortedDictionary<string, (ViewId View, ulong Revision)> _replaced = new(StringComparer.Ordinal);
+
+    /// <summary>Null if the move is to be tried; else its failure, or "" if it is so already.</summary>
+    public string? Admit(OperatorRequest move, Effects effects)
+    {
+        var now = coordinator.Observe(coordinator.Reports);
+        if (!OperatorActionKind.Of(move.Action).IsSwitchover) return MoveCheck.WhyRefused(now, decisions.State, move);
+        var check = new SwitchoverCheck(now, decisions.State, move.Action, move.Subject);
+        if (check.WhyRefused(move.Node) is { } why) return why;
+        if (check.IsSoAlready(move.Node)) return "";
+        if (check.LossOf(move.Node).Any() && check.Copies is { } copies)
+            Permit(copies.Id, copies.State, move.Node, effects);
+        return null;
+    }
+
+    public void OnWanted(NodeId from, MoveOutcomeWanted wanted)
+    {
+        _asked.RemoveAll(each => each.Move.View != view.Id || each == (from, wanted));
+        if (view.IsReportFor(from, wanted.View) && _asked.Count < MaxAsked) _asked.Add((from, wanted));
+    }
+
+    /// <summary>After each step. An outcome is reported only when no crash can change it.</summary>
+    public void Advance(Effects effects)
+    {
+        var decides = view.IsCoordinator && coordinator.Reports.AreComplete;
+        if (decides && decisions.HasOpenMoves) WithdrawDeclined(effects);
+        else _attempted.Clear();
+        if (decides) RevokePermits(effects);
+        if (!(decisions.HasOpenMoves || _asked.Count > 0) || !coordinator.IsStable) return;
+        if (view.Current?.Level < FeatureLevel.CheckedMoves || decisions.IsBeingLogged) return;
+        var now = coordinator.Observe(coordinator.Reports);
+        if (decisions.HasOpenMoves)
+        {
+            if (!decisions.TryConfirm(effects) || decisions.State.Overrides.Any(AwaitsPermit)) return;
+            foreach (var word in decisions.State.Overrides)
+                if (word.Moving is { } node)
+                    decisions.EndMove(
+                        word, MoveCheck.WhyNotMoved(now, word.Group, node, word.IsMovingAway) is null, effects);
+            RevokePermits(effects);
+            coordinator.OnDecided(effects);
+        }
+        else if (decisions.TryConfirm(effects))
+        {
+            foreach (var (from, move) in _asked.Where(each => each.Move.View == view.Id))
+                effects.Send(from, new MoveOutcome(view.Id, move.Id, FailureOf(move, now)));
+            _asked.Clear();
+        }
+    }
+
+    /// <summary>
+    /// A candidate that declines its promotion would be preferred again and again. The cluster would never settle, and
+    /// have no primary meanwhile.
+    /// </summary>
+    private void WithdrawDeclined(Effects effects)
+    {
+        _attempted.RemoveAll(each => decisions.State.WordOn(each.Group) != each);
+        foreach (var word in decisions.State.Overrides)
+        {
+            if (word is not { IsSwitchover: true, Moving: { } node } || !view.Members.Contains(node)
+                || DatabaseOf(word.Group) is not { } database) continue;
+            var state = coordinator.Reports.Table[node, database.Index].State;
+            if (state == ResourceState.Promoting && !_attempted.Contains(word)) _attempted.Add(word);
+            if (state != ResourceState.Started || !_attempted.Remove(word) || !decisions.TryConfirm(effects)) continue;
+            decisions.EndMove(word, hasSucceeded: false, effects);
+            coordinator.OnDecided(effects);
+            return;
+        }
+    }
+
+    private Resource? DatabaseOf(string group) => view.Configuration.Groups
+        .ElementAtOrDefault(view.Configuration.FindGroup(group))?.Members
+        .FirstOrDefault(each => each.IsDatabase);
+
+    /// <summary>
+    /// A permit that has led to no promotion would give up writes at some later time, when no operator expects it. So
+    /// it ends once its mark has, whichever command or crash has removed that.
+    /// </summary>
+    private void RevokePermits(Effects effects)
+    {
+        var all = coordinator.Scores.Databases;
+        for (var i = 0; i < all?.Count; i++)
+        {
+            if (all[i] is not { Record.Forced: { } node } state) continue;
+            var id = view.Configuration.Resources[i].Id;
+            var word = decisions.State.WordOn(view.Configuration.Groups[view.Configuration.FindGroupWith(id)].Id);
+            if ((word.IsSwitchover && word.Moving == node) || IsBeingReplaced(id, state)) continue;
+            Permit(id, state, null, effects);
+        }
+    }
+
+    private void Permit(string resource, DatabaseState state, NodeId? node, Effects effects)
+    {
+        _replaced[resource] = (view.Id, state.Revision);
+        effects.Raise(new ComponentCommand(ForcedPromotion.Permit(resource, state, node)) { OnlyIn = view.Id });
+    }
+
+    /// <summary>The revision changes also if the write fails, since only another write can make it fail.</summary>
+    private bool IsBeingReplaced(string resource, DatabaseState state) =>
+        _replaced.TryGetValue(resource, out var last) && last == (view.Id, state.Revision);
+
+    /// <summary>
+    /// If a permit and its mark are committed together, the manager learns of the mark first. The cluster then seems
+    /// to have settled without a primary, and the command would be withdrawn before it is tried.
+    /// </summary>
+    private bool AwaitsPermit(GroupOverride word) => word.IsSwitchover && DatabaseOf(word.Group) is { } database
+        && coordinator.Scores.Databases?[database.Index] is { } state && IsBeingReplaced(database.Id, state);
+
+    /// <summary>A move that is still in force has succeeded, whatever has happened to the group since.</summary>
+    private string FailureOf(MoveOutcomeWanted move, Situation now)
+    {
+        var word = decisions.State.WordOn(move.Group);
+        if (move.IsAway ? word.Banned.Contains(move.Node) : word.Preferred == move.Node) return "";
+        return MoveCheck.WhyNotMoved(now, move.Group, move.Node, move.IsAway) is { } why
+            ? $"the move has failed, and is withdrawn: {why}"
+            : "";
+    }
+}

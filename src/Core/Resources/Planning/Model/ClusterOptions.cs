@@ -1,0 +1,66 @@
+using Ocf.Configuration;
+
+namespace Ocf.Resources.Scheduling;
+
+internal enum QuorumPolicy
+{
+    Stop,
+    Freeze,
+    Demote,
+    Ignore,
+    Suicide,
+}
+
+/// <summary>
+/// The options of the whole cluster, under Pacemaker's names. Those that a cluster of Ocf does not set have the value
+/// under which the planner leaves their subject to the manager, as it does with fencing.
+/// </summary>
+internal sealed record ClusterOptions
+{
+    public bool FencingEnabled { get; init; }
+
+    /// <summary>Every node has a watchdog.</summary>
+    public bool HasWatchdog { get; init; }
+
+    /// <summary>Nodes without contact end themselves.</summary>
+    public bool HasWatchdogFencing { get; init; }
+
+    public string FencingAction { get; init; } = "reboot";
+
+    public bool ConcurrentFencing { get; init; }
+
+    public bool StartupFencing { get; init; } = true;
+
+    public bool StartupProbes { get; init; } = true;
+
+    public bool Symmetric { get; init; } = true;
+
+    public bool Maintenance { get; init; }
+
+    public bool StopAll { get; init; }
+
+    public bool ShutdownLock { get; init; }
+
+    /// <summary>In seconds; zero for no limit.</summary>
+    public long ShutdownLockLimit { get; init; }
+
+    public bool StopOrphans { get; init; } = true;
+
+    public bool StopOrphanActions { get; init; } = true;
+
+    public PlacementStrategy PlacementStrategy { get; init; }
+
+    /// <summary>Do the resources' needs count at all?</summary>
+    public bool CountsCapacity => PlacementStrategy != PlacementStrategy.Default;
+
+    public NodeHealthStrategy HealthStrategy { get; init; }
+
+    public HealthScores HealthScores { get; init; } = HealthScores.Default;
+
+    public string? ClusterName { get; init; }
+
+    public QuorumPolicy QuorumPolicy { get; init; }
+
+    /// <summary>Defaults of resources that older CIBs have among their properties.</summary>
+    public IReadOnlyList<KeyValuePair<string, string>> ResourceDefaults { get; init; } = [];
+}

@@ -1,0 +1,48 @@
+namespace Ocf.Resources.Scheduling;
+
+/// <summary>
+/// The options of a resource that decide its placement and its steps. An option that is null is inherited from the
+/// group or clone around the resource, and else has the default that its reader names.
+/// </summary>
+/// <remarks>
+/// A cluster of Ocf sets them from its configuration. Only a CIB has them as text: <c>MetaAttributes</c> reads that,
+/// and <c>ClusterDescription</c> writes it.
+/// </remarks>
+internal sealed record ResourceSettings
+{
+    public static ResourceSettings None { get; } = new();
+
+    /// <summary>Stopped, unpromoted, or started for any role.</summary>
+    public Role? TargetRole { get; init; }
+
+    public bool? IsManaged { get; init; }
+
+    public bool? AllowsMigration { get; init; }
+
+    public int? Priority { get; init; }
+
+    /// <summary>Only an exported CIB needs it: the nodes of Ocf apply it themselves.</summary>
+    public int? MigrationThreshold { get; init; }
+
+    /// <summary>The default of the influence of its colocations.</summary>
+    public bool? IsCritical { get; init; }
+
+    public int? Stickiness { get; init; }
+
+    /// <summary>The members of a group, or the instances of a clone, start one after the other.</summary>
+    public bool? IsOrdered { get; init; }
+
+    /// <summary>Set for a clone alone, and not inherited.</summary>
+    public CloneSettings? AsClone { get; init; }
+
+    public ResourceSettings Within(ResourceSettings? outer) => outer is null ? this : this with
+    {
+        TargetRole = TargetRole ?? outer.TargetRole,
+        IsManaged = IsManaged ?? outer.IsManaged,
+        AllowsMigration = AllowsMigration ?? outer.AllowsMigration,
+        Priority = Priority ?? outer.Priority,
+        IsCritical = IsCritical ?? outer.IsCritical,
+        Stickiness = Stickiness ?? outer.Stickiness,
+        IsOrdered = IsOrdered ?? outer.IsOrdered,
+    };
+}

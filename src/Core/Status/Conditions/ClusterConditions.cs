@@ -1,0 +1,115 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Locks;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// The facts of <c>ocf query</c> and <c>ocf wait</c> about nodes. An answer is null where the snapshot does not decide
+/// it, because a script acts on "true", and on the negation of "false". L10 compares each answer with the truth.
+/// </summary>
+internal sealed class ClusterConditions(ClusterSnapshot snapshot)
+{
+    /// <summary>The gauges that each member sends with its findings.</summary>
+    public static IReadOnlyList<Gauge> Gauges { get; } =
+    [
+        PeerReports.ImpairedLinks, GroupMessaging.MembersGauge, ReplicatedState.RevisionGauge,
+        TransactionMonitor.CommitsGauge, NodeAttributes.KnownGauge, LockManager.LocksGauge, LockManager.GrantsGauge,
+        LockManager.DeadlocksGauge,
+    ];
+
+    public ResourceConditions Resources { get; } = new(snapshot);
+
+    public NodeSet? Members => KnowsCluster ? Details.View?.Nodes : null;
+
+    public NodeSet? Coordinator =>
+        Details is { IsQuorate: true, View: { } view } ? NodeSet.Of(view.Coordinator)
+        : KnowsCluster ? NodeSet.Empty
+        : null;
+
+    /// <summary>Only the coordinator knows that its plan has no further step.</summary>
+    public bool? IsStable
+    {
+        get
+        {
+            var instances = snapshot.Status.Resources.SelectMany(each => each.Instances);
+            if (Details.Fencing.Any(each => each.Outcome == FenceLine.Pending)
+                || snapshot.Facts.Members.Any(each => each.IsBusy && Details.IsQuorate)
+                || instances.Any(each => each.State.IsChanging())) return false;
+            if (Details.IsCoordinator) return Details.IsStable;
+            if (Details is not { IsQuorate: true, View: { } view }) return null;
+            return FactsOf(view.Coordinator) is not null || Resources.AreAllRunning ? true : null;
+        }
+    }
+
+    private StatusDetails Details => snapshot.Details;
+
+    /// <summary>Without quorum, the nodes that are lost may be the cluster.</summary>
+    private bool KnowsCluster =>
+        Details.View is not null && (Details.IsQuorate || !snapshot.Status.Nodes.Any(each => each.IsUnclean));
+
+    public NodeSet? MembersOf(NodeId node) => SummaryOf(node).IsRemote ? NodeSet.Empty : ViewOf(node)?.Nodes;
+
+    public int? LevelOf(NodeId node) => ViewOf(node)?.Level;
+
+    public bool? IsQuorate(NodeId node) =>
+        SummaryOf(node) is { IsMember: true } or { IsPending: true } ? Details.IsQuorate : KnowsCluster ? false : null;
+
+    public bool? IsStandby(NodeId node) => KnowsCluster ? SummaryOf(node).IsStandby : null;
+
+    /// <summary>A node that a device has cut off from the network runs on, and does not know it.</summary>
+    public bool? IsFenced(NodeId node) => SummaryOf(node) switch
+    {
+        _ when snapshot.Facts.Fenced.Contains(node) => true,
+        // An earlier release has only the history. Otherwise the node has left, before or after that fencing.
+        { Condition: NodeCondition.Offline } when Details.View is not null && FencingOf(node) is not null =>
+            snapshot.Facts.HasFindings ? null : true,
+        _ => KnowsCluster ? false : null,
+    };
+
+    public bool? HasStorage(NodeId node)
+    {
+        var summary = SummaryOf(node);
+        if (!snapshot.Facts.HasFindings) return null;
+        string[] devices =
+        [
+            .. Details.Devices.Where(each => each.Targets.Contains(summary.Name)).Select(each => each.Id)
+                .Intersect(snapshot.Facts.StorageDevices),
+        ];
+        if (devices is []) return true;
+        if (!summary.IsMember)
+            return IsFenced(node) == true && devices.Contains(FencingOf(node)?.Device) ? false : null;
+        return FactsOf(node) is null || snapshot.Reports(summary, Unfencing.MayBeFenced) == true
+            ? null
+            : !snapshot.Reports(summary, Unfencing.Fenced);
+    }
+
+    /// <summary>Clients lose their locks with the quorum of their node.</summary>
+    public int? LocksOn(NodeId node) =>
+        IsQuorate(node) switch { true => Read(LockManager.LocksGauge, node), false => 0, null => null };
+
+    public int? ClientsAwaitedBy(NodeId node) => FactsOf(node) is null ? null : snapshot.Findings.Count(
+        each => each.Node == SummaryOf(node).Name
+            && (each.Is(LeaveWatch.AsksClient) || each.Is(LeaveWatch.AwaitsClient)));
+
+    /// <param name="gauge">One of <see cref="Gauges"/>.</param>
+    public int? Read(Gauge gauge, NodeId node)
+    {
+        var number = SummaryOf(node).Name == Details.Node ? gauge.In(Details.Components) : null;
+        number ??= FactsOf(node)?.Gauges.Where(each => (each.Component, each.Key) == (gauge.Component, gauge.Key))
+            .Select(each => (long?)each.Number).FirstOrDefault();
+        return number <= int.MaxValue ? (int)number : null;
+    }
+
+    private View? ViewOf(NodeId node) => Details.View is { } view && view.Contains(node) ? view : null;
+
+    private MemberFacts? FactsOf(NodeId node) => snapshot.Facts.Members.FirstOrDefault(each => each.Node == node);
+
+    private NodeSummary SummaryOf(NodeId node) =>
+        snapshot.Status.Nodes.FirstOrDefault(each => each.Number == node.Index);
+
+    /// <summary>The last that was confirmed.</summary>
+    private FenceLine? FencingOf(NodeId node) => Details.Fencing
+        .FirstOrDefault(each => each.Target == SummaryOf(node).Name && each.Outcome == FenceLine.Confirmed);
+}

@@ -1,0 +1,87 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>The same as <see cref="ClusterConditions"/> about resources, by their places in the status.</summary>
+internal sealed class ResourceConditions(ClusterSnapshot snapshot)
+{
+    /// <summary>Every member has reported, each resource runs, and no instance has failed or is changing.</summary>
+    public bool AreAllRunning => Nodes.All(node => node.HasReported == node.IsMember) && All.All(
+        one => one.RunsOn.Any()
+            && one.Instances.All(each => each.State.IsRunning() || each.State == ResourceState.Stopped));
+
+    private IReadOnlyList<NodeSummary> Nodes => snapshot.Status.Nodes;
+
+    private IReadOnlyList<ResourceSummary> All => snapshot.Status.Resources;
+
+    public NodeSet? ActiveOn(int[] resources) => NodesWhere(node => Any(resources, one => IsActive(one, node)));
+
+    public NodeSet? PromotedOn(int[] resources) => NodesWhere(node => Any(resources, one => IsPromoted(one, node)));
+
+    /// <summary>All are active, on the same node and on no other.</summary>
+    public bool? AreRunning(int[] resources)
+    {
+        if (resources.Any(each => ActiveOn([each]) is { IsEmpty: true })
+            || Nodes.Count(node => Any(resources, one => IsActive(one, node)) == true) > 1) return false;
+        return resources.All(each => ActiveOn([each]) is not null) ? true : null;
+    }
+
+    /// <param name="resources">Null for all.</param>
+    public int? CountActiveOn(NodeId node, int[]? resources)
+    {
+        var summary = Nodes.FirstOrDefault(each => each.Number == node.Index);
+        bool?[] answers = [.. (resources?.Select(each => All[each]) ?? All).Select(one => IsActive(one, summary))];
+        return answers.Contains(null) ? null : answers.Count(each => each == true);
+    }
+
+    /// <summary>On the members: the count of a node leaves with it.</summary>
+    public int? FailCount(int[] resources) =>
+        Nodes.Any(node => node.IsMember) && Nodes.All(node => node.HasReported == node.IsMember)
+            ? resources.Sum(each => All[each].Instances.Sum(one => one.FailCount))
+            : null;
+
+    private bool? IsActive(ResourceSummary resource, NodeSummary node) =>
+        InstanceOf(resource, node) is { } instance ? instance.IsActive
+        : IsAccountedFor(node) || (resource.InClone is not { IsUnique: false } && HasReplaced(resource, node)) ? false
+        : null;
+
+    private bool? IsPromoted(ResourceSummary resource, NodeSummary node)
+    {
+        // Release 0.1.0 names neither agents nor clones.
+        if (resource is { InClone: not { IsPromotable: true }, Agent: not "" }) return false;
+        if (InstanceOf(resource, node) is { } instance)
+            return instance.State == ResourceState.Promoted ? true
+                : instance.State == ResourceState.Started || instance.IsActive == false ? false
+                : null;
+        var most = snapshot.Facts.Targets.FirstOrDefault(each => each.Group == resource.Group)?.Promoted ?? 1;
+        return IsAccountedFor(node) || (most <= 1 && HasReplaced(resource, node)) ? false : null;
+    }
+
+    /// <summary>
+    /// The status lists all that is not stopped on such a node. Who disables fencing has declared that a lost node runs
+    /// nothing, and no fencing would ever end the doubt.
+    /// </summary>
+    private bool IsAccountedFor(NodeSummary node) => node.Name == snapshot.Details.Node
+        || (node.IsMember ? node.HasReported
+            : node.IsUnclean ? snapshot is { Facts.IsFencingDisabled: true, Details.IsQuorate: true }
+            : snapshot.Details.View is not null);
+
+    /// <summary>What may run only once, and runs on a member with quorum, does not run on a lost node.</summary>
+    private bool HasReplaced(ResourceSummary resource, NodeSummary node) =>
+        snapshot.Details.IsQuorate && !node.IsMember && resource.Rivals.Any();
+
+    private static InstanceSummary? InstanceOf(ResourceSummary resource, NodeSummary node) =>
+        resource.Instances.Where(each => each.Node == node.Name).Cast<InstanceSummary?>().FirstOrDefault();
+
+    private bool? Any(int[] resources, Func<ResourceSummary, bool?> holds) =>
+        resources.Aggregate((bool?)false, (any, each) => any | holds(All[each]));
+
+    private NodeSet? NodesWhere(Func<NodeSummary, bool?> holds)
+    {
+        var nodes = NodeSet.Empty;
+        foreach (var node in Nodes)
+            if (holds(node) is not { } isMeant) return null;
+            else if (isMeant) nodes += new NodeId((byte)node.Number);
+        return nodes;
+    }
+}

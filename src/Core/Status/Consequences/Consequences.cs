@@ -1,0 +1,142 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>What a dry run means for quorum, services, other sites and clients.</summary>
+internal static class Consequences
+{
+    private const int MaxNamed = 5;
+
+    /// <param name="heldOn">What the clients of some nodes hold.</param>
+    public static IEnumerable<Consequence> Of(DryRun run, Func<NodeSet, IEnumerable<string>> heldOn)
+    {
+        var (cluster, after) = (run.Before.Configuration, run.After);
+        if (!run.KeepsQuorum && !(after.Members | run.Restarted | run.Fenced).IsEmpty)
+            yield return OfLostQuorum(cluster);
+        if (!run.Fenced.IsEmpty) yield return OfFencing(run.Fenced, cluster);
+        if (((after.Leaving | (after.Locked - run.Before.Locked)) & after.Members) is { IsEmpty: false } kept)
+            yield return OfKept(kept, cluster);
+        var down = Lost(run, (table, index) => table.RunningOn(index));
+        var demoted = Lost(run, (table, index) => table.In(index, ResourceState.Promoted)).Except(down).ToList();
+        if (down.Count > 0) yield return new(Consequence.Outage, $"run {List(down)} on no node", true);
+        if (demoted.Count > 0) yield return new(Consequence.Outage, $"have no primary of {List(demoted)}", true);
+        var held = LeasedTickets(run);
+        var unused = from each in TicketBinding.Of(cluster)
+            where down.Contains(each.Resource.Id) || demoted.Contains(each.Resource.Id)
+            select each.Ticket;
+        if (!run.KeepsQuorum && List(held) is not "" and var lost) yield return OfLostTickets(lost);
+        else if (List(held.Intersect(unused)) is not "" and var idle)
+            yield return new(Consequence.Site, $"lack a resource of the ticket {idle}, and may hand that over", true);
+        var gone = run.Before.Members - (run.KeepsQuorum ? after.Members : NodeSet.Empty);
+        if (!gone.IsEmpty) yield return OfClients(gone, cluster, heldOn(gone));
+    }
+
+    /// <summary>To lose quorum and services is what the command is for, so only the rest is listed.</summary>
+    public static IEnumerable<Consequence> OfClusterStop(DryRun run)
+    {
+        var cluster = run.Before.Configuration;
+        string[] left =
+        [
+            .. from resource in cluster.Resources
+               from node in cluster.AllNodes.Those(each => run.LeavesRunning(resource, each)).Select(cluster.NameOf)
+               select $"{resource.Id} on {node}",
+        ];
+        if (left.Length > 0) yield return new("node", $"leave {List(left)} running", IsHarmful: false);
+        if (!run.Fenced.IsEmpty) yield return OfFencing(run.Fenced, cluster);
+        if (!run.After.Members.IsEmpty) yield return OfKept(run.After.Members, cluster);
+        if (List(LeasedTickets(run)) is not "" and var lost) yield return OfLostTickets(lost);
+        yield return OfAllClients();
+    }
+
+    public static Consequence OfLostQuorum(ClusterConfiguration cluster)
+    {
+        var policy = cluster.Properties.NoQuorumPolicy.ToString().ToLowerInvariant();
+        return new(Consequence.Quorum, $"lose its quorum, and act by no-quorum-policy: {policy}", true);
+    }
+
+    public static IEnumerable<Consequence> OfArming(ClusterProperties now, ClusterProperties next)
+    {
+        if (next.IsFencingDisarmed == now.IsFencingDisarmed) yield break;
+        var text = next.IsFencingDisarmed
+            ? "disarm fencing and watchdogs, and neither monitor nor recover any resource"
+            : "arm fencing and watchdogs again";
+        yield return new("arming", text, IsHarmful: false);
+    }
+
+    public static Consequence OfAllClients() =>
+        new(Consequence.Clients, "interrupt the locks, elections and groups of any clients on all nodes", true);
+
+    private static Consequence OfLostTickets(string ids) =>
+        new(Consequence.Site, $"lose the ticket {ids}, so that another site may start its resources", true);
+
+    /// <summary>The arbiters apply a command to whichever site holds the ticket, also without quorum here.</summary>
+    /// <param name="site">The name of this cluster.</param>
+    public static Previewed AtOtherSites(Previewed here, TicketStatus known, bool isGrant, string site)
+    {
+        var (ticket, state, holder, _) = known;
+        var isSoAlready = state == (isGrant ? TicketStatus.Granted : TicketStatus.Revoked);
+        var text = (isGrant, state) switch
+        {
+            _ when isSoAlready => null,
+            (true, TicketStatus.Releasing) =>
+                $"first wait until the site {holder} has stopped the resources of {ticket}",
+            (true, _) => null,
+            (_, TicketStatus.Elsewhere) =>
+                $"stop the resources of {ticket} at the site {holder}, and run them at no site",
+            (_, TicketStatus.Unknown) =>
+                $"stop the resources of {ticket} at whichever site holds it, and run them at no site",
+            _ => $"run the resources of {ticket} at no site until it is granted again",
+        };
+        return here with
+        {
+            Consequences = text is null
+                ? here.Consequences
+                : [.. here.Consequences, new Consequence(Consequence.Site, text, IsHarmful: !isGrant)],
+            IsSoAlready = isSoAlready,
+            Objection = isGrant && state == TicketStatus.Elsewhere && holder != site
+                ? $"the site '{holder}' holds it; first run: ocf ticket revoke {ticket}"
+                : "",
+        };
+    }
+
+    /// <summary>The resources that lose their last such instance although they are wanted.</summary>
+    private static List<string> Lost(DryRun run, Func<ResourceTable, int, NodeSet> nodesOf) =>
+    [
+        .. from @group in run.Before.Configuration.Groups
+           where run.After.IsWanted[@group.Index]
+           from member in @group.Members.Take(run.After.EnabledMembersOf(@group))
+           let before = nodesOf(run.Before.Table, member.Index)
+           where !before.IsEmpty && nodesOf(run.After.Table, member.Index).IsEmpty
+           where !before.Overlaps(run.Detached) || run.Actions.Exists(each => each.Resource == member.Index)
+           select member.Id,
+    ];
+
+    private static IEnumerable<string> LeasedTickets(DryRun run) =>
+        run.Before.Tickets.Select(each => each.Id).Where(id => run.Before.Configuration.FindArbitrated(id) is not null);
+
+    private static Consequence OfFencing(NodeSet nodes, ClusterConfiguration cluster) =>
+        new("fencing", $"lose {Names(nodes, cluster)} to fencing", IsHarmful: true);
+
+    private static Consequence OfKept(NodeSet nodes, ClusterConfiguration cluster) =>
+        new("node", $"keep {Names(nodes, cluster)} as a member, for quorum or a resource that cannot stop", false);
+
+    private static Consequence OfClients(NodeSet nodes, ClusterConfiguration cluster, IEnumerable<string> held)
+    {
+        var known = List(held);
+        return new(
+            Consequence.Clients,
+            $"interrupt the locks, elections and groups of any clients on {Names(nodes, cluster)}"
+            + (known == "" ? "" : $", among them {known}"),
+            IsHarmful: known != "");
+    }
+
+    private static string Names(NodeSet nodes, ClusterConfiguration cluster) => List(nodes.Select(cluster.NameOf));
+
+    private static string List(IEnumerable<string> names)
+    {
+        var all = names.ToList();
+        var rest = all.Count > MaxNamed ? $" and {all.Count - MaxNamed} more" : "";
+        return string.Join(", ", all.Take(MaxNamed)) + rest;
+    }
+}

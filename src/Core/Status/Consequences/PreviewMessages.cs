@@ -1,0 +1,244 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Locks;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>A dry run: it changes nothing, and is answered from what all members run now.</summary>
+public abstract record PreviewRequest : HostedRequest
+{
+    /// <summary>How long the node waits for the reports of the other members.</summary>
+    public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(8);
+
+    public override ClientAccess Needs => ClientAccess.Administer;
+
+    private protected IManager Manager => Host.Stack.Of<IManager>();
+
+    /// <summary>The parts of the answer, once the reports are complete or overdue.</summary>
+    internal abstract IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster);
+
+    /// <summary>Null if this node cannot plan, and with the manager of a plug-in, which gives only steps.</summary>
+    private protected Situation? Now => (Manager as IPlanningManager)?.Picture.Now;
+
+    private protected Previewed[] Describe(DryRun run, bool isSoAlready) =>
+        Previewed.Of(run.Steps, Consequences.Of(run, HeldOn), isSoAlready);
+
+    private protected Previewed[] Describe(
+        ForeseenChange? change, ClusterConfiguration present, ClusterConfiguration next, bool isSoAlready = false) =>
+        Previewed.Of(
+            change?.Before.Select(step => PreviewStep.Of(step, present))
+                .Concat(change.Run?.Steps ?? change.After.Select(step => PreviewStep.Of(step, next))),
+            (change?.Run is { } run ? Consequences.Of(run, HeldOn) : [])
+                .Concat(Consequences.OfArming(present.Properties, next.Properties)),
+            isSoAlready);
+
+    /// <summary>Every node knows all holders and process groups, but only its own locks.</summary>
+    private protected IEnumerable<string> HeldOn(NodeSet nodes)
+    {
+        var (stack, gauge) = (Host.Stack, LockManager.LocksGauge);
+        var held = stack.Components.OfType<ReplicatedState>().SelectMany(state => state.HeldOn(nodes)).Concat(
+            from messaging in stack.Components.OfType<GroupMessaging>()
+            from name in messaging.Table.Names
+            where messaging.Table.MembersOf(name).Keys.Any(each => nodes.Contains(each.Node))
+            select $"group {name}");
+        return nodes.Contains(stack.Context.Self) && gauge.In(stack.StatusOf(gauge.Component)) is > 0 and var locks
+            ? held.Prepend(locks == 1 ? "1 lock" : $"{locks} locks")
+            : held;
+    }
+}
+
+/// <summary>What would <see cref="StopCluster"/> do? As that command, it needs no quorum.</summary>
+[Wire(7, 14), Since(FeatureLevel.Findings)]
+internal sealed partial record PreviewStop : PreviewRequest
+{
+    internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster) =>
+        Manager is IPlanningManager { View.Current: not null, Picture: { IsWhole: true } picture }
+        && DryRun.OfClusterStop(picture.Now ?? picture.Known) is var run
+            ? Previewed.Of(run.Steps, Consequences.OfClusterStop(run), isSoAlready: false)
+            : Previewed.Of(null);
+}
+
+/// <summary>What would the cluster do after an operator's command? The fields are those of the command.</summary>
+[Wire(7, 40), Since(3)]
+public sealed partial record PreviewCommand(
+    OperatorAction Action, [Max(MemberTold.MaxName)] string Node, [Max(WireBounds.Id)] string Subject) : PreviewRequest
+{
+    internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster)
+    {
+        var kind = OperatorActionKind.Of(Action);
+        if ((Node == "" ? Host.Stack.Context.Self : cluster.FindNode(Node)) is not { } node)
+            return Previewed.Refusal($"there is no node '{Node}'");
+        string[] subjects = CommandSubjects.Takes(kind, Subject, cluster) ? [Subject]
+            : Action == OperatorAction.Move || kind.IsSwitchover ? []
+            : [.. CommandSubjects.InstancesOf(kind, Subject, cluster)];
+        if (subjects is []) return Previewed.Refusal(CommandSubjects.WhyNotFound(kind, Subject, cluster));
+        if (kind.IsSwitchover) return Now is { } known ? OfSwitchover(known, node) : Previewed.Of(null);
+        if (Now is not { } now)
+            return Previewed.Of(CommandSubjects.IndexOf(kind, Subject, cluster) is >= 0 and var subject
+                ? Manager.Foresee(kind, node, subject)?.Select(step => PreviewStep.Of(step, cluster))
+                : null);
+        var run = DryRun.OfCommand(now, Manager.Decisions, Action, node, subjects);
+        var parts = Describe(run, subjects.All(each => IsSoAlready(now, node, each)));
+        return [parts[0] with { Objection = ObjectionTo(now, node, subjects[0]) ?? "" }, .. parts[1..]];
+    }
+
+    private Previewed[] OfSwitchover(Situation now, NodeId named)
+    {
+        var check = new SwitchoverCheck(now, Manager.Decisions, Action, Subject);
+        var node = Node == "" && Action == OperatorAction.Switchover ? check.Choose() : named;
+        var why = (Manager as IPlanningManager)?.View.Current?.Level < FeatureLevel.Switchovers
+            ? OperatorCommands.TooNew
+            : check.WhyRefused(node);
+        if (why is not null) return [new Previewed(OperatorOutcome.Done, "", []) { Objection = why }];
+        var run = check.Foresee(node);
+        return Previewed.Of(
+            run.Steps, Consequences.Of(run, HeldOn).Concat(check.LossOf(node)), check.IsSoAlready(node));
+    }
+
+    private string? ObjectionTo(Situation now, NodeId node, string subject) => Action switch
+    {
+        OperatorAction.Move when (Manager as IPlanningManager)?.View.Current?.Level >= FeatureLevel.CheckedMoves =>
+            MoveCheck.WhyRefused(now, Manager.Decisions, new OperatorRequest(default, 0, Action, node, subject)),
+        OperatorAction.Restart when now.Configuration.Properties.MaintenanceMode
+            || !now.IsManaged[now.Configuration.FindGroupWith(subject)] => OperatorCommands.Unmanaged,
+        OperatorAction.Leave when !(now.Members | now.KnownOff | now.Away).Contains(node) =>
+            "that node is no member of this node's view",
+        _ => null,
+    };
+
+    private bool IsSoAlready(Situation now, NodeId node, string subject)
+    {
+        var (kind, before) = (OperatorActionKind.Of(Action), Manager.Decisions);
+        if (kind.Change is null) return Action == OperatorAction.Leave && !now.Members.Contains(node);
+        var after = before.After(before.Epoch, Action, node, subject);
+        return (after.Pruned(now.Configuration) ?? after).DecidesAs(before, subject);
+    }
+}
+
+/// <summary>What would the cluster do if another node were fenced, or confirmed to be off?</summary>
+[Wire(7, 41), Since(3)]
+public sealed partial record PreviewLoss([Max(MemberTold.MaxName)] string Node) : PreviewRequest
+{
+    internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster) =>
+        cluster.FindNode(Node) is not { } lost || lost == Host.Stack.Context.Self
+            ? Previewed.Refusal($"there is no other node '{Node}'")
+        : Now is { } now ? Describe(DryRun.OfFencing(now, lost), isSoAlready: now.KnownOff.Contains(lost))
+        : Previewed.Of(Manager.ForeseeLoss(lost)?.Select(step => PreviewStep.Of(step, cluster)));
+}
+
+/// <summary>What would the cluster do if a node attribute or a ticket had another value?</summary>
+/// <param name="Key">Its key in the replicated state.</param>
+/// <param name="Value">Absent if the attribute is removed, or the ticket revoked.</param>
+[Wire(7, 42), Since(3)]
+public sealed partial record PreviewAttribute(
+    [Max(WireBounds.Text)] string Key, [Max(StateLimits.Value)] string? Value) : PreviewRequest
+{
+    internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster)
+    {
+        if (AttributeName.Of(Key) is not { } name) return Previewed.Refusal($"'{Key}' is no key of an attribute");
+        if (name == AttributeName.Ticket(name.Owner)) return OfTicket(name.Owner, cluster);
+        if (cluster.FindNode(name.Owner) is null) return Previewed.Refusal("there is no such node");
+        var present = Host.Stack.Of<IAttributes>().All;
+        var supposed = present with { Changes = [.. present.Changes, new AttributeValue(name, Value)] };
+        return Describe(Manager.Foresee(cluster, supposed, Host.Date, []), cluster, cluster, IsSoAlready(name));
+    }
+
+    private bool IsSoAlready(AttributeName name) => Value == Host.Stack.Of<IAttributes>().All.Changes
+        .Where(each => each.Name == name).Select(each => each.Value).LastOrDefault();
+
+    private Previewed[] OfTicket(string ticket, ClusterConfiguration cluster)
+    {
+        var isSoAlready = IsSoAlready(AttributeName.Ticket(ticket));
+        var isArbitrated = cluster.FindArbitrated(ticket) is not null;
+        if (!isArbitrated && (isSoAlready || Value is not null) && cluster.Tickets.All(each => each.Ticket != ticket))
+            return Previewed.Refusal($"no constraint of the cluster names the ticket '{ticket}'");
+        var next = Value is null
+            ? null
+            : new Scheduling.TicketState(ticket, Granted: true, Standby: Value != AttributeName.Granted);
+        // To stop the resources of its ticket is what the command is for.
+        var parts = Now is { } now && DryRun.OfTicket(now, ticket, next) is var run
+            ? Previewed.Of(
+                run.Steps,
+                Consequences.Of(run, HeldOn).Where(it => it.Kind is not (Consequence.Outage or Consequence.Site)),
+                isSoAlready)
+            : Previewed.Of(Manager.Foresee(ticket, next) is var (fenced, steps)
+                ? fenced.Select(node => new PreviewStep(PreviewStep.Fence, "", cluster.NameOf(node)))
+                    .Concat(steps.Select(step => PreviewStep.Of(step, cluster)))
+                : null);
+        if (!isArbitrated) return parts;
+        var known = Host.Stack.Components.OfType<ITicketStates>().SelectMany(each => each.Tickets)
+            .FirstOrDefault(each => each.Ticket == ticket, new TicketStatus(ticket, "", "", ""));
+        parts[0] = Consequences.AtOtherSites(parts[0], known, next is not null, cluster.Name);
+        return parts;
+    }
+}
+
+/// <summary>The next steps that the cluster would take.</summary>
+/// <param name="Outcome">Refused if the request names what does not exist; unknown if the node cannot plan.</param>
+/// <param name="Why">A clause for people, unless the outcome is done.</param>
+/// <param name="Consequences">In the first part, as are the next fields. Some are known without a plan.</param>
+/// <param name="IsSoAlready">The command would change nothing.</param>
+/// <param name="Objection">Unless it is empty: why the command would be refused, if it is not forced.</param>
+[Wire(7, 43), Since(3), ReleasedAt(3)]
+public sealed partial record Previewed(
+    OperatorOutcome Outcome,
+    [Max(WireBounds.Text)] string Why,
+    [Max(Previewed.MaxSteps)] IReadOnlyList<PreviewStep> Steps,
+    [Since(4), Max(Previewed.MaxConsequences)] IReadOnlyList<Consequence> Consequences,
+    [Since(4)] bool IsSoAlready,
+    [Since(4), Max(400)] string Objection) : ClientAnswer
+{
+    public const string NotKnown = "not known without quorum, or while a member does not answer";
+
+    private const int MaxSteps = 1000;
+    private const int MaxConsequences = 20;
+
+    internal override bool IsObservation => true;
+
+    internal static Previewed[] Refusal(string why) => [new(OperatorOutcome.Refused, why, [])];
+
+    internal static Previewed[] Of(IEnumerable<PreviewStep>? steps) => steps is null
+        ? [new(OperatorOutcome.Unknown, NotKnown, [])]
+        : [.. steps.Chunk(MaxSteps).DefaultIfEmpty([]).Select(some => new Previewed(OperatorOutcome.Done, "", some))];
+
+    internal static Previewed[] Of(
+        IEnumerable<PreviewStep>? steps, IEnumerable<Consequence> consequences, bool isSoAlready)
+    {
+        var parts = Of(steps);
+        parts[0] = parts[0] with { Consequences = [.. consequences], IsSoAlready = isSoAlready };
+        return parts;
+    }
+}
+
+/// <summary>The configuration and state of the cluster as a CIB of Pacemaker, for a client's own planning.</summary>
+[Wire(7, 44), Since(3)]
+public sealed partial record GetCib : PreviewRequest
+{
+    internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster) =>
+        [new CibPart(default(Payload)) { Source = Manager.Description }];
+}
+
+/// <summary>The configuration alone as a CIB. The node answers at once, also without quorum.</summary>
+[Wire(7, 61), Since(3)]
+internal sealed partial record GetConfiguredCib : HostedRequest
+{
+    public override ClientAccess Needs => ClientAccess.Administer;
+}
+
+/// <summary>The next bytes of a CIB in UTF-8. It is empty without quorum, or while a member does not answer.</summary>
+[Wire(7, 45), Since(3)]
+public sealed partial record CibPart([Max(CibPart.MaxBytes)] Payload Xml) : ClientAnswer
+{
+    public const int MaxBytes = 256 << 10;
+
+    /// <summary>Core knows no XML, so the client port replaces this answer by the parts of the text.</summary>
+    public Scheduling.SchedulerInput? Source { get; init; }
+
+    /// <summary>In the place of <see cref="Source"/>, for <see cref="GetConfiguredCib"/>.</summary>
+    internal ClusterConfiguration? Configured { get; init; }
+
+    internal override bool IsObservation => true;
+}

@@ -1,0 +1,204 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// The one judgement of a cluster's health (paper 4.6). Every format of the status, the page, metrics, SNMP and alerts
+/// show it, and the invariant L8 compares it with the truth.
+/// </summary>
+internal sealed class HealthVerdict
+{
+    private const int MaxSummarized = 20;
+
+    private static readonly FindingKind NoDc = new(
+        "no-dc", "no DC", "start the other nodes, or fix the network between them")
+    { Level = HealthLevel.Critical, Form = FindingForm.OfCluster };
+
+    private static readonly FindingKind NoQuorum = new(
+        "no-quorum", "no quorum", "start the absent nodes, or follow the wait in 'ocf status'")
+    { Level = HealthLevel.Critical, Form = FindingForm.OfCluster };
+
+    private static readonly FindingKind NodeUnclean = new(
+        "node-unclean", "unclean node",
+        "fix its fence device, or make sure that it is off and run: ocf fence confirm {node}")
+    { Level = HealthLevel.Critical, Form = FindingForm.OfCluster };
+
+    private static readonly FindingKind NodeStandby = new(
+        "node-standby", "standby node", "after the work run: ocf node unstandby {node}")
+    { Form = FindingForm.OfCluster };
+
+    private static readonly FindingKind NodeMaintenance = new(
+        "node-maintenance", "maintenance node", "after the work run: ocf node unmaintenance {node}")
+    { Form = FindingForm.OfCluster };
+
+    private static readonly FindingKind NodeAbsent = new(
+        "node-absent", "{condition} node", "on {node} run: systemctl start ocf") { Form = FindingForm.OfCluster };
+
+    private static readonly FindingKind NodeSilent = new(
+        "node-silent", "no report from", "see the log of {node}, and its disk")
+    { Level = HealthLevel.Unknown, Form = FindingForm.OfCluster };
+
+    private static readonly FindingKind ServerEnded = new(
+        "database-ended", "no primary", "see the log of its server, and run: ocf why {resource}")
+    { Level = HealthLevel.Critical, Form = FindingForm.OfCluster };
+
+    private static readonly FindingKind PrimaryUnreachable = new(
+        "primary-unreachable", "primary unreachable", "fix listen_addresses of {resource}")
+    { Level = HealthLevel.Critical, Form = FindingForm.OfCluster };
+
+    private static readonly FindingKind CommitsWait = new(
+        "commits-wait", "commits wait", "fix the disk of the primary, or bring a standby of {resource} back")
+    { Level = HealthLevel.Critical, Form = FindingForm.OfCluster };
+
+    private static readonly FindingKind CopyDegraded = new("copy-degraded", "degraded", "fix what the reason names")
+    { Form = FindingForm.OfCluster };
+
+    private static readonly FindingKind CopyNotStreaming = new(
+        "copy-not-streaming", "not streaming", "wait while it rewinds or copies, or fix what the reason names")
+    { Form = FindingForm.OfCluster };
+
+    private static readonly FindingKind DeviceFailing = new(
+        "fence-device-failing", "failing fence device", "fix it, and run: ocf fence test {device}")
+    { Form = FindingForm.OfCluster };
+
+    private static readonly FindingKind FencingDisabled = new(
+        "fencing-disabled", "fencing is disabled", "add a fence device, and remove 'fencing-enabled: false'")
+    { Form = FindingForm.OfCluster };
+
+    private static readonly FindingKind NoFailover = new(
+        "no-failover", "no failover from", "fix what the reason names") { Form = FindingForm.OfCluster };
+
+    private readonly StatusTold _status;
+    private readonly StatusDetails _details;
+    private readonly HealthFacts _facts;
+
+    public HealthVerdict(ClusterSnapshot snapshot, IReadOnlyList<NodeSurvival> forecast)
+    {
+        (_status, _details, _facts) = (snapshot.Status, snapshot.Details, snapshot.Facts);
+        Resources = [.. _status.Resources.Select(new ResourceJudge(_status, _facts).Judge)];
+        Findings =
+        [
+            .. OfNodes().Concat(OfResources()).Concat(OfDatabases()).Concat(OfFencing()).Concat(OfForecast(forecast))
+                .Concat(snapshot.Findings.Select(each => new HealthFinding(each)))
+                .OrderByDescending(each => each.Level),
+        ];
+    }
+
+    /// <summary>In the order of the configuration.</summary>
+    public IReadOnlyList<ResourceVerdict> Resources { get; }
+
+    /// <summary>Worst first, and causes before their effects.</summary>
+    public IReadOnlyList<HealthFinding> Findings { get; }
+
+    public HealthLevel Level => Findings is [var worst, ..] ? worst.Level : HealthLevel.Ok;
+
+    /// <summary>The first findings in one line; empty if there are none.</summary>
+    public string Summary =>
+        string.Join(", ", Findings.Take(MaxSummarized).Select(each => each.Text)).ReplaceLineEndings(" ")
+        + (Findings.Count > MaxSummarized ? $", and {Findings.Count - MaxSummarized} more" : "");
+
+    public static HealthLevel LevelOf(NodeSummary node) => node.Condition switch
+    {
+        NodeCondition.Unclean => HealthLevel.Critical,
+        NodeCondition.Online => node.HasReported ? HealthLevel.Ok : HealthLevel.Unknown,
+        _ => HealthLevel.Warning,
+    };
+
+    /// <summary>Whether a copy that does not run should, is a question about its node or its resource.</summary>
+    public static HealthLevel LevelOf(CopySummary copy) => copy.Phase switch
+    {
+        CopyPhase.Offline or CopyPhase.Stopped => HealthLevel.Inactive,
+        CopyPhase.Running or CopyPhase.Streaming when copy.Fault == "" => HealthLevel.Ok,
+        _ => HealthLevel.Warning,
+    };
+
+    private IEnumerable<HealthFinding> OfNodes()
+    {
+        // The wait of the cluster is for quorum, or else for fencing.
+        var remedies = _details.Waits.FirstOrDefault(each => each.Subject == WaitSummary.OfCluster)?.Remedies ?? [];
+        if (_details.View is null) yield return new(NoDc.Of(), $"{_details.Node} has not joined the cluster");
+        else if (!_details.IsQuorate)
+            yield return new(NoQuorum.Of(), "another partition may have it") { Remedies = remedies };
+        foreach (var node in _status.Nodes)
+        {
+            if (node.Condition == NodeCondition.Unclean)
+                yield return new(NodeUnclean.Of(node.Name) with { Node = node.Name }, "lost, and not confirmed off")
+                {
+                    Remedies = _details.IsQuorate ? remedies : [],
+                };
+            else if (node.Condition != NodeCondition.Online)
+                yield return new(NotOnline(node) with { Node = node.Name });
+            if (node.IsMember && (!node.HasReported || _facts.Silent.Contains(node.Name)))
+                yield return new(NodeSilent.Of(node.Name) with { Node = node.Name });
+        }
+    }
+
+    private static Finding NotOnline(NodeSummary node) => node.Condition switch
+    {
+        NodeCondition.Standby => NodeStandby.Of(node.Name),
+        NodeCondition.Maintenance => NodeMaintenance.Of(node.Name),
+        _ => NodeAbsent.Of(node.Condition.ToString().ToLowerInvariant(), node.Name),
+    };
+
+    private IEnumerable<HealthFinding> OfResources()
+    {
+        foreach (var verdict in Resources)
+        {
+            var resource = verdict.Resource;
+            var failures = resource.Instances.Where(each => each.FailCount > 0).ToList();
+            var wait = _details.Waits.FirstOrDefault(each => each.Subject == resource.Group);
+            if (verdict.Problem is { } problem && (!problem.Is(ResourceJudge.Failed) || failures.Count == 0))
+                yield return new(problem, wait?.Reason ?? resource.Obstacle) { Remedies = wait?.Remedies ?? [] };
+            else if (!resource.IsManaged) yield return new(ResourceJudge.Unmanaged.About(resource.Id));
+            foreach (var failure in failures)
+                yield return new(ResourceJudge.Failed.About(resource.Id) with { Node = failure.Node }, failure.Reason);
+        }
+    }
+
+    /// <summary>An instance counts as started while its agent waits, rewinds or copies.</summary>
+    private IEnumerable<HealthFinding> OfDatabases()
+    {
+        foreach (var database in _facts.Databases)
+        {
+            if (database.Copies.Any(copy => copy.Phase == CopyPhase.Stopped && HasRole(database, copy)))
+                yield return new(ServerEnded.About(database.Id), "its server or its agent has ended");
+            if (database.IsUnreachable)
+                yield return new(PrimaryUnreachable.About(database.Id), "it listens on no address of its node");
+            if (database.CannotFlush)
+                yield return new(CommitsWait.About(database.Id), "the primary cannot flush its WAL");
+            else if (database.IsBlocked)
+                yield return new(CommitsWait.About(database.Id), "no synchronous standby streams");
+            foreach (var copy in database.Copies.Where(each => LevelOf(each) > HealthLevel.Ok))
+            {
+                var found = copy.Phase is CopyPhase.Running or CopyPhase.Streaming
+                    ? CopyDegraded.Of()
+                    : CopyNotStreaming.Of();
+                yield return new(
+                    found with { Subject = database.Id, Node = copy.Node },
+                    copy.Fault == "" ? copy.Activity : copy.Fault);
+            }
+        }
+    }
+
+    private bool HasRole(DatabaseSummary database, CopySummary copy) => _status.Resources
+        .Where(each => each.Id == database.Id).SelectMany(each => each.Instances)
+        .Any(each => each.Node == copy.Node && each.State == ResourceState.Promoted);
+
+    private IEnumerable<HealthFinding> OfFencing()
+    {
+        foreach (var device in _details.Devices.Where(each => each.IsUsable == false))
+            yield return new(DeviceFailing.About(device.Id));
+        if (_facts.IsFencingDisabled && _status is { Nodes.Count: > 1, Resources.Count: > 0 })
+            yield return new(FencingDisabled.Of());
+    }
+
+    /// <summary>
+    /// A warning that never ends hides the next one. So a single member, and a service that its constraints tie to one
+    /// node, are taken as intended. What depends on a lost service adds nothing to the cause of that loss.
+    /// </summary>
+    private IEnumerable<HealthFinding> OfForecast(IReadOnlyList<NodeSurvival> forecast) =>
+        from node in _status.Nodes.Count(each => !each.IsRemote) > 1 ? forecast : []
+        from outage in node.Outages.Where(each => each.Cause is not (OutageCause.Constraint or OutageCause.Dependency))
+            .Take(1)
+        select new HealthFinding(NoFailover.Of() with { Node = node.Node }, outage.Reason);
+}

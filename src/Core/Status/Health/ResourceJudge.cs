@@ -1,0 +1,152 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>A resource with the state that matters most about it.</summary>
+internal sealed record ResourceVerdict(ResourceSummary Resource, HealthLevel Level, string State)
+{
+    /// <summary>The same for the list of findings; null unless the level is above ok.</summary>
+    public Finding? Problem { get; init; }
+}
+
+/// <summary>Compares what runs of each resource with what should.</summary>
+internal sealed class ResourceJudge(StatusTold status, HealthFacts facts)
+{
+    public static readonly FindingKind Failed = new(
+        "resource-failed", "failed", "after fixing the cause, run: ocf resource cleanup {resource}")
+    { Form = FindingForm.OfCluster };
+
+    public static readonly FindingKind Unmanaged = new(
+        "resource-unmanaged", "unmanaged", "end the maintenance, or run: ocf resource manage {resource}")
+    { Form = FindingForm.OfCluster };
+
+    private static readonly FindingKind Down = new("resource-down", "resource down", "run: ocf why {resource}")
+    { Level = HealthLevel.Critical, Form = FindingForm.OfCluster };
+
+    private static readonly FindingKind MultiplyActive = new(
+        "resource-multiply-active", "multiply active",
+        "stop all but one by hand, and run: ocf resource refresh {resource}")
+    { Level = HealthLevel.Critical, Form = FindingForm.OfCluster };
+
+    private static readonly FindingKind NoPrimary = new("no-primary", "no primary", "run: ocf why {resource}")
+    { Level = HealthLevel.Critical, Form = FindingForm.OfCluster };
+
+    private static readonly FindingKind Busy = new("resource-busy", "{state}", "wait for the action of {resource}")
+    { Form = FindingForm.OfCluster };
+
+    private static readonly FindingKind NoTicket = new(
+        "resource-without-ticket", "no ticket", "run: ocf why {resource}") { Form = FindingForm.OfCluster };
+
+    private static readonly FindingKind Degraded = new(
+        "resource-degraded", "degraded", "fix what the monitor of {resource} reports")
+    { Form = FindingForm.OfCluster };
+
+    private static readonly FindingKind NotStopped = new(
+        "resource-not-stopped", "disabled but running", "run: ocf why {resource}") { Form = FindingForm.OfCluster };
+
+    private static readonly FindingKind TooFew = new(
+        "clone-incomplete", "{started} of {wanted} started", "run: ocf why {resource}")
+    { Form = FindingForm.OfCluster };
+
+    private static readonly FindingKind Waiting = new("resource-waiting", "waiting", "run: ocf why {resource}")
+    { Form = FindingForm.OfCluster };
+
+    private static readonly FindingKind Unknown = new(
+        "resource-unknown", "unknown", "wait until {resource} is probed, and lost nodes are fenced")
+    { Level = HealthLevel.Unknown, Form = FindingForm.OfCluster };
+
+    private static readonly FindingKind PrimaryUnknown = new(
+        "primary-unknown", "primary unknown", "wait until {resource} is probed, and lost nodes are fenced")
+    { Level = HealthLevel.Unknown, Form = FindingForm.OfCluster };
+
+    private readonly ILookup<string, ServiceTarget> _targets = facts.Targets.ToLookup(each => each.Group);
+
+    // Any instance of a unique clone may be the primary.
+    private readonly ILookup<string?, ResourceSummary> _promoted =
+        status.Resources.Where(each => Has(each, ResourceState.Promoted)).ToLookup(each => each.InClone?.Id);
+
+    private readonly string[] _paused = [.. from node in status.Nodes where node.IsInMaintenance select node.Name];
+    private readonly bool _isAllKnown = IsAllKnown(status.Nodes);
+
+    /// <summary>A member that has not reported, or an unclean node, may run what no report shows.</summary>
+    public static bool IsAllKnown(IReadOnlyList<NodeSummary> nodes) =>
+        nodes.Any(node => node.IsMember) && nodes.All(node => node.HasReported == node.IsMember && !node.IsUnclean);
+
+    public ResourceVerdict Judge(ResourceSummary resource)
+    {
+        var target = _targets[resource.Group].FirstOrDefault();
+        var runs = resource.RunsOn.Any();
+        if (Has(resource, ResourceState.StopFailed)) return Fault(resource, Down.Of(resource.Id), "stop failed");
+        if (!runs && Has(resource, ResourceState.Failed)) return Fault(resource, Down.Of(resource.Id), "failed");
+        if (resource.Instances.FirstOrDefault(each => IsInTransit(each.State)) is { Node: not null } busy)
+            return OfBusy(resource, target, busy.State);
+        return runs ? OfRoles(resource, target) ?? OfRunning(resource, target) : OfIdle(resource, target);
+    }
+
+    /// <param name="state">Null if the text of the finding says it.</param>
+    private static ResourceVerdict Fault(ResourceSummary resource, Finding problem, string? state = null) =>
+        new(resource, problem.Level, state ?? problem.Text) { Problem = problem with { Subject = resource.Id } };
+
+    private static bool Has(ResourceSummary resource, ResourceState state) =>
+        resource.Instances.Any(each => each.State == state);
+
+    private static bool IsInTransit(ResourceState state) => state.IsChanging() || state == ResourceState.Departed;
+
+    /// <summary>Clients have no primary while instances start or are promoted, however long that takes.</summary>
+    private ResourceVerdict OfBusy(ResourceSummary resource, ServiceTarget? target, ResourceState state) =>
+        target is not ({ Instances: 0 } or { ToStart: not TicketLack.None })
+        && OfPrimary(resource, target) is { Level: HealthLevel.Critical } missing
+            ? missing
+            : Fault(resource, Busy.Of(state.ToString().ToLowerInvariant(), resource.Id));
+
+    private ResourceVerdict OfIdle(ResourceSummary resource, ServiceTarget? target)
+    {
+        if (!_isAllKnown || Has(resource, ResourceState.Unknown)) return Fault(resource, Unknown.Of(resource.Id));
+        if (resource.IsDisabled || target?.Instances == 0) return new(resource, HealthLevel.Inactive, "disabled");
+        return target?.ToStart switch
+        {
+            TicketLack.Elsewhere => new(resource, HealthLevel.Inactive, "ticket at another site"),
+            TicketLack.NotGranted => Fault(resource, NoTicket.Of(resource.Id)),
+            _ => Fault(resource, Down.Of(resource.Id), "stopped"),
+        };
+    }
+
+    /// <summary>Null if no role is taken too often, or not at all.</summary>
+    private ResourceVerdict? OfRoles(ResourceSummary resource, ServiceTarget? target)
+    {
+        // Release 0.1.0 names neither agents nor clones.
+        var isCounted = target is not null || resource is { InClone: null, Agent: not "" };
+        if (isCounted && resource.Rivals.Count() > Math.Max(1, target?.Promoted ?? 1))
+            return Fault(resource, MultiplyActive.Of(resource.Id));
+        return OfPrimary(resource, target);
+    }
+
+    /// <summary>Null unless a primary is missing.</summary>
+    private ResourceVerdict? OfPrimary(ResourceSummary resource, ServiceTarget? target)
+    {
+        if (resource is not { InClone: { IsPromotable: true } clone, IsDisabled: false } || _promoted.Contains(clone.Id)
+            || target is { Promoted: 0 } or { ToPromote: TicketLack.Elsewhere })
+            return null;
+        return !_isAllKnown ? Fault(resource, PrimaryUnknown.Of(resource.Id))
+            : target?.ToPromote == TicketLack.NotGranted ? Fault(resource, NoTicket.Of(resource.Id))
+            : Fault(resource, NoPrimary.Of(resource.Id));
+    }
+
+    private ResourceVerdict OfRunning(ResourceSummary resource, ServiceTarget? target)
+    {
+        var running = resource.RunsOn.Count();
+        var state = Has(resource, ResourceState.Promoted) ? "promoted" : "started";
+        var trouble = Has(resource, ResourceState.Failed) ? Failed.Of(resource.Id)
+            : resource.Instances.Any(each => each.IsDegraded) ? Degraded.Of(resource.Id)
+            : !resource.IsManaged || resource.RunsOn.Any(_paused.Contains) ? Unmanaged.Of(resource.Id)
+            : resource.IsDisabled ? NotStopped.Of(resource.Id)
+            : target is { ToStart: not TicketLack.None } ? NoTicket.Of(resource.Id)
+            : _isAllKnown && running < target?.Instances ? TooFew.Of($"{running}", $"{target.Instances}", resource.Id)
+            : null;
+        if (trouble is not null) return Fault(resource, trouble);
+        if (resource.Obstacle != "") return Fault(resource, Waiting.Of(resource.Id), state);
+        return resource.Instances.Any(each => each.FailCount > 0)
+            ? Fault(resource, Failed.Of(resource.Id), $"{state}, failed earlier")
+            : new(resource, HealthLevel.Ok, state);
+    }
+}

@@ -1,0 +1,77 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Resources;
+
+/// <summary>What should run at this site, so that what is meant to be idle is no fault.</summary>
+internal sealed class ServiceTargets(ClusterConfiguration cluster)
+{
+    // By group.
+    private readonly TicketLack[] _toStart = new TicketLack[cluster.Groups.Count];
+    private readonly TicketLack[] _toPromote = new TicketLack[cluster.Groups.Count];
+
+    /// <summary>The ids that <c>ocf resource enable</c> needs until all of the group may run.</summary>
+    public static IEnumerable<string> DisabledIn(ResourceGroup group, OperatorState decisions)
+    {
+        var members = group.Members.Where(each => !decisions.IsWanted(each)).Select(each => each.Id);
+        return decisions.WordOn(group.Id).IsWanted ?? group.Started ? members : members.Prepend(group.Id).Distinct();
+    }
+
+    /// <summary>Marks the roles that lack a ticket, and all that cannot be taken without those.</summary>
+    /// <param name="arbitrated">What this node has heard from the arbiters.</param>
+    public void MarkIdle(IReadOnlyList<TicketState> held, IReadOnlyList<TicketStatus> arbitrated)
+    {
+        var hasGrown = false;
+        foreach (var each in cluster.Tickets)
+            if (!held.Any(one => one.Id == each.Ticket && !one.Standby))
+                hasGrown |= Mark(
+                    each.Resource, each is { Role: Role.Promoted, LossPolicy: not "stop" },
+                    LackOf(each.Ticket, arbitrated));
+        while (hasGrown)
+        {
+            hasGrown = false;
+            foreach (var each in cluster.Colocations.Where(each => each.Score >= Score.Infinity))
+                hasGrown |= Mark(
+                    each.Dependent, each.DependentRole == Role.Promoted,
+                    MarkOf(each.Primary, each.PrimaryRole == Role.Promoted));
+            foreach (var each in cluster.Orders)
+                if (each is { Kind: OrderKind.Mandatory, FirstAction: "start" or "promote" }
+                    and { ThenAction: "start" or "promote" })
+                    hasGrown |= Mark(
+                        each.Then, each.ThenAction == "promote",
+                        each.Firsts.Min(first => MarkOf(first, each.FirstAction == "promote")));
+        }
+    }
+
+    /// <param name="schedule">Null while there is none; a clone is then wanted in full.</param>
+    public IEnumerable<ServiceTarget> List(ClusterSchedule? schedule) =>
+        from each in cluster.Groups
+        where each.CloneOptions is not null || each.IsPromotable || _toStart[each.Index] != TicketLack.None
+        let allowed = cluster.AllNodes.Those(node => schedule?.OwnBanOn(each, node)
+            is not ({ IsConfigured: true } or { Kind: ReasonKind.Colocation or ReasonKind.Rule }))
+        select new ServiceTarget(
+            each.Id, Math.Min(each.CloneOptions?.Max ?? 1, Math.Max(1, allowed.Count)),
+            each is { IsPromotable: true, StaysUnpromoted: false } ? each.CloneOptions?.PromotedMax ?? 1 : 0,
+            _toStart[each.Index], _toPromote[each.Index]);
+
+    private static TicketLack LackOf(string ticket, IReadOnlyList<TicketStatus> arbitrated) =>
+        arbitrated.FirstOrDefault(each => each.Ticket == ticket)?.State switch
+        {
+            TicketStatus.Elsewhere => TicketLack.Elsewhere,
+            null or TicketStatus.Revoked or TicketStatus.Releasing => TicketLack.NotGranted,
+            _ => TicketLack.None,
+        };
+
+    private TicketLack MarkOf(string id, bool isPromoted) =>
+        (isPromoted ? _toPromote : _toStart).ElementAtOrDefault(cluster.FindGroupWith(id));
+
+    /// <returns>Whether that is news.</returns>
+    private bool Mark(string id, bool isPromotedOnly, TicketLack lack)
+    {
+        if (lack <= MarkOf(id, isPromotedOnly) || cluster.FindGroupWith(id) is not (>= 0 and var group)) return false;
+        if (!isPromotedOnly) _toStart[group] = lack;
+        if (lack > _toPromote[group]) _toPromote[group] = lack;
+        return true;
+    }
+}

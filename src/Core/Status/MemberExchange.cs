@@ -1,0 +1,84 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Fetches the findings of the other members when a client asks, so a cluster that is not monitored sends nothing. A
+/// client gets only reports that have arrived after its request.
+/// </summary>
+internal sealed class MemberExchange(ManagerView view)
+{
+    // By node index.
+    private readonly SortedDictionary<int, Report> _reports = [];
+    private (ViewId View, NodeSet Nodes, Instant Until) _awaited;
+
+    /// <summary>How many reports have arrived.</summary>
+    public long Arrivals { get; private set; }
+
+    private NodeSet Peers =>
+        view.Current is { Level: >= FeatureLevel.MemberWarnings } ? view.Members - view.Self : NodeSet.Empty;
+
+    public NodeSet SilentSince(long arrivals) =>
+        Peers.Those(node => (_reports.GetValueOrDefault(node.Index)?.Arrival ?? 0) <= arrivals);
+
+    public IReadOnlyList<Report> ReportedSince(long arrivals) =>
+        (Peers - SilentSince(arrivals)).Select(node => _reports[node.Index]);
+
+    /// <summary>
+    /// Answers pile up behind a stalled disk. So a silent member is asked once in a token, however many clients wait.
+    /// </summary>
+    public void Ask(Instant now, NodeSet nodes, Effects effects)
+    {
+        if (_awaited.View != view.Id || now >= _awaited.Until)
+            _awaited = (view.Id, NodeSet.Empty, now + view.Configuration.Timing.Token);
+        if ((nodes - _awaited.Nodes) is { IsEmpty: false } unasked) effects.Send(unasked, new WarningsWanted());
+        _awaited.Nodes |= nodes;
+    }
+
+    public void Step(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
+            case WarningsWanted wanted when Peers.Contains(input.From):
+                effects.Send(input.From, AnswerFrom(wanted.Host));
+                break;
+            case FindingsReport report:
+                Take(input.From, report.Findings, report.Facts with { Node = input.From });
+                break;
+            case WarningsReport report:
+                Take(input.From, [.. report.Warnings.Select(ReleasedTexts.OfSentence)], null);
+                break;
+        }
+    }
+
+    /// <summary>What this node says of itself, to a member or to a client.</summary>
+    public static MemberFacts FactsOf(Stack stack, View? view) => new(
+        stack.Context.Self,
+        !stack.Of<IFencing>().Pending.IsEmpty
+        || (view?.Coordinator == stack.Context.Self && !stack.Of<IManager>().IsStable),
+        [
+            .. from gauge in ClusterConditions.Gauges
+               select new GaugeValue(gauge.Component, gauge.Key, gauge.In(stack.StatusOf(gauge.Component)) ?? 0),
+        ]);
+
+    private Message AnswerFrom(HostFacts host)
+    {
+        var findings = new NodeFindings(host);
+        return view.Current?.Level >= FeatureLevel.Findings
+            ? new FindingsReport(
+                FactsOf(host.Stack, view.Current), findings.Report(view.Members, FindingsReport.MaxFindings))
+            : new WarningsReport(
+                [.. findings.Report(view.Members, WarningsReport.MaxWarnings).Select(each => each.Sentence)]);
+    }
+
+    private void Take(NodeId from, IReadOnlyList<Finding> findings, MemberFacts? facts)
+    {
+        _reports[from.Index] = new(++Arrivals, findings, facts);
+        _awaited.Nodes -= from;
+    }
+
+    /// <param name="Facts">Null in a view with a node of an earlier release.</param>
+    internal sealed record Report(long Arrival, IReadOnlyList<Finding> Findings, MemberFacts? Facts);
+}

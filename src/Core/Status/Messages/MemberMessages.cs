@@ -1,0 +1,45 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>A member asks another for its findings, because a client waits for the status.</summary>
+[Wire(7, 18), Since(FeatureLevel.MemberWarnings)]
+internal sealed partial record WarningsWanted : HostedMessage
+{
+    public override Channel Channel => Channel.Repeated;
+}
+
+/// <summary>The answer in a view with a node of an earlier release: the findings of the sender as sentences.</summary>
+[Wire(7, 19), Since(FeatureLevel.MemberWarnings)]
+internal sealed partial record WarningsReport(
+    [Max(WarningsReport.MaxWarnings, StatusSection.MaxWarning)] IReadOnlyList<string> Warnings) : Message
+{
+    public const int MaxWarnings = 10;
+
+    public override Channel Channel => Channel.Reliable;
+}
+
+/// <summary>The answer to <see cref="WarningsWanted"/>.</summary>
+[Wire(7, 13), Since(FeatureLevel.Findings)]
+internal sealed partial record FindingsReport(
+    MemberFacts Facts, [Max(FindingsReport.MaxFindings)] IReadOnlyList<Finding> Findings) : Message
+{
+    public const int MaxFindings = 100;
+
+    public override Channel Channel => Channel.Reliable;
+}
+
+/// <summary>What conditions ask of a member, and only that member knows.</summary>
+/// <param name="IsBusy">It has a fencing under way, or it coordinates and has something left to do.</param>
+[Wire]
+internal sealed partial record MemberFacts(
+    NodeId Node, bool IsBusy, [Max(MemberFacts.MaxGauges)] IReadOnlyList<GaugeValue> Gauges)
+{
+    private const int MaxGauges = 32;
+}
+
+/// <summary>The number of the <see cref="Gauge"/> with that component and key.</summary>
+[Wire]
+internal readonly partial record struct GaugeValue([Max(100)] string Component, [Max(100)] string Key, long Number);

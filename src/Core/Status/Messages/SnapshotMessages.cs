@@ -1,0 +1,100 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Asks for the detailed status, and the rest of what health is judged by. The answers are the parts of a
+/// <see cref="StatusTold"/> and then those of the <see cref="HealthFacts"/>, all of one moment.
+/// </summary>
+/// <param name="Timeout">How long the node waits for other members: at most a minute, and a token if zero.</param>
+/// <param name="Explain">A resource or group whose placement the details are to explain; empty for none.</param>
+[Wire(7, 16), Since(FeatureLevel.MemberWarnings)]
+internal sealed partial record GetHealthFacts(TimeSpan Timeout, [Max(WireBounds.Id)] string Explain) : HostedRequest
+{
+    public GetStatus Status => new(IsDetailed: true, Timeout, Explain);
+}
+
+/// <summary>Asks for <see cref="HealthFacts"/> with the databases alone. The node waits for no other.</summary>
+[Wire(7, 47), Since(FeatureLevel.Switchovers)]
+internal sealed partial record GetDatabases : HostedRequest;
+
+/// <summary>What health depends on beside the status. Each list is the concatenation of those in all parts.</summary>
+/// <param name="Silent">The members whose findings have not come in time.</param>
+/// <param name="Warnings">For released clients: the sentences of those findings that the details lack.</param>
+/// <param name="Targets">Of clones, and of groups that lack a ticket.</param>
+/// <param name="Disabled">The groups and resources that are disabled themselves, and not only through another.</param>
+/// <param name="Findings">Those of the node that answers, and then those of the other members.</param>
+/// <param name="Members">Of this node, and of each member that has sent a <see cref="FindingsReport"/>.</param>
+/// <param name="Fenced">The absent nodes that are known to be off, and did not leave by themselves.</param>
+/// <param name="StorageDevices">The fence devices that cut a node off its storage, or off the network with it.</param>
+[Wire(7, 17), Since(FeatureLevel.MemberWarnings)]
+internal sealed partial record HealthFacts(
+    bool IsFencingDisabled,
+    [Max(NodeSet.Capacity, MemberTold.MaxName)] IReadOnlyList<string> Silent,
+    [Max(HealthFacts.MaxItems, StatusSection.MaxWarning)] IReadOnlyList<string> Warnings,
+    [Max(HealthFacts.MaxItems)] IReadOnlyList<ServiceTarget> Targets,
+    [Max(HealthFacts.MaxItems, WireBounds.Id)] IReadOnlyList<string> Disabled,
+    [Max(1)] IReadOnlyList<DatabaseSummary> Databases,
+    [Since(FeatureLevel.Findings), Max(HealthFacts.MaxFindings)] IReadOnlyList<Finding> Findings,
+    [Since(FeatureLevel.Findings), Max(NodeSet.Capacity)] IReadOnlyList<MemberFacts> Members,
+    [Since(FeatureLevel.Findings)] NodeSet Fenced,
+    [Since(FeatureLevel.Findings), Max(HealthFacts.MaxItems, WireBounds.Id)] IReadOnlyList<string> StorageDevices)
+    : ClientAnswer
+{
+    // So many of the longest items fit a frame.
+    private const int MaxItems = 400;
+    private const int MaxFindings = 30;
+
+    /// <summary>What is known of a node that runs an earlier release.</summary>
+    public static HealthFacts None { get; } = new(false, [], [], [], [], [], [], [], NodeSet.Empty, []);
+
+    /// <summary>False for the answer of an earlier release, which has only sentences.</summary>
+    public bool HasFindings => Members.Count > 0;
+
+    internal override bool IsObservation => true;
+
+    public static HealthFacts Join(IReadOnlyList<HealthFacts> parts) => (parts is [var first, ..] ? first : None) with
+    {
+        Silent = [.. parts.SelectMany(part => part.Silent)],
+        Warnings = [.. parts.SelectMany(part => part.Warnings)],
+        Targets = [.. parts.SelectMany(part => part.Targets)],
+        Disabled = [.. parts.SelectMany(part => part.Disabled)],
+        Databases = [.. parts.SelectMany(part => part.Databases)],
+        Findings = [.. parts.SelectMany(part => part.Findings)],
+        Members = [.. parts.SelectMany(part => part.Members)],
+        StorageDevices = [.. parts.SelectMany(part => part.StorageDevices)],
+    };
+
+    public IReadOnlyList<HealthFacts> Split() =>
+    [
+        None with { IsFencingDisabled = IsFencingDisabled, Silent = Silent, Members = Members, Fenced = Fenced },
+        .. Warnings.Chunk(MaxItems).Select(some => None with { Warnings = some }),
+        .. Targets.Chunk(MaxItems).Select(some => None with { Targets = some }),
+        .. Disabled.Chunk(MaxItems).Select(some => None with { Disabled = some }),
+        .. Databases.Select(one => None with { Databases = [one] }),
+        .. Findings.Chunk(MaxFindings).Select(some => None with { Findings = some }),
+        .. StorageDevices.Chunk(MaxItems).Select(some => None with { StorageDevices = some }),
+    ];
+}
+
+/// <summary>What should run of a group while it is enabled.</summary>
+/// <param name="Instances">No more than there are nodes on which its configuration allows it.</param>
+/// <param name="Promoted">The most instances that are to be promoted.</param>
+[Wire]
+internal sealed partial record ServiceTarget(
+    [Max(WireBounds.Id)] string Group, int Instances, int Promoted, TicketLack ToStart, TicketLack ToPromote);
+
+/// <summary>Whether a ticket explains that a role is not taken at this site. Of several, the last counts.</summary>
+internal enum TicketLack
+{
+    /// <summary>No ticket is missing, or a site should hold it and none is known to.</summary>
+    None,
+
+    /// <summary>The arbiters lease it to another site.</summary>
+    Elsewhere,
+
+    /// <summary>An operator has revoked it, or has not granted it. No site is known to run the service.</summary>
+    NotGranted,
+}

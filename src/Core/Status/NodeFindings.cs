@@ -1,0 +1,118 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>Collects the findings of one node from its components and its machine.</summary>
+internal sealed class NodeFindings(HostFacts host)
+{
+    private static readonly FindingKind AgentMissing = new(
+        "agent-missing", "cannot run {agent}", "install the agent on that node, or fix what the text names");
+
+    private static readonly FindingKind PeerDiffers = new(
+        "peer-differs", "{difference}", "give that node the cluster file and release of the others, and restart it")
+    { Form = FindingForm.Clause };
+
+    private static readonly FindingKind HostUnresolved = new(
+        "host-unresolved", "{fault}", "fix the name service, or /etc/hosts") { Form = FindingForm.Clause };
+
+    private static readonly FindingKind PacketsRefused = new(
+        "packets-refused", "{packets}", "give the sender the key and file of this cluster, or stop it")
+    { Form = FindingForm.Clause };
+
+    private static readonly FindingKind UnsupportedCall = new(
+        "unsupported-call", "on {place}, {call}; to clear this warning: {remedy}",
+        "ocf node attribute {attribute} --node {place} --until-boot --remove") { Form = FindingForm.Clause };
+
+    private static readonly FindingKind PeerImpaired = new(
+        "peer-impaired", "finds {peer} {state}", "see 'ocf node liveness' for its links, disk and processor");
+
+    private static readonly FindingKind MoreFindings = new(
+        "more-findings", "has {count} more warnings; {remedy}", "run 'ocf status' there");
+
+    /// <summary>A report to another member has at most so many findings of one code.</summary>
+    private const int MaxPerCode = 10;
+
+    /// <summary>In characters. A report must fit a message between nodes even if each takes three bytes.</summary>
+    private const int MaxReport = 12_000;
+
+    private Stack Stack => host.Stack;
+
+    private ClusterConfiguration Cluster => Stack.Context.Configuration;
+
+    private string Name => Cluster.NameOf(Stack.Context.Self);
+
+    /// <summary>Those that <see cref="StatusDetails"/> has as texts too.</summary>
+    public IEnumerable<Finding> Own => Named(
+    [
+        .. Stack.Components.SelectMany(component => Of(component).Take(StatusSection.MaxWarnings)),
+        .. host.Machine.Missing.Select(agent => AgentMissing.Of(agent)), .. Mismatches, .. Concerns,
+    ]);
+
+    public IEnumerable<Finding> Mismatches =>
+    [
+        .. Stack.Of<IConfigurationComparison>().Differences
+            .Select(each => PeerDiffers.Of(each.Describe(Cluster)) with { Subject = Cluster.NameOf(each.Node) }),
+        .. host.Machine.Unresolved.Select(fault => HostUnresolved.Of(fault)),
+        .. host.Machine.Refused.Select(packets => PacketsRefused.Of(packets)),
+    ];
+
+    public IEnumerable<Finding> Concerns => host.Machine.Findings
+        .Concat(host.Machine.Concerns.Select(text => ReleasedTexts.Other.Of(text) with { Form = FindingForm.Clause }));
+
+    /// <summary>These are attributes, which every member knows, so no member reports them to another.</summary>
+    public IEnumerable<Finding> UnsupportedCalls => Named(
+        from each in Stack.Components.OfType<IAttributes>().FirstOrDefault()?.All.Changes ?? []
+        let name = each.Name
+        where name.Scope == AttributeName.Transient
+            && name.Name.StartsWith(AttributeName.UnsupportedCall, StringComparison.Ordinal)
+            && Cluster.FindNode(name.Owner) is not null
+        select UnsupportedCall.About(name.Owner, each.Value ?? "", name.Name));
+
+    /// <summary>
+    /// Of members with a bad link, disk or processor. A dead one counts too, because the view without it may be long in
+    /// coming (fencing-waits-no-longer-than-a-token-for-a-slow-member).
+    /// </summary>
+    public IEnumerable<Finding> AboutPeers(NodeSet members) => Named(
+        from watch in Stack.Components.OfType<LivenessWatch>()
+        from peer in watch.Peers
+        // The last heartbeat of a peer may predate this node's start. A link that is one-way leaves the peer silent.
+        where peer with { IsOneWay = false } is { Condition: PeerCondition.Alive or PeerCondition.Dead, IsWell: false }
+            && Cluster.FindNode(peer.Node) is { } node && members.Contains(node)
+        select PeerImpaired.About(peer.Node, $"{(peer.IsHeard ? "impaired but " : "")}{peer.Verdict}"));
+
+    /// <summary>
+    /// What this node sends to another member: at most so many, in their order. The first of each code is chosen before
+    /// the second of any, so ten unreachable fence devices do not hide that fencing is disarmed.
+    /// </summary>
+    public IReadOnlyList<Finding> Report(NodeSet members, int most)
+    {
+        Finding[] all = [.. Own, .. AboutPeers(members)];
+        var ranked = all.Index().GroupBy(each => each.Item.Code).SelectMany(same => same.Take(MaxPerCode).Index())
+            .OrderBy(each => each.Index).Select(each => each.Item);
+        var (chosen, room) = (new SortedDictionary<int, Finding>(), MaxReport);
+        foreach (var (place, finding) in ranked.Take(all.Length <= most ? most : most - 1))
+            if (SizeOf(finding) is var size && size <= room)
+                (chosen[place], room) = (finding, room - size);
+        return chosen.Count == all.Length
+            ? all
+            : [.. chosen.Values, MoreFindings.Of($"{all.Length - chosen.Count}") with { Node = Name }];
+    }
+
+    private static int SizeOf(Finding finding) =>
+        finding.Code.Length + finding.Node.Length + finding.Subject.Length + finding.Text.Length
+        + finding.Remedy.Length + finding.Arguments.Sum(each => each.Name.Length + each.Value.Length);
+
+    private static IEnumerable<Finding> Of(IComponent component) => component switch
+    {
+        IInspected inspected => inspected.Findings,
+        IReported plugIn => plugIn.Warnings.Select(text => ReleasedTexts.OfWarning("", text)),
+        _ => [],
+    };
+
+    private IEnumerable<Finding> Named(IEnumerable<Finding> findings) =>
+        findings.Select(each => each with { Node = Name });
+}

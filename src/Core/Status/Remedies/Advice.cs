@@ -1,0 +1,65 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>A <see cref="WaitSummary"/> whose remedies still have their fields.</summary>
+internal sealed record AdvisedWait(string Subject, string Reason, IReadOnlyList<Advice> Remedies)
+{
+    public WaitSummary Summary => new(Subject, Reason, [.. Remedies.Select(each => each.Remedy)]);
+}
+
+/// <summary>
+/// A remedy as fields. People get the command that is spelled from them, and the simulator's operator acts on the same
+/// fields, so what the status advises is what L1 has tried.
+/// </summary>
+/// <param name="Subject">A resource, group or ticket; the words of an edit; or the whole command of an inquiry.</param>
+/// <param name="Nodes">The names of the nodes in the command.</param>
+internal sealed record Advice(AdviceKind Kind, string Subject = "", string Nodes = "")
+{
+    /// <summary>For <see cref="AdviceKind.Order"/>.</summary>
+    public OperatorAction Action { get; private init; }
+
+    /// <inheritdoc cref="Remedy.Condition"/>
+    public string Condition { get; init; } = "";
+
+    /// <summary>The nodes on which the condition has the operator stop the resource by hand.</summary>
+    public NodeSet StopByHand { get; init; }
+
+    public Remedy Remedy => new(Condition, Command);
+
+    public string Command => Kind switch
+    {
+        AdviceKind.Start => "systemctl start ocf",
+        AdviceKind.Fence => $"ocf fence {Nodes}",
+        AdviceKind.Confirm => $"ocf fence confirm {Nodes}",
+        AdviceKind.Recover => $"ocf cluster recover --lost {Nodes}",
+        AdviceKind.Arm => "ocf fence arm",
+        AdviceKind.Grant => $"ocf ticket grant {Subject}",
+        AdviceKind.Edit => $"ocf {Subject}",
+        AdviceKind.Order when Subject == "" => $"ocf node {OperatorActionKind.Of(Action).Word} {Nodes}",
+        AdviceKind.Order => $"ocf resource {OperatorActionKind.Of(Action).Word} {Subject} {Nodes}".TrimEnd(),
+        _ => Subject,
+    };
+
+    public static Advice Order(OperatorAction action, string subject, string node = "") =>
+        new(AdviceKind.Order, subject, node) { Action = action };
+}
+
+internal enum AdviceKind
+{
+    Start,
+    Fence,
+    Confirm,
+    Recover,
+    Arm,
+    Grant,
+
+    /// <summary>A command that edits the configuration.</summary>
+    Edit,
+
+    /// <summary>A command about a resource or a node.</summary>
+    Order,
+
+    /// <summary>The operator must find out more, or fill something in.</summary>
+    Inquiry,
+}

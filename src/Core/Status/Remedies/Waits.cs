@@ -1,0 +1,222 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using static Ocf.Resources.Advice;
+
+namespace Ocf.Resources;
+
+/// <summary>What the cluster and its resources wait for, and the commands that end each wait.</summary>
+/// <param name="members">Of the view, with the remote nodes.</param>
+/// <param name="givenUp">See <see cref="Readiness.GivenUp"/>.</param>
+internal sealed class Waits(ClusterConfiguration cluster, NodeSet members, NodeSet givenUp, OperatorState decisions)
+{
+    private const string OfCluster = WaitSummary.OfCluster;
+
+    // The lost nodes that recovery waits for.
+    private NodeSet _unclean;
+
+    /// <summary>
+    /// In maintenance mode a lost node is not fenced by itself. Until it is known to be off, the last node of a pair
+    /// commits no change, and every cluster refuses to arm fencing. So there the fencing comes first.
+    /// </summary>
+    private Advice EndMaintenanceMode =>
+        (cluster.Quorum.TwoNode || cluster.Properties.IsFencingDisarmed)
+        && (_unclean - members) is { IsEmpty: false } lost ? Fence(lost.Lowest)
+        : cluster.Properties.IsFencingDisarmed ? new(AdviceKind.Arm)
+        : new(AdviceKind.Edit, "property set maintenance-mode=false");
+
+    private NodeSet Absent => cluster.MemberNodes - members;
+
+    private Advice Recover => new(AdviceKind.Recover, Nodes: string.Join(',', Absent.Select(cluster.NameOf)))
+    {
+        Condition = "only if the absent nodes are off and permanently lost",
+    };
+
+    public AdvisedWait ForQuorum(NodeSet knownOff, bool waitsForAll)
+    {
+        var hasVotes = default(QuorumForecast).WouldWin(cluster, members);
+        Advice[] without = waitsForAll && hasVotes && !(Absent - knownOff).IsEmpty
+            ? (Absent - knownOff).Select(ConfirmWithLoss)
+            : [Recover];
+        var needed = givenUp.Contains(Absent) ? Absent : Absent - givenUp;
+        var starts = needed.Select(Start).Take(WaitSummary.MaxRemedies / 2);
+        return WaitOf(OfCluster, $"no quorum without {Names(needed)}", starts.Concat(without));
+    }
+
+    /// <summary>Those of a partition with quorum in which every member has reported.</summary>
+    public IEnumerable<AdvisedWait> In(Situation now, ClusterPicture picture)
+    {
+        var fencing = FencingNeed.In(now);
+        _unclean = cluster.Properties.FencingEnabled ? fencing.NotKnownOff - fencing.Spared : NodeSet.Empty;
+        if (!_unclean.IsEmpty)
+            yield return WaitOf(OfCluster, $"recovery needs the fencing of {Names(_unclean)}", ForFencing(_unclean));
+        foreach (var group in cluster.Groups)
+        {
+            var obstacle = picture.ObstacleOf(group);
+            // The wait of the cluster stands for all resources that a lost node holds back.
+            if (obstacle is { Nodes.IsEmpty: false, Kind: not ObstacleKind.NoZoneQuorum }
+                && _unclean.Contains(obstacle.Nodes)) continue;
+            var lacksPrimary = group is { CloneOptions.IsPromotable: true, StaysUnpromoted: false }
+                && now.HomesOf(group).IsEmpty && now.Detached.Without(group.Members).Contains(fencing.Spared);
+            // An election that cannot end is one promotion after another, each of which seems about to succeed.
+            if (lacksPrimary && obstacle.Kind == ObstacleKind.WaitsForAction
+                && DatabaseCopies.Of(group, now) is { } copies && !(copies.Promoting | copies.Starting).IsEmpty
+                && ForCopies(group, now) is { } election)
+                yield return election;
+            else if (picture.WhyNotAsWanted(group) is not "" and var why)
+                yield return WaitOf(group.Id, why, RemediesFor(obstacle, group, now, picture.Plan));
+            else if (obstacle.Kind == ObstacleKind.None && lacksPrimary)
+                yield return ForCopies(group, now)
+                    ?? WaitOf(group.Id, "no instance may be promoted", ForPromotion(group, now, picture.Plan));
+        }
+    }
+
+    private static AdvisedWait WaitOf(string subject, string reason, IEnumerable<Advice> remedies) =>
+        new(subject, reason, [.. remedies.Distinct().Take(WaitSummary.MaxRemedies)]);
+
+    private IEnumerable<Advice> RemediesFor(Obstacle obstacle, ResourceGroup group, Situation now, Plan plan)
+    {
+        var id = obstacle.Resource >= 0 ? cluster.Resources[obstacle.Resource].Id : group.Id;
+        var (where, refresh) = (Names(obstacle.Nodes), Order(OperatorAction.Refresh, id));
+        var surplus = obstacle.Nodes.IsEmpty ? NodeSet.Empty : obstacle.Nodes - obstacle.Nodes.Lowest;
+        return obstacle.Kind switch
+        {
+            ObstacleKind.None => [Order(OperatorAction.Unmove, group.Id) with { Condition = "to cancel the move" }],
+            ObstacleKind.WaitsForFencing => ForFencing(obstacle.Nodes),
+            ObstacleKind.WaitsForState when now.IsStale && !Absent.IsEmpty => [.. Absent.Select(Start), Recover],
+            ObstacleKind.WaitsForProbe =>
+                from node in obstacle.Nodes.Select(each => each)
+                let reason = now.Table[node, obstacle.Resource].Reason
+                where !string.IsNullOrEmpty(reason)
+                select refresh with { Condition = $"after fixing {cluster.NameOf(node)} ({reason})" },
+            ObstacleKind.Blocked or ObstacleKind.KeptDown or ObstacleKind.Invalid => [CleanUp(id)],
+            ObstacleKind.StopFailed =>
+                [CleanUp(id) with { Condition = $"after stopping it by hand on {where}", StopByHand = obstacle.Nodes }],
+            ObstacleKind.RanTwice => [CleanUp(id) with { Condition = "after checking its data" }],
+            ObstacleKind.RunsTwice =>
+                [refresh with { Condition = "after stopping all but one by hand", StopByHand = surplus }],
+            ObstacleKind.ShutdownLock =>
+                [.. obstacle.Nodes.Select(Start), refresh with { Condition = "to run it elsewhere" }],
+            ObstacleKind.Detached => [.. obstacle.Nodes.Select(Start), .. obstacle.Nodes.Select(Confirm)],
+            ObstacleKind.NoTicket => [Grant(obstacle.Detail)],
+            ObstacleKind.NoZoneQuorum => obstacle.Nodes.Select(Start),
+            ObstacleKind.AllStopped => [new(AdviceKind.Edit, "property set stop-all-resources=false")],
+            ObstacleKind.Unmanaged => [Manage(group)],
+            ObstacleKind.NoNodeMayRunIt => ForPlacement(group, now, plan).DefaultIfEmpty(Inquire(
+                "after changing the constraints, node health or capacity that forbid it", "ocf config apply FILE")),
+            ObstacleKind.NoQuorum or ObstacleKind.NotCoordinator => [], // The plan of this view is yet to come.
+            _ when obstacle.IsPassing => [],
+            _ => [Inquire("for details", $"ocf why {group.Id}")], // A status must not end its node.
+        };
+    }
+
+    private Advice ConfirmWithLoss(NodeId node) =>
+        Confirm(node) with { Condition = $"{Confirm(node).Condition} (--dry-run says what may be lost)" };
+
+    private IEnumerable<Advice> ForFencing(NodeSet nodes) =>
+    [
+        .. (nodes - members).Select(Start), .. nodes.Select(Confirm),
+        .. cluster.Properties.MaintenanceMode ? [EndMaintenanceMode] : Array.Empty<Advice>(),
+    ];
+
+    /// <summary>Null unless the group is a database that cannot elect a primary.</summary>
+    private AdvisedWait? ForCopies(ResourceGroup group, Situation now)
+    {
+        if (DatabaseCopies.Of(group, now) is not { } copies
+            || new ForcedPromotion(cluster, copies) is not { WhyNeeded: { } why } forced) return null;
+        // An agent that runs without its copy may only look in the wrong place, and force would give the data up.
+        var emptied = forced.Missing & members & now.Table.RunningOn(group.Members[0].Index);
+        var lookAgain = Order(OperatorAction.Restart, group.Id) with
+        {
+            Condition = $"after mounting or moving back the data of {Names(emptied)}, or undoing a change of 'pgdata'",
+        };
+        var returns = (forced.Missing & cluster.AllNodes)
+            .Select(node => emptied.Contains(node) ? [lookAgain] : ForNode(group, node, now));
+        var losses = forced.Candidates.Select(node => Order(OperatorAction.ForcePromote, group.Id, cluster.NameOf(node))
+            with { Condition = $"only to {forced.LossOf(node)}" });
+        return WaitOf(group.Id, why, returns.SelectMany(each => each).Take(WaitSummary.MaxRemedies / 2).Concat(losses));
+    }
+
+    private IEnumerable<Advice> ForPromotion(ResourceGroup group, Situation now, Plan plan)
+    {
+        if (!now.IsManaged[group.Index] || cluster.Properties.MaintenanceMode) return [Manage(group)];
+        if (now.MissingTicket(group, forPromotion: true) is { } ticket) return [Grant(ticket)];
+        if (DatabaseCopies.Of(group, now) is not null)
+            return ForPlacement(group, now, plan).Append(Inquire("for details", $"ocf why {group.Id}"));
+        var score = Inquire(
+            "if the agent sets no promotion score, and NODE is certain to have the newest data",
+            $"ocf node attribute master-{group.Members[0].Id} 100 --until-boot --node NODE");
+        return ForPlacement(group, now, plan).Append(score);
+    }
+
+    /// <summary>A group also waits for whatever keeps down the groups that it needs.</summary>
+    private IEnumerable<Advice> ForPlacement(ResourceGroup group, Situation now, Plan plan)
+    {
+        var chain = new List<ResourceGroup> { group };
+        for (var i = 0; i < chain.Count && i < WaitSummary.MaxRemedies; i++)
+        {
+            var each = chain[i];
+            foreach (var id in i > 0 ? ServiceTargets.DisabledIn(each, decisions) : [])
+                yield return Order(OperatorAction.Enable, id);
+            if (i > 0 && !now.IsManaged[each.Index]) yield return Manage(each);
+            if (now.MissingTicket(each) is { } ticket) yield return Grant(ticket);
+            foreach (var node in cluster.AllNodes)
+                if (!plan.Why.Schedule.OwnBanOn(each, node).IsConfigured)
+                    foreach (var remedy in ForNode(each, node, now))
+                        yield return remedy;
+            foreach (var needed in OutageCauses.NeededBy(each, cluster))
+                if (now.Table.RunningOn(needed.Members[^1].Index).IsEmpty && !chain.Contains(needed))
+                    chain.Add(needed);
+        }
+    }
+
+    private IEnumerable<Advice> ForNode(ResourceGroup group, NodeId node, Situation now)
+    {
+        var name = cluster.NameOf(node);
+        if (now.Locked.Contains(node)) yield return Order(OperatorAction.Unlock, "", name);
+        else if (now.Standby.Contains(node)) yield return Order(OperatorAction.Unstandby, "", name);
+        else if (!members.Contains(node)) yield return Start(node);
+        if (now.Maintenance.Contains(node)) yield return Order(OperatorAction.Unmaintenance, "", name);
+        if (now.Banned[group.Index].Contains(node)) yield return Order(OperatorAction.Unmove, group.Id);
+        if (!members.Contains(node)) yield break;
+        foreach (var member in group.Members)
+            if (now.Table.BannedOn(member.Index).Contains(node)
+                || now.Table[node, member.Index].Demands is OnFail.Stop or OnFail.Block)
+                yield return CleanUp(member.Id);
+        foreach (var resource in cluster.Resources)
+            if (now.Table.Demanding(resource.Index, OnFail.Standby).Contains(node))
+                yield return CleanUp(resource.Id);
+    }
+
+    private Advice Manage(ResourceGroup group) => cluster.Properties.MaintenanceMode ? EndMaintenanceMode
+        : group.IsUnderMaintenance ? new(AdviceKind.Edit, $"resource update {group.Id} meta maintenance=false")
+        : Order(OperatorAction.Manage, group.Id);
+
+    private static Advice CleanUp(string id) =>
+        Order(OperatorAction.Cleanup, id) with { Condition = "after fixing the cause" };
+
+    private static Advice Grant(string ticket) =>
+        new(AdviceKind.Grant, ticket) { Condition = "if no other site holds it" };
+
+    private static Advice Inquire(string condition, string command) =>
+        new(AdviceKind.Inquiry, command) { Condition = condition };
+
+    private Advice Start(NodeId node) => new(AdviceKind.Start, Nodes: cluster.NameOf(node))
+    {
+        Condition = givenUp.Contains(node)
+            ? $"on the replacement of {cluster.NameOf(node)}, with no data directory from before the recovery"
+            : $"on {cluster.NameOf(node)}",
+    };
+
+    /// <summary>A watchdog is disarmed with the fencing, so it proves nothing.</summary>
+    private Advice Fence(NodeId node) => cluster.LevelsOf(node).Any(level => !level.Devices.Any(it => it.IsWatchdog))
+        ? new(AdviceKind.Fence, Nodes: cluster.NameOf(node))
+        : Confirm(node);
+
+    private Advice Confirm(NodeId node) => new(AdviceKind.Confirm, Nodes: cluster.NameOf(node))
+    {
+        Condition = $"after making sure that {cluster.NameOf(node)} is off",
+    };
+
+    private string Names(NodeSet nodes) => string.Join(", ", nodes.Select(cluster.NameOf));
+}

@@ -1,0 +1,242 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>Reads the status from the components of a node, at one moment. Every form of it begins here.</summary>
+public sealed class StatusBuilder
+{
+    private readonly HostFacts _host;
+    private readonly ClusterConfiguration _cluster;
+    private readonly NodeFindings _findings;
+    private readonly IManager _manager;
+    private readonly IInstantiation _executor;
+    private readonly View? _view;
+    private readonly NodeSet _members;
+    private readonly NodeSet _reported;
+
+    /// <param name="cluster">The configuration that the manager has applied.</param>
+    /// <param name="reported">The nodes of which the manager has a current report.</param>
+    internal StatusBuilder(HostFacts host, ClusterConfiguration cluster, NodeSet reported)
+    {
+        (_host, _cluster, _findings) = (host, cluster, new NodeFindings(host));
+        (_manager, _executor) = (Stack.Of<IManager>(), Stack.Of<IInstantiation>());
+        _view = Stack.Context.IsRemote ? Stack.Of<RemoteAttachment>().View : Stack.Of<IMembership>().View;
+        _members = _view is null ? NodeSet.Empty : _view.Nodes | _view.Remotes;
+        _reported = reported & _members;
+    }
+
+    private Stack Stack => _host.Stack;
+
+    private NodeId Self => Stack.Context.Self;
+
+    private DetachedNodes Detached => (Stack.Of<IFencing>() as Fencer)?.Detached ?? DetachedNodes.None;
+
+    /// <summary>For an observer between two steps. No member is asked, so only a coordinator knows them all.</summary>
+    public static StatusTold Read(HostFacts host, Instant now) =>
+        ForObserver(host).Read(new GetStatus { IsDetailed = true }, now);
+
+    /// <summary>The same without the forecast and the findings of other members, which can only worsen it.</summary>
+    internal static HealthVerdict Judge(HostFacts host, Instant now) =>
+        new(new ClusterSnapshot(Read(host, now), ForObserver(host).ReadFacts([], NodeSet.Empty)), []);
+
+    /// <summary>The waits of that status, for the simulator's operator.</summary>
+    internal static IReadOnlyList<AdvisedWait> ReadWaits(HostFacts host) => [.. ForObserver(host).FindWaits()];
+
+    /// <param name="reports">Those of the other members.</param>
+    internal HealthFacts ReadFacts(IReadOnlyList<MemberExchange.Report> reports, NodeSet silent)
+    {
+        var (targets, schedule) = (new ServiceTargets(_cluster), default(ClusterSchedule));
+        if (_reported == _members && _manager is IPlanningManager { Picture: { Now: { } now } picture })
+        {
+            targets.MarkIdle(now.Tickets, [.. Stack.Components.OfType<ITicketStates>().SelectMany(it => it.Tickets)]);
+            schedule = picture.Plan.Scheduled?.Schedule;
+        }
+
+        Finding[] further = [.. _findings.AboutPeers(_members), .. reports.SelectMany(each => each.Findings)];
+        return new HealthFacts(
+            !_cluster.Properties.FencingEnabled, silent.Select(_cluster.NameOf),
+            [.. further.Select(each => each.Sentence)], [.. targets.List(schedule)],
+            [.. _cluster.Groups.SelectMany(group => ServiceTargets.DisabledIn(group, _manager.Decisions))],
+            ReadDatabases(), [.. _findings.Own, .. _findings.UnsupportedCalls, .. further],
+            [MemberExchange.FactsOf(Stack, _view), .. reports.Select(each => each.Facts).OfType<MemberFacts>()],
+            ((Stack.Of<IFencing>() as Fencer)?.Fenced ?? NodeSet.Empty) - _members,
+            [.. _cluster.Fencing.Where(each => each.LeavesPower).Select(each => each.Id)]);
+    }
+
+    internal DatabaseSummary[] ReadDatabases() => _manager is not IPlanningManager { Picture: var picture } ? [] :
+    [
+        .. from resource in _cluster.Resources
+           where resource.IsDatabase
+           select DatabaseCopies.Of(resource, picture.Known, node => (_reported + Self).Contains(node)
+               ? InstanceOn(node, resource.Index).State
+               : ResourceState.Unknown).Summarize(),
+    ];
+
+    internal StatusTold Read(GetStatus request, Instant now) => new(
+        _cluster.AllNodes.Select(Summarize),
+        [.. GroupsWith(request.Only).SelectMany(group => Summarize(group, explains: request.Only.Count == 0))],
+        !request.IsDetailed ? null : request.Only.Count == 0 ? Details(request.Explain, now) : Standing());
+
+    private static StatusBuilder ForObserver(HostFacts host)
+    {
+        var cluster = host.Stack.Context.Configuration;
+        var knowsAll = host.Stack.Of<IManager>() is { IsCoordinator: true, KnowsAll: true };
+        return new StatusBuilder(host, cluster, knowsAll ? cluster.AllNodes : NodeSet.Empty);
+    }
+
+    private IEnumerable<ResourceGroup> GroupsWith(IReadOnlyList<string> ids) => ids.Count == 0 ? _cluster.Groups
+        : ids.SelectMany(_cluster.InstancesOf).Select(group => group.Index).Union(ids.Select(_cluster.FindGroupWith))
+            .Where(index => index >= 0).Order().Select(index => _cluster.Groups[index]);
+
+    private NodeSummary Summarize(NodeId node) => new(
+        _cluster.NameOf(node), _members.Contains(node), _reported.Contains(node), _manager.Standby.Contains(node),
+        _manager.Maintenance.Contains(node), node.Index, _cluster.RemoteNodes.Contains(node),
+        IsUnclean: _view is not null && !(_members | Stack.Of<IFencing>().KnownOff | Detached.Nodes).Contains(node),
+        IsPending: _view is null && node == Self, IsDetached: (Detached.Nodes - _members).Contains(node));
+
+    private IEnumerable<ResourceSummary> Summarize(ResourceGroup group, bool explains)
+    {
+        var isComplete = _view is not null && _reported == _members && _manager.KnowsAll;
+        var obstacle = explains && isComplete ? _manager.WhyNotAsWanted(group.Index) : "";
+        var clone = group.CloneOptions is { } options ? new($"{group.Id}-clone", false, options.IsPromotable)
+            : group.Instance is { Owner: var owner }
+                ? new CloneSummary(owner.IsBundle ? owner.Id : $"{owner.Id}-clone", true, group.IsPromotable)
+            : null;
+        var enabled = _manager.IsDisabled(group.Index) ? 0 : _manager.Decisions.EnabledMembers(group);
+        foreach (var (place, resource) in group.Members.Index())
+        {
+            var instances = new List<InstanceSummary>();
+            foreach (var node in _reported + Self)
+                if (InstanceOn(node, resource.Index) is var instance
+                    and not { State: ResourceState.Stopped, FailCount: 0 })
+                    instances.Add(instance);
+            foreach (var node in (Detached.Described & _cluster.AllNodes) - _members)
+                if (Detached.IsActiveOn(node, resource.Id))
+                    instances.Add(new(_cluster.NameOf(node), Detached.StateOf(node, resource.Id), 0, ""));
+            yield return new ResourceSummary(
+                resource.Id, group.Id, IsDisabled: place >= enabled, _manager.IsManaged(group.Index), obstacle,
+                instances, resource.Agent, resource.MigrationThreshold, clone);
+        }
+    }
+
+    /// <summary>A node knows its own instances without a view, and while its disk holds its report back.</summary>
+    private InstanceSummary InstanceOn(NodeId node, int resource)
+    {
+        var name = _cluster.NameOf(node);
+        if (node == Self)
+            return new(
+                name, _executor.StateOf(resource), _executor.FailCountOf(resource), _executor.ReasonOf(resource),
+                _executor.IsDegraded(resource), _executor.FailedActionOf(resource), _executor.FailedAt(resource));
+        var status = _manager.StatusOf(node, resource);
+        return new(
+            name, status.State, status.FailCount, status.Reason ?? "", status.IsDegraded, status.Failed,
+            status.FailedAt);
+    }
+
+    private StatusDetails Standing() => StatusDetails.Empty with
+    {
+        Cluster = _cluster.Name, Node = _cluster.NameOf(Self), Version = _host.Machine.Version, View = _view,
+        IsQuorate = Stack.Context.IsRemote ? _view is not null : Stack.Of<IQuorum>().IsQuorate,
+        HasLeft = _manager is IPlanningManager { HasLeft: true },
+    };
+
+    private StatusDetails Details(string explained, Instant now)
+    {
+        var (name, fencer) = (_cluster.NameOf(Self), Stack.Of<IFencing>());
+        var pending = fencer.Pending.Select(
+            node => new FenceLine(_cluster.NameOf(node), name, "", "", 0, FenceLine.Pending, fencer.Reason));
+        var places = _cluster.FindGroupWith(explained) is >= 0 and var group ? _manager.WeighPlaces(group) : [];
+        var attributes = Stack.Components.OfType<IAttributes>().FirstOrDefault()?.All.Changes ?? [];
+        return Standing() with
+        {
+            Revision = _cluster.Agreed.Number, IsCoordinator = _manager.IsCoordinator, IsStable = _manager.IsStable,
+            Fencing = [.. pending, .. FenceHistory.Of(Stack).Reverse()],
+            Devices = [.. Stack.Of<IFenceDevices>().Health.Select(health => Summarize(health, now))],
+            Bans = [.. Bans(), .. PromotionBans(attributes)],
+            Moves = [.. Moves()],
+            Places = [.. places.Select(each => new PlaceSummary(_cluster.NameOf(each.Node), each.Text, each.Score))],
+            Components = [.. Stack.Status.Select(Summarize)],
+            Missing = _host.Machine.Missing,
+            Mismatches = [.. _findings.Mismatches.Select(each => each.Text)],
+            Concerns = [.. _findings.Concerns.Concat(_findings.UnsupportedCalls).Select(each => each.Text)],
+            Waits = [.. FindWaits().Take(WaitSummary.MaxListed).Select(each => each.Summary)],
+            ChangedAt = _host.Machine.LastChange.At, ChangedBy = _host.Machine.LastChange.By,
+        };
+    }
+
+    private IEnumerable<AdvisedWait> FindWaits()
+    {
+        if (_view is null) return [];
+        var givenUp = (_manager as IPlanningManager)?.GivenUp ?? NodeSet.Empty;
+        var waits = new Waits(_cluster, _members, givenUp, _manager.Decisions);
+        if (_reported == _members && _manager is IPlanningManager { Picture: { Now: { } now } picture })
+            return waits.In(now, picture);
+        if (Stack.Context.IsRemote || _members.Contains(_cluster.MemberNodes)) return [];
+        var quorum = Stack.Of<IQuorum>();
+        // A second recovery would split the cluster. The warning of such a node has its remedy.
+        return quorum is { IsQuorate: true } or NodeQuorum { LacksHistory: true }
+            ? []
+            : [waits.ForQuorum(Stack.Of<IFencing>().KnownOff, quorum is NodeQuorum { IsWaiting: true })];
+    }
+
+    private DeviceSummary Summarize(DeviceHealth health, Instant now) => new(
+        health.Device.Id, health.Device.Agent,
+        health.AnsweredAt is { } at ? (now - at).Ticks / TimeSpan.TicksPerSecond : null, health.Problem,
+        health.Device.Targets.Select(_cluster.NameOf));
+
+    private StatusSection Summarize(StatusSection section)
+    {
+        List<StatusValue> values = [.. section.Values.Take(StatusSection.MaxValues).Select(Aged)];
+        List<string> warnings = [.. section.Warnings.Take(StatusSection.MaxWarnings - 1)];
+        if (section.Values.Count + section.Warnings.Count - values.Count - warnings.Count is > 0 and var more)
+            warnings.Add($"has {more} more values and warnings of {section.Component} than a status can show");
+        return new StatusSection(section.Component, values, warnings);
+    }
+
+    /// <summary>The clock of another machine may be ahead, and an age is never negative.</summary>
+    private StatusValue Aged(StatusValue value) =>
+        value.Since is { } text && Scheduling.DateText.ReadDate(text) is { } since
+            ? new StatusValue(value.Name, Math.Max(0, _host.Date - since))
+            : value;
+
+    private IEnumerable<LocationSummary> Bans()
+    {
+        foreach (var group in _cluster.Groups)
+        {
+            var banned = _manager.Decisions.WordOn(group.Id).Banned;
+            foreach (var node in _cluster.AllNodes)
+            {
+                var (id, name) = (group.Id, _cluster.NameOf(node));
+                if (banned.Contains(node))
+                    yield return new($"cli-ban-{id}-on-{name}", id, name, Score.MinusInfinity, EndOf(id, node));
+            }
+
+            foreach (var ban in ConfiguredLocations.Of(_cluster, group, sign: -1)) yield return ban;
+        }
+
+        foreach (var ban in ConfiguredLocations.Of(_cluster, sign: -1)) yield return ban;
+    }
+
+    private IEnumerable<LocationSummary> PromotionBans(IEnumerable<AttributeValue> attributes) =>
+        from ban in attributes.Select(each => PromotionBan.Read(each.Name, each.Value)).OfType<PromotionBan>()
+        where _cluster.FindGroup(ban.Group) >= 0
+        from node in _cluster.AllNodes.Select(_cluster.NameOf)
+        where ban.Covers(node)
+        select new LocationSummary(ban.Id, ban.Group, node, Score.MinusInfinity, IsPromotedOnly: true);
+
+    private IEnumerable<LocationSummary> Moves()
+    {
+        foreach (var group in _cluster.Groups)
+            if (_manager.Decisions.PreferredNode(group) is { } node)
+                yield return new(
+                    $"cli-prefer-{group.Id}", group.Id, _cluster.NameOf(node), Score.Infinity, EndOf(group.Id, null));
+    }
+
+    private long EndOf(string group, NodeId? banned) => _manager.Decisions.Lifetimes
+        .Where(each => each.Group == group && each.Banned == banned)
+        .Select(each => (_manager as IPlanningManager)?.Countdowns.EndOf(each) ?? each.Until).FirstOrDefault();
+}

@@ -1,0 +1,126 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Answers the requests that need to know what every member runs (paper 3.3.2): the status, previews, and a switchover
+/// without a candidate. A member that does not coordinate answers from reports that it asked for after the request
+/// came, so a client sees the effect of a command that is done.
+/// </summary>
+internal sealed class StatusCalls(ManagerView view, ClusterPicture picture, CommandCalls commands)
+{
+    /// <summary>If more requests wait, the oldest is answered with the reports that have come.</summary>
+    private const int MaxWaiting = 1000;
+
+    private static readonly TimeSpan MaxTimeout = TimeSpan.FromMinutes(1);
+
+    private readonly Queue<(HostedRequest Request, long Round, long Arrivals, Instant Due)> _waiting = new();
+
+    public MemberExchange Exchange { get; } = new(view);
+
+    public void OnRequest(Instant now, HostedRequest request, Effects effects)
+    {
+        Invariant.That(_waiting.Count <= MaxWaiting);
+        if (request is GetConfiguredCib)
+        {
+            effects.Answer(request.Call, new CibPart(default(Payload)) { Configured = view.Configuration });
+            return;
+        }
+
+        if (request is GetDatabases)
+        {
+            var databases = new StatusBuilder(request.Host, view.Configuration, NodeSet.Empty).ReadDatabases();
+            Send(request, (HealthFacts.None with { Databases = databases }).Split(), effects);
+            return;
+        }
+
+        if (request is GetStatus { Only.Count: > 0 } some
+            && new StatusBuilder(request.Host, view.Configuration, NodeSet.Empty).Read(some, now) is var local
+            && !local.Resources.Any(each => each.Rivals.Any()))
+        {
+            Send(request, local.Split(), effects);
+            return;
+        }
+
+        var timeout = request is OrderGiven ? GetStatus.InteractiveTimeout
+            : StatusIn(request) is not { Timeout: var wanted } ? PreviewRequest.Timeout
+            : wanted <= TimeSpan.Zero ? view.Configuration.Timing.Token
+            : wanted < MaxTimeout ? wanted : MaxTimeout;
+        _waiting.Enqueue((request, picture.Rounds, Exchange.Arrivals, now + timeout));
+        // A member that had not installed the view has ignored the last question.
+        if (picture.IsGathering) picture.OnWanted(effects);
+        AnswerDue(now, effects);
+        if (_waiting.Count > 0) effects.After(timeout, new StatusOverdue());
+    }
+
+    /// <summary>Answers the requests that need not wait any longer, and asks the members for the others.</summary>
+    public void AnswerDue(Instant now, Effects effects)
+    {
+        for (var left = _waiting.Count; left > 0; left--)
+        {
+            var next = _waiting.Dequeue();
+            Invariant.That(next.Round <= picture.Rounds);
+            var silent = next.Request is GetHealthFacts ? Exchange.SilentSince(next.Arrivals) : NodeSet.Empty;
+            if (!silent.IsEmpty) Exchange.Ask(now, silent, effects);
+            var isKnown = HasReportsAfter(next.Round) && silent.IsEmpty;
+            if (!isKnown && view.Current is not null && now < next.Due && left <= MaxWaiting) _waiting.Enqueue(next);
+            else Answer(next.Request, next.Arrivals, now, effects);
+        }
+
+        if (_waiting.Count > 0 && !view.IsHead && !picture.IsGathering && !HasReportsAfter(_waiting.Last().Round))
+            picture.OnWanted(effects);
+    }
+
+    private static GetStatus? StatusIn(HostedRequest request) =>
+        (request as GetHealthFacts)?.Status ?? request as GetStatus;
+
+    private bool HasReportsAfter(long round) => picture.IsWhole && (view.IsHead || picture.Rounds > round);
+
+    private void Answer(HostedRequest request, long arrivals, Instant now, Effects effects)
+    {
+        Invariant.That(view.Members.Contains(picture.Reports.Reported));
+        if (request is OrderGiven switchover)
+        {
+            ChooseCandidate(switchover, now, effects);
+            return;
+        }
+
+        if (StatusIn(request) is not { } status)
+        {
+            Send(request, ((PreviewRequest)request).Answer(view.Configuration), effects);
+            return;
+        }
+
+        var builder = new StatusBuilder(request.Host, view.Configuration, picture.Reports.Reported);
+        var facts = request is GetHealthFacts
+            ? builder.ReadFacts(Exchange.ReportedSince(arrivals), Exchange.SilentSince(arrivals)).Split()
+            : [];
+        Send(request, [.. builder.Read(status, now).Split(), .. facts], effects);
+    }
+
+    /// <summary>The choice is made once, so a command that is repeated in the next view does not switch back.</summary>
+    private void ChooseCandidate(OrderGiven order, Instant now, Effects effects)
+    {
+        if (view.Configuration.FindGroup(order.Subject) >= 0)
+        {
+            if (picture.Now is not { } known)
+            {
+                effects.Answer(
+                    order.Call, new OrderAnswered(OperatorOutcome.Refused, $"a candidate is {Previewed.NotKnown}"));
+                return;
+            }
+
+            var decisions = order.Host.Stack.Of<IManager>().Decisions;
+            var node = new SwitchoverCheck(known, decisions, order.Action, order.Subject).Choose();
+            order = order with { Node = view.Configuration.NameOf(node) };
+        }
+
+        commands.OnOrder(now, order, effects);
+    }
+
+    private static void Send(HostedRequest request, IReadOnlyList<ClientAnswer> parts, Effects effects)
+    {
+        for (var i = 0; i < parts.Count; i++) effects.Answer(request.Call, parts[i], isLast: i == parts.Count - 1);
+    }
+}

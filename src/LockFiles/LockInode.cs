@@ -1,0 +1,47 @@
+using Ocf.Client;
+using static Ocf.LockFiles.FuseSession;
+
+namespace Ocf.LockFiles;
+
+/// <summary>A file, which stands for a lock, or a folder, which stands for a lockspace.</summary>
+internal sealed class LockInode(ulong number, string name, LockInode? parent, uint mode)
+{
+    public const uint TypeBits = 0xf000;
+    public const uint Folder = 0x4000;
+    public const uint File = 0x8000;
+
+    public ulong Number => number;
+
+    /// <summary>Empty for the root, which is the default lockspace.</summary>
+    public string Name => name;
+
+    public LockInode? Parent => parent;
+
+    public uint Mode { get; set; } = mode;
+
+    public uint User { get; set; }
+
+    public uint Group { get; set; }
+
+    public Dictionary<string, LockInode> Children { get; } = [];
+
+    /// <summary>How many times the file, or a file in the folder, is open or being opened.</summary>
+    public int Opens { get; set; }
+
+    /// <summary>Of a folder below the root.</summary>
+    public Lockspace? Space { get; set; }
+
+    /// <summary>A lock in mode Null, which keeps the value alive while the file is closed.</summary>
+    public LockHold? Keeper { get; set; }
+
+    public ByteLocks Bytes { get; } = new();
+
+    /// <summary><c>fuse_attr_out</c>, which the kernel does not cache.</summary>
+    public byte[] Status => [.. Longs(0, 0), .. Attributes];
+
+    /// <summary><c>fuse_entry_out</c>, which the kernel does not cache.</summary>
+    public byte[] Entry => [.. Longs(number, 0, 0, 0, 0), .. Attributes];
+
+    /// <summary><c>fuse_attr</c>: without a size and times, and with one link.</summary>
+    private byte[] Attributes => [.. Longs(number, 0, 0, 0, 0, 0), .. Words(0, 0, 0, Mode, 1, User, Group, 0, 0, 0)];
+}

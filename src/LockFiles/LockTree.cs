@@ -1,0 +1,98 @@
+using System.Text;
+using Ocf.Client;
+using Ocf.Locks;
+using static Ocf.LockFiles.FuseSession;
+
+namespace Ocf.LockFiles;
+
+/// <summary>
+/// The folders and files of a mount. They exist on this node only: files with the same path on several nodes stand for
+/// the same lock.
+/// </summary>
+internal sealed class LockTree(ClusterLocks locks)
+{
+    private const ulong Root = 1;
+    private const uint RootMode = LockInode.Folder | 0b111_101_101;
+
+    private readonly Dictionary<ulong, LockInode> _inodes = new() { [Root] = new LockInode(Root, "", null, RootMode) };
+    private ulong _last = Root;
+
+    public LockInode this[FuseRequest request] =>
+        _inodes.GetValueOrDefault(request.Inode) ?? throw new FuseError(Errno.NoEntry);
+
+    public LockInode Lookup(FuseRequest request) =>
+        this[request].Children.GetValueOrDefault(request.Name(0)) ?? throw new FuseError(Errno.NoEntry);
+
+    /// <summary>The lockspace of a folder. It is opened anew after the loss of the node.</summary>
+    public async Task<LockScope> SpaceOfAsync(LockInode? folder, CancellationToken signal)
+    {
+        if (folder?.Parent is null) return locks;
+        if (folder.Space is { Lost.IsCancellationRequested: false } open) return open;
+        var space = await locks.TryOpenSpaceAsync(folder.Name, cancellation: signal)
+            ?? await locks.OpenSpaceAsync(folder.Name, cancellation: signal);
+        if (folder.Space is not { Lost.IsCancellationRequested: false } faster) return folder.Space = space;
+        await space.DisposeAsync();
+        return faster;
+    }
+
+    public async Task<byte[]> MakeAsync(FuseRequest request, CancellationToken signal)
+    {
+        var (parent, isFolder) = (this[request], request.Operation == FuseOperation.MakeFolder);
+        var (mode, name) = (request.Word(0) | (isFolder ? LockInode.Folder : 0), request.Name(isFolder ? 8 : 16));
+        if (isFolder ? parent.Number != Root : (mode & LockInode.TypeBits) != LockInode.File)
+            throw new FuseError(Errno.NotPermitted);
+        if (name.StartsWith('$') || name.Any(char.IsControl)) throw new FuseError(Errno.Invalid);
+        if (Encoding.UTF8.GetByteCount(name) > LockLimits.Space) throw new FuseError(Errno.NameTooLong);
+        if (_inodes.Count >= LockLimits.OnNode) throw new FuseError(Errno.NoSpace);
+        var inode = new LockInode(++_last, name, parent, mode) { User = request.User, Group = request.Group };
+        if (isFolder) await SpaceOfAsync(inode, signal);
+        _inodes[inode.Number] = parent.Children[name] = inode;
+        return inode.Entry;
+    }
+
+    public async Task<byte[]> RemoveAsync(FuseRequest request)
+    {
+        var inode = Lookup(request);
+        if (inode.Children.Count > 0) throw new FuseError(Errno.NotEmpty);
+        if (inode is { Space: not null, Opens: > 0 }) throw new FuseError(Errno.Busy);
+        this[request].Children.Remove(inode.Name);
+        await CountOpensAsync(inode, 0);
+        return [];
+    }
+
+    /// <summary>A file that was removed stays for as long as it is open.</summary>
+    public async Task CountOpensAsync(LockInode inode, int change)
+    {
+        for (var each = inode; each is not null; each = each.Parent) each.Opens += change;
+        if (inode.Opens > 0 || inode.Parent?.Children.GetValueOrDefault(inode.Name) == inode) return;
+        _inodes.Remove(inode.Number);
+        if (((IAsyncDisposable?)inode.Space ?? inode.Keeper) is { } held) await held.DisposeAsync();
+    }
+
+    /// <summary>Takes mode, user and group from <c>fuse_setattr_in</c>, where its first field says so.</summary>
+    public byte[] SetAttributes(FuseRequest request)
+    {
+        var (inode, given) = (this[request], request.Word(0));
+        if ((given & 1) != 0) inode.Mode = inode.Mode & LockInode.TypeBits | request.Word(68) & ~LockInode.TypeBits;
+        if ((given & 2) != 0) inode.User = request.Word(76);
+        if ((given & 4) != 0) inode.Group = request.Word(80);
+        return inode.Status;
+    }
+
+    /// <summary>A <c>fuse_dirent</c> for each child. Its offset is its number, which no removal changes.</summary>
+    public byte[] List(FuseRequest request)
+    {
+        var (after, room, all) = (request.Long(8), request.Word(16), new List<byte>());
+        var children = this[request].Children.Values.Where(each => each.Number > after);
+        foreach (var child in children.OrderBy(each => each.Number))
+        {
+            var name = Encoding.UTF8.GetBytes(child.Name);
+            var (type, padding) = (child.Mode >> 12, new byte[-name.Length & 7]);
+            byte[] one = [.. Longs(child.Number, child.Number), .. Words((uint)name.Length, type), .. name, .. padding];
+            if (all.Count + one.Length > room) break;
+            all.AddRange(one);
+        }
+
+        return [.. all];
+    }
+}

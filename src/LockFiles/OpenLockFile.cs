@@ -1,0 +1,101 @@
+using Ocf.Client;
+using Ocf.Locks;
+using static Ocf.LockFiles.FuseSession;
+
+namespace Ocf.LockFiles;
+
+/// <summary>A file as one <c>open</c> has opened it, with the locks that were taken through it.</summary>
+/// <param name="timeout">A call that does not wait for other processes waits so long for the cluster.</param>
+internal sealed class OpenLockFile(LockInode inode, LockTree tree, FuseSession session, TimeSpan timeout)
+{
+    private const uint PollIn = 1;
+    private const uint PollError = 8;
+
+    private readonly HashSet<LockHold> _holds = [];
+
+    // The lock of flock, or of the open itself.
+    private LockHold? _whole;
+    private ulong _poller;
+
+    public LockInode Inode => inode;
+
+    /// <summary>The node has ended while a process had a lock. All calls fail from then on, as on NFS.</summary>
+    public bool IsLost => _holds.Any(hold => hold.Lost.IsCancellationRequested);
+
+    /// <returns>Null if the call may not wait, and others have the lock.</returns>
+    public async Task<LockHold?> TakeAsync(
+        string name, LockMode mode, bool mayWait, LockOptions options, CancellationToken signal)
+    {
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(signal);
+        if (!mayWait) end.CancelAfter(timeout);
+        var space = await tree.SpaceOfAsync(inode.Parent, end.Token);
+        options = options with { OnBlocking = (_, _) => Wake() };
+        var hold = mayWait
+            ? await space.AcquireAsync(name, mode, options, end.Token)
+            : await space.TryAcquireAsync(name, mode, default, options, end.Token);
+        if (hold is null) return null;
+        _holds.Add(hold);
+        hold.Lost.Register(Wake);
+        return hold;
+    }
+
+    /// <summary>Waits until the master knows, so that the next process on any node finds the lock free.</summary>
+    public async Task ReleaseAsync(LockHold? hold)
+    {
+        if (hold is not null && _holds.Remove(hold)) await hold.DisposeAsync();
+    }
+
+    /// <summary>As flock(2) does, a change of the mode gives up the old lock first.</summary>
+    /// <param name="mode">Null unlocks.</param>
+    /// <returns>False if the call may not wait, and others have the lock.</returns>
+    public async Task<bool> LockWholeAsync(LockMode? mode, bool mayWait, LockOptions options, CancellationToken signal)
+    {
+        if (_whole?.Mode == mode) return true;
+        await ReleaseAsync(Interlocked.Exchange(ref _whole, null));
+        if (mode is not { } wanted) return true;
+        if (await TakeAsync(inode.Name, wanted, mayWait, options, signal) is not { } hold) return false;
+        await ReleaseAsync(Interlocked.Exchange(ref _whole, hold)); // Another thread may have locked meanwhile.
+        return true;
+    }
+
+    public Task CloseAsync() =>
+        Task.WhenAll(ReleaseAsync(_whole), inode.Bytes.ReleaseAsync((file, _) => file == this));
+
+    /// <summary>The content of the file is the value of its lock. Without the lock the file is empty.</summary>
+    public byte[] Read(ulong offset, uint length)
+    {
+        if (_whole is { IsValueStale: true }) throw new FuseError(Errno.Stale);
+        var value = _whole?.ValueBytes.ToArray() ?? [];
+        return offset >= (ulong)value.Length ? [] : [.. value.Skip((int)offset).Take((int)length)];
+    }
+
+    /// <summary>The value ends with what is written.</summary>
+    public async Task<byte[]> WriteAsync(ulong offset, byte[] bytes, CancellationToken signal)
+    {
+        if (_whole is not { Mode: LockMode.Exclusive } hold) throw new FuseError(Errno.NoLocks);
+        if (offset + (ulong)bytes.Length > LockLimits.Value) throw new FuseError(Errno.NoSpace);
+        var before = hold.ValueBytes.ToArray();
+        Array.Resize(ref before, (int)offset);
+        if (inode.Keeper is not { Lost.IsCancellationRequested: false })
+        {
+            var space = await tree.SpaceOfAsync(inode.Parent, signal);
+            inode.Keeper = await space.AcquireAsync(
+                inode.Name, LockMode.Null, new LockOptions { Flags = LockFlags.Expedite }, signal);
+        }
+
+        await hold.LeaveValueAsync(LockMode.Exclusive, [.. before, .. bytes], signal).WaitAsync(signal);
+        return Words((uint)bytes.Length, 0);
+    }
+
+    /// <summary>The file counts as readable once one of its locks keeps another process waiting.</summary>
+    public byte[] Poll(ulong poller)
+    {
+        Interlocked.Exchange(ref _poller, poller);
+        return Words(IsLost ? PollError : _holds.Any(hold => hold.Wanted.IsCancellationRequested) ? PollIn : 0, 0);
+    }
+
+    private void Wake()
+    {
+        if (Interlocked.Read(ref _poller) is not 0 and var poller) session.Wake(poller);
+    }
+}

@@ -1,0 +1,58 @@
+using System.Buffers.Binary;
+
+namespace Ocf.Mpi;
+
+/// <summary>A message between a job's runner (<c>ocf mpi run</c>) and its proxies, one on each node.</summary>
+internal sealed record JobMessage(JobMessageKind Kind, int Rank = 0, int Code = 0, ReadOnlyMemory<byte> Data = default)
+{
+    private const int RankAt = 1;
+    private const int CodeAt = 5;
+    private const int DataAt = 9;
+
+    public static JobMessage Decode(byte[] bytes) => new(
+        (JobMessageKind)bytes[0], BinaryPrimitives.ReadInt32LittleEndian(bytes.AsSpan(RankAt)),
+        BinaryPrimitives.ReadInt32LittleEndian(bytes.AsSpan(CodeAt)), bytes.AsMemory(DataAt));
+
+    public byte[] Encode()
+    {
+        var bytes = new byte[DataAt + Data.Length];
+        bytes[0] = (byte)Kind;
+        BinaryPrimitives.WriteInt32LittleEndian(bytes.AsSpan(RankAt), Rank);
+        BinaryPrimitives.WriteInt32LittleEndian(bytes.AsSpan(CodeAt), Code);
+        Data.CopyTo(bytes.AsMemory(DataAt));
+        return bytes;
+    }
+}
+
+internal enum JobMessageKind : byte
+{
+    /// <summary>All proxies have joined, so none can miss a message of a rank.</summary>
+    Start,
+
+    /// <summary>The proxies are to kill their ranks, and send the rest of their output.</summary>
+    Stop,
+
+    /// <summary>A proxy's last message.</summary>
+    Stopped,
+
+    /// <summary>Data for rank 0; none at the end of the file.</summary>
+    Input,
+    InputWritten,
+
+    /// <summary>The code is the descriptor, 1 or 2.</summary>
+    Output,
+    OutputWritten,
+
+    Initialized,
+
+    /// <summary>The data is a key, a space and a value.</summary>
+    Put,
+    BarrierEntered,
+    Finalized,
+
+    /// <summary>The code is a status of <c>waitpid</c>.</summary>
+    Exited,
+
+    /// <summary>The job must end with this code. The data says what the rank did.</summary>
+    Failed,
+}

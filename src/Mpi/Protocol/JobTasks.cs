@@ -1,0 +1,29 @@
+namespace Ocf.Mpi;
+
+/// <summary>The concurrent parts of a runner or proxy. The first exception in any of them ends the whole.</summary>
+internal sealed class JobTasks : IDisposable
+{
+    private readonly TaskCompletionSource _outcome = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly CancellationTokenSource _ending = new();
+
+    public Task Completion => _outcome.Task;
+
+    public void Start(Func<CancellationToken, Task> part) => _ = RunAsync(part);
+
+    public void Complete() => _outcome.TrySetResult();
+
+    /// <summary>Does not wait for the parts, because one may be blocked on a standard stream.</summary>
+    public void Dispose() => _ending.Cancel();
+
+    private async Task RunAsync(Func<CancellationToken, Task> part)
+    {
+        try
+        {
+            await part(_ending.Token);
+        }
+        catch (Exception fault)
+        {
+            _outcome.TrySetException(fault);
+        }
+    }
+}

@@ -1,0 +1,56 @@
+using System.Collections.Concurrent;
+using System.Text;
+
+namespace Ocf.Mpi;
+
+/// <summary>Decides when a job is over and with which exit code, by the rules of MPICH's <c>mpiexec</c>.</summary>
+internal sealed class JobOutcome(MpiJob job)
+{
+    /// <summary>A rank that aborts on a broken connection can be reported before the loss that broke it.</summary>
+    private const int MaxReasons = 8;
+
+    private readonly ConcurrentQueue<(int Code, string Reason)> _failures = [];
+    private readonly HashSet<int> _finalized = [];
+    private readonly HashSet<int> _failed = [];
+    private (int Rank, int Code)? _earlyExit;
+    private bool _usesMpi;
+    private int _exited;
+    private int _codes;
+
+    public bool HasFailed => !_failures.IsEmpty;
+
+    public bool IsKnown => HasFailed || _exited == job.Size;
+
+    /// <summary>May be called on any thread.</summary>
+    public void Fail(int code, string reason) => _failures.Enqueue((code, reason));
+
+    public int ExitCodeOrThrow() => _failures.TryPeek(out var first)
+        ? throw new CommandFailure(
+            first.Code, $"the job was ended: {string.Join("; ", _failures.Select(each => each.Reason))}")
+        : _codes;
+
+    public void OnMessage(JobMessage message)
+    {
+        var (kind, rank, code, data) = message;
+        if (kind == JobMessageKind.Initialized) _usesMpi = true;
+        if (kind == JobMessageKind.Finalized) _finalized.Add(rank);
+        if (kind == JobMessageKind.Failed) FailRank(rank, code, Encoding.UTF8.GetString(data.Span));
+        if (kind == JobMessageKind.Exited) OnExited(rank, signal: code & 0x7f, code: code >> 8);
+        // The others would wait for that rank for ever, even if it ended before they began.
+        if (_usesMpi && _earlyExit is { } early)
+            FailRank(early.Rank, Math.Max(early.Code, 1), $"exited with code {early.Code} before MPI_Finalize");
+    }
+
+    private void OnExited(int rank, int signal, int code)
+    {
+        _exited++;
+        _codes |= code;
+        if (signal != 0) FailRank(rank, signal, $"was killed by signal {signal}");
+        else if (!_finalized.Contains(rank)) _earlyExit = (rank, code);
+    }
+
+    private void FailRank(int rank, int code, string what)
+    {
+        if (_failed.Count < MaxReasons && _failed.Add(rank)) Fail(code, $"rank {rank} on {job.NodeOf(rank)} {what}");
+    }
+}

@@ -1,0 +1,135 @@
+using Ocf.Client;
+
+namespace Ocf.Mpi;
+
+/// <summary>Leads a job: admits its proxies, starts it, and stops it once its outcome is known.</summary>
+internal sealed class JobRunner
+{
+    /// <summary>How long a failed job waits for its last output.</summary>
+    private static readonly TimeSpan DrainTimeout = TimeSpan.FromSeconds(20);
+
+    private readonly Group _group;
+    private readonly MpiJob _job;
+    private readonly JobChannel _channel;
+    private readonly JobStreams _streams;
+    private readonly JobOutcome _outcome;
+    private readonly JobTasks _tasks = new();
+
+    // The member id of each node's proxy.
+    private readonly Dictionary<string, string> _admitted = [];
+
+    // The member ids of the proxies that have joined, and are neither stopped nor lost.
+    private readonly HashSet<string> _active = [];
+    private volatile string[] _awaitedNodes;
+    private bool _isStopping;
+
+    public JobRunner(Group group, MpiJob job)
+    {
+        (_group, _job, _channel) = (group, job, new JobChannel(group, job));
+        (_streams, _outcome) = (new JobStreams(_channel), new JobOutcome(job));
+        _awaitedNodes = [.. job.Hosts.Select(host => host.Node)];
+    }
+
+    /// <param name="late">Cancelled when the job should have started.</param>
+    /// <param name="removed">Cancelled when the job's entry is gone.</param>
+    public async Task<int> RunAsync(
+        Cluster cluster, CancellationToken late, CancellationToken removed, CancellationToken stop)
+    {
+        using (_tasks)
+        using (late.Register(OnLate))
+        {
+            _tasks.Start(ending => QuorumProbe.WatchAsync(cluster, ending));
+            _tasks.Start(ReadAsync);
+            _tasks.Start(async ending =>
+            {
+                await _streams.WriteOutputAsync(ending);
+                _tasks.Complete();
+            });
+            try
+            {
+                await _tasks.Completion.WaitAsync(removed).WaitAsync(stop);
+            }
+            catch (Exception fault) when (!stop.IsCancellationRequested
+                && fault is NodeUnavailableException or OperationCanceledException)
+            {
+                _outcome.Fail(
+                    ExitCode.NotConnected, "the local node has stopped or left, or an administrator removed the job");
+            }
+        }
+
+        return _outcome.ExitCodeOrThrow();
+    }
+
+    private void OnLate()
+    {
+        if (_awaitedNodes is not [_, ..] nodes) return;
+        _outcome.Fail(
+            ExitCode.Timeout,
+            $"it did not start in time on {string.Join(", ", nodes)}; see 'journalctl -u ocf-mpi' there");
+        _tasks.Complete();
+    }
+
+    private async Task ReadAsync(CancellationToken ending)
+    {
+        await foreach (var happened in _group.ReadAsync(ending))
+        {
+            if (happened is GroupApplication application) OnApplication(application.Program);
+            if (happened is GroupMembers members) OnMembers(members);
+            if (happened is GroupMessage { From: { } from } sent && _channel.Decrypt(sent) is { } message)
+                OnMessage(from, message);
+            if (_outcome.IsKnown && !_isStopping) _tasks.Start(StopAsync);
+            if (_isStopping && _active.Count == 0) _streams.EndOutput();
+        }
+    }
+
+    private void OnApplication(GroupMember applicant)
+    {
+        // Others can copy a ticket once it is used. Its owner may have to apply again after a change of view.
+        if (applicant.Text == _job.TicketOf(applicant.Node)) _admitted.TryAdd(applicant.Node, applicant.Id);
+        var admits = IsProxy(applicant);
+        _tasks.Start(ending => JobChannel.RetryAsync(
+            () => admits ? _group.AdmitAsync(applicant) : _group.RefuseAsync(applicant), ending));
+    }
+
+    private void OnMembers(GroupMembers members)
+    {
+        foreach (var (proxy, because) in members.Gone)
+        {
+            if (!_active.Remove(proxy.Id)) continue;
+            var what = because == GoneBecause.NodeLost ? "node" : "the launcher on";
+            _outcome.Fail(ExitCode.NotConnected, $"{what} {proxy.Node} was lost");
+        }
+
+        if (_outcome.IsKnown) return;
+        foreach (var proxy in members.Joined.Where(IsProxy))
+        {
+            _active.Add(proxy.Id);
+            _awaitedNodes = [.. _awaitedNodes.Where(node => node != proxy.Node)];
+            if (_awaitedNodes is []) _tasks.Start(StartAsync);
+        }
+    }
+
+    private void OnMessage(GroupMember from, JobMessage message)
+    {
+        if (message.Kind == JobMessageKind.Stopped) _active.Remove(from.Id);
+        _streams.OnMessage(message);
+        _outcome.OnMessage(message);
+    }
+
+    private bool IsProxy(GroupMember member) => _admitted.GetValueOrDefault(member.Node) == member.Id;
+
+    private async Task StartAsync(CancellationToken ending)
+    {
+        await _channel.SendAsync(new(JobMessageKind.Start), ending);
+        await _streams.SendInputAsync(ending);
+    }
+
+    private async Task StopAsync(CancellationToken ending)
+    {
+        _isStopping = true;
+        await _channel.SendAsync(new(JobMessageKind.Stop), ending);
+        if (!_outcome.HasFailed) return;
+        await Task.Delay(DrainTimeout, ending);
+        _tasks.Complete();
+    }
+}

@@ -1,0 +1,84 @@
+using System.Runtime.InteropServices;
+using System.Threading.Channels;
+using Ocf.Real;
+
+namespace Ocf.Mpi;
+
+/// <summary>
+/// The standard streams of <c>ocf mpi run</c>. It uses the descriptors, because the console's streams hide a broken
+/// pipe, and a job before <c>| head</c> would never end.
+/// </summary>
+internal sealed class JobStreams(JobChannel channel)
+{
+    /// <summary>Fits one part of a message. The node refuses a longer one whose sender is suspended.</summary>
+    private const int InputChunk = 30 << 10;
+
+    // Bounded by the proxies, which wait for acknowledgements.
+    private readonly Channel<JobMessage> _output = Channel.CreateUnbounded<JobMessage>();
+    private readonly SemaphoreSlim _inputWritten = new(0);
+
+    public void OnMessage(JobMessage message)
+    {
+        if (message.Kind == JobMessageKind.Output) _output.Writer.TryWrite(message);
+        if (message.Kind == JobMessageKind.InputWritten) _inputWritten.Release();
+    }
+
+    public void EndOutput() => _output.Writer.TryComplete();
+
+    public async Task WriteOutputAsync(CancellationToken ending)
+    {
+        await foreach (var message in _output.Reader.ReadAllAsync(ending))
+        {
+            await OnOwnThread(() => Write(message.Code, message.Data.Span));
+            await channel.SendAsync(new(JobMessageKind.OutputWritten, message.Rank), ending);
+        }
+    }
+
+    public async Task SendInputAsync(CancellationToken ending)
+    {
+        var (buffer, count) = (new byte[InputChunk], 0);
+        do
+        {
+            await OnOwnThread(() => count = Read(buffer));
+            await channel.SendAsync(new(JobMessageKind.Input, Data: buffer.AsMemory(..count)), ending);
+            await _inputWritten.WaitAsync(ending);
+        }
+        while (count > 0);
+    }
+
+    private static Task OnOwnThread(Action blocking) => Task.Factory.StartNew(
+        blocking, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+
+    /// <summary>An input that cannot be read, as under <c>nohup</c>, is empty.</summary>
+    private static int Read(byte[] buffer)
+    {
+        // If the caller has closed it, the runtime has reused the number, with FD_CLOEXEC.
+        const int getDescriptorFlags = 1;
+        if (Libc.SetFlags(0, getDescriptorFlags, 0) != 0) return 0;
+        while (true)
+        {
+            var count = (int)Libc.Read(0, buffer, (nuint)buffer.Length);
+            if (count >= 0 || !WaitToRetry(0, Libc.Readable)) return Math.Max(count, 0);
+        }
+    }
+
+    private static void Write(int descriptor, ReadOnlySpan<byte> data)
+    {
+        while (!data.IsEmpty)
+        {
+            var count = (int)Libc.Write(descriptor, data, (nuint)data.Length);
+            if (count >= 0) data = data[count..];
+            else if (!WaitToRetry(descriptor, Libc.Writable))
+                throw new CommandFailure(
+                    ExitCode.CannotCreate,
+                    "the job was ended: its output cannot be written: " + Marshal.GetLastPInvokeErrorMessage());
+        }
+    }
+
+    private static bool WaitToRetry(int descriptor, short wanted)
+    {
+        if (Marshal.GetLastPInvokeError() is not (Libc.Interrupted or Libc.TryAgain)) return false;
+        Libc.Poll([new() { Descriptor = descriptor, Wanted = wanted }], 1, Timeout.Infinite);
+        return true;
+    }
+}

@@ -1,0 +1,54 @@
+using System.Security.Cryptography;
+using Ocf.Client;
+using Ocf.Configuration;
+using Ocf.Groups;
+
+namespace Ocf.Mpi;
+
+/// <summary>Places a job, and holds its group and its entry while it runs. Both go when this process does.</summary>
+/// <param name="ranks">Null for one on each node.</param>
+/// <param name="nodes">Null for all that have a launcher.</param>
+internal sealed class JobSubmission(RankCommand command, int? ranks, string[]? nodes)
+{
+    private const string Remedy = "run 'systemctl enable --now ocf-mpi' or 'ocf mpi serve --user NAME'";
+
+    public async Task<int> RunAsync(Cluster cluster, TimeSpan timeout, CancellationToken stop)
+    {
+        using var starting = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        starting.CancelAfter(timeout);
+        var hosts = await FindHostsAsync(cluster, starting.Token);
+        var size = ranks ?? hosts.Length;
+        // Nobody can guess the name, so this is the first member and sets the rules.
+        var id = RandomNumberGenerator.GetHexString(24, lowercase: true);
+        await using var group = await JobChannel.JoinAsync(cluster, id, "", starting.Token);
+        var first = await group.ReadAsync(starting.Token).OfType<GroupMembers>()
+            .FirstAsync(each => each.Members.Count > 0, starting.Token);
+        var secret = RandomNumberGenerator.GetBytes(32);
+        var job = new MpiJob(id, first.Members[0].Id, secret, size, [.. hosts.Take(size)], command);
+        var entry = new HoldEntry(MpiJob.Jobs + id, job.ToJson(), IsExclusive: false);
+        TextLimit.Check(entry.Value, StateLimits.Value, "the job with its arguments and variables");
+        await using var hold = await Hold.TakeAsync(cluster.ElectionLines, entry, starting.Token);
+        return await new JobRunner(group, job).RunAsync(cluster, starting.Token, hold.Lost, stop);
+    }
+
+    private async Task<MpiHost[]> FindHostsAsync(Cluster cluster, CancellationToken stop)
+    {
+        var launchers = (await cluster.State.ListAsync(MpiJob.Launchers, stop)).ToLookup(each => each.Holder);
+        string[] members = [.. (await cluster.GetMembershipAsync(stop)).Members.Select(each => each.Name).Order()];
+        string[] chosen = [.. nodes?.Select(node => NodeName.AsIn(members, node)) ?? members.Where(launchers.Contains)];
+        if (chosen is [])
+            throw new CommandFailure(ExitCode.Unavailable, $"MPI is off; on each node that may run ranks, {Remedy}");
+        if (chosen.Distinct().Count() < chosen.Length)
+            throw new CommandFailure(ExitCode.Usage, "--hosts names a node twice; for more ranks raise -n");
+        if (chosen.Except(members).FirstOrDefault() is { } stranger)
+            throw new CommandFailure(
+                ExitCode.NoSuchObject, $"--hosts: '{stranger}' is none of the members: {string.Join(", ", members)}");
+        return [.. chosen.Select(node => launchers[node].FirstOrDefault() switch
+        {
+            { Value: MpiJob.Protocol } launcher => new MpiHost(node, launcher.Created),
+            null => throw new CommandFailure(ExitCode.Unavailable, $"MPI is off on {node}; {Remedy} there"),
+            _ => throw new CommandFailure(
+                ExitCode.Unavailable, $"the launcher on {node} is of another release; leave it out with --hosts"),
+        })];
+    }
+}

@@ -1,0 +1,131 @@
+using System.Text;
+using Ocf.Client;
+using Ocf.Real;
+
+namespace Ocf.Mpi;
+
+/// <summary>Runs a job's ranks on one node. Whatever ends it ends them (<see cref="JobNamespace"/>).</summary>
+internal sealed class JobProxy(JobChannel channel, MpiJob job, string node, RankUser user, JobTasks tasks)
+{
+    /// <summary>The chunks of output that the runner may not have written yet. Then the ranks block.</summary>
+    private const int OutputWindow = 4;
+
+    private readonly SemaphoreSlim _window = new(OutputWindow);
+    private readonly PmiExchange _exchange = new(channel, job);
+    private readonly List<RankProcess> _ranks = [];
+    private readonly List<Task> _outputs = [];
+    private volatile bool _isStopping;
+
+    /// <param name="launcher">Has the job in one line, and ends when the launcher does.</param>
+    public static async Task RunAsync(Cluster cluster, string node, RankUser user, TextReader launcher)
+    {
+        if (Environment.ProcessId != 1 || MpiJob.Parse(launcher.ReadLine() ?? "") is not { } job)
+            throw new CommandFailure(ExitCode.Usage, "--proxy is only for the launcher itself");
+        using var tasks = new JobTasks();
+        StartThread(() =>
+        {
+            launcher.ReadToEnd();
+            tasks.Complete();
+        });
+        tasks.Start(ending => QuorumProbe.WatchAsync(cluster, ending));
+        tasks.Start(async ending =>
+        {
+            await using var group = await JobChannel.JoinAsync(cluster, job.Id, job.TicketOf(node), ending);
+            var proxy = new JobProxy(new JobChannel(group, job), job, node, user, tasks);
+            await foreach (var happened in group.ReadAsync(ending)) proxy.OnEvent(happened);
+        });
+        await tasks.Completion;
+    }
+
+    private static void StartThread(ThreadStart blocking) => new Thread(blocking) { IsBackground = true }.Start();
+
+    private void OnEvent(GroupEvent happened)
+    {
+        if (happened is GroupMessage sent && channel.Decrypt(sent) is { } message) OnMessage(message);
+        if (happened is not GroupMembers members) return;
+        if (members.Gone.Any(each => each.Member.Id == job.Runner)) tasks.Complete();
+    }
+
+    private void OnMessage(JobMessage message)
+    {
+        switch (message.Kind)
+        {
+            case JobMessageKind.Start when !_isStopping:
+                StartRanks();
+                break;
+            case JobMessageKind.Stop:
+                tasks.Start(StopAsync);
+                break;
+            case JobMessageKind.Input when _ranks is [{ Rank: 0 } first, ..]:
+                tasks.Start(async ending =>
+                {
+                    if (await first.TryWriteAsync(message.Data, ending))
+                        await channel.SendAsync(new(JobMessageKind.InputWritten), ending);
+                });
+                break;
+            case JobMessageKind.OutputWritten when job.NodeOf(message.Rank) == node:
+                _window.Release();
+                break;
+            case JobMessageKind.Put:
+                _exchange.OnPut(message.Data.Span);
+                break;
+            case JobMessageKind.BarrierEntered:
+                _exchange.OnBarrierEntered();
+                break;
+        }
+    }
+
+    private void StartRanks()
+    {
+        var numbers = job.RanksOn(node);
+        try
+        {
+            foreach (var number in numbers) _ranks.Add(new RankProcess(job, number, user));
+        }
+        catch (IOException fault)
+        {
+            var why = Encoding.UTF8.GetBytes($"could not be started: {fault.Message}");
+            var failure = new JobMessage(JobMessageKind.Failed, numbers[_ranks.Count], ExitCode.Unavailable, why);
+            tasks.Start(ending => channel.SendAsync(failure, ending));
+        }
+
+        foreach (var rank in _ranks)
+        {
+            tasks.Start(ending => ServeAsync(rank, ending));
+            tasks.Start(ending =>
+            {
+                _outputs.Add(Task.WhenAll(ForwardAsync(rank, 1, ending), ForwardAsync(rank, 2, ending)));
+                return _outputs[^1];
+            });
+        }
+
+        StartThread(() => RankProcess.Reap(_ranks));
+    }
+
+    private async Task ServeAsync(RankProcess rank, CancellationToken ending)
+    {
+        // The rank's last command, such as an abort, is reported before its exit.
+        await new PmiSession(rank, job, channel, _exchange).ServeAsync(ending);
+        var status = await rank.Exit;
+        if (!_isStopping || status != Libc.Kill)
+            await channel.SendAsync(new(JobMessageKind.Exited, rank.Rank, status), ending);
+    }
+
+    private async Task ForwardAsync(RankProcess rank, int descriptor, CancellationToken ending)
+    {
+        await foreach (var chunk in rank.ReadAsync(descriptor))
+        {
+            await _window.WaitAsync(ending);
+            await channel.SendAsync(new(JobMessageKind.Output, rank.Rank, descriptor, chunk), ending);
+        }
+    }
+
+    private async Task StopAsync(CancellationToken ending)
+    {
+        _isStopping = true;
+        foreach (var rank in _ranks) rank.Kill();
+        await Task.WhenAll([.. _outputs, .. _ranks.Select(rank => rank.Exit)]);
+        await channel.SendAsync(new(JobMessageKind.Stopped), ending);
+        tasks.Complete();
+    }
+}

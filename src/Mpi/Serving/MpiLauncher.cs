@@ -1,0 +1,88 @@
+using Ocf.Client;
+using Ocf.Groups;
+
+namespace Ocf.Mpi;
+
+/// <summary><c>ocf mpi serve</c>: registers its node, and runs a proxy for each job entry that names it.</summary>
+internal sealed class MpiLauncher(Cluster cluster, string? socket, RankUser user, Terminal terminal)
+{
+    private static readonly TimeSpan RetryPause = TimeSpan.FromSeconds(1);
+
+    // By the key of the entry. A proxy that has ended stays here, so that no job starts twice.
+    private readonly Dictionary<string, JobNamespace> _jobs = [];
+    private string _lastLine = "";
+
+    /// <summary>Runs until the process is killed. Its entry and its proxies need no cleanup.</summary>
+    public async Task RunAsync()
+    {
+        JobNamespace.Check(user);
+        if (!JobNamespace.SeesUnmounts)
+            Log("warning: jobs would keep the file systems of stopped resources mounted; run 'mount --make-rshared /'");
+        while (true)
+        {
+            try
+            {
+                await ServeAsync();
+            }
+            catch (OperationCanceledException)
+            {
+                Log("the node has stopped or left the cluster; waiting for it");
+            }
+            catch (Exception fault) when (fault is IOException or TimeoutException)
+            {
+                Log($"waiting for the node: {fault.Message}");
+            }
+            catch (RequestRefusedException refused) when (!refused.IsForbidden)
+            {
+                Log($"waiting to register; does this node have another launcher? {refused.Message}");
+            }
+
+            await Task.Delay(RetryPause);
+        }
+    }
+
+    private async Task ServeAsync()
+    {
+        var node = (await cluster.GetMembershipAsync()).Node;
+        var registration = new HoldEntry(MpiJob.Launchers + node, MpiJob.Protocol, IsExclusive: false);
+        await using var hold = await Hold.TakeAsync(cluster.ElectionLines, registration, CancellationToken.None);
+        Log($"{node} runs MPI ranks as {user.Name}");
+        try
+        {
+            await foreach (var update in cluster.State.WatchAsync(MpiJob.Jobs, hold.Lost))
+            {
+                End(update.IsWhole ? _jobs.Keys.Except(update.Entries.Select(each => each.Key)) : update.Removed);
+                foreach (var entry in update.Entries) Start(entry, new MpiHost(node, hold.Token));
+            }
+        }
+        finally
+        {
+            End(_jobs.Keys);
+        }
+    }
+
+    private void Start(Entry entry, MpiHost self)
+    {
+        if (entry.Holder == "" || _jobs.ContainsKey(entry.Key)) return;
+        if (MpiJob.Parse(entry.Value) is not { } job || !job.Hosts.Contains(self)) return;
+        Log($"{entry.Key} from {entry.Holder}: starting {job.Command.Arguments.FirstOrDefault()}");
+        string[] proxy = [.. ProcessImage.Program, "mpi", "serve", "--user", user.Name, "--proxy", self.Node];
+        _jobs[entry.Key] = JobNamespace.Start(socket is null ? proxy : [.. proxy, "--socket", socket], job);
+    }
+
+    private void End(IEnumerable<string> keys)
+    {
+        foreach (var key in keys.ToArray())
+        {
+            if (!_jobs.Remove(key, out var job)) continue;
+            job.Dispose();
+            Log($"{key}: ended");
+        }
+    }
+
+    private void Log(string line)
+    {
+        if (line != _lastLine) terminal.Error.WriteLine($"ocf: {line}");
+        _lastLine = line;
+    }
+}

@@ -1,0 +1,127 @@
+using System.Net.Sockets;
+using System.Text;
+
+namespace Ocf.Mpi;
+
+/// <summary>Serves PMI-1 to one rank: lines of <c>name=value</c> words, each answered before the next.</summary>
+internal sealed class PmiSession(RankProcess rank, MpiJob job, JobChannel channel, PmiExchange exchange)
+{
+    private const int MaxLine = 2048;
+    private const int MaxKey = 64;
+    private const int MaxValue = 1024;
+    private const int MaxPuts = 1024;
+    private const string Unsupported = "rc=-1 msg=not_supported_by_ocf";
+
+    private readonly byte[] _buffer = new byte[MaxLine];
+    private int _buffered;
+    private int _puts;
+
+    public async Task ServeAsync(CancellationToken ending)
+    {
+        try
+        {
+            while (await ReadLineAsync(ending) is { } line)
+                if (await AnswerAsync(line, ending) is { } answer)
+                    await rank.Pmi.SendAsync(Encoding.Latin1.GetBytes($"cmd={answer}\n"), ending);
+        }
+        catch (SocketException)
+        {
+            // The rank has ended, and its exit status says why.
+        }
+        catch (InvalidDataException fault)
+        {
+            await FailAsync(ExitCode.Unavailable, fault.Message, ending);
+        }
+    }
+
+    private static string? Field(string line, string name) => line.Split(' ')
+        .FirstOrDefault(word => word.StartsWith($"{name}=", StringComparison.Ordinal))?[(name.Length + 1)..];
+
+    /// <summary>Null for no answer.</summary>
+    private async Task<string?> AnswerAsync(string line, CancellationToken ending)
+    {
+        switch (Field(line, "cmd") ?? Field(line, "mcmd"))
+        {
+            case "init":
+                await channel.SendAsync(new(JobMessageKind.Initialized, rank.Rank), ending);
+                var result = Field(line, "pmi_version") == "1" ? "rc=0" : Unsupported;
+                return $"response_to_init pmi_version=1 pmi_subversion=1 {result}";
+            case "get_maxes":
+                return $"maxes kvsname_max=256 keylen_max={MaxKey} vallen_max={MaxValue}";
+            case "get_appnum":
+                return "appnum appnum=0";
+            case "get_my_kvsname":
+                return $"my_kvsname kvsname={job.Id}";
+            case "get_universe_size":
+                return "universe_size size=-1"; // Not set, as under mpiexec.
+            case "put":
+                return $"put_result {await PutAsync(line, ending)}";
+            case "get":
+                return Field(line, "kvsname") == job.Id && exchange.Get(Field(line, "key") ?? "") is { } value
+                    ? $"get_result rc=0 msg=success value={value}"
+                    : "get_result rc=-1 msg=key_not_found value=unknown";
+            case "barrier_in":
+                await await Task.WhenAny(exchange.EnterBarrierAsync(ending), rank.Exit);
+                return rank.Exit.IsCompleted ? null : "barrier_out";
+            case "finalize":
+                await channel.SendAsync(new(JobMessageKind.Finalized, rank.Rank), ending);
+                return "finalize_ack";
+            case "abort":
+                var code = int.TryParse(Field(line, "exitcode"), out var given) ? given : 1;
+                await FailAsync(code & 0xff, $"aborted with code {code}", ending);
+                return null;
+            case "spawn":
+                return await SkipSpawnAsync(ending) ? $"spawn_result {Unsupported}" : null;
+            case ("publish_name" or "unpublish_name" or "lookup_name") and var command:
+                return $"{command.Replace("_name", "_result")} {Unsupported}";
+            default:
+                var shown = string.Concat(line.Take(60).Select(each => char.IsControl(each) ? '?' : each));
+                throw new InvalidDataException($"sent '{shown}', which is no command of PMI 1.1");
+        }
+    }
+
+    private async Task<string> PutAsync(string line, CancellationToken ending)
+    {
+        if (Field(line, "kvsname") != job.Id) return "rc=-1 msg=unknown_kvsname";
+        if (Field(line, "key") is not { Length: > 0 and <= MaxKey } key) return "rc=-1 msg=invalid_key";
+        if (Field(line, "value") is not { Length: <= MaxValue } value) return "rc=-1 msg=invalid_value";
+        if (_puts == MaxPuts) return $"rc=-1 msg=more_than_{MaxPuts}_puts";
+        _puts++;
+        await exchange.PutAsync(key, value, ending);
+        return "rc=0 msg=success";
+    }
+
+    /// <summary>A spawn has a block of lines for each program. True after the last block.</summary>
+    private async Task<bool> SkipSpawnAsync(CancellationToken ending)
+    {
+        string? total = null, sent = null;
+        while (await ReadLineAsync(ending) is { } line and not "endcmd")
+        {
+            total ??= Field(line, "totspawns");
+            sent ??= Field(line, "spawnssofar");
+        }
+
+        return sent == total;
+    }
+
+    private Task FailAsync(int code, string what, CancellationToken ending) =>
+        channel.SendAsync(new(JobMessageKind.Failed, rank.Rank, code, Encoding.UTF8.GetBytes(what)), ending);
+
+    /// <summary>Null at the end.</summary>
+    private async Task<string?> ReadLineAsync(CancellationToken ending)
+    {
+        int length;
+        while ((length = _buffer.AsSpan(.._buffered).IndexOf((byte)'\n')) < 0)
+        {
+            if (_buffered == MaxLine) throw new InvalidDataException($"sent a PMI line of over {MaxLine} bytes");
+            var count = await rank.Pmi.ReceiveAsync(_buffer.AsMemory(_buffered), ending);
+            if (count == 0) return null;
+            _buffered += count;
+        }
+
+        var line = Encoding.Latin1.GetString(_buffer, 0, length);
+        _buffered -= length + 1;
+        _buffer.AsSpan(length + 1, _buffered).CopyTo(_buffer);
+        return line;
+    }
+}

@@ -1,0 +1,161 @@
+using System.IO.Pipes;
+using System.Net.Sockets;
+using System.Runtime.InteropServices;
+using Microsoft.Win32.SafeHandles;
+using Ocf.Real;
+
+namespace Ocf.Mpi;
+
+/// <summary>The process of a rank, with its standard streams and PMI socket. These close with the proxy.</summary>
+internal sealed class RankProcess
+{
+    /// <summary>A whole pipe, so that no read splits a line that the rank wrote at once.</summary>
+    private const int ChunkSize = 64 << 10;
+
+    /// <summary>The largest pipe of an unprivileged process has 1 MiB.</summary>
+    private const int MaxChunksInPipe = 16;
+
+    private const string SearchPath = "PATH=/usr/local/bin:/usr/bin:/bin";
+
+    /// <summary>It sets no variable, because <c>--env</c> may have one of the same name.</summary>
+    private const string Script = """
+        ocf_fail() { printf '%s: %s\n' "$0" "$2" >&2; exit "$1"; }
+        cd -- "$1" 2> /dev/null || ocf_fail 126 "$USER cannot enter $1; use --wdir"
+        shift; unset OLDPWD
+        case $1 in
+            */*) [ -e "$1" ] || ocf_fail 127 "$1: not found, or not accessible to $USER"
+                [ -f "$1" ] && [ -x "$1" ] || ocf_fail 126 "$USER cannot execute $1" ;;
+            *) command -v -- "$1" > /dev/null || ocf_fail 127 "$1: not found in $PATH" ;;
+        esac
+        exec "$@"
+        """;
+
+    private readonly TaskCompletionSource<int> _exit = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly CancellationTokenSource _killed = new();
+    private readonly PipeStream[] _pipes;
+    private readonly int _id;
+
+    /// <exception cref="IOException">The machine lacks processes, memory or descriptors.</exception>
+    public RankProcess(MpiJob job, int rank, RankUser user)
+    {
+        const int unix = 1, stream = 1;
+        Rank = rank;
+        var (theirs, sockets) = (new int[4], new int[2]);
+        _pipes =
+        [
+            OpenPipe(PipeDirection.Out, user, out theirs[0]),
+            OpenPipe(PipeDirection.In, user, out theirs[1]),
+            OpenPipe(PipeDirection.In, user, out theirs[2]),
+        ];
+        Check(Libc.SocketPair(unix, stream | Libc.CloseOnExec, 0, sockets));
+        (Pmi, theirs[3]) = (new Socket(new SafeSocketHandle(sockets[0], ownsHandle: true)), sockets[1]);
+        _id = Spawn.Detached(SpecOf(job, rank, user), theirs);
+        foreach (var descriptor in theirs) Libc.Close(descriptor);
+        if (_id < 0) throw new IOException(Marshal.GetPInvokeErrorMessage(-_id));
+        if (rank != 0) _pipes[0].Dispose();
+    }
+
+    public int Rank { get; }
+
+    /// <summary>Reaches its end when the rank exits, even if a child has inherited the other side.</summary>
+    public Socket Pmi { get; }
+
+    /// <summary>The status of <c>waitpid</c>.</summary>
+    public Task<int> Exit => _exit.Task;
+
+    /// <summary>Collects the ranks, and the orphans that process 1 inherits, until no child is left.</summary>
+    public static void Reap(IEnumerable<RankProcess> ranks)
+    {
+        var running = ranks.ToDictionary(rank => rank._id);
+        while (true)
+        {
+            var id = Libc.Wait(-1, out var status, 0);
+            if (id < 0 && Marshal.GetLastPInvokeError() != Libc.Interrupted) return;
+            if (!running.Remove(id, out var rank)) continue;
+            rank._exit.SetResult(status);
+            rank.Pmi.Shutdown(SocketShutdown.Both);
+        }
+    }
+
+    public void Kill()
+    {
+        Libc.Signal(-_id, Libc.Kill);
+        _killed.Cancel();
+    }
+
+    /// <param name="input">Empty to close the rank's input.</param>
+    /// <returns>False if the rank has closed it.</returns>
+    public async Task<bool> TryWriteAsync(ReadOnlyMemory<byte> input, CancellationToken ending)
+    {
+        try
+        {
+            await (input.IsEmpty ? _pipes[0].DisposeAsync() : _pipes[0].WriteAsync(input, ending));
+            return true;
+        }
+        catch (IOException)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>What the rank writes to a descriptor. A chunk is valid until the next one.</summary>
+    public async IAsyncEnumerable<ReadOnlyMemory<byte>> ReadAsync(int descriptor)
+    {
+        var (pipe, buffer) = (_pipes[descriptor], new byte[ChunkSize]);
+        while (await ReadUntilKilledAsync(pipe, buffer) is > 0 and var count) yield return buffer.AsMemory(..count);
+
+        // A daemon of the rank may keep the pipe open, so only what is there now is read.
+        var handle = (int)pipe.SafePipeHandle.DangerousGetHandle();
+        Check(Libc.SetFlags(handle, Libc.SetStatusFlags, Libc.NonBlocking));
+        for (var i = 0; i < MaxChunksInPipe && (int)Libc.Read(handle, buffer, ChunkSize) is > 0 and var count; i++)
+            yield return buffer.AsMemory(..count);
+    }
+
+    private async Task<int> ReadUntilKilledAsync(PipeStream pipe, byte[] buffer)
+    {
+        try
+        {
+            return await pipe.ReadAsync(buffer, _killed.Token);
+        }
+        catch (OperationCanceledException)
+        {
+            return 0;
+        }
+    }
+
+    private static Launch SpecOf(MpiJob job, int rank, RankUser user)
+    {
+        var node = job.NodeOf(rank);
+        var local = job.RanksOn(node);
+        string[] variables =
+        [
+            SearchPath, $"HOME={user.Home}", $"USER={user.Name}", $"LOGNAME={user.Name}", .. job.Command.Environment,
+            "PMI_FD=3", $"PMI_RANK={rank}", $"PMI_SIZE={job.Size}",
+            $"MPI_LOCALNRANKS={local.Length}", $"MPI_LOCALRANKID={local.IndexOf(rank)}",
+        ];
+        // The variables travel as the values of V0, V1 and so on, until env unpacks them. So LD_PRELOAD does not act on
+        // the programs that still run as root, and ps shows no value.
+        var unpack = "-i" + string.Concat(variables.Select((_, i) => $" ${{V{i}}}"));
+        string[] arguments =
+        [
+            .. user.Wrapper, "env", "-S", unpack,
+            "/bin/sh", "-c", Script, $"rank {rank} on {node}", job.Command.Directory, .. job.Command.Arguments,
+        ];
+        string[] packed = [SearchPath, .. variables.Select((variable, i) => $"V{i}={variable}")];
+        return new Launch("/usr/bin/env", arguments, packed);
+    }
+
+    private static AnonymousPipeClientStream OpenPipe(PipeDirection direction, RankUser user, out int theirs)
+    {
+        Span<int> ends = stackalloc int[2];
+        Check(Libc.Pipe(ends, Libc.CloseOnExec));
+        Libc.SetOwner(ends[0], user.Id, user.Group); // Only the owner can open /dev/stdout.
+        (var ours, theirs) = direction == PipeDirection.In ? (ends[0], ends[1]) : (ends[1], ends[0]);
+        return new AnonymousPipeClientStream(direction, new SafePipeHandle(ours, ownsHandle: true));
+    }
+
+    private static void Check(int result)
+    {
+        if (result < 0) throw new IOException(Marshal.GetLastPInvokeErrorMessage());
+    }
+}

@@ -1,0 +1,28 @@
+using System.Runtime.InteropServices;
+using Ocf.Real;
+
+namespace Ocf.Mpi;
+
+/// <summary>The account under which a launcher runs ranks.</summary>
+internal sealed record RankUser(string Name, uint Id, uint Group, string Home)
+{
+    /// <summary>Runs the command that follows irrevocably as this user, and at a low priority.</summary>
+    public string[] Wrapper =>
+    [
+        "chrt", "--other", "0", "nice", "-n", "10",
+        "setpriv", $"--reuid={Id}", $"--regid={Group}", "--clear-groups", "--inh-caps=-all", "--no-new-privs",
+    ];
+
+    public static RankUser Find(string name)
+    {
+        const int idAt = 16, groupAt = 20, homeAt = 32; // In struct passwd.
+        var entry = Libc.FindUser(name);
+        if (entry == 0)
+            throw new CommandFailure(ExitCode.Usage, $"--user: there is no user '{name}'; create one with useradd");
+        var (id, group) = unchecked(((uint)Marshal.ReadInt32(entry, idAt), (uint)Marshal.ReadInt32(entry, groupAt)));
+        if (id == 0 || group == 0)
+            throw new CommandFailure(
+                ExitCode.Usage, $"--user: '{name}' has root's user or group id; name an unprivileged user");
+        return new RankUser(name, id, group, Marshal.PtrToStringUTF8(Marshal.ReadIntPtr(entry, homeAt)) ?? "/");
+    }
+}

@@ -1,0 +1,146 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>A world that asks its nodes for their snapshots, and so holds the checker of L10.</summary>
+internal interface IConditionTruth
+{
+    ConditionComparison Conditions { get; }
+
+    /// <summary>A running node has a fencing that has not succeeded yet.</summary>
+    bool IsFencingPending { get; }
+
+    bool IsFenceDeviceBusy { get; }
+}
+
+/// <summary>
+/// L10: each fact, of each node and resource, is asked of a node's snapshot and of the truth. The answer must be the
+/// same, or unknown. A fact that changes between the request and the answer has two true values, and is left out.
+/// </summary>
+internal sealed class ConditionComparison(IServiceTruth truth) : IChecker
+{
+    private string? _offence;
+
+    public static Exemption UnheardNode { get; } = new(
+        "unheard-node",
+        "A node outside the view has power, and was known to be off or is not fenced. Nothing tells the members what "
+        + "it does.");
+
+    public static Exemption UnheardDevice { get; } = new(
+        "unheard-device",
+        "A fence device works on a call that its node has given up, or a node is off by a device or watchdog whose "
+        + "answer no member has.");
+
+    public static Exemption UnmonitoredResource { get; } = new(
+        "unmonitored-resource",
+        "The resource has been started, stopped or disturbed without the cluster, or the cluster leaves it alone, and "
+        + "no monitor has seen that yet.");
+
+    public Aspect Judges => Aspect.Scenario;
+
+    public bool IsExercised { get; private set; }
+
+    public string? Look() => _offence;
+
+    /// <summary>The true values, for the moment of a request.</summary>
+    public IReadOnlyDictionary<string, object?> ReadTruth() =>
+        Questions().ToDictionary(each => each.Text, each => Ask(LiveFacts.All[each.Fact], each.Of(each.Resource)));
+
+    public void Compare(NodeId asked, ClusterSnapshot snapshot, IReadOnlyDictionary<string, object?> before)
+    {
+        var live = new StatusFacts(snapshot).All;
+        var listed = snapshot.Status.Resources.Select(each => each.Id).ToList();
+        foreach (var question in Questions())
+        {
+            var place = question.Resource < 0 ? -1 : listed.IndexOf(truth.Cluster.Resources[question.Resource].Id);
+            // The file of that node may lack it.
+            if (question.Resource >= 0 && place < 0) continue;
+            if (question.Node is { } node && snapshot.Status.Nodes.All(each => each.Number != node.Index)) continue;
+            var real = Ask(LiveFacts.All[question.Fact], question.Of(question.Resource));
+            if (Ask(live[question.Fact], question.Of(place)) is not { } said
+                || !Equals(real, before.GetValueOrDefault(question.Text))) continue;
+            IsExercised = true;
+            if (Agree(question, said, real, snapshot.Details.Waits.Count > 0)
+                || Doubts(question, asked, snapshot).Any(Grant)) continue;
+            _offence ??=
+                $"{truth.Cluster.NameOf(asked)} says that {question.Text} is {Show(said)}, and it is {Show(real)}";
+        }
+    }
+
+    private bool Agree(Question question, object said, object? real, bool isWaiting) => (question.Name, said) switch
+    {
+        // The truth counts all failures, and a node only those since its start and the last expiry.
+        ("failcount", int count) => count <= (int?)real,
+        // The truth sees only calls of agents and devices. A plan that waits, as between two attempts, is not over.
+        ("stable", false) when isWaiting || truth is IConditionTruth { IsFencingPending: true } => true,
+        // The truth knows whom a device has cut off. A node that it has never let in has no storage either.
+        ("has_storage", false) when question.Node is { } node
+            && truth.Cluster.Fencing.Any(each => truth.UnregisteredOn(each.Index).Contains(node)) => true,
+        _ => said.Equals(real),
+    };
+
+    private IEnumerable<Exemption> Doubts(Question question, NodeId asked, ClusterSnapshot snapshot)
+    {
+        var members = snapshot.Details.View is { } view ? view.Nodes | view.Remotes : NodeSet.Of(asked);
+        var absent = truth.Nodes - members;
+        if (truth.Coordinators().Count > 1) yield return SharedExemptions.SplitPair;
+        if (question.Name == "standby" && question.Node is { } named && truth.MayBeStandby(named))
+            yield return RecoveryExemptions.CommandInDoubt;
+        if (question.Name == "stable" && truth is IConditionTruth { IsFenceDeviceBusy: true, IsFencingPending: false })
+            yield return UnheardDevice;
+        if (question is { Name: "fenced", Node: { } off } && truth.Fenced(off) && absent.Contains(off)
+            && !snapshot.Facts.Fenced.Contains(off)) yield return UnheardDevice;
+        // The view of the cluster depends on what the other nodes believe.
+        var unheard = absent.Those(truth.HasPower)
+            & (question is { Name: not "member", Node: { } one } ? NodeSet.Of(one) : absent);
+        if (question.Resource >= 0) unheard &= truth.ActiveOn(question.Resource);
+        if (!unheard.IsEmpty) yield return UnheardNode;
+        if (question.Resource < 0) yield break;
+        if (truth.IsAgentBroken(question.Resource)) yield return RecoveryExemptions.BrokenAgent;
+        var group = truth.Cluster.FindGroupWith(truth.Cluster.Resources[question.Resource].Id);
+        if (truth.Resource(question.Resource).IsDisturbed
+            || !truth.Nodes.Those(node => truth.IsLeftAlone(group, node)).IsEmpty) yield return UnmonitoredResource;
+    }
+
+    private bool Grant(Exemption exemption) => truth.Exemptions.GrantTo(OperatorsTestbed.TrueConditions.Id, exemption);
+
+    private IEnumerable<Question> Questions() =>
+        from fact in LiveFacts.All.Index()
+        let takes = fact.Item.Parameters
+        from node in takes.Contains(ParameterKind.Nodes) ? truth.Nodes.Select(each => (NodeId?)each) : [null]
+        from resource in takes.Contains(ParameterKind.Resource) ? Enumerable.Range(0, truth.ResourceCount) : [-1]
+        let words = new[]
+        {
+            node is { } known ? truth.Cluster.NameOf(known) : null,
+            resource >= 0 ? truth.Cluster.Resources[resource].Id : null,
+        }.OfType<string>()
+        let text = takes.Count == 0 ? fact.Item.Name : $"{fact.Item.Name}({string.Join(", ", words)})"
+        select new Question(fact.Index, fact.Item.Name, node, resource, text);
+
+    private object? Ask(Fact fact, Argument[] arguments) => fact.Make(arguments, "") switch
+    {
+        TruthNode holds => holds.Holds(new Scope(truth, default)),
+        NumberNode number => number.Value(new Scope(truth, default)),
+        var nodes => ((NodesNode)nodes).Value(new Scope(truth, default)),
+    };
+
+    private string Show(object? value) => value switch
+    {
+        NodeSet nodes => $"[{truth.Cluster.NamesOf(nodes)}]",
+        bool holds => holds ? "true" : "false",
+        _ => $"{value ?? "undefined"}",
+    };
+
+    /// <param name="Fact">Its place in both lists of facts.</param>
+    /// <param name="Resource">Its index in the truth; negative for none.</param>
+    private sealed record Question(int Fact, string Name, NodeId? Node, int Resource, string Text)
+    {
+        /// <param name="resource">The index of the resource in the facts that are asked.</param>
+        public Argument[] Of(int resource) =>
+        [
+            .. Node is { } node ? [new(new ConstantNodes(NodeSet.Of(node)), Quantifier.Each)] : Array.Empty<Argument>(),
+            .. resource >= 0 ? [new([resource])] : Array.Empty<Argument>(),
+        ];
+    }
+}

@@ -1,0 +1,54 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>Asks each running node for its snapshot, as <c>ocf query</c> does, and hands the answers to L10.</summary>
+internal sealed class ConditionPoll
+{
+    /// <summary>A node whose disk stalls may never answer.</summary>
+    private static readonly long Timeout = TimeSpan.FromSeconds(3).Ticks;
+
+    private readonly World _world;
+    private readonly ConditionComparison _checker;
+    private readonly IReadOnlyDictionary<string, object?> _before;
+    private readonly long _deadline;
+    private int _open;
+
+    public ConditionPoll(World world, ConditionComparison checker)
+    {
+        (_world, _checker, _before, _deadline) = (world, checker, checker.ReadTruth(), world.Simulation.Now + Timeout);
+        foreach (var node in world.Nodes.Where(each => each.HasManager && !each.StandsStill))
+        {
+            var call = node.Clients.Connect(new Call(this, node));
+            var request = new GetHealthFacts(GetStatus.InteractiveTimeout, "") { Call = call, Caller = "uid=0" };
+            node.Schedule(0, NodeInput.Command, 0, request);
+            _open++;
+        }
+    }
+
+    public bool IsOver => _open == 0 || _world.Simulation.Now >= _deadline;
+
+    private void OnAnswered(SimNode node, IReadOnlyList<ClientAnswer> parts)
+    {
+        if (!IsOver && parts.OfType<StatusTold>().Any())
+            _checker.Compare(node.Id, ClusterSnapshot.Join(parts), _before);
+        _world.Truth.Changed |= Aspect.Scenario;
+        _open--;
+    }
+
+    private sealed class Call(ConditionPoll poll, SimNode node) : IClient
+    {
+        private readonly List<ClientAnswer> _parts = [];
+
+        public void Told(ClientAnswer answer, bool isLast)
+        {
+            _parts.Add(answer);
+            if (isLast) poll.OnAnswered(node, _parts);
+        }
+
+        /// <summary>The deadline ends the wait for it.</summary>
+        public void Ended() => _parts.Clear();
+    }
+}

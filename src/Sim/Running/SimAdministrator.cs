@@ -1,0 +1,141 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// The operator who is called when a run ends in a wait. It knows nothing but the status: it reads the waits, does what
+/// the condition of a remedy demands, and gives that command. L1 then demands that the service returns.
+/// </summary>
+/// <param name="excuse">Is told what is done: some invariants cannot be kept then.</param>
+internal sealed class SimAdministrator(World world, IStage stage, Action<Verb> excuse)
+{
+    private const int MaxRounds = 12;
+
+    /// <summary>A remedy is tried again, because its first effect may have come too early for another one.</summary>
+    private const int MaxAttempts = 2;
+
+    private readonly Dictionary<Advice, int> _attempts = [];
+    private int _rounds;
+
+    public bool HasGivenUp => _rounds >= MaxRounds;
+
+    private ClusterConfiguration Cluster => world.Configuration;
+
+    /// <summary>Where an operator would look: at the coordinator, or else in the largest partition.</summary>
+    private SimNode? Reader => world.Nodes
+        .Where(node => node.HasManager && !node.StandsStill && !Cluster.RemoteNodes.Contains(node.Id))
+        .MaxBy(node => (
+            node.Stack?.Of<IManager>().IsCoordinator == true, stage.Facts.ViewOf(node.Id)?.Nodes.Count ?? 0,
+            node.IsHealthy));
+
+    /// <summary>Gives one remedy for each wait. False if the status has none that could be given.</summary>
+    public bool TryRemedies()
+    {
+        if (Reader is not { Stack: { } stack } reader) return false;
+        var waits = StatusBuilder.ReadWaits(new HostFacts(stack, reader.Date, MachineFacts.Simulated));
+        // The wait of the cluster comes first, and often is the cause of the others.
+        var chosen = waits.Select(Choose).OfType<Advice>().Distinct().ToList();
+        if (chosen is []) return false;
+        _rounds++;
+        foreach (var advice in waits[0].Subject == WaitSummary.OfCluster ? chosen[..1] : chosen)
+        {
+            _attempts[advice] = _attempts.GetValueOrDefault(advice) + 1;
+            stage.Report("remedy", reader.Id, $"advises '{advice.Command}', and an operator follows");
+            world.Truth.FaultChanged();
+            Follow(advice, reader.Id);
+        }
+
+        return true;
+    }
+
+    /// <summary>What gives up data or votes comes last. The time picks among the rest, so seeds differ.</summary>
+    private Advice? Choose(AdvisedWait wait) => wait.Remedies
+        .Where(each => CanFollow(each) && _attempts.GetValueOrDefault(each) < MaxAttempts).Index()
+        .OrderBy(each => each.Item is { Kind: AdviceKind.Recover } or { Action: OperatorAction.ForcePromote })
+        .ThenBy(each => _attempts.GetValueOrDefault(each.Item))
+        .ThenBy(each => StableHash.Mix((ulong)world.Simulation.Now, (ulong)each.Index))
+        .Select(each => each.Item).FirstOrDefault();
+
+    private bool CanFollow(Advice advice) => advice.Kind switch
+    {
+        AdviceKind.Inquiry or AdviceKind.Grant => false,
+        AdviceKind.Start => NodesOf(advice).Those(node => !stage.Facts.IsUp(node) && stage.Acts.HasBooted(node)
+            || !stage.Facts.HasPower(node)) is { IsEmpty: false },
+        AdviceKind.Order => SubjectOf(advice) >= 0,
+        _ => true,
+    };
+
+    private void Follow(Advice advice, NodeId reader)
+    {
+        var nodes = NodesOf(advice);
+        switch (advice.Kind)
+        {
+            case AdviceKind.Start:
+                Restart.SwitchOn(stage, nodes.Lowest);
+                break;
+            case AdviceKind.Fence:
+                Do(new FenceByOperator(NodeSelector.Of(nodes)));
+                break;
+            case AdviceKind.Confirm:
+                foreach (var node in nodes.Those(stage.Facts.HasPower))
+                    stage.Acts.CutPower(node, "is switched off by an operator");
+                excuse(new FenceConfirm(NodeSelector.Of(nodes), ConfirmationBasis.PowerOff));
+                new FenceCall(stage, nodes.Lowest, isConfirmation: true).Give(reader);
+                break;
+            case AdviceKind.Recover:
+                foreach (var node in nodes.Those(stage.Facts.HasPower))
+                    stage.Acts.CutPower(node, "is switched off by an operator");
+                Do(new Recover(NodeSelector.Of(NodeSet.Of(reader))));
+                break;
+            case AdviceKind.Arm:
+                Do(new EditCluster("property set fencing-disarmed=false"));
+                break;
+            case AdviceKind.Edit:
+                Do(new EditCluster(advice.Subject));
+                break;
+            default:
+                Order(advice, nodes);
+                break;
+        }
+    }
+
+    private void Order(Advice advice, NodeSet nodes)
+    {
+        var subject = SubjectOf(advice);
+        if (advice.Action == OperatorAction.ForcePromote)
+        {
+            Do(new Switchover(advice.Action, subject, NodeSelector.Of(nodes)));
+            return;
+        }
+
+        if (advice.Action is OperatorAction.Cleanup or OperatorAction.Refresh)
+            foreach (var node in world.Nodes)
+                node.Agents.Faults.Repair(subject);
+        if (!advice.StopByHand.IsEmpty) Do(new ByHand(subject, NodeSelector.Of(advice.StopByHand), HandAction.Stop));
+        stage.Acts.Command(advice.Action, nodes.IsEmpty ? default : nodes.Lowest, subject);
+    }
+
+    private void Do(DirectVerb verb)
+    {
+        excuse(verb);
+        verb.Do(stage);
+    }
+
+    private NodeSet NodesOf(Advice advice) =>
+        Cluster.AllNodes.Those(node => advice.Nodes.Split(',').Contains(Cluster.NameOf(node)));
+
+    /// <summary>The index of the resource or group that the command takes; negative if there is none.</summary>
+    private int SubjectOf(Advice advice) => OperatorActionKind.Of(advice.Action).Subject switch
+    {
+        OperatorSubject.Node => 0,
+        OperatorSubject.Resource when Cluster.FindResource(advice.Subject) is >= 0 and var resource => resource,
+        OperatorSubject.Resource => Cluster.FindGroup(advice.Subject) is >= 0 and var group
+            ? Cluster.Groups[group].Members[0].Index
+            : -1,
+        _ => Cluster.FindGroupWith(advice.Subject),
+    };
+}

@@ -1,0 +1,171 @@
+using Ocf.Client;
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.StandIns;
+
+/// <summary>The stand-ins for <c>crm_attribute</c>, <c>crm_master</c> and <c>attrd_updater</c>.</summary>
+internal sealed class AttributeTools(
+    ToolCall call, ICibStore store, AgentCaller caller, TextWriter output, CancellationToken limit)
+{
+    /// <summary>How the properties begin that the CIB may omit. As an agent's option none would be obeyed.</summary>
+    private static readonly string[] UnlistedProperties =
+    [
+        "stonith-", "fencing-", "fence-reaction", "concurrent-fencing", "priority-fencing-", "shutdown-", "batch-limit",
+        "migration-limit", "node-action-limit", "node-health-", "start-failure-is-fatal", "stop-orphan-",
+        "cluster-recheck-", "cluster-delay", "enable-acl", "enable-startup-probes", "load-threshold",
+    ];
+
+    private bool IsPromotion => call.Tool == "crm_master" || call.Has("promotion");
+
+    private bool IsWrite => call.Has("update") || call.Has("delete");
+
+    /// <summary>Seconds, unless a unit follows.</summary>
+    public static TimeSpan DurationOf(string text)
+    {
+        var digits = text.TakeWhile(char.IsAsciiDigit).Count();
+        var unit = text[digits..].Trim() switch
+        {
+            "ms" or "msec" => 1L,
+            "" or "s" or "sec" => 1000,
+            "m" or "min" => 60_000,
+            "h" or "hr" => 3_600_000,
+            _ => 0,
+        };
+        return unit > 0 && int.TryParse(text[..digits], out var count)
+            && count * unit <= SetAttribute.MaxDelay.TotalMilliseconds
+            ? TimeSpan.FromMilliseconds(count * unit)
+            : throw new CommandFailure(ExitCode.Usage, $"'{text}' is no time of at most an hour, such as 5s");
+    }
+
+    public async Task RunCrmAttributeAsync()
+    {
+        var (key, scope) = (IsPromotion ? PromotionName() : call.Require("name"), Scope());
+        // Such a write depends on no attribute, so it need not wait for a node that catches up.
+        var isBlind = IsWrite && scope == AttributeName.Transient;
+        var view = await store.ReadAttributesAsync(isBlind ? "" : key);
+        if (IsPromotion && view.Level is > 0 and < FeatureLevel.PromotionBans) scope = AttributeName.Transient;
+        var owner = scope == CibAttributes.Options ? SetOf(view) : view.NodeNamed(call["node"]).Name;
+        var name = new AttributeName(scope, owner, key);
+        if (!IsWrite)
+        {
+            await QueryAsync(view, name);
+            return;
+        }
+
+        await WriteAsync(view, name, TimeSpan.Zero);
+        // A score from before an upgrade is transient, and would hide the new one.
+        var transient = name with { Scope = AttributeName.Transient };
+        if (IsPromotion && name != transient && view.Attributes.Find(transient) is not null)
+            await store.SetAsync(view, transient, null);
+        if (call.Has("delete") && !call.Has("quiet") && name != transient && view.Attributes.Find(name) is not null)
+            output.WriteLine($"Deleted {Describe(view, name)}-{key} name={key}");
+    }
+
+    public async Task RunAttrdUpdaterAsync()
+    {
+        var delay = DurationOf(call["delay"] ?? "0");
+        // Each write has its own delay, and is committed without a refresh.
+        if (call.Has("update-delay") && delay > TimeSpan.Zero) throw new UnsupportedCall(call.ToString());
+        if (call.Has("update-delay") || call.Has("refresh")) return;
+        var key = call.Require("name");
+        var view = await store.ReadAttributesAsync(IsWrite ? "" : key);
+        // Pacemaker's tool ignores --lifetime too.
+        var name = new AttributeName(AttributeName.Transient, view.NodeNamed(call["node"]).Name, key);
+        if (IsWrite)
+        {
+            await WriteAsync(view, name, delay);
+            return;
+        }
+
+        var found = view.Attributes.Where(each => call.Has("all") ? each.Name.Scope == name.Scope : each.Name == name);
+        if (!found.Any()) throw Missing(name);
+        foreach (var each in found)
+            output.WriteLine($"name=\"{key}\" host=\"{each.Name.Owner}\" value=\"{each.Value}\"");
+    }
+
+    private static CommandFailure Missing(AttributeName name) => new(ExitCode.NoSuchObject, $"there is no {name.Name}");
+
+    private static string Describe(AttributesListed view, AttributeName name) => name.Scope switch
+    {
+        CibAttributes.Options => $"crm_config option: id={CibAttributes.IdOfSet(name.Owner)}",
+        CibAttributes.NodeUtilization => $"nodes attribute: id=nodes-{view.NodeNamed(name.Owner).Id}-utilization",
+        _ => $"nodes attribute: id=nodes-{view.NodeNamed(name.Owner).Id}",
+    };
+
+    private string PromotionName()
+    {
+        var resource = (call["resource"] ?? call["promotion"]) is { Length: > 0 } named ? named : caller.Resource;
+        return resource is null
+            ? throw new CommandFailure(ExitCode.Usage, "outside an agent, name the resource")
+            : AttributeName.PromotionScore("", resource.Split(':')[0]).Name;
+    }
+
+    private string Scope() => (call["type"] ?? call["lifetime"]) switch
+    {
+        _ when call.Has("utilization") => CibAttributes.NodeUtilization,
+        "reboot" or "status" => AttributeName.Transient,
+        "forever" or "nodes" => AttributeName.Permanent,
+        null when call.Has("promotion") => AttributeName.Transient,
+        null when IsPromotion || call.Has("node") => AttributeName.Permanent,
+        null or CibAttributes.Options => CibAttributes.Options,
+        var other => throw new UnsupportedCall($"{call.Tool} --type {other}"),
+    };
+
+    private string SetOf(AttributesListed view) => call["set-name"] is { } set
+        ? CibAttributes.OwnerOfSet(set)
+        : view.Attributes.FirstOrDefault(each => each.Name.Scope == CibAttributes.Options)?.Name.Owner
+            ?? CibAttributes.DefaultSet;
+
+    private async Task QueryAsync(AttributesListed view, AttributeName name)
+    {
+        var value = view.Attributes.Find(name) ?? await FindConfiguredAsync(name) ?? call["default"]
+            ?? throw Missing(name);
+        var section = name.Scope switch
+        {
+            AttributeName.Transient => "status",
+            CibAttributes.Options => name.Scope,
+            _ => "nodes",
+        };
+        output.WriteLine(call.Has("quiet") ? value : $"scope={section}  name={name.Name} value={value}");
+    }
+
+    /// <summary>What Pacemaker keeps among the attributes, and Ocf in the cluster file or as a command.</summary>
+    private async Task<string?> FindConfiguredAsync(AttributeName name) => store is not LiveCib ? null : name switch
+    {
+        { Scope: CibAttributes.Options } =>
+            CibXml.ValueOf((await store.ReadConfigurationAsync()).Section(name.Scope).Elements(), name.Name),
+        { Scope: CibAttributes.NodeUtilization } => CibAttributes.Read(await store.ReadConfigurationAsync()).Find(name),
+        { Name: "standby" or "maintenance" } => CibAttributes.Read(await store.ReadAsync()).Find(name),
+        _ => null,
+    };
+
+    private async Task WriteAsync(AttributesListed view, AttributeName name, TimeSpan delay)
+    {
+        var value = call.Has("delete") ? null : call["update"];
+        if (value?.StartsWith("value+", StringComparison.Ordinal) == true)
+            throw new UnsupportedCall($"{call.Tool} --update value++");
+        if (name.Scope == CibAttributes.Options && store is LiveCib
+            && (UnlistedProperties.Any(name.Name.StartsWith) || await FindConfiguredAsync(name) is not null))
+            throw new UnsupportedCall($"{call.Tool} on the cluster property {name.Name}");
+        if (store is LiveCib && name.Name is "standby" or "maintenance" or "terminate")
+            await CommandAsync(name, CibXml.IsTrue(value));
+        else
+            await store.SetAsync(view, name, value, delay);
+    }
+
+    /// <summary>These attributes are commands. To carry one out, the cluster may wait for the caller to end.</summary>
+    private Task CommandAsync(AttributeName name, bool isOn)
+    {
+        if (name.Name == "terminate" && isOn) return NodeTools.FenceAsync(name.Owner, call.Tool, store, limit);
+        var action = (name.Name, name.Scope) switch
+        {
+            ("standby", AttributeName.Permanent) => isOn ? OperatorAction.Standby : OperatorAction.Unstandby,
+            ("maintenance", AttributeName.Permanent) =>
+                isOn ? OperatorAction.Maintenance : OperatorAction.Unmaintenance,
+            _ => throw new UnsupportedCall($"{call.Tool} --name {name.Name} --lifetime {name.Scope}"),
+        };
+        return store.Cluster.Orders.RunAsync(new ClusterCommand(action, Node: name.Owner) { NoWait = true }, limit);
+    }
+}

@@ -1,0 +1,35 @@
+using System.Xml.Linq;
+using Ocf.Resources;
+
+namespace Ocf.StandIns;
+
+/// <summary>The constraint of DRBD's fence-peer handler: no promotion where an attribute has another value.</summary>
+internal static class BanConstraint
+{
+    /// <summary>Null for a constraint of another form. The rule is evaluated with the attributes of that CIB.</summary>
+    public static PromotionBan? Read(XElement constraint, XElement cib)
+    {
+        if (constraint.Name != "rsc_location" || constraint.Attributes().Count() != 2) return null;
+        if (constraint.Elements().ToList() is not [var rule] || !IsBan(rule)) return null;
+        if (CibXml.ResourcesIn(cib).WithId(constraint.Get("rsc")) is not { Name.LocalName: "clone" } clone
+            || CibXml.IsTrue(CibXml.MetaOf(clone, "globally-unique"))
+            || (clone.Element("group") ?? clone.Element("primitive")) is not { } inner) return null;
+        var exempt = cib.Section("nodes").Elements().Where(node => rule.Elements().Any(each => Exempts(each, node)));
+        var ban = new PromotionBan(
+            inner.Get("id"), constraint.Get("id"), [.. exempt.Select(node => node.Get("uname"))],
+            constraint.ToString(SaveOptions.DisableFormatting));
+        return ban.Name.IsValid ? ban : null;
+    }
+
+    private static bool IsBan(XElement rule) =>
+        rule.Name == "rule" && rule.Get("role") is "Master" or "Promoted" && rule.Get("score") == "-INFINITY"
+        && rule.Get("boolean-op") is "" or "and"
+        && rule.Elements().All(each => each.Name == "expression" && each.Get("operation") == "ne"
+            && each.Get("attribute") is "#uname" or [not '#', ..]);
+
+    private static bool Exempts(XElement expression, XElement node) => string.Equals(
+        expression.Get("attribute") == "#uname"
+            ? node.Get("uname")
+            : CibXml.ValueOf(node.Elements("instance_attributes"), expression.Get("attribute")),
+        expression.Get("value"), StringComparison.OrdinalIgnoreCase);
+}

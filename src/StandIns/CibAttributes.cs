@@ -1,0 +1,75 @@
+using System.Xml;
+using System.Xml.Linq;
+using Ocf.Groups;
+
+namespace Ocf.StandIns;
+
+/// <summary>Where the attributes of each scope stand in a CIB.</summary>
+internal static class CibAttributes
+{
+    public const string Options = "crm_config";
+    public const string NodeUtilization = "utilization";
+    public const string ResourceUtilization = "resource-utilization";
+
+    /// <summary>The owner of options for which the caller names no set.</summary>
+    public const string DefaultSet = "default";
+
+    private const string DefaultSetId = "cib-bootstrap-options";
+
+    public static IEnumerable<ListedAttribute> Read(XElement cib) =>
+        from pair in cib.Descendants("nvpair")
+        let name = NameOf(pair)
+        where name is not null
+        select new ListedAttribute(name.Value, pair.Get("value"));
+
+    public static string? Find(this IEnumerable<ListedAttribute> all, AttributeName name) =>
+        all.FirstOrDefault(each => each.Name == name)?.Value;
+
+    /// <returns>False if the CIB has no place for the attribute.</returns>
+    public static bool TryWrite(XElement cib, AttributeName name, string? value)
+    {
+        if (SetOf(cib, name) is not { Parent: { } owner } set) return false;
+        owner.Elements(set.Name).Elements("nvpair").Where(pair => NameOf(pair) == name).Remove();
+        if (value is null) return true;
+        var id = $"{set.Get("id")}-{string.Concat(name.Name.Select(one => XmlConvert.IsNCNameChar(one) ? one : '.'))}";
+        set.Add(CibXml.Create("nvpair", "id", id, "name", Printable(name.Name), "value", Printable(value)));
+        return true;
+    }
+
+    public static string OwnerOfSet(string id) => id == DefaultSetId ? DefaultSet : id;
+
+    public static string IdOfSet(string owner) => owner == DefaultSet ? DefaultSetId : owner;
+
+    private static string Printable(string text) =>
+        string.Concat(text.Select(one => XmlConvert.IsXmlChar(one) || char.IsSurrogate(one) ? one : ' '));
+
+    private static AttributeName? NameOf(XElement pair) =>
+        pair.Parent is not { Parent: { Parent: { } outer } owner } set ? null
+        : (owner.Name.LocalName, set.Name.LocalName) switch
+        {
+            ("transient_attributes", _) => new(AttributeName.Transient, outer.Get("uname"), pair.Get("name")),
+            ("node", "utilization") => new(NodeUtilization, owner.Get("uname"), pair.Get("name")),
+            ("node", _) => new(AttributeName.Permanent, owner.Get("uname"), pair.Get("name")),
+            ("primitive", "utilization") => new(ResourceUtilization, owner.Get("id"), pair.Get("name")),
+            (Options, _) => new(Options, OwnerOfSet(set.Get("id")), pair.Get("name")),
+            _ => null,
+        };
+
+    private static XElement? SetOf(XElement cib, AttributeName name)
+    {
+        var node = cib.Section("nodes").Elements().FirstOrDefault(each => each.Get("uname") == name.Owner);
+        var id = node?.Get("id") ?? "";
+        return name.Scope switch
+        {
+            AttributeName.Transient => cib.Ensure("status").Elements("node_state").WithId(id)
+                ?.Ensure("transient_attributes", "id", id).Ensure("instance_attributes", "id", $"status-{id}"),
+            AttributeName.Permanent => node?.Ensure("instance_attributes", "id", $"nodes-{id}"),
+            NodeUtilization => node?.Ensure("utilization", "id", $"nodes-{id}-utilization"),
+            ResourceUtilization =>
+                CibXml.ResourcesIn(cib).WithId(name.Owner)?.Ensure("utilization", "id", $"{name.Owner}-utilization"),
+            Options => cib.Section(Options).Elements().WithId(IdOfSet(name.Owner))
+                ?? cib.Section(Options).Attach(CibXml.Create("cluster_property_set", "id", IdOfSet(name.Owner))),
+            _ => null,
+        };
+    }
+}

@@ -1,0 +1,60 @@
+using System.Xml.Linq;
+
+namespace Ocf.StandIns;
+
+/// <summary>
+/// <c>crm_diff</c> and <c>cibadmin --patch</c>, for constraints. Together they are the compare-and-swap of DRBD 9.
+/// </summary>
+internal static class CibPatch
+{
+    private const string Constraints = "/cib/configuration/constraints";
+    private const int Differs = 1;
+    private const int Outdated = 103;
+
+    /// <summary>The constraints of one CIB that the other lacks, or has in another form.</summary>
+    public static IEnumerable<XElement> OnlyIn(XElement cib, XElement other) => cib.Section("constraints").Elements()
+        .ExceptBy(other.Section("constraints").Elements().Select(CibXml.Format), CibXml.Format);
+
+    public static int Diff(ToolCall call, TextWriter output)
+    {
+        var (before, after) = (CibXml.Load(call.Require("original")), CibXml.Load(call.Require("new")));
+        if (!OtherSections(before).SequenceEqual(OtherSections(after)))
+            throw new UnsupportedCall("crm_diff of anything but constraints");
+        var patch = CibXml.Create("diff", "format", 2);
+        patch.Ensure("version").Add(VersionOf("source", before), VersionOf("target", after));
+        foreach (var removed in OnlyIn(before, after))
+            patch.Add(CibXml.Create("change", "operation", "delete", "path", PathOf(removed)));
+        foreach (var added in OnlyIn(after, before))
+            patch.Attach(CibXml.Create(
+                "change", "operation", "create", "path", Constraints, "position", added.ElementsBeforeSelf().Count()))
+                .Add(added);
+        if (patch.Element("change") is null) return ExitCode.Success;
+        output.WriteLine(CibXml.Format(patch));
+        return Differs;
+    }
+
+    public static void Apply(XElement patch, XElement cib)
+    {
+        if (patch.Get("format") != "2") throw new UnsupportedCall("cibadmin --patch in another format than 2");
+        if (patch.Element("version")?.Element("source") is { } source && source.Get("epoch") != cib.Get("epoch"))
+            throw new CommandFailure(Outdated, "the constraints have changed since the patch was made");
+        var constraints = cib.Section("constraints");
+        foreach (var change in patch.Elements("change"))
+        {
+            var (operation, path) = (change.Get("operation"), change.Get("path"));
+            var known = constraints.Elements().FirstOrDefault(each => PathOf(each) == path);
+            if (operation == "create" && path == Constraints) constraints.Add(change.Elements());
+            else if (operation == "delete" && known is not null) known.Remove();
+            else throw new UnsupportedCall("cibadmin --patch of anything but whole constraints");
+        }
+    }
+
+    private static string PathOf(XElement constraint) =>
+        $"{Constraints}/{constraint.Name}[@id='{constraint.Get("id")}']";
+
+    private static XElement VersionOf(string name, XElement cib) =>
+        new(name, cib.Attribute("admin_epoch"), cib.Attribute("epoch"), cib.Attribute("num_updates"));
+
+    private static IEnumerable<string> OtherSections(XElement cib) =>
+        cib.Elements().Elements().Where(each => each.Name != "constraints").Select(CibXml.Format);
+}

@@ -1,0 +1,134 @@
+using System.Xml.Linq;
+using Ocf.Client;
+using Ocf.Groups;
+using Ocf.Resources;
+
+namespace Ocf.StandIns;
+
+/// <summary>
+/// The state of nodes and resources in a CIB. Agents pipe <c>cibadmin</c> into <c>crm_mon</c>, so it is read too.
+/// Each active instance has one operation that leads to its state, and one for an action that is under way.
+/// </summary>
+internal static class CibStatus
+{
+    /// <summary>The call id and status of an operation that is under way, and its exit code.</summary>
+    private const int Pending = -1, NoResult = 193;
+
+    public static void Write(XElement cib, ClusterStatus status, IReadOnlyList<ListedAttribute> attributes)
+    {
+        cib.SetAttributeValue("have-quorum", status.Details.IsQuorate ? 1 : 0);
+        foreach (var definition in cib.Section("nodes").Elements())
+        foreach (var node in status.Nodes.Where(each => each.Name == definition.Get("uname")))
+        {
+            definition.SetAttributeValue("id", node.Number + 1);
+            if (node.IsRemote) definition.SetAttributeValue("type", "remote");
+            if (node.Name == status.Coordinator) cib.SetAttributeValue("dc-uuid", node.Number + 1);
+            if (node.IsStandby) CibAttributes.TryWrite(cib, new(AttributeName.Permanent, node.Name, "standby"), "on");
+            if (node.IsInMaintenance)
+                CibAttributes.TryWrite(cib, new(AttributeName.Permanent, node.Name, "maintenance"), "on");
+            cib.Ensure("status").Add(Describe(node, status, attributes));
+        }
+
+        foreach (var primitive in cib.Section("resources").Descendants("primitive").ToList())
+        foreach (var resource in status.Resources.Where(each => each.Id == primitive.Get("id")))
+        {
+            Override(primitive, "target-role", resource.IsDisabled, "Stopped", "Started");
+            Override(primitive, "is-managed", !resource.IsManaged, "false", "true");
+        }
+
+        foreach (var each in status.Details.Bans.Concat(status.Details.Moves))
+            if (each.Id.StartsWith("cli-", StringComparison.Ordinal))
+                cib.Section("constraints").Add(CibXml.Create(
+                    "rsc_location", "id", each.Id, "rsc", each.Resource, "node", each.Node, "score", each.Score));
+    }
+
+    /// <summary>The number of each node is its id in the CIB.</summary>
+    public static IEnumerable<NodeSummary> NodesOf(XElement cib) =>
+        from node in cib.Section("nodes").Elements("node")
+        let state = cib.Ensure("status").Elements("node_state").WithId(node.Get("id"))
+        let isOnline = state?.Get("crmd") == "online"
+        let sets = node.Elements("instance_attributes")
+        select new NodeSummary(
+            node.Get("uname"), isOnline, isOnline, CibXml.IsTrue(CibXml.ValueOf(sets, "standby")),
+            CibXml.IsTrue(CibXml.ValueOf(sets, "maintenance")), node.GetNumber("id"), node.Get("type") == "remote",
+            IsUnclean: !isOnline && state?.Get("expected") != "down", IsPending: false);
+
+    /// <summary>The active instances of a primitive. Those of a unique clone or a bundle have a number.</summary>
+    public static IEnumerable<InstanceSummary> InstancesOf(XElement cib, string id) =>
+        from node in cib.Ensure("status").Elements("node_state")
+        from history in node.Descendants("lrm_resource")
+        let name = history.Get("id")
+        where name == id || (IsNumbered(name, id) && CibXml.ResourcesIn(cib).WithId(name) is null)
+        let state = StateAfter(history.Elements().MaxBy(each => each.GetNumber("call-id")))
+        where state != ResourceState.Stopped
+        select new InstanceSummary(node.Get("uname"), state, 0, "");
+
+    /// <summary>An operator's command overrules the cluster file.</summary>
+    private static void Override(XElement primitive, string name, bool isOff, string off, string on)
+    {
+        if (isOff == (CibXml.MetaOf(primitive, name) == off)) return;
+        var set = primitive.Ensure("meta_attributes", "id", $"{primitive.Get("id")}-meta_attributes");
+        set.Elements().Where(pair => pair.Get("name") == name).Remove();
+        set.Add(CibXml.Create("nvpair", "id", $"{set.Get("id")}-{name}", "name", name, "value", isOff ? off : on));
+    }
+
+    private static bool IsNumbered(string name, string id) => name.StartsWith(id, StringComparison.Ordinal)
+        && name[id.Length..] is [':' or '-', .. var number] && uint.TryParse(number, out _);
+
+    private static ResourceState StateAfter(XElement? last) => (last?.Get("operation"), last?.Get("rc-code")) switch
+    {
+        (null, _) or ("stop", "0") or ("monitor", "7") => ResourceState.Stopped,
+        ("promote", "0") or ("monitor", "8") => ResourceState.Promoted,
+        (_, "0") => ResourceState.Started,
+        ("start" or "migrate_from", _) when last?.GetNumber("op-status") == Pending => ResourceState.Starting,
+        _ => ResourceState.Failed,
+    };
+
+    private static XElement Describe(NodeSummary node, ClusterStatus status, IReadOnlyList<ListedAttribute> attributes)
+    {
+        // DRBD resumes writing when its peer is expected down, so only a node that is known to be off is.
+        var expected = node.Condition == NodeCondition.Offline && status.Details.View is not null ? "down" : "member";
+        var state = CibXml.Create(
+            "node_state", "id", node.Number + 1, "uname", node.Name, "in_ccm", node.IsMember,
+            "crmd", node.IsMember ? "online" : "offline", "join", node.IsMember ? "member" : "down",
+            "expected", expected);
+        var histories = state.Ensure("lrm", "id", node.Number + 1).Ensure("lrm_resources");
+        foreach (var resource in status.Resources)
+        {
+            // A primary that is slow to report must not seem absent, or a replica would bid for its role.
+            if (!node.HasReported && node.Name != status.Details.Node
+                && attributes.Find(AttributeName.Promoted(node.Name, resource.Id)) is not null)
+                histories.Add(Describe(resource, ResourceState.Promoted));
+            foreach (var instance in resource.Instances.Where(each => each.Node == node.Name))
+                histories.Add(Describe(resource, instance.State));
+        }
+
+        return state;
+    }
+
+    /// <summary>podman-etcd deletes the claim of a peer for which it finds no pending start.</summary>
+    private static XElement? Describe(ResourceSummary resource, ResourceState state)
+    {
+        if (state is ResourceState.Unknown or ResourceState.Stopped or ResourceState.Expected) return null;
+        var agent = resource.Agent.Split(':');
+        var history = CibXml.Create("lrm_resource", "id", resource.Id, "class", agent[0], "type", agent[^1]);
+        if (agent.Length == 3) history.SetAttributeValue("provider", agent[1]);
+        var done = state is ResourceState.Promoted or ResourceState.Demoting ? "promote" : "start";
+        if (state != ResourceState.Starting)
+            Add("last", done, 1, state is ResourceState.Failed or ResourceState.StopFailed ? 1 : 0, 0);
+        var pending = state switch
+        {
+            ResourceState.Starting => "start",
+            ResourceState.Stopping => "stop",
+            ResourceState.Promoting => "promote",
+            ResourceState.Demoting => "demote",
+            _ => null,
+        };
+        if (pending is not null) Add(pending, pending, Pending, NoResult, Pending);
+        return history;
+
+        void Add(string id, string operation, int call, int code, int status) => history.Add(CibXml.Create(
+            "lrm_rsc_op", "id", $"{resource.Id}_{id}_0", "operation", operation, "call-id", call, "rc-code", code,
+            "op-status", status, "interval", 0, "transition-key", $"0:0:0:{Guid.Empty}"));
+    }
+}

@@ -1,0 +1,40 @@
+using System.Text.RegularExpressions;
+
+namespace Ocf.StandIns;
+
+/// <summary>The settings of dlm.conf(5) with which <c>dlm_controld</c> would fence, or not wait for Ocf.</summary>
+internal static partial class DlmSettings
+{
+    public const string Path = "/etc/dlm/dlm.conf";
+
+    private const string Needed = "enable_fencing|enable_quorum_lockspace|repeat_failed_fencing";
+    private const string MustWait = "but the DLM must wait for Ocf's quorum and fencing; remove it";
+
+    /// <param name="arguments">The agent's parameter <c>args</c>.</param>
+    /// <param name="file">The lines of <see cref="Path"/>.</param>
+    public static string? ObjectionTo(string arguments, IEnumerable<string> file)
+    {
+        if (DisablingArgument().Match(arguments) is { Success: true } found)
+            return $"'args' has '{found.Value}', {MustWait}";
+        foreach (var (index, line) in file.Select(each => each.Trim()).Index())
+        {
+            if (DisablingLine().IsMatch(line)) return $"{Path}:{index + 1} has '{line}', {MustWait}";
+            // The line is not quoted, because it may have a password.
+            if (DeviceLine().IsMatch(line))
+                return $"{Path}:{index + 1} sets up a fence device, but only Ocf may fence; move it to 'fencing' in "
+                    + "the cluster file";
+        }
+
+        return null;
+    }
+
+    [GeneratedRegex($@"(?<!\S)(-f|--({Needed}))[\s=]*0+(?!\d)")]
+    private static partial Regex DisablingArgument();
+
+    /// <summary>The daemon reads a word, even "yes", as zero.</summary>
+    [GeneratedRegex($@"^({Needed})\b(?!\s*=\s*0*[1-9])")]
+    private static partial Regex DisablingLine();
+
+    [GeneratedRegex(@"^(device|connect|unfence|fence_all(?!\s+dlm_stonith$))")]
+    private static partial Regex DeviceLine();
+}

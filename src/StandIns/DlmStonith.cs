@@ -1,0 +1,56 @@
+using System.Globalization;
+using Ocf.Client;
+using Ocf.Real;
+using Ocf.Resources;
+
+namespace Ocf.StandIns;
+
+/// <summary>
+/// The stand-in for <c>dlm_stonith</c>. Its success lets the kernel recover the locks of a node. After a failure
+/// <c>dlm_controld</c> runs it again.
+/// </summary>
+internal sealed class DlmStonith(Cluster cluster, TextWriter error, Func<string, string?> variable)
+{
+    public async Task<int> RunAsync(IReadOnlyList<string> words, TextReader input)
+    {
+        if (words is [DlmLaunch.Check]) return await CheckAsync();
+        var peer = (words.Count == 0 ? DlmPeer.Find(variable(DlmPeer.Variable), ReadId(input)) : null)
+            ?? throw new CommandFailure(
+                ExitCode.Usage, "only dlm_controld runs this, for a node that it has lost; use 'ocf fence NODE'");
+        var request = new AskDlmRecovery(peer.Number, peer.Incarnation);
+        var told = await AskAsync(request);
+        for (var member = told.Member; !told.MayRecover;)
+        {
+            await Task.Delay(AskDlmRecovery.Interval);
+            if (told.Refusal != "") throw new CommandFailure(ExitCode.Unsatisfied, told.Refusal);
+            // The node may have rebooted. The daemon gives it post_join_delay to show that, and then asks again.
+            if (told.Member != 0 && told.Member != member)
+                throw new CommandFailure(ExitCode.Unsatisfied, $"node {peer.Id} has joined before it was fenced");
+            told = await AskAsync(request with { Fence = peer.Wins ? 0 : member });
+        }
+
+        return ExitCode.Success;
+    }
+
+    private static int ReadId(TextReader input)
+    {
+        while (input.ReadLine() is { } line)
+            if (line.Split('=') is ["node", var text] && int.TryParse(text, CultureInfo.InvariantCulture, out var id))
+                return id;
+        return 0;
+    }
+
+    /// <summary>Answers as an agent. "Not configured" would stop the DLM on the nodes that have no fault.</summary>
+    private async Task<int> CheckAsync()
+    {
+        var file = File.Exists(DlmSettings.Path) ? await File.ReadAllLinesAsync(DlmSettings.Path) : [];
+        var why = DlmSettings.ObjectionTo(variable("OCF_RESKEY_args") ?? "", file)
+            ?? (await AskAsync(new AskDlmRecovery())).Refusal;
+        if (why == "") return AgentVerdict.Success;
+        await error.WriteLineAsync(AgentRun.ReasonPrefix + why);
+        return AgentVerdict.NotInstalled;
+    }
+
+    private async Task<DlmRecoveryTold> AskAsync(AskDlmRecovery request) =>
+        (await cluster.CallAsync<DlmRecoveryTold>(request, CancellationToken.None)).Parts[0];
+}

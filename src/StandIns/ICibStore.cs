@@ -1,0 +1,27 @@
+using System.Xml.Linq;
+using Ocf.Client;
+using Ocf.Groups;
+
+namespace Ocf.StandIns;
+
+/// <summary>What the stand-ins work on: the running cluster, or the file that <c>CIB_file</c> names.</summary>
+internal interface ICibStore
+{
+    /// <summary>For commands and fencing.</summary>
+    /// <exception cref="CommandFailure">This is a file.</exception>
+    Cluster Cluster { get; }
+
+    /// <summary>The nodes, and the attributes of that name.</summary>
+    Task<AttributesListed> ReadAttributesAsync(string name);
+
+    /// <param name="value">Null removes the attribute.</param>
+    Task SetAsync(AttributesListed view, AttributeName name, string? value, TimeSpan delay = default);
+
+    /// <summary>A CIB that may lack the status and the attributes, and so needs no other node.</summary>
+    Task<XElement> ReadConfigurationAsync();
+
+    Task<XElement> ReadAsync();
+
+    /// <summary>Atomic. After a conflict the edit is repeated on the newer CIB.</summary>
+    Task EditConstraintsAsync(Action<XElement> edit);
+}

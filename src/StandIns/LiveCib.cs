@@ -1,0 +1,111 @@
+using System.Text;
+using System.Xml.Linq;
+using Ocf.Client;
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.StandIns;
+
+/// <summary>The running cluster, through the node on this machine.</summary>
+/// <param name="needsCurrent">
+/// Reads wait until a node that has joined a quorum has caught up. A RabbitMQ that starts and finds no peer in the
+/// attributes wipes its data and founds a second cluster.
+/// </param>
+internal sealed class LiveCib(string? socket, bool needsCurrent, CancellationToken limit) : ICibStore
+{
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>Grows with each change of the bans, so that of two peers that ban each other only one wins.</summary>
+    private static readonly AttributeName Epoch = new(PromotionBan.Scope, "#cib", "epoch");
+
+    private readonly AgentRequests _node = new(socket);
+
+    public Cluster Cluster => field ??= new Cluster(socket);
+
+    public Task<AttributesListed> ReadAttributesAsync(string name) => ListAsync(name);
+
+    public async Task SetAsync(AttributesListed view, AttributeName name, string? value, TimeSpan delay = default)
+    {
+        if (!name.IsValid || Math.Max(Bytes(name.Name), Bytes(name.Owner)) > AttributeName.Longest)
+            throw new CommandFailure(ExitCode.Usage, $"a name has 1 to {AttributeName.Longest} bytes, and no '/'");
+        if (Bytes(value ?? "") > StateLimits.Value)
+            throw new CommandFailure(ExitCode.Usage, $"a value has at most {StateLimits.Value} bytes");
+        var outcome = await _node.SetAttributeAsync(new SetAttribute(name, value, delay), limit);
+        // The node keeps its own attributes, shows them to its agents, and publishes them when it has quorum.
+        var isQueued = name.Owner == view.Node && outcome is StateOutcome.Unavailable or StateOutcome.Unknown;
+        if (outcome == StateOutcome.Done || isQueued) return;
+        throw new CommandFailure(
+            outcome == StateOutcome.Unknown ? ExitCode.Indeterminate : ExitCode.Unsatisfied,
+            $"the cluster has not confirmed {name.Name} of {name.Owner} ({outcome})");
+
+        static int Bytes(string text) => Encoding.UTF8.GetByteCount(text);
+    }
+
+    public async Task<XElement> ReadConfigurationAsync() =>
+        XElement.Parse(await _node.GetConfiguredCibAsync(limit));
+
+    public async Task<XElement> ReadAsync()
+    {
+        var attributes = (await ListAsync(null)).Attributes;
+        var cib = await ReadConfigurationAsync();
+        CibStatus.Write(cib, await Cluster.GetStatusAsync(GetStatus.InteractiveTimeout, null, limit), attributes);
+        cib.SetAttributeValue("epoch", attributes.Find(Epoch) ?? "1");
+        foreach (var (name, value) in attributes)
+        {
+            if (PromotionBan.Read(name, value) is not { } ban) CibAttributes.TryWrite(cib, name, value);
+            else if (CibXml.ResourcesIn(cib).WithId(ban.Group) is not null)
+                cib.Section("constraints").Add(CibXml.Parse(ban.Source));
+        }
+
+        return cib;
+    }
+
+    public async Task EditConstraintsAsync(Action<XElement> edit)
+    {
+        var view = await ListAsync("");
+        if (!view.IsQuorate) throw new CommandFailure(ExitCode.Unsatisfied, "this node has no quorum");
+        if (view.Level < FeatureLevel.PromotionBans)
+            throw new UnsupportedCall($"cibadmin with a constraint below protocol level {FeatureLevel.PromotionBans}");
+        while (!await TryEditAsync(edit)) await Task.Delay(Pause, limit);
+    }
+
+    private async Task<bool> TryEditAsync(Action<XElement> edit)
+    {
+        var stored = await Cluster.State.ListAsync($"{AttributeName.Prefix}{PromotionBan.Scope}/", limit);
+        var epoch = stored.FirstOrDefault(entry => entry.Key == Epoch.Key);
+        var before = await ReadAsync();
+        if (before.Get("epoch") != (epoch?.Value ?? "1")) return false;
+        var (after, writes) = (new XElement(before), new Dictionary<string, string?>());
+        edit(after);
+        foreach (var id in CibPatch.OnlyIn(before, after).Select(removed => removed.Get("id")))
+        {
+            var entry = stored.FirstOrDefault(each => AttributeName.Of(each.Key)?.Name == id)
+                ?? throw new UnsupportedCall("cibadmin on a constraint of the cluster file or of an operator");
+            writes[entry.Key] = null;
+        }
+
+        foreach (var added in CibPatch.OnlyIn(after, before))
+        {
+            var ban = BanConstraint.Read(added, after)
+                ?? throw new UnsupportedCall("cibadmin with a constraint that is no ban of a clone's promoted role");
+            writes[ban.Name.Key] = ban.Value;
+        }
+
+        if (writes.Count == 0) return true;
+        writes[Epoch.Key] = $"{before.GetNumber("epoch") + 1}";
+        var expected = new Dictionary<string, ulong> { [Epoch.Key] = epoch?.Revision ?? 0 };
+        return await Cluster.State.TryChangeAsync(expected, writes, limit) is not null;
+    }
+
+    /// <param name="name">Null for all attributes, and empty for none.</param>
+    private async Task<AttributesListed> ListAsync(string? name)
+    {
+        while (true)
+        {
+            var view = await _node.GetAttributesAsync(name, limit);
+            if (!view.IsCatchingUp || !needsCurrent || name == "") return view;
+            await Task.Delay(Pause, limit);
+        }
+    }
+}

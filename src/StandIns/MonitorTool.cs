@@ -1,0 +1,119 @@
+using System.Xml.Linq;
+using Ocf.Client;
+using Ocf.Groups;
+using Ocf.Resources;
+
+namespace Ocf.StandIns;
+
+/// <summary>The stand-in for <c>crm_mon</c>, in its two XML formats, and its list of nodes as text.</summary>
+internal static class MonitorTool
+{
+    /// <summary>The release of Pacemaker whose tools the stand-ins are compared with.</summary>
+    public const string Version = "2.1.5";
+
+    public static async Task RunAsync(ToolCall call, ICibStore store, TextWriter output)
+    {
+        var cib = await store.ReadAsync();
+        var status = new ClusterStatus(
+            0, CibXml.IsTrue(cib.Get("have-quorum")), [.. CibStatus.NodesOf(cib)], [.. ResourcesOf(cib)])
+        {
+            Details = StatusDetails.Empty with { Bans = [.. BansOf(cib)] },
+        };
+        if (!call.Has("as-xml") && call["output-as"] != "xml")
+        {
+            // Without fencing a lost node counts as off.
+            var fences = CibXml.IsTrue(CibXml.ValueOf(cib.Section("crm_config").Elements(), "stonith-enabled") ?? "1");
+            var nodes = status.Nodes.Select(node => node with { IsUnclean = node.IsUnclean && fences });
+            WriteNodes(status, [.. nodes.Where(node => IsSelected(node.Name))], output);
+            return;
+        }
+
+        var result = StatusXml.Build(status, DateTimeOffset.UtcNow);
+        // The CIB has no histories, and an empty one would claim that nothing has failed.
+        result.Elements().Where(each => $"{each.Name}" is "node_history" or "failures" or "fence_history").Remove();
+        result.Ensure("resources").AddAfterSelf(AttributesOf(cib));
+        result.SetAttributeValue("request", call.ToString());
+        if (result.Ensure("nodes").Elements().WithId(cib.Get("dc-uuid")) is { } coordinator)
+        {
+            coordinator.SetAttributeValue("is_dc", true);
+            result.Ensure("summary").Ensure("current_dc").ReplaceWith(CibXml.Create(
+                "current_dc", "present", true, "version", Version, "name", coordinator.Get("name"),
+                "id", coordinator.Get("id"), "with_quorum", status.IsQuorate));
+        }
+
+        if (call.ListsOnlyNodes) result.Elements().Where(each => $"{each.Name}" is not ("nodes" or "status")).Remove();
+        result.Ensure("nodes").Elements().Where(node => !IsSelected(node.Get("name"))).Remove();
+        if (call.Has("as-xml"))
+            result = new("crm_mon", new XAttribute("version", Version), result.Elements().SkipLast(1));
+        output.WriteLine(CibXml.Format(result));
+
+        bool IsSelected(string node) =>
+            call["node"] is not { } wanted || wanted.Equals(node, StringComparison.OrdinalIgnoreCase);
+    }
+
+    /// <summary>A node in an unusual state has its own line, so an agent does not find it among those online.</summary>
+    private static void WriteNodes(ClusterStatus status, NodeSummary[] nodes, TextWriter output)
+    {
+        if (nodes.Length > 0) output.WriteLine("Node List:");
+        nodes = [.. nodes.OrderBy(node => node.Name, StringComparer.OrdinalIgnoreCase)];
+        var byState = nodes.ToLookup(StateOf);
+        foreach (var node in nodes.Where(node => StateOf(node) is not ("Online" or "OFFLINE")))
+            output.WriteLine($"  * {(node.IsRemote ? "Remote" : "")}Node {node.Name}: {StateOf(node)}");
+        foreach (var isRemote in (bool[])[false, true])
+        foreach (var state in (string[])["Online", "OFFLINE"])
+            if (byState[state].Where(node => node.IsRemote == isRemote).Select(at => at.Name).ToList() is [_, ..] names)
+                output.WriteLine($"  * {(isRemote ? "Remote" : "")}{state}: [ {string.Join(' ', names)} ]");
+
+        string StateOf(NodeSummary node) => node switch
+        {
+            { IsUnclean: true } => "UNCLEAN (offline)",
+            { IsMember: false, IsStandby: true } => "OFFLINE (standby)",
+            { IsMember: false, IsInMaintenance: true } => "OFFLINE (maintenance)",
+            { IsMember: false } => "OFFLINE",
+            { IsStandby: true } when status.Resources.Any(each => each.Instances.Any(at => at.Node == node.Name)) =>
+                "standby (with active resources)",
+            { IsStandby: true } => "standby",
+            { IsInMaintenance: true } => "maintenance",
+            _ => "Online",
+        };
+    }
+
+    private static IEnumerable<ResourceSummary> ResourcesOf(XElement cib) =>
+        from primitive in cib.Section("resources").Descendants("primitive")
+        where primitive.Get("class") != "stonith"
+        let id = primitive.Get("id")
+        let clone = primitive.Ancestors("clone").FirstOrDefault()
+        select new ResourceSummary(
+            id, primitive.Ancestors("group").FirstOrDefault()?.Get("id") ?? id,
+            CibXml.MetaOf(primitive, "target-role") == "Stopped",
+            CibXml.IsTrue(CibXml.MetaOf(primitive, "is-managed") ?? "true"), "", [.. CibStatus.InstancesOf(cib, id)],
+            $"{primitive.Get("class")}:{primitive.Get("provider")}:{primitive.Get("type")}".Replace("::", ":"), 0,
+            clone is null ? null : new CloneSummary(
+                clone.Get("id"), CibXml.IsTrue(CibXml.MetaOf(clone, "globally-unique")),
+                CibXml.IsTrue(CibXml.MetaOf(clone, "promotable"))));
+
+    private static IEnumerable<LocationSummary> BansOf(XElement cib)
+    {
+        foreach (var location in cib.Section("constraints").Elements("rsc_location"))
+        {
+            var resource = location.Get("rsc");
+            if (location.Get("score") is ['-', ..] score)
+                yield return new(
+                    location.Get("id"), resource, location.Get("node"), Score.Parse(score) ?? 0,
+                    IsPromotedOnly: location.Get("role") is "Promoted" or "Master");
+            if (BanConstraint.Read(location, cib) is not { } ban) continue;
+            foreach (var node in CibStatus.NodesOf(cib).Where(each => ban.Covers(each.Name)))
+                yield return new(
+                    location.Ensure("rule").Get("id"), resource, node.Name, Score.MinusInfinity, IsPromotedOnly: true);
+        }
+    }
+
+    private static XElement AttributesOf(XElement cib) => new(
+        "node_attributes",
+        from each in CibAttributes.Read(cib)
+        where each.Name.Scope is AttributeName.Transient or AttributeName.Permanent
+        orderby each.Name.Name
+        group CibXml.Create("attribute", "name", each.Name.Name, "value", each.Value) by each.Name.Owner into node
+        orderby node.Key
+        select new XElement("node", new XAttribute("name", node.Key), node));
+}

@@ -1,0 +1,81 @@
+using Ocf.Client;
+using Ocf.Groups;
+using Ocf.Resources;
+
+namespace Ocf.StandIns;
+
+/// <summary>The stand-ins for <c>crm_node</c>, <c>crmadmin</c> and <c>stonith_admin</c>.</summary>
+internal static class NodeTools
+{
+    /// <summary>This node unless another is named. Some agents call their node by its host name.</summary>
+    public static AttributeOwner NodeNamed(this AttributesListed view, string? name)
+    {
+        return Find(name is null or "" ? view.Node : name)
+            ?? (name?.Split('.')[0] == Environment.MachineName ? Find(view.Node) : null)
+            ?? throw new CommandFailure(ExitCode.NoSuchObject, $"there is no node '{name ?? view.Node}'");
+
+        AttributeOwner? Find(string wanted) =>
+            view.Nodes.FirstOrDefault(node => node.Name.Equals(wanted, StringComparison.OrdinalIgnoreCase));
+    }
+
+    public static async Task RunCrmNodeAsync(ToolCall call, ICibStore store, AgentCaller caller, TextWriter output) =>
+        output.WriteLine(
+            call.Has("name") && caller.Node is { } own ? own : Answer(call, await store.ReadAttributesAsync("")));
+
+    /// <summary>DRBD's handler asks whether its peer is alive or only still a member.</summary>
+    public static async Task RunCrmadminAsync(
+        ToolCall call, ICibStore store, TextWriter output, CancellationToken limit)
+    {
+        var name = (await store.ReadAttributesAsync("")).NodeNamed(call.Require("status")).Name;
+        var status = await store.Cluster.GetStatusAsync(GetStatus.InteractiveTimeout, null, limit);
+        // A coordinator answers from the reports that it has, however old.
+        var isSilent = (await store.Cluster.Liveness.GetAsync(limit)).Any(at => at.Node == name && at.Suspicion > 0);
+        if (isSilent || !status.Nodes.Any(node => node.Name == name && node.HasReported))
+            throw new CommandFailure(ExitCode.NotConnected, $"{name} does not answer");
+        output.WriteLine($"Controller on {name} in state {(name == status.Coordinator ? "S_IDLE" : "S_NOT_DC")}: ok");
+    }
+
+    /// <summary>The device's <c>action</c> decides whether the node returns.</summary>
+    public static async Task RunStonithAdminAsync(ToolCall call, ICibStore store, CancellationToken limit)
+    {
+        var view = await store.ReadAttributesAsync("");
+        var name = view.NodeNamed(call.Require(call.Has("reboot") ? "reboot" : "fence")).Name;
+        await FenceAsync(name, call["tag"] ?? call.Tool, store, limit);
+        // Success would say that the node is off.
+        if (name == view.Node) await Task.Delay(Timeout.Infinite, limit);
+    }
+
+    /// <summary>
+    /// Ends when another node is off. For the caller's own node it ends when the request is accepted, because DRBD's
+    /// handler then schedules a reboot in case fencing fails.
+    /// </summary>
+    public static async Task FenceAsync(string node, string by, ICibStore store, CancellationToken limit)
+    {
+        if (node != (await store.ReadAttributesAsync("")).Node)
+        {
+            await store.Cluster.Fencing.FenceAsync(node, by, limit);
+            return;
+        }
+
+        var told = await TerminateAsync(null);
+        if (told.Life is not null) told = await TerminateAsync(told.Life);
+        if (told.Outcome == FenceOutcome.Failed) throw new CommandFailure(ExitCode.Unsatisfied, told.Why);
+
+        async Task<NodeFenced> TerminateAsync(ulong? incarnation) =>
+            (await store.Cluster.CallAsync<NodeFenced>(new TerminateNode(by, incarnation), limit)).Parts[0];
+    }
+
+    private static string Answer(ToolCall call, AttributesListed view)
+    {
+        var nodes = view.Nodes.Where(node => !node.IsRemote);
+        if (call.Has("name")) return view.Node;
+        if (call.Has("quorum")) return view.IsQuorate ? "1" : "0";
+        if (call.Has("cluster-id")) return $"{view.NodeNamed(null).Id}";
+        if (call.Has("partition")) return string.Concat(nodes.Where(at => at.IsMember).Select(at => at.Name + " "));
+        if (call.Has("list"))
+            return string.Join('\n', nodes.Select(at => $"{at.Id} {at.Name} {(at.IsMember ? "member" : "lost")}"));
+        var id = call["name-for-id"] ?? throw new CommandFailure(ExitCode.Usage, "give a command, such as --name");
+        return nodes.FirstOrDefault(node => $"{node.Id}" == id)?.Name
+            ?? throw new CommandFailure(ExitCode.NoSuchObject, $"no node has the id {id}");
+    }
+}

@@ -1,0 +1,95 @@
+using System.Xml.Linq;
+using Ocf.Client;
+using Ocf.Groups;
+using Ocf.Resources;
+
+namespace Ocf.StandIns;
+
+/// <summary>The stand-in for <c>crm_resource</c>.</summary>
+internal sealed class ResourceTool(ToolCall call, ICibStore store, AgentCaller caller, Terminal terminal)
+{
+    private string Id => call.Require("resource").Split(':')[0];
+
+    public Task RunAsync(CancellationToken limit)
+    {
+        if (call.Has("locate")) return LocateAsync();
+        if (call.Has("ban")) return BanAsync(limit);
+        if (call.Has("fail")) return FailAsync(limit);
+        if (call["get-parameter"] is { } wanted) return GetAsync(wanted);
+        return (call["set-parameter"] ?? call["delete-parameter"]) is { } name
+            ? SetUtilizationAsync(name, call.Has("set-parameter") ? call.Require("parameter-value") : null)
+            : throw new UnsupportedCall(call.ToString());
+    }
+
+    private XElement FindIn(XElement cib) => CibXml.ResourcesIn(cib).WithId(Id)
+        ?? throw new CommandFailure(ExitCode.NoSuchObject, $"Resource '{Id}' not found");
+
+    private async Task LocateAsync()
+    {
+        var cib = await store.ReadAsync();
+        var instances = FindIn(cib).DescendantsAndSelf("primitive")
+            .SelectMany(each => CibStatus.InstancesOf(cib, each.Get("id"))).DistinctBy(each => each.Node).ToList();
+        if (instances.Count == 0 && !call.Has("quiet")) terminal.Error.WriteLine($"resource {Id} is NOT running");
+        foreach (var (node, state, _, _) in instances)
+            terminal.Output.WriteLine(call.Has("quiet")
+                ? node
+                : $"resource {Id} is running on: {node}{(state == ResourceState.Promoted ? " Promoted" : "")}");
+    }
+
+    /// <summary>Ends once the ban is committed: to carry it out, the cluster waits for the agent that asks.</summary>
+    private async Task BanAsync(CancellationToken limit)
+    {
+        var node = (await store.ReadAttributesAsync("")).NodeNamed(call["node"]).Name;
+        var status = await store.Cluster.GetStatusAsync(GetStatus.InteractiveTimeout, null, limit);
+        var group = status.Resources.FirstOrDefault(each => each.Id == Id || $"{each.Group}-clone" == Id)?.Group ?? Id;
+        await store.Cluster.Orders.RunAsync(new(OperatorAction.Ban, group, node) { NoWait = true }, limit);
+    }
+
+    private async Task FailAsync(CancellationToken limit)
+    {
+        var view = await store.ReadAttributesAsync("");
+        if (view.NodeNamed(call["node"]).Name != view.Node) throw new UnsupportedCall($"{call} for another node");
+        if (Id != caller.Resource) FindIn(await store.ReadConfigurationAsync());
+        try
+        {
+            if (!await store.Cluster.Health.Of(Id).ReportAsync(ResourceHealth.Failed, call.ToString(), "", limit))
+                throw new CommandFailure(ExitCode.NotReached, $"{Id} does not run here, or is under maintenance");
+        }
+        catch (RequestRefusedException)
+        {
+            throw new UnsupportedCall("crm_resource --fail of a resource without watch: {reports: true}");
+        }
+    }
+
+    private async Task GetAsync(string name)
+    {
+        if (await FindAsync(name) is { } value) terminal.Output.WriteLine(value);
+        else terminal.Error.WriteLine($"Attribute '{name}' not found for '{Id}'");
+    }
+
+    private async Task<string?> FindAsync(string name)
+    {
+        // PAF asks in every action, also for a resource that is not yet or no longer configured.
+        if (call.Has("meta") && Id == caller.Resource && caller.Meta(name) is { } own) return own;
+        if (call.Has("meta")) return CibXml.MetaOf(FindIn(await store.ReadAsync()), name);
+        if (call.Has("utilization")
+            && (await store.ReadAttributesAsync(name)).Attributes.Find(UtilizationOf(name)) is { } amount)
+            return amount;
+        var kind = call.Has("utilization") ? "utilization" : "instance_attributes";
+        return CibXml.ValueOf(FindIn(await store.ReadConfigurationAsync()).AncestorsAndSelf().Elements(kind), name);
+    }
+
+    private AttributeName UtilizationOf(string name) => new(CibAttributes.ResourceUtilization, Id, name);
+
+    private async Task SetUtilizationAsync(string name, string? value)
+    {
+        if (Id != caller.Resource) FindIn(await store.ReadConfigurationAsync());
+        var view = await store.ReadAttributesAsync(name);
+        await store.SetAsync(view, UtilizationOf(name), value);
+        var (isNew, option) = (view.Attributes.Find(UtilizationOf(name)) is null, $"id={Id}-utilization-{name}");
+        if (call.Has("quiet") || (isNew && value is null)) return;
+        terminal.Output.WriteLine(value is null
+            ? $"Deleted '{Id}' option: {option} name={name}"
+            : $"Set '{Id}' option: {option}{(isNew ? $" set={Id}-utilization" : "")} name={name} value={value}");
+    }
+}

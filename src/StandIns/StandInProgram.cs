@@ -1,0 +1,120 @@
+using System.Xml;
+using Ocf.Groups;
+using Ocf.Real;
+
+namespace Ocf.StandIns;
+
+/// <summary>
+/// What <c>ocf</c> does when it is started under the name of one of Pacemaker's tools, which resource agents call.
+/// </summary>
+/// <param name="variable">Reads the environment.</param>
+internal sealed class StandInProgram(Terminal terminal, Func<string, string?> variable)
+{
+    private const int MaxReported = 200;
+    private static readonly TimeSpan DefaultTimeout = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan ReportTimeout = TimeSpan.FromSeconds(10);
+
+    private readonly AgentCaller _caller = new(variable);
+    private readonly string? _socket = variable("OCF_SOCKET") is { Length: > 0 } named ? named : null;
+
+    /// <summary>Null for any other name. The runtime's own arguments have the link resolved.</summary>
+    public static string? ToolOfProcess()
+    {
+        const string arguments = "/proc/self/cmdline";
+        var name = File.Exists(arguments) ? Path.GetFileName(File.ReadAllText(arguments).Split('\0')[0]) : "";
+        return Array.IndexOf(AgentCommands.Names, name) < 0 ? null : name;
+    }
+
+    public static bool IsLinkedAt(string path) =>
+        Path.GetFileName(new FileInfo(path).LinkTarget) == Path.GetFileName(AgentCommands.Program);
+
+    public async Task<int> RunAsync(string tool, IReadOnlyList<string> words)
+    {
+        using var limit = new CancellationTokenSource();
+        ICibStore store = variable("CIB_file") is { Length: > 0 } path
+            ? new FileCib(path, _caller.Node ?? Environment.MachineName)
+            : new LiveCib(_socket, _caller.Action is "start" or "promote", limit.Token);
+        try
+        {
+            if (tool == DlmLaunch.Helper)
+                return await new DlmStonith(store.Cluster, terminal.Error, variable).RunAsync(words, Console.In);
+            var call = new ToolCall(tool, [.. words.Select(PlainText.Clean)]);
+            // Many agents take a failed query for an empty answer, so only the timeout of their action ends a call.
+            if (call["timeout"] is { } timeout) limit.CancelAfter(AttributeTools.DurationOf(timeout));
+            else if (_caller.Action is null) limit.CancelAfter(DefaultTimeout);
+            return await DispatchAsync(call, store, limit.Token);
+        }
+        catch (UnsupportedCall unsupported)
+        {
+            terminal.Error.WriteLine($"{tool}: Ocf does not support '{unsupported.Message}'");
+            if (store is LiveCib || _socket is not null) await ReportAsync(tool, unsupported.Message);
+            return UnsupportedCall.ExitCode;
+        }
+        catch (Exception fault) when (ExitCodeOf(fault) is { } code)
+        {
+            var why = code == ExitCode.Timeout ? "the cluster has not answered in time" : fault.Message;
+            terminal.Error.WriteLine($"{tool}: {why}");
+            return code;
+        }
+    }
+
+    private static int? ExitCodeOf(Exception fault) => ExitCode.Of(fault) ?? fault switch
+    {
+        CommandFailure failure => failure.ExitCode,
+        OperationCanceledException => ExitCode.Timeout,
+        XmlException => ExitCode.BadConfiguration,
+        IOException or UnauthorizedAccessException => ExitCode.Unavailable,
+        _ => null,
+    };
+
+    private async Task<int> DispatchAsync(ToolCall call, ICibStore store, CancellationToken limit)
+    {
+        if (call.Incomplete is { } option) throw new CommandFailure(ExitCode.Usage, $"{option} needs a value");
+        if (call.Tool == "ha_logger") return Log(call);
+        if (call.Operands is [var operand, ..]) throw new CommandFailure(ExitCode.Usage, $"'{operand}' is no option");
+        if (call.UnsupportedForm is { } form) throw new UnsupportedCall(form);
+        if (call.Tool == "crm_diff" && !call.Has("version")) return CibPatch.Diff(call, terminal.Output);
+        var attributes = new AttributeTools(call, store, _caller, terminal.Output, limit);
+        await (call.Tool switch
+        {
+            // Agents ask for the version to learn which options they may use.
+            _ when call.Has("version") => terminal.Output.WriteLineAsync($"Pacemaker {MonitorTool.Version}"),
+            "crm_master" or "crm_attribute" => attributes.RunCrmAttributeAsync(),
+            "attrd_updater" => attributes.RunAttrdUpdaterAsync(),
+            "crm_node" => NodeTools.RunCrmNodeAsync(call, store, _caller, terminal.Output),
+            "crmadmin" => NodeTools.RunCrmadminAsync(call, store, terminal.Output, limit),
+            "stonith_admin" => NodeTools.RunStonithAdminAsync(call, store, limit),
+            "crm_mon" => MonitorTool.RunAsync(call, store, terminal.Output),
+            "crm_resource" => new ResourceTool(call, store, _caller, terminal).RunAsync(limit),
+            "cibadmin" => new CibTool(call, store, terminal).RunAsync(),
+            _ => throw new UnsupportedCall(call.ToString()),
+        });
+        return ExitCode.Success;
+    }
+
+    private int Log(ToolCall call)
+    {
+        var tag = variable("HA_LOGTAG") ?? call["tag"] ?? "ocf-agent";
+        return ChildProcess.Run("logger", "-t", tag, "--", string.Join(' ', call.Operands));
+    }
+
+    /// <summary>Agents often discard errors, so the status of every node shows the call.</summary>
+    private async Task ReportAsync(string tool, string call)
+    {
+        using var limit = new CancellationTokenSource(ReportTimeout);
+        var cluster = new LiveCib(_socket, needsCurrent: false, limit.Token);
+        var who = _caller.Resource is { } resource ? $"the agent of {resource}" : "a program";
+        try
+        {
+            var view = await cluster.ReadAttributesAsync("");
+            var name = new AttributeName(
+                AttributeName.Transient, view.Node, $"{AttributeName.UnsupportedCall}-{_caller.Resource ?? tool}");
+            var text = $"{who} called '{call[..Math.Min(call.Length, MaxReported)]}', which Ocf does not support";
+            await cluster.SetAsync(view, name, text);
+        }
+        catch (Exception fault) when (ExitCodeOf(fault) is not null)
+        {
+            terminal.Error.WriteLine($"{tool}: the status will not show this: {fault.Message}");
+        }
+    }
+}

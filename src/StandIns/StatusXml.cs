@@ -1,0 +1,179 @@
+using System.Xml;
+using System.Xml.Linq;
+using Ocf.Client;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.StandIns;
+
+/// <summary>
+/// The status as <c>crm_mon --output-as=xml</c> has it, so that its schema and its readers accept it. That schema has
+/// no place for the health and warnings, which are comments here, nor for what components tell.
+/// </summary>
+internal static class StatusXml
+{
+    /// <summary>The version of Pacemaker's schema that this follows.</summary>
+    private const string ApiVersion = "2.25";
+
+    private const int GenericError = 1;
+
+    public static void Write(ClusterStatus status, DateTimeOffset now, Stream stream)
+    {
+        using var xml = XmlWriter.Create(stream, XmlOutput.Settings);
+        var (result, verdict) = (Build(status, now), status.Judge());
+        result.AddFirst(
+            new XComment($" health: {verdict.Level.Word()} "),
+            verdict.Findings.Where(each => !each.IsReported).Select(each => each.Text).Distinct()
+                .Select(text => new XComment($" finding: {Printable(text)} ")));
+        result.Save(xml);
+    }
+
+    public static XElement Build(ClusterStatus status, DateTimeOffset now)
+    {
+        var (rows, failures) = (ResourceRow.AllOf(status), ResourceRow.FailuresOf(status));
+        return Element(
+            "pacemaker-result", ("api-version", ApiVersion), ("request", "ocf status -o xml"),
+            status.Warnings.Select(warning => new XComment($" warning: {Printable(warning)} ")),
+            Summary(status, rows, now),
+            Element("nodes", status.Nodes.Select(node => Node(status, rows, node))),
+            Element("resources", rows.GroupBy(each => each.Resource.InClone?.Id ?? NameOf(each))
+                .Select(lines => lines.First().Resource.InClone is { } clone
+                    ? Clone(status, clone, lines)
+                    : Group(status, lines))),
+            status.Attributes is { } attributes ? Attributes(attributes) : null,
+            Element("node_history", failures.GroupBy(failure => failure.Instance.Node).Select(FailCounts)),
+            Element("failures", failures.Select(each => Failure(each.Resource.Id, each.Instance))),
+            Element("fence_history", status.Details.Fencing.Select(FenceEvent)),
+            Element("bans", status.Details.Bans.Select(Ban)),
+            Element("status", ("code", 0), ("message", "OK")));
+    }
+
+    private static XElement Summary(
+        ClusterStatus status, IReadOnlyList<ResourceRow> rows, DateTimeOffset now) => Element(
+        "summary",
+        Element("stack", ("type", "ocf")),
+        status.Coordinator == "" ? Element("current_dc", ("present", false)) : Element(
+            "current_dc", ("present", true), ("version", status.Details.Version), ("name", status.Coordinator),
+            ("id", IdOf(status, status.Coordinator)), ("with_quorum", status.Details.IsQuorate)),
+        Element("last_update", ("time", Words.TimeOf(now.ToUnixTimeSeconds()))),
+        LastChange(status.Details),
+        Element("nodes_configured", ("number", status.Nodes.Count)),
+        Element(
+            "resources_configured", ("number", rows.Count), ("disabled", rows.Count(row => row.Resource.IsDisabled)),
+            ("blocked", rows.Count(resource => resource.IsBlocked))));
+
+    private static XElement Attributes(IReadOnlyList<Groups.ListedAttribute> all) => Element(
+        "node_attributes", all.GroupBy(each => each.Name.Owner).Select(node => Element(
+            "node", ("name", node.Key),
+            node.Select(each => Element("attribute", ("name", each.Name.Name), ("value", each.Value))))));
+
+    private static XElement LastChange(StatusDetails details)
+    {
+        var by = details.ChangedBy.Split('@', 2);
+        return Element(
+            "last_change", ("time", details.ChangedAt == 0 ? "" : Words.TimeOf(details.ChangedAt)),
+            ("user", by[0]), ("client", by[0] == "" ? "" : "ocf"), ("origin", by.ElementAtOrDefault(1) ?? ""));
+    }
+
+    private static XAttribute? Time(string name, long seconds) =>
+        seconds == 0 ? null : new XAttribute(name, Words.TimeOf(seconds));
+
+    private static XElement Node(ClusterStatus status, IReadOnlyList<ResourceRow> rows, NodeSummary node) => Element(
+        "node", ("name", node.Name), ("id", node.Number),
+        ("online", node.IsMember),
+        ("standby", node.Condition == NodeCondition.Standby), ("standby_onfail", false),
+        ("maintenance", node.Condition == NodeCondition.Maintenance), ("pending", node.IsPending),
+        ("unclean", node.IsUnclean), ("shutdown", false),
+        ("expected_up", node.Condition != NodeCondition.Offline), ("is_dc", node.Name == status.Coordinator),
+        ("resources_running", rows.Count(resource => resource.Node == node.Name)),
+        ("type", node.IsRemote ? "remote" : "member"));
+
+    private static string NameOf(ResourceRow line) => line.Resource.Group;
+
+    /// <summary>Of an anonymous clone of a group, the members on one node are one instance.</summary>
+    private static XElement Clone(ClusterStatus status, CloneSummary clone, IEnumerable<ResourceRow> lines)
+    {
+        var instances = clone.IsUnique
+            ? lines.GroupBy(NameOf)
+            : lines.GroupBy(each => each.Node).SelectMany(
+                (onNode, number) => onNode.GroupBy(each => $"{NameOf(each)}:{number}"));
+        return Element(
+            "clone", ("id", clone.Id), ("multi_state", clone.IsPromotable), ("unique", clone.IsUnique),
+            ("managed", lines.All(each => each.IsManaged)), ("disabled", lines.All(each => each.Resource.IsDisabled)),
+            ("failed", lines.Any(each => each.IsFailed)), ("failure_ignored", false),
+            instances.Select(members => Group(status, members)));
+    }
+
+    /// <param name="members">Of one group, or the instances of a resource that stands alone.</param>
+    private static object Group(ClusterStatus status, IGrouping<string, ResourceRow> members)
+    {
+        var lines = members.Select(member => Resource(status, member));
+        return members.First().Group == "" ? lines : Element(
+            "group", ("id", members.Key), ("number_resources", members.Count()),
+            ("managed", members.All(each => each.IsManaged)),
+            ("disabled", members.First().Resource.IsDisabled), lines);
+    }
+
+    private static XElement Resource(ClusterStatus status, ResourceRow row) => Element(
+        "resource", ("id", row.Resource.Id), ("resource_agent", row.Resource.Agent),
+        ("role", row is { State: ResourceState.Started, Resource.InClone.IsPromotable: true }
+            ? "Unpromoted"
+            : row.State.ToString()),
+        ("target_role", row.Resource.IsDisabled ? "Stopped" : "Started"), ("active", row.Node != ""),
+        ("orphaned", false), ("blocked", row.IsBlocked), ("managed", row.IsManaged),
+        ("failed", row.IsFailed), ("failure_ignored", false), ("nodes_running_on", row.Node == "" ? 0 : 1),
+        row.Node == "" ? null : Element("node", ("name", row.Node), ("id", IdOf(status, row.Node)), ("cached", true)));
+
+    private static XElement FailCounts(IGrouping<string, (ResourceSummary Resource, InstanceSummary Instance)> node) =>
+        Element("node", ("name", node.Key), node.Select(failure => Element(
+            "resource_history", ("id", failure.Resource.Id), ("orphan", false),
+            ("migration-threshold", failure.Resource.MigrationThreshold is not 0 and var most ? most : Score.Infinity),
+            ("fail-count", failure.Instance.FailCount), Time("last-failure", failure.Instance.FailedAt))));
+
+    /// <summary>A failure without an exit code, such as a timeout, has the generic one, as in Pacemaker.</summary>
+    private static XElement Failure(string resource, InstanceSummary failure)
+    {
+        var (action, outcome, code) = failure.Failed ?? new(AgentAction.Monitor, AgentOutcome.Broken, 0);
+        if (outcome != AgentOutcome.Exited) code = GenericError;
+        var status = outcome switch
+        {
+            AgentOutcome.Exited => "complete",
+            AgentOutcome.TimedOut => "Timed Out",
+            _ => "Error",
+        };
+        return Element(
+            "failure", ("op_key", $"{resource}_{action.Word()}_0"), ("node", failure.Node),
+            ("exitstatus", code == AgentVerdict.NotRunning ? "not running" : "error"),
+            ("exitreason", failure.Reason), ("exitcode", code), ("call", -1), ("status", status));
+    }
+
+    private static XElement FenceEvent(FenceLine action) => Element(
+        "fence_event", ("action", "off"), ("target", action.Target), ("client", "ocf"),
+        ("origin", action.Coordinator),
+        ("status", action.Outcome switch
+        {
+            FenceLine.Confirmed => "success",
+            FenceLine.Pending => "pending",
+            _ => "failed",
+        }),
+        ("extended-status", $"{action.Outcome} {action.Device}".TrimEnd()), ("exit-reason", action.Text),
+        Time("completed", action.At / 1000));
+
+    private static XElement Ban(LocationSummary ban) => Element(
+        "ban", ("id", ban.Id), ("resource", ban.Resource), ("node", ban.Node), ("weight", ban.Score),
+        ("promoted-only", ban.IsPromotedOnly), ("master_only", ban.IsPromotedOnly));
+
+    private static int IdOf(ClusterStatus status, string node) => status.Nodes.First(each => each.Name == node).Number;
+
+    /// <summary>Agents print what they like, and XML lacks control characters and two others.</summary>
+    private static string Printable(string text) =>
+        string.Concat(text.Select(one => char.IsControl(one) || one >= '\ufffe' ? ' ' : one));
+
+    /// <param name="parts">Children, and attributes as pairs.</param>
+    private static XElement Element(string name, params object?[] parts) => new(
+        name,
+        parts.Select(part => part is (string key, { } value)
+            ? new XAttribute(key, value is string text ? Printable(text) : value)
+            : part));
+}

@@ -1,0 +1,119 @@
+namespace Ocf.StandIns;
+
+/// <summary>A call of one of Pacemaker's tools, with its options under their long names.</summary>
+internal sealed class ToolCall
+{
+    private const string Common = "verbose|V version|$ ";
+
+    private const string OfAttributes = "node|N|U|uname= lifetime|l= query|G|get-value update|v|attr-value= "
+        + "delete|D|delete-attr quiet|q|Q default|d= id|i|attr-id= ";
+
+    private readonly Dictionary<string, string> _options = [];
+
+    // Each section that crm_mon is to include or exclude, in order.
+    private readonly List<(string Option, string Section)> _sections = [];
+
+    /// <summary>Options come as <c>-n x</c>, <c>-nx</c>, <c>--name x</c>, <c>--name=x</c> and <c>-Gq</c>.</summary>
+    /// <exception cref="UnsupportedCall">The tool or one of the options has no stand-in.</exception>
+    public ToolCall(string tool, IReadOnlyList<string> words)
+    {
+        Tool = tool;
+        var known = (Common + SyntaxOf(tool)).Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        for (var rest = new Stack<string>(words.Reverse()); rest.TryPop(out var word);)
+        {
+            if (word is ['-', _, ..]) TakeOption(word, rest, known);
+            else Operands.Add(word);
+        }
+    }
+
+    public string Tool { get; }
+
+    public List<string> Operands { get; } = [];
+
+    /// <summary>The last option, if it lacks its value.</summary>
+    public string? Incomplete { get; private set; }
+
+    /// <summary>Null unless the options, each of which is known, together ask for what Ocf cannot do.</summary>
+    public string? UnsupportedForm => Tool switch
+    {
+        _ when Has("version") => null,
+        "crm_mon" when this["output-as"] is not (null or "xml" or "text") => "crm_mon --output-as without xml or text",
+        "crm_mon" when ListsOnlyNodes => null,
+        "crm_mon" when _sections.Count > 0 || Has("node") => "crm_mon with another selection than --include none,nodes",
+        "crm_mon" when !Has("as-xml") && this["output-as"] != "xml" => "crm_mon without XML output",
+        "crm_resource" when (Has("set-parameter") || Has("delete-parameter")) && !Has("utilization") => ToString(),
+        "crm_resource" when Has("ban") && !Has("node") => "crm_resource --ban without --node",
+        "cibadmin" when !Has("query") && (Has("xpath") || this["scope"] is not (null or "constraints")) => ToString(),
+        _ => null,
+    };
+
+    /// <summary>Of <c>crm_mon</c>: all sections are dropped, and then only that of the nodes is included.</summary>
+    public bool ListsOnlyNodes =>
+        _sections is [.., ("include", "none") or ("exclude", "all"), ("include", "nodes")]
+        && !Has("show-node-attributes");
+
+    /// <summary>Null if the option is not given.</summary>
+    public string? this[string option] => _options.GetValueOrDefault(option);
+
+    public bool Has(string option) => _options.ContainsKey(option);
+
+    public string Require(string option) => this[option] is { Length: > 0 } value
+        ? value
+        : throw new CommandFailure(ExitCode.Usage, $"--{option} is missing");
+
+    /// <summary>Without values, which may be secret.</summary>
+    public override string ToString() => string.Join(" --", _options.Keys.Prepend(Tool));
+
+    /// <summary>The spellings of each option. <c>=</c> marks one with a value, and <c>?</c> an optional one.</summary>
+    private static string SyntaxOf(string tool) => tool switch
+    {
+        "crm_master" => OfAttributes + "resource|r=",
+        "crm_attribute" => OfAttributes + "name|n|attr-name= type|t= set-name|s= utilization|z promotion|p?",
+        "attrd_updater" => "name|n= update|U|v|B|update-both= update-delay|Y query|Q delete|D refresh|R delay|d= "
+            + "node|N= all|A lifetime|l= private|p set|s= section|S= quiet|q",
+        "crm_node" => "name|n list|l partition|p quorum|q cluster-id|i name-for-id|N= quiet|Q",
+        "crm_mon" => "one-shot|1 as-xml|X output-as= inactive|r show-node-attributes|A include|I= exclude|U= node=",
+        "crm_resource" => "resource|r= node|N|H|host-uname= quiet|Q locate|W ban|B fail|F meta|m utilization|z "
+            + "get-parameter|g= set-parameter|p= delete-parameter|d= parameter-value|v=",
+        "cibadmin" => "query|Q create|C modify|M replace|R delete|D patch|P allow-create|c scope|o= xpath|A= "
+            + "xml-text|X= xml-file|x= xml-pipe|p local|l sync-call|s timeout|t=",
+        "crm_diff" => "original|o= new|n=",
+        "crmadmin" => "status|S= timeout|t=",
+        "stonith_admin" => "fence|F= reboot|B= tag|T= tolerance= timeout|t=",
+        "ha_logger" => "tag|t=",
+        "pacemakerd" => "",
+        _ => throw new UnsupportedCall(tool),
+    };
+
+    private void TakeOption(string word, Stack<string> rest, string[] known)
+    {
+        var isLong = word[1] == '-';
+        var parts = isLong ? word[2..].Split('=', 2) : word.Length == 2 ? [word[1..]] : [word[1..2], word[2..]];
+        var option = Array.Find(known, each => each.TrimEnd('=', '?').Split('|').Contains(parts[0]))
+            ?? throw new UnsupportedCall($"{Tool} {(isLong ? "--" : "-")}{parts[0]}");
+        var value = parts.Length > 1 ? parts[1] : null;
+        switch (option[^1])
+        {
+            case '=' when value is null:
+                if (!rest.TryPop(out value)) Incomplete = word;
+                break;
+            case '?' when value is null && rest.TryPeek(out var next) && !next.StartsWith('-'):
+                value = rest.Pop();
+                break;
+            case not ('=' or '?') when value is not null:
+                rest.Push(isLong ? value : "-" + value);
+                break;
+        }
+
+        var name = option.Split('|', '=', '?')[0];
+        _options[name] = value ?? "";
+        if (name is "include" or "exclude") _sections.AddRange(_options[name].Split(',').Select(each => (name, each)));
+    }
+}
+
+/// <summary>Ocf cannot do what Pacemaker's tool would. The message names the call, and has no secret.</summary>
+internal sealed class UnsupportedCall(string call) : Exception(call)
+{
+    /// <summary>Pacemaker's code for an unimplemented feature.</summary>
+    public const int ExitCode = 3;
+}

@@ -1,0 +1,36 @@
+using Ocf.Cli;
+using Ocf.StandIns;
+
+namespace Ocf.Tests;
+
+public sealed class DlmSettingsTests
+{
+    [Theory]
+    [InlineData("-s 0 -q 0 -f 1", "# enable_fencing=0")]
+    [InlineData("--enable_startup_fencing 0", "enable_fencing=1")]
+    [InlineData("", "fence_all dlm_stonith")]
+    [InlineData("", "post_join_delay=0")]
+    public void What_leaves_the_fencing_to_Ocf_is_accepted(string arguments, string line) =>
+        Assert.Null(DlmSettings.ObjectionTo(arguments, [line]));
+
+    [Theory]
+    [InlineData("-f 0")]
+    [InlineData("-f0")]
+    [InlineData("--enable_fencing=0")]
+    [InlineData("--enable_quorum_lockspace 0")]
+    public void An_argument_that_ends_the_wait_is_named(string argument) =>
+        Assert.StartsWith($"'args' has '{argument}'", DlmSettings.ObjectionTo($"-K {argument} -s 0", []));
+
+    [Theory]
+    [InlineData("enable_fencing = 0")]
+    [InlineData("enable_fencing=yes")]
+    [InlineData("fence_all /bin/true")]
+    [InlineData("fence_all /usr/sbin/dlm_stonith")]
+    [InlineData("device pdu fence_apc password=sesame")]
+    public void A_line_that_contradicts_is_named_without_its_secrets(string line)
+    {
+        var why = DlmSettings.ObjectionTo("", ["log_debug=1", line]);
+        Assert.StartsWith("/etc/dlm/dlm.conf:2 ", why);
+        Assert.DoesNotContain("sesame", why);
+    }
+}
