@@ -48,6 +48,7 @@ expect:
     - site-fails-over
     - no-false-ok
     - true-dry-run
+    - true-conditions
   never:
     - {id: no-fencing, that: "fenced(any)"}
   eventually:

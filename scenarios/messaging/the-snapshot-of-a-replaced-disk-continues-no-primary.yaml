@@ -52,6 +52,7 @@ expect:
     - site-fails-over
     - no-false-ok
     - true-dry-run
+    - true-conditions
   always:
     - {id: the-peer-stays, that: "up(n2)", from: 20s}
   eventually:

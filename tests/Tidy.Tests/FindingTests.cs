@@ -55,6 +55,21 @@ public sealed partial class FindingTests
         ],
         "These calls do not fit the wording and remedy of their kind:");
 
+    [Fact]
+    public void Each_command_in_a_remedy_exists()
+    {
+        var headings = SourceTree.Read("docs/reference/commands.md").Split('\n').Where(line => line.StartsWith('#'))
+            .Select(line => line.TrimStart('#', ' ')).ToHashSet();
+        SourceTree.AssertNone(
+            [
+                .. from kind in Kinds.Value
+                   from found in Command().Matches(kind.Remedy)
+                   where !headings.Contains(found.Value)
+                   select $"{kind.Code}: {found.Value}",
+            ],
+            "The program has no such commands:");
+    }
+
     /// <summary>A change of wording would change behaviour. Ask for the code, or a gauge.</summary>
     [Fact]
     public void Only_the_adapter_reads_a_text_of_the_status() => SourceTree.AssertNone(
@@ -87,7 +102,8 @@ public sealed partial class FindingTests
     };
 
     private static string Cell(string template) =>
-        Argument().Replace(template, found => $"*{found.Groups[1].Value}*").Replace("|", "\\|");
+        Argument().Replace(template, found => $"*{found.Groups[1].Value}*").Replace("**", "* *")
+            .Replace("|", "\\|");
 
     private static Kind KindOf(VariableDeclaratorSyntax variable, SemanticModel model)
     {
@@ -114,6 +130,9 @@ public sealed partial class FindingTests
 
     [GeneratedRegex(@"\{([^}]*)\}")]
     private static partial Regex Argument();
+
+    [GeneratedRegex(@"\bocf( [a-z][a-z-]*){1,3}")]
+    private static partial Regex Command();
 
     [GeneratedRegex("^[a-z]+(-[a-z]+)*$")]
     private static partial Regex Code();

@@ -112,7 +112,9 @@ public sealed partial class StyleTests
         var folders = path.Split('/');
         return "Ocf." + folders[1] switch
         {
+            "Core" when folders[2] == "Status" => "Resources", // Its types were released there.
             "Core" => folders[2],
+            "Shell" => "Cli", // Every command uses its types.
             "Config" => "Scenarios", // Its types were released there.
             "Testbed" => "Cli", // A namespace of its own would hide the released class Testbed.
             var project => project,

@@ -24,6 +24,7 @@ public sealed class UnusedCodeTests
         ["Ocf.Nodes.Propose.VotesLevel"] = "it is released",
         ["Ocf.Pacemaker.ImportedCluster.Read("] = "the overload without SBD is released",
         ["Ocf.Plugins.LifeSettings.Between"] = "it is released",
+        ["Ocf.Real.ParameterCheck.ClashesOf("] = "it is released",
         ["Ocf.Scenarios.AgentModels.Only("] = "it is released",
         ["Ocf.Plugins.NodeRemoval"] = "it is released",
         ["Ocf.Plugins.PluginAttribute."] = "the loader reads its arguments from the bytes of an assembly",

@@ -18,11 +18,9 @@ internal sealed class FindingKind(string code, string wording, string remedy)
 
     public string Wording { get; } = wording.Replace("{remedy}", remedy, StringComparison.Ordinal);
 
-    public string Remedy => remedy;
-
     public HealthLevel Level { get; init; } = HealthLevel.Warning;
 
-    public FindingForm Form { get; init; }
+    public FindingForm Form { get; init; } = FindingForm.Predicate;
 
     /// <summary>The names of the arguments, as they first occur in the wording and then in the remedy.</summary>
     public string[] Parameters =>

@@ -64,7 +64,8 @@ public sealed class StatusBuilder
             ReadDatabases(), [.. _findings.Own, .. _findings.UnsupportedCalls, .. further],
             [MemberExchange.FactsOf(Stack, _view), .. reports.Select(each => each.Facts).OfType<MemberFacts>()],
             ((Stack.Of<IFencing>() as Fencer)?.Fenced ?? NodeSet.Empty) - _members,
-            [.. _cluster.Fencing.Where(each => each.LeavesPower).Select(each => each.Id)]);
+            [.. _cluster.Fencing.Where(each => each.LeavesPower).Select(each => each.Id)],
+            _cluster.Properties.MaintenanceMode ? _cluster.Properties.EndOfMaintenance : "");
     }
 
     internal DatabaseSummary[] ReadDatabases() => _manager is not IPlanningManager { Picture: var picture } ? [] :

@@ -144,7 +144,8 @@ public sealed class PromiseJudge
     }
 
     /// <summary>A fault that no cluster can detect may have left a false status.</summary>
-    internal bool MayBeDeceived => _excuses.Count > 0 || _excusedBy.Count > 0;
+    internal bool MayBeDeceived =>
+        _excusedBy.Count > 0 || _excuses.Exists(each => each.Excuse.When?.Invoke(_truth) != false);
 
     internal bool IsJudged(Promise invariant) => _expect.Promises.Contains(invariant);
 

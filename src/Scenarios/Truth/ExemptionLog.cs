@@ -8,8 +8,8 @@ public sealed class ExemptionLog
     /// <summary>The name of an exemption that a test has taken out.</summary>
     internal string? Denied { get; set; }
 
-    /// <summary>An operator follows the status, so L1 excuses no wait for one.</summary>
-    internal bool HasOperator { get; set; }
+    /// <summary>The id of the invariant that excuses no wait for an operator, because one has come.</summary>
+    internal string? ServedByOperator { get; set; }
 
     internal Settling Settling { get; } = new();
 
@@ -53,7 +53,7 @@ public sealed class ExemptionLog
 
     /// <summary>Whether it would be granted.</summary>
     internal bool Allows(Exemption exemption) => exemption.Name != Denied
-        && !(HasOperator && Judging == ResourcesTestbed.Converges.Id && exemption.AwaitsOperator);
+        && !(exemption.AwaitsOperator && ServedByOperator is not null && Judging == ServedByOperator);
 
     internal IEnumerable<string> GrantedTo(string invariant, IReadOnlyList<Exemption> declared) =>
         from each in _granted

@@ -33,7 +33,7 @@ internal sealed class Epilogue(
         {
             // Without a running node there is no status to follow.
             if (administrator is null || !world.Nodes.Any(node => node.HasManager)) return true;
-            world.Exemptions.HasOperator = true;
+            world.Exemptions.ServedByOperator = ResourcesTestbed.Converges.Id;
             if (!invariants.LacksService()) return true;
             _lastRemedy = now;
             invariants.RestartDeadlines();

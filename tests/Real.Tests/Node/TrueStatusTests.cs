@@ -62,6 +62,7 @@ public sealed class TrueStatusTests : ChangingCluster
         Assert.StartsWith("disable web: accepted, but", await FallShortAsync("resource", "disable", "web"));
         using var unknown = await OcfProgram.RunAsync(60, "query", "running(web)", "--socket", Socket);
         Assert.Equal(Cli.ExitCode.Undecided, await unknown.EndAsync(1));
+        Assert.Contains("cleanup' for web on a", await RunAsync("cluster", "stop", "--dry-run"));
         await RunAsync("resource", "update", "db", "meta", "maintenance=true");
         Assert.Contains("maintenance", await FallShortAsync("resource", "manage", "db"));
     }

@@ -80,9 +80,11 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
         if (devices is []) return true;
         if (!summary.IsMember)
             return IsFenced(node) == true && devices.Contains(FencingOf(node)?.Device) ? false : null;
-        return FactsOf(node) is null || snapshot.Reports(summary, Unfencing.MayBeFenced) == true
-            ? null
-            : !snapshot.Reports(summary, Unfencing.Fenced);
+        // A member that knows of its fencing asks to be let in again, and hears of the result later.
+        return FactsOf(node) is not null && snapshot.Reports(summary, Unfencing.Fenced) == false
+            && snapshot.Reports(summary, Unfencing.MayBeFenced) == false
+                ? true
+                : null;
     }
 
     /// <summary>Clients lose their locks with the quorum of their node.</summary>

@@ -36,6 +36,13 @@ internal static class Consequences
     public static IEnumerable<Consequence> OfClusterStop(DryRun run)
     {
         var cluster = run.Before.Configuration;
+        if (run.Stuck.Select(each => $"{each.Id} on {cluster.NameOf(each.Node)}").ToList() is [_, ..] stuck)
+        {
+            yield return new(
+                "node", $"wait, because a stop has failed; first run 'ocf resource cleanup' for {List(stuck)}", true);
+            yield break;
+        }
+
         string[] left =
         [
             .. from resource in cluster.Resources

@@ -20,7 +20,7 @@ internal sealed class HealthVerdict
 
     private static readonly FindingKind NodeUnclean = new(
         "node-unclean", "unclean node",
-        "fix its fence device, or make sure that it is off and run: ocf fence confirm {node}")
+        "run: ocf fence {node}; if that fails, make sure that it is off and run: ocf fence confirm {node}")
     { Level = HealthLevel.Critical, Form = FindingForm.OfCluster };
 
     private static readonly FindingKind NodeStandby = new(
@@ -58,7 +58,7 @@ internal sealed class HealthVerdict
     { Form = FindingForm.OfCluster };
 
     private static readonly FindingKind DeviceFailing = new(
-        "fence-device-failing", "failing fence device", "fix it, and run: ocf fence test {device}")
+        "fence-device-failing", "failing fence device", "fix it, and run: ocf fence device test {device}")
     { Form = FindingForm.OfCluster };
 
     private static readonly FindingKind FencingDisabled = new(
@@ -66,7 +66,7 @@ internal sealed class HealthVerdict
     { Form = FindingForm.OfCluster };
 
     private static readonly FindingKind NoFailover = new(
-        "no-failover", "no failover from", "fix what the reason names") { Form = FindingForm.OfCluster };
+        "no-failover", "no failover from", "{advice}") { Form = FindingForm.OfCluster };
 
     private readonly StatusTold _status;
     private readonly StatusDetails _details;
@@ -79,6 +79,7 @@ internal sealed class HealthVerdict
         Findings =
         [
             .. OfNodes().Concat(OfResources()).Concat(OfDatabases()).Concat(OfFencing()).Concat(OfForecast(forecast))
+                .Select(UnderMaintenanceMode)
                 .Concat(snapshot.Findings.Select(each => new HealthFinding(each)))
                 .OrderByDescending(each => each.Level),
         ];
@@ -111,6 +112,12 @@ internal sealed class HealthVerdict
         CopyPhase.Running or CopyPhase.Streaming when copy.Fault == "" => HealthLevel.Ok,
         _ => HealthLevel.Warning,
     };
+
+    /// <summary>The mode puts each node under maintenance, and no command about a node or resource ends that.</summary>
+    private HealthFinding UnderMaintenanceMode(HealthFinding each) =>
+        _facts.EndOfMaintenance != "" && (each.Finding.Is(NodeMaintenance) || each.Finding.Is(ResourceJudge.Unmanaged))
+            ? each with { Finding = each.Finding with { Remedy = $"after the work run: {_facts.EndOfMaintenance}" } }
+            : each;
 
     private IEnumerable<HealthFinding> OfNodes()
     {
@@ -149,7 +156,8 @@ internal sealed class HealthVerdict
             var wait = _details.Waits.FirstOrDefault(each => each.Subject == resource.Group);
             if (verdict.Problem is { } problem && (!problem.Is(ResourceJudge.Failed) || failures.Count == 0))
                 yield return new(problem, wait?.Reason ?? resource.Obstacle) { Remedies = wait?.Remedies ?? [] };
-            else if (!resource.IsManaged) yield return new(ResourceJudge.Unmanaged.About(resource.Id));
+            else if (!resource.IsManaged)
+                yield return new(ResourceJudge.Unmanaged.Of(resource.Group) with { Subject = resource.Id });
             foreach (var failure in failures)
                 yield return new(ResourceJudge.Failed.About(resource.Id) with { Node = failure.Node }, failure.Reason);
         }
@@ -200,5 +208,5 @@ internal sealed class HealthVerdict
         from node in _status.Nodes.Count(each => !each.IsRemote) > 1 ? forecast : []
         from outage in node.Outages.Where(each => each.Cause is not (OutageCause.Constraint or OutageCause.Dependency))
             .Take(1)
-        select new HealthFinding(NoFailover.Of() with { Node = node.Node }, outage.Reason);
+        select new HealthFinding(NoFailover.Of(outage.Remedy) with { Node = node.Node }, outage.Reason);
 }

@@ -17,10 +17,14 @@ internal sealed class ResourceJudge(StatusTold status, HealthFacts facts)
     { Form = FindingForm.OfCluster };
 
     public static readonly FindingKind Unmanaged = new(
-        "resource-unmanaged", "unmanaged", "end the maintenance, or run: ocf resource manage {resource}")
+        "resource-unmanaged", "unmanaged", "end the maintenance, or run: ocf resource manage {group}")
     { Form = FindingForm.OfCluster };
 
     private static readonly FindingKind Down = new("resource-down", "resource down", "run: ocf why {resource}")
+    { Level = HealthLevel.Critical, Form = FindingForm.OfCluster };
+
+    private static readonly FindingKind Stuck = new(
+        "resource-stop-failed", "resource down", "stop it by hand, and run: ocf resource cleanup {resource}")
     { Level = HealthLevel.Critical, Form = FindingForm.OfCluster };
 
     private static readonly FindingKind MultiplyActive = new(
@@ -76,7 +80,7 @@ internal sealed class ResourceJudge(StatusTold status, HealthFacts facts)
     {
         var target = _targets[resource.Group].FirstOrDefault();
         var runs = resource.RunsOn.Any();
-        if (Has(resource, ResourceState.StopFailed)) return Fault(resource, Down.Of(resource.Id), "stop failed");
+        if (Has(resource, ResourceState.StopFailed)) return Fault(resource, Stuck.Of(resource.Id), "stop failed");
         if (!runs && Has(resource, ResourceState.Failed)) return Fault(resource, Down.Of(resource.Id), "failed");
         if (resource.Instances.FirstOrDefault(each => IsInTransit(each.State)) is { Node: not null } busy)
             return OfBusy(resource, target, busy.State);
@@ -138,7 +142,7 @@ internal sealed class ResourceJudge(StatusTold status, HealthFacts facts)
         var state = Has(resource, ResourceState.Promoted) ? "promoted" : "started";
         var trouble = Has(resource, ResourceState.Failed) ? Failed.Of(resource.Id)
             : resource.Instances.Any(each => each.IsDegraded) ? Degraded.Of(resource.Id)
-            : !resource.IsManaged || resource.RunsOn.Any(_paused.Contains) ? Unmanaged.Of(resource.Id)
+            : !resource.IsManaged || resource.RunsOn.Any(_paused.Contains) ? Unmanaged.Of(resource.Group)
             : resource.IsDisabled ? NotStopped.Of(resource.Id)
             : target is { ToStart: not TicketLack.None } ? NoTicket.Of(resource.Id)
             : _isAllKnown && running < target?.Instances ? TooFew.Of($"{running}", $"{target.Instances}", resource.Id)

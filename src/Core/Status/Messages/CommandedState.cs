@@ -48,7 +48,9 @@ internal sealed class CommandedState
         OperatorAction.Unstandby when _node.IsStandby => $"{_node.Name} is locked; run: ocf node unlock {_node.Name}",
         OperatorAction.Unmaintenance when _node.IsInMaintenance =>
             "the whole cluster is in maintenance mode, or has fencing disarmed",
-        OperatorAction.Manage when Array.Find(_meant, each => !each.IsManaged) is { } left =>
+        OperatorAction.Enable when _meant is [var first, ..] && Array.TrueForAll(_meant, each => each.IsDisabled) =>
+            $"{first.Id} stays disabled with its group, or with a member of that; see 'ocf why {first.Id}'",
+        OperatorAction.Manage when Array.Find(_meant, IsUnmanagedEverywhere) is { } left =>
             $"{left.Id} stays unmanaged while it or the cluster is in maintenance, or fencing is disarmed",
         _ => null,
     };
@@ -68,18 +70,18 @@ internal sealed class CommandedState
     private bool LacksStop => _action == OperatorAction.Disable && Obstacle is not null
         && _status.Resources.Where(each => each.Group == _meant[0].Group).All(each => each.IsDisabled);
 
-    private bool IsLeftAlone(ResourceSummary resource)
+    private bool IsLeftAlone(ResourceSummary resource) => _action switch
     {
-        return _action switch
-        {
-            OperatorAction.Standby or OperatorAction.Ban =>
-                resource.RunsOn.Contains(_node.Name) && IsUnmanagedOn(_node.Name),
-            OperatorAction.Disable => resource.RunsOn.Any(IsUnmanagedOn),
-            OperatorAction.Enable => !resource.RunsOn.Any() && _status.Nodes.All(each => IsUnmanagedOn(each.Name)),
-            _ => false,
-        };
+        OperatorAction.Standby or OperatorAction.Ban =>
+            resource.RunsOn.Contains(_node.Name) && IsUnmanagedOn(resource, _node.Name),
+        OperatorAction.Disable => resource.RunsOn.Any(node => IsUnmanagedOn(resource, node)),
+        OperatorAction.Enable => !resource.RunsOn.Any() && IsUnmanagedEverywhere(resource),
+        _ => false,
+    };
 
-        bool IsUnmanagedOn(string name) =>
-            !resource.IsManaged || _status.Nodes.Any(each => each.Name == name && each.IsInMaintenance);
-    }
+    private bool IsUnmanagedEverywhere(ResourceSummary resource) =>
+        _status.Nodes.All(each => IsUnmanagedOn(resource, each.Name));
+
+    private bool IsUnmanagedOn(ResourceSummary resource, string node) =>
+        !resource.IsManaged || _status.Nodes.Any(each => each.Name == node && each.IsInMaintenance);
 }

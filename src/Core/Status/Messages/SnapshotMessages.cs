@@ -29,6 +29,7 @@ internal sealed partial record GetDatabases : HostedRequest;
 /// <param name="Members">Of this node, and of each member that has sent a <see cref="FindingsReport"/>.</param>
 /// <param name="Fenced">The absent nodes that are known to be off, and did not leave by themselves.</param>
 /// <param name="StorageDevices">The fence devices that cut a node off its storage, or off the network with it.</param>
+/// <param name="EndOfMaintenance">The command that ends the maintenance of the whole cluster; else empty.</param>
 [Wire(7, 17), Since(FeatureLevel.MemberWarnings)]
 internal sealed partial record HealthFacts(
     bool IsFencingDisabled,
@@ -40,15 +41,15 @@ internal sealed partial record HealthFacts(
     [Since(FeatureLevel.Findings), Max(HealthFacts.MaxFindings)] IReadOnlyList<Finding> Findings,
     [Since(FeatureLevel.Findings), Max(NodeSet.Capacity)] IReadOnlyList<MemberFacts> Members,
     [Since(FeatureLevel.Findings)] NodeSet Fenced,
-    [Since(FeatureLevel.Findings), Max(HealthFacts.MaxItems, WireBounds.Id)] IReadOnlyList<string> StorageDevices)
-    : ClientAnswer
+    [Since(FeatureLevel.Findings), Max(HealthFacts.MaxItems, WireBounds.Id)] IReadOnlyList<string> StorageDevices,
+    [Since(FeatureLevel.Findings), Max(100)] string EndOfMaintenance) : ClientAnswer
 {
     // So many of the longest items fit a frame.
     private const int MaxItems = 400;
     private const int MaxFindings = 30;
 
     /// <summary>What is known of a node that runs an earlier release.</summary>
-    public static HealthFacts None { get; } = new(false, [], [], [], [], [], [], [], NodeSet.Empty, []);
+    public static HealthFacts None { get; } = new(false, [], [], [], [], [], [], [], NodeSet.Empty, [], "");
 
     /// <summary>False for the answer of an earlier release, which has only sentences.</summary>
     public bool HasFindings => Members.Count > 0;
@@ -69,7 +70,11 @@ internal sealed partial record HealthFacts(
 
     public IReadOnlyList<HealthFacts> Split() =>
     [
-        None with { IsFencingDisabled = IsFencingDisabled, Silent = Silent, Members = Members, Fenced = Fenced },
+        None with
+        {
+            IsFencingDisabled = IsFencingDisabled, Silent = Silent, Members = Members, Fenced = Fenced,
+            EndOfMaintenance = EndOfMaintenance,
+        },
         .. Warnings.Chunk(MaxItems).Select(some => None with { Warnings = some }),
         .. Targets.Chunk(MaxItems).Select(some => None with { Targets = some }),
         .. Disabled.Chunk(MaxItems).Select(some => None with { Disabled = some }),

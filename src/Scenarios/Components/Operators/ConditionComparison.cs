@@ -74,9 +74,6 @@ internal sealed class ConditionComparison(IServiceTruth truth) : IChecker
         ("failcount", int count) => count <= (int?)real,
         // The truth sees only calls of agents and devices. A plan that waits, as between two attempts, is not over.
         ("stable", false) when isWaiting || truth is IConditionTruth { IsFencingPending: true } => true,
-        // The truth knows whom a device has cut off. A node that it has never let in has no storage either.
-        ("has_storage", false) when question.Node is { } node
-            && truth.Cluster.Fencing.Any(each => truth.UnregisteredOn(each.Index).Contains(node)) => true,
         _ => said.Equals(real),
     };
 

@@ -1,6 +1,5 @@
 using Ocf.Configuration;
 using Ocf.Resources.Scheduling;
-using static Ocf.Resources.SchedulerModel;
 
 namespace Ocf.Resources;
 
@@ -65,4 +64,9 @@ internal static class SettingsText
         amounts is null or [] ? [] : [Block([.. amounts.Select(each => (each.Key, Text(each.Value)))])];
 
     private static string Flag(bool value) => value ? "true" : "false";
+
+    private static string Text(int number) => SchedulerModel.Text(number);
+
+    private static AttributeBlock Block(IReadOnlyList<(string Name, string Value)> values) =>
+        SchedulerModel.Block(values);
 }

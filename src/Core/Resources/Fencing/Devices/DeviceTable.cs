@@ -8,7 +8,7 @@ internal sealed class DeviceTable(ClusterConfiguration configuration)
 {
     private static readonly FindingKind Unreliable = new(
         "fence-device-unreliable", "cannot rely on the fence device {device}: {why}",
-        "fix the device, and run: ocf fence test {device}");
+        "fix the device, and run: ocf fence device test {device}");
 
     private readonly Instant?[] _answered = new Instant?[configuration.Fencing.Count];
     private readonly string[,] _problems = new string[configuration.Fencing.Count, configuration.Nodes.Count];

@@ -22,7 +22,7 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
 
     internal static readonly FindingKind MayBeFenced = new(
         "storage-may-be-fenced", "may be fenced by {device}: {why}",
-        "fix the device, and run: ocf fence test {device}");
+        "fix the device, and run: ocf fence device test {device}");
 
     /// <summary>Until the first answer nothing is planned for this node, so it is not waited for long.</summary>
     private static readonly TimeSpan FirstTimeout = TimeSpan.FromSeconds(5);

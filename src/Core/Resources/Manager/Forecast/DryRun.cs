@@ -58,6 +58,15 @@ internal sealed class DryRun : IForecastLog
     /// <summary>The members that leave before their watchdogs would reset them, and start again.</summary>
     public NodeSet Restarted { get; private set; }
 
+    /// <summary>The managed instances that could not be stopped on a member which is not fenced for it.</summary>
+    public IEnumerable<(string Id, NodeId Node)> Stuck =>
+        from each in Cluster.Groups
+        where Before.IsManaged[each.Index] && !Cluster.Properties.MaintenanceMode
+        from member in each.Members
+        let nodes = Before.Table.In(member.Index, ResourceState.StopFailed) & Before.Members
+        from node in (nodes - Before.Maintenance - Fenced).Select(one => one)
+        select (member.Id, node);
+
     private ClusterConfiguration Cluster => Before.Configuration;
 
     public static DryRun Of(Situation now, bool isQuorate = true) => new DryRun(now, now, isQuorate).Play();

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using Ocf.Hosting;
 using Ocf.Kernel;
 
@@ -72,6 +73,7 @@ public sealed partial record OrderAnswered(
     [Since(FeatureLevel.Findings)] bool IsWithdrawn) : ClientAnswer
 {
     /// <summary>With the fields of protocol level 2.</summary>
+    [SuppressMessage("ApiDesign", "RS0027", Justification = "The longer overloads have no optional parameters.")]
     public OrderAnswered(OperatorOutcome Outcome, string Why, bool WasSoAlready = false)
         : this(Outcome, Why, WasSoAlready, false, false)
     {
