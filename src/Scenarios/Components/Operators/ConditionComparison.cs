@@ -94,6 +94,8 @@ internal sealed class ConditionComparison(IServiceTruth truth) : IChecker
         if (question.Resource >= 0) unheard &= truth.ActiveOn(question.Resource);
         if (!unheard.IsEmpty) yield return UnheardNode;
         if (question.Resource < 0) yield break;
+        if (question.Name is "promoted" or "primary" && !truth.Promotion(question.Resource).SwitchedOver.IsEmpty)
+            yield return Switchovers.WithoutStop;
         if (truth.IsAgentBroken(question.Resource)) yield return RecoveryExemptions.BrokenAgent;
         var group = truth.Cluster.FindGroupWith(truth.Cluster.Resources[question.Resource].Id);
         if (truth.Resource(question.Resource).IsDisturbed

@@ -49,6 +49,7 @@ public static class OperatorsTestbed
         [
             ConditionComparison.UnheardNode, ConditionComparison.UnheardDevice, ConditionComparison.UnmonitoredResource,
             SharedExemptions.SplitPair, RecoveryExemptions.BrokenAgent, RecoveryExemptions.CommandInDoubt,
+            Switchovers.WithoutStop,
         ],
     };
 
