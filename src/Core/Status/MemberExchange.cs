@@ -60,7 +60,9 @@ internal sealed class MemberExchange(ManagerView view)
         || (view?.Coordinator == stack.Context.Self && !stack.Of<IManager>().IsStable),
         [
             .. from gauge in ClusterConditions.Gauges
-               select new GaugeValue(gauge.Component, gauge.Key, gauge.In(stack.StatusOf(gauge.Component)) ?? 0),
+               let number = gauge.In(stack.StatusOf(gauge.Component)) ?? 0
+               where number != 0
+               select new GaugeValue(gauge.Component, gauge.Key, number),
         ]);
 
     private Message AnswerFrom(HostFacts host)

@@ -11,6 +11,8 @@ public sealed class SwitchPortTests : ChangingCluster
     public async Task A_small_MTU_is_named_in_the_status_before_it_harms_anything()
     {
         var lab = await StartAsync(token: "1s");
+        // A node that still catches up may need large packets, and would be excluded without them.
+        await RunAsync("wait", "stable and revision(a) == revision(b) and revision(a) == revision(c)");
         lab.SetPort("c", "mtu 1000");
         await UntilStatusSaysAsync("gets no large packets from c");
         await UntilMembersAsync("a b c");

@@ -56,7 +56,7 @@ public sealed class TrueStatusTests : ChangingCluster
     [Fact]
     public async Task A_command_fails_if_its_state_is_not_reached()
     {
-        await StartAsync("a", Text("a", "web db", network: 200).Replace("params", "on-fail: {stop: block}, params"));
+        await StartAsync("a", Text("a", "web db", network: 241).Replace("params", "on-fail: {stop: block}, params"));
         await UntilStartedAsync("web", "db");
         await File.WriteAllTextAsync(Folder.At("a/running-web.stuck"), "");
         Assert.StartsWith("disable web: accepted, but", await FallShortAsync("resource", "disable", "web"));
@@ -70,7 +70,7 @@ public sealed class TrueStatusTests : ChangingCluster
     [Fact]
     public async Task A_key_that_would_fail_the_next_start_is_a_finding()
     {
-        await StartAsync("a b", Text("a b", "web", network: 201) + Slowly + Pair);
+        await StartAsync("a b", Text("a b", "web", network: 242) + Slowly + Pair);
         File.Move(Folder.At("key"), Folder.At("kept"));
         await UntilStatusSaysAsync("b: the next start of Ocf would fail: ");
         Assert.Contains("\"code\": \"key-file-unusable\"", await RunAsync("status", "-o", "json"));
@@ -83,7 +83,7 @@ public sealed class TrueStatusTests : ChangingCluster
     [Fact]
     public async Task The_survivor_of_a_disarmed_pair_follows_the_status()
     {
-        await StartAsync("a b", Text("a b", "web", network: 203) + Slowly + Pair);
+        await StartAsync("a b", Text("a b", "web", network: 244) + Slowly + Pair);
         await UntilStartedAsync("web");
         await RunAsync("fence", "disarm");
         Kill("a");

@@ -26,7 +26,7 @@ public sealed class PromiseJudgeTests
         Assert.Equal(_scenario.Testbed.Promises, results.Select(result => result.Promise));
         var unknown = results.Where(result => result.IsUnknown).Select(result => result.Promise).ToArray();
         Assert.Equal(
-            "S3b S5 S6 S7 S8 S9 S10 S11 S12 S13 S14 S15 S17 L2 L4 L5 L6 L8 L9".Split(' '),
+            "S3b S5 S6 S7 S8 S9 S10 S11 S12 S13 S14 S15 S17 L2 L4 L5 L6 L8 L9 L10".Split(' '),
             unknown.Select(invariant => invariant.Id));
         Assert.All(unknown, invariant => Assert.NotEmpty(invariant.WhyUnknown));
     }

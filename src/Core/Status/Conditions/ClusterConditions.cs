@@ -100,7 +100,7 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
     {
         var number = SummaryOf(node).Name == Details.Node ? gauge.In(Details.Components) : null;
         number ??= FactsOf(node)?.Gauges.Where(each => (each.Component, each.Key) == (gauge.Component, gauge.Key))
-            .Select(each => (long?)each.Number).FirstOrDefault();
+            .Sum(each => each.Number);
         return number <= int.MaxValue ? (int)number : null;
     }
 

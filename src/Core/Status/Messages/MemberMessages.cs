@@ -33,6 +33,9 @@ internal sealed partial record FindingsReport(
 
 /// <summary>What conditions ask of a member, and only that member knows.</summary>
 /// <param name="IsBusy">It has a fencing under way, or it coordinates and has something left to do.</param>
+/// <param name="Gauges">
+/// Those that are not zero. On a link that loses large packets, a large report would stall all later messages.
+/// </param>
 [Wire]
 internal sealed partial record MemberFacts(
     NodeId Node, bool IsBusy, [Max(MemberFacts.MaxGauges)] IReadOnlyList<GaugeValue> Gauges)

@@ -24,8 +24,7 @@ internal sealed class ConditionComparison(IServiceTruth truth) : IChecker
 
     public static Exemption UnheardNode { get; } = new(
         "unheard-node",
-        "A node outside the view has power, and was known to be off or is not fenced. Nothing tells the members what "
-        + "it does.");
+        "A node outside the view has power, or has had it since its fencing. Nothing tells the members what it does.");
 
     public static Exemption UnheardDevice { get; } = new(
         "unheard-device",
@@ -88,6 +87,9 @@ internal sealed class ConditionComparison(IServiceTruth truth) : IChecker
             yield return UnheardDevice;
         if (question is { Name: "fenced", Node: { } off } && truth.Fenced(off) && absent.Contains(off)
             && !snapshot.Facts.Fenced.Contains(off)) yield return UnheardDevice;
+        if (question is { Name: "fenced", Node: { } back } && snapshot.Facts.Fenced.Contains(back)
+            && truth.Fencing.Entries.Any(each => each.Kind == FencingKind.Restored && each.Target == back))
+            yield return UnheardNode;
         // The view of the cluster depends on what the other nodes believe.
         var unheard = absent.Those(truth.HasPower)
             & (question is { Name: not "member", Node: { } one } ? NodeSet.Of(one) : absent);
