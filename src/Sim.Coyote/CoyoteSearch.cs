@@ -34,10 +34,29 @@ public sealed class CoyoteSearch(TimeSpan slot) : ISearchStrategy
     /// <summary>How long they race; null for the rest of the run, which no depth-first search exhausts.</summary>
     public TimeSpan? Span { get; init; }
 
+    /// <summary>In place of <see cref="From"/>, see <see cref="RaceWindow"/>.</summary>
+    internal bool BeginsAtFirstFault { get; init; }
+
     public bool Explore(ulong seed, Func<IChoices, Reordering?, RunResult> run) =>
         new Exploration(this, seed, operations =>
         {
-            var order = new RacingOrder(operations, From.Ticks, (From + Span)?.Ticks ?? long.MaxValue);
-            return run(new ScheduledChoices(new SeededChoices(seed), operations), new Reordering(slot, () => order));
+            var window = new RaceWindow(BeginsAtFirstFault ? null : From, Span);
+            var order = new RacingOrder(operations, window);
+            return Failure.FirstOf(run(
+                new ScheduledChoices(new SeededChoices(seed), operations, window),
+                new Reordering(slot, () => order) { Window = window }));
         }).Run();
+
+    /// <summary>Runs a test once for each sequence of its choices, depth first. The test judges its own runs.</summary>
+    /// <param name="test">Is given what chooses: a number from 0 to n - 1.</param>
+    /// <returns>True if no sequence is left.</returns>
+    internal static bool Exhaust(Action<Func<int, int>> test)
+    {
+        var search = new CoyoteSearch(default) { Scheduler = CoyoteScheduler.DepthFirst, Iterations = int.MaxValue };
+        return new Exploration(search, 0, operations =>
+        {
+            test(operations.Pick);
+            return null;
+        }).Run();
+    }
 }

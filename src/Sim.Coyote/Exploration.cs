@@ -9,8 +9,8 @@ using Settings = Microsoft.Coyote.Configuration;
 namespace Ocf.Sim.Coyote;
 
 /// <summary>One engine of Coyote, from its first iteration to its last.</summary>
-/// <param name="iterate">Makes one run, on the root operation of an iteration.</param>
-internal sealed class Exploration(CoyoteSearch search, ulong seed, Func<Operations, RunResult> iterate)
+/// <param name="iterate">Makes one run, on the root operation of an iteration, and gives what it broke.</param>
+internal sealed class Exploration(CoyoteSearch search, ulong seed, Func<Operations, Failure?> iterate)
 {
     /// <summary>Runs end by themselves, in virtual time, so Coyote's limits in steps must never be reached.</summary>
     private const uint MaxSteps = 1_000_000_000;
@@ -50,10 +50,10 @@ internal sealed class Exploration(CoyoteSearch search, ulong seed, Func<Operatio
         if (_isStopped = _begun == search.Iterations) return;
         _begun++;
         Monitors.Begin();
-        RunResult run;
+        Failure? failure;
         try
         {
-            run = iterate(new Operations(search.Scheduler == CoyoteScheduler.DepthFirst));
+            failure = iterate(new Operations(search.Scheduler == CoyoteScheduler.DepthFirst));
         }
         catch (Exception fault) when (fault is not ThreadInterruptedException)
         {
@@ -63,7 +63,6 @@ internal sealed class Exploration(CoyoteSearch search, ulong seed, Func<Operatio
         }
 
         _ended++;
-        var failure = Failure.FirstOf(run);
         _hasFailed = failure is not null;
         _isStopped = _hasFailed && !Monitors.AreAvailable;
         Monitors.End(failure);

@@ -51,12 +51,22 @@ internal sealed class Operations(bool isExhaustive)
     /// <summary>One of so many alternatives. The next move is another operation, with its own priority.</summary>
     public int Pick(int count)
     {
-        var picked = isExhaustive ? 0 : Generator.Create().NextInteger(count);
-        while (isExhaustive && picked < count - 1 && MoveComesFirst()) picked++;
-        if (isExhaustive || _move is not { } move) return picked;
+        if (isExhaustive) return Bisect(count);
+        var picked = Generator.Create().NextInteger(count);
+        if (_move is not { } move) return picked;
         (_move, move.IsOver, move.IsEnabled) = (null, true, true);
         Operation.PauseUntil(() => !move.IsEnabled);
         return picked;
+    }
+
+    /// <summary>Each question costs several switches of threads, so it halves the alternatives.</summary>
+    private int Bisect(int count)
+    {
+        var (low, high) = (0, count);
+        while (high - low > 1)
+            if (MoveComesFirst()) low = (low + high) / 2;
+            else high = (low + high) / 2;
+        return low;
     }
 
     private void StartLane(int lane)

@@ -5,16 +5,19 @@ namespace Ocf.Sim.Coyote;
 /// nodes commute (<see cref="Reordering"/>), so they are not offered. Nor are timers and heartbeats among themselves:
 /// an idle cluster has thousands, and a scheduler would spend its few changes of priority on them.
 /// </summary>
-/// <param name="from">Virtual time from which inputs race, in ticks.</param>
-/// <param name="until">Virtual time from which they come in the usual order again.</param>
-internal sealed class RacingOrder(Operations operations, long from, long until) : IDeliveryOrder
+/// <param name="window">Outside it inputs come in the usual order.</param>
+internal sealed class RacingOrder(Operations operations, RaceWindow window) : IDeliveryOrder
 {
     private Queue<long> _scheduled = new();
 
     public int Next(IReadOnlyList<DueInput> due, long now, bool shared)
     {
-        if (_scheduled.Count == 0 && now >= from && now < until && IsRace(due))
+        if (_scheduled.Count == 0 && window.HasBegun(now) && !window.IsOver(now) && IsRace(due))
+        {
+            window.OnRace(now);
             _scheduled = operations.Race([.. due.TakeWhile(input => input.Node == due[0].Node)]);
+        }
+
         // A fault between two inputs may have taken the second away.
         while (_scheduled.TryDequeue(out var id))
             for (var i = 0; i < due.Count; i++)

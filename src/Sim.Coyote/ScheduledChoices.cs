@@ -6,7 +6,7 @@ namespace Ocf.Sim.Coyote;
 /// Leaves the streams of a <see cref="FaultBudget"/> to Coyote, and all others to the seed. A recording of them is like
 /// any other, so a trace replays without Coyote.
 /// </summary>
-internal sealed class ScheduledChoices(IChoices seeded, Operations operations) : IChoices
+internal sealed class ScheduledChoices(IChoices seeded, Operations operations, RaceWindow window) : IChoices
 {
     private readonly List<int> _moments = [];
     private readonly List<int> _moves = [];
@@ -19,8 +19,10 @@ internal sealed class ScheduledChoices(IChoices seeded, Operations operations) :
         return stream;
     }
 
-    public long Choose(int stream, long count) =>
-        _moments.Contains(stream) ? (operations.MoveComesFirst() ? count - 1 : 0)
-        : _moves.Contains(stream) ? operations.Pick((int)count)
-        : seeded.Choose(stream, count);
+    public long Choose(int stream, long count)
+    {
+        if (!_moments.Contains(stream) && !_moves.Contains(stream)) return seeded.Choose(stream, count);
+        window.OnChoice();
+        return _moves.Contains(stream) ? operations.Pick((int)count) : operations.MoveComesFirst() ? count - 1 : 0;
+    }
 }

@@ -42,13 +42,7 @@ internal sealed class StepRun(IStage stage, Step step, Dice dice, NodeId loopNod
     public void DoFor(DirectVerb verb, Action done)
     {
         var decision = Decide(verb);
-        var undo = new List<Action>();
-        foreach (var deed in decision.Deeds)
-        {
-            Invariant.That(deed is DirectVerb);
-            undo.Add(((DirectVerb)deed).Do(stage));
-        }
-
+        var undo = Do(decision);
         if (decision.For is not { } span)
         {
             done();
@@ -57,10 +51,30 @@ internal sealed class StepRun(IStage stage, Step step, Dice dice, NodeId loopNod
 
         stage.After(span, () =>
         {
-            stage.Changed();
-            foreach (var each in undo) each();
+            undo();
             done();
         });
+    }
+
+    /// <summary>Another verb as a part of this one, whose end is not known yet.</summary>
+    /// <returns>What undoes it.</returns>
+    public Action DoUntilUndone(DirectVerb verb)
+    {
+        stage.Changed();
+        var done = stage.Begins(verb, step, () => { });
+        return Do(Decide(verb)) + done;
+    }
+
+    private Action Do(Decision decision)
+    {
+        Action undo = stage.Changed;
+        foreach (var deed in decision.Deeds)
+        {
+            Invariant.That(deed is DirectVerb);
+            undo += ((DirectVerb)deed).Do(stage);
+        }
+
+        return undo;
     }
 
     private static void Begin(

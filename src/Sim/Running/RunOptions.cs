@@ -73,6 +73,9 @@ public sealed record RunOptions
     /// <summary>Measures each change in place of the meters, and ends the run by <see cref="IsGivenUp"/>.</summary>
     internal Action<World, Scenarios.Aspect>? Observer { get; init; }
 
+    /// <summary>Is told of each change, and leaves the meters and the end of the run as they are.</summary>
+    internal Action<World, Scenarios.Aspect>? Listener { get; init; }
+
     /// <summary>False leaves a wait for an operator to the exemptions of L1, as the lab does.</summary>
     internal bool HasOperator { get; init; } = true;
 

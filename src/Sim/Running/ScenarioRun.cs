@@ -182,6 +182,7 @@ internal sealed class ScenarioRun
         if (_ending is null && HasBegun()) _judge.Observe(now, _facts);
         if (_options.Observer is { } observer) observer(_world, changed);
         else if (_ending is null) _meters.Look();
+        _options.Listener?.Invoke(_world, changed);
         _world.Truth.Observed();
         _script.Check();
         _world.Transitions.Observed();

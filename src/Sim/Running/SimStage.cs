@@ -40,6 +40,8 @@ internal sealed class SimStage(
         if (!decision.HitsNobody) world.Watcher.Coverage.CountFault(decision.Verb);
         foreach (var deed in decision.Deeds) deeds.Add(new Deed(Now, deed, decision.For, decision.Step));
         if (!decision.HitsNobody) world.Truth.FaultChanged();
+        if (decision is { HitsNobody: false, Verb.Kind.Role: VerbRole.Fault })
+            world.Options.Reordering?.Window?.OnFault(Now.Ticks);
         excuse(decision.Verb);
     }
 

@@ -8,24 +8,26 @@ namespace Ocf.Sim;
 /// share; an order that differs from one already tried only in independent neighbours is not tried again. Sleep sets
 /// leave out orders but no state, so what is judged in every state is still judged in each that can be reached.
 /// </summary>
-/// <param name="from">Virtual time from which orders are tried, in ticks; before it the usual one is taken.</param>
-/// <param name="until">Virtual time from which the usual order is taken again.</param>
 /// <param name="reduce">False tries every order, to measure what the reduction saves.</param>
-internal sealed class DepthFirstOrder(long from, long until, bool reduce) : IDeliveryOrder
+internal sealed class DepthFirstOrder(bool reduce) : IDeliveryOrder
 {
     private readonly List<Fork> _path = [];
     private int _depth;
 
+    /// <summary>That of the present run. Outside it the usual order is taken.</summary>
+    public RaceWindow Window { get; set; } = new(TimeSpan.Zero, null);
+
     public int Next(IReadOnlyList<DueInput> due, long now, bool shared)
     {
         if (_depth > 0 && _depth <= _path.Count) _path[_depth - 1].Happened(shared);
-        if (now < from) return 0;
-        if (now >= until)
+        if (!Window.HasBegun(now)) return 0;
+        if (Window.IsOver(now))
         {
             _depth = int.MaxValue;
             return 0;
         }
 
+        if (due.Count > 1) Window.OnRace(now);
         if (_depth == _path.Count) _path.Add(new Fork([.. due], Asleep()));
         var fork = _path[_depth++];
         Invariant.That(fork.Due.Count == due.Count);

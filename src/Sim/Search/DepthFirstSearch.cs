@@ -10,15 +10,18 @@ namespace Ocf.Sim;
 public sealed class DepthFirstSearch(TimeSpan slot, TimeSpan from, TimeSpan span, int limit, bool reduce = true)
     : ISearchStrategy
 {
+    /// <summary>In place of <c>from</c>, see <see cref="RaceWindow"/>.</summary>
+    internal bool BeginsAtFirstFault { get; init; }
+
     public bool Explore(ulong seed, Func<IChoices, Reordering?, RunResult> run)
     {
-        var order = new DepthFirstOrder(from.Ticks, (from + span).Ticks, reduce);
-        var reordering = new Reordering(slot, () => order);
+        var order = new DepthFirstOrder(reduce);
         for (var runs = 0; runs < limit; runs++)
         {
+            order.Window = new RaceWindow(BeginsAtFirstFault ? null : from, span);
             try
             {
-                run(new SeededChoices(seed), reordering);
+                run(new SeededChoices(seed), new Reordering(slot, () => order) { Window = order.Window });
             }
             catch (RedundantRunException)
             {

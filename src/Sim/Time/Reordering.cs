@@ -16,4 +16,7 @@ namespace Ocf.Sim;
 public sealed record Reordering(TimeSpan Slot, Func<IDeliveryOrder>? Order = null)
 {
     public static TimeSpan DefaultSlot { get; } = TimeSpan.FromMilliseconds(5);
+
+    /// <summary>Null unless a search bounds its races by time.</summary>
+    internal RaceWindow? Window { get; init; }
 }

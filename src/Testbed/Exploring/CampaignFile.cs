@@ -9,11 +9,12 @@ internal static class CampaignFile
 {
     private const string Whole = "explore.json";
 
+    public static string PathOf(string folder, Shard shard) =>
+        Path.Combine(folder, shard == Shard.Whole ? Whole : $"explore-{shard.Index}-of-{shard.Count}.json");
+
     public static string Write(string folder, CampaignReport report)
     {
-        var shard = report.Shard;
-        var name = shard == Shard.Whole ? Whole : $"explore-{shard.Index}-of-{shard.Count}.json";
-        var path = Path.Combine(folder, name);
+        var path = PathOf(folder, report.Shard);
         // A program that collects the shards must never meet half of one.
         WholeFile.Write(path, stream => CampaignJson.Write(report, stream));
         return path;
@@ -37,12 +38,26 @@ internal static class CampaignFile
         }
     }
 
-    public static CampaignReport Read(string path)
+    public static bool IsMatrix(string path) => Open(path, json => Text(json, "format") == FaultMatrix.FormatName);
+
+    public static CampaignReport Read(string path) => Read(path, CampaignJson.Format, ReadReport);
+
+    public static FaultMatrix ReadMatrix(string path) => Read(path, FaultMatrix.FormatName, MatrixOutput.Read);
+
+    private static T Read<T>(string path, string format, Func<JsonElement, T> read) => Open(path, json =>
+        Text(json, "format") == format && Text(json, "version") == VersionAction.Version
+            ? read(json)
+            : throw new CommandFailure(
+                ExitCode.Usage,
+                $"{path}:1:1: this is a result in the format {Text(json, "format")} of version " +
+                $"{Text(json, "version")}; this program is version {VersionAction.Version} and reads {format}"));
+
+    private static T Open<T>(string path, Func<JsonElement, T> read)
     {
         try
         {
             using var document = JsonDocument.Parse(File.ReadAllBytes(path));
-            return Read(document.RootElement, path);
+            return read(document.RootElement);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
@@ -61,14 +76,8 @@ internal static class CampaignFile
         }
     }
 
-    private static CampaignReport Read(JsonElement json, string path)
+    private static CampaignReport ReadReport(JsonElement json)
     {
-        if (Text(json, "format") != CampaignJson.Format || Text(json, "version") != VersionAction.Version)
-            throw new CommandFailure(
-                ExitCode.Usage,
-                $"{path}:1:1: this is a result in the format {Text(json, "format")} of version " +
-                $"{Text(json, "version")}; this program is version {VersionAction.Version} and reads " +
-                CampaignJson.Format);
         var shard = json.TryGetProperty("shard", out var part) ? Shard.Parse(part.GetString() ?? "") : Shard.Whole;
         if (shard is null) throw new FormatException($"'{part}' is no shard");
         return new CampaignReport(
@@ -84,6 +93,7 @@ internal static class CampaignFile
             Number(json, "seeds"), Number(json, "exhausted"), Number(json, "runs"), Number(json, "failed"),
             Number(json, "undecided"), Number(json, "bugs"), Number(json, "events"), Span(json, "virtualSeconds"),
             ulong.Parse(Text(json, "traceHash"), NumberStyles.HexNumber, CultureInfo.InvariantCulture));
+        (tally.WithoutChoice, tally.ChoicePoints) = (Number(json, "withoutChoice"), Number(json, "choicePoints"));
         foreach (var claim in json.GetProperty("claims").EnumerateArray())
         {
             var sum = tally.ClaimFor(

@@ -33,6 +33,8 @@ internal static class CampaignJson
         json.WriteString("outcome", tally.Outcome.ToString().ToLowerInvariant());
         json.WriteNumber("seeds", tally.Seeds);
         json.WriteNumber("exhausted", tally.Exhausted);
+        json.WriteNumber("withoutChoice", tally.WithoutChoice);
+        json.WriteNumber("choicePoints", tally.ChoicePoints);
         json.WriteNumber("runs", tally.Runs);
         json.WriteNumber("failed", tally.Failed);
         json.WriteNumber("undecided", tally.Undecided);

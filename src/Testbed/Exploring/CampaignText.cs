@@ -10,7 +10,7 @@ internal static class CampaignText
         var writer = terminal.Output;
         var shard = report.Shard == Shard.Whole ? "" : $", shard {report.Shard}";
         writer.WriteLine($"search: {report.Search} over seeds {report.Seeds}{shard}");
-        foreach (var tally in report.Scenarios) Write(tally, report.WallTime, terminal);
+        foreach (var tally in report.Scenarios) Write(tally, report, terminal);
         var runs = report.Scenarios.Sum(tally => tally.Runs);
         var failed = report.Scenarios.Sum(tally => tally.Failed + tally.Bugs);
         var broken = report.Scenarios.Sum(tally => tally.BrokenLimits);
@@ -18,17 +18,16 @@ internal static class CampaignText
         writer.WriteLine($"{Words.Count(runs, "run")}, {Words.Number(failed)} failed{limits}");
     }
 
-    private static void Write(Tally tally, TimeSpan wall, Terminal terminal)
+    private static void Write(Tally tally, CampaignReport report, Terminal terminal)
     {
-        var writer = terminal.Output;
+        var (writer, wall) = (terminal.Output, report.WallTime);
         writer.WriteLine();
         writer.WriteLine(tally.Name);
         writer.WriteLine(
             $"  {Words.Count(tally.Runs, "run")} of {Words.Count(tally.Seeds, "seed")}: {Words.Number(tally.Held)} " +
             $"held, {Words.Number(tally.Failed)} failed, {Words.Number(tally.Undecided)} undecided" +
             (tally.Bugs > 0 ? $", {Words.Count(tally.Bugs, "bug")} of Ocf itself" : ""));
-        if (tally.Exhausted > 0)
-            writer.WriteLine($"  every order in the bounds was tried for {Words.Count(tally.Exhausted, "seed")}");
+        if (SearchOptions.Read(report.Search).AssumedEqual is { } equal) WriteCoverage(tally, equal, writer);
         var speed = wall > TimeSpan.Zero ? (long)(tally.Runs / wall.TotalMinutes) : 0;
         writer.WriteLine(
             $"  virtual {Words.Span(tally.VirtualTime)} in wall {Words.Span(wall)} " +
@@ -40,6 +39,20 @@ internal static class CampaignText
         foreach (var (limit, repeat) in tally.Limits) Write(limit, repeat, terminal);
         foreach (var line in tally.Groups.Lines()) writer.WriteLine($"  {line}");
         if (tally.Outcome == Outcome.Unknown) writer.WriteLine("  an exploration: nothing is judged");
+    }
+
+    private static void WriteCoverage(Tally tally, string assumedEqual, TextWriter writer)
+    {
+        writer.WriteLine($"  up to {Words.Count(tally.ChoicePoints, "choice point")} in a run");
+        writer.WriteLine($"  assumed equal: {assumedEqual}");
+        if (tally.Exhausted > 0)
+            writer.WriteLine($"  every order in the bounds was tried for {Words.Count(tally.Exhausted, "seed")}");
+        if (tally.WithoutChoice > 0)
+            writer.WriteLine(
+                $"  not exhausted: no choice was met with {Words.Count(tally.WithoutChoice, "seed")}; "
+                + "widen --slot or --span, or set --from to a time at which nodes exchange messages");
+        if (tally.Seeds - tally.Exhausted - tally.WithoutChoice is > 0 and var cut)
+            writer.WriteLine($"  not exhausted: a failure or the limit of runs has ended {Words.Count(cut, "seed")}");
     }
 
     private static void Write(LimitTally limit, string repeat, Terminal terminal)

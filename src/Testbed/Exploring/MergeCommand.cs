@@ -17,7 +17,7 @@ internal static class MergeCommand
         };
         var results = new Option<string?>("--results")
         {
-            Description = "Leave explore.json in this folder",
+            Description = "Leave explore.json in this folder, and the pages of an exhaustive rehearsal",
             HelpName = "DIR",
         };
         var format = FormatOption.Create("text", "json");
@@ -25,60 +25,68 @@ internal static class MergeCommand
         {
             names, results, format,
         };
-        command.SetAction(parsed =>
+        command.SetAction((parsed, stop) =>
         {
-            var report = Merge([.. CampaignFile.Find(parsed.GetValue(names) ?? [])]);
-            if (parsed.GetValue(results) is { } folder)
-                terminal.Error.WriteLine($"wrote {CampaignFile.Write(folder, report)}");
+            string[] paths = [.. CampaignFile.Find(parsed.GetValue(names) ?? [])];
+            var folder = parsed.GetValue(results);
+            if (CampaignFile.IsMatrix(paths[0]))
+            {
+                var parts = Collect(paths, CampaignFile.ReadMatrix, MatrixOutput.ShardOf, MatrixOutput.FindDifference);
+                var output = new MatrixOutput(
+                    parsed.GetValue(format), folder, ReportOptions.UsualTimelines, Environment.ProcessorCount);
+                return Task.FromResult(output.Write(MatrixOutput.Sum(parts), terminal, stop));
+            }
+
+            var report = Sum(Collect(paths, CampaignFile.Read, each => each.Shard, FindDifference));
+            if (folder is not null) terminal.Error.WriteLine($"wrote {CampaignFile.Write(folder, report)}");
             ExploreCommand.Write(report, parsed.GetValue(format), terminal);
-            return report.ExitCode;
+            return Task.FromResult(report.ExitCode);
         });
         return command;
     }
 
-    private static CampaignReport Merge(IReadOnlyList<string> paths)
+    /// <summary>All shards of one campaign, in their order.</summary>
+    private static List<T> Collect<T>(
+        string[] paths, Func<string, T> read, Func<T, Shard> shardOf, Func<T, T, string?> findDifference)
     {
-        var shards = new CampaignReport?[1];
-        var wall = TimeSpan.Zero;
+        var shards = new SortedList<int, T>();
         foreach (var path in paths)
         {
-            var report = CampaignFile.Read(path);
-            if (shards.All(one => one is null)) shards = new CampaignReport?[report.Shard.Count];
-            var first = shards.FirstOrDefault(one => one is not null) ?? report;
-            RefuseOther(first, report, path);
-            ref var place = ref shards[report.Shard.Index - 1];
-            if (place is not null) throw Wrong(path, $"shard {report.Shard} is there twice");
-            place = report;
-            wall = TimeSpan.FromTicks(Math.Max(wall.Ticks, report.WallTime.Ticks));
+            var part = read(path);
+            var (first, shard) = (shards.Values.FirstOrDefault(part), shardOf(part));
+            if (shard.Count != shardOf(first).Count)
+                throw Wrong(path, $"this is shard {shard}, and the others are of {shardOf(first).Count}");
+            if (findDifference(first, part) is { } difference) throw Wrong(path, difference);
+            if (!shards.TryAdd(shard.Index, part)) throw Wrong(path, $"shard {shard} is there twice");
         }
 
-        var missing = Enumerable.Range(1, shards.Length).Where(index => shards[index - 1] is null).ToArray();
+        var count = shardOf(shards.Values[0]).Count;
+        var missing = Enumerable.Range(1, count).Except(shards.Keys).ToArray();
         if (missing.Length > 0)
             throw new CommandFailure(
                 ExitCode.Usage,
-                $"of {Words.Count(shards.Length, "shard")} these are missing: {string.Join(", ", missing)}; " +
+                $"of {Words.Count(count, "shard")} these are missing: {string.Join(", ", missing)}; " +
                 "run them with --shard I/N, or what is merged is not the campaign");
-        return Sum([.. shards.OfType<CampaignReport>()], wall);
+        return [.. shards.Values];
     }
 
-    private static void RefuseOther(CampaignReport first, CampaignReport report, string path)
+    private static string? FindDifference(CampaignReport first, CampaignReport report)
     {
-        if (report.Shard.Count != first.Shard.Count)
-            throw Wrong(path, $"this is shard {report.Shard}, and the others are of {first.Shard.Count}");
-        if (report.Seeds != first.Seeds) throw Wrong(path, $"seeds {report.Seeds}, and the others {first.Seeds}");
-        if (report.Search != first.Search) throw Wrong(path, $"{report.Search}, and the others {first.Search}");
+        if (report.Seeds != first.Seeds) return $"seeds {report.Seeds}, and the others {first.Seeds}";
+        if (report.Search != first.Search) return $"{report.Search}, and the others {first.Search}";
         var mine = report.Scenarios.Select(one => (one.Name, one.Digest, one.Outcome));
-        if (!mine.SequenceEqual(first.Scenarios.Select(one => (one.Name, one.Digest, one.Outcome))))
-            throw Wrong(path, "other scenarios than in the other shards, or other versions of them");
+        return mine.SequenceEqual(first.Scenarios.Select(one => (one.Name, one.Digest, one.Outcome)))
+            ? null
+            : "other scenarios than in the other shards, or other versions of them";
     }
 
-    private static CampaignReport Sum(IReadOnlyList<CampaignReport> shards, TimeSpan wall)
+    private static CampaignReport Sum(List<CampaignReport> shards)
     {
         var tallies = shards[0].Scenarios;
         foreach (var shard in shards.Skip(1))
             for (var i = 0; i < tallies.Count; i++)
                 tallies[i].Add(shard.Scenarios[i]);
-        return new CampaignReport(shards[0].Seeds, Shard.Whole, shards[0].Search, wall, tallies);
+        return shards[0] with { Shard = Shard.Whole, WallTime = shards.Max(each => each.WallTime) };
     }
 
     private static CommandFailure Wrong(string path, string what) =>

@@ -6,8 +6,9 @@ using Ocf.Sim.Coyote;
 namespace Ocf.Cli;
 
 /// <summary>How a search chooses, as the command line says it.</summary>
+/// <param name="From">Null for the first fault.</param>
 internal sealed record SearchOptions(
-    string Strategy, TimeSpan Slot, int Depth, TimeSpan From, TimeSpan Span, int Orders)
+    string Strategy, TimeSpan Slot, int Depth, TimeSpan? From, TimeSpan Span, int Orders)
 {
     public const string Random = "random";
     private const string Priorities = "pct";
@@ -37,11 +38,17 @@ internal sealed record SearchOptions(
     /// <summary>The seed alone decides.</summary>
     public bool IsRandom => Strategy == Random;
 
+    /// <summary>What a depth-first search tries only once; null for a search that samples.</summary>
+    public string? AssumedEqual => Strategy == DepthFirst ? "the orders of inputs of different nodes"
+        : IsExhaustive ? "the orders of inputs of different nodes, and of timers and heartbeats"
+        : null;
+
     private bool IsExhaustive => Scheduler == CoyoteScheduler.DepthFirst;
 
     private int RunsPerSeed => Iterations ?? (IsExhaustive ? Orders : UsualIterations);
 
-    private string Stretch => $"--from {TimeText.Write(From)} --span {TimeText.Write(Span)}";
+    private string Stretch =>
+        (From is { } from ? $"--from {TimeText.Write(from)} " : "") + $"--span {TimeText.Write(Span)}";
 
     private string SchedulerWords => Scheduler == CoyoteScheduler.Portfolio
         ? ""
@@ -77,11 +84,15 @@ internal sealed record SearchOptions(
     {
         Random => new RandomSearch(),
         Priorities => new PrioritySearch(scenario, Slot, Depth),
-        DepthFirst => new DepthFirstSearch(Slot, From, Span, Orders),
+        DepthFirst => new DepthFirstSearch(Slot, From ?? TimeSpan.Zero, Span, Orders)
+        {
+            BeginsAtFirstFault = From is null,
+        },
         _ => new CoyoteSearch(Slot)
         {
             Scheduler = Scheduler, Iterations = RunsPerSeed, Depth = Depth,
-            From = IsExhaustive ? From : TimeSpan.Zero, Span = IsExhaustive ? Span : null,
+            From = IsExhaustive ? From ?? TimeSpan.Zero : TimeSpan.Zero, Span = IsExhaustive ? Span : null,
+            BeginsAtFirstFault = IsExhaustive && From is null,
         },
     };
 
@@ -111,8 +122,9 @@ internal sealed record SearchOptions(
         var depth = NumberOption.Create(
             "--depth", "N", "pct: how many inputs must come in one certain order; coyote: the scheduler's bound", 3,
             most: 100);
-        var from = Time("--from", "dfs: try orders from this virtual time on (default: the start)");
-        var span = Time("--span", "dfs: try the orders of so much virtual time (default: 20ms)");
+        var from = Time("--from", "dfs: try orders from this virtual time on (default: the first fault)");
+        var span = Time(
+            "--span", "dfs: try them for so long; without --from, counted from the first race (default: 20ms)");
         var orders = NumberOption.Create(
             "--orders", "N", "dfs: orders tried for a seed at most", 10_000, most: MostOrders);
         var scheduler = new Option<string>("--scheduler")
@@ -136,7 +148,7 @@ internal sealed record SearchOptions(
         });
         return parsed => new SearchOptions(
             parsed.GetValue(strategy) ?? Random, parsed.GetValue(slot) ?? Reordering.DefaultSlot,
-            parsed.GetValue(depth), parsed.GetValue(from) ?? TimeSpan.Zero, parsed.GetValue(span) ?? UsualSpan,
+            parsed.GetValue(depth), parsed.GetValue(from), parsed.GetValue(span) ?? UsualSpan,
             parsed.GetValue(orders))
         {
             Scheduler = Array.Find(Schedulers, each => each.Word == parsed.GetValue(scheduler)).Value,

@@ -30,8 +30,8 @@ internal sealed record Shard(int Index, int Count)
         return index >= 1 && index <= count && count <= Max ? new Shard(index, count) : null;
     }
 
-    public IEnumerable<ulong> Of(IEnumerable<ulong> seeds) =>
-        Count == 1 ? seeds : seeds.Where((_, place) => place % Count == Index - 1);
+    public IEnumerable<T> Of<T>(IEnumerable<T> all) =>
+        Count == 1 ? all : all.Where((_, place) => place % Count == Index - 1);
 
     /// <summary>How many of so many seeds this shard takes.</summary>
     public long CountOf(ulong seeds) => (long)((seeds + (ulong)(Count - Index)) / (ulong)Count);

@@ -24,6 +24,12 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
     /// <summary>Seeds of which nothing is left to try in the bounds of the search.</summary>
     public long Exhausted { get; private set; }
 
+    /// <summary>Seeds whose depth-first search had nothing to choose. Its one run shows no more than any other.</summary>
+    public long WithoutChoice { get; set; }
+
+    /// <summary>The most in one run.</summary>
+    public long ChoicePoints { get; set; }
+
     public long Runs { get; private set; }
 
     public long Failed { get; private set; }
@@ -76,11 +82,12 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
         ClaimFor(ClaimTally.Bug, ClaimTally.Bug, "Ocf itself goes on", 0).Add(Verdict.Failed, true, bug);
     }
 
-    /// <summary>One seed is through.</summary>
+    /// <summary>The one seed of this tally is through.</summary>
     public void EndSeed(bool exhausted)
     {
         Seeds++;
-        if (exhausted) Exhausted++;
+        if (exhausted && ChoicePoints == 0) WithoutChoice++;
+        else if (exhausted) Exhausted++;
     }
 
     public void Add(Tally other)
@@ -95,6 +102,8 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
             sum.Judgements.Add(claim.Judgements);
         }
 
+        WithoutChoice += other.WithoutChoice;
+        ChoicePoints = Math.Max(ChoicePoints, other.ChoicePoints);
         AddLimits(other.Limits);
         Groups.Add(other.Groups);
     }

@@ -107,7 +107,7 @@ internal sealed class RehearsalCell(
         return
         [
             .. from service in services
-               let spans = Backdate(meter.OutagesSince(service, at), run.Fencing)
+               let spans = cluster.Backdate(meter.OutagesSince(service, at), run.Fencing)
                let end = spans.Length == 0 ? 0 : spans[^1].Until
                select new Outage(this, service, seed, meter.NodesBefore(service, at), at, spans)
                {
@@ -123,23 +123,6 @@ internal sealed class RehearsalCell(
                    AwaitedBoot = boots.Exists(boot => spans.Any(span => span.From < boot && boot < span.Until)),
                },
         ];
-    }
-
-    /// <summary>A simulated switch cuts the power as its action ends. A real one cuts, then verifies.</summary>
-    private (long From, long Until)[] Backdate((long From, long Until)[] spans, IReadOnlyList<FencingEntry> fencing)
-    {
-        for (var i = 0; i < spans.Length; i++)
-        {
-            var cut = fencing.FirstOrDefault(each => each.Kind == FencingKind.Cut && each.Time == spans[i].From);
-            if (cut is null) continue;
-            var asked = fencing.Last(each =>
-                (each.Kind, each.By, each.Target) == (FencingKind.Asked, cut.By, cut.Target) && each.Time <= cut.Time);
-            var delay = cluster.Cluster.Fencing.Where(each => each.Targets.Contains(cut.Target))
-                .Max(SimulatedCluster.AgentDelay);
-            spans[i].From = Math.Clamp(asked.Time + delay.Ticks, i == 0 ? 0 : spans[i - 1].Until, cut.Time);
-        }
-
-        return spans;
     }
 
     private RunOptions OptionsOf(DowntimeMeter meter) => meter.Options(cluster.AtRest + Window, Hold, Timeout);

@@ -61,10 +61,12 @@ internal sealed class RehearsedCluster
     /// <summary>Attributes that all nodes were given, because services do not run without them.</summary>
     public IReadOnlyList<KeyValuePair<string, string>> Assumed { get; private init; } = [];
 
+    /// <summary>How long the nodes may take to notice a fault, and to agree on it.</summary>
+    public TimeSpan Reaction => 5 * Cluster.Timing.Token + Cluster.Timing.Consensus + TimeSpan.FromSeconds(2)
+        + Baseline.Agents.All.SelectMany(each => each.Value.Attributes).Select(one => one.Dampen).DefaultIfEmpty().Max();
+
     /// <summary>How long a fault may go without an effect on a resource or a machine, if the devices work.</summary>
-    public TimeSpan Hold => 5 * Cluster.Timing.Token + Cluster.Timing.Consensus + TimeSpan.FromSeconds(2)
-        + Cluster.Properties.PriorityFencingDelay + PairLead.Of(Cluster)
-        + Baseline.Agents.All.SelectMany(each => each.Value.Attributes).Select(one => one.Dampen).DefaultIfEmpty().Max()
+    public TimeSpan Hold => Reaction + Cluster.Properties.PriorityFencingDelay + PairLead.Of(Cluster)
         + OverLevels(device => device.IsWatchdog || device.IsKdump ? device.Timeout : OffTakes(device));
 
     /// <summary>How long a service may be down without any progress. Arbiters may hold its ticket back.</summary>
@@ -88,13 +90,18 @@ internal sealed class RehearsedCluster
     /// <summary>Reads a scenario without the liveness invariants, which judge Ocf and not the file.</summary>
     public static Scenario Read(string text)
     {
+        var scenario = ReadWhole(text);
+        var safety = scenario.Expect.Promises.Where(invariant => invariant.Kind == FailureKind.Safety);
+        return scenario with { Expect = scenario.Expect with { Promises = [.. safety] } };
+    }
+
+    public static Scenario ReadWhole(string text)
+    {
         var read = ScenarioReader.Read(text, "rehearsal");
-        var scenario = read.Value ?? throw new CommandFailure(
+        return read.Value ?? throw new CommandFailure(
             ExitCode.Usage,
             $"{read.FirstError}. For a cluster of Pacemaker, "
             + "'ocf import' writes a file and shows the place; fix that file, and rehearse it");
-        var safety = scenario.Expect.Promises.Where(invariant => invariant.Kind == FailureKind.Safety);
-        return scenario with { Expect = scenario.Expect with { Promises = [.. safety] } };
     }
 
     /// <summary>Null if Ocf refuses the changed cluster.</summary>
@@ -114,6 +121,23 @@ internal sealed class RehearsedCluster
 
     public TimeSpan OffTakes(FencingDevice device) =>
         Baseline.Devices[device.Index].OffTakes.High + SimulatedCluster.AgentDelay(device);
+
+    /// <summary>A simulated switch cuts the power as its action ends. A real one cuts, then verifies.</summary>
+    public (long From, long Until)[] Backdate((long From, long Until)[] spans, IReadOnlyList<FencingEntry> fencing)
+    {
+        for (var i = 0; i < spans.Length; i++)
+        {
+            var cut = fencing.FirstOrDefault(each => each.Kind == FencingKind.Cut && each.Time == spans[i].From);
+            if (cut is null) continue;
+            var asked = fencing.Last(each =>
+                (each.Kind, each.By, each.Target) == (FencingKind.Asked, cut.By, cut.Target) && each.Time <= cut.Time);
+            var delay = Cluster.Fencing.Where(each => each.Targets.Contains(cut.Target))
+                .Max(SimulatedCluster.AgentDelay);
+            spans[i].From = Math.Clamp(asked.Time + delay.Ticks, i == 0 ? 0 : spans[i - 1].Until, cut.Time);
+        }
+
+        return spans;
+    }
 
     private TimeSpan OverLevels(Func<FencingDevice, TimeSpan> takes) => new(Cluster.AllNodes.Select(node => Cluster
         .LevelsOf(node).Sum(level => level.Guards.Select(takes).DefaultIfEmpty().Max().Ticks

@@ -52,8 +52,10 @@ internal sealed class DowntimeMeter
         IsGivenUp = () => World.Simulation.Now - Math.Max(earliest.Ticks, _lastActivity) is var quiet
             && quiet >= hold.Ticks
             && !World.Nodes.Any(node => node.IsBooting || (node.IsHealthy && node.Agents.IsMoving))
-            && (quiet >= timeout.Ticks || _services.All(service => !_history[service][^1].Nodes.IsEmpty)),
+            && (quiet >= timeout.Ticks || _services.All(IsUp)),
     };
+
+    public bool IsUp(RehearsedService service) => !_history[service][^1].Nodes.IsEmpty;
 
     public NodeSet NodesBefore(RehearsedService service, TimeSpan time) =>
         _history[service].FindLast(each => each.At < time.Ticks).Nodes;
@@ -66,7 +68,7 @@ internal sealed class DowntimeMeter
             .Select(each => (each.First.At, each.Second)),
     ];
 
-    private void Observe(World world, Aspect changed)
+    public void Observe(World world, Aspect changed)
     {
         if (_world is null && _services.Any(service => service.UsesDlm)) _locks = new KernelLocks(world);
         _locks?.Observe();

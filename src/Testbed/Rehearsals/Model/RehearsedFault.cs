@@ -136,7 +136,7 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
         + cluster.AllNodes.Select(node => cluster.LevelsOf(node).Sum(level => level.Timeout.TotalSeconds + 60))
             .Max()) / 4;
 
-    private static string[] Break(IEnumerable<FencingDevice> devices, string how) =>
+    public static string[] Break(IEnumerable<FencingDevice> devices, string how) =>
         [.. devices.Select(device => $"fail-device: {{device: {device.Id}, how: {how}}}")];
 
     private static RehearsedFault LossOfWitness(string name, string kind, string witness) => new(

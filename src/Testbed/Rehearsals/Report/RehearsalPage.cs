@@ -15,18 +15,21 @@ internal sealed class RehearsalPage(
     private readonly TimeSpan _longest =
         report.Rehearsal.Rows.Select(row => row.Worst).Append(TimeSpan.FromSeconds(1)).Max();
 
+    public static string Head(string title) => $"""
+        <!DOCTYPE html>
+        <html lang="en">
+        <meta charset="utf-8">
+        <meta name="viewport" content="width=device-width, initial-scale=1">
+        <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+        <title>{Text(title)}</title>
+        <style>{BandChart.StyleSheet}{EmbeddedScenario.Text("Rehearsals.rehearsal.css")}</style>
+        <h1>{Text(title)}</h1>
+        """;
+
     public void Write()
     {
-        var name = Text(_rehearsal.Name);
         page.WriteLine($"""
-            <!DOCTYPE html>
-            <html lang="en">
-            <meta charset="utf-8">
-            <meta name="viewport" content="width=device-width, initial-scale=1">
-            <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
-            <title>Rehearsal of {name}</title>
-            <style>{BandChart.StyleSheet}{EmbeddedScenario.Text("Rehearsals.rehearsal.css")}</style>
-            <h1>Rehearsal of {name}</h1>
+            {Head($"Rehearsal of {_rehearsal.Name}")}
             <p><strong class="{(report.Passes ? "good" : "bad")}">{Text(report.Verdict)}</strong>
             <span class="quiet">{_rehearsal.Size}</span><br>{Rehearsal.Caveat}</p>
             {new DowntimeTable(report, report.Leading).ToHtml()}

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Ocf.Pacemaker;
 using Ocf.Scenarios;
 
 namespace Ocf.Cli;
@@ -35,13 +36,16 @@ internal static class RehearseCommand
             HelpName = "FILE",
         };
         var minutes = ExploreCommand.Minutes();
-        minutes.Description = "Try random faults for so long, from seed 1 on (default: with the seeds)";
+        minutes.Description =
+            "Try random faults for so long, from seed 1 on (default: with the seeds); ends an exhaustive search";
         var command = new Command("rehearse", "Learn how long your services would be down, before it happens")
         {
             files, seeds, minutes, times, deviceTimes,
         };
         var output = new ReportOptions(terminal);
         output.AddTo(command);
+        var exhaustive = new ExhaustiveOptions();
+        exhaustive.AddTo(command, output);
         command.SetAction((parsed, stop) =>
         {
             var paths = parsed.GetValue(files) ?? [];
@@ -51,13 +55,14 @@ internal static class RehearseCommand
                 throw new CommandFailure(
                     ExitCode.Usage, $"{paths[0]} has no resources that are to run, so there is nothing to rehearse");
             var accepted = output.ReadAccepted(parsed, source.Cluster);
-            var known = new KnownTimes(
-                parsed.GetValue(times) is { } agents ? AgentMeasureCommand.ReadModels(agents, terminal) : new(),
-                parsed.GetValue(deviceTimes) is { } path ? DeviceMeasureCommand.ReadModels(path, terminal) : new(),
-                source.History)
+            var known = ReadTimes(parsed.GetValue(times), parsed.GetValue(deviceTimes), source, terminal);
+            if (exhaustive.IsChosen(parsed))
             {
-                IsPillEstimated = source.Remarks.Any(each => each.What.Contains("msgwait", StringComparison.Ordinal)),
-            };
+                var matrix = exhaustive.Search(
+                    parsed, input, known, parsed.GetValue(seeds) ?? SeedSet.One, parsed.GetValue(minutes), terminal, stop);
+                return Task.FromResult(output.ForMatrix(parsed, exhaustive.Jobs(parsed)).Write(matrix, terminal, stop));
+            }
+
             var count = Math.Clamp(UsualRuns * UsualResources / source.Cluster.Resources.Count, FewestRuns, UsualRuns);
             var asked = parsed.GetValue(seeds) ?? new SeedSet([new SeedRange(1, (ulong)count)]);
             var runner = new RehearsalRunner(terminal, asked, source.Cluster.Resources.Count, stop);
@@ -68,4 +73,11 @@ internal static class RehearseCommand
         });
         return command;
     }
+
+    private static KnownTimes ReadTimes(string? agents, string? devices, ImportedCluster source, Terminal terminal) => new(
+        agents is null ? new() : AgentMeasureCommand.ReadModels(agents, terminal),
+        devices is null ? new() : DeviceMeasureCommand.ReadModels(devices, terminal), source.History)
+    {
+        IsPillEstimated = source.Remarks.Any(each => each.What.Contains("msgwait", StringComparison.Ordinal)),
+    };
 }

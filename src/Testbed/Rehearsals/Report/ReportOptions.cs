@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.CommandLine.Parsing;
 using Ocf.Configuration;
 
 namespace Ocf.Cli;
@@ -7,7 +8,7 @@ namespace Ocf.Cli;
 internal sealed class ReportOptions(Terminal terminal)
 {
     /// <summary>A page with every event costs as much as dozens of runs.</summary>
-    private const int UsualTimelines = 3;
+    public const int UsualTimelines = 3;
 
     private readonly Option<string?> _accept = new("--accept")
     {
@@ -35,6 +36,18 @@ internal sealed class ReportOptions(Terminal terminal)
                 result.AddError("--timelines needs --results DIR");
         });
     }
+
+    /// <summary>A matrix fails only by a broken invariant, so it has no failures to accept.</summary>
+    public void RefuseForMatrix(CommandResult result, bool isShard)
+    {
+        if (result.GetResult(_accept) is not null || result.GetResult(_format)?.Tokens is [{ Value: "failures" }])
+            result.AddError("--exhaustive has no --accept and no '-o failures': only a broken invariant fails it");
+        if (isShard && result.GetResult(_timelines) is not null)
+            result.AddError("a shard writes no timelines; 'ocf sim merge --results DIR' does");
+    }
+
+    public MatrixOutput ForMatrix(ParseResult parsed, int jobs) =>
+        new(parsed.GetValue(_format), parsed.GetValue(_folder), parsed.GetValue(_timelines) ?? UsualTimelines, jobs);
 
     public AcceptedFailures ReadAccepted(ParseResult parsed, ClusterConfiguration cluster) =>
         parsed.GetValue(_accept) is { } path ? AcceptedFailures.Read(path, cluster) : new([]);

@@ -1,0 +1,116 @@
+using System.Diagnostics;
+using Ocf.Kernel;
+using Ocf.Scenarios;
+using Ocf.Sim;
+using Ocf.Sim.Coyote;
+
+namespace Ocf.Cli;
+
+/// <summary>
+/// Fills a <see cref="FaultMatrix"/>. Its cells go to threads and shards, and in each one an engine of Coyote tries
+/// every moment of the second fault, and every further fault at every moment.
+/// </summary>
+/// <param name="enough">No run begins later; null for no limit.</param>
+internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpan? enough, CancellationToken stop)
+{
+    /// <summary>Their pairs are a million runs, which take two processors a day, and a report that nobody reads.</summary>
+    private const int MostFaults = 300;
+
+    private readonly Stopwatch _clock = Stopwatch.StartNew();
+
+    private bool IsTimeUp => _clock.Elapsed >= enough;
+
+    /// <exception cref="CommandFailure">The cluster is too large.</exception>
+    public FaultMatrix Run(IReadOnlyList<string> assumptions, Shard shard, int jobs, Terminal terminal)
+    {
+        if (space.Depth > 1 && space.Faults.Count > MostFaults)
+            throw new CommandFailure(
+                ExitCode.Usage,
+                $"this cluster has {space.Faults.Count} faults and commands, and at most {MostFaults} are combined; "
+                + "use '--faults 1', or rehearse a file with one service of each kind");
+        var faults = Survey();
+        var rows = space.Faults.Where((_, i) => faults[i] is { CanBeFirst: true, SameAs: null }).ToList();
+        // Single faults come first, so that a search which is cut short has them.
+        var pairs = rows.Select(first => (First: first, Second: (SearchedFault?)null))
+            .Concat(rows.SelectMany(_ => space.Depth > 1 ? space.Faults : [], (first, second) => (first, (SearchedFault?)second)));
+        var (mine, cells, failed) = (shard.Of(pairs).ToList(), new List<MatrixCell>(), 0);
+        using (var progress = new ProgressLine(terminal, mine.Count))
+        {
+            OrderedWork<(SearchedFault First, SearchedFault? Second), MatrixCell>.Run(
+                mine, each => Explore(each.First, each.Second), cell =>
+                {
+                    cells.Add(cell);
+                    failed += cell.FailedRuns > 0 ? 1 : 0;
+                    progress.Advance($"cells, {failed} failed");
+                }, jobs, stop);
+        }
+
+        return new FaultMatrix
+        {
+            Version = VersionAction.Version, Cluster = space.Cluster.Given.Name, Depth = space.Depth,
+            Seeds = $"{seeds}", Shard = shard == Shard.Whole ? null : $"{shard}",
+            WallSeconds = JsonText.Seconds(_clock.Elapsed), AssumedEqual = [.. AssumedEqual(faults)],
+            Assumptions = assumptions, Faults = faults, Cells = cells, Scenario = space.Frame,
+        };
+    }
+
+    /// <summary>Looks at the calm cluster: which faults have a target there, and which nodes are alike.</summary>
+    private MatrixFault[] Survey()
+    {
+        var (possible, roles) = (new HashSet<SearchedFault>(), new List<(NodeId Node, string Role)>());
+        foreach (var seed in seeds.All()) new FaultSequence(space, [null], _ => 0) { OnRest = Note }.Play(seed);
+        var (symmetry, byNode) = (new NodeSymmetry(space), roles.ToLookup(each => each.Node, each => each.Role));
+        return
+        [
+            .. space.Faults.Select(each =>
+                new MatrixFault(each.Name, each.Title, possible.Contains(each), symmetry.FindTwin(each, byNode)?.Name)),
+        ];
+
+        void Note(IFacts facts)
+        {
+            possible.UnionWith(space.Faults.Where(each => each.Applies(facts)));
+            roles.AddRange(facts.Nodes.Select(node => (node, NodeSymmetry.RoleOf(node, facts))));
+        }
+    }
+
+    private MatrixCell Explore(SearchedFault first, SearchedFault? second)
+    {
+        var cell = new MatrixCell(first.Name, second?.Name);
+        try
+        {
+            cell.Exhausted = !IsTimeUp && seeds.All().All(seed => CoyoteSearch.Exhaust(choose => Play(seed, choose)));
+        }
+        catch (OperationCanceledException) when (!stop.IsCancellationRequested)
+        {
+            // Time is up, and the cell says so.
+        }
+
+        return cell;
+
+        void Play(ulong seed, Func<int, int> choose)
+        {
+            if (IsTimeUp || stop.IsCancellationRequested) throw new OperationCanceledException();
+            var sequence = new FaultSequence(space, [first, second], choose);
+            if (sequence.Play(seed) is { } outcome) cell.Add(outcome);
+            cell.ChoicePoints += sequence.NewChoicePoints;
+        }
+    }
+
+    private IEnumerable<string> AssumedEqual(MatrixFault[] faults)
+    {
+        yield return $"all latencies, durations and orders of messages, to those of the seeds {seeds}";
+        if (space.Depth > 1)
+        {
+            yield return "all moments between two transitions, and each repetition of a transition within one recovery";
+            if (!space.IsFull) yield return "the moments at which the members vote on a view or install it, to the first";
+        }
+
+        yield return $"all waits beyond {Words.Span(space.Waits.Up)} without a change, or beyond "
+            + $"{Words.Span(space.Waits.Down)} while a service is down";
+        if (space.Cluster.Given.AllNodes.Count > FaultCatalog.MostNodesForAllSplits)
+            yield return "all splits with several nodes on each side, to that into the first and the second half";
+        if (faults.Count(each => each.SameAs is not null) is > 0 and var twins)
+            yield return $"{Words.Count(twins, "first fault")}, to the same fault of a neighbour that is configured "
+                + "alike and runs the same";
+    }
+}

@@ -1,0 +1,252 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary>
+/// Each <see cref="RehearsedFault"/> on each node, link, device and witness of a cluster, and the everyday commands.
+/// </summary>
+internal sealed class FaultCatalog(RehearsedCluster rehearsed)
+{
+    /// <summary>More nodes split in too many ways, so only their first half is cut from the second.</summary>
+    public const int MostNodesForAllSplits = 5;
+
+    /// <summary>A third of the packets: enough to lose views, and too few for the node to be plainly dead.</summary>
+    private const string Loss = "35%";
+
+    private readonly ClusterConfiguration _cluster = rehearsed.Given;
+    private readonly NodeId[] _nodes = [.. rehearsed.Given.AllNodes.Select(node => node)];
+    private readonly QuorumSurvey _quorum = new(rehearsed.Given);
+
+    public SearchedFault[] All() =>
+    [
+        .. ForEachNode(OfMachine), .. OfLinks(), .. OfSharedParts(), .. rehearsed.Running.SelectMany(OfService),
+        .. ForEachNode(CommandsFor), .. rehearsed.Running.SelectMany(CommandsFor),
+        new("maintenance-mode", "maintenance mode") { Lasting = ["maintenance-mode: true"] },
+    ];
+
+    /// <summary>By kind and then by node, so that the rows which a reader compares stand together.</summary>
+    private IEnumerable<SearchedFault> ForEachNode(Func<NodeId, string, IEnumerable<SearchedFault>> faults) =>
+        from node in _nodes
+        from each in faults(node, NameOf(node)).Index()
+        orderby each.Index
+        select each.Item;
+
+    private IEnumerable<SearchedFault> OfMachine(NodeId node, string name)
+    {
+        var power = new SearchedFault($"power-{name}", $"{name} loses power")
+        {
+            Lasting = [$"power-off: {name}"], KeepsOff = NodeSet.Of(node), Removes = ("power", node),
+        };
+        yield return power;
+        if (Break(each => each.IsKdump, "slow, takes: 10s..20s") is [_, ..] dumps)
+            yield return power with
+            {
+                Name = $"panic-{name}", Title = $"the kernel of {name} panics", Lasting = [.. dumps, .. power.Lasting],
+                Removes = null,
+            };
+        yield return new($"reboot-{name}", $"{name} crashes and boots")
+        {
+            Passing = [$"crash: {{node: {name}, down-for: 1s}}"], Applies = facts => facts.HasPower(node),
+        };
+        yield return new($"process-{name}", $"the cluster process of {name} dies")
+        {
+            Passing = [$"kill: {name}"], Applies = facts => facts.IsUp(node),
+        };
+        yield return new($"hang-{name}", $"{name} hangs")
+        {
+            Lasting = [$"{RehearsedFault.HangIn(_cluster)}: {name}"], Applies = facts => facts.IsUp(node),
+        };
+        yield return new($"network-{name}", $"{name} loses the network")
+        {
+            Lasting = [.. Break(DeviceKinds.NeedsNetwork, $"error, from: {name}"), $"unplug: {name}", .. CutOff(name)],
+            Removes = ("network", node),
+        };
+        if (new RuleAttributes(_cluster).PlacedByConnectivity().Any())
+            yield return new($"route-{name}", $"{name} loses the route to its clients")
+            {
+                Lasting = [$"lose-route: {name}"], Latency = _cluster.Resources.Max(each => each.Monitor),
+            };
+        if (_cluster.Fencing.Any(each => each.IsWatchdog && each.Targets.Contains(node)))
+            yield return new($"watchdog-{name}", $"the watchdog driver of {name} fails")
+            {
+                Lasting = Break(each => each.IsWatchdog, $"driver-error, from: {name}"), Latency = rehearsed.Hold,
+            };
+        if (_cluster.Quorum.Witness is not null)
+            yield return new($"witness-{name}", $"{name} does not reach the witness")
+            {
+                Lasting = [$"fail-witness: {{how: cut, from: {name}}}"], Latency = _quorum.LongestLease,
+            };
+    }
+
+    private string[] CutOff(string node) =>
+        [.. _quorum.Arbiters.Select(host => $"fail-witness: {{how: cut, name: {Quote(host)}, from: {node}}}")];
+
+    /// <summary>In a pair each cut is the same split, and the loss of one node's packets is that of the other's.</summary>
+    private IEnumerable<SearchedFault> OfLinks()
+    {
+        foreach (var side in Sides())
+        {
+            var (names, rest) = (NamesOf(side), NamesOf(_cluster.AllNodes - side));
+            yield return new($"split-{string.Join('-', side.Select(NameOf))}", $"{names} | {rest} split")
+            {
+                Lasting = [$"drop: {{from: [{names}], to: [{rest}], both-ways: true}}"],
+                Removes = side.Count == 1 ? ("split", side.Lowest) : null,
+            };
+        }
+
+        var ends = _nodes.Length > 2 ? _nodes.Select(NameOf).ToArray() : [];
+        foreach (var (from, to) in ends.SelectMany((_, i) => ends.Skip(i + 1), (one, other) => (one, other)))
+            yield return new($"link-{from}-{to}", $"the link from {from} to {to} is cut")
+            {
+                Lasting = [$"drop: {{from: {from}, to: {to}, both-ways: true}}"],
+            };
+        foreach (var name in _nodes.Length == 2 ? [NameOf(_nodes[0])] : ends)
+            yield return new($"lossy-{name}", $"the links of {name} lose {Loss}")
+            {
+                Lasting = [$"link: {{from: {name}, both-ways: true, loss: {Loss}}}"],
+            };
+        foreach (var network in _cluster.Networks.Count > 1 ? _cluster.Networks : [])
+            yield return new($"switch-{network}", $"the network {network} fails")
+            {
+                Lasting = [$"fail-network: {{network: {Quote(network)}}}"],
+            };
+    }
+
+    /// <summary>The smaller side of each split; of equal halves, that with the first node.</summary>
+    private IEnumerable<NodeSet> Sides()
+    {
+        var singles = _nodes.Select(node => NodeSet.Of(node)).ToList();
+        var sides = _nodes.Length > MostNodesForAllSplits
+            ? singles.Append(singles.Take(_nodes.Length / 2).Aggregate((all, each) => all | each))
+            : singles.Concat(singles.SelectMany((_, i) => singles.Skip(i + 1), (one, other) => one | other));
+        return sides.Where(side =>
+            2 * side.Count < _nodes.Length || (2 * side.Count == _nodes.Length && side.Contains(_nodes[0])));
+    }
+
+    private IEnumerable<SearchedFault> OfSharedParts() =>
+    [
+        new("blackout", "all nodes lose power for 10 s") { Passing = ["for: 10s, power-off: all"] },
+        .. _cluster.Fencing.Where(each => each.IsPoisonPill).Select(pill =>
+            new SearchedFault($"disk-of-{pill.Id}", $"the disk of {pill.Id} is lost")
+            {
+                Lasting = RehearsedFault.Break([pill], "error"),
+            }),
+        .. _cluster.Fencing.Where(each => each is { IsWatchdog: false, IsKdump: false }).Select(device =>
+            new SearchedFault($"device-{device.Id}", $"{device.Id} does not answer")
+            {
+                Lasting = RehearsedFault.Break([device], "hang"),
+            }),
+        .. _quorum.Arbiters.Select((host, i) => LossOfWitness($"arbiter-{i + 1}", "arbiter", host)),
+        .. _quorum.Disks.Select((path, i) => LossOfWitness($"disk-{i + 1}", "quorum disk", path)),
+        .. _quorum.Sites.Select(site =>
+            new SearchedFault($"site-{site.Name.Replace('/', '-')}", $"the site {site.Name} is lost")
+            {
+                Lasting =
+                [
+                    .. Break(device => site.Nodes.Contains(device.Targets) && !device.IsWatchdog, "hang"),
+                    $"power-off: [{NamesOf(site.Nodes)}]",
+                ],
+                KeepsOff = site.Nodes,
+            }),
+    ];
+
+    private SearchedFault LossOfWitness(string name, string kind, string witness) =>
+        new(name, $"the {kind} {witness} is lost")
+        {
+            Lasting = [$"fail-witness: {{how: down, name: {Quote(witness)}}}"], Latency = _quorum.LongestLease,
+        };
+
+    private IEnumerable<SearchedFault> OfService(RehearsedService service)
+    {
+        foreach (var (name, title, node, runs) in PlacesOf(service))
+        {
+            yield return new($"death-{name}", $"{title} dies")
+            {
+                Passing = [.. service.Victims.Select(each => $"fail-resource: {{id: {each.Id}, node: {node}, how: die}}")],
+                Applies = runs,
+            };
+            if (_nodes.Length == 1) continue;
+            yield return new($"stop-{name}", $"{title} cannot be stopped")
+            {
+                Lasting =
+                [
+                    .. service.Lasts.Select(each => $"fail-resource: {{id: {each.Id}, node: {node}, action: stop}}"),
+                    $"standby: {node}",
+                ],
+                Applies = runs,
+            };
+        }
+    }
+
+    /// <summary>A service with one instance is struck wherever that runs, and any other on each node.</summary>
+    private IEnumerable<(string Name, string Title, string Node, Func<IFacts, bool> Runs)> PlacesOf(
+        RehearsedService service)
+    {
+        var last = service.Lasts.First().Id;
+        return service.IsReplicated
+            ? _nodes.Select(node => (
+                $"{service.Id}-{NameOf(node)}", $"{service.Id} on {NameOf(node)}", NameOf(node),
+                (Func<IFacts, bool>)(facts => ActiveOn(service, facts).Contains(node))))
+            : [(service.Id, service.Id, $"owner({last})", facts => !ActiveOn(service, facts).IsEmpty)];
+    }
+
+    private IEnumerable<SearchedFault> CommandsFor(NodeId node, string name)
+    {
+        SearchedFault[] commands =
+        [
+            new($"standby-{name}", $"standby of {name}") { Lasting = [$"standby: {name}"] },
+            new($"maintenance-{name}", $"maintenance of {name}") { Lasting = [$"maintenance: {name}"] },
+            new($"leave-{name}", $"{name} leaves and starts again") { Passing = [$"for: 10s, leave: {name}"] },
+        ];
+        foreach (var command in commands) yield return command with { Applies = facts => facts.IsUp(node) };
+        if (_nodes.Length > 1 && _cluster.LevelsOf(node).Count > 0)
+            yield return new($"fence-{name}", $"an operator fences {name}")
+            {
+                Passing = [$"fence: {name}"], Applies = facts => facts.HasPower(node),
+            };
+    }
+
+    private IEnumerable<SearchedFault> CommandsFor(RehearsedService service)
+    {
+        var (id, group, first) = (service.Id, service.Groups[0].Id, service.Members.First());
+        yield return new($"disable-{id}", $"{id} is disabled")
+        {
+            Lasting = [.. service.Groups.Select(each => $"config: {{disable: {each.Id}}}")], Disables = service,
+        };
+        yield return new($"restart-{id}", $"{id} is restarted")
+        {
+            Passing = [$"config: {{restart: {first.Id}}}"], Applies = facts => !facts.ActiveOn(first.Index).IsEmpty,
+        };
+        yield return new($"cleanup-{id}", $"the failures of {id} are cleaned up")
+        {
+            Passing = [.. service.Members.Select(each => $"config: {{cleanup: {each.Id}}}")],
+            Applies = facts => service.Members.Any(each => facts.FailCount(each.Index) > 0),
+        };
+        if (!service.IsReplicated && _nodes.Length > 1)
+            yield return new($"move-{id}", $"{id} is moved away")
+            {
+                Lasting = [$"ban: {{resource: {group}, node: owner({first.Id})}}"],
+                Applies = facts => !facts.ActiveOn(first.Index).IsEmpty,
+            };
+        foreach (var node in service is { NeedsPrimary: true, Groups.Count: 1 } ? _nodes : [])
+            yield return new($"switchover-{id}-{NameOf(node)}", $"switchover of {id} to {NameOf(node)}")
+            {
+                Passing = [$"switchover: {{resource: {group}, to: {NameOf(node)}}}"],
+                Applies = facts => (facts.ActiveOn(first.Index) - facts.PromotedOn(first.Index)).Contains(node),
+            };
+    }
+
+    private static NodeSet ActiveOn(RehearsedService service, IFacts facts) =>
+        service.Lasts.Aggregate(NodeSet.Empty, (all, each) => all | facts.ActiveOn(each.Index));
+
+    private static string Quote(string text) => $"'{text.Replace("'", "''")}'";
+
+    private string[] Break(Func<FencingDevice, bool> which, string how) =>
+        RehearsedFault.Break(_cluster.Fencing.Where(which), how);
+
+    private string NameOf(NodeId node) => _cluster.NameOf(node);
+
+    private string NamesOf(NodeSet nodes) => string.Join(", ", nodes.Select(NameOf));
+}

@@ -1,0 +1,172 @@
+using System.Text.Json.Serialization;
+
+namespace Ocf.Cli;
+
+/// <summary>What it takes to get all services back, the least first.</summary>
+internal enum OperatorNeed
+{
+    [JsonStringEnumMemberName("none")]
+    None,
+
+    /// <summary>A service is down until the faults are repaired, and then returns by itself.</summary>
+    [JsonStringEnumMemberName("repair")]
+    Repair,
+
+    /// <summary>It is still down then.</summary>
+    [JsonStringEnumMemberName("command")]
+    Command,
+}
+
+internal sealed record BrokenInvariant(string Invariant, bool IsSafety, string Explanation);
+
+/// <summary>What one sequence of faults came to.</summary>
+internal sealed record SequenceOutcome
+{
+    public required ulong Seed { get; init; }
+
+    /// <summary>Each with its moment, for people.</summary>
+    public required IReadOnlyList<string> Faults { get; init; }
+
+    /// <summary>Of the scenario that replays it.</summary>
+    public required IReadOnlyList<string> Steps { get; init; }
+
+    public required IReadOnlyList<BrokenInvariant> Broken { get; init; }
+
+    /// <summary>Why an invariant has no verdict; null if all have one.</summary>
+    public string? Undecided { get; init; }
+
+    public required IReadOnlyList<string> Exemptions { get; init; }
+
+    public required OperatorNeed Operator { get; init; }
+
+    public required IReadOnlyList<string> DownUntilRepaired { get; init; }
+
+    /// <summary>Of <see cref="LongestDown"/>, among the services that came back by themselves.</summary>
+    public required decimal DowntimeSeconds { get; init; }
+
+    public string? LongestDown { get; init; }
+
+    /// <summary>Orders outcomes, the worst last.</summary>
+    [JsonIgnore]
+    public (bool IsUnsafe, bool IsBroken, bool IsUndecided, OperatorNeed, decimal) Severity =>
+        (Broken.Any(each => each.IsSafety), Broken.Count > 0, Undecided is not null, Operator, DowntimeSeconds);
+}
+
+/// <summary>All sequences that begin with two faults.</summary>
+/// <param name="Second">Null for the first fault alone.</param>
+internal sealed record MatrixCell(string First, string? Second)
+{
+    /// <summary>False if time has run out before its last sequence.</summary>
+    public bool Exhausted { get; set; }
+
+    /// <summary>Zero if the second fault never has a target.</summary>
+    public long Runs { get; set; }
+
+    public long ChoicePoints { get; set; }
+
+    public long FailedRuns { get; set; }
+
+    public long ExcusedRuns { get; set; }
+
+    /// <summary>The runs that needed each.</summary>
+    public SortedDictionary<string, long> Exemptions { get; set; } = new(StringComparer.Ordinal);
+
+    public bool Safe => Worst?.Severity.IsUnsafe != true;
+
+    public OperatorNeed Operator { get; set; }
+
+    /// <summary>Among the services that came back by themselves.</summary>
+    public decimal WorstDowntimeSeconds { get; set; }
+
+    public SequenceOutcome? Worst { get; set; }
+
+    public void Add(SequenceOutcome run)
+    {
+        Runs++;
+        if (run.Broken.Count > 0) FailedRuns++;
+        if (run.Exemptions.Count > 0) ExcusedRuns++;
+        foreach (var name in run.Exemptions) Exemptions[name] = Exemptions.GetValueOrDefault(name) + 1;
+        if (run.Operator > Operator) Operator = run.Operator;
+        WorstDowntimeSeconds = Math.Max(WorstDowntimeSeconds, run.DowntimeSeconds);
+        if (Worst is null || run.Severity.CompareTo(Worst.Severity) > 0) Worst = run;
+    }
+}
+
+/// <param name="CanBeFirst">False if it has no target in the calm cluster.</param>
+/// <param name="SameAs">The fault whose row stands for this one's too.</param>
+internal sealed record MatrixFault(string Name, string Title, bool CanBeFirst, string? SameAs);
+
+/// <summary>What all scenarios of one rehearsal have in common.</summary>
+/// <param name="Cluster">The parts <c>cluster</c> and <c>agents</c>, without passwords.</param>
+internal sealed record ScenarioFrame(string Limit, string Cluster, string InitialSteps)
+{
+    public string Write(string name, string comment, ulong seed, IEnumerable<string> steps) => $"""
+        {comment}ocf: 1
+        name: {name}
+        seeds: {seed}
+        limit: {Limit}
+
+        {Cluster}
+
+        steps:
+        {InitialSteps}{string.Concat(steps.Select(step => $"  - {{{step}}}\n"))}
+        expect:
+          sometimes:
+            - that: stable
+
+        """;
+}
+
+/// <summary>An exhaustive rehearsal, or one shard of it. Its JSON is all that the reports need.</summary>
+internal sealed record FaultMatrix
+{
+    public const string FormatName = "ocf-exhaustive-1";
+
+    public string Format => FormatName;
+
+    public required string Version { get; init; }
+
+    public required string Cluster { get; init; }
+
+    /// <summary>The most faults of one run.</summary>
+    public required int Depth { get; init; }
+
+    public required string Seeds { get; init; }
+
+    /// <summary>Null for the whole search.</summary>
+    public string? Shard { get; init; }
+
+    public required decimal WallSeconds { get; init; }
+
+    public bool Passed => Cells.All(each => each.FailedRuns == 0);
+
+    public bool Exhausted => Shard is null && Cells.All(each => each.Exhausted);
+
+    public long Runs => Cells.Sum(each => each.Runs);
+
+    public long ChoicePoints => Cells.Sum(each => each.ChoicePoints);
+
+    public long ExcusedRuns => Cells.Sum(each => each.ExcusedRuns);
+
+    public required IReadOnlyList<string> AssumedEqual { get; init; }
+
+    /// <summary>What the figures rest on, and what was not rehearsed.</summary>
+    public required IReadOnlyList<string> Assumptions { get; init; }
+
+    public required IReadOnlyList<MatrixFault> Faults { get; init; }
+
+    public required IReadOnlyList<MatrixCell> Cells { get; init; }
+
+    public required ScenarioFrame Scenario { get; init; }
+
+    [JsonIgnore]
+    public int ExitCode => !Passed ? Cli.ExitCode.ClaimFailed
+        : Cells.Any(each => !each.Exhausted || each.Worst?.Undecided is not null) ? Cli.ExitCode.Undecided
+        : Cli.ExitCode.Success;
+}
+
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, UseStringEnumConverter = true,
+    RespectNullableAnnotations = true, RespectRequiredConstructorParameters = true)]
+[JsonSerializable(typeof(FaultMatrix))]
+internal sealed partial class MatrixJson : JsonSerializerContext;

@@ -1,0 +1,264 @@
+using Ocf.Kernel;
+using Ocf.Scenarios;
+using Ocf.Sim;
+
+namespace Ocf.Cli;
+
+/// <summary>
+/// One run of an exhaustive rehearsal. The first fault strikes a calm cluster, and each further one at a chosen moment.
+/// When the cluster is calm again the faults are repaired, and then the commands are taken back.
+/// </summary>
+/// <param name="given">The first faults, which are not chosen; null ends the sequence.</param>
+/// <param name="choose">Coyote: a number from 0 to n - 1.</param>
+internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, Func<int, int> choose)
+{
+    /// <summary>A machine can be fenced off again, so switching on is repeated, but not forever.</summary>
+    private const int MostRepairs = 4;
+
+    /// <summary>A step of the replay would come before the event that it follows, if both had the same time.</summary>
+    private static readonly TimeSpan Tick = new(1);
+
+    private static readonly TimeSpan Glance = TimeSpan.FromSeconds(1);
+
+    private readonly DowntimeMeter _meter = new(space.Cluster.Services);
+    private readonly Moments _moments = new(space.IsFull);
+    private readonly List<(SearchedFault Fault, string When)> _struck = [];
+    private readonly List<LoggedStep> _steps = [];
+    private readonly HashSet<RehearsedService> _lost = [];
+    private StepRun? _run;
+    private World? _world;
+    private Action _done = () => { };
+    private SearchedFault? _next;
+    private NodeSet _keptOff;
+    private bool _isStriking;
+    private bool _needsCommand;
+    private int _repairs;
+    private TimeSpan _lastChange;
+    private TimeSpan _lastNews;
+
+    /// <summary>Is given the facts when the cluster is calm for the first time.</summary>
+    public Action<IFacts>? OnRest { get; init; }
+
+    /// <summary>How many choices were met for the first time: those after the last one that was not the usual one.</summary>
+    public int NewChoicePoints { get; private set; }
+
+    private IStage Stage => Run.Stage;
+
+    private StepRun Run => _run ?? throw new InvariantViolation("the sequence has not begun");
+
+    private World World => _world ?? throw new InvariantViolation("the run has not begun");
+
+    /// <summary>Without those that an operator has stopped, or that need one of these.</summary>
+    private IEnumerable<RehearsedService> Wanted => space.Cluster.Running.Where(service =>
+        !_struck.Exists(each => each.Fault.Disables is { } disabled && service.Needs.Contains(disabled)));
+
+    /// <returns>Null if a fault has found no target, so that a shorter sequence is the same.</returns>
+    public SequenceOutcome? Play(ulong seed)
+    {
+        var scenario = space.Scenario;
+        var step = new Step(
+            scenario.Steps.Count, "", new(SpanDistribution.Zero, SpanDistribution.Zero, null), null, null,
+            new Course(this), 0);
+        var run = ScenarioRunner.Run(
+            scenario with { Steps = [.. scenario.Steps, step] }, seed,
+            new RunOptions { StopAtFailure = false, Listener = Observe });
+        if (_next is not null && run.Verdict != Verdict.Failed) return null;
+        var downtimes = Wanted.Except(_lost).Select(service => (service, Time: Downtime(service, run))).ToList();
+        var (worst, downtime) = downtimes.DefaultIfEmpty().MaxBy(each => each.Time);
+        return new SequenceOutcome
+        {
+            Seed = seed,
+            Faults = [.. _struck.Select(each => each.Fault.Title + each.When)],
+            Steps = [.. _steps.Select(each => $"{each}")],
+            Broken = [.. Failure.AllOf(run).Select(each => new BrokenInvariant(each.Id, IsSafety(each), each.Explanation))],
+            Undecided = run.Undecided.Select(each => each.Why).FirstOrDefault(),
+            Exemptions = [.. run.Promises.SelectMany(each => each.Exemptions).Distinct()],
+            Operator = _needsCommand || run.Story.Any(each => each.What.Kind == "remedy") ? OperatorNeed.Command
+                : _lost.Count > 0 ? OperatorNeed.Repair
+                : OperatorNeed.None,
+            DownUntilRepaired = [.. space.Cluster.Running.Where(_lost.Contains).Select(each => each.Id)],
+            DowntimeSeconds = JsonText.Seconds(downtime),
+            LongestDown = downtime > TimeSpan.Zero ? worst.Id : null,
+        };
+
+        static bool IsSafety(Failure failure) => failure.Kind == FailureKind.Safety;
+    }
+
+    private TimeSpan Downtime(RehearsedService service, RunResult run) => _steps is [var first, ..]
+        ? new(space.Cluster.Backdate(_meter.OutagesSince(service, first.At), run.Fencing).Sum(each => each.Until - each.From))
+        : TimeSpan.Zero;
+
+    private void Begin(StepRun run, Action done)
+    {
+        (_run, _done, _next) = (run, done, given[0]);
+        AwaitCalm();
+    }
+
+    private void Observe(World world, Aspect changed)
+    {
+        _world = world;
+        _meter.Observe(world, changed);
+        if (_run is null) return;
+        if ((changed & (Aspect.Machines | Aspect.Resources | Aspect.Views)) != 0) _lastChange = Stage.Now;
+        if ((changed & Aspect.Machines) != 0 && !_keptOff.Those(Stage.Facts.HasPower).IsEmpty) Stage.After(Tick, KeepOff);
+        if (_moments.Observe(world, Stage.Facts, changed) is not { } transition) return;
+        _lastChange = _lastNews = Stage.Now;
+        if (_struck.Count > 0) Offer($", when {transition}");
+    }
+
+    private void KeepOff()
+    {
+        if (_keptOff.Those(Stage.Facts.HasPower) is { IsEmpty: false } revived)
+            Do(new PowerOff(NodeSelector.Of(revived)), $"power-off: {List(revived)}");
+    }
+
+    private void Offer(string when)
+    {
+        if (_isStriking || _next is not { } fault || !Applies(fault) || Choose(2) == 0) return;
+        _isStriking = true;
+        Stage.After(Tick, () => Strike(fault, when));
+    }
+
+    private bool Applies(SearchedFault fault) => fault.Applies(Stage.Facts)
+        && (fault.Lasting.Count == 0 || !_struck.Exists(each => each.Fault == fault));
+
+    private int Choose(int count)
+    {
+        var chosen = choose(count);
+        NewChoicePoints = chosen == 0 ? NewChoicePoints + 1 : 0;
+        return chosen;
+    }
+
+    private void Strike(SearchedFault fault, string when)
+    {
+        _struck.Add((fault, when));
+        _moments.Forget();
+        (_isStriking, _keptOff) = (false, _keptOff | fault.KeepsOff);
+        _lastChange = _lastNews = Stage.Now;
+        foreach (var text in fault.Lasting)
+        {
+            var verb = (DirectVerb)space.StepOf(text).Verb;
+            _steps.Add(new LoggedStep(Stage.Now, text)
+            {
+                Undo = Run.DoUntilUndone(verb), IsCommand = verb.Kind.Family == VerbFamily.Operator,
+            });
+        }
+
+        foreach (var text in fault.Passing) Do(space.StepOf(text).Verb, text, space.StepOf(text).For);
+        _next = _struck.Count < given.Length ? given[_struck.Count]
+            : _struck.Count < space.Depth ? space.Faults.ElementAtOrDefault(Choose(space.Faults.Count + 1) - 1)
+            : null;
+        Offer(", at the same time");
+    }
+
+    private void Do(Verb verb, string text, SpanDistribution? lasts = null)
+    {
+        _steps.Add(new LoggedStep(Stage.Now, text));
+        Run.Do(verb, lasts, () => _lastChange = Stage.Now);
+    }
+
+    private void AwaitCalm() => Stage.After(Glance, () =>
+    {
+        if (_isStriking || !IsCalm() || OnCalm()) AwaitCalm();
+        else _done();
+    });
+
+    /// <summary>A cluster in a loop is never quiet. It counts as calm once the loop has shown nothing new for long.</summary>
+    private bool IsCalm()
+    {
+        var (now, waits) = (Stage.Now, space.Waits);
+        if (now - _lastNews >= waits.Busy) return true;
+        if (World.Nodes.Any(node => node.IsBooting || (node.IsHealthy && node.Agents.IsMoving))) return false;
+        var isPending = !(_repairs > 0 ? Undone() : Wanted).All(_meter.IsUp)
+            || space.Cluster.Cluster.Resources.Any(each => !World.Truth.Resource(each.Index).Unnoticed.IsEmpty);
+        var wait = !_meter.Unconfirmed.IsEmpty ? waits.Unfenced : isPending ? waits.Down : waits.Up;
+        if (_repairs == 0) wait += _struck.Select(each => each.Fault.Latency).DefaultIfEmpty().Max();
+        return now >= waits.Start && (now - _lastChange >= wait || now - _lastNews >= wait + waits.Down);
+    }
+
+    private IEnumerable<RehearsedService> Undone() =>
+        _steps.Exists(each => each.Undo is not null) ? Wanted : space.Cluster.Running;
+
+    /// <returns>False if nothing is left to do.</returns>
+    private bool OnCalm()
+    {
+        _lastChange = _lastNews = Stage.Now;
+        if (_struck.Count == 0) OnRest?.Invoke(Stage.Facts);
+        if (_next is { } fault)
+        {
+            if (Applies(fault)) Strike(fault, _struck.Count == 0 ? "" : ", when the cluster is calm");
+            else Stage.Stop();
+            return true;
+        }
+
+        if (_repairs == 0) _lost.UnionWith(Wanted.Where(service => !_meter.IsUp(service)));
+        if (TryRepair()) return true;
+        _needsCommand = !space.Cluster.Running.All(_meter.IsUp);
+        if (_needsCommand) _lost.UnionWith(Wanted.Where(service => !_meter.IsUp(service)));
+        return false;
+    }
+
+    /// <summary>Commands come last, because a node that is down cannot be told to end its standby.</summary>
+    private bool TryRepair()
+    {
+        _keptOff = NodeSet.Empty;
+        var mayStart = _repairs++ < MostRepairs && !Stage.Cluster.AllNodes.Those(node => !Stage.Facts.IsUp(node)).IsEmpty;
+        var hasRepaired = TryUndo(commands: false);
+        if (mayStart) Stage.After(Tick, StartNodes);
+        return hasRepaired || mayStart || TryUndo(commands: true);
+    }
+
+    private bool TryUndo(bool commands)
+    {
+        var due = _steps.FindAll(each => each.Undo is not null && each.IsCommand == commands);
+        foreach (var step in due) step.End(Stage.Now);
+        return due.Count > 0;
+    }
+
+    private void StartNodes()
+    {
+        var (all, facts) = (Stage.Cluster.AllNodes, Stage.Facts);
+        if (all.Those(node => !facts.HasPower(node)) is { IsEmpty: false } dark)
+            Do(new PowerOn(NodeSelector.Of(dark)), $"power-on: {List(dark)}");
+        if (all.Those(node => Stage.Acts.HasBooted(node) && !facts.IsUp(node)) is { IsEmpty: false } dead)
+            Do(
+                new Restart(NodeSelector.Of(dead), SpanDistribution.Zero) { JoinTimeout = Glance },
+                $"restart: {{node: {List(dead)}, down-for: 0s, join-timeout: {TimeText.Write(Glance)}}}");
+    }
+
+    private string List(NodeSet nodes) => $"[{string.Join(", ", nodes.Select(Stage.Cluster.NameOf))}]";
+
+    /// <summary>What was done, as a step of the scenario that replays the run.</summary>
+    private sealed class LoggedStep(TimeSpan at, string text)
+    {
+        private string _lasts = "";
+
+        public TimeSpan At => at;
+
+        public bool IsCommand { get; init; }
+
+        /// <summary>Null unless it is in force until the repair.</summary>
+        public Action? Undo { get; set; }
+
+        public void End(TimeSpan now)
+        {
+            Undo?.Invoke();
+            (Undo, _lasts) = (null, $"for: {TimeText.Write(now - at)}, ");
+        }
+
+        public override string ToString() =>
+            $"at: {TimeText.Write(at)}, {(Undo is null ? _lasts : "for: 24h, ")}{text}";
+    }
+
+    /// <summary>The sequence as the last step of its scenario. No file has it.</summary>
+    private sealed record Course(FaultSequence Sequence) : Verb
+    {
+        public override VerbKind Kind => FaultBudget.Word;
+
+        internal override IReadOnlyList<Act> Needs => [];
+
+        internal override YamlNode Write(StepWriter steps) => throw new InvariantViolation("its steps are written");
+
+        internal override void Run(StepRun run, Action done) => Sequence.Begin(run, done);
+    }
+}

@@ -1,0 +1,56 @@
+using Ocf.Scenarios;
+using Ocf.Sim;
+
+namespace Ocf.Cli;
+
+/// <summary>What <c>--results</c> gets: the matrix, and for each cell a scenario and the timeline of its replay.</summary>
+internal sealed class MatrixFolder(string folder, MatrixReport report)
+{
+    /// <summary>A run in a loop has thousands, of which the first show the loop.</summary>
+    private const int MostEvents = 150;
+
+    public static string Repeat(string folder, string id) =>
+        $"{CommandText.Program} sim run {CommandText.Quoted(Path.Combine(folder, $"{id}.yaml"))}";
+
+    /// <param name="timelines">So many of the worst cells get a page with every event.</param>
+    public void Save(int timelines, int jobs, Terminal terminal, CancellationToken stop)
+    {
+        var ranked = report.Ranked.ToList();
+        var recorded = report.Failures.Select(each => each.Cell).Concat(ranked.Select(each => each.Cell))
+            .Select(report.IdOf).Distinct().Take(timelines).ToHashSet();
+        var rows = ranked.OrderBy(each => report.NumberOf(each.Cell.Second)).ToLookup(each => each.Cell.First);
+        using var progress = new ProgressLine(terminal, rows.Count);
+        OrderedWork<MatrixFault, int>.Run(
+            report.Matrix.Faults.Where(each => rows.Contains(each.Name)), SaveRow,
+            done => progress.Advance("rows of timelines", done), jobs, stop);
+        TextFile.Save(Path.Combine(folder, RehearsalFolder.Page), page => new MatrixPage(report, page).WriteMatrix(hasRows: true));
+
+        int SaveRow(MatrixFault first)
+        {
+            var runs = rows[first.Name].Select(each => (each.Cell, each.Worst, Replay(each.Cell, each.Worst, recorded)));
+            TextFile.Save(
+                Path.Combine(folder, MatrixPage.FileOfRow(report.NumberOf(first.Name))),
+                page => new MatrixPage(report, page).WriteRow(first, runs, recorded));
+            return 1;
+        }
+    }
+
+    private IEnumerable<string> Replay(MatrixCell cell, SequenceOutcome worst, HashSet<string> recorded)
+    {
+        var (id, text) = (report.IdOf(cell), report.ScenarioOf(cell, worst));
+        TextFile.Save(Path.Combine(folder, $"{id}.yaml"), writer => writer.Write(text));
+        var scenario = RehearsedCluster.ReadWhole(text);
+        if (recorded.Contains(id))
+            TimelineFile.WriteTo(
+                Path.Combine(folder, $"{id}.html"),
+                TimelineRun.Make(scenario, worst.Seed, withChanges: false) with { Repeat = Repeat(folder, id) });
+        var run = ScenarioRunner.Run(scenario, worst.Seed);
+        var first = run.Deeds.FirstOrDefault(each => each.Step.Index >= scenario.Steps.Count - worst.Steps.Count);
+        var events = run.Story.Where(each => each.Time >= first?.At.Ticks).ToList();
+        return events.Take(MostEvents).Select(each => Describe(each, scenario))
+            .Concat(events.Count > MostEvents ? [$"and {events.Count - MostEvents} more"] : []);
+    }
+
+    private static string Describe(KeyEvent told, Scenario scenario) =>
+        $"{Words.Moment(new TimeSpan(told.Time)),11}  {(told.Node is { } node ? $"{scenario.Cluster.NameOf(node)} " : "")}{told.Text}";
+}

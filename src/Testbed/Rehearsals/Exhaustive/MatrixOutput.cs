@@ -1,0 +1,60 @@
+using System.Text.Json;
+
+namespace Ocf.Cli;
+
+/// <summary>Where an exhaustive rehearsal goes, and how its shards come back for <c>ocf sim merge</c>.</summary>
+/// <param name="Folder">Null without <c>--results</c>.</param>
+/// <param name="Timelines">So many of the worst cells get a page with every event.</param>
+internal sealed record MatrixOutput(string? Format, string? Folder, int Timelines, int Jobs)
+{
+    /// <returns>The exit code.</returns>
+    public int Write(FaultMatrix matrix, Terminal terminal, CancellationToken stop)
+    {
+        var report = new MatrixReport(matrix);
+        if (Folder is not null)
+        {
+            WholeFile.Write(CampaignFile.PathOf(Folder, ShardOf(matrix)), report.WriteJson);
+            if (matrix.Shard is null) new MatrixFolder(Folder, report).Save(Timelines, Jobs, terminal, stop);
+        }
+
+        if (Format == "json") terminal.WriteBytes(report.WriteJson);
+        else if (Format == "html") new MatrixPage(report, terminal.Output).WriteMatrix(hasRows: false);
+        else new MatrixText(report, terminal).Write(matrix.Shard is null ? Folder : null);
+        return matrix.ExitCode;
+    }
+
+    public static Shard ShardOf(FaultMatrix matrix) => matrix.Shard is { } text
+        ? Shard.Parse(text) ?? throw new FormatException($"'{text}' is no shard")
+        : Shard.Whole;
+
+    /// <exception cref="FormatException">It is no matrix.</exception>
+    public static FaultMatrix Read(JsonElement json)
+    {
+        try
+        {
+            var matrix = json.Deserialize(MatrixJson.Default.FaultMatrix) ?? throw new FormatException("it is null");
+            return matrix with { Shard = ShardOf(matrix) == Shard.Whole ? null : matrix.Shard };
+        }
+        catch (JsonException fault)
+        {
+            throw new FormatException(fault.Message, fault);
+        }
+    }
+
+    /// <summary>What is different in the search of another shard; null if nothing is.</summary>
+    public static string? FindDifference(FaultMatrix first, FaultMatrix other) =>
+        other.Seeds != first.Seeds ? $"seeds {other.Seeds}, and the others {first.Seeds}"
+        : other.Depth != first.Depth ? $"--faults {other.Depth}, and the others {first.Depth}"
+        : other.Scenario != first.Scenario ? "another cluster than in the other shards, or other times"
+        : !other.AssumedEqual.SequenceEqual(first.AssumedEqual) || !other.Faults.SequenceEqual(first.Faults)
+            ? "other faults or reductions than in the other shards"
+        : null;
+
+    /// <summary>Each shard has every N-th cell, so taking them in turn restores the order.</summary>
+    public static FaultMatrix Sum(IReadOnlyList<FaultMatrix> shards) => shards[0] with
+    {
+        Shard = null,
+        WallSeconds = shards.Max(each => each.WallSeconds),
+        Cells = [.. shards.SelectMany(each => each.Cells.Index()).OrderBy(each => each.Index).Select(each => each.Item)],
+    };
+}

@@ -1,0 +1,126 @@
+using System.Text.Json;
+
+namespace Ocf.Cli;
+
+/// <summary>A <see cref="FaultMatrix"/> as the text and the page show it: numbered faults, and words for each cell.</summary>
+internal sealed class MatrixReport(FaultMatrix matrix)
+{
+    /// <summary>The column of the first fault alone.</summary>
+    public const int Alone = 0;
+
+    private readonly Dictionary<string, int> _numbers =
+        matrix.Faults.Index().ToDictionary(each => each.Item.Name, each => each.Index + 1);
+
+    private readonly Dictionary<(string, string?), MatrixCell> _cells =
+        matrix.Cells.ToDictionary(each => (each.First, each.Second));
+
+    public static IReadOnlyList<(string Signs, string Style, string Meaning)> Legend { get; } =
+    [
+        (".", "none", "no downtime"), ("1-9", "time", "down for at most 10 to 90 s"), ("+", "long", "for longer"),
+        ("r", "repair", "down until the faults are repaired"), ("o", "command", "then also needs an operator's command"),
+        ("!", "broken", "an invariant of liveness fails"), ("X", "unsafe", "unsafe"), ("?", "open", "no verdict"),
+    ];
+
+    public FaultMatrix Matrix => matrix;
+
+    /// <summary>The second faults; null stands for none.</summary>
+    public IReadOnlyList<MatrixFault?> Columns { get; } = [null, .. matrix.Depth > 1 ? matrix.Faults : []];
+
+    public string Size => $"sequences of up to {Words.Count(matrix.Depth, "fault")}, out of {matrix.Faults.Count} faults "
+        + $"and commands{(matrix.Shard is { } shard ? $", shard {shard}" : "")}";
+
+    /// <summary>The worst first.</summary>
+    public IEnumerable<(MatrixCell Cell, SequenceOutcome Worst)> Ranked =>
+        from cell in matrix.Cells
+        from worst in new[] { cell.Worst }.OfType<SequenceOutcome>()
+        orderby worst.Severity descending
+        select (cell, worst);
+
+    /// <summary>For each invariant that fails, its cell with the fewest faults and the number of cells.</summary>
+    public IEnumerable<(MatrixCell Cell, string Text)> Failures =>
+        from each in Ranked
+        from broken in each.Worst.Broken
+        group (each.Cell, each.Worst, broken) by (broken.IsSafety, broken.Invariant) into same
+        orderby same.Key.IsSafety descending
+        let first = same.MinBy(each => each.Worst.Faults.Count)
+        select (first.Cell, $"{same.Key.Invariant} fails in {Words.Count(same.Count(), "cell")}. "
+            + $"{Story(first.Worst)}: {first.broken.Explanation}.");
+
+    public string Verdict => matrix.Cells.Any(each => !each.Safe) ? "Some of these faults can destroy data in this cluster."
+        : !matrix.Passed ? "No sequence that was tried is unsafe, but in some the cluster does not react as it should."
+        : matrix.ExitCode == ExitCode.Success && matrix.Exhausted
+            ? $"No sequence of up to {Words.Count(matrix.Depth, "fault")} breaks an invariant."
+        : "No sequence that was tried breaks an invariant, but not all have a verdict.";
+
+    public IEnumerable<string> Totals
+    {
+        get
+        {
+            var tried = matrix.Cells.Where(each => each.Runs > 0).ToLookup(each => each.Operator);
+            var longest = tried[OperatorNeed.None].Select(each => each.WorstDowntimeSeconds).DefaultIfEmpty().Max();
+            yield return $"{Words.Count(tried[OperatorNeed.None].Count(), "cell")} without an operator, down for at "
+                + $"most {Time(longest)}; {Words.Number(tried[OperatorNeed.Repair].Count())} down until repaired; "
+                + $"{Words.Number(tried[OperatorNeed.Command].Count())} need a command after that";
+            var open = matrix.Cells.Count(each => !each.Exhausted);
+            yield return (open > 0 ? $"not exhausted: time ran out for {open} of {Words.Count(matrix.Cells.Count, "cell")}; "
+                    : matrix.Shard is not null ? "not exhausted until 'ocf sim merge' has all shards; "
+                    : "exhausted: ")
+                + $"{Words.Count(matrix.Runs, "run")}, {Words.Count(matrix.ChoicePoints, "choice point")}, "
+                + $"in {Words.Span(TimeSpan.FromSeconds((double)matrix.WallSeconds))}";
+            var exemptions = matrix.Cells.SelectMany(each => each.Exemptions).GroupBy(each => each.Key, each => each.Value)
+                .OrderByDescending(each => each.Sum()).Select(each => $"{each.Key} in {Words.Number(each.Sum())}");
+            if (matrix.ExcusedRuns > 0)
+                yield return $"excused: {Words.Count(matrix.ExcusedRuns, "run")} "
+                    + $"({100 * matrix.ExcusedRuns / matrix.Runs} %): {string.Join(", ", exemptions)}";
+        }
+    }
+
+    public static string Time(decimal seconds) => Rehearsal.Time(TimeSpan.FromSeconds((double)seconds));
+
+    public static string Story(SequenceOutcome run) => string.Join("; then ", run.Faults);
+
+    /// <summary>Null if the fault has no row, or the cell is in another shard.</summary>
+    public MatrixCell? CellOf(MatrixFault first, MatrixFault? second) => _cells.GetValueOrDefault((first.Name, second?.Name));
+
+    public int NumberOf(string? fault) => fault is null ? Alone : _numbers[fault];
+
+    /// <summary>Names its files. The names of faults could be too long for that.</summary>
+    public string IdOf(MatrixCell cell) => $"faults-{NumberOf(cell.First)}-{NumberOf(cell.Second)}";
+
+    /// <summary>Null if the fault has a row of its own.</summary>
+    public string? WhyNoRow(MatrixFault fault) => !fault.CanBeFirst ? "has no target in the calm cluster"
+        : fault.SameAs is { } twin ? $"as row {NumberOf(twin)}"
+        : null;
+
+    public static (char Sign, string Style) SignOf(MatrixCell? cell) => cell switch
+    {
+        null or { Exhausted: true, Runs: 0 } => (' ', "absent"),
+        { Safe: false } => ('X', "unsafe"),
+        { FailedRuns: > 0 } => ('!', "broken"),
+        { Exhausted: false } or { Worst.Undecided: not null } => ('?', "open"),
+        { Operator: OperatorNeed.Command } => ('o', "command"),
+        { Operator: OperatorNeed.Repair } => ('r', "repair"),
+        { WorstDowntimeSeconds: 0 } => ('.', "none"),
+        { WorstDowntimeSeconds: > 90 } => ('+', "long"),
+        _ => ((char)('0' + Math.Ceiling(cell.WorstDowntimeSeconds / 10)), "time"),
+    };
+
+    public static string ResultOf(SequenceOutcome run) => run switch
+    {
+        { Broken: [var broken, ..] } => $"{broken.Invariant} fails: {broken.Explanation}",
+        { Undecided: { } why } => $"no verdict: {why}",
+        { Operator: OperatorNeed.Command } => "after the repair the cluster needs an operator's command",
+        { Operator: OperatorNeed.Repair } => $"down until repaired: {Rehearsal.List(run.DownUntilRepaired)}",
+        { LongestDown: { } service } => $"{service} is down for {Time(run.DowntimeSeconds)}",
+        _ => "no service is down",
+    };
+
+    public string ScenarioOf(MatrixCell cell, SequenceOutcome run) => matrix.Scenario.Write(
+        IdOf(cell), $"# {$"{Story(run)}: {ResultOf(run)}.".ReplaceLineEndings(" ")}\n", run.Seed, run.Steps);
+
+    public void WriteJson(Stream stream)
+    {
+        using var json = new Utf8JsonWriter(stream, JsonText.Options);
+        JsonSerializer.Serialize(json, matrix, MatrixJson.Default.FaultMatrix);
+    }
+}

@@ -1,0 +1,69 @@
+namespace Ocf.Cli;
+
+/// <summary>An exhaustive rehearsal in a terminal: one sign for each cell.</summary>
+internal sealed class MatrixText(MatrixReport report, Terminal terminal)
+{
+    private readonly FaultMatrix _matrix = report.Matrix;
+    private readonly TextWriter _output = terminal.Output;
+    private readonly int _digits = $"{report.Matrix.Faults.Count}".Length;
+    private readonly int _width = report.Matrix.Faults.Max(each => each.Title.Length);
+
+    /// <param name="folder">Where the page is; null if none was written.</param>
+    public void Write(string? folder)
+    {
+        _output.WriteLine($"{_matrix.Cluster}: {report.Size}\n{Rehearsal.Caveat}");
+        if (_matrix.Shard is null) WriteTable();
+        WriteList("Broken invariants", report.Failures.Select(each =>
+            folder is null ? each.Text : $"{each.Text}\n  {MatrixFolder.Repeat(folder, report.IdOf(each.Cell))}"));
+        WriteList("Assumed equal", _matrix.AssumedEqual);
+        WriteList("Assumptions", _matrix.Assumptions);
+        _output.WriteLine($"\n{string.Join('\n', report.Totals)}");
+        _output.WriteLine(_matrix.ExitCode == ExitCode.Success ? terminal.Good(report.Verdict) : terminal.Bad(report.Verdict));
+        if (_matrix.Shard is not null) return;
+        _output.WriteLine(folder is null
+            ? "With '--results DIR' each cell comes with its timeline and a scenario that replays it."
+            : $"Each cell with its timeline: {Path.Combine(folder, RehearsalFolder.Page)}");
+    }
+
+    private void WriteTable()
+    {
+        _output.WriteLine();
+        for (var place = 0; place < _digits && _matrix.Depth > 1; place++)
+        {
+            var digits = report.Columns.Skip(1).Select((_, i) => $"{i + 1}".PadLeft(_digits)[place]);
+            var head = place < _digits - 1 ? ("", "", "") : ("", "first fault", "alone");
+            _output.WriteLine(Line(head.Item1, head.Item2, head.Item3, string.Concat(digits)));
+        }
+
+        foreach (var fault in _matrix.Faults)
+        {
+            var signs = string.Concat(report.Columns.Skip(1).Select(second => SignOf(report.CellOf(fault, second))));
+            var number = $"{report.NumberOf(fault.Name)}";
+            _output.WriteLine(report.WhyNoRow(fault) is { } why
+                ? Line(number, fault.Title, "", terminal.Dim($"({why})"))
+                : Line(number, fault.Title, Alone(report.CellOf(fault, null)), signs));
+        }
+
+        _output.WriteLine(_matrix.Depth > 1 ? "\nA column is the second fault, at its worst moment; blank if it has no target." : "");
+        foreach (var line in MatrixReport.Legend.Chunk(3))
+            _output.WriteLine(string.Join("   ", line.Select(each => $"{each.Signs} {each.Meaning}")));
+    }
+
+    private string Line(string number, string title, string alone, string signs) =>
+        $"{number.PadLeft(_digits)} {title.PadRight(_width)} {alone,8}  {signs}".TrimEnd();
+
+    private static string Alone(MatrixCell? cell) => MatrixReport.SignOf(cell) switch
+    {
+        (_, "time" or "long") when cell is not null => MatrixReport.Time(cell.WorstDowntimeSeconds),
+        var (sign, _) => $"{sign}",
+    };
+
+    private string SignOf(MatrixCell? cell) =>
+        MatrixReport.SignOf(cell).Sign is var sign && cell is { FailedRuns: > 0 } ? terminal.Bad($"{sign}") : $"{sign}";
+
+    private void WriteList(string title, IEnumerable<string> items)
+    {
+        var lines = string.Concat(items.Select(each => $"\n- {each}"));
+        if (lines != "") _output.WriteLine($"\n{title}{lines}");
+    }
+}

@@ -1,0 +1,78 @@
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary>How long nothing must change before a cluster counts as calm.</summary>
+/// <param name="Start">No fault comes earlier: by then tickets are granted, and each fence device has been checked.</param>
+/// <param name="Up">While all services run.</param>
+/// <param name="Down">While one is down, or its death has not been noticed.</param>
+/// <param name="Unfenced">While a lost node is not fenced.</param>
+/// <param name="Busy">While an agent is at work.</param>
+internal sealed record CalmWaits(TimeSpan Start, TimeSpan Up, TimeSpan Down, TimeSpan Unfenced, TimeSpan Busy)
+{
+    /// <summary>Longer monitor intervals and failure timeouts are not waited for.</summary>
+    private static readonly TimeSpan Longest = TimeSpan.FromHours(1);
+
+    /// <param name="isFull">Waits as long as a rehearsal of one fault, which shows whether the shorter waits do.</param>
+    public static CalmWaits Of(RehearsedCluster rehearsed, bool isFull)
+    {
+        var cluster = rehearsed.Cluster;
+        var noticed = LongestOf(
+            from service in rehearsed.Running
+            from each in service.Members
+            select service.MonitorOf(each) * each.Watch.Failures + each.FailureTimeout);
+        var unfenced = rehearsed.Timeout - RehearsedCluster.LeastTimeout + noticed;
+        var down = rehearsed.Hold + new QuorumSurvey(cluster).LongestReservation
+            + LongestOf([noticed, cluster.Properties.DcDeadtime, cluster.Quorum.Witness?.Timeout ?? TimeSpan.Zero]);
+        var busy = rehearsed.Timeout + noticed + rehearsed.AtRest
+            + LongestOf(cluster.Resources.Select(each => each.StartTimeout + each.StopTimeout));
+        var start = TimeSpan.FromSeconds(15);
+        return isFull
+            ? new(start, rehearsed.Hold, rehearsed.Timeout + noticed, rehearsed.Timeout + noticed, busy)
+            : new(start, rehearsed.Reaction, down, LongestOf([down, unfenced]), busy);
+    }
+
+    private static TimeSpan LongestOf(IEnumerable<TimeSpan> spans) =>
+        spans.Where(each => each <= Longest).DefaultIfEmpty().Max();
+}
+
+/// <summary>What all runs of an exhaustive rehearsal share.</summary>
+internal sealed class SearchSpace
+{
+    private readonly Dictionary<string, Step> _steps;
+
+    /// <param name="depth">The most faults of one run.</param>
+    /// <param name="isFull">Leaves out the reductions that can be left out.</param>
+    public SearchSpace(RehearsedCluster cluster, int depth, bool isFull)
+    {
+        (Cluster, Depth, IsFull) = (cluster, depth, isFull);
+        Faults = new FaultCatalog(cluster).All();
+        Waits = CalmWaits.Of(cluster, isFull);
+        Frame = new ScenarioFrame(
+            TimeText.Write(TimeSpan.FromMinutes(Math.Ceiling((depth + 4) * Waits.Busy.TotalMinutes))),
+            cluster.Models.Text.TrimEnd(), RehearsedFault.InitialSteps(cluster.Given));
+        var (lasting, passing) = (Faults.SelectMany(each => each.Lasting), Faults.SelectMany(each => each.Passing));
+        var steps = lasting.Select(each => $"for: 1s, {each}").Concat(passing).Select(each => $"at: 1s, {each}").ToList();
+        var all = RehearsedCluster.ReadWhole(Frame.Write("exhaustive", "", 1, steps));
+        _steps = lasting.Concat(passing).Zip(all.Steps.TakeLast(steps.Count)).DistinctBy(each => each.First).ToDictionary();
+        Scenario = all with { Steps = [.. all.Steps.SkipLast(steps.Count)], Expect = all.Expect with { Claims = [] } };
+    }
+
+    public RehearsedCluster Cluster { get; }
+
+    public int Depth { get; }
+
+    public bool IsFull { get; }
+
+    public IReadOnlyList<SearchedFault> Faults { get; }
+
+    public CalmWaits Waits { get; }
+
+    public ScenarioFrame Frame { get; }
+
+    /// <summary>With all invariants, and without a fault.</summary>
+    public Scenario Scenario { get; }
+
+    /// <summary>A step of one of the <see cref="Faults"/>, read only once.</summary>
+    public Step StepOf(string text) => _steps[text];
+}
