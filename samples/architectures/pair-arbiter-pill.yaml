@@ -10,7 +10,7 @@ quorum:
     host: 10.0.3.1
     fingerprint: "0000000000000000000000000000000000000000000000000000000000000000"  # from 'ocf arbiter status'
 fencing:
-  - {id: pill, agent: fence_poison_pill, params: {devices: /dev/disk/by-id/wwn-0x600a098000000002}, timeout: 30s}
+  - {id: pill, agent: fence_poison_pill, params: {disk: /dev/disk/by-id/shared-part1}, timeout: 30s}
 resources:
   - id: storage
     group:

@@ -9,7 +9,7 @@ quorum: {two-node: true}
 fencing:
   - id: lun
     agent: fence_scsi
-    params: {devices: /dev/disk/by-id/wwn-0x600a098000000001}
+    params: {devices: /dev/mapper/data, pcmk_host_argument: key, pcmk_host_map: "n1:a1;n2:b2"}
     # In a split n2 waits, so that the two do not fence each other.
     delay: {n2: 10s}
 resources:

@@ -9,7 +9,7 @@ nodes:
 fencing:
   - id: lun
     agent: fence_scsi
-    params: {devices: /dev/disk/by-id/wwn-0x600a098000000001}
+    params: {devices: /dev/mapper/data, pcmk_host_argument: key, pcmk_host_map: "n1:a1;n2:b2;n3:c3"}
 resources:
   - id: storage
     group:

@@ -8,6 +8,9 @@ namespace Ocf.Tests;
 internal static class CoreSource
 {
     private const string Switch = """
+        [assembly: System.Runtime.CompilerServices.InternalsVisibleTo("ocf")]
+        [assembly: System.Runtime.CompilerServices.InternalsVisibleTo("ocf-testbed")]
+        [assembly: System.Runtime.CompilerServices.InternalsVisibleTo("Ocf.Pacemaker")]
         namespace Ocf.Kernel;
         public static class Mutation
         {

@@ -12,6 +12,7 @@ internal sealed class MutatedWorld : AssemblyLoadContext
     private readonly bool[] _reached;
     private readonly Func<string, string, ulong, string> _trial;
     private readonly Func<string, string, ulong, int, Action, string> _search;
+    private readonly Func<string[], string> _rehearse;
 
     public MutatedWorld(byte[] core)
     {
@@ -21,10 +22,12 @@ internal sealed class MutatedWorld : AssemblyLoadContext
         _left = Found(mutation.GetField("Left"));
         _reached = (bool[])Found(Found(mutation.GetField("Reached")).GetValue(null));
         var here = LoadFromAssemblyPath(typeof(Trial).Assembly.Location);
-        _trial = Found(Found(here.GetType(typeof(Trial).FullName ?? "")).GetMethod(nameof(Trial.Text)))
-            .CreateDelegate<Func<string, string, ulong, string>>();
-        _search = Found(Found(here.GetType(typeof(SearchTrial).FullName ?? "")).GetMethod(nameof(SearchTrial.Text)))
-            .CreateDelegate<Func<string, string, ulong, int, Action, string>>();
+        _trial = Load<Func<string, string, ulong, string>>(typeof(Trial), nameof(Trial.Text));
+        _search = Load<Func<string, string, ulong, int, Action, string>>(typeof(SearchTrial), nameof(SearchTrial.Text));
+        _rehearse = Load<Func<string[], string>>(typeof(RehearsedFixTests), nameof(RehearsedFixTests.Rehearse));
+
+        T Load<T>(Type type, string method)
+            where T : Delegate => Found(Found(here.GetType(type.FullName ?? "")).GetMethod(method)).CreateDelegate<T>();
     }
 
     /// <summary>Which mutants the last trials came to.</summary>
@@ -44,11 +47,19 @@ internal sealed class MutatedWorld : AssemblyLoadContext
         return SearchTrial.Parse(_search(path, strategy, firstSeed, mostRuns, () => _left.SetValue(null, bound)));
     }
 
+    /// <returns>What the program prints.</returns>
+    public string Rehearse(int mutant, string[] arguments)
+    {
+        _active.SetValue(null, mutant);
+        _left.SetValue(null, long.MaxValue);
+        return _rehearse(arguments);
+    }
+
     protected override Assembly? Load(AssemblyName assemblyName)
     {
         if (assemblyName.Name == "Ocf.Core") return _core;
         var path = Path.Combine(AppContext.BaseDirectory, assemblyName.Name + ".dll");
-        return assemblyName.Name is "Ocf.Sim" or "Ocf.Sim.Coyote" or "Ocf.Scenarios" or "Ocf.Config"
+        return assemblyName.Name?.StartsWith("ocf", StringComparison.OrdinalIgnoreCase) == true
             ? LoadFromAssemblyPath(path)
             : null;
     }

@@ -114,6 +114,19 @@ public sealed class EverythingTests
         Runs.Select(run => run.Cluster.Quorum).Count(each => each != QuorumOptions.Exactly(each.TwoNode, each.Waits)),
         Seeds / 5, Seeds / 3);
 
+    [Fact]
+    public void Half_of_a_sweep_goes_to_the_reference_architectures()
+    {
+        var text = File.ReadAllText(Path.Combine(Repository.Root, "scenarios/sweep.yaml"));
+        var sweep = Assert.IsType<Scenario>(ScenarioReader.Read(text, "sweep").Value);
+        var samples = Directory.GetFiles(Path.Combine(Repository.Root, "samples/architectures"));
+        var halves = Enumerable.Range(1, 2 * samples.Length).ToLookup(seed => seed % 2, seed => (ulong)seed);
+        Assert.Equal(
+            samples.Select(Path.GetFileNameWithoutExtension).Order(),
+            halves[0].Select(seed => sweep.For(seed).Cluster.Name).Order());
+        Assert.All(halves[1], seed => Assert.Equal(Swarm.For(seed).Features, sweep.For(seed).Features));
+    }
+
     private static void AssertNone(IEnumerable<string> names)
     {
         if (names.ToArray() is [_, ..] found) Assert.Fail(string.Join('\n', found));

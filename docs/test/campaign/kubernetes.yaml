@@ -19,14 +19,16 @@ spec:
             - {name: SCENARIO, value: scenarios/hosting/five-nodes-survive-repeated-faults.yaml}
             - {name: RUNS, value: "100000"}
             - {name: STRATEGY, value: random}
+            - {name: CLUSTER, value: ""}  # A cluster file to rehearse exhaustively, in place of the scenario.
             - {name: RESULTS, value: /results}
           command: [sh, -c]
           args:
             - |
               set -eu
+              set -- sim explore "$SCENARIO" --runs "$RUNS" --strategy "$STRATEGY"
+              [ -z "${CLUSTER:-}" ] || set -- rehearse "$CLUSTER" --exhaustive --faults "${FAULTS:-2}"
               code=0
-              "${OCF:-ocf}" sim explore "$SCENARIO" --runs "$RUNS" --strategy "$STRATEGY" \
-                  --shard "$((JOB_COMPLETION_INDEX + 1))/$SHARDS" --results "$RESULTS" || code=$?
+              "${OCF:-ocf}" "$@" --shard "$((JOB_COMPLETION_INDEX + 1))/$SHARDS" --results "$RESULTS" || code=$?
               # A claim that failed (1) or stayed open (2) is a result, not a failure: the merge reports it.
               [ "$code" -le 2 ]
           resources:

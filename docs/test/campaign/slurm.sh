@@ -7,8 +7,10 @@
 set -eu
 : "${SCENARIO:=scenarios/hosting/five-nodes-survive-repeated-faults.yaml}" "${RUNS:=100000}" "${STRATEGY:=random}"
 : "${RESULTS:=results/campaign}" "${OCF:=./ocf}"
+set -- sim explore "$SCENARIO" --runs "$RUNS" --strategy "$STRATEGY"
+[ -z "${CLUSTER:-}" ] || set -- rehearse "$CLUSTER" --exhaustive --faults "${FAULTS:-2}"
 code=0
-"$OCF" sim explore "$SCENARIO" --runs "$RUNS" --strategy "$STRATEGY" --jobs "${SLURM_CPUS_PER_TASK:-1}" \
-    --shard "$SLURM_ARRAY_TASK_ID/$SLURM_ARRAY_TASK_COUNT" --results "$RESULTS" || code=$?
+"$OCF" "$@" --jobs "${SLURM_CPUS_PER_TASK:-1}" \
+    --shard "$SLURM_ARRAY_TASK_ID/${SHARDS:-$SLURM_ARRAY_TASK_COUNT}" --results "$RESULTS" || code=$?
 # A claim that failed (1) or stayed open (2) is a result, not a failure of the task: the merge reports it.
 [ "$code" -le 2 ]

@@ -16,6 +16,9 @@ public sealed record ClusterDraw(
     /// <summary>Whether the features of all slices are drawn, with workloads and steps.</summary>
     public bool HasEverything { get; init; }
 
+    /// <summary>Whether each even seed takes a <see cref="ReferenceArchitecture"/> instead.</summary>
+    internal bool HasArchitectures { get; init; }
+
     /// <summary>A <c>cluster</c> as a file could have it.</summary>
     internal YamlMapping Draw(IChoices choices)
     {
@@ -37,6 +40,7 @@ public sealed record ClusterDraw(
             .AddFlag("dependencies", HasDependencies)
             .AddFlag("all-objects", HasAllObjects)
             .AddFlag("everything", HasEverything)
+            .AddFlag("architectures", HasArchitectures)
             .Mapping)
         .Mapping;
 
@@ -54,6 +58,7 @@ public sealed record ClusterDraw(
             HasDependencies = values.Flag(generated.Take("dependencies"), "'dependencies'", false),
             HasAllObjects = values.Flag(generated.Take("all-objects"), "'all-objects'", false),
             HasEverything = values.Flag(generated.Take("everything"), "'everything'", false),
+            HasArchitectures = values.Flag(generated.Take("architectures"), "'architectures'", false),
         };
         generated.Finish();
         if (nodes is null) return draw;

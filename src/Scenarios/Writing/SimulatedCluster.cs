@@ -20,7 +20,10 @@ public static class SimulatedCluster
     /// because among them are passwords. Only those that change the course of a fencing or an election are kept.
     /// </summary>
     /// <param name="devices">Null if all fence devices take the usual time.</param>
-    public static string Write(ClusterConfiguration cluster, DeviceModels? devices = null)
+    public static string Write(ClusterConfiguration cluster, DeviceModels? devices = null) =>
+        YamlWriter.Write(new MappingBuilder().Add("cluster", Tree(cluster, devices)).Mapping);
+
+    internal static YamlNode Tree(ClusterConfiguration cluster, DeviceModels? devices)
     {
         var plain = Map(cluster, WithoutParameters) with
         {
@@ -31,7 +34,7 @@ public static class SimulatedCluster
                 Disk = WithoutCommands(cluster.Quorum.Disk),
             },
         };
-        return YamlWriter.Write(new MappingBuilder().Add("cluster", ClusterWriter.Tree(plain, devices)).Mapping);
+        return ClusterWriter.Tree(plain, devices);
     }
 
     /// <summary>Changes each group, and the patterns from which replicas are written.</summary>

@@ -69,7 +69,10 @@ internal sealed class ScenarioRun
         _meters = new MeterPanel(_facts, scenario.Testbed);
         _story = new ComponentStory(_facts, scenario.Testbed.Story, _world.Report);
         _stage = new SimStage(
-            _world, _facts, _script, _deeds, _invariants.Excuse, _invariants.Fail, () => _isStopped = true);
+            _world, _facts, _script, _deeds, _invariants.Excuse, _invariants.Fail, () => _isStopped = true)
+        {
+            LacksService = _invariants.LacksService,
+        };
         _steps = new StepDriver(scenario.Steps, _stage, _judge);
         _commands = new CommandClients(_stage, scenario.Workloads);
         if (options.Record) _world.Simulation.Recorder = _recorder = new Recorder(_world);

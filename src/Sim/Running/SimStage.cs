@@ -24,6 +24,9 @@ internal sealed class SimStage(
 
     public Func<bool>? IsRecoveryPending { get; set; }
 
+    /// <summary>Whether L1 would demand more of the cluster, if no step were left.</summary>
+    public Func<bool> LacksService { get; init; } = () => false;
+
     public void After(TimeSpan delay, Action then) => script.After(delay.Ticks, then);
 
     public void When(Func<bool> condition, Action then) => script.When(condition, then);

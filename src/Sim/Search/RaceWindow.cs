@@ -1,6 +1,8 @@
 namespace Ocf.Sim;
 
-/// <summary>The virtual time in which one run of a search tries other orders, and how many choices it has met.</summary>
+/// <summary>
+/// The virtual time in which one run of a search tries other orders, and how many choices it has met.
+/// </summary>
 /// <param name="from">
 /// Null begins at the first fault. Nodes notice a fault only after a timeout, so the span then counts from the first
 /// race after it. Otherwise a short one would end before they exchange a message.
@@ -11,7 +13,9 @@ internal sealed class RaceWindow(TimeSpan? from, TimeSpan? span)
     private long? _from = from?.Ticks;
     private long? _until = (from + span)?.Ticks;
 
-    /// <summary>How often the search could have chosen otherwise, among inputs or among the moves of a budget.</summary>
+    /// <summary>
+    /// How often the search could have chosen otherwise, among inputs or among the moves of a budget.
+    /// </summary>
     public int ChoicePoints { get; private set; }
 
     public bool HasBegun(long now) => now >= _from;

@@ -24,7 +24,9 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
     /// <summary>Seeds of which nothing is left to try in the bounds of the search.</summary>
     public long Exhausted { get; private set; }
 
-    /// <summary>Seeds whose depth-first search had nothing to choose. Its one run shows no more than any other.</summary>
+    /// <summary>
+    /// Seeds whose depth-first search had nothing to choose. Its one run shows no more than any other.
+    /// </summary>
     public long WithoutChoice { get; set; }
 
     /// <summary>The most in one run.</summary>

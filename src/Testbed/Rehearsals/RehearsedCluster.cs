@@ -63,7 +63,8 @@ internal sealed class RehearsedCluster
 
     /// <summary>How long the nodes may take to notice a fault, and to agree on it.</summary>
     public TimeSpan Reaction => 5 * Cluster.Timing.Token + Cluster.Timing.Consensus + TimeSpan.FromSeconds(2)
-        + Baseline.Agents.All.SelectMany(each => each.Value.Attributes).Select(one => one.Dampen).DefaultIfEmpty().Max();
+        + Baseline.Agents.All.SelectMany(each => each.Value.Attributes).Select(one => one.Dampen)
+            .DefaultIfEmpty().Max();
 
     /// <summary>How long a fault may go without an effect on a resource or a machine, if the devices work.</summary>
     public TimeSpan Hold => Reaction + Cluster.Properties.PriorityFencingDelay + PairLead.Of(Cluster)

@@ -8,25 +8,33 @@ namespace Ocf.Tests;
 public sealed class CampaignRecipeTests
 {
     private const string Scenario = "scenarios/two-node-split-brain.yaml";
+    private const string Cluster = "samples/architectures/pair-power.yaml";
     private const int Runs = 10;
     private const int Shards = 3;
 
-    [Fact]
-    public Task The_Slurm_array_gives_what_one_machine_gives() => AssertSameAsOneMachine(
-        File.ReadAllText(Recipe("slurm.sh")),
-        shard => [("SLURM_ARRAY_TASK_ID", $"{shard}"), ("SLURM_ARRAY_TASK_COUNT", $"{Shards}")]);
+    /// <summary>The last shard runs as a lost one does, in an array of its own.</summary>
+    [Theory, InlineData(""), InlineData(Cluster)]
+    public Task The_Slurm_array_gives_what_one_machine_gives(string cluster) => AssertSameAsOneMachine(
+        File.ReadAllText(Recipe("slurm.sh")), cluster,
+        shard => shard < Shards
+            ? [("SLURM_ARRAY_TASK_ID", $"{shard}"), ("SLURM_ARRAY_TASK_COUNT", $"{Shards}")]
+            : [("SLURM_ARRAY_TASK_ID", $"{shard}"), ("SLURM_ARRAY_TASK_COUNT", "1"), ("SHARDS", $"{Shards}")]);
 
-    [Fact]
-    public Task The_Kubernetes_job_gives_what_one_machine_gives() => AssertSameAsOneMachine(
-        ScriptIn(File.ReadAllLines(Recipe("kubernetes.yaml"))),
+    [Theory, InlineData(""), InlineData(Cluster)]
+    public Task The_Kubernetes_job_gives_what_one_machine_gives(string cluster) => AssertSameAsOneMachine(
+        ScriptIn(File.ReadAllLines(Recipe("kubernetes.yaml"))), cluster,
         shard => [("JOB_COMPLETION_INDEX", $"{shard - 1}"), ("SHARDS", $"{Shards}")]);
 
-    private static async Task AssertSameAsOneMachine(string script, Func<int, (string, string)[]> environment)
+    private static async Task AssertSameAsOneMachine(
+        string script, string cluster, Func<int, (string, string)[]> environment)
     {
         var folder = Directory.CreateTempSubdirectory("ocf-campaign").FullName;
-        for (var shard = 1; shard <= Shards; shard++) await RunAsync(script, folder, environment(shard));
+        for (var shard = 1; shard <= Shards; shard++)
+            await RunAsync(script, folder, [.. environment(shard), ("CLUSTER", cluster), ("FAULTS", "1")]);
         var merged = await ProgramRun.Of("sim", "merge", folder, "-o", "json");
-        var alone = await ProgramRun.Of("sim", "explore", Scenario, "--runs", $"{Runs}", "-o", "json");
+        var alone = cluster == ""
+            ? await ProgramRun.Of("sim", "explore", Scenario, "--runs", $"{Runs}", "-o", "json")
+            : await ProgramRun.Of("rehearse", cluster, "--exhaustive", "--faults", "1", "-o", "json");
         Directory.Delete(folder, recursive: true);
         Assert.Equal(alone.ExitCode, merged.ExitCode);
         Assert.Equal(ExploreCommandTests.Masked(alone.Output), ExploreCommandTests.Masked(merged.Output));

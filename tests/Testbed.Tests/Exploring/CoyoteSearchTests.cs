@@ -69,6 +69,27 @@ public sealed class CoyoteSearchTests : IDisposable
         Assert.False(Hashes(OneCrash, DepthFirst(hashes.Count - 1)).IsExhausted);
     }
 
+    /// <summary>The nodes notice the cut a token later, long after the 20 ms that follow it.</summary>
+    [Theory, Slow]
+    [InlineData("coyote --scheduler dfs", "up to [1-9].* choice point(?s).*every order in the bounds was tried")]
+    [InlineData("coyote --scheduler dfs --from 0s", "up to 0 choice points(?s).*not exhausted: no choice was met")]
+    [InlineData("coyote --scheduler dfs --orders 1", "not exhausted: a failure or the limit of runs has ended 1 seed")]
+    [InlineData("dfs --from 0s --span 0s", "assumed equal: .*\n  not exhausted: no choice was met")]
+    public async Task A_depth_first_search_says_what_it_has_covered(string strategy, string expected)
+    {
+        var path = Path.Combine(_folder, "cut.yaml");
+        File.WriteAllText(path, """
+            ocf: 1
+            name: cut
+            cluster: {nodes: [n1, n2, n3], fencing: [{id: pdu, agent: "sim:power-switch"}]}
+            steps: [{at: 10s, partition: [[n1], [n2, n3]], for: 5s}]
+            expect: {invariants: [view-agreement]}
+            """);
+        var run = await ProgramRun.Of(["sim", "explore", path, "--seed", "1", "--strategy", .. strategy.Split(' ')]);
+        Assert.Matches(expected, run.Output);
+        Assert.NotEqual(run.Output.Contains("every order"), run.Output.Contains("not exhausted"));
+    }
+
     /// <summary>The manual has the counts, which change with the protocols.</summary>
     [Theory, ReleaseOnly]
     [InlineData("a-pair-gets-any-two-faults")]

@@ -18,6 +18,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     private NodeSet _spared;
     private NodeSet _narrow;
     private NodeSet _newDisks;
+    private NodeSet _hearsay;
     private (ViewId View, Instant Since) _latest;
     private bool _hasEarlierRelease;
     private bool _isExcluded;
@@ -72,6 +73,8 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         _precedence.See(_nodes, picture, view, IsNew(now, view, effects), SlowDisks, RankingVotes(view));
         var own = _precedence.MembersWith(self);
         Members = _votes.Quorum is not null && WinsOutright(own) ? own : _precedence.Majority;
+        var mayHaveQuorum = !Members.IsEmpty || WinsOutright(view?.Nodes ?? NodeSet.Empty);
+        _hearsay = mayHaveQuorum ? NodeSet.Empty : _nodes - picture.Hears - self;
         _hasEarlierRelease = false;
         foreach (var node in _nodes)
             _hasEarlierRelease |= picture.Said[node.Index].Newest is > 0 and < FeatureLevel.BadLinks;
@@ -245,7 +248,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
                 var contacts = (_of[node.Index] & among) + node;
                 long count = _votes.Of(contacts) * (among.Count + 1) + contacts.Count;
                 count += (long)_votes.RankOf(contacts | group) * int.MaxValue;
-                if (count > most || (count == most && _precedence.IsBefore(node, best))) (best, most) = (node, count);
+                if (count > most || (count == most && IsPreferred(node, best))) (best, most) = (node, count);
             }
 
             group += best;
@@ -254,6 +257,16 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
 
         group |= candidates;
     }
+
+    /// <summary>
+    /// The view of a node that only others hear is known from before the link broke. By that, each end could wait for
+    /// the other, or for a node that has chosen the other, and no view would ever have quorum
+    /// (a-node-between-the-ends-of-a-cut-link-restores-quorum). So both ends propose, and the nodes that hear both
+    /// decide.
+    /// </summary>
+    private bool IsPreferred(NodeId node, NodeId other) => _hearsay.Contains(node) == _hearsay.Contains(other)
+        ? _precedence.IsBefore(node, other)
+        : _hearsay.Contains(other);
 
     private bool AreAllInContact(NodeSet nodes)
     {

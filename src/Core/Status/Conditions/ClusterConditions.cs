@@ -65,6 +65,9 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
         // An earlier release has only the history. Otherwise the node has left, before or after that fencing.
         { Condition: NodeCondition.Offline } when Details.View is not null && FencingOf(node) is not null =>
             snapshot.Facts.HasFindings ? null : true,
+        // It has joined again, and no device has let it in yet.
+        var summary when snapshot.Reports(summary, Unfencing.Fenced) == true
+            || snapshot.Reports(summary, Unfencing.MayBeFenced) == true => null,
         _ => KnowsCluster ? false : null,
     };
 

@@ -14,6 +14,7 @@ internal sealed class ConfiguredRecovery(ITruth truth)
     public bool MayPassForRunning(ResourceGroup group) => group.Members.Any(resource =>
         truth.Resource(resource.Index) is { IsDisturbed: true } real
         && ((!resource.IsWatched && !real.PresentOn.Contains(real.MayRunOn))
+            || !real.Unnoticed.Those(node => (truth as IExactTruth)?.IsInMaintenance(node) == true).IsEmpty
             || (resource.OnFail.Monitor == OnFail.Ignore && truth.FailCount(resource.Index) > 0)));
 
     /// <summary>

@@ -61,7 +61,8 @@ internal sealed class Converges(ITruth truth) : IChecker
         var missing = chosen.Those(truth.Quorate).IsEmpty
             ? "the nodes have not come together in one view with quorum"
             : FindMissing(chosen | truth.RemoteNodes.Those(truth.Quorate), NodeSet.Empty, groups);
-        return missing is null || truth.Exemptions.Grant(RecoveryExemptions.UnclearCore) ? null : missing;
+        if (missing is null || _core.MissesClearMajority()) return missing;
+        return truth.Exemptions.Grant(RecoveryExemptions.UnclearCore) ? null : missing;
     }
 
     private string? FindMissing(NodeSet core, NodeSet degraded, IEnumerable<ResourceGroup> groups)

@@ -53,7 +53,9 @@ internal static class RecoveryExemptions
     { AwaitsOperator = true };
 
     public static Exemption UnnoticedDeath { get; } = new(
-        "unnoticed-death", "The resource or a tied one is dead, and has no monitor or one whose failures are ignored.");
+        "unnoticed-death",
+        "The resource or a tied one is dead, and has no monitor, has one whose failures are ignored, or has died on a "
+        + "node under maintenance.");
 
     public static Exemption BrokenAgent { get; } = new(
         "broken-agent",

@@ -76,6 +76,21 @@ internal sealed class WorkingCore(ITruth truth)
         return true;
     }
 
+    /// <summary>
+    /// Each link is good or cut, and some nodes with most votes reach each other. Several views may be right then, but
+    /// it is wrong that none has most votes.
+    /// </summary>
+    public bool MissesClearMajority()
+    {
+        NodeId[] up = [.. (truth.Cluster.MemberNodes - truth.RemovedNodes).Those(truth.IsUp).Select(node => node)];
+        return up.All(node => truth.IsWell(node) && up.All(other => other == node || IsClear(node, other)))
+            && up.Any(node => HasMostVotes(
+                up.Aggregate(NodeSet.Of(node), (group, other) => IsClique(group + other) ? group + other : group)))
+            && !up.Any(node => truth.ViewOf(node) is { } view && HasMostVotes(view.Nodes));
+
+        bool IsClear(NodeId one, NodeId other) => truth.AreInContact(one, other) || truth.AreCutForGood(one, other);
+    }
+
     private Claim ClaimOf(NodeSet group) =>
         group.IsEmpty ? Claim.None
         : Winners is not null && truth.Quorate(group.Lowest) && truth.HaveOneView(group) ? Claim.Quorate

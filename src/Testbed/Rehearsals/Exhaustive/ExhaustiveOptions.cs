@@ -17,7 +17,8 @@ internal sealed class ExhaustiveOptions
     };
 
     private readonly Option<int?> _faults = NumberOption.Optional(
-        "--faults", "N", $"With --exhaustive: the most faults in a sequence (default: {UsualFaults})", most: MostFaults);
+        "--faults", "N", $"With --exhaustive: the most faults in a sequence (default: {UsualFaults})",
+        most: MostFaults);
 
     private readonly Option<bool> _full = new("--full")
     {

@@ -13,7 +13,9 @@ namespace Ocf.Cli;
 /// <param name="enough">No run begins later; null for no limit.</param>
 internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpan? enough, CancellationToken stop)
 {
-    /// <summary>Their pairs are a million runs, which take two processors a day, and a report that nobody reads.</summary>
+    /// <summary>
+    /// Their pairs are a million runs, which take two processors a day, and a report that nobody reads.
+    /// </summary>
     private const int MostFaults = 300;
 
     private readonly Stopwatch _clock = Stopwatch.StartNew();
@@ -31,8 +33,9 @@ internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpa
         var faults = Survey();
         var rows = space.Faults.Where((_, i) => faults[i] is { CanBeFirst: true, SameAs: null }).ToList();
         // Single faults come first, so that a search which is cut short has them.
+        SearchedFault?[] seconds = [.. space.Depth > 1 ? space.Faults : []];
         var pairs = rows.Select(first => (First: first, Second: (SearchedFault?)null))
-            .Concat(rows.SelectMany(_ => space.Depth > 1 ? space.Faults : [], (first, second) => (first, (SearchedFault?)second)));
+            .Concat(rows.SelectMany(_ => seconds, (first, second) => (first, second)));
         var (mine, cells, failed) = (shard.Of(pairs).ToList(), new List<MatrixCell>(), 0);
         using (var progress = new ProgressLine(terminal, mine.Count))
         {
@@ -102,7 +105,8 @@ internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpa
         if (space.Depth > 1)
         {
             yield return "all moments between two transitions, and each repetition of a transition within one recovery";
-            if (!space.IsFull) yield return "the moments at which the members vote on a view or install it, to the first";
+            if (!space.IsFull)
+                yield return "the moments at which the members vote on a view or install it, to the first";
         }
 
         yield return $"all waits beyond {Words.Span(space.Waits.Up)} without a change, or beyond "

@@ -1,5 +1,6 @@
 using Ocf.Configuration;
 using Ocf.Kernel;
+using Ocf.Resources;
 using Ocf.Scenarios;
 
 namespace Ocf.Cli;
@@ -83,7 +84,9 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
     private string[] CutOff(string node) =>
         [.. _quorum.Arbiters.Select(host => $"fail-witness: {{how: cut, name: {Quote(host)}, from: {node}}}")];
 
-    /// <summary>In a pair each cut is the same split, and the loss of one node's packets is that of the other's.</summary>
+    /// <summary>
+    /// In a pair each cut is the same split, and the loss of one node's packets is that of the other's.
+    /// </summary>
     private IEnumerable<SearchedFault> OfLinks()
     {
         foreach (var side in Sides())
@@ -164,20 +167,19 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
         {
             yield return new($"death-{name}", $"{title} dies")
             {
-                Passing = [.. service.Victims.Select(each => $"fail-resource: {{id: {each.Id}, node: {node}, how: die}}")],
+                Passing = [.. service.Victims.Select(each => Fail(each, node, "how: die"))],
                 Applies = runs,
             };
             if (_nodes.Length == 1) continue;
             yield return new($"stop-{name}", $"{title} cannot be stopped")
             {
-                Lasting =
-                [
-                    .. service.Lasts.Select(each => $"fail-resource: {{id: {each.Id}, node: {node}, action: stop}}"),
-                    $"standby: {node}",
-                ],
+                Lasting = [.. service.Lasts.Select(each => Fail(each, node, "action: stop")), $"standby: {node}"],
                 Applies = runs,
             };
         }
+
+        static string Fail(Resource resource, string node, string how) =>
+            $"fail-resource: {{id: {resource.Id}, node: {node}, {how}}}";
     }
 
     /// <summary>A service with one instance is struck wherever that runs, and any other on each node.</summary>

@@ -39,7 +39,9 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
     /// <summary>Is given the facts when the cluster is calm for the first time.</summary>
     public Action<IFacts>? OnRest { get; init; }
 
-    /// <summary>How many choices were met for the first time: those after the last one that was not the usual one.</summary>
+    /// <summary>
+    /// How many choices were met for the first time: those after the last one that was not the usual one.
+    /// </summary>
     public int NewChoicePoints { get; private set; }
 
     private IStage Stage => Run.Stage;
@@ -63,6 +65,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
             scenario with { Steps = [.. scenario.Steps, step] }, seed,
             new RunOptions { StopAtFailure = false, Listener = Observe });
         if (_next is not null && run.Verdict != Verdict.Failed) return null;
+        if (_repairs == 0) _lost.UnionWith(Wanted.Where(service => !_meter.IsUp(service)));
         var downtimes = Wanted.Except(_lost).Select(service => (service, Time: Downtime(service, run))).ToList();
         var (worst, downtime) = downtimes.DefaultIfEmpty().MaxBy(each => each.Time);
         return new SequenceOutcome
@@ -70,7 +73,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
             Seed = seed,
             Faults = [.. _struck.Select(each => each.Fault.Title + each.When)],
             Steps = [.. _steps.Select(each => $"{each}")],
-            Broken = [.. Failure.AllOf(run).Select(each => new BrokenInvariant(each.Id, IsSafety(each), each.Explanation))],
+            Broken = [.. Failure.AllOf(run).Select(Broken)],
             Undecided = run.Undecided.Select(each => each.Why).FirstOrDefault(),
             Exemptions = [.. run.Promises.SelectMany(each => each.Exemptions).Distinct()],
             Operator = _needsCommand || run.Story.Any(each => each.What.Kind == "remedy") ? OperatorNeed.Command
@@ -81,11 +84,13 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
             LongestDown = downtime > TimeSpan.Zero ? worst.Id : null,
         };
 
-        static bool IsSafety(Failure failure) => failure.Kind == FailureKind.Safety;
+        static BrokenInvariant Broken(Failure failure) =>
+            new(failure.Id, failure.Kind == FailureKind.Safety, failure.Explanation);
     }
 
     private TimeSpan Downtime(RehearsedService service, RunResult run) => _steps is [var first, ..]
-        ? new(space.Cluster.Backdate(_meter.OutagesSince(service, first.At), run.Fencing).Sum(each => each.Until - each.From))
+        ? new(space.Cluster.Backdate(_meter.OutagesSince(service, first.At), run.Fencing)
+            .Sum(each => each.Until - each.From))
         : TimeSpan.Zero;
 
     private void Begin(StepRun run, Action done)
@@ -100,7 +105,8 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
         _meter.Observe(world, changed);
         if (_run is null) return;
         if ((changed & (Aspect.Machines | Aspect.Resources | Aspect.Views)) != 0) _lastChange = Stage.Now;
-        if ((changed & Aspect.Machines) != 0 && !_keptOff.Those(Stage.Facts.HasPower).IsEmpty) Stage.After(Tick, KeepOff);
+        if ((changed & Aspect.Machines) != 0 && !_keptOff.Those(Stage.Facts.HasPower).IsEmpty)
+            Stage.After(Tick, KeepOff);
         if (_moments.Observe(world, Stage.Facts, changed) is not { } transition) return;
         _lastChange = _lastNews = Stage.Now;
         if (_struck.Count > 0) Offer($", when {transition}");
@@ -138,10 +144,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
         foreach (var text in fault.Lasting)
         {
             var verb = (DirectVerb)space.StepOf(text).Verb;
-            _steps.Add(new LoggedStep(Stage.Now, text)
-            {
-                Undo = Run.DoUntilUndone(verb), IsCommand = verb.Kind.Family == VerbFamily.Operator,
-            });
+            _steps.Add(new LoggedStep(Stage.Now, text) { Undo = Run.DoUntilUndone(verb), Kind = verb.Kind });
         }
 
         foreach (var text in fault.Passing) Do(space.StepOf(text).Verb, text, space.StepOf(text).For);
@@ -163,7 +166,9 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
         else _done();
     });
 
-    /// <summary>A cluster in a loop is never quiet. It counts as calm once the loop has shown nothing new for long.</summary>
+    /// <summary>
+    /// A cluster in a loop is never quiet. It counts as calm once the loop has shown nothing new for long.
+    /// </summary>
     private bool IsCalm()
     {
         var (now, waits) = (Stage.Now, space.Waits);
@@ -191,6 +196,8 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
             return true;
         }
 
+        // A repair would hide that the cluster could go on without it. So the faults stay, and L1 judges.
+        if (_repairs == 0 && !Wanted.All(_meter.IsUp) && Stage is SimStage stage && stage.LacksService()) return false;
         if (_repairs == 0) _lost.UnionWith(Wanted.Where(service => !_meter.IsUp(service)));
         if (TryRepair()) return true;
         _needsCommand = !space.Cluster.Running.All(_meter.IsUp);
@@ -202,7 +209,8 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
     private bool TryRepair()
     {
         _keptOff = NodeSet.Empty;
-        var mayStart = _repairs++ < MostRepairs && !Stage.Cluster.AllNodes.Those(node => !Stage.Facts.IsUp(node)).IsEmpty;
+        var mayStart = _repairs++ < MostRepairs
+            && Stage.Cluster.AllNodes.Those(Stage.Facts.IsUp) != Stage.Cluster.AllNodes;
         var hasRepaired = TryUndo(commands: false);
         if (mayStart) Stage.After(Tick, StartNodes);
         return hasRepaired || mayStart || TryUndo(commands: true);
@@ -235,7 +243,9 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
 
         public TimeSpan At => at;
 
-        public bool IsCommand { get; init; }
+        public VerbKind? Kind { get; init; }
+
+        public bool IsCommand => Kind?.Family == VerbFamily.Operator;
 
         /// <summary>Null unless it is in force until the repair.</summary>
         public Action? Undo { get; set; }
@@ -246,8 +256,12 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
             (Undo, _lasts) = (null, $"for: {TimeText.Write(now - at)}, ");
         }
 
-        public override string ToString() =>
-            $"at: {TimeText.Write(at)}, {(Undo is null ? _lasts : "for: 24h, ")}{text}";
+        public override string ToString()
+        {
+            // A hang that was never repaired needs an end, and gets one beyond the run.
+            var lasts = Undo is not null && Kind?.For == UseOfFor.Needed ? "for: 24h, " : _lasts;
+            return $"at: {TimeText.Write(at)}, {lasts}{text}";
+        }
     }
 
     /// <summary>The sequence as the last step of its scenario. No file has it.</summary>

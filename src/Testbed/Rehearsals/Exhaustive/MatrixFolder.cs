@@ -3,7 +3,9 @@ using Ocf.Sim;
 
 namespace Ocf.Cli;
 
-/// <summary>What <c>--results</c> gets: the matrix, and for each cell a scenario and the timeline of its replay.</summary>
+/// <summary>
+/// What <c>--results</c> gets: the matrix, and for each cell a scenario and the timeline of its replay.
+/// </summary>
 internal sealed class MatrixFolder(string folder, MatrixReport report)
 {
     /// <summary>A run in a loop has thousands, of which the first show the loop.</summary>
@@ -23,11 +25,14 @@ internal sealed class MatrixFolder(string folder, MatrixReport report)
         OrderedWork<MatrixFault, int>.Run(
             report.Matrix.Faults.Where(each => rows.Contains(each.Name)), SaveRow,
             done => progress.Advance("rows of timelines", done), jobs, stop);
-        TextFile.Save(Path.Combine(folder, RehearsalFolder.Page), page => new MatrixPage(report, page).WriteMatrix(hasRows: true));
+        TextFile.Save(
+            Path.Combine(folder, RehearsalFolder.Page),
+            page => new MatrixPage(report, page).WriteMatrix(hasRows: true));
 
         int SaveRow(MatrixFault first)
         {
-            var runs = rows[first.Name].Select(each => (each.Cell, each.Worst, Replay(each.Cell, each.Worst, recorded)));
+            var runs = rows[first.Name]
+                .Select(each => (each.Cell, each.Worst, Replay(each.Cell, each.Worst, recorded)));
             TextFile.Save(
                 Path.Combine(folder, MatrixPage.FileOfRow(report.NumberOf(first.Name))),
                 page => new MatrixPage(report, page).WriteRow(first, runs, recorded));
@@ -52,5 +57,6 @@ internal sealed class MatrixFolder(string folder, MatrixReport report)
     }
 
     private static string Describe(KeyEvent told, Scenario scenario) =>
-        $"{Words.Moment(new TimeSpan(told.Time)),11}  {(told.Node is { } node ? $"{scenario.Cluster.NameOf(node)} " : "")}{told.Text}";
+        $"{Words.Moment(new TimeSpan(told.Time)),11}  "
+        + $"{(told.Node is { } node ? $"{scenario.Cluster.NameOf(node)} " : "")}{told.Text}";
 }

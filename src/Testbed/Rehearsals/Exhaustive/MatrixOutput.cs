@@ -55,6 +55,7 @@ internal sealed record MatrixOutput(string? Format, string? Folder, int Timeline
     {
         Shard = null,
         WallSeconds = shards.Max(each => each.WallSeconds),
-        Cells = [.. shards.SelectMany(each => each.Cells.Index()).OrderBy(each => each.Index).Select(each => each.Item)],
+        Cells =
+            [.. shards.SelectMany(each => each.Cells.Index()).OrderBy(each => each.Index).Select(each => each.Item)],
     };
 }

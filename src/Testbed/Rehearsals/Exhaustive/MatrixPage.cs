@@ -19,7 +19,8 @@ internal sealed class MatrixPage(MatrixReport report, TextWriter page)
             <p class="note">{string.Join("<br>", report.Totals.Select(Text))}</p>
             """);
         WriteList("Broken invariants", report.Failures.Select(each => Link(each.Cell, Text(each.Text), hasRows)));
-        var keys = MatrixReport.Legend.Select(each => $"<span><i class=\"{each.Style}\">{each.Signs}</i> {each.Meaning}</span>");
+        var keys = MatrixReport.Legend
+            .Select(each => $"<span><i class=\"{each.Style}\">{each.Signs}</i> {each.Meaning}</span>");
         var heads = report.Columns.Select(each => each is null
             ? "<th scope=\"col\"><span>no second fault</span>"
             : $"<th scope=\"col\"><span>{Text(each.Title)}</span>");
@@ -30,7 +31,7 @@ internal sealed class MatrixPage(MatrixReport report, TextWriter page)
             """);
         foreach (var fault in _matrix.Faults.Where(each => each.CanBeFirst))
             page.WriteLine($"<tr><th scope=\"row\">{Text(fault.Title)}" + (fault.SameAs is { } twin
-                ? $"<td class=\"twin\" colspan=\"{report.Columns.Count}\">as when {Text(_matrix.Faults[report.NumberOf(twin) - 1].Title)}"
+                ? $"<td class=\"twin\" colspan=\"{report.Columns.Count}\">as when {TitleOf(twin)}"
                 : string.Concat(report.Columns.Select(second => Cell(report.CellOf(fault, second), hasRows)))));
         page.WriteLine($"""
             </table></div><p class="note">A cell shows the worst moment of the second fault, and is blank if that has no
@@ -66,6 +67,8 @@ internal sealed class MatrixPage(MatrixReport report, TextWriter page)
 
         page.WriteLine("</html>");
     }
+
+    private string TitleOf(string fault) => Text(_matrix.Faults[report.NumberOf(fault) - 1].Title);
 
     private void WriteHead(string title) => page.WriteLine(RehearsalPage.Head(title));
 

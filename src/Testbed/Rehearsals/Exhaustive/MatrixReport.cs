@@ -2,7 +2,9 @@ using System.Text.Json;
 
 namespace Ocf.Cli;
 
-/// <summary>A <see cref="FaultMatrix"/> as the text and the page show it: numbered faults, and words for each cell.</summary>
+/// <summary>
+/// A <see cref="FaultMatrix"/> as the text and the page show it: numbered faults, and words for each cell.
+/// </summary>
 internal sealed class MatrixReport(FaultMatrix matrix)
 {
     /// <summary>The column of the first fault alone.</summary>
@@ -17,7 +19,7 @@ internal sealed class MatrixReport(FaultMatrix matrix)
     public static IReadOnlyList<(string Signs, string Style, string Meaning)> Legend { get; } =
     [
         (".", "none", "no downtime"), ("1-9", "time", "down for at most 10 to 90 s"), ("+", "long", "for longer"),
-        ("r", "repair", "down until the faults are repaired"), ("o", "command", "then also needs an operator's command"),
+        ("r", "repair", "down until the faults are repaired"), ("o", "command", "and then needs a command"),
         ("!", "broken", "an invariant of liveness fails"), ("X", "unsafe", "unsafe"), ("?", "open", "no verdict"),
     ];
 
@@ -26,8 +28,8 @@ internal sealed class MatrixReport(FaultMatrix matrix)
     /// <summary>The second faults; null stands for none.</summary>
     public IReadOnlyList<MatrixFault?> Columns { get; } = [null, .. matrix.Depth > 1 ? matrix.Faults : []];
 
-    public string Size => $"sequences of up to {Words.Count(matrix.Depth, "fault")}, out of {matrix.Faults.Count} faults "
-        + $"and commands{(matrix.Shard is { } shard ? $", shard {shard}" : "")}";
+    public string Size => $"sequences of up to {Words.Count(matrix.Depth, "fault")}, out of {matrix.Faults.Count} "
+        + $"faults and commands{(matrix.Shard is { } shard ? $", shard {shard}" : "")}";
 
     /// <summary>The worst first.</summary>
     public IEnumerable<(MatrixCell Cell, SequenceOutcome Worst)> Ranked =>
@@ -46,7 +48,8 @@ internal sealed class MatrixReport(FaultMatrix matrix)
         select (first.Cell, $"{same.Key.Invariant} fails in {Words.Count(same.Count(), "cell")}. "
             + $"{Story(first.Worst)}: {first.broken.Explanation}.");
 
-    public string Verdict => matrix.Cells.Any(each => !each.Safe) ? "Some of these faults can destroy data in this cluster."
+    public string Verdict =>
+        matrix.Cells.Any(each => !each.Safe) ? "Some of these faults can destroy data in this cluster."
         : !matrix.Passed ? "No sequence that was tried is unsafe, but in some the cluster does not react as it should."
         : matrix.ExitCode == ExitCode.Success && matrix.Exhausted
             ? $"No sequence of up to {Words.Count(matrix.Depth, "fault")} breaks an invariant."
@@ -62,12 +65,14 @@ internal sealed class MatrixReport(FaultMatrix matrix)
                 + $"most {Time(longest)}; {Words.Number(tried[OperatorNeed.Repair].Count())} down until repaired; "
                 + $"{Words.Number(tried[OperatorNeed.Command].Count())} need a command after that";
             var open = matrix.Cells.Count(each => !each.Exhausted);
-            yield return (open > 0 ? $"not exhausted: time ran out for {open} of {Words.Count(matrix.Cells.Count, "cell")}; "
-                    : matrix.Shard is not null ? "not exhausted until 'ocf sim merge' has all shards; "
-                    : "exhausted: ")
-                + $"{Words.Count(matrix.Runs, "run")}, {Words.Count(matrix.ChoicePoints, "choice point")}, "
+            var coverage = open > 0 ? $"not exhausted: time ran out for {open} of {matrix.Cells.Count} cells;"
+                : matrix.Shard is not null ? "not exhausted until 'ocf sim merge' has all shards;"
+                : "exhausted:";
+            yield return $"{coverage} {Words.Count(matrix.Runs, "run")}, "
+                + $"{Words.Count(matrix.ChoicePoints, "choice point")}, "
                 + $"in {Words.Span(TimeSpan.FromSeconds((double)matrix.WallSeconds))}";
-            var exemptions = matrix.Cells.SelectMany(each => each.Exemptions).GroupBy(each => each.Key, each => each.Value)
+            var exemptions = matrix.Cells.SelectMany(each => each.Exemptions)
+                .GroupBy(each => each.Key, each => each.Value)
                 .OrderByDescending(each => each.Sum()).Select(each => $"{each.Key} in {Words.Number(each.Sum())}");
             if (matrix.ExcusedRuns > 0)
                 yield return $"excused: {Words.Count(matrix.ExcusedRuns, "run")} "
@@ -80,7 +85,8 @@ internal sealed class MatrixReport(FaultMatrix matrix)
     public static string Story(SequenceOutcome run) => string.Join("; then ", run.Faults);
 
     /// <summary>Null if the fault has no row, or the cell is in another shard.</summary>
-    public MatrixCell? CellOf(MatrixFault first, MatrixFault? second) => _cells.GetValueOrDefault((first.Name, second?.Name));
+    public MatrixCell? CellOf(MatrixFault first, MatrixFault? second) =>
+        _cells.GetValueOrDefault((first.Name, second?.Name));
 
     public int NumberOf(string? fault) => fault is null ? Alone : _numbers[fault];
 

@@ -18,7 +18,8 @@ internal sealed class MatrixText(MatrixReport report, Terminal terminal)
         WriteList("Assumed equal", _matrix.AssumedEqual);
         WriteList("Assumptions", _matrix.Assumptions);
         _output.WriteLine($"\n{string.Join('\n', report.Totals)}");
-        _output.WriteLine(_matrix.ExitCode == ExitCode.Success ? terminal.Good(report.Verdict) : terminal.Bad(report.Verdict));
+        _output.WriteLine(
+            _matrix.ExitCode == ExitCode.Success ? terminal.Good(report.Verdict) : terminal.Bad(report.Verdict));
         if (_matrix.Shard is not null) return;
         _output.WriteLine(folder is null
             ? "With '--results DIR' each cell comes with its timeline and a scenario that replays it."
@@ -44,7 +45,9 @@ internal sealed class MatrixText(MatrixReport report, Terminal terminal)
                 : Line(number, fault.Title, Alone(report.CellOf(fault, null)), signs));
         }
 
-        _output.WriteLine(_matrix.Depth > 1 ? "\nA column is the second fault, at its worst moment; blank if it has no target." : "");
+        _output.WriteLine();
+        if (_matrix.Depth > 1)
+            _output.WriteLine("A column is the second fault, at its worst moment; blank if it has no target.");
         foreach (var line in MatrixReport.Legend.Chunk(3))
             _output.WriteLine(string.Join("   ", line.Select(each => $"{each.Signs} {each.Meaning}")));
     }

@@ -16,7 +16,7 @@ namespace Ocf.Cli;
 internal sealed class Moments(bool tellsNodesApart)
 {
     private static readonly Transition[] Watched =
-        [Transition.Vote, Transition.View, Transition.Change, Transition.Detach];
+        [Transition.View, Transition.Vote, Transition.Change, Transition.Detach];
 
     private readonly HashSet<(string Kind, NodeId? Node, long Subject)> _seen = [];
     private NodeSet _up;

@@ -23,10 +23,10 @@ internal sealed class NodeSymmetry(SearchSpace space)
     public SearchedFault? FindTwin(SearchedFault fault, ILookup<NodeId, string> roles)
     {
         if (space.IsFull || fault.Removes is not var (kind, node)) return null;
-        var before = space.Faults.LastOrDefault(each => each.Removes is { } other && other.Kind == kind && other.Node.Index < node.Index);
-        return before is { Removes.Node: var neighbour } && roles[neighbour].SequenceEqual(roles[node]) && AreAlike(neighbour, node)
-            ? FindTwin(before, roles) ?? before
-            : null;
+        var before = space.Faults.LastOrDefault(
+            each => each.Removes is { } other && other.Kind == kind && other.Node.Index < node.Index);
+        if (before is not { Removes.Node: var neighbour } || !roles[neighbour].SequenceEqual(roles[node])) return null;
+        return AreAlike(neighbour, node) ? FindTwin(before, roles) ?? before : null;
     }
 
     /// <summary>The file is the same with both names swapped, also within the ids of their own fence devices.</summary>
@@ -44,12 +44,17 @@ internal sealed class NodeSymmetry(SearchSpace space)
         return YamlTree.Read(source, new Diagnostics(source));
     }
 
+    /// <summary>Without addresses, which mean nothing in the simulator.</summary>
     private static string Sorted(YamlNode? node) => node switch
     {
-        YamlMapping mapping => Join(mapping.Entries.Select(each => $"{each.Key.Value}:{Sorted(each.Value)}")),
+        YamlMapping mapping => Join(
+            from each in mapping.Entries
+            where each.Key.Value != "address"
+            select $"{each.Key.Value}:{Sorted(each.Value)}"),
         YamlSequence sequence => Join(sequence.Items.Select(Sorted)),
         _ => (node as YamlScalar)?.Value ?? "",
     };
 
-    private static string Join(IEnumerable<string> parts) => $"({string.Join(',', parts.Order(StringComparer.Ordinal))})";
+    private static string Join(IEnumerable<string> parts) =>
+        $"({string.Join(',', parts.Order(StringComparer.Ordinal))})";
 }

@@ -3,7 +3,9 @@ using Ocf.Scenarios;
 namespace Ocf.Cli;
 
 /// <summary>How long nothing must change before a cluster counts as calm.</summary>
-/// <param name="Start">No fault comes earlier: by then tickets are granted, and each fence device has been checked.</param>
+/// <param name="Start">
+/// No fault comes earlier: by then tickets are granted, and each fence device has been checked.
+/// </param>
 /// <param name="Up">While all services run.</param>
 /// <param name="Down">While one is down, or its death has not been noticed.</param>
 /// <param name="Unfenced">While a lost node is not fenced.</param>
@@ -13,7 +15,9 @@ internal sealed record CalmWaits(TimeSpan Start, TimeSpan Up, TimeSpan Down, Tim
     /// <summary>Longer monitor intervals and failure timeouts are not waited for.</summary>
     private static readonly TimeSpan Longest = TimeSpan.FromHours(1);
 
-    /// <param name="isFull">Waits as long as a rehearsal of one fault, which shows whether the shorter waits do.</param>
+    /// <param name="isFull">
+    /// Waits as long as a rehearsal of one fault, which shows whether the shorter waits do.
+    /// </param>
     public static CalmWaits Of(RehearsedCluster rehearsed, bool isFull)
     {
         var cluster = rehearsed.Cluster;
@@ -52,9 +56,11 @@ internal sealed class SearchSpace
             TimeText.Write(TimeSpan.FromMinutes(Math.Ceiling((depth + 4) * Waits.Busy.TotalMinutes))),
             cluster.Models.Text.TrimEnd(), RehearsedFault.InitialSteps(cluster.Given));
         var (lasting, passing) = (Faults.SelectMany(each => each.Lasting), Faults.SelectMany(each => each.Passing));
-        var steps = lasting.Select(each => $"for: 1s, {each}").Concat(passing).Select(each => $"at: 1s, {each}").ToList();
+        var steps = lasting.Select(each => $"for: 1s, {each}").Concat(passing)
+            .Select(each => $"at: 1s, {each}").ToList();
         var all = RehearsedCluster.ReadWhole(Frame.Write("exhaustive", "", 1, steps));
-        _steps = lasting.Concat(passing).Zip(all.Steps.TakeLast(steps.Count)).DistinctBy(each => each.First).ToDictionary();
+        _steps = lasting.Concat(passing).Zip(all.Steps.TakeLast(steps.Count))
+            .DistinctBy(each => each.First).ToDictionary();
         Scenario = all with { Steps = [.. all.Steps.SkipLast(steps.Count)], Expect = all.Expect with { Claims = [] } };
     }
 

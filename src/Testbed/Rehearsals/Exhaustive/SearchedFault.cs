@@ -19,7 +19,9 @@ internal sealed record SearchedFault(string Name, string Title)
     /// <summary>Machines that are broken, so that a fence device which reboots them must not revive them.</summary>
     public NodeSet KeepsOff { get; init; }
 
-    /// <summary>The one node that it keeps out of the cluster until the repair, see <see cref="NodeSymmetry"/>.</summary>
+    /// <summary>
+    /// The one node that it keeps out of the cluster until the repair, see <see cref="NodeSymmetry"/>.
+    /// </summary>
     public (string Kind, NodeId Node)? Removes { get; init; }
 
     /// <summary>What the operator wants stopped, which is no downtime.</summary>

@@ -59,7 +59,8 @@ internal static class RehearseCommand
             if (exhaustive.IsChosen(parsed))
             {
                 var matrix = exhaustive.Search(
-                    parsed, input, known, parsed.GetValue(seeds) ?? SeedSet.One, parsed.GetValue(minutes), terminal, stop);
+                    parsed, input, known, parsed.GetValue(seeds) ?? SeedSet.One, parsed.GetValue(minutes),
+                    terminal, stop);
                 return Task.FromResult(output.ForMatrix(parsed, exhaustive.Jobs(parsed)).Write(matrix, terminal, stop));
             }
 
@@ -74,10 +75,11 @@ internal static class RehearseCommand
         return command;
     }
 
-    private static KnownTimes ReadTimes(string? agents, string? devices, ImportedCluster source, Terminal terminal) => new(
-        agents is null ? new() : AgentMeasureCommand.ReadModels(agents, terminal),
-        devices is null ? new() : DeviceMeasureCommand.ReadModels(devices, terminal), source.History)
-    {
-        IsPillEstimated = source.Remarks.Any(each => each.What.Contains("msgwait", StringComparison.Ordinal)),
-    };
+    private static KnownTimes ReadTimes(string? agents, string? devices, ImportedCluster source, Terminal terminal) =>
+        new(
+            agents is null ? new() : AgentMeasureCommand.ReadModels(agents, terminal),
+            devices is null ? new() : DeviceMeasureCommand.ReadModels(devices, terminal), source.History)
+        {
+            IsPillEstimated = source.Remarks.Any(each => each.What.Contains("msgwait", StringComparison.Ordinal)),
+        };
 }

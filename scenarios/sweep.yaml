@@ -1,0 +1,19 @@
+# yaml-language-server: $schema=../src/Scenarios/Schema/ocf-scenario-1.schema.json
+ocf: 1
+name: sweep
+summary: An even seed takes a reference architecture under everyday faults and commands. An odd one makes its run of everything.yaml.
+tags: [chaos, drawn-cluster]
+seeds: [2, 4, 6, 8, 10, 12, 14, 15]
+limit: 30m
+
+cluster: {drawn: {nodes: 1..6, everything: true, architectures: true}}
+
+steps:
+  - {at: 4s, id: swarm, for: 40s, chaos: {mean-gap: 4s}}
+
+expect:
+  eventually:
+    - {id: over, that: done(swarm), after: swarm, within: 2m, hold: 5s}
+  sometimes:
+    - {id: fenced, that: "fenced(any)"}
+  always: [{id: at-most-both-ends-of-a-migration, that: "active(g1) <= 2"}]
