@@ -32,6 +32,7 @@ public enum Need
     Services,
     FenceAgents,
     Pacemaker,
+    PacemakerShells,
     PacemakerDaemons,
     Corosync,
     Dlm,

@@ -90,6 +90,7 @@ internal static class TestMachine
             "has /usr/sbin/fence_ipmilan ipmi_sim ipmitool snmpd snmpget"),
         Need.Pacemaker => ("the tools of Pacemaker", "apt-get install pacemaker-cli-utils libxml2-utils",
             "has crm_simulate xmllint"),
+        Need.PacemakerShells => ("pcs and crmsh", "apt-get install pcs crmsh bsdutils", "has pcs crm script"),
         Need.PacemakerDaemons => ("Pacemaker", "apt-get install pacemaker{,-cli-utils}", "has pacemakerd crm_mon"),
         Need.Corosync => ("Corosync with headers", "apt-get install corosync lib{cpg,quorum,votequorum,cmap,cfg}-dev",
             "has corosync && cd /usr/include/corosync && ls cpg.h quorum.h votequorum.h cmap.h cfg.h"),

@@ -20,7 +20,7 @@ internal sealed partial class CibFile
         {
             (Dialect, _text) = kind switch
             {
-                InputKind.Crm => (CibDialect.Crm, CrmText.Read(text)),
+                InputKind.Crm => (CibDialect.Crm, CrmText.Read(text, corosync)),
                 InputKind.PcsConfig => (CibDialect.Pcs, PcsConfig.Read(text, corosync)),
                 InputKind.PcsScript => (CibDialect.Pcs, PcsScript.Read(text, corosync)),
                 _ => (CibDialect.Xml, default(CibText)),
@@ -109,9 +109,21 @@ internal sealed partial class CibFile
         }
     }
 
-    /// <summary>False for a finding, not yet located, that the operations which pcs adds would remove.</summary>
+    /// <inheritdoc cref="CibText.IsPart"/>
+    public bool IsPart => _text?.IsPart == true;
+
+    /// <summary>Whether the element in that line of the XML is the import's, and not the file's.</summary>
+    public bool IsGuess(int line) => _text?.IsGuess(line) == true;
+
+    /// <summary>
+    /// False for a finding, not yet located, that rests on a guess: on operations which pcs would add, or on the nodes
+    /// and devices of a cluster that the text shows only in part.
+    /// </summary>
     public bool Supports(Finding finding) =>
-        _text?.WordAt(finding.Line) is not { } word || !_text.Unjudged.Contains((word, finding.Kind));
+        !(IsPart && finding is { Kind: "no-fencing", IsError: true })
+        && !(_text?.Remarks.Any(each => each is { IsAssumption: true, Impact: ImportImpact.Quorum }) == true
+            && finding.Kind is "fence-race" or "unfenced-node" or "banned-everywhere")
+        && (_text?.WordAt(finding.Line) is not { } word || !_text.Unjudged.Contains((word, finding.Kind)));
 
     public Finding Locate(Finding finding) => finding.File == Path && _text?.WordAt(finding.Line) is { } word
         ? finding with { Line = word.Line, Column = word.Column }

@@ -41,7 +41,8 @@ internal static class ClusterSource
             foreach (var remark in imported.Remarks)
                 terminal.Error.WriteLine(
                     $"{remark.File}:{remark.Line}: {(remark.Impact == ImportImpact.Cosmetic ? "note" : "warning")}: "
-                    + $"{remark.What} [{remark.Impact.ToString().ToLowerInvariant()}]");
+                    + $"{remark.What} [{remark.Impact.ToString().ToLowerInvariant()}]"
+                    + (remark.IsAssumption ? " [assumed]" : ""));
             return imported;
         }
         catch (XmlException fault)

@@ -3,7 +3,7 @@ using Ocf.Pacemaker;
 
 namespace Ocf.Cli;
 
-/// <summary>Tells by its first lines what a file is, and how to get a CIB if Ocf does not read that format.</summary>
+/// <summary>Tells what a file is, and how to get a CIB if Ocf does not read that format.</summary>
 internal static partial class InputFormat
 {
     public const int HeadLength = 64 << 10;
@@ -53,11 +53,13 @@ internal static partial class InputFormat
     public static InputKind Of(string text)
     {
         var head = text[..Math.Min(text.Length, HeadLength)];
-        var output = Paste.WithoutPrompts(head);
+        var (output, script) = (Paste.WithoutPrompts(head), text.Length > CibText.MaxLength ? head : text);
         return Paste.Xml(head).AsSpan().TrimStart() is ['<', ..] ? InputKind.Xml
             : YamlKey().IsMatch(head) ? InputKind.Yaml
             : PcsConfig.IsWhole(output) ? InputKind.PcsConfig
-            : PcsScript.IsMeant(head, orCommented: false) ? InputKind.PcsScript
+            // An installer may prepare its machines for long, and write other files, before it sets the cluster up.
+            : PcsScript.IsMeant(script, orCommented: false) ? InputKind.PcsScript
+            : CrmScript.IsMeant(script) ? InputKind.Crm
             : CrmText.IsMeant(head) && (Primitive().IsMatch(head) || Describe(Texts, head) is null) ? InputKind.Crm
             : CorosyncSection().IsMatch(output) ? InputKind.Corosync
             : SbdVariable().IsMatch(output) ? InputKind.Sbd

@@ -7,7 +7,8 @@ namespace Ocf.Pacemaker;
 /// Splits text into statements. It may be a paste from a terminal or a web page, with prompts, colours, no-break
 /// spaces, doubled line breaks, and backslashes that were lost or have blanks behind them.
 /// </summary>
-internal sealed partial class CrmLexer(string text)
+/// <param name="firstLine">Of the text in its file.</param>
+internal sealed partial class CrmLexer(string text, int firstLine = 1)
 {
     private readonly string[] _lines = Paste.Lines(text);
     private int _line;
@@ -55,19 +56,19 @@ internal sealed partial class CrmLexer(string text)
 
     private CibWord ReadRaw()
     {
-        var word = new CibWord(Rest.TrimEnd().TrimEnd('\\').ToString(), _line + 1, _at + 1, 0);
+        var word = new CibWord(Rest.TrimEnd().TrimEnd('\\').ToString(), _line + firstLine, _at + 1, 0);
         _at += Math.Max(1, word.Text.Length);
         return word;
     }
 
     private CibWord ReadWord()
     {
-        var (word, line, column, unquoted) = (new StringBuilder(), _line + 1, _at + 1, int.MaxValue);
+        var (word, line, column, unquoted) = (new StringBuilder(), _line + firstLine, _at + 1, int.MaxValue);
         while (Rest is [var next, ..] && !char.IsWhiteSpace(next) && !IsAtContinuation)
         {
             _at++;
             if (Paste.IsTypographic(next))
-                throw new CibFault(_line + 1, _at, "this is a typographic quote or dash; write a plain one");
+                throw new CibFault(_line + firstLine, _at, "this is a typographic quote or dash; write a plain one");
             if (next is '"' or '\'')
             {
                 unquoted = Math.Min(unquoted, word.Length);
@@ -81,7 +82,7 @@ internal sealed partial class CrmLexer(string text)
 
     private void ReadQuoted(StringBuilder word, char quote)
     {
-        var (line, column) = (_line + 1, _at);
+        var (line, column) = (_line + firstLine, _at);
         while (Rest is [var next, ..])
         {
             if (IsAtContinuation && _line + 1 < _lines.Length)

@@ -12,18 +12,13 @@ internal sealed class CrmParser
 
     private readonly Dictionary<(string Section, string Id), XElement> _defined = [];
 
-    /// <exception cref="CibFault">The text has a mistake.</exception>
-    public static XElement Read(string text)
-    {
-        var parser = new CrmParser();
-        foreach (var words in new CrmLexer(text).Read())
-        {
-            parser.Read(words);
-            if (words.Next is not null) throw words.Expected($"the end of this {words.Keyword.Text}");
-        }
+    public XElement Configuration => _configuration;
 
-        CrmLinker.Link(parser._configuration);
-        return parser._configuration;
+    /// <exception cref="CibFault">The statement has a mistake.</exception>
+    public void Apply(CibStatement words)
+    {
+        Read(words);
+        if (words.Next is not null) throw words.Expected($"the end of this {words.Keyword.Text}");
     }
 
     private void Read(CibStatement words)

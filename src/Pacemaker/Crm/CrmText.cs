@@ -2,17 +2,22 @@ using System.Text.RegularExpressions;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>The text of <c>crm configure show</c>.</summary>
+/// <summary>The text of <c>crm configure show</c>, or a <see cref="CrmScript"/>.</summary>
 internal static partial class CrmText
 {
-    /// <summary>A name without a value is legal and has no effect, but may be a misspelt keyword.</summary>
     /// <exception cref="CibFault">The text has a mistake.</exception>
-    public static CibText Read(string text)
+    public static CibText Read(string text, CorosyncFile? corosync)
     {
         CibText.Check(text);
-        var configuration = CrmParser.Read(text);
-        return new CibText(
-            configuration,
+        var (parser, remarks) = (new CrmParser(), new List<ImportRemark>());
+        if (CrmScript.IsMeant(text)) new CrmScript(parser, remarks).Read(text);
+        else foreach (var words in new CrmLexer(text).Read()) parser.Apply(words);
+        var configuration = parser.Configuration;
+        var isPart = configuration.Part("nodes").Elements().All(node => node.Text("type") == "remote");
+        if (isPart && corosync?.Nodes.Any() != true) remarks.AddRange(AssumedNodes.AddTo(configuration, null));
+        CrmLinker.Link(configuration);
+        // A name without a value is legal and has no effect, but may be a misspelt keyword.
+        remarks.AddRange(
             from pair in configuration.Descendants("nvpair")
             where (pair.Attribute("value") ?? pair.Attribute("id-ref")) is null
             let word = CibWord.Of(pair)
@@ -20,6 +25,7 @@ internal static partial class CrmText
             {
                 Impact = ImportImpact.Operation,
             });
+        return new CibText(configuration, remarks) { IsPart = isPart };
     }
 
     public static bool IsMeant(string text) => new CrmLexer(text).Commands.Any(line => Statement().IsMatch(line));

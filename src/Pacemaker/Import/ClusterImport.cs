@@ -53,6 +53,7 @@ internal sealed class ClusterImport(
         foreach (var order in input.Orders) constraints.Add(order);
         foreach (var ticket in input.TicketConstraints) constraints.Add(ticket);
         ReportUnused();
+        ReportLostRings();
         ReportWeakFencing(cluster);
         return PropertyImport.WithValidPolicy(cluster, _options) with
         {
@@ -82,7 +83,7 @@ internal sealed class ClusterImport(
             : SbdImport.IsDiskless(_options) && input.Resources.All(each => !SbdImport.HasDisk(each))
                 ? (new QuorumOptions { AutoTieBreaker = new([WitnessOptions.Lowest]) }, "auto_tie_breaker")
                 : (QuorumOptions.Exactly(twoNode: true, waitForAll: true), "two_node");
-        ledger.Add(
+        ledger.Assume(
             null, ImportImpact.Quorum,
             $"without corosync.conf the import assumes {words}, no quorum device and Corosync's default token; give "
             + "that file too");
@@ -102,6 +103,18 @@ internal sealed class ClusterImport(
                 $"consensus became {TimeText.Write(least)}: it is at least 1.2 times the token with its coefficient");
         var join = _totem.TakeNumber("join") is { } ms ? TimeSpan.FromMilliseconds(ms) : TimingOptions.Default.Join;
         return new TimingOptions(token, consensus < least ? least : consensus, join);
+    }
+
+    /// <summary>With multicast a ring has no addresses of nodes, so no other setting is left over to show it.</summary>
+    private void ReportLostRings()
+    {
+        foreach (var ring in corosync?.Sections.Where(each => each.Name == "interface") ?? [])
+            if (ring["bindnetaddr"] is { } network
+                && CibValue.Count(ring["ringnumber"] ?? ring["linknumber"] ?? "0") >= _nodes.Rings)
+                ledger.Add(
+                    ring, "bindnetaddr", ImportImpact.Quorum,
+                    $"the ring in the network {network} is left out: the addresses of the nodes there are not known; "
+                    + "add them, and 'networks'");
     }
 
     private void ReportWeakFencing(ClusterConfiguration cluster)

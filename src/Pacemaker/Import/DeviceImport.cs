@@ -116,6 +116,11 @@ internal sealed class DeviceImport(
         var plug = new FenceParameters(device).FixedPlug;
         var isOfOneMachine = plug is not null || (Leftovers.Matches(Boards, device.Agent)
             && _parameters.Peek("port_as_ip|pcmk_host_argument") is null);
+        if (!isOfOneMachine && named.Length == 0 && fencesAll != true && !device.IsWatchdog)
+            ledger.Assume(
+                _id, ImportImpact.Fencing,
+                $"{_id} is assumed to fence all nodes: it has no host list, so Pacemaker asks the device; check "
+                + "'targets' with 'ocf fence device test'");
         if (!isOfOneMachine) return named.Length == 0 || fencesAll == true ? nodes.Ids : nodes.FindAll(named);
         var targets = nodes.FindAll(listed.Length > 0 ? listed : named);
         if (targets.Count > 1 && (plug is null || map.Count == 0))
@@ -123,7 +128,7 @@ internal sealed class DeviceImport(
         if (named.Length > 0) return targets;
         if (nodes.Find(plug) is { } node) return NodeSet.Of(node);
         // For any other node it would confirm a fencing that has not happened.
-        ledger.Add(
+        ledger.Assume(
             _id, ImportImpact.Fencing,
             $"{_id} switches one machine and does not name its node: " + (likely.IsEmpty
                 ? "write that into 'targets'"

@@ -46,6 +46,13 @@ internal sealed class ImportLedger(string file, CibTree tree)
         _remarks[^1] = _remarks[^1] with { IsInherited = true };
     }
 
+    /// <summary>See <see cref="ImportRemark.IsAssumption"/>.</summary>
+    public void Assume(object? source, ImportImpact impact, string what)
+    {
+        Add(source, impact, what);
+        _remarks[^1] = _remarks[^1] with { IsAssumption = true };
+    }
+
     /// <summary>One remark for an element with all that it contains.</summary>
     public void Omit(object source, ImportImpact impact, string what)
     {

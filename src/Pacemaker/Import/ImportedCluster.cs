@@ -49,4 +49,7 @@ public sealed record ImportRemark(string File, int Line, string What)
 
     /// <summary>The Pacemaker cluster has this weakness too. Any other remark is about the translation.</summary>
     internal bool IsInherited { get; init; }
+
+    /// <summary>The files do not give a value, and the import has guessed one.</summary>
+    internal bool IsAssumption { get; init; }
 }

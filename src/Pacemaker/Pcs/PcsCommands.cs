@@ -51,7 +51,7 @@ internal static partial class PcsCommands
         """
         ^( \w*$ | (status|pcsd|client|qdevice|host\ auth(?!.*addr=)|config\ backup)\b
         | \w+(\ (location|order|colocation|ticket|level|sbd|device|group|defaults|op\ defaults|config))?
-            ($|\ (show|list|status|verify|describe|config(?!\ update|\ prefers|\ avoids|\ then))(\ |$))
+            ($|\ (show|list|status|verify|describe|config(?!\ update))(?!\ (prefers|avoids|rule|then)\b)(\ |$))
         | (resource|stonith)\ (cleanup|refresh|restart|failcount|debug-\w+|agents|standards|providers|fence|history)\b
         | (cluster|booth)\ (auth|start|stop|enable|disable|sync|pull|cib|cib-push|cib-upgrade|reload)(\ |$) )
         """,

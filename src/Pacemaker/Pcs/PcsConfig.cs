@@ -19,7 +19,10 @@ internal sealed partial class PcsConfig
     {
         CibText.Check(text);
         var reader = new PcsConfig();
-        foreach (var section in PcsLine.Parse(text, line => reader.SectionOf(line) is not null))
+        var sections = PcsLine.Parse(
+            text, line => reader.SectionOf(line) is not null,
+                (place, what) => reader._draft.Assume(place, Setup, what));
+        foreach (var section in sections)
             if (reader.SectionOf(section) is var (impact, read))
             {
                 read(section);

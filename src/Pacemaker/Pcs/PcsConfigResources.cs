@@ -7,6 +7,12 @@ internal sealed class PcsConfigResources(PcsDraft draft)
 {
     public void ReadMembers(PcsLine parent, XElement outer)
     {
+        // A device in a group or clone is printed there, and again among the devices.
+        if (parent.Label == "Stonith Devices")
+            foreach (var again in parent.Take(line => line.Label == "Resource"
+                && draft.Find(line.Rest.Text.Split(' ')[0]) is { } first && first.Text("class") == "stonith"
+                && first.Parent != outer))
+                again.Children.Clear();
         foreach (var line in parent.Take("Resource", "Group", "Clone", "Master", "Bundle"))
         {
             var (words, kind) = (line.Words(), line.Label == "Resource" ? "primitive" : line.Label.ToLowerInvariant());

@@ -19,6 +19,9 @@ internal sealed class PcsDraft
     public void Remark(CibWord place, ImportImpact impact, string what) =>
         _remarks.Add(new ImportRemark("", place.Line, what) { Impact = impact });
 
+    public void Assume(CibWord place, ImportImpact impact, string what) =>
+        _remarks.Add(new ImportRemark("", place.Line, what) { Impact = impact, IsAssumption = true });
+
     /// <summary>Null also for what was deleted.</summary>
     public XElement? Find(string id) =>
         _defined.GetValueOrDefault(id) is { } found && found.Ancestors().Contains(_configuration) ? found : null;
@@ -59,13 +62,7 @@ internal sealed class PcsDraft
         return Add(Section("constraints"), constraint, stem);
     }
 
-    public XElement Node(CibWord name)
-    {
-        var nodes = Section("nodes");
-        if (nodes.Elements().FirstOrDefault(each => each.Text("uname") == name.Text) is not { } node)
-            nodes.Add(node = name.Element("node", ("id", name.Text), ("uname", name.Text)));
-        return node;
-    }
+    public XElement Node(CibWord name) => AssumedNodes.Node(_configuration, name);
 
     /// <summary>The set of properties or defaults that pcs changes if a command names none.</summary>
     public XElement UsualSet(string section, CibWord place) =>
@@ -76,40 +73,16 @@ internal sealed class PcsDraft
     /// <param name="corosync">The file that was given beside the text.</param>
     public CibText Finish(CorosyncFile? corosync)
     {
-        var remotes = Section("resources").Descendants()
-            .Select(each => each.Text("type") == "remote" ? each.Text("id")
-                : each.Text("name") == "remote-node" ? each.Text("value") : "").ToHashSet();
-        if (Setup.Nodes.Count == 0) AssumeNodes(corosync, remotes);
+        var remotes = AssumedNodes.RemotesIn(_configuration);
+        var isPart = Setup.Nodes.Count == 0;
+        if (isPart) _remarks.AddRange(AssumedNodes.AddTo(_configuration, corosync));
         foreach (var node in Section("nodes").Elements().Where(each => remotes.Contains(each.Text("uname"))))
             node.SetAttributeValue("type", "remote");
         CrmLinker.AddIds(_configuration);
         return new CibText(_configuration, _remarks)
         {
             Corosync = Setup.Corosync(Section("nodes").Elements().Where(each => each.Text("type") == "")),
-            Sbd = Setup.Sbd, Booth = Setup.Booth, Unjudged = Unjudged,
+            Sbd = Setup.Sbd, Booth = Setup.Booth, Unjudged = Unjudged, IsPart = isPart,
         };
-    }
-
-    /// <summary>Most scripts are written for a cluster that exists already, and do not list its nodes.</summary>
-    private void AssumeNodes(CorosyncFile? corosync, HashSet<string> remotes)
-    {
-        var (start, nodes) = (CibWord.Of(_configuration), Section("nodes").Elements());
-        var listed = corosync?.Nodes.Select(each => each["name"] ?? each["ring0_addr"]).OfType<string>().ToList();
-        var named =
-            from element in _configuration.Descendants()
-            let hosts = element.Text("name") is "pcmk_host_list" or "pcmk_host_map"
-                || element.Text("attribute") == "#uname"
-                    ? element.Text("value")
-                    : element.Text("node") + element.Text("target")
-            from host in hosts.Split(element.Text("name") == "pcmk_host_map" ? [';', ' '] : [';', ' ', ','])
-            select host.Split(':', '=')[0];
-        foreach (var name in (listed is [_, ..] ? listed : named).Except([.. remotes, ""]).ToList())
-            Node(start.With(name));
-        if (listed is [_, ..]) return;
-        for (var number = 1; nodes.Count() < 2; number++) Node(start.With($"node{number}"));
-        Remark(
-            start, ImportImpact.Quorum,
-            $"the text lists no nodes, so {string.Join(", ", nodes.Select(each => each.Text("uname")))} are assumed; "
-            + "give corosync.conf too");
     }
 }

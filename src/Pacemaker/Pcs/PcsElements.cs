@@ -102,6 +102,13 @@ internal static class PcsElements
         {
             var (set, members) = (keyword.Element("resource_set"), words.TakeAll(it => !it.Is("set", "setoptions")));
             if (members.TrueForAll(each => each.IsPair)) throw words.Expected("a resource");
+            // Without options pcs prints no 'setoptions', so the id of the constraint follows that of its last set.
+            if (members is [.., { IsPair: true, Name: "id" }, { IsPair: true, Name: "id" } own] && words.Next is null)
+            {
+                own.SetOn(constraint);
+                members.RemoveAt(members.Count - 1);
+            }
+
             set.Add(members.Where(each => !each.IsPair).Select(it => it.Element("resource_ref", ("id", it.Text))));
             constraint.Add(set.WithOptions(members.Where(each => each.IsPair)));
         }

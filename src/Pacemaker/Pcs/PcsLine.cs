@@ -6,7 +6,6 @@ namespace Ocf.Pacemaker;
 internal sealed partial class PcsLine
 {
     private const int MaxDepth = 32;
-    private const int MaxLength = 64 << 10;
 
     private PcsLine(CibWord whole)
     {
@@ -27,10 +26,11 @@ internal sealed partial class PcsLine
     public bool IsRead { get; set; }
 
     /// <param name="isHeading">Whether a line begins a section, however it is indented.</param>
-    public static List<PcsLine> Parse(string text, Func<PcsLine, bool> isHeading)
+    /// <param name="assume">Is told where a wrapped line could be joined in two ways.</param>
+    public static List<PcsLine> Parse(string text, Func<PcsLine, bool> isHeading, Action<CibWord, string> assume)
     {
         var (sections, open) = (new List<PcsLine>(), new Stack<PcsLine>());
-        foreach (var line in Unwrapped(text).Select(each => new PcsLine(each)))
+        foreach (var line in PcsWrapping.Join(text, assume).Select(each => new PcsLine(each)))
         {
             // The output of 'pcs resource config' has no heading.
             var isResource = line.Label is "Group" or "Clone" or "Master" or "Bundle"
@@ -114,31 +114,6 @@ internal sealed partial class PcsLine
             .Select(child => child.Whole.With($"{child.Label}={child.Rest.Text}")),
         .. TakePairs(),
     ];
-
-    /// <summary>On a terminal pcs breaks long lines, also before and inside an id.</summary>
-    private static List<CibWord> Unwrapped(string text)
-    {
-        var lines = new List<CibWord>();
-        foreach (var (index, line) in Paste.WithoutPrompts(text).Split('\n').Index())
-        {
-            var word = new CibWord(line.Trim(), index + 1, line.Length - line.TrimStart().Length + 1, int.MaxValue);
-            if (Noise().IsMatch(word.Text)) continue;
-            if (word.Text.Any(Paste.IsTypographic) && !word.Text.StartsWith("Description:", StringComparison.Ordinal))
-                throw word.Fault("this line has a typographic quote or dash; write a plain one");
-            if (lines is [.., var last] && (word.Text[0] == '(' || Unfinished().IsMatch(last.Text)))
-                lines[^1] = last.With(last.Text + (last.Text[^1] == '-' ? "" : " ") + word.Text);
-            else lines.Add(word);
-            if (lines[^1].Text.Length > MaxLength) throw word.Fault("a line may have 64 KiB");
-        }
-
-        return lines;
-    }
-
-    [GeneratedRegex(@"^($|#|(sudo )?pcs |No \w+ (set|defined)$|(Deprecation )?Warning: )")]
-    private static partial Regex Noise();
-
-    [GeneratedRegex(@"\((id:|class=)[^()]*$")]
-    private static partial Regex Unfinished();
 
     [GeneratedRegex(@"^([\w./-]+(?: [A-Za-z]+){0,2}(?: \((?:regexp|attribute|node)\))?)(?: \([a-z ]+\))?:(?:\s+|$)")]
     private static partial Regex Labelled();

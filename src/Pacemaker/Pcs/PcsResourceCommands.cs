@@ -86,12 +86,13 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         if (lacksMonitor) operations.Add(id.Element("op", ("name", "monitor"), ("interval", "60s")));
         if (!hasDefaults) return;
         if (draft.Unjudged.Count == 0)
-            draft.Remark(
+            draft.Assume(
                 id, ImportImpact.Operation,
                 "pcs adds the operations that each agent advises. Here a missing monitor runs every 60s, and missing "
                 + "timeouts are the defaults; 'pcs cluster cib' has the real ones");
         draft.Unjudged.Add((id, ShortTimeout.Check.Kind));
         if (lacksMonitor) draft.Unjudged.Add((id, UnwatchedRole.Check.Kind));
+        if (lacksMonitor) operations.Elements().Last().AddAnnotation(CibText.Guess);
     }
 
     private void Update(XElement resource)
@@ -103,7 +104,7 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
                 foreach (var next in TakeOperations())
                 {
                     resource.Part("operations").Elements()
-                        .Where(each => each.Text("name") == next.Text("name") && each.Text("role") == next.Text("role"))
+                        .Where(each => Has(each, "name", next.Text("name")) && Has(each, "role", next.Text("role")))
                         .Take(1).Remove();
                     resource.Part("operations").Add(next);
                 }
@@ -113,10 +114,14 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
     {
         var (action, pairs) = (words.TakeName("an action"), words.TakePairs());
         var found = primitive.Part("operations").Elements()
-            .Where(each => each.Text("name") == action.Text && pairs.All(it => each.Text(it.Name) == it.Value));
+            .Where(each => each.Text("name") == action.Text && pairs.All(it => Has(each, it.Name, it.Value)));
         if (!found.Any()) throw action.Fault("the script has not defined that operation");
         found.Remove();
     }
+
+    /// <summary>A role has an old name and a new one, and pcs takes either for the other.</summary>
+    private static bool Has(XElement operation, string name, string value) => operation.Text(name) == value
+        || (name == "role" && CibValue.RoleOf(value) is { } role && role == CibValue.RoleOf(operation.Text(name)));
 
     /// <summary>A removal applies to a clone and its resource alike, and 'manage' to all around and inside.</summary>
     private void SetMeta(string setting)

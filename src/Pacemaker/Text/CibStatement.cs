@@ -11,6 +11,9 @@ internal sealed class CibStatement(IReadOnlyList<CibWord> words)
 
     public CibWord? Next => _next < words.Count ? words[_next] : null;
 
+    /// <summary>The statement that follows its keyword; itself if none does.</summary>
+    public CibStatement Rest() => words.Count > 1 ? new([.. words.Skip(1)]) : this;
+
     public CibWord? TakeIf(Func<CibWord, bool> fits) => Next is { } word && fits(word) ? words[_next++] : null;
 
     public CibWord? TakeKeyword(params string[] keywords) => TakeIf(word => word.Is(keywords));

@@ -8,6 +8,7 @@ internal sealed class CibText
     public const int MaxLength = 4 << 20;
 
     private readonly List<CibWord> _places = [];
+    private readonly HashSet<int> _guessed = [];
 
     public CibText(XElement configuration, IEnumerable<ImportRemark> remarks)
     {
@@ -15,6 +16,9 @@ internal sealed class CibText
         (Xml, Remarks) = (cib.ToString(), [.. remarks.Distinct().OrderBy(each => each.Line)]);
         AddPlaces(cib);
     }
+
+    /// <summary>Annotates an element that the text lacks, and that the tool may have made differently.</summary>
+    public static object Guess { get; } = new GuessMark();
 
     public string Xml { get; }
 
@@ -29,6 +33,11 @@ internal sealed class CibText
 
     /// <summary>The checks that cannot judge a resource, because pcs would add operations to it.</summary>
     public HashSet<(CibWord Resource, string Check)> Unjudged { get; init; } = [];
+
+    /// <summary>
+    /// It lists no nodes, so it extends a cluster whose other resources and devices it does not show.
+    /// </summary>
+    public bool IsPart { get; init; }
 
     /// <summary>The sections that every CIB has.</summary>
     public static XElement NewConfiguration() => new(
@@ -46,11 +55,17 @@ internal sealed class CibText
     /// <param name="line">Of the XML, from 1.</param>
     public CibWord? WordAt(int line) => _places.ElementAtOrDefault(line - 1);
 
+    /// <inheritdoc cref="WordAt"/>
+    public bool IsGuess(int line) => _guessed.Contains(line);
+
     /// <summary>Indented XML has a line for each start tag, and for each end tag behind children.</summary>
     private void AddPlaces(XElement element)
     {
         _places.Add(CibWord.Of(element));
+        if (element.Annotation<GuessMark>() is not null) _guessed.Add(_places.Count);
         foreach (var child in element.Elements()) AddPlaces(child);
         if (element.HasElements) _places.Add(CibWord.Of(element));
     }
+
+    private sealed class GuessMark;
 }

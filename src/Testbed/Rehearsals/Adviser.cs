@@ -98,18 +98,35 @@ internal sealed class Adviser(
             var worst = open.Select(row => row.Shown).MaxBy(each => each?.Severity)?.Seed ?? 1;
             var helps = Improved(open, changed, Only(worst), "").Count > 0;
             var isHarmful = helps && !IsHarmless(remedy, changed);
-            if (helps && !isHarmful)
-                foreach (var (before, after) in Improved(open, changed, runner.Seeds, $"trying: {remedy.Text}"))
-                {
-                    open.Remove(before);
-                    yield return AdviceOf(before, after, remedy, rejected);
-                }
+            var (least, gains) = Narrow(
+                remedy, helps && !isHarmful ? Improved(open, changed, runner.Seeds, $"trying: {remedy.Text}") : []);
+            foreach (var (before, after) in gains)
+            {
+                open.Remove(before);
+                yield return AdviceOf(before, after, least, rejected);
+            }
 
             rejected.Add(remedy.Text + (isHarmful ? " (then another fault is not survived)" : ""));
         }
 
         foreach (var advice in SafeAtLeast(open)) yield return advice;
         foreach (var row in open.Where(each => !each.IsGood)) yield return AdviceOf(row, null, null, rejected);
+    }
+
+    /// <summary>A remedy is made for all rows of a fault. If only some gain, the part for those may do.</summary>
+    private (Remedy Least, List<(RehearsalRow Before, RehearsalRow After)> Gains) Narrow(
+        Remedy remedy, List<(RehearsalRow Before, RehearsalRow After)> gains)
+    {
+        var helped = gains.ConvertAll(each => each.Before);
+        foreach (var part in helped.Count == 0 ? [] : _remedies.For(helped))
+            if (part.Fixes.Count < remedy.Fixes.Count && part.Fixes.All(remedy.Fixes.Contains)
+                && part.Fixes.Select(fix => fix.GetType()).ToHashSet()
+                .SetEquals(remedy.Fixes.Select(fix => fix.GetType()))
+                && Apply(part) is { } changed && IsHarmless(part, changed)
+                && Improved(helped, changed, runner.Seeds, $"trying: {part.Text}") is var same
+                && same.Count == gains.Count)
+                return (part, same);
+        return (remedy, gains);
     }
 
     /// <summary>A change that saves the data helps, even if something else then keeps the service down.</summary>

@@ -10,8 +10,6 @@ namespace Ocf.Cli;
 /// <param name="Commands">See <see cref="Advice.Commands"/>.</param>
 internal sealed record DoctorFinding(Finding Finding, Attribution? Whose, IReadOnlyList<string> Commands)
 {
-    private static readonly TimeSpan UsualDelay = TimeSpan.FromSeconds(5);
-
     /// <summary>The checks read the CIB as it is, so each finding is Pacemaker's. The import ends some.</summary>
     public static IEnumerable<DoctorFinding> In(CibFile cib, (string, string)? corosync, PacemakerOrigin origin)
     {
@@ -33,6 +31,8 @@ internal sealed record DoctorFinding(Finding Finding, Attribution? Whose, IReadO
         "duplicate-monitor" => new(FindingOwner.OnlyPacemaker, "monitors of Ocf may share an interval"),
         "ignored-stop-failure" => new(FindingOwner.OnlyPacemaker, "Ocf blocks the resource instead"),
         "no-monitor" when IsDevice(place) => new(FindingOwner.OnlyPacemaker, "Ocf checks each fence device by itself"),
+        "unknown-resource" or "opt-in-without-node" or "cluster-file-system" when origin.IsPart =>
+            new(FindingOwner.Undecided, PacemakerOrigin.WhyPart),
         _ => new(FindingOwner.Both, ""),
     };
 
@@ -52,7 +52,8 @@ internal sealed record DoctorFinding(Finding Finding, Attribution? Whose, IReadO
             case "fence-race":
                 return new FixCommands(origin).Of(cluster.LevelsOf(first).SelectMany(level => level.Devices)
                     .Where(each => !each.IsKdump).Take(1)
-                    .Select(each => new Fix.Delay(each.Id, first, each.IsPoisonPill ? each.Timeout / 3 : UsualDelay)));
+                    .Select(each => new Fix.Delay(
+                    each.Id, first, each.IsPoisonPill ? each.Timeout / 3 : Remedies.UsualDelay)));
             case "leftover-move":
                 script.Clear(Text(place, "rsc"));
                 break;

@@ -79,6 +79,13 @@ internal sealed class FixCommands(PacemakerOrigin origin)
         var outlets = origin.Cluster.AllNodes.Select(node => $"{origin.NameOf(node)}:OUTLET{node.Index + 1}");
         string[] parameters = ["ip=PDU_ADDRESS", "community=COMMUNITY", $"pcmk_host_map={string.Join(';', outlets)}"];
         _script.Add($"# fill in PDU_ADDRESS, COMMUNITY and each OUTLET");
+        if (Remedies.CanRace(origin.Cluster))
+        {
+            _script.Add($"# the delay keeps the two nodes from fencing each other; it needs Pacemaker 2.1.2 or later");
+            var first = origin.NameOf(origin.Cluster.MemberNodes.Lowest);
+            parameters = [.. parameters, $"pcmk_delay_base={first}:{Seconds(Remedies.UsualDelay)}"];
+        }
+
         _script.Add(
             $"pcs stonith create {id} fence_apc_snmp {parameters}",
             $"crm configure primitive {id} stonith:fence_apc_snmp params {parameters} op monitor interval=60s");

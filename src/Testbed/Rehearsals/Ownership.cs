@@ -24,15 +24,18 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
     /// <param name="remedy">The one that helps, if any does.</param>
     public Attribution Of(RehearsalRow row, Remedy? remedy) => row.Shown switch
     {
-        null => OfIdle(row.Service),
         { Broken: { } broken } => OfUnsafe(broken.Promise),
-        { Cause: OutageCause.None } => OfSlow(row, remedy),
+        { Cause: OutageCause.None } when row.Fault.IsDeath => OfSlowMonitor(row),
+        { Cause: OutageCause.Recurs } => Undecided(Timing),
+        { Cause: OutageCause.NotStarted } when OfFailure(row, remedy) is { } own => own,
+        // The rest is about the nodes, the devices and the other constraints.
+        _ when origin.IsPart => Undecided(PacemakerOrigin.WhyPart),
+        null => OfIdle(row.Service),
+        { Cause: OutageCause.None } => OfSlowFencing(remedy),
         { Cause: OutageCause.Unfenced } => OfUnfenced(row),
         { Cause: OutageCause.NoQuorum } when !_given.Quorum.TwoNode => OfQuorum(row, remedy),
         { Cause: OutageCause.NoQuorum or OutageCause.NoNode or OutageCause.LostRace } => OfRace(row),
-        { Cause: OutageCause.Recurs } => Undecided(Timing),
-        { Cause: OutageCause.Confined } outage => OfPlacement(outage),
-        var outage => OfFailure(row, remedy) ?? OfPlacement(outage),
+        var outage => OfPlacement(outage),
     };
 
     public Attribution Of(SwarmFailure failure, Remedy? remedy) =>
@@ -49,23 +52,29 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
     private static Attribution Undecided(string reason) => new(FindingOwner.Undecided, reason);
 
     private static Attribution? Changed(ImportRemark? remark) =>
-        remark is null ? null : Undecided($"the import made a change that may matter ({remark.What})");
+        remark is null ? null
+        : Undecided(
+            $"the import made {(remark.IsAssumption ? "an assumption" : "a change")} that may matter ({remark.What})");
 
     private Attribution OfUnsafe(Promise broken) => broken.Id is "S1" or "S2" && !_given.Properties.FencingEnabled
         ? Both("without fencing Pacemaker takes a silent node for stopped")
         : Undecided(Timing);
 
-    private Attribution OfSlow(RehearsalRow row, Remedy? remedy)
+    private Attribution OfSlowFencing(Remedy? remedy) =>
+        remedy?.Fixes is [Fix.ShortenToken] && origin.WatchdogWait is { } wait
+        ? OnlyOcf($"Pacemaker waits {Words.Exact(wait)}, and Ocf needs "
+            + $"{Words.Exact(_given.Fencing[0].Timeout)} with Corosync's token")
+        : ChangedFencing() ?? Both("Pacemaker tries one device after another");
+
+    private Attribution OfSlowMonitor(RehearsalRow row) => origin.PrimitiveOf(row.Service.Victims.First().Id) switch
     {
-        if (remedy?.Fixes is [Fix.ShortenToken] && origin.WatchdogWait is { } wait)
-            return OnlyOcf($"Pacemaker waits {Words.Exact(wait)}, and Ocf needs "
-                + $"{Words.Exact(_given.Fencing[0].Timeout)} with Corosync's token");
-        if (!row.Fault.IsDeath) return ChangedFencing() ?? Both("Pacemaker tries one device after another");
-        return origin.PrimitiveOf(row.Service.Victims.First().Id) is { } victim && origin.IsPromotable(victim)
-            && !origin.ServingMonitorsOf(victim).Any()
-            ? Both("there it is worse, because no monitor has the promoted role and the death is never noticed")
-            : Both("the interval is the same");
-    }
+        null => Undecided("the import has chosen this monitor"),
+        var victim when origin.MonitorsOf(victim).Any(origin.IsGuess) =>
+            Undecided("the interval is assumed, because pcs takes it from the agent"),
+        var victim when origin.IsPromotable(victim) && !origin.ServingMonitorsOf(victim).Any() =>
+            Both("there it is worse, because no monitor has the promoted role and the death is never noticed"),
+        _ => Both("the interval is the same"),
+    };
 
     private Attribution OfUnfenced(RehearsalRow row) =>
         Requires(row.Service, "quorum", "nothing")

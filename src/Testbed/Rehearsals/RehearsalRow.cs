@@ -106,6 +106,8 @@ internal sealed class RehearsalRow(
             or ("stop", { OnFail.Stop: OnFail.Block }) => "Its 'on-fail' forbids a recovery.",
         ("death", _) when service.MonitorOf(member) > TimeSpan.FromHours(1) => "Its monitor is slower than the run.",
         ("stop", _) when Shown is { WasFenced: false } => "What cannot be stopped may still run, and is not fenced.",
+        _ when service.UsesDlm && !cluster.Given.Properties.FencingEnabled =>
+            "The DLM grants no lock until a lost node is fenced, and fencing is off.",
         ("route", _) => "Its rules do not move it to a node with a route.",
         _ when fault.Name.StartsWith("arbiter", StringComparison.Ordinal) =>
             "Its ticket expires without a majority of the arbiters.",

@@ -23,6 +23,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
 {
     public static readonly TimeSpan UsualMonitor = TimeSpan.FromSeconds(10);
     public static readonly TimeSpan UsualFailureTimeout = TimeSpan.FromMinutes(1);
+    public static readonly TimeSpan UsualDelay = TimeSpan.FromSeconds(5);
 
     private readonly ClusterConfiguration _cluster = rehearsed.Given;
 
@@ -39,6 +40,10 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
         {
             Quorum = new QuorumOptions { Device = new QuorumDeviceOptions(new ArbiterAddress("arbiter")) },
         });
+
+    /// <summary>Whether nothing decides which node of a Pacemaker pair fences the other first.</summary>
+    public static bool CanRace(ClusterConfiguration cluster) =>
+        cluster is { MemberNodes.Count: 2, Quorum.Witness: null, Properties.PriorityFencingDelay.Ticks: 0 };
 
     /// <param name="rows">Of one fault, all with the same cause.</param>
     public IEnumerable<Remedy> For(IReadOnlyList<RehearsalRow> rows)
@@ -73,6 +78,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
                 .. Fencing(), .. FenceOnStop(services), .. Both(Fencing(), FenceOnStop(services)),
                 .. MoreNodes(services), .. Quorum(), .. Fallbacks(false),
             ],
+            _ when services.Exists(each => each.UsesDlm) => [.. Fencing(), .. MoreNodes(services), .. TicketArbiters()],
             _ => [.. MoreNodes(services), .. TicketArbiters()],
         };
     }
@@ -136,9 +142,22 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
         yield return _cluster.Quorum.TwoNode ? Arbiter.And(watchdog) : watchdog;
     }
 
-    private Remedy PowerSwitch() => LastLevel(
-        "add a switched PDU, such as 'fence_apc_snmp', as the last fencing level", "fence_apc_snmp",
-        _cluster.Properties.FencingTimeout, new Fix.AddPowerSwitch());
+    /// <summary>A pair of Ocf has a lead by itself, and one of Pacemaker needs a delay.</summary>
+    private Remedy PowerSwitch()
+    {
+        var added = LastLevel(
+            "add a switched PDU, such as 'fence_apc_snmp', as the last fencing level", "fence_apc_snmp",
+            _cluster.Properties.FencingTimeout, new Fix.AddPowerSwitch());
+        if (origin is null || !CanRace(_cluster)) return added;
+        var (node, delays) = (_cluster.MemberNodes.Select(each => each)[^1], new TimeSpan[_cluster.Nodes.Count]);
+        delays[node.Index] = UsualDelay;
+        return new(
+            $"{added.Text}, with 'delay: {{{_cluster.NameOf(node)}: {TimeText.Write(UsualDelay)}}}'", added.Fixes,
+            cluster => WithDelay(added.Apply(cluster)));
+
+        ClusterConfiguration WithDelay(ClusterConfiguration next) =>
+            next with { Fencing = [.. next.Fencing.SkipLast(1), next.Fencing[^1] with { Delays = delays }] };
+    }
 
     private static Remedy LastLevel(string text, string agent, TimeSpan timeout, Fix fix) => new(text, [fix], cluster =>
     {

@@ -14,6 +14,10 @@ internal static class CloneRestart
     private static IEnumerable<Finding> Find(ClusterFiles files) =>
         from order in files.Constraints
         where order.Name.LocalName == "rsc_order" && ClusterFiles.Text(order, "kind") is "" or "Mandatory"
+        where ClusterFiles.Text(order, "score") != "0"
+            && CibValue.Flag(ClusterFiles.Text(order, "symmetrical")) != false
+        where ClusterFiles.Text(order, "first-action") is "" or "start"
+        where ClusterFiles.Text(order, "then-action") is "" or "start"
         let then = files.Find(ClusterFiles.Text(order, "then"))
         where IsClone(files.Find(ClusterFiles.Text(order, "first"))) && IsClone(then)
         where files.Meta(then, "interleave") is not { } value || !Written.IsTrue(value)

@@ -22,7 +22,7 @@ internal static class ClusterFileSystem
             yield return Finding.Error(
                 mount, $"several nodes mount '{id}' without locks, which destroys it",
                 "remove lockproto=lock_nolock from its options");
-        var dlm = files.Primitives.FirstOrDefault(each => files.TypeOf(each) == "controld");
+        var dlm = files.Primitives.FirstOrDefault(each => files.TypeOf(each) is "controld" or "dlm" or "dlm.service");
         if (dlm is null || CloneOf(dlm) is null)
             yield return Finding.Error(
                 mount, $"'{id}' needs the kernel's DLM on each of its nodes", "run ocf:pacemaker:controld as a clone");

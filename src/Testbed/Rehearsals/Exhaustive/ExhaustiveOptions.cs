@@ -61,6 +61,7 @@ internal sealed class ExhaustiveOptions
         string[] assumptions =
         [
             .. cluster.Services.Except(cluster.Running).Select(each => $"{each.Id} does not run even without a fault."),
+            .. input.Source.Remarks.Where(each => each.IsAssumption).Select(each => $"Of the import: {each.What}."),
             .. input.Source.Remarks.Count > 0
                 ? [$"The import has {Words.Count(input.Source.Remarks.Count, "remark")}, which 'ocf import' prints."]
                 : Array.Empty<string>(),

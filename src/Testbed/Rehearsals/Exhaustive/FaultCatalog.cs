@@ -59,9 +59,15 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
         {
             Lasting = [$"{RehearsedFault.HangIn(_cluster)}: {name}"], Applies = facts => facts.IsUp(node),
         };
+        // A single node has no link to unplug, and its clients would still reach it.
+        string[] route = _nodes.Length == 1 ? [$"lose-route: {name}"] : [];
         yield return new($"network-{name}", $"{name} loses the network")
         {
-            Lasting = [.. Break(DeviceKinds.NeedsNetwork, $"error, from: {name}"), $"unplug: {name}", .. CutOff(name)],
+            Lasting =
+            [
+                .. Break(DeviceKinds.NeedsNetwork, $"error, from: {name}"), $"unplug: {name}", .. CutOff(name),
+                .. route,
+            ],
             Removes = ("network", node),
         };
         if (new RuleAttributes(_cluster).PlacedByConnectivity().Any())

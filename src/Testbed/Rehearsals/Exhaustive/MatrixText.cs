@@ -11,15 +11,16 @@ internal sealed class MatrixText(MatrixReport report, Terminal terminal)
     /// <param name="folder">Where the page is; null if none was written.</param>
     public void Write(string? folder)
     {
-        _output.WriteLine($"{_matrix.Cluster}: {report.Size}\n{Rehearsal.Caveat}");
+        var verdict =
+            _matrix.ExitCode == ExitCode.Success ? terminal.Good(report.Verdict) : terminal.Bad(report.Verdict);
+        _output.WriteLine($"{verdict}\n{_matrix.Cluster}: {report.Size}\n{Rehearsal.Caveat}");
         if (_matrix.Shard is null) WriteTable();
         WriteList("Broken invariants", report.Failures.Select(each =>
             folder is null ? each.Text : $"{each.Text}\n  {MatrixFolder.Repeat(folder, report.IdOf(each.Cell))}"));
         WriteList("Assumed equal", _matrix.AssumedEqual);
         WriteList("Assumptions", _matrix.Assumptions);
         _output.WriteLine($"\n{string.Join('\n', report.Totals)}");
-        _output.WriteLine(
-            _matrix.ExitCode == ExitCode.Success ? terminal.Good(report.Verdict) : terminal.Bad(report.Verdict));
+        _output.WriteLine(verdict);
         if (_matrix.Shard is not null) return;
         _output.WriteLine(folder is null
             ? "With '--results DIR' each cell comes with its timeline and a scenario that replays it."

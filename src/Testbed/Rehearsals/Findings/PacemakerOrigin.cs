@@ -12,6 +12,8 @@ namespace Ocf.Cli;
 /// <summary>The Pacemaker cluster behind a rehearsal, and which of its parts became what.</summary>
 internal sealed class PacemakerOrigin
 {
+    public const string WhyPart = "the text lists no nodes, so it may show only a part of the cluster";
+
     private readonly CibFile _cib;
     private readonly ILookup<int, XElement> _byLine;
 
@@ -39,12 +41,18 @@ internal sealed class PacemakerOrigin
     /// <summary>Only XML is certain to have the ids of the operations.</summary>
     public bool IsXml => _cib.Dialect == CibDialect.Xml;
 
+    /// <inheritdoc cref="CibText.IsPart"/>
+    public bool IsPart => _cib.IsPart;
+
     /// <summary>Otherwise its administrator uses pcs.</summary>
     public bool UsesCrm { get; }
 
     /// <summary>How long Pacemaker waits for SBD without a disk; null if the CIB gives no such time.</summary>
     public TimeSpan? WatchdogWait =>
         Files.IsOn("have-watchdog", true) ? CibValue.Timeout(Option("stonith-watchdog-timeout")) : null;
+
+    /// <summary>Whether the import has made the element up.</summary>
+    public bool IsGuess(XElement element) => _cib.IsGuess(((IXmlLineInfo)element).LineNumber);
 
     public string Option(string name) => Files.Option(name) is { } pair ? Text(pair, "value") : "";
 

@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Ocf.Kernel;
 using Ocf.Pacemaker;
 using static Ocf.Pacemaker.ClusterFiles;
 
@@ -84,7 +85,7 @@ internal sealed class PacemakerScript(PacemakerOrigin origin)
         var settings = operation.Attributes().Select(each => (Name: each.Name.LocalName, each.Value))
             .Concat(operation.Descendants("nvpair").Select(it => (Name: Text(it, "name"), Value: Text(it, "value"))))
             .Where(each => each.Name is not ("id" or "name") && each.Name != name)
-            .Select(each => $"{each.Name}={each.Value}").Prepend($"{name}={value}");
+            .Select(each => $"{each.Name}={Shown(each.Name, each.Value)}").Prepend($"{name}={value}");
         var isOwn = same.Contains(operation);
         if (origin.UsesCrm)
         {
@@ -105,6 +106,10 @@ internal sealed class PacemakerScript(PacemakerOrigin origin)
             else Add($"pcs resource op add {id} {action} {settings}");
         }
     }
+
+    /// <summary>A report is passed around, so it has a placeholder for each password.</summary>
+    private static string Shown(string name, string value) =>
+        Secrets.IsSecret(name, value) ? $"YOUR_{name.ToUpperInvariant()}" : value;
 
     private string Quote(string word)
     {

@@ -25,6 +25,7 @@ internal static class RehearsalJson
             json.WriteString("file", remark.File);
             json.WriteNumber("line", remark.Line);
             json.WriteString("what", remark.What);
+            json.WriteBoolean("assumed", remark.IsAssumption);
         });
         var advice = rehearsal.Advice.ToDictionary(each => each.Before);
         Objects(json, "faults", rehearsal.Rows, row =>

@@ -30,7 +30,7 @@ internal sealed class RehearsalPage(
     {
         page.WriteLine($"""
             {Head($"Rehearsal of {_rehearsal.Name}")}
-            <p><strong class="{(report.Passes ? "good" : "bad")}">{Text(report.Verdict)}</strong>
+            <p><strong class="{(report.Passes ? "good" : "bad")}">{Text(report.Verdict)}</strong> {report.Proviso}
             <span class="quiet">{_rehearsal.Size}</span><br>{Rehearsal.Caveat}</p>
             {new DowntimeTable(report, report.Leading).ToHtml()}
             """);
@@ -41,7 +41,7 @@ internal sealed class RehearsalPage(
             """);
         foreach (var section in _sections.Findings) Write(section, "findings");
         WriteRandomFaults();
-        Write(_sections.Import, "notes");
+        foreach (var section in _sections.Import) Write(section, "notes");
         Write(report.Leading);
         Fold(Write);
         foreach (var section in _sections.Notes) Write(section, "notes");

@@ -58,6 +58,13 @@ internal sealed class RehearsalReport
         : Rehearsal.Rows.All(row => row.IsGood) ? "This cluster recovers from each fault, but not from several at once."
         : "This cluster does not recover from every fault.";
 
+    /// <summary>
+    /// A device that cannot fence its nodes would turn the verdict around. Empty if nothing is assumed.
+    /// </summary>
+    public string Proviso => Rehearsal.Source.Remarks.Count(each => each.IsAssumption) is > 0 and var count
+        ? $"This rests on {Words.Count(count, "assumption")} of the import, listed below."
+        : "";
+
     /// <summary>The rows that most deserve a timeline come first.</summary>
     public IEnumerable<(RehearsalRow Row, Outage Worst)> Ranked =>
         from row in Rehearsal.Rows

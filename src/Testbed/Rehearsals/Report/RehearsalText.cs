@@ -13,15 +13,16 @@ internal sealed class RehearsalText(RehearsalReport report, Terminal terminal)
     public void Write(string? folder)
     {
         var (output, rehearsal, sections) = (terminal.Output, report.Rehearsal, new ReportSections(report));
+        var verdict = report.Passes ? terminal.Good(report.Verdict) : terminal.Bad(report.Verdict);
+        output.WriteLine($"{verdict} {report.Proviso}".TrimEnd());
         output.WriteLine($"{rehearsal.Name}: {rehearsal.Size}\n{Rehearsal.Caveat}");
-        Write(sections.Import);
         foreach (var service in rehearsal.Cluster.Services.Except(report.Auxiliary)) Write(service);
         if (report.Auxiliary.Count > 0) output.WriteLine("\nAuxiliary resources");
         foreach (var service in report.Auxiliary) Write(service);
         output.WriteLine($"\n{RehearsalSwarm.Title}: {rehearsal.Swarm.Summary}");
         foreach (var failure in rehearsal.Swarm.Failures) Write(sections.ItemOf(failure), !report.IsAccepted(failure));
-        foreach (var section in sections.Findings.Concat(sections.Notes)) Write(section);
-        output.WriteLine($"\n{(report.Passes ? terminal.Good(report.Verdict) : terminal.Bad(report.Verdict))}");
+        foreach (var section in sections.Findings.Concat(sections.Import).Concat(sections.Notes)) Write(section);
+        output.WriteLine($"\n{verdict}");
         if (!report.Passes)
             output.WriteLine("If a failure is intended, save its line from '-o failures' for '--accept FILE'.");
         if (folder is not null)

@@ -21,15 +21,11 @@ internal sealed class ReportSections(RehearsalReport report)
 {
     private readonly Rehearsal _rehearsal = report.Rehearsal;
 
-    public ReportSection Import => new(
-        "What the import left out or changed",
-        [
-            .. from same in _rehearsal.Source.Remarks.GroupBy(each => each.Impact)
-               from line in same.Key == ImportImpact.Cosmetic
-                   ? [$"{Words.Count(same.Count(), "setting")}, which 'ocf import' lists"]
-                   : same.Select(each => $"{each.What} ({PlaceOf(each.File, each.Line)})").ToArray()
-               select new ReportItem($"{Rehearsal.Word(same.Key)}: {line}"),
-        ]);
+    public ReportSection[] Import =>
+    [
+        new("What the import had to assume", Fold(_rehearsal.Source.Remarks.Where(each => each.IsAssumption))),
+        new("What the import left out or changed", Fold(_rehearsal.Source.Remarks.Where(each => !each.IsAssumption))),
+    ];
 
     public ReportSection[] Findings =>
     [
@@ -70,6 +66,20 @@ internal sealed class ReportSections(RehearsalReport report)
             Whose = found.Whose, Commands = found.Commands,
         };
     }
+
+    /// <summary>Remarks with the same reason, which follows their colon, are one item.</summary>
+    private static ReportItem[] Fold(IEnumerable<ImportRemark> remarks) =>
+    [
+        .. from remark in remarks
+           let isCosmetic = remark.Impact == ImportImpact.Cosmetic
+           group remark by (remark.Impact, isCosmetic ? "" : remark.What.Split(": ", 2)[^1]) into same
+           let first = same.First()
+           let more = same.Skip(1).Select(each => $"{each.Line}").ToList()
+           select new ReportItem($"{Rehearsal.Word(first.Impact)}: " + (first.Impact == ImportImpact.Cosmetic
+               ? $"{Words.Count(same.Count(), "setting")}, which 'ocf import' lists"
+               : $"{first.What} ({PlaceOf(first.File, first.Line)}"
+                   + (more is [] ? ")" : $"; {more.Count} more like it, in line {Rehearsal.List(more)})"))),
+    ];
 
     private static string PlaceOf(string file, int line) => Path.GetFileName(file) + (line > 0 ? $":{line}" : "");
 

@@ -11,11 +11,15 @@ internal static partial class ShellLexer
     /// <summary>Such as <c>&lt;node name&gt;</c> in a guide. A shell would take it for two redirections.</summary>
     public const string Placeholder = @"<\w[\w\x20.-]*(?<!\x20\d?)>";
 
+    /// <summary>A here-document is the last word of its command. With a quoted delimiter it counts as quoted.</summary>
+    public static bool IsDocument(CibWord word) => word.Text is ['\n', ..];
+
     /// <exception cref="CibFault">A quote is not closed.</exception>
     public static List<ShellCommand> Read(string text)
     {
         var (commands, current) = (new List<ShellCommand>(), new ShellCommand([], ""));
         var (line, lineStart, redirection, document) = (1, 0, "", default(Regex));
+        var (depth, arithmeticAt, isLiteral) = (0, int.MaxValue, false);
         for (var at = 0; at < text.Length;)
         {
             var match = Token().Match(text, at);
@@ -27,17 +31,23 @@ internal static partial class ShellLexer
             {
                 if (redirection == "") current.Words.Add(word);
                 else if (redirection is "<<" or "<<-")
-                    document = new Regex($@"(?m)^[ \t]*{Regex.Escape(word.Text.Trim('"', '\'', '\\'))}[ \t]*$|\z");
+                    (document, isLiteral) = (EndOf(word), word.Text[0] is '"' or '\'' or '\\');
                 redirection = "";
             }
             else if (match.Groups["end"].Success)
             {
                 if (current.Words.Count > 0) commands.Add(current);
-                if (current.Words.Count > 0 || word.Text != "\n") current = new ShellCommand([], word.Text);
+                // The patterns of a 'case' close parentheses that were never opened.
+                depth = word.Text == "(" ? depth + 1 : word.Text == ")" ? Math.Max(0, depth - 1) : depth;
+                if (depth < arithmeticAt)
+                    arithmeticAt = word.Text == "(" && text.AsSpan(at) is ['(', '(', ..] ? depth : int.MaxValue;
+                if (current.Words.Count > 0 || word.Text != "\n")
+                    current = new ShellCommand([], word.Text, depth > 0, depth >= arithmeticAt);
                 if (word.Text == "\n" && document?.Match(text, end) is { } last)
                 {
                     // As a word of its command, a here-document with commands of pcs gets reported.
-                    commands.LastOrDefault()?.Words.Add(word.With(text[at..last.Index]));
+                    commands.LastOrDefault()?.Words.Add(
+                        word with { Text = text[at..last.Index], Unquoted = isLiteral ? 0 : int.MaxValue });
                     (end, document) = (last.Index + last.Length, null);
                 }
 
@@ -51,17 +61,22 @@ internal static partial class ShellLexer
         return current.Words.Count > 0 ? [.. commands, current] : commands;
     }
 
+    private static Regex EndOf(CibWord delimiter) =>
+        new($@"(?m)^[ \t]*{Regex.Escape(delimiter.Text.Trim('"', '\'', '\\'))}[ \t]*$|\z");
+
     [GeneratedRegex(
         $$"""
         \G(?: [^\S\n]+ | \\\n | \#.*
         | (?!{{Placeholder}}) (?<redirection> <<[<-]? | [\d&]?(?:>>|[<>]&?) )
         | (?<end> && | \|\| | [\n;&|()] )
         | (?<word> (?> {{Substitution}} | {{Placeholder}} | \$\{[^}\n]*\} | =\([^()]*\) | \\[\s\S] | '[^']*'
-            | "(?> \\[\s\S] | {{Substitution}} | [^"\\] )*" | [^\s;&|<>()'"`\\] )+ ) )
+            | \$'(?> \\[\s\S] | [^'\\] )*' | "(?> \\[\s\S] | {{Substitution}} | [^"\\] )*" | [^\s;&|<>()'"`\\] )+ ) )
         """,
         RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Token();
 }
 
 /// <param name="Joint">The operator before it.</param>
-internal sealed record ShellCommand(List<CibWord> Words, string Joint);
+/// <param name="IsArithmetic">It stands between <c>((</c> and <c>))</c>.</param>
+internal sealed record ShellCommand(
+    List<CibWord> Words, string Joint, bool IsInParentheses = false, bool IsArithmetic = false);

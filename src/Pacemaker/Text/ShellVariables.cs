@@ -11,7 +11,11 @@ internal sealed partial class ShellVariables
 {
     private const int MaxExpanded = 16 << 20;
 
+    private const string Expanded = ShellLexer.Substitution
+        + """ | \$(?<name>\w+|[@*?\#$]) | \$\{(?<name>\w+)(:-(?<default>[^}$`"']*))?\} | \$\{[^}]*\} | \$\[[^\]]*\]""";
+
     private readonly Dictionary<string, string?> _values = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _distrusted = new(StringComparer.Ordinal);
     private long _expanded;
 
     /// <summary>The names that were expanded.</summary>
@@ -20,7 +24,25 @@ internal sealed partial class ShellVariables
     public static bool IsAssignment(CibWord word) => Assignment().IsMatch(word.Text);
 
     /// <param name="value">Null if it is unknown.</param>
-    public void Set(string name, string? value) => _values[name] = value;
+    public void Set(string name, string? value) => _values[name] = _distrusted.Contains(name) ? null : value;
+
+    /// <summary>No later assignment makes it known either.</summary>
+    public void Distrust(string name)
+    {
+        _distrusted.Add(name);
+        Set(name, null);
+    }
+
+    /// <summary>Each variable that the word names without a '$' may have been changed.</summary>
+    public void ForgetNamesIn(CibWord word)
+    {
+        foreach (var name in BareName().Matches(word.Text).Select(each => each.Value)) Set(name, null);
+    }
+
+    public void ForgetAll()
+    {
+        foreach (var name in _values.Keys.ToList()) Set(name, null);
+    }
 
     /// <param name="isCertain">Otherwise the variable may as well keep an earlier value.</param>
     public void Assign(CibWord word, bool isCertain)
@@ -40,7 +62,7 @@ internal sealed partial class ShellVariables
         for (var at = 0; at < word.Text.Length;)
         {
             var match = Part().Match(word.Text, at);
-            var part = isQuoted && match.Value[0] == '\'' ? "'" : match.Value;
+            var part = isQuoted && match.Value is (['\'', ..] or ['$', '\'', ..]) ? match.Value[..1] : match.Value;
             at += part.Length;
             hasQuotes |= part[0] is '"' or '\'';
             isQuoted ^= part == "\"";
@@ -48,6 +70,8 @@ internal sealed partial class ShellVariables
             {
                 "\"" or "\\\n" => "",
                 ['\'', .. var inner, '\''] => inner,
+                ['$', '\'', .. var inner, '\''] => inner.Contains('\\') ? null : inner,
+                "$" when !isQuoted && word.Text.AsSpan(at) is ['"', ..] => "",
                 ['\\', var sign] when !isQuoted || "$`\"\\".Contains(sign) => $"{sign}",
                 ['$' or '`' or '<', _, ..] => ValueOf(match),
                 ['{', _, ..] when !isQuoted => null,
@@ -55,18 +79,31 @@ internal sealed partial class ShellVariables
             };
             if (value is null) unknown.Add(word.With(part));
             // No text has a null character, so it can mark where a word is split.
-            else if (part[0] == '$' && splits && !isQuoted) value = string.Join('\0', value.Split());
-            text.Append(value ?? part);
-            if ((_expanded += (value ?? part).Length + 1) > MaxExpanded)
-                throw word.Fault("the variables and loops expand to more than 16 MiB; use 'pcs cluster cib' instead");
+            else if (part is ['$', not '\'', ..] && splits && !isQuoted) value = string.Join('\0', value.Split());
+            text.Append(Counted(value ?? part, word));
         }
 
         var words = text.ToString().Split('\0', StringSplitOptions.RemoveEmptyEntries);
         return words is [] && hasQuotes ? [word.With("")] : [.. words.Select(word.With)];
     }
 
+    /// <summary>Quotes mean nothing in a here-document, and it is not split.</summary>
+    public CibWord ExpandDocument(CibWord document, List<CibWord> unknown) => document.Unquoted == 0
+        ? document
+        : document.With(Expansion().Replace(document.Text, match =>
+        {
+            var value = match.Value is ['\\', var sign] ? $"{sign}" : ValueOf(match);
+            if (value is null) unknown.Add(document.With(match.Value));
+            return Counted(value ?? match.Value, document);
+        }));
+
+    private string Counted(string text, CibWord word) => (_expanded += text.Length + 1) > MaxExpanded
+        ? throw word.Fault("the variables and loops expand to more than 16 MiB; use 'pcs cluster cib' instead")
+        : text;
+
     private string? ValueOf(Match match)
     {
+        if (SideEffect().IsMatch(match.Value)) ForgetNamesIn(new CibWord(match.Value, 0, 0, 0));
         var (name, otherwise) = (match.Groups["name"].Value, match.Groups["default"]);
         Used.Add(name);
         return otherwise.Success && _values.GetValueOrDefault(name, "") == ""
@@ -77,11 +114,20 @@ internal sealed partial class ShellVariables
     [GeneratedRegex(@"^[A-Za-z_]\w*\+?=")]
     private static partial Regex Assignment();
 
+    [GeneratedRegex(@"(?<![\w$])[A-Za-z_]\w*")]
+    private static partial Regex BareName();
+
+    /// <summary>Such as <c>$((n++))</c> and <c>${n:=1}</c>.</summary>
+    [GeneratedRegex(@"^\$(\(\(.*(\+\+|--|=)|\{\w+:?=)")]
+    private static partial Regex SideEffect();
+
+    [GeneratedRegex($$"""\\[$`\\] | {{Expanded}}""", RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex Expansion();
+
     [GeneratedRegex(
         $$"""
-        \G(?: '[^']*' | \\. | {{ShellLexer.Substitution}} | {{ShellLexer.Placeholder}} | \$(?<name>\w+|[@*?\#$])
-        | \$\{(?<name>\w+)(:-(?<default>[^}$`"']*))?\} | \$\{[^}]*\} | \{[\w.-]*,[\w.,-]*\} | \{\w+\.\.\w+\}
-        | [^'"\\$`<{]+ | . )
+        \G(?: '[^']*' | \$'(?>\\.|[^'\\])*' | \\. | {{Expanded}} | {{ShellLexer.Placeholder}}
+        | \{[\w.-]*,[\w.,-]*\} | \{\w+\.\.\w+\} | [^'"\\$`<{]+ | . )
         """,
         RegexOptions.IgnorePatternWhitespace | RegexOptions.Singleline)]
     private static partial Regex Part();

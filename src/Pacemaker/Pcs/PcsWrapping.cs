@@ -1,0 +1,105 @@
+using System.Text.RegularExpressions;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>
+/// Joins the lines that pcs has broken on a terminal. It breaks at a blank, which it drops, behind a hyphen, or inside
+/// a word that fits no line. The rest is indented by four more, where a child is indented by two. It quotes a value
+/// with a blank or a '=', so only between quotes can it be unclear whether a break was a blank.
+/// </summary>
+internal static partial class PcsWrapping
+{
+    private const int MaxLength = 64 << 10;
+    private const int ChildIndent = 2;
+    private const int RestIndent = 4;
+
+    private const string Remedy = "print it through a pipe, as in 'pcs config | cat', or use 'pcs cluster cib'";
+
+    /// <exception cref="CibFault">A value could be read in two ways, and neither is much likelier.</exception>
+    public static List<CibWord> Join(string text, Action<CibWord, string> assume)
+    {
+        var (lines, indents) = (new List<List<CibWord>>(), new Stack<int>());
+        foreach (var (index, line) in Paste.WithoutPrompts(text).Split('\n').Index())
+        {
+            var word = new CibWord(line.Trim(), index + 1, line.Length - line.TrimStart().Length + 1, int.MaxValue);
+            var isRest = lines is [.., [var first, ..]] && word.Text != "" && word.Column == first.Column + RestIndent
+                && indents.ElementAtOrDefault(1) == first.Column - ChildIndent && indents.Count > 1;
+            if (!isRest && Noise().IsMatch(word.Text)) continue;
+            if (isRest || (lines is [.., var last] && (word.Text[0] == '(' || IsUnfinished(last))))
+            {
+                lines[^1].Add(word);
+                continue;
+            }
+
+            lines.Add([word]);
+            while (indents.TryPeek(out var outer) && outer >= word.Column) indents.Pop();
+            indents.Push(word.Column);
+        }
+
+        var width = lines.Where(parts => parts.Count > 1).SelectMany(parts => parts)
+            .Select(EndOf).DefaultIfEmpty().Max();
+        return lines.ConvertAll(parts => Checked(Join(parts, width, assume)));
+    }
+
+    private static int EndOf(CibWord part) => part.Column - 1 + part.Text.Length;
+
+    /// <summary>Older releases break before and inside an id, without a deeper indentation.</summary>
+    private static bool IsUnfinished(List<CibWord> parts) =>
+        parts.FindLast(part => part.Text.AsSpan().ContainsAny('(', ')')) is { } last && Unfinished().IsMatch(last.Text)
+        && parts.Count < MaxLength / 64;
+
+    private static CibWord Checked(CibWord line) =>
+        line.Text.Length > MaxLength ? throw line.Fault("a line may have 64 KiB")
+        : line.Text.Any(Paste.IsTypographic) && !line.Text.StartsWith("Description:", StringComparison.Ordinal)
+            ? throw line.Fault("this line has a typographic quote or dash; write a plain one")
+            : line;
+
+    private static CibWord Join(List<CibWord> parts, int width, Action<CibWord, string> assume)
+    {
+        var whole = parts[0];
+        foreach (var (before, rest) in parts.Zip(parts.Skip(1)))
+        {
+            var isQuoted = whole.Text.Count('"') % 2 == 1 && whole.Text.Contains("=\"", StringComparison.Ordinal);
+            var isBlank =
+                isQuoted ? IsBlankInValue(parts, before, rest, width, assume) : IsBlank(whole.Text, rest.Text);
+            whole = Checked(whole.With(whole.Text + (isBlank ? " " : "") + rest.Text));
+        }
+
+        return whole;
+    }
+
+    /// <summary>Outside quotes a blank stands only before a pair, an id, a name or the words of a sentence.</summary>
+    private static bool IsBlank(string before, string rest) => before[^1] != '-'
+        && (rest[0] == '(' || Pair().IsMatch(rest) || !EndsInValueOrId().IsMatch(before));
+
+    private static bool IsBlankInValue(
+        List<CibWord> parts, CibWord before, CibWord rest, int width, Action<CibWord, string> assume)
+    {
+        var isAtHyphen = AfterHyphen().IsMatch($"{before.Text}\n{rest.Text}");
+        var word = before.Text.Length - before.Text.LastIndexOf(' ') - 1 + rest.Text.Split(' ')[0].Length;
+        if (!isAtHyphen && (EndOf(before) < width || word <= width - rest.Column + 1) && before.Text[^1] != '-')
+            return true;
+        // A word that ends in a hyphen is rare, and so is a blank in the very last column of a value that has no other.
+        var value = string.Concat(parts.Select(part => part.Text)).Split('"', 2)[1];
+        if (!isAtHyphen && value.Contains(' '))
+            throw rest.Fault($"pcs has wrapped this value, and may have dropped a blank here; {Remedy}");
+        if (!value.AsSpan().ContainsAny(' ', '=') && parts.Count == 2) return true;
+        assume(rest, $"pcs has wrapped this value, which is assumed to have no blank here; to be sure, {Remedy}");
+        return false;
+    }
+
+    [GeneratedRegex(@"^($|#|(sudo )?pcs |No \w+ (set|defined)$|(Deprecation )?Warning: )")]
+    private static partial Regex Noise();
+
+    [GeneratedRegex(@"\((id:|class=)[^()]*$")]
+    private static partial Regex Unfinished();
+
+    [GeneratedRegex(@"^[\w.#-]+=")]
+    private static partial Regex Pair();
+
+    [GeneratedRegex(@"^(?!Description:)(.*=[^\s""]*|[\w -]+: \S+)$")]
+    private static partial Regex EndsInValueOrId();
+
+    [GeneratedRegex(@"\p{L}-\n\p{L}")]
+    private static partial Regex AfterHyphen();
+}

@@ -1,0 +1,45 @@
+using System.Xml.Linq;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>Most scripts are written for a cluster that exists already, and do not list its nodes.</summary>
+internal static class AssumedNodes
+{
+    /// <summary>The node of that name, which is added if it is missing.</summary>
+    public static XElement Node(XElement configuration, CibWord name)
+    {
+        var nodes = configuration.Part("nodes");
+        if (nodes.Elements().FirstOrDefault(each => each.Text("uname") == name.Text) is not { } node)
+            nodes.Add(node = name.Element("node", ("id", name.Text), ("uname", name.Text)));
+        return node;
+    }
+
+    public static HashSet<string> RemotesIn(XElement configuration) =>
+    [
+        .. configuration.Part("resources").Descendants().Select(each => each.Text("type") == "remote" ? each.Text("id")
+            : each.Text("name") == "remote-node" ? each.Text("value") : ""),
+    ];
+
+    /// <summary>Adds those of <c>corosync.conf</c>, or else those that the text mentions, and at least two.</summary>
+    /// <returns>A remark, if they are a guess.</returns>
+    public static ImportRemark[] AddTo(XElement configuration, CorosyncFile? corosync)
+    {
+        var (start, nodes) = (CibWord.Of(configuration), configuration.Part("nodes").Elements());
+        var listed = corosync?.Nodes.Select(each => each["name"] ?? each["ring0_addr"]).OfType<string>().ToList();
+        var named =
+            from element in configuration.Descendants()
+            let hosts = element.Text("name") is "pcmk_host_list" or "pcmk_host_map"
+                || element.Text("attribute") == "#uname"
+                    ? element.Text("value")
+                    : element.Text("node") + element.Text("target")
+            from host in hosts.Split(element.Text("name") == "pcmk_host_map" ? [';', ' '] : [';', ' ', ','])
+            select host.Split(':', '=')[0];
+        foreach (var name in (listed is [_, ..] ? listed : named).Except([.. RemotesIn(configuration), ""]).ToList())
+            Node(configuration, start.With(name));
+        if (listed is [_, ..]) return [];
+        for (var number = 1; nodes.Count() < 2; number++) Node(configuration, start.With($"node{number}"));
+        var what = $"the text lists no nodes, so {string.Join(", ", nodes.Select(each => each.Text("uname")))} are "
+            + "assumed; give corosync.conf too";
+        return [new ImportRemark("", start.Line, what) { Impact = ImportImpact.Quorum, IsAssumption = true }];
+    }
+}

@@ -1,0 +1,218 @@
+using System.Text.RegularExpressions;
+using static Ocf.Pacemaker.ImportImpact;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>
+/// Finds the commands of pcs or crm in a shell script, or in the copy of a terminal or a guide. It follows variables
+/// and loops over words. It starts no program, reads no other file and no environment, and reports what would need one
+/// of those. A variable that may have changed in a way that it does not follow is unknown from then on.
+/// </summary>
+/// <param name="tool">The name of the program whose commands are read.</param>
+/// <param name="apply">
+/// Is given each command with its here-document, and answers whether it has changed anything.
+/// </param>
+internal sealed partial class ShellScript(
+    string tool, Func<List<CibWord>, CibWord?, bool> apply, Action<CibWord, ImportImpact, string> remark)
+{
+    private const int MaxCommands = 100_000;
+    private const int MaxLoops = 8;
+
+    private static readonly string[] Silent =
+    [
+        "set", "echo", "printf", "sleep", "cd", "true", ":", "[", "[[", "test", "grep", "rm", "cp", "exit", "return",
+    ];
+
+    /// <summary>Builtins that set the variables which they name.</summary>
+    private static readonly string[] Setters =
+        ["read", "unset", "let", "getopts", "mapfile", "readarray", "select", "typeset"];
+
+    private readonly ShellVariables _variables = new();
+    private readonly HashSet<string> _reported = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _setInBlocks = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _functions = new(StringComparer.Ordinal);
+    private readonly List<CibWord> _assignedAfterTool = [];
+    private int _count;
+    private int _openBlocks;
+    private bool _followsTool;
+
+    // A query may fail, and what is joined to it by && is then not run.
+    private bool _followsChange;
+
+    /// <param name="isGuide">Its commands have '#' as their prompt.</param>
+    /// <exception cref="CibFault">A shell could not split the text, or it exceeds a limit.</exception>
+    public void Read(string text, bool isGuide)
+    {
+        _functions.UnionWith(Function().Matches(text).Select(each => each.Groups["name"].Value));
+        Read(ShellLexer.Read(WithoutOutput(text, isGuide && !text.StartsWith("#!", StringComparison.Ordinal))), 0);
+        foreach (var word in _assignedAfterTool.Where(each => !_variables.Used.Contains(each.Name)))
+            remark(word, Placement, $"{word.Shown} is left out: the line before may lack a backslash");
+    }
+
+    /// <summary>Where commands have prompts, other lines are output or prose, whose quotes need not match.</summary>
+    private string WithoutOutput(string text, bool isGuide)
+    {
+        var lines = Array.ConvertAll(Paste.Lines(text), line => line.TrimEnd());
+        var isCopy = isGuide || lines.Any(line => PromptOf(line) > 0 || line is ['`', '`', '`', ..]);
+        var (continues, isReported) = (false, false);
+        for (var i = 0; isCopy && i < lines.Length; i++)
+        {
+            var (line, prompt) = (lines[i], continues ? Continuation().Match(lines[i]).Length : PromptOf(lines[i]));
+            var isCommand = continues || prompt > 0 || Command().IsMatch(line);
+            lines[i] = isCommand ? line[prompt..].PadLeft(line.Length) : "";
+            (continues, isReported) = (lines[i] is [.., '\\'], isReported && !isCommand);
+            if (isCommand || line is "" or ['`', '`', '`', ..] || (isReported && !Tool().IsMatch(line))) continue;
+            remark(
+                new CibWord("", i + 1, 1, 0), Tool().IsMatch(line) ? Placement : Cosmetic,
+                "the text from here to the next command is left out: it has no prompt");
+            isReported = true;
+        }
+
+        return string.Join('\n', lines);
+
+        int PromptOf(string line) => isGuide && line.TrimStart() is ['#', .. var rest] && Command().IsMatch(rest)
+            ? line.Length - rest.Length
+            : Prompt().Match(line).Length;
+    }
+
+    private void Read(List<ShellCommand> commands, int loops)
+    {
+        for (var i = 0; i < commands.Count; i++)
+        {
+            var words = WithoutKeywords(commands[i], ref _openBlocks);
+            if (++_count > MaxCommands)
+                throw commands[i].Words[0].Fault($"a script may have {MaxCommands} commands, with its loops unrolled");
+            var isCertain = _openBlocks == 0 && commands[i].Joint != "||"
+                && (commands[i].Joint != "&&" || _followsChange);
+            // What a subshell assigns ends with it, and (( )) assigns by arithmetic.
+            var isApart = commands[i].IsInParentheses || commands[i].Joint == "|"
+                || commands.ElementAtOrDefault(i + 1)?.Joint is "|" or "&";
+            if (commands[i].IsArithmetic) words.ForEach(_variables.ForgetNamesIn);
+            else if (words is [{ Text: "for" }, ..]) i = Loop(words, commands, i, loops);
+            else if (words is [{ Text: "exit" } exit, ..] && isCertain && i + 1 < commands.Count)
+                remark(exit, Placement, "the commands behind this 'exit' are read too; remove those not wanted");
+            else if (words is not ([] or [{ Text: "case" }, ..])) Read(words, isCertain, isApart);
+        }
+    }
+
+    /// <summary>Counts the blocks that a command opens and closes. That of a loop is open at its 'for'.</summary>
+    private static List<CibWord> WithoutKeywords(ShellCommand command, ref int open)
+    {
+        foreach (var (index, word) in command.Words.Index())
+        {
+            if (word.Is("if", "while", "until", "{", "for", "case")) open++;
+            else if (word.Is("fi", "done", "esac", "}")) open = Math.Max(0, open - 1);
+            else if (!word.Is("then", "else", "elif", "do", "!", "time", "function")
+                && !(index == 1 && command.Words[0].Is("function")))
+                return command.Words[index..];
+            if (word.Is("for", "case")) return command.Words[index..];
+        }
+
+        return [];
+    }
+
+    /// <returns>The last command that it has read. A loop over unknown words is left to be read once.</returns>
+    private int Loop(List<CibWord> head, List<ShellCommand> commands, int at, int loops)
+    {
+        var (unknown, end) = (new List<CibWord>(), at);
+        if (head is not [_, var name, { Text: "in" }, .. var list]) return at;
+        var values = list.SelectMany(word => _variables.Expand(word, unknown)).SelectMany(Counted).ToList();
+        _variables.Set(name.Text, null);
+        unknown.RemoveAll(each => each.Text[0] == '{');
+        if (unknown.Count > 0 || loops == MaxLoops || values.Exists(it => it.AsSpan().ContainsAny("*?{"))) return at;
+        for (var open = 1; open > 0; WithoutKeywords(commands[end], ref open))
+            if (++end == commands.Count) throw head[0].Fault("this loop has no 'done'");
+        _openBlocks--;
+        foreach (var value in values)
+        {
+            _variables.Set(name.Text, value);
+            Read(commands[(at + 1)..end], loops + 1);
+        }
+
+        return end;
+
+        static IEnumerable<string> Counted(CibWord word) =>
+            Range().Match(word.Text) is { Success: true, Groups: var parts }
+            && (CibValue.Count(parts[2].Value), CibValue.Count(parts[3].Value)) is ({ } first, { } last)
+            && first <= last
+                ? Enumerable.Range(first, last - first + 1).Select(number => $"{parts[1]}{number}")
+                : [word.Text];
+    }
+
+    private void Read(List<CibWord> written, bool isCertain, bool isApart)
+    {
+        var assigned = written[0].Is("export", "local", "readonly", "declare")
+            ? written.FindAll(ShellVariables.IsAssignment)
+            : written.TrueForAll(ShellVariables.IsAssignment) ? written : null;
+        if (_followsTool && assigned == written) _assignedAfterTool.AddRange(written);
+        _followsTool = _followsChange = false;
+        if (assigned is null)
+        {
+            Run(written, isCertain);
+            return;
+        }
+
+        assigned.ForEach(word => _variables.Assign(word, isCertain && !isApart));
+        if (!isCertain) _setInBlocks.UnionWith(assigned.Select(word => word.Name.TrimEnd('+')));
+        // The flags of 'declare' make an assignment compute, change case or refer to another variable.
+        if (written.Exists(word => word.Text is ['-', ..] && word.Text.Any("ilun".Contains)))
+            assigned.ForEach(word => _variables.Distrust(word.Name));
+    }
+
+    private void Run(List<CibWord> written, bool isCertain)
+    {
+        var (unknown, document) = (new List<CibWord>(), written.Find(ShellLexer.IsDocument));
+        var words = written.SkipWhile(ShellVariables.IsAssignment).Where(word => word != document)
+            .SelectMany(word => _variables.Expand(word, unknown)).SkipWhile(word => word.Is("sudo")).ToList();
+        if (words is not [var program, ..]) return;
+        _followsTool = program.Text.Split('/')[^1] == tool;
+        if (!_followsTool) Skip(written, program);
+        _followsChange = _followsTool
+            && apply(words, document is null ? null : _variables.ExpandDocument(document, unknown));
+        if (!_followsChange) return;
+        if (!isCertain) remark(program, Placement, "this command is read as if it ran once; the script may not do so");
+        foreach (var each in unknown.Where(each => _reported.Add(each.Text)))
+            remark(
+                each, Setup,
+                (each.Text is ['`', ..] or [_, '(', ..] ? "the output of a command" : each.Shown)
+                + " is not known, so it stays as it is written; replace it");
+    }
+
+    private void Skip(List<CibWord> written, CibWord program)
+    {
+        var text = string.Join(' ', written.Select(word => word.Text));
+        if (program.Is(Setters) || written is [{ Text: "printf" }, { Text: "-v" }, ..])
+            written.ForEach(_variables.ForgetNamesIn);
+        if (program.Is("source", ".", "eval")) _variables.ForgetAll();
+        if (_functions.Contains(program.Text))
+            foreach (var name in _setInBlocks)
+                _variables.Set(name, null);
+        if (Silent.Contains(program.Text) && !PcsScript.HasCommand(text) && !CrmScript.HasCommand(text)) return;
+        var matters = Tool().IsMatch(text) || Command().IsMatch(text) || program.Text is ['$', ..]
+            || program.Is("source", ".", "eval", "sh", "bash", "break", "continue")
+            || (tool == CrmScript.Tool && CrmText.IsMeant(text));
+        remark(
+            program, matters ? Placement : Cosmetic,
+            $"{program.Shown} is left out: only commands of {tool} are read, and nothing is run");
+    }
+
+    [GeneratedRegex(@"^[ \t]*(function[ \t]+(?<name>[\w-]+)|(?<name>[\w-]+)[ \t]*\(\))", RegexOptions.Multiline)]
+    private static partial Regex Function();
+
+    [GeneratedRegex(@"^\s*" + Paste.Prompt + @"(\s+|$)")]
+    private static partial Regex Prompt();
+
+    [GeneratedRegex("^[>#] ")]
+    private static partial Regex Continuation();
+
+    /// <summary>What is no output, even without a prompt: a command, or what may be the rest of one.</summary>
+    [GeneratedRegex(
+        @"^\s*((sudo )?(pcs|crm) |(export )?[\w-]+=|for \w+ in |(do|done)$|(op|meta|clone|promotable) |--\w)")]
+    private static partial Regex Command();
+
+    [GeneratedRegex(@"\b((pcs|crm) +(-|conf|cons|res|ston|prop|node|clus|quo)|cibadmin\b|crm_(attribute|resource)\b)")]
+    private static partial Regex Tool();
+
+    [GeneratedRegex(@"^([\w.-]*)\{(0|[1-9]\d{0,3})\.\.(\d{1,4})\}$")]
+    private static partial Regex Range();
+}

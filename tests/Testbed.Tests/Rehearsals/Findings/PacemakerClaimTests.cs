@@ -1,0 +1,90 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+
+namespace Ocf.Tests;
+
+/// <summary>
+/// Ocf makes each <see cref="PacemakerClaim"/> of the true cluster and not of the near one, and <c>crm_simulate</c>
+/// agrees with both.
+/// </summary>
+[Slow, Needs(Need.Pacemaker)]
+public sealed class PacemakerClaimTests
+{
+    /// <summary>These are about Corosync, the fencer, SBD or an agent, none of which <c>crm_simulate</c> has.</summary>
+    private static readonly string[] BeyondTheScheduler =
+    [
+        "even-cluster", "fence-race", "other-node-name", "single-link", "unfenced-node", "unknown-fenced-node",
+        "missing-parameter", "short-timeout", "unknown-parameter",
+        "Corosync counts the same votes", "Pacemaker tries one device after another", "Pacemaker waits",
+        "Pacemaker falls back on SBD's watchdog", "with two_node the unplugged node", "both nodes keep quorum",
+    ];
+
+    public static TheoryData<int> OfDoctor => [.. Enumerable.Range(0, PacemakerClaim.OfDoctor.Count)];
+
+    public static TheoryData<int> OfRehearsal => [.. Enumerable.Range(0, PacemakerClaim.OfRehearsal.Count)];
+
+    [Theory, MemberData(nameof(OfDoctor))]
+    public Task A_finding_of_the_doctor_is_true(int place) =>
+        CheckAsync(PacemakerClaim.OfDoctor[place], "kind", "doctor", "-", "-o", "json");
+
+    [Theory, ReleaseOnly, MemberData(nameof(OfRehearsal))]
+    public Task A_reason_in_a_rehearsal_is_true(int place) =>
+        CheckAsync(PacemakerClaim.OfRehearsal[place], "whoseReason", "rehearse", "-", "--seeds", "1", "-o", "json");
+
+    [Fact]
+    public void Each_claim_in_the_source_has_a_test()
+    {
+        var checks = Directory.GetFiles(Path.Combine(ProgramRun.Root, "src/Pacemaker/Checks"), "*.cs", SearchOption.AllDirectories);
+        var claims = checks.Append(Path.Combine(ProgramRun.Root, "src/Testbed/Rehearsals/Ownership.cs"))
+            .SelectMany(path => Regex.Matches(
+                File.ReadAllText(path), @"(?:Check \{ get; \} = new\(|(?:Both|OnlyOcf|Unless)\(\s*\$?|(?:Response|Ignores) = )""([^""]+)"))
+            .Select(found => found.Groups[1].Value).ToList();
+        var tested = PacemakerClaim.OfDoctor.Concat(PacemakerClaim.OfRehearsal).Select(each => each.Says)
+            .Concat(BeyondTheScheduler).ToList();
+        Assert.DoesNotContain(claims, claim => !tested.Exists(claim.StartsWith));
+        Assert.DoesNotContain(tested, says => !claims.Exists(claim => claim.StartsWith(says)));
+    }
+
+    private static async Task CheckAsync(PacemakerClaim claim, string key, params string[] command)
+    {
+        foreach (var isTrue in (bool[])[true, false])
+        {
+            var text = Regex.Replace(claim.Cluster, @"\[([^|\]]*)\|([^\]]*)\]", isTrue ? "$1" : "$2");
+            var printed = Simulate(text, claim.Events);
+            Assert.True(
+                isTrue == Regex.IsMatch(printed, claim.Shows, RegexOptions.Singleline),
+                $"'{claim.Says}' should be {isTrue} for Pacemaker:\n{printed.Split("<cib")[0]}");
+            var run = await ProgramRun.Of(new StringReader(text), command);
+            Assert.True(run.Output != "", run.Error);
+            var said = ValuesOf(JsonNode.Parse(run.Output), key).Distinct().ToList();
+            Assert.True(
+                isTrue == said.Exists(each => each == claim.Says || each.Contains($": {claim.Says}")),
+                $"'{claim.Says}' should be {isTrue} for Ocf, which says:\n{string.Join('\n', said)}");
+        }
+    }
+
+    /// <returns>The actions of the last run, and then the CIB.</returns>
+    private static string Simulate(string text, string events)
+    {
+        using var tools = new PacemakerTools(PacemakerTools.CibOf(text));
+        var nodes = Regex.Matches(text, @"(?m)^node \d: (\w+)").Select(each => $"-u {each.Groups[1]}");
+        var printed = "";
+        foreach (var options in (events == "" ? [] : events.Split('|')).Prepend($"-q true {string.Join(' ', nodes)}"))
+        {
+            var isAttribute = options.Split('=') is [not ['-', ..], _];
+            if (isAttribute) tools.Run($"crm_attribute -N ash -n {options.Replace("=", " -v ")}");
+            printed = tools.TryRun($"crm_simulate -S -x cib.xml -O next.xml {(isAttribute ? "" : options)}").Output;
+            tools.Run("mv next.xml cib.xml");
+        }
+
+        Assert.Contains("Current cluster status", printed);
+        return string.Concat(Regex.Matches(printed, @"(Resource action: |Fencing ).*\n")) + tools.Cib;
+    }
+
+    private static IEnumerable<string> ValuesOf(JsonNode? node, string key) => node switch
+    {
+        JsonArray items => items.SelectMany(each => ValuesOf(each, key)),
+        JsonObject fields => fields.SelectMany(each => each.Key == key ? [$"{each.Value}"] : ValuesOf(each.Value, key)),
+        _ => [],
+    };
+}
