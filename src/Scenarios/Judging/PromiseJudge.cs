@@ -136,6 +136,15 @@ public sealed class PromiseJudge
         return missing is not null;
     }
 
+    /// <summary>Whether L1 is judged, and holds only by an exemption.</summary>
+    internal bool IsServiceExcused()
+    {
+        _exemptions.DeniesAll = true;
+        var lacksService = LacksService();
+        _exemptions.DeniesAll = false;
+        return lacksService && !LacksService();
+    }
+
     /// <summary>An operator has acted after the last fault, so the times for recovery begin again.</summary>
     internal void RestartDeadlines()
     {

@@ -26,6 +26,24 @@ internal sealed class CommandHistory(Settling settling)
 
     public bool IsAnyUnmanaged => _unmanaged.Count > 0;
 
+    /// <summary>When a command, an edit or the end of a lifetime was last about any group.</summary>
+    public long ChangedAt
+    {
+        get
+        {
+            var last = _full.Nodes.IsEmpty ? -1 : settling.Now;
+            foreach (var group in _groups) last = Math.Max(last, group.ChangedAt);
+            return last;
+        }
+    }
+
+    /// <summary>Some group or node is unmanaged or under maintenance, or has just been.</summary>
+    public bool MayLeaveAnyAlone =>
+        IsAnyUnmanaged || !_maintained.Nodes.IsEmpty || _groups.Exists(each => settling.IsRecent(each.ManagedAt));
+
+    /// <summary>The nodes whose last command of that kind is a standby.</summary>
+    public NodeSet Standby => _standby.InForce;
+
     /// <summary>The nodes that are to leave, and still run.</summary>
     public NodeSet Leaving => _leaving.InForce;
 

@@ -8,6 +8,9 @@ public sealed class ExemptionLog
     /// <summary>The name of an exemption that a test has taken out.</summary>
     internal string? Denied { get; set; }
 
+    /// <summary>While a check is tried without any.</summary>
+    internal bool DeniesAll { get; set; }
+
     /// <summary>The id of the invariant that excuses no wait for an operator, because one has come.</summary>
     internal string? ServedByOperator { get; set; }
 
@@ -52,7 +55,7 @@ public sealed class ExemptionLog
     }
 
     /// <summary>Whether it would be granted.</summary>
-    internal bool Allows(Exemption exemption) => exemption.Name != Denied
+    internal bool Allows(Exemption exemption) => !DeniesAll && exemption.Name != Denied
         && !(exemption.AwaitsOperator && ServedByOperator is not null && Judging == ServedByOperator);
 
     internal IEnumerable<string> GrantedTo(string invariant, IReadOnlyList<Exemption> declared) =>

@@ -19,9 +19,9 @@ public static class HolderExemptions
     internal static bool MayBeUnfencedPair(this ExemptionLog log, ClusterConfiguration cluster) =>
         IsUnfencedPair(cluster) || (log.Quorums.Winners is { MayBePair: true } && !cluster.Properties.FencingEnabled);
 
-    internal static bool GrantToSplitPair(this ExemptionLog log, ClusterConfiguration cluster) =>
+    internal static bool GrantToUnfencedPair(this ExemptionLog log, ClusterConfiguration cluster) =>
         log.MayBeUnfencedPair(cluster) && !log.Quorums.WereAlone.IsEmpty
-        && log.GrantTo(Invariant, SharedExemptions.SplitPair);
+        && log.GrantTo(Invariant, SharedExemptions.UnfencedPair);
 
     internal static bool GrantToFrozenNode(this ExemptionLog log) =>
         log.GrantTo(Invariant, SharedExemptions.FrozenNode);

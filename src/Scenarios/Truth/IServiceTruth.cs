@@ -33,11 +33,29 @@ internal interface IServiceTruth : IExactTruth
     /// <summary>When a fault or command last began, ended or made an agent fail.</summary>
     long LastFaultAt { get; }
 
+    /// <summary>The same of the faults that bear on that node: all but those of another machine alone.</summary>
+    long LastFaultOf(NodeId node);
+
+    /// <summary>The same of those that have hit the machine of any node, and not only an agent there.</summary>
+    long LastMachineFaultAt { get; }
+
+    /// <summary>Since when some coordinator has wanted that node fenced, without a break; null if none does.</summary>
+    long? FencingDecidedAt(NodeId target);
+
+    /// <summary>The nodes that this one takes for off.</summary>
+    NodeSet KnownOffOn(NodeId node);
+
+    /// <summary>Some status names a store that must go, or offers to force the promotion of a copy.</summary>
+    bool AsksToChooseHistory { get; }
+
     /// <summary>Whether something outside the data directory of that machine shows that the cluster exists.</summary>
     bool HasEvidence(NodeId node);
 
     /// <summary>The id of the cluster to which its store belongs; zero for none, and while no daemon runs.</summary>
     ulong ClusterOf(NodeId node);
+
+    /// <summary>The nodes whose cable is pulled, so that their fencing heuristics fail.</summary>
+    NodeSet Unplugged { get; }
 
     /// <summary>The nodes that no longer have their first disk.</summary>
     NodeSet ReplacedDisks { get; }

@@ -54,13 +54,13 @@ public sealed class LockLedger(ClusterConfiguration cluster)
             return;
         }
 
-        if (holder.Rights.WritesAlone && told.Token <= known.LastToken && !Exemptions.GrantToSplitPair(cluster))
+        if (holder.Rights.WritesAlone && told.Token <= known.LastToken && !Exemptions.GrantToUnfencedPair(cluster))
             Blame($"a client on {NodeOf(holder)} gets '{name}' with token {told.Token} after {known.LastToken}");
         if (holder.Rights.WritesAlone) known.LastToken = told.Token;
         // Beside a writer the value may be another one by the time at which the client hears of it.
         if (!isValueSure) return;
         var value = NumberIn(told.Value.Content);
-        if (!known.MayBe(value) && !Exemptions.GrantToSplitPair(cluster))
+        if (!known.MayBe(value) && !Exemptions.GrantToUnfencedPair(cluster))
             Blame($"a client on {NodeOf(holder)} reads {value} in '{name}', where {known.Value} was left"
                 + (known.IsSpoilt ? " before a writer ended without a word" : ""));
     }
@@ -127,7 +127,7 @@ public sealed class LockLedger(ClusterConfiguration cluster)
             if (rival.Node != holder.Node && (MayRevokeLate(rival.Node) || MayRevokeLate(holder.Node))
                 && Exemptions.GrantToFrozenNode())
                 _contested.Add(name);
-            else if (!Exemptions.GrantToSplitPair(cluster))
+            else if (!Exemptions.GrantToUnfencedPair(cluster))
                 Blame($"clients on {NodeOf(rival)} and {NodeOf(holder)} have '{name}' at once, "
                     + "and exclude each other");
         }

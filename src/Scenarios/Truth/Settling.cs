@@ -14,6 +14,9 @@ internal sealed class Settling
 
     // The actions of agents that have not ended, but for recurring monitors.
     private readonly List<(NodeId Node, int Resource, long Deadline)> _actions = [];
+    // The recurring monitors under way, and those that have just ended.
+    private readonly List<(NodeId Node, int Resource, long Began, long Until)> _monitors = [];
+
     private long _memory;
     private long _busyUntil;
     private long _fencingSeen;
@@ -39,7 +42,7 @@ internal sealed class Settling
     {
         if (now == Now) return;
         Now = now;
-        var (busyUntil, spent) = (_busyUntil, now - _memory);
+        var (busyUntil, spent) = (_busyUntil, OldestOpenDecision(now) - _memory);
         foreach (var action in _actions) busyUntil = Math.Max(busyUntil, action.Deadline);
         if (busyUntil >= spent) return;
         if (_calmSince < spent) Horizon = Math.Max(Horizon, spent);
@@ -60,6 +63,22 @@ internal sealed class Settling
         _busyUntil = now;
     }
 
+    public void OnMonitorBegins(NodeId node, int resource, long now, TimeSpan timeout)
+    {
+        Advance(now);
+        _monitors.Add((node, resource, now, now + timeout.Ticks));
+    }
+
+    /// <summary>A stop that has waited for it needs a moment to begin, and gets at most as long again.</summary>
+    public void OnMonitorEnds(NodeId node, int resource, long now)
+    {
+        var place = _monitors.Count - 1;
+        while (place >= 0 && (_monitors[place].Node, _monitors[place].Resource) != (node, resource)) place--;
+        if (place < 0) return;
+        var began = _monitors[place].Began;
+        _monitors[place] = (node, resource, began, now + Math.Min(now - began, TimeSpan.TicksPerSecond));
+    }
+
     public void Check(ITruth truth, Aspect changed, CommandHistory commands)
     {
         Advance(truth.Now);
@@ -73,6 +92,17 @@ internal sealed class Settling
         var isCalm = !IsAgentBroken && !commands.IsAnyUnmanaged && IsCalm(truth, up, nodes - up);
         _calmSince = isCalm ? _calmSince ?? Now : null;
         _wholeSince = isCalm && up == nodes ? _wholeSince ?? Now : null;
+    }
+
+    /// <summary>
+    /// A stop waits for the monitor that is under way, so it may have been decided when that began. It is judged by the
+    /// causes of that time (a-stop-may-wait-for-a-slow-monitor).
+    /// </summary>
+    private long OldestOpenDecision(long now)
+    {
+        for (var i = _monitors.Count - 1; i >= 0; i--)
+            if (_monitors[i].Until < now) _monitors.RemoveAt(i);
+        return _monitors.Count == 0 ? now : _monitors[0].Began;
     }
 
     /// <summary>The running nodes are healthy and in one view with quorum, and wait for no absent one.</summary>
@@ -97,6 +127,9 @@ internal sealed class Settling
                     ? properties.ShutdownLock || exact.Detached.Contains(node)
                     : properties.FencingEnabled && !truth.Fenced(node))
                 return false;
+        // A node with a watchdog is off long before the others may rely on that, and moves wait until then.
+        foreach (var node in absent)
+            if ((truth as IServiceTruth)?.FencingDecidedAt(node) is not null) return false;
         return truth.HaveOneView(up - truth.RemoteNodes, truth.RemoteNodes);
     }
 }

@@ -5,8 +5,13 @@ internal static class SharedExemptions
 {
     public static Exemption SplitPair { get; } = new(
         "split-pair",
-        "With `two-node` both halves have quorum until one is fenced, which S1 and S2 judge. Without fencing each "
-        + "half also grants locks of its own, and lacks what the other one commits.");
+        "With `two-node` both halves have quorum, and each status describes its own half. S3 needs this only without "
+        + "fencing or `startup-fencing`, or while a rule replaces `two-node`. Otherwise it demands that at most one "
+        + "half takes the other for off.");
+
+    public static Exemption UnfencedPair { get; } = new(
+        "unfenced-pair",
+        "Without fencing each half of a split pair grants locks of its own, and lacks what the other one commits.");
 
     public static Exemption QuorumIgnored { get; } = new(
         "quorum-ignored",
@@ -17,7 +22,7 @@ internal static class SharedExemptions
         "replicated-state-lost",
         "All disks that had a commit are replaced before another one has caught up: those of a majority, of the "
         + "winners by a rule, or of one node that worked alone. Ends when all nodes have been at rest and nothing is "
-        + "lost.");
+        + "lost. For L1 it covers only the parameters on a node whose cluster file is not the one applied last.");
 
     public static Exemption FoundedAnew { get; } = new(
         "founded-anew",
@@ -37,7 +42,8 @@ internal static class SharedExemptions
 
     public static Exemption VotesInTransition { get; } = new(
         "votes-in-transition",
-        "A change of nodes, votes or quorum rules has not reached all members, and some count by the former ones.");
+        "A change of nodes, votes or quorum rules has not reached all members, and some count a quorum or a vote by "
+        + "the former ones.");
 
     public static Exemption BeforeLevel3 { get; } = new(
         "before-level-3",
@@ -54,7 +60,8 @@ internal static class SharedExemptions
         "weighed-placement",
         "After a recent change, a healthy resource or primary moves whose node follows from a sum of scores: by a "
         + "`placement-strategy`, a rule, or a colocation that is optional, negative, or joins clones or resources "
-        + "with locations. For a primary also by any location, ticket or dependency.");
+        + "with locations. For a primary also by any location, ticket or dependency. One change excuses no move "
+        + "of a resource there and back.");
 
     /// <summary>Whether there is an exemption, and it is granted.</summary>
     public static bool Exempts(this ITruth truth, Exemption? exemption) =>

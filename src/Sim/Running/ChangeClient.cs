@@ -28,10 +28,14 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
     private bool _isAtWork;
     private int _turn;
 
+    // How many recoveries there had been when the file that waits was written.
+    private int _revivals;
+
     public void Apply(ClusterConfiguration edited, ClusterChange change)
     {
         if (_wanted is not null && _wanted != _sent) world.Report(null, CommandStory.FileReplaced);
         var file = world.Drafts.Add(Rebased(edited, change));
+        _revivals = world.Exemptions.Quorums.Revivals;
         if (change is { Removed: null } and ({ Absent.IsEmpty: false } or { Devices.Count: > 0 })
             && world.Nodes.All(node => node.Steps == 0))
         {
@@ -61,11 +65,27 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
         if (_wanted is not { } file) return;
         if (Rebased(file.Recipe.Edited, file.Recipe.Change) is var recipe && recipe != file.Recipe)
             _wanted = file = world.Drafts.Add(recipe);
+        if (_revivals != world.Exemptions.Quorums.Revivals) _wanted = file = KeepingRecovery(file);
         var removed = world.Files[^1].AllNodes - file.Cluster.AllNodes;
         AskToLeave(removed);
         SimNode[] ready = [.. world.Nodes.Where(node => IsReady(node, removed))];
         if (ready.Length == 0) script.After(RetryDelay, GoOn);
         else Send(file, ready[_turn++ % ready.Length], removed);
+    }
+
+    /// <summary>
+    /// A forced file from before a recovery would give the lost nodes their votes back, and take the quorum of the
+    /// survivors. So the operator edits the recovered one (an-edit-that-has-waited-keeps-a-recovery).
+    /// </summary>
+    private SimFile KeepingRecovery(SimFile file)
+    {
+        var (last, recipe) = (world.Files[^1], file.Recipe);
+        var voteless = (last.MemberNodes & file.Cluster.MemberNodes)
+            .Those(node => last.Nodes[node.Index].Votes == 0 && file.Cluster.Nodes[node.Index].Votes > 0);
+        return voteless.IsEmpty
+            ? file
+            : world.Drafts.Add(
+                Recovery.WithoutVotes(file.Cluster, voteless), recipe, file.Applied, recipe.Change.Length);
     }
 
     /// <summary>What an operator reads in the status of a node.</summary>

@@ -14,12 +14,13 @@ internal sealed class Epilogue(
     /// <summary>Enough for all rounds of the operator, and for the deadline of L1 after the last.</summary>
     public static readonly TimeSpan Limit = TimeSpan.FromHours(1);
 
-    /// <summary>The operator reads the status again after so long.</summary>
+    /// <summary>The operator comes after so long, and reads the status again after as long.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
     private readonly ConditionPoll? _poll =
         isAtRest && invariants.IsJudged(OperatorsTestbed.TrueConditions) ? new(world, facts.Conditions) : null;
 
+    private TimeSpan? _began;
     private TimeSpan? _lastRemedy;
     private TimeSpan _nextLook;
 
@@ -31,6 +32,8 @@ internal sealed class Epilogue(
         if (IsPolling) return false;
         if (_lastRemedy is null)
         {
+            // An exemption may apply at once. What the cluster then tries by itself would go unjudged.
+            if (now - (_began ??= now) < Patience && invariants.IsServiceExcused()) return false;
             // Without a running node there is no status to follow.
             if (administrator is null || !world.Nodes.Any(node => node.HasManager)) return true;
             world.Exemptions.ServedByOperator = ResourcesTestbed.Converges.Id;

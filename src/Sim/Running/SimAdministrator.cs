@@ -19,6 +19,7 @@ internal sealed class SimAdministrator(World world, IStage stage, Action<Verb> e
     private const int MaxAttempts = 2;
 
     private readonly Dictionary<Advice, int> _attempts = [];
+    private NodeSet _dropped;
     private int _rounds;
 
     public bool HasGivenUp => _rounds >= MaxRounds;
@@ -36,6 +37,7 @@ internal sealed class SimAdministrator(World world, IStage stage, Action<Verb> e
     public bool TryRemedies()
     {
         if (Reader is not { Stack: { } stack } reader) return false;
+        if (TryDropStores(reader)) return true;
         var waits = StatusBuilder.ReadWaits(new HostFacts(stack, reader.Date, MachineFacts.Simulated));
         // The wait of the cluster comes first, and often is the cause of the others.
         var chosen = waits.Select(Choose).OfType<Advice>().Distinct().ToList();
@@ -49,6 +51,22 @@ internal sealed class SimAdministrator(World world, IStage stage, Action<Verb> e
             Follow(advice, reader.Id);
         }
 
+        return true;
+    }
+
+    /// <summary>
+    /// No wait ends while a node is kept out for its history, and only a finding says so. The operator keeps the side
+    /// whose status was read (an-operator-ends-the-dispute-of-two-recoveries).
+    /// </summary>
+    private bool TryDropStores(SimNode reader)
+    {
+        var stores = HistoryAdvice.StoresToDrop(world, reader) - _dropped;
+        if (stores.IsEmpty) return false;
+        (_dropped, _rounds) = (_dropped | stores, _rounds + 1);
+        var names = Cluster.NamesOf(stores);
+        stage.Report("remedy", reader.Id, $"advises an empty data directory for {names}, and an operator follows");
+        world.Truth.FaultChanged();
+        Do(new DiskFault(NodeSelector.Of(stores), DiskFaultKind.Replaced, SpanDistribution.Zero));
         return true;
     }
 

@@ -51,6 +51,9 @@ internal sealed class SimOperator(World world, WorldFacts facts, Script script)
         {
             var (command, matter) = (order.Command, order.Matter);
             if (!order.IsWanted || FindListener(order) is not { } listener) return;
+            // The resource may have been removed and added again since the first attempt, which has enabled it.
+            if (command.Action == OperatorAction.Disable && facts.Wishes.IsWanted(command.Resource))
+                facts.Wishes.Add(command.Action, command.Node, command.Resource, overtakes: true);
             var overtaken = matter.Open.FindAll(each => !each.IsOver && each.Listener != listener);
             // An operator whose move has failed forces it.
             var isMove = command.Action == OperatorAction.Move && order.Last is null;

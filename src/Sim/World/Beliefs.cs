@@ -14,6 +14,11 @@ internal sealed class Beliefs(World world)
     private readonly bool[] _quorate = new bool[world.Configuration.Nodes.Count];
     private readonly int[] _departedIn = new int[world.Configuration.Nodes.Count];
     private readonly NodeSet[] _knownOff = new NodeSet[world.Configuration.Nodes.Count];
+    private readonly NodeSet[] _pending = new NodeSet[world.Configuration.Nodes.Count];
+
+    // By target: since when it has been pending on some node, and when that was last so.
+    private readonly (long Since, long Until)[] _decided = new (long, long)[world.Configuration.Nodes.Count];
+    private NodeSet _allPending;
 
     /// <summary>
     /// What was installed since the checkers last looked: more than one view by one node, in a cascade.
@@ -75,6 +80,7 @@ internal sealed class Beliefs(World world)
                 var members = _views[node.Index]?.Nodes ?? NodeSet.Empty;
                 world.Watcher.KnownOff(_knownOff[node.Index], changed.KnownOff, members);
                 _knownOff[node.Index] = changed.KnownOff;
+                SetPending(node, changed.Pending);
                 world.Truth.Changed |= Aspect.Fencing;
                 break;
         }
@@ -86,7 +92,11 @@ internal sealed class Beliefs(World world)
         _views[node.Index] = null;
         _quorate[node.Index] = false;
         _knownOff[node.Index] = NodeSet.Empty;
+        SetPending(node, NodeSet.Empty);
     }
+
+    /// <inheritdoc cref="IServiceTruth.FencingDecidedAt"/>
+    public long? FencingDecidedAt(NodeId target) => _allPending.Contains(target) ? _decided[target.Index].Since : null;
 
     public NodeSet KnownOffOn(NodeId node) => _knownOff[node.Index];
 
@@ -94,6 +104,20 @@ internal sealed class Beliefs(World world)
     {
         NewlyInstalled.Clear();
         NewlyRaised.Clear();
+    }
+
+    /// <summary>A new view has to find its lost nodes anew, which is no new decision.</summary>
+    private void SetPending(NodeId node, NodeSet pending)
+    {
+        if (_pending[node.Index] == pending) return;
+        _pending[node.Index] = pending;
+        var (now, all) = (world.Simulation.Now, _pending.Aggregate((one, other) => one | other));
+        foreach (var target in _allPending - all) _decided[target.Index].Until = now;
+        foreach (var target in all - _allPending)
+            if (_decided[target.Index] is var last
+                && (last.Until == 0 || now - last.Until > world.Configuration.Timing.Token.Ticks))
+                _decided[target.Index].Since = now;
+        _allPending = all;
     }
 
     private void OnAttachmentChanged(NodeId node, QuorumDecided decided)

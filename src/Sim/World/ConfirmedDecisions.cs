@@ -95,7 +95,7 @@ internal sealed class ConfirmedDecisions(World world)
     {
         var (isPair, properties) = (world.Exemptions.Quorums.MayBePair(cluster), cluster.Properties);
         return (properties.NoQuorumPolicy == NoQuorumPolicy.Ignore && Grant(SharedExemptions.QuorumIgnored))
-            || (isPair && !properties.FencingEnabled && Grant(SharedExemptions.SplitPair))
+            || (isPair && !properties.FencingEnabled && Grant(SharedExemptions.UnfencedPair))
             || (world.Truth.MayHaveLostState && Grant(SharedExemptions.StateLost))
             || (isPair && world.Exemptions.Quorums is { IsSurvivorGivenUp: true }
                 && Grant(SharedExemptions.SurvivorGivenUp));

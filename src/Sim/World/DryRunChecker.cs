@@ -39,7 +39,8 @@ internal sealed class DryRunChecker(World world) : IChecker
         if (Now - since < Calm || Coordinator is not { } head
             || ManagerOf(head) is not { IsStable: true, Decisions.Lifetimes: [], Picture.Now: { } now }
             || !now.Leaving.IsEmpty || HasTimers(now)) return false;
-        return Enumerable.Range(0, world.Power.Count).All(i => world.Power[i].IsHealthy)
+        // A member gets no resources while a request to fence it is open, and no dry run knows when that ends.
+        return Enumerable.Range(0, world.Power.Count).All(i => world.Power[i] is { IsHealthy: true, IsBusy: false })
             && world.Nodes.All(node => node.IsRunning
                 ? now.Members.Contains(node.Id) && IsHealthy(node) && IsKnown(node, now)
                 : !now.Members.Contains(node.Id) && !node.IsBooting);
@@ -107,9 +108,7 @@ internal sealed class DryRunChecker(World world) : IChecker
     }
 
     private static IPlanningManager? ManagerOf(SimNode node) =>
-        node.Stack is { } stack && stack.Kinds.Any(kind => kind.Interface == typeof(IManager))
-            ? stack.Of<IManager>() as ResourceManager
-            : null;
+        node.HasManager ? node.Stack?.Of<IManager>() as ResourceManager : null;
 
     /// <summary>Resources move by themselves at a date, or when a failure or the avoidance of a node ends.</summary>
     private static bool HasTimers(Situation now) => now.Date != 0 || !now.Unsteady.IsEmpty

@@ -38,6 +38,7 @@ internal sealed class PhysicalTruth
         Copies = new RunningCopies(this, world.Configuration);
         Beliefs = new Beliefs(world);
         Fencing = new FencingHistory(count);
+        Faults = new FaultTimes(count);
         Orders = new CommandsGiven(world);
         Lifetimes = new GivenLifetimes(world);
         DryRuns = new DryRunChecker(world);
@@ -69,7 +70,9 @@ internal sealed class PhysicalTruth
 
     public List<DataPromotion> NewlyPromoted { get; } = [];
 
-    public long LastFaultAt { get; private set; }
+    public FaultTimes Faults { get; }
+
+    public long LastFaultAt => Faults.Last;
 
     public bool MayHaveLostState
     {
@@ -116,7 +119,7 @@ internal sealed class PhysicalTruth
     public void FaultChanged()
     {
         DryRuns.OnDisturbed();
-        LastFaultAt = _world.Simulation.Now;
+        Faults.OnFault(_world.Simulation.Now);
     }
 
     public int Outdated(int resource) => ((_outdated[resource] & _resources[resource].ActiveOn)
@@ -167,6 +170,7 @@ internal sealed class PhysicalTruth
     {
         Changed |= Aspect.Machines | Aspect.Views;
         Beliefs.Forget(node);
+        Faults.OnMachineChanged(node, _world.Simulation.Now);
         DryRuns.OnDaemonChanged(node, isRunning);
         RefreshTroubles();
         _world.Report(node, new DaemonChanged(isRunning, why));
@@ -175,6 +179,7 @@ internal sealed class PhysicalTruth
     public void Frozen(NodeId node, bool frozen)
     {
         FaultChanged();
+        Faults.OnMachineChanged(node, _world.Simulation.Now);
         Changed |= Aspect.Machines;
         RefreshTroubles();
         _world.Report(node, new DaemonFrozen(frozen));
@@ -184,6 +189,7 @@ internal sealed class PhysicalTruth
     public void Hampered(NodeId node, Happening what)
     {
         FaultChanged();
+        Faults.OnMachineChanged(node, _world.Simulation.Now);
         Changed |= Aspect.Machines;
         RefreshTroubles();
         _world.Report(node, what);
@@ -192,6 +198,7 @@ internal sealed class PhysicalTruth
     public void ConnectionsChanged()
     {
         FaultChanged();
+        Faults.OnLinksChanged();
         Changed |= Aspect.Machines;
         RefreshTroubles();
     }
@@ -199,6 +206,7 @@ internal sealed class PhysicalTruth
     public void DiskChanged(NodeId node, bool healthy)
     {
         FaultChanged();
+        Faults.OnMachineChanged(node, _world.Simulation.Now);
         Orders.OnDiskChanged(node);
         Machines[node.Index].IsDiskHealthy = healthy;
         Machines[node.Index].DiskFaultyAt = _world.Simulation.Now;
@@ -211,6 +219,8 @@ internal sealed class PhysicalTruth
     {
         if (IsWork(call))
             _world.Exemptions.Settling.OnActionBegins(node, call.Resource, _world.Simulation.Now, call.Timeout);
+        else
+            _world.Exemptions.Settling.OnMonitorBegins(node, call.Resource, _world.Simulation.Now, call.Timeout);
         if (call is { Action: AgentAction.Notify, News: { } news })
             _words[call.Resource]?.Hears(node, call.Definition.Id, news);
         else if (call.Action.ChangesInstance()) _words[call.Resource]?.Begins(node, call.Action);
@@ -229,6 +239,7 @@ internal sealed class PhysicalTruth
     public void ActionSucceeded(AgentCall call, NodeId node)
     {
         if (IsWork(call)) _world.Exemptions.Settling.OnActionEnds(node, call.Resource, _world.Simulation.Now);
+        else _world.Exemptions.Settling.OnMonitorEnds(node, call.Resource, _world.Simulation.Now);
         if (call.Action.ChangesInstance()) _words[call.Resource]?.Ends(node);
     }
 
@@ -372,6 +383,7 @@ internal sealed class PhysicalTruth
     public void Failed(int resource, NodeId node, bool bans, int exitCode = 0)
     {
         FaultChanged();
+        Faults.OnAgentFailed(node);
         Touch(resource);
         var machine = _world.Nodes[node.Index];
         _resources[resource].Failed(node, machine.IncarnationCount, machine.Boots, exitCode);
@@ -382,6 +394,7 @@ internal sealed class PhysicalTruth
     public void ActionFailed(AgentCall call, NodeId node, AgentOutcome outcome, int exitCode)
     {
         _world.Exemptions.Settling.OnActionEnds(node, call.Resource, _world.Simulation.Now);
+        if (!IsWork(call)) _world.Exemptions.Settling.OnMonitorEnds(node, call.Resource, _world.Simulation.Now);
         var bans = call.Action is AgentAction.Stop or AgentAction.Promote || outcome == AgentOutcome.CouldNotRun
             || (call.Action == AgentAction.Start && _world.Configuration.Properties.StartFailureIsFatal);
         Failed(call.Resource, node, bans, exitCode);

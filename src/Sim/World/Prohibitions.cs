@@ -28,6 +28,7 @@ internal sealed class Prohibitions(World world)
     private readonly HashSet<ulong> _terms = [];
     private IReadOnlyList<ClusterEntry> _changed = [];
     private ulong _committed;
+    private NodeSet _emptied;
 
     // The term of the last commit, if its node was alone.
     private ulong? _loneTerm;
@@ -44,6 +45,9 @@ internal sealed class Prohibitions(World world)
     public long? DisabledSince(ResourceGroup group) =>
         _decisions.TryGetValue((group.Id, null), out var disable)
         && !world.Operators.Confirmed.MayTakeEffect(OperatorAction.Enable, group.Index) ? disable.Commit.Time : null;
+
+    /// <summary>The nodes with a committed standby that no operator has taken back since.</summary>
+    public NodeSet Standby => _emptied & world.Exemptions.Commands.Standby;
 
     public NodeSet BannedFromPromotion(int resource)
     {
@@ -160,7 +164,9 @@ internal sealed class Prohibitions(World world)
     {
         if (AttributeName.Of(entry.Key) is { } attribute)
             Attributes.Take(attribute, entry.Value, ViewId.FromPacked(commit.At.Term));
-        if (entry.Key.StartsWith(GroupKeys, StringComparison.Ordinal))
+        if (entry.Key == ClusterEntry.Decisions + "head")
+            _emptied = Decode(entry.Value).Emptied;
+        else if (entry.Key.StartsWith(GroupKeys, StringComparison.Ordinal))
             TakeDecisions(entry.Key[GroupKeys.Length..], entry.Value, commit);
         else if (AttributeName.Of(entry.Key) is { } name && name == AttributeName.Ticket(name.Owner))
             _tickets[name.Owner] = entry.Value == AttributeName.Granted ? null : commit;
@@ -178,10 +184,15 @@ internal sealed class Prohibitions(World world)
         AreInUse = true;
     }
 
-    private void TakeDecisions(string group, string? value, Commit commit)
+    private static OperatorState Decode(string? value)
     {
         var reader = new WireReader(Convert.FromBase64String(value ?? ""));
-        var state = value is null ? OperatorState.Initial : OperatorState.Decode(ref reader);
+        return value is null ? OperatorState.Initial : OperatorState.Decode(ref reader);
+    }
+
+    private void TakeDecisions(string group, string? value, Commit commit)
+    {
+        var state = Decode(value);
         var word = state.WordOn(group);
         Set(null, word.IsWanted == false, until: 0);
         foreach (var node in world.Configuration.AllNodes)

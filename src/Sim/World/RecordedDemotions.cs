@@ -18,8 +18,13 @@ internal sealed class RecordedDemotions(World world)
     // The last order to demote an instance, if its notification has announced that a stop follows.
     private readonly Dictionary<(NodeId Node, string Resource), (ViewId View, long At)> _announced = [];
 
+    // The instances that were demoted under a committed standby, and the view of their node then.
+    private readonly Dictionary<(NodeId Node, int Resource), ViewId?> _due = [];
+
     public void Demote(int resource, NodeId node)
     {
+        _due[(node, resource)] =
+            world.Truth.Prohibitions.Standby.Contains(node) ? world.Truth.Beliefs.ViewOf(node)?.Id : null;
         world.Truth.Promotion(resource).RecordDemotion(node);
         var id = world.Configuration.Resources[resource].Id;
         _stops.Remove((node, id));
@@ -50,8 +55,19 @@ internal sealed class RecordedDemotions(World world)
         var role = world.Truth.Promotion(promotion.Resource);
         var id = world.Configuration.Resources[promotion.Resource].Id;
         foreach (var node in role.DemotedOnRecord - promotion.Node)
-            if (!_stops.TryGetValue((node, id), out var stop)
-                || stop.View != promotion.Order.View || stop.At > promotion.Order.At)
+            if (!IsStopDue(node, promotion) && (!_stops.TryGetValue((node, id), out var stop)
+                || stop.View != promotion.Order.View || stop.At > promotion.Order.At))
                 role.SwitchedOver += node;
     }
+
+    /// <summary>
+    /// A coordinator that orders the stop too late would else excuse its own bug. So a standby makes the stop due,
+    /// unless a command, a ticket or a failure may keep some resource from stopping before it.
+    /// </summary>
+    private bool IsStopDue(NodeId node, BegunAction promotion) =>
+        _due.GetValueOrDefault((node, promotion.Resource)) == promotion.Order.View
+        && world.Truth.Prohibitions.Standby.Contains(node) && !world.Exemptions.Commands.MayLeaveAnyAlone
+        && world.Configuration.Groups.All(each => each.IsLookedAfter)
+        && world.Configuration.Tickets.All(each => each.LossPolicy != "freeze")
+        && !world.Truth.Machines.Any(each => each.HasFailedAction);
 }

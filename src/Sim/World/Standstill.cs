@@ -48,8 +48,7 @@ internal sealed record Standstill(TimeSpan At, IReadOnlyList<NodeWaits> Nodes)
         var frozen = node.StandsStill ? "is frozen, and " : "";
         string[] warnings = [.. stack.Status.SelectMany(section => section.Warnings)];
 
-        // A test may build a stack of a few components.
-        if (!stack.Kinds.Any(kind => kind.Interface == typeof(IManager))
+        if (!node.HasManager
             || StatusBuilder.Read(new HostFacts(stack, node.Date, Machine), node.Now).Details is not { } status)
             return new(name, $"{frozen}runs", [], warnings);
         var fencing = status.Fencing.Where(line => line.Outcome == FenceLine.Pending)

@@ -286,17 +286,30 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public long LastFaultAt => world.Truth.LastFaultAt;
 
+    public long LastFaultOf(NodeId node) => world.Truth.Faults.LastOf(node);
+
+    public long LastMachineFaultAt => world.Truth.Faults.LastOfAnyMachine;
+
+    public long? FencingDecidedAt(NodeId target) => world.Truth.Beliefs.FencingDecidedAt(target);
+
+    public NodeSet KnownOffOn(NodeId node) => world.Truth.Beliefs.KnownOffOn(node);
+
+    public bool AsksToChooseHistory => world.Nodes.Any(
+        node => !HistoryAdvice.StoresToDrop(world, node).IsEmpty || HistoryAdvice.OffersForce(node));
+
     public IWitnessTruth Witness => world.Witnesses;
 
     public bool IsEnablePending(int group) => Wishes.IsEnablePending(group);
 
     public HealthLevel? HealthOn(NodeId node) =>
-        world.Nodes[node.Index] is { Stack: { } stack } machine
-        && stack.Kinds.Any(kind => kind.Interface == typeof(IManager)) && stack.Of<IManager>().IsCoordinator
+        world.Nodes[node.Index] is { HasManager: true, Stack: { } stack } machine
+        && stack.Of<IManager>().IsCoordinator
             ? StatusBuilder.Judge(new HostFacts(stack, machine.Date, MachineFacts.Simulated), machine.Now).Level
             : null;
 
     public TimingOptions TimingOf(NodeId node) => world.Nodes[node.Index].Program.File.Timing;
+
+    public NodeSet Unplugged => world.Network.Cables.Unplugged;
 
     public NodeSet ReplacedDisks => world.Truth.ReplacedDisks;
 

@@ -32,6 +32,7 @@ internal sealed class ConsoleReport(Terminal terminal)
         foreach (var limit in scenario.Limits) WriteLimit(limit);
         _out.WriteLine();
         foreach (var line in Totals(scenario)) _out.WriteLine(line);
+        if (scenario.Excused.Line is { } share) _out.WriteLine(share);
         if (scenario.Note != "") _out.WriteLine(scenario.Note);
         _out.WriteLine(Measures(scenario));
         _out.WriteLine(Identity(scenario));
@@ -45,6 +46,7 @@ internal sealed class ConsoleReport(Terminal terminal)
         foreach (var claim in scenario.Claims)
             if ((claim.Verdict != Verdict.Held && !claim.IsUnseen) || claim.Judgements.Exemptions.Count > 0)
                 WriteClaim(claim, explain: scenario.Verdict != RunVerdict.Passed);
+        if (scenario.Excused is { Excused: > 0, Line: { } share }) _out.WriteLine($"        {share}");
         // Most runs leave some invariant out. One that leaves all out must not look like any other pass.
         var invariants = scenario.Claims.Where(claim => claim.Judgements.Runs > 0).ToList();
         if (invariants.TrueForAll(claim => claim.Judgements.Overall == Judgement.NotExercised))

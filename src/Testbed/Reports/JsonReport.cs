@@ -36,6 +36,7 @@ internal static class JsonReport
         json.WriteNumber("virtualSeconds", JsonText.Seconds(scenario.VirtualTime));
         json.WriteNumber("wallSeconds", JsonText.Seconds(scenario.WallTime));
         json.WriteNumber("events", scenario.Events);
+        if (scenario.Excused.Runs > 0) scenario.Excused.Write(json);
         if (scenario.Note != "") json.WriteString("note", scenario.Note);
         json.WriteString("repeat", scenario.Repeat);
         json.WriteStartArray("claims");

@@ -81,6 +81,8 @@ internal sealed record ScenarioReport(
     /// <summary>All simulated runs that did not hold.</summary>
     public FailureGroups Groups { get; init; } = new();
 
+    public ExcusedRuns Excused { get; init; } = new();
+
     /// <summary>What the runs reached; null where that is not counted.</summary>
     public Coverage? Coverage { get; init; }
 

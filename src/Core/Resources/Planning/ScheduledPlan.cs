@@ -227,7 +227,31 @@ internal sealed class ScheduledPlan
         var awaitsProbe = isHealthy
             ? _unprobed[related] > 0 || MakesRoomForUnprobed(step)
             : _unprobed[related] > 0 && MayHaveUnprobedUser(step);
-        return !awaitsProbe && _rules.MayOrder(step);
+        return !awaitsProbe && !HasStuckUser(step) && _rules.MayOrder(step);
+    }
+
+    /// <summary>
+    /// The scheduler counts a clone as stopped without its blocked instances. A file system would then be unmounted
+    /// under one that a failure holds on this node (nothing-stops-under-a-clone-whose-stop-has-failed).
+    /// </summary>
+    private bool HasStuckUser(in PlannedAction step)
+    {
+        if (step.Action is not (AgentAction.Stop or AgentAction.Demote)) return false;
+        var (table, node) = (_situation.Table, step.Node);
+        var own = new StopStep(step.Resource, step.Action == AgentAction.Demote);
+        foreach (var (user, _, isMandatory) in StopOrder.Of(_model.Cluster).Before(own))
+        {
+            var (group, state) = (_model.GroupOf(user.Resource), table[node, user.Resource].State);
+            if (!isMandatory || user.IsDemotion || group.CloneOptions is null || group == _model.GroupOf(own.Resource))
+                continue;
+            if (state == ResourceState.StopFailed) return true;
+            foreach (var member in state.IsRunning() ? group.Members : [])
+                if (table[node, member.Index]
+                    is { State: ResourceState.StopFailed } or { State: ResourceState.Failed, Demands: OnFail.Block })
+                    return true;
+        }
+
+        return false;
     }
 
     /// <summary>

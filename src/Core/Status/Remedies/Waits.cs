@@ -141,6 +141,11 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members, NodeS
     {
         if (!now.IsManaged[group.Index] || cluster.Properties.MaintenanceMode) return [Manage(group)];
         if (now.MissingTicket(group, forPromotion: true) is { } ticket) return [Grant(ticket)];
+        // Half of a pair without fencing commits no promotion score until its peer is back, or confirmed as off
+        // (the-last-node-of-an-unfenced-pair-promotes-after-a-confirmation).
+        if (cluster is { Quorum.TwoNode: true, Properties.FencingEnabled: false }
+            && Absent - now.KnownOff is { IsEmpty: false } peer)
+            return ForFencing(peer).Concat(ForPlacement(group, now, plan));
         if (DatabaseCopies.Of(group, now) is not null)
             return ForPlacement(group, now, plan).Append(Inquire("for details", $"ocf why {group.Id}"));
         var score = Inquire(

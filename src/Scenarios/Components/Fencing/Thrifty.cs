@@ -77,19 +77,42 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
         if (IsSecondEnd(entry.Target))
             return $"{by} fences {target}, although {truth.Cluster.NameOf(_lossy.Target)} at the other end of the "
                 + "lossy link is fenced already";
-        if (!HasLasted(truth.WellSince(entry.Target)))
-            return !HasLasted(truth.FaultlessSince(entry.Target))
+        var decidedAt = DecidedAt(entry);
+        if (!HadLasted(truth.WellSince(entry.Target), decidedAt))
+            return !HadLasted(truth.FaultlessSince(entry.Target), decidedAt)
                 || truth.Exemptions.Grant(ThriftExemptions.DegradedMember)
                     ? null
                     : $"{by} has {target} fenced, which had no fault, while too few others were running";
         if (IsEitherEnd(entry.Target)) return null;
         if (_causes.Nodes.OnProbation.Contains(entry.Target) && truth.Exempts(ThriftExemptions.NotAdmitted))
             return null;
-        foreach (var member in (truth.ViewOf(entry.By)?.Nodes ?? NodeSet.Empty) + entry.By)
-            if (!HasLasted(truth.SoundSince(member)) && truth.Exemptions.Grant(ThriftExemptions.DegradedMember))
-                return null;
+        if (MayBeKeptOut(entry, decidedAt) && truth.Exempts(ThriftExemptions.DegradedMember)) return null;
         return $"{by} has {target} fenced, which is healthy and has good links, and had nothing failed";
     }
+
+    /// <summary>
+    /// A request may wait for a delay, a heuristic or an earlier level, and the node stays out meanwhile. So it is
+    /// judged as of its decision. That holds once for each device: a repetition is a decision of its own
+    /// (a-delayed-fencing-is-judged-as-of-its-decision).
+    /// </summary>
+    private long DecidedAt(FencingEntry entry)
+    {
+        if ((truth as IServiceTruth)?.FencingDecidedAt(entry.Target) is not { } at || IsInView(entry)) return truth.Now;
+        var requests = truth.Fencing.Entries.Count(
+            each => each.Kind == FencingKind.Asked && each.Target == entry.Target && each.Time >= at);
+        var devices = truth.Cluster.Fencing.Count(each => !each.IsHeuristic && each.Targets.Contains(entry.Target));
+        return requests <= devices ? at : truth.Now;
+    }
+
+    /// <summary>Only a member that was degraded while the view formed can have kept a healthy node out of it.</summary>
+    private bool MayBeKeptOut(FencingEntry entry, long decidedAt)
+    {
+        var formedAt = decidedAt - 2 * (truth.Cluster.Timing.Token + truth.Cluster.Timing.Consensus).Ticks;
+        var members = (truth.ViewOf(entry.By)?.Nodes ?? NodeSet.Empty) + entry.By;
+        return !IsInView(entry) && !members.Those(member => !(truth.SoundSince(member) < formedAt)).IsEmpty;
+    }
+
+    private bool IsInView(FencingEntry entry) => truth.ViewOf(entry.By)?.Nodes.Contains(entry.Target) == true;
 
     private bool IsEitherEnd(NodeId target)
     {
@@ -160,9 +183,11 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
         _repeated[by] -= target;
     }
 
-    private bool HasLasted(long? since)
+    private bool HasLasted(long? since) => HadLasted(since, truth.Now);
+
+    private bool HadLasted(long? since, long at)
     {
         var timing = truth.Cluster.Timing;
-        return truth.Now - since > (timing.Token + timing.Consensus).Ticks * Settling.Memory;
+        return at - since > (timing.Token + timing.Consensus).Ticks * Settling.Memory;
     }
 }

@@ -16,7 +16,7 @@ public static class LocksTestbed
         static truth => truth is IProgramTruth played ? new LockExclusion(played) : null)
     {
         WhyUnknown = "this world plays no clients",
-        Exemptions = [SharedExemptions.SplitPair, SharedExemptions.FrozenNode],
+        Exemptions = [SharedExemptions.UnfencedPair, SharedExemptions.FrozenNode],
     };
 
     public static TestbedSlice Slice { get; } = new("locks")

@@ -21,6 +21,9 @@ internal sealed class ViewAgreement(ITruth truth) : IChecker
     private readonly int[] _disks = new int[truth.Cluster.Nodes.Count];
     private readonly int[] _levels = new int[truth.Cluster.Nodes.Count];
 
+    // The last view that had only empty disks, and quorum.
+    private (int Level, NodeSet By) _foundedAt;
+
     public Aspect Judges => Aspect.Views;
 
     public bool IsExercised => _views.Count > 0;
@@ -72,6 +75,7 @@ internal sealed class ViewAgreement(ITruth truth) : IChecker
         if (view.Level < last)
             return $"{truth.Cluster.NameOf(node)} installs {view} at protocol level {view.Level} after level {last}";
         last = view.Level;
+        if (view.Newcomers == view.Nodes && truth.Quorate(node)) _foundedAt = (view.Level, view.Nodes);
         foreach (var other in truth.Exemptions.Quorums.Joined | view.Nodes)
             if (view.LastLifeOf(other) > 0 && truth.NewestLevelOf(other) < view.Level && !IsLost(other, view))
                 return $"{truth.Cluster.NameOf(node)} installs {view} at protocol level {view.Level}, which "
@@ -79,8 +83,15 @@ internal sealed class ViewAgreement(ITruth truth) : IChecker
         return null;
     }
 
-    private bool IsLost(NodeId node, View view) => truth.Exemptions.Quorums.IsRevived && !view.Nodes.Contains(node)
-        && view.Level == FeatureLevel.Generations && truth.Exemptions.Grant(SharedExemptions.BeforeLevel3);
+    /// <summary>
+    /// Founders on empty disks begin at the newest level that they speak, and no level sinks. They learn of an older
+    /// node only from one with data that joins them (a-majority-on-new-disks-founds-a-cluster-at-its-own-level).
+    /// </summary>
+    private bool IsLost(NodeId node, View view) => !view.Nodes.Contains(node) && truth.Exempts(
+        truth.Exemptions.Quorums.IsRevived && view.Level == FeatureLevel.Generations ? SharedExemptions.BeforeLevel3
+        : truth.Exemptions.Quorums.IsFoundedAnew && view.Level == _foundedAt.Level && !_foundedAt.By.Contains(node)
+            ? SharedExemptions.FoundedAnew
+            : null);
 
     private int DiskOf(NodeId member, View view) => truth.DiskOf(member, view.IncarnationOf(member));
 }

@@ -77,7 +77,7 @@ internal sealed class Answered(ITruth truth) : IChecker
                 ? SharedExemptions.QuorumIgnored
                 : null;
         return truth.Exemptions.MayBeUnfencedPair(truth.Cluster) && truth.ViewOf(coordinator) is { Nodes.Count: 1 }
-            ? SharedExemptions.SplitPair
+            ? SharedExemptions.UnfencedPair
             : null;
     }
 }

@@ -18,7 +18,7 @@ public static class OperatorsTestbed
     {
         Exemptions =
         [
-            SharedExemptions.SplitPair, SharedExemptions.QuorumIgnored, SharedExemptions.StateLost,
+            SharedExemptions.UnfencedPair, SharedExemptions.QuorumIgnored, SharedExemptions.StateLost,
             SharedExemptions.SurvivorGivenUp, SharedExemptions.StaleDecision, Atomicity.NoDecider,
             ClientExemptions.DegradedNode, RecoveryExemptions.FencingUnavailable,
         ],

@@ -6,7 +6,8 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// Two nodes that both take their view for quorate share at least one member. Any two majorities do, so this can be
 /// judged by views that were not seen at the same instant. A two-node cluster cannot promise it: there fencing decides,
-/// and S1 and S2 judge it. Where a rule moves quorum, <see cref="QuorumSuccession"/> says which view is outdated.
+/// so at most one half may take the other for off. Where a rule moves quorum, <see cref="QuorumSuccession"/> says which
+/// view is outdated.
 /// </summary>
 internal sealed class DisjointPartitions(ITruth truth) : IChecker
 {
@@ -15,6 +16,9 @@ internal sealed class DisjointPartitions(ITruth truth) : IChecker
     public Aspect Judges => Aspect.Views;
 
     public bool IsExercised { get; private set; }
+
+    private bool DecidesByFencing =>
+        truth is IServiceTruth && truth.Cluster.Properties is { FencingEnabled: true, StartupFencing: true };
 
     public string? Look()
     {
@@ -27,8 +31,15 @@ internal sealed class DisjointPartitions(ITruth truth) : IChecker
             {
                 if (right.Index <= left.Index || !truth.Quorate(right)) continue;
                 if (truth.ViewOf(right) is not { } other || one.Nodes.Overlaps(other.Nodes)) continue;
-                if ((SplitsPair(one, other) || SplitsPair(other, one)) && truth.Exempts(SharedExemptions.SplitPair))
-                    continue;
+                var isPair = SplitsPair(one, other) || SplitsPair(other, one);
+                if (isPair && DecidesByFencing)
+                {
+                    if (!HasMandate(left, right) || !HasMandate(right, left)) continue;
+                    return $"{truth.Cluster.NamesOf(NodeSet.Of(left) + right)} both have quorum, and each takes the "
+                        + "other for off";
+                }
+
+                if (isPair && truth.Exempts(SharedExemptions.SplitPair)) continue;
                 if (_succession.Connects(one, other)) continue;
                 return $"{truth.Cluster.NameOf(left)} is quorate with {truth.Cluster.NamesOf(one.Nodes)}, and "
                     + $"{truth.Cluster.NameOf(right)} with {truth.Cluster.NamesOf(other.Nodes)}";
@@ -37,6 +48,11 @@ internal sealed class DisjointPartitions(ITruth truth) : IChecker
 
         return null;
     }
+
+    /// <summary>A half acts for the cluster once it takes its peer for off, unless it is fenced itself.</summary>
+    private bool HasMandate(NodeId node, NodeId peer) =>
+        truth is IServiceTruth exact && exact.KnownOffOn(node).Contains(peer) && !truth.Fenced(node)
+        && truth.HasStorage(node) && !exact.IsLetGo(node);
 
     /// <summary>A view may count by an earlier file. One node of a pair beside a majority is never excused.</summary>
     private bool SplitsPair(View one, View other)

@@ -67,15 +67,17 @@ internal sealed class Converges(ITruth truth) : IChecker
     private string? FindMissing(NodeSet core, NodeSet degraded, IEnumerable<ResourceGroup> groups)
     {
         var (members, log) = (core - truth.RemoteNodes, truth.Exemptions);
-        if (MayLackChange(members) && log.Grant(SharedExemptions.VotesInTransition)) return null;
         if (!truth.HaveOneView(members, degraded | truth.RemoteNodes))
-            return MayWaitForStalled(members, degraded) && log.Grant(RecoveryExemptions.EmptyDisks)
-                ? null
-                : $"{truth.Cluster.NamesOf(members)} have not come together in one view";
+            return (MayWaitForStalled(members, degraded) && log.Grant(RecoveryExemptions.EmptyDisks))
+                || (RecoveryDoubts.HaveDiverged(truth) && log.Grant(RecoveryExemptions.DivergedHistories))
+                    ? null
+                    : $"{truth.Cluster.NamesOf(members)} have not come together in one view";
+        if (MayLackChange(members) && log.Grant(RecoveryExemptions.MissedChange)) return null;
         if (MayWaitForAll(members) && log.Grant(RecoveryExemptions.WaitsForAll)) return null;
         if (MayWaitForMemory(members, members) && log.Grant(RecoveryExemptions.EmptyDisks)) return null;
+        if (HasLostLastMan(members) && log.Grant(RecoveryExemptions.EmptyDisks)) return null;
         if (NeedsFirstJoin(members) && log.Grant(RecoveryExemptions.EmptyDisks)) return null;
-        if (LacksVotes(members) && log.Grant(SharedExemptions.VotesInTransition)) return null;
+        if (LacksVotes(members) && log.Grant(RecoveryExemptions.MissedChange)) return null;
         if (MayLoseByRule(members) && log.Grant(RecoveryExemptions.QuorumMoved)) return null;
         foreach (var node in core)
             if (!truth.Quorate(node))
@@ -239,6 +241,13 @@ internal sealed class Converges(ITruth truth) : IChecker
             && truth.ViewOf(inside.Lowest)?.Nodes == (inside | degraded) && !MostVotes.Have(inside, truth.Cluster)
             && !(core - inside).Overlaps(joined - exact.ReplacedDisks);
     }
+
+    /// <summary>The absent nodes may have gone on with the former disk of a member, which no other one knows.</summary>
+    private bool HasLostLastMan(NodeSet core) =>
+        truth is IServiceTruth exact && truth.Cluster.Quorum.LastManStanding is not null
+        && core.Those(truth.Quorate).IsEmpty && truth.ViewOf(core.Lowest) is { } view
+        && truth.Exemptions.Quorums.LastQuorum is { } last && !core.Contains(last.Nodes)
+        && last.Nodes.Overlaps(core) && (view.Newcomers & exact.ReplacedDisks).Contains(last.Nodes & core);
 
     private bool MayLoseByRule(NodeSet core) =>
         core.Those(truth.Quorate).IsEmpty && truth.Exemptions.Quorums.Winners?.Include(core) == false;

@@ -144,10 +144,12 @@ internal sealed class KeptConstraints(IServiceTruth truth) : IChecker
     /// <summary>Why the cluster could not end that other instance first.</summary>
     private Exemption? Excuse(BegunAction begun, InRole other, NodeId node)
     {
-        var (group, known) = (GroupOf(other.Resource), truth.Resource(other.Resource));
+        var group = GroupOf(other.Resource);
         if (_unseen.IsHidden(begun.Order, other.Resource, node)) return UnseenChange;
         if (node != begun.Node && !(begun.Order.Members | begun.Order.Remotes).Contains(node)) return OutOfReach;
-        var hasFailed = known.HasFailedIn(node, truth.LifeOf(node));
+        // A member of a group cannot stop before a later one whose stop has failed.
+        var hasFailed = truth.Resource(other.Resource).HasFailedIn(node, truth.LifeOf(node))
+            || group.Members.Any(each => each.Index > other.Resource && truth.MayBeStuck(each.Index, node));
         var isEnd = begun.Action is AgentAction.Stop or AgentAction.Demote;
         var mayGoOn = !isEnd || node != begun.Node || other.IsPromoted || _newest.ArbitratedTickets.Count > 0;
         return truth.IsLeftAlone(group.Index, node) || Files.Any(file => file.Properties.MaintenanceMode)

@@ -31,6 +31,11 @@ internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<l
     // Nodes that had a reason to stop everything.
     private readonly RecentNodes _troubled = new(truth.Exemptions.Settling);
 
+    private readonly RoundTrips _trips = new(truth.Exemptions.Settling);
+
+    // How often weighed-placement has been granted.
+    private int _weighed;
+
     public string? Check()
     {
         foreach (var node in truth.Cluster.MemberNodes)
@@ -43,18 +48,35 @@ internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<l
         {
             var hasLostQuorum = HasLostQuorum(node);
             if (!truth.HasStorage(node) || (hasLostQuorum && _troubled.InForce.Contains(node))
-                || (!lagging.IsEmpty && LeavesLaggingNodes(node) && MayLoseQuorum(node, healthy - lagging))
-                || ((hasLostQuorum || LeavesWithQuorum(node)) && MayLoseQuorum(node, healthy))) troubled += node;
+                || (!lagging.IsEmpty && MayLoseQuorum(node, healthy - lagging))
+                || (hasLostQuorum && MayLoseQuorum(node, healthy))
+                || (causes.Nodes.StayingBeside(node) is { } staying && MayLoseQuorum(node, staying))) troubled += node;
             else if (hasLostQuorum && QuorumDoubts(node, healthy).FirstOrDefault(truth.Exemptions.Allows) is { } why)
                 (_lostQuorumBy[node.Index], inDoubt) = (why, inDoubt + node);
         }
 
         _troubled.Set(troubled);
         _inDoubt.Set(inDoubt);
+        _trips.OnChanged(causes.ChangedAt);
         for (var i = 0; i < truth.ResourceCount; i++)
-            foreach (var node in truth.Resource(i).Stopping - _troubled.Nodes)
-                if (truth.Cluster.Resources[i] is var resource && !MayStop(GroupOf(resource), node))
-                    return $"{truth.Cluster.NameOf(node)} stops {resource.Id}, which is well, without a reason";
+            if (Check(truth.Cluster.Resources[i]) is { } offence) return offence;
+        return null;
+    }
+
+    private string? Check(Resource resource)
+    {
+        var known = truth.Resource(resource.Index);
+        foreach (var node in known.Stopping - _troubled.Nodes)
+        {
+            var weighed = _weighed;
+            if (!MayStop(GroupOf(resource), node))
+                return $"{truth.Cluster.NameOf(node)} stops {resource.Id}, which is well, without a reason";
+            if (_weighed != weighed) _trips.OnExcused(resource.Index, node, truth.Now);
+        }
+
+        for (var i = 0; i < known.Starting.Count; i++)
+            if (known.Starting[i].Node is var node && _trips.EndsOne(resource.Index, node, resource.MaxActive))
+                return $"{resource.Id} has moved from {truth.Cluster.NameOf(node)} and back for one change";
         return null;
     }
 
@@ -71,8 +93,9 @@ internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<l
         foreach (var place in places & _inDoubt.Nodes)
             if (truth.Exempts(_lostQuorumBy[place.Index]))
                 return true;
-        return others.Append(group).Any(IsWeighed) && causes.IsStirred
-            && truth.Exemptions.Grant(SharedExemptions.WeighedPlacement);
+        if (!others.Append(group).Any(IsWeighed) || !causes.IsStirred) return false;
+        _weighed++;
+        return truth.Exemptions.Grant(SharedExemptions.WeighedPlacement);
     }
 
     private bool HasHadToMove(ResourceGroup group) => causes.MayHaveMoved(group)
@@ -127,15 +150,6 @@ internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<l
         return hasWaited || (since is not null && (truth.ViewOf(node) is not null || truth.RemoteNodes.Contains(node)));
     }
 
-    /// <summary>A node that a watchdog would reset stops its resources before a leave takes its quorum.</summary>
-    private bool LeavesWithQuorum(NodeId node) =>
-        truth.NewlyRaised.Any(each => each.Node == node && each.Raised is LeavingWithQuorum)
-        && truth.Cluster.WatchdogOf(node) is { IsPoisonPill: false };
-
-    /// <summary>A node with the newest revision leaves before the nodes without it take its quorum.</summary>
-    private bool LeavesLaggingNodes(NodeId node) =>
-        truth.NewlyRaised.Any(each => each.Node == node && each.Raised is LeaveAloneRequired);
-
     /// <summary>A healthy node keeps its quorum while the healthy nodes are a majority, or win by a rule.</summary>
     private bool MayLoseQuorum(NodeId node, NodeSet healthy)
     {
@@ -156,7 +170,7 @@ internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<l
         if (truth.ViewOf(node) is { Level: >= FeatureLevel.VoteChanges } view
             && (!view.Nodes.Contains(view.Required)
                 || view.Votes != VoteChange.HashOf(ClusterChange.Without(truth.RemovedNodes, truth.Cluster))))
-            yield return SharedExemptions.VotesInTransition;
+            yield return RecoveryExemptions.MissedChange;
         if (truth.Cluster.Quorum.WaitForAll && _quorateIncarnation[node.Index] != truth.LifeOf(node)
             && !healthy.Contains(truth.Cluster.MemberNodes)) yield return RecoveryExemptions.WaitsForAll;
         if (_cutAt[node.Index] is { } cutAt && !hasLasted(cutAt)) yield return ThriftExemptions.DegradedMember;

@@ -20,6 +20,11 @@ internal sealed class NodeCauses(IExactTruth truth)
     private readonly RecentNodes _unadmitted = new(truth.Exemptions.Settling);
     private readonly RecentNodes _onProbation = new(truth.Exemptions.Settling);
 
+    private readonly RecentNodes _unchecked = new(truth.Exemptions.Settling);
+
+    // By node: the last of its incarnations in which it had quorum.
+    private readonly int[] _quorateIncarnation = new int[truth.Cluster.Nodes.Count];
+
     // By node: the members of its view while it has quorum.
     private readonly NodeSet[] _peers = new NodeSet[truth.Cluster.Nodes.Count];
 
@@ -27,6 +32,7 @@ internal sealed class NodeCauses(IExactTruth truth)
     private readonly (int Count, long At)[] _fenced = new (int, long)[truth.Cluster.Nodes.Count];
     private NodeSet _unsteady;
     private NodeSet _unanswered;
+    private long _deviceFaultyAt = -1;
 
     /// <summary>The nodes that have been absent, degraded or without quorum, or were to be fenced.</summary>
     public NodeSet Lost => _lost.Nodes;
@@ -46,7 +52,11 @@ internal sealed class NodeCauses(IExactTruth truth)
     /// <summary>The nodes that have refused resources, because they could not be fenced.</summary>
     public NodeSet Unadmitted => _unadmitted.Nodes;
 
-    public NodeSet OnProbation => _onProbation.Nodes;
+    /// <summary>The nodes that have started while a device could not say whether they have their storage.</summary>
+    public NodeSet Unchecked => _unchecked.Nodes;
+
+    /// <summary>The nodes that hold themselves back, of those whose faults and fencings call for that.</summary>
+    public NodeSet OnProbation => _onProbation.Nodes.Those(MayBeOnProbation);
 
     /// <summary>The nodes that were fenced so often within an hour that resources prefer others.</summary>
     public NodeSet Unsteady => _unsteady;
@@ -70,10 +80,12 @@ internal sealed class NodeCauses(IExactTruth truth)
             if (truth.Quorate(node) && truth.HasStorage(node)) present += node;
             if (truth.WellSince(node) is null || truth.IsLetGo(node)) unhealthy += node;
             if (IsUnsteady(node)) unsteady += node;
+            NoteUncheckedStart(node);
         }
 
         _arrived.Mark((present - _present.InForce) | (_unsteady - unsteady) | (_lost.InForce & (present - unhealthy)));
         _unsteady = unsteady;
+        if (!truth.AreSwitchesHealthy) _deviceFaultyAt = truth.Now;
         NoteLateAnswers();
         NoteLateAdmissions();
         NoteLags();
@@ -81,6 +93,19 @@ internal sealed class NodeCauses(IExactTruth truth)
         _lost.Set((truth.Cluster.AllNodes - present) | unhealthy);
         var handover = truth.Cluster.Properties.SickNodeHandover;
         _degraded.Set(handover > TimeSpan.Zero ? unhealthy : NodeSet.Empty, Convalescence * handover);
+    }
+
+    /// <summary>
+    /// A node that its watchdog would reset stops its resources before a leave takes its quorum. So this gives the
+    /// members on which that quorum would rest; null without such a watchdog, or if no member leaves.
+    /// </summary>
+    public NodeSet? StayingBeside(NodeId node)
+    {
+        if (truth.ViewOf(node) is not { } view || !HasWatchdog()) return null;
+        var leaving = (view.Nodes - view.Remotes).Those(truth.IsLetGo);
+        return leaving.IsEmpty || truth.Cluster.WatchdogOf(node) is not { IsPoisonPill: false }
+            ? null
+            : (view.Nodes - leaving - truth.Exemptions.Commands.Leaving).Those(truth.IsWell);
     }
 
     public void MarkArrival(NodeSet nodes, TimeSpan within) => _arrived.Mark(nodes, within);
@@ -112,8 +137,33 @@ internal sealed class NodeCauses(IExactTruth truth)
                 _onProbation.Set(ignored.Peers.IsEmpty ? _onProbation.InForce - node : _onProbation.InForce + node);
             if (raised is not AdmissionChanged changed) continue;
             if (changed.IsAdmitted) _arrived.Mark(_unadmitted.InForce & NodeSet.Of(node));
-            _unadmitted.Set(changed.Obstacle == "" ? _unadmitted.InForce - node : _unadmitted.InForce + node);
+            if (changed.Obstacle == "") _unadmitted.Set(_unadmitted.InForce - node);
+            else if (MayBeUnfenceable(node)) _unadmitted.Set(_unadmitted.InForce + node);
         }
+    }
+
+    /// <summary>A node that refuses resources without such a cause would else excuse its own bug.</summary>
+    private bool MayBeUnfenceable(NodeId node) =>
+        truth.Exemptions.Settling.IsRecent(_deviceFaultyAt)
+        || truth.Fencing.Entries.Any(each => each.Kind == FencingKind.Asked && each.Target == node
+            && truth.Now - each.Time <= truth.Cluster.Properties.FencingTimeout.Ticks)
+        || !truth.Cluster.MemberNodes.Those(each => truth.IsUp(each) && truth.WellSince(each) is null).IsEmpty;
+
+    /// <summary>A probation follows a fencing, and lasts ten tokens after the fault, doubled by each relapse.</summary>
+    private bool MayBeOnProbation(NodeId node)
+    {
+        var fencings = truth.Fencing.Entries.Count(
+            each => each.Target == node && each.Kind is FencingKind.Cut or FencingKind.Answered);
+        var term = 10 * truth.Cluster.Timing.Token.Ticks << Math.Min(fencings, 11);
+        return fencings > 0 && !(truth.Now - truth.FaultlessSince(node) > term);
+    }
+
+    private void NoteUncheckedStart(NodeId node)
+    {
+        if (_quorateIncarnation[node.Index] == truth.LifeOf(node)) return;
+        if (truth.IsUp(node) && !truth.AreSwitchesHealthy && truth.Cluster.Fencing.Any(each => each.LeavesPower))
+            _unchecked.Mark(NodeSet.Of(node));
+        if (truth.Quorate(node)) _quorateIncarnation[node.Index] = truth.LifeOf(node);
     }
 
     /// <summary>A node lags beyond its fault, until its next attempt.</summary>

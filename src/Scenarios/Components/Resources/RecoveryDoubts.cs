@@ -19,6 +19,7 @@ internal sealed class RecoveryDoubts(
     {
         foreach (var why in HoldingUp(group)) yield return (why, nodes);
         if (role == Role.Promoted && LacksState()) yield return (StateNotCurrent, nodes);
+        if (role == Role.Promoted) yield return (StateNotCurrent, nodes.Those(node => LacksScore(group, node)));
         if (!FailedOn(group.Members, OnFail.Stop).IsEmpty) yield return (AwaitsCleanup, nodes);
         if (group.MultipleActive != MultipleActivePolicy.StopStart
             && group.Members.Any(each => truth.Resource(each.Index).MostCopies > each.MaxActive))
@@ -33,7 +34,7 @@ internal sealed class RecoveryDoubts(
         yield return (AwaitsCleanup, FailedOn(truth.Cluster.Resources, OnFail.Standby));
         yield return (FailedStop, StuckWithoutFencing());
         foreach (var pill in truth.Cluster.Fencing.Where(each => !truth.IsDeviceHealthy(each.Index)))
-            yield return (FencingUnavailable, (truth as IExactTruth)?.UnregisteredOn(pill.Index) ?? NodeSet.Empty);
+            yield return (PillNotRegistered, (truth as IExactTruth)?.UnregisteredOn(pill.Index) ?? NodeSet.Empty);
         yield return (UnevaluatedRule, nodes.Those(node => rules.Forbid(group, node, role) is null));
         yield return (WaitsInPlace, nodes.Those(node => !runnable.HasRoom(node, group, each =>
             truth.ActiveOn(each.Index) is var active && (active.Contains(node) || active.Count < each.MaxActive))));
@@ -47,7 +48,17 @@ internal sealed class RecoveryDoubts(
         foreach (var why in HoldingUp(group)) yield return (why, nodes);
         if (group.Members.Any(IsAgentBroken)) yield return (BrokenAgent, nodes);
         yield return (CommandInDoubt, nodes.Those(truth.MayBeStandby));
+        // The truth has the last change that any node applied, which may have been lost with the stores.
+        if (truth is IServiceTruth { MayHaveLostState: true } exact)
+            yield return (
+                SharedExemptions.StateLost, nodes.Those(node => exact.FileOn(node).Agreed != truth.Cluster.Agreed));
     }
+
+    /// <summary>No protocol can say which history an operator wants, so the status must ask for that choice.</summary>
+    public static bool HaveDiverged(ITruth truth) =>
+        truth is IServiceTruth exact
+        && (truth.Exemptions.Quorums.IsRevived || (truth.Exemptions.Copies.IsDamaged && !exact.ReplacedDisks.IsEmpty))
+        && exact.AsksToChooseHistory;
 
     /// <summary>The same for a stop that depends on what is known of other groups.</summary>
     public IEnumerable<(Exemption Why, NodeSet Nodes)> AboutTies(ResourceGroup group, NodeSet nodes)
@@ -65,11 +76,14 @@ internal sealed class RecoveryDoubts(
         var resources = tied.SelectMany(each => each.Members).ToList();
         var hasFencing = truth.Cluster.Properties.FencingEnabled;
         if (hasFencing && LacksFenceDevice()) yield return FencingUnavailable;
-        if (hasFencing && NeedsPillForUnstarted()) yield return FencingUnavailable;
+        if (hasFencing && (NeedsPillForUnstarted() || LacksRegistration())) yield return PillNotRegistered;
         if (truth is IExactTruth exact && !(exact.Detached - core).Those(node => StaysDetached(node, exact)).IsEmpty)
-            yield return FencingUnavailable;
-        if (!hasFencing && resources.Exists(each => !core.Contains(truth.ActiveOn(each.Index))))
-            yield return FencingUnavailable with { AwaitsOperator = false }; // The cluster waits for nobody.
+            yield return DetachedNode;
+        var runsOutside = resources.Exists(each => !core.Contains(truth.ActiveOn(each.Index)));
+        if (runsOutside && !hasFencing) yield return FencingDisabled;
+        if (runsOutside && truth.Exemptions.Copies.IsDamaged
+            && (truth.Exemptions.Unseen.OverlookedAt >= 0 || truth.Exemptions.Quorums.HaveLostNodesServed))
+            yield return SurplusCopy;
         if (LacksState() && (truth.Exemptions.Copies.IsLastAndBehind(truth, Member) || tied.Exists(NeedsState)))
             yield return StateNotCurrent;
         if (StuckWith(resources).Overlaps(StuckWithoutFencing())) yield return FailedStop;
@@ -77,7 +91,18 @@ internal sealed class RecoveryDoubts(
             yield return AwaitsCleanup;
         if (tied.Exists(_recovery.MayPassForRunning)) yield return UnnoticedDeath;
         if (tied.Exists(IsFrozen)) yield return FrozenByTicket;
+        if (HaveDiverged(truth)) yield return DivergedHistories;
     }
+
+    /// <summary>
+    /// An instance sets its promotion score when it starts, and half of a pair without fencing commits none
+    /// (the-last-node-of-an-unfenced-pair-promotes-after-a-confirmation).
+    /// </summary>
+    private bool LacksScore(ResourceGroup group, NodeId node) =>
+        HolderExemptions.IsUnfencedPair(truth.Cluster) && truth.Cluster.MemberNodes - core is { Count: 1 } peer
+        && !IsConfirmedByOperator(peer.Lowest) && truth.TroubledSince(peer.Lowest) is { } lost
+        && truth.Resource(group.Members[^1].Index).Intervals.Any(
+            each => each.Node == node && each.Until < 0 && each.From >= (lost - truth.Cluster.Timing.Token).Ticks);
 
     /// <summary>A plain clone whose stop has failed again after a reset by the watchdog causes no second one.</summary>
     private bool IsBlockedAfterReset(Resource resource) =>
@@ -85,22 +110,26 @@ internal sealed class RecoveryDoubts(
         && !StuckWith([resource]).Those(node => truth.Cluster.WatchdogOf(node) is not null && exact.LifeOf(node) > 1
             && !truth.ActiveOn(resource.Index).Contains(node)).IsEmpty;
 
+    private NodeSet DueForFencing() =>
+        (truth.Cluster.AllNodes - truth.RemovedNodes - core) | StuckWith(truth.Cluster.Resources)
+        | FailedOn(truth.Cluster.Resources.Where(StopCauses.FencesOnFailure), OnFail.Fence);
+
     private bool LacksFenceDevice()
     {
-        var resources = truth.Cluster.Resources;
-        var due = (truth.Cluster.AllNodes - truth.RemovedNodes - core) | StuckWith(resources)
-            | FailedOn(resources.Where(StopCauses.FencesOnFailure), OnFail.Fence);
-        var targets = NodeSet.Empty;
-        foreach (var device in truth.Cluster.Fencing)
-        {
-            if (!truth.IsDeviceHealthy(device.Index) && (device.LeavesPower || device.Targets.Overlaps(due)))
-                return true;
-            if (!device.IsKdump && !device.IsHeuristic)
-                targets |= device.Targets - ((truth as IExactTruth)?.UnregisteredOn(device.Index) ?? NodeSet.Empty);
-        }
-
-        return !targets.Contains(due);
+        var due = DueForFencing();
+        return !Fenceable(_ => NodeSet.Empty).Contains(due) || truth.Cluster.Fencing.Any(device =>
+            (!truth.IsDeviceHealthy(device.Index) && (device.LeavesPower || device.Targets.Overlaps(due)))
+            || (device.IsHeuristic && device.Targets.Overlaps(due) && truth is IServiceTruth exact
+                && exact.Unplugged.Contains(core - truth.RemoteNodes)));
     }
+
+    private bool LacksRegistration() => truth is IExactTruth exact
+        && DueForFencing().Overlaps(Fenceable(_ => NodeSet.Empty) - Fenceable(exact.UnregisteredOn));
+
+    /// <param name="missing">By device: the targets that it cannot reach.</param>
+    private NodeSet Fenceable(Func<int, NodeSet> missing) => truth.Cluster.Fencing
+        .Where(device => !device.IsKdump && !device.IsHeuristic)
+        .Aggregate(NodeSet.Empty, (all, device) => all | (device.Targets - missing(device.Index)));
 
     private bool StaysDetached(NodeId node, IExactTruth exact) => !IsConfirmedByOperator(node)
         && (exact.IsInMaintenance(node) || !truth.Cluster.Properties.FencingEnabled

@@ -23,21 +23,56 @@ internal static class RecoveryExemptions
     public static Exemption EmptyDisks { get; } = new(
         "empty-disks",
         "The core is a majority only with stores that have never caught up, whose votes do not count yet: new "
-        + "disks, or nodes that have not finished their first join.")
+        + "disks, or nodes that have not finished their first join. With `last-man-standing` one new disk is enough, "
+        + "if its node had quorum with absent ones alone.")
     { AwaitsOperator = true };
 
     public static Exemption FencingUnavailable { get; } = new(
         "fencing-unavailable",
-        "A node that must be fenced or unfenced first cannot be. Fencing is disabled and the resource is still "
-        + "active there; or its device is missing, broken, only kdump, or a poison pill that it has not registered "
-        + "on; or it has detached under maintenance or from its only watchdog. L3 and L7 wait for any unfenced node.")
+        "A node that must be fenced or unfenced first cannot be: its device is missing, broken or only kdump, or a "
+        + "heuristic forbids it to each member. L3 and L7 wait for any unfenced node.")
+    { AwaitsOperator = true };
+
+    public static Exemption PillNotRegistered { get; } = new(
+        "pill-not-registered",
+        "A node has never read its poison pill, or a fault of the disk has kept it from registering there. It gets "
+        + "no resources, and no pill proves that it is off.")
+    { AwaitsOperator = true };
+
+    public static Exemption DetachedNode { get; } = new(
+        "detached-node",
+        "A node has detached, and is not fenced: it is under maintenance, fencing is disabled, or it has stopped its "
+        + "only watchdog.")
+    { AwaitsOperator = true };
+
+    public static Exemption FencingDisabled { get; } = new(
+        "fencing-disabled",
+        "Fencing is disabled, and the resource or a tied one is still active on a node outside the core.");
+
+    public static Exemption SurplusCopy { get; } = new(
+        "surplus-copy",
+        "A node outside the core counts as off by `unseen-node` or `lost-nodes-serve`, which has excused a second "
+        + "copy. The resource or a tied one still runs there, and the core cannot know that.");
+
+    public static Exemption MissedChange { get; } = new(
+        "missed-change",
+        "A change of nodes or votes has not reached all members. Those that run lack quorum by the former votes, and "
+        + "stop their resources.")
+    { AwaitsOperator = true };
+
+    public static Exemption DivergedHistories { get; } = new(
+        "diverged-histories",
+        "After a recovery, a rollback or the loss of a store, nodes or copies of a database have histories of which "
+        + "only an operator can choose one. It is granted only while a status says which data directory must go, or "
+        + "offers `force-promote`.")
     { AwaitsOperator = true };
 
     public static Exemption StateNotCurrent { get; } = new(
         "state-not-current",
         "The last node of a pair has not caught up since it met its peer, which covers all starts. Or it has "
-        + "started alone without fencing, or a majority needs a new disk that has not caught up. That covers "
-        + "promotions, and resources that need the replicated state or are tied to one that does.")
+        + "started alone without fencing or `startup-fencing`, or a majority needs a new disk that has not caught up. "
+        + "That covers promotions, and resources that need the replicated state or are tied to one that does. Half of "
+        + "a pair without fencing also promotes no instance that has started since its peer was lost.")
     { AwaitsOperator = true };
 
     public static Exemption AwaitsCleanup { get; } = new(
@@ -85,8 +120,9 @@ internal static class RecoveryExemptions
 
     public static IReadOnlyList<Exemption> All { get; } =
     [
-        UnclearCore, SharedExemptions.VotesInTransition, WaitsForAll, EmptyDisks, FencingUnavailable, StateNotCurrent,
-        AwaitsCleanup, FailedStop, UnnoticedDeath, BrokenAgent, FrozenByTicket, ShutdownLock, CommandInDoubt,
-        WaitsInPlace, UnevaluatedRule, QuorumMoved,
+        UnclearCore, MissedChange, WaitsForAll, EmptyDisks, FencingUnavailable, PillNotRegistered, DetachedNode,
+        FencingDisabled, SurplusCopy, DivergedHistories, StateNotCurrent, AwaitsCleanup, FailedStop, UnnoticedDeath,
+        BrokenAgent, FrozenByTicket, ShutdownLock, CommandInDoubt, WaitsInPlace, UnevaluatedRule, QuorumMoved,
+        SharedExemptions.StateLost,
     ];
 }

@@ -70,7 +70,7 @@ public static class ResourcesTestbed
     {
         Features = [.. ResourceFeatures.All, .. ConstraintFeatures.All],
         Promises = [Exclusive, Constraints, Converges],
-        Observes = [typeof(AttributesChanged), typeof(LeavingWithQuorum), typeof(LeftCluster)],
+        Observes = [typeof(AttributesChanged),  typeof(LeftCluster)],
         Metrics = [FailoverSeconds, UnavailableSeconds],
         Facts = ResourceFacts.All,
         Probes = [.. AgentProbes.All, .. ManagerProbes.All],

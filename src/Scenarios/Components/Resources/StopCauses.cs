@@ -30,6 +30,9 @@ internal sealed class StopCauses(IExactTruth truth)
     public bool IsStirred => Nodes.HasChanged || _setAt.Values.Any(_settling.IsRecent)
         || truth.Cluster.Groups.Any(each => IsChanged(each) || Of(each).HasUnknownDate);
 
+    /// <summary>When the last of those things happened. One that ends at an unknown time counts all along.</summary>
+    public long ChangedAt { get; private set; }
+
     /// <summary>Whether the failure of another action than a stop has the node fenced.</summary>
     public static bool FencesOnFailure(Resource resource) =>
         (resource.OnFail with { Stop = OnFail.Block }).Has(OnFail.Fence);
@@ -49,8 +52,8 @@ internal sealed class StopCauses(IExactTruth truth)
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
             if (truth.NewlyRaised[i].Raised is AttributesChanged changed)
                 Take(changed);
-            else if (truth.NewlyRaised[i].Raised is TicketLeasesChanged leases)
-                Take(leases);
+            else if (truth.NewlyRaised[i].Raised is TicketLeasesChanged leases) Take(leases);
+        NoteChanges();
     }
 
     /// <summary>
@@ -79,10 +82,34 @@ internal sealed class StopCauses(IExactTruth truth)
         || Of(group).IsDisturbed || Of(group).MayHaveExpiredFailure || HasChangedRule(group)
         || truth.Cluster.Tickets.Any(each => group.Has(each.Resource) && IsRecent(_changedAt, each.Ticket));
 
+    private void NoteChanges()
+    {
+        var isTimed = !(Nodes.Degraded | Nodes.Lagging | Nodes.Unsteady | Nodes.Unadmitted | Nodes.Unchecked).IsEmpty;
+        foreach (var group in _groups)
+            isTimed |= group.MayHaveExpiredFailure || group.HasDateChanged || group.HasUnknownDate || group.IsDisturbed;
+        var own = Math.Max(truth.Exemptions.Commands.ChangedAt, (truth as IServiceTruth)?.LastFaultAt ?? 0);
+        ChangedAt = isTimed || truth.NewlyInstalled.Count > 0 ? truth.Now : Math.Max(ChangedAt, own);
+    }
+
     private bool HasOwnReason(ResourceGroup group, NodeId node) =>
         truth.OrderedOff(group.Index).Contains(node) || Of(group).IsDisturbed || Of(group).OutOfScope.Contains(node)
-        || IsShunned(node) || truth.Cluster.Tickets.Any(each => group.Has(each.Resource) && IsRevoked(each))
-        || HasChangedRule(group);
+        || IsShunned(node) || truth.Cluster.Tickets.Any(each => group.Has(each.Resource) && (IsRevoked(each) || HasExpired(each, node)))
+        || HasChangedRule(group) || IsHalfStarted(group, node);
+
+    /// <summary>
+    /// A slow node may find by its clock that a lease has ended, before it reports that
+    /// (a-slow-node-stops-a-resource-when-its-lease-ends).
+    /// </summary>
+    private bool HasExpired(TicketConstraint ticket, NodeId node) =>
+        _leased.Contains(ticket.Ticket) && !_revoked.Contains(ticket.Ticket) && !truth.RemoteNodes.Contains(node)
+        && truth.IsUp(node) && (truth as IServiceTruth)?.Tickets?.HoldersOf(ticket.Ticket).Contains(node) == false;
+
+    /// <summary>
+    /// A node that does not know whether it has its storage starts nothing, and a group runs only as a whole
+    /// (a-half-started-group-leaves-a-node-whose-fence-device-errs).
+    /// </summary>
+    private bool IsHalfStarted(ResourceGroup group, NodeId node) => Nodes.Unchecked.Contains(node)
+        && group.StartedMembers > 1 && !truth.ActiveOn(group.Members[group.StartedMembers - 1].Index).Contains(node);
 
     /// <summary>
     /// A node that scores more than this one with its stickiness has just become available to the group. One that
@@ -102,6 +129,7 @@ internal sealed class StopCauses(IExactTruth truth)
 
     private void Take(AttributesChanged changed)
     {
+        ChangedAt = truth.Now;
         // A removal that comes within a snapshot shows only by the absence of the name.
         foreach (var name in changed.IsWhole ? _setAt.Keys.ToArray() : []) _setAt[name] = truth.Now;
         foreach (var (name, value) in changed.Changes)
@@ -132,7 +160,7 @@ internal sealed class StopCauses(IExactTruth truth)
 
     private void Note(string ticket, bool isRevoked)
     {
-        _changedAt[ticket] = truth.Now;
+        ChangedAt = _changedAt[ticket] = truth.Now;
         if (isRevoked) _revokedAt[ticket] = truth.Now;
         if (isRevoked) _revoked.Add(ticket);
         else _revoked.Remove(ticket);

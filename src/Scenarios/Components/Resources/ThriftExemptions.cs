@@ -10,9 +10,9 @@ internal static class ThriftExemptions
 
     public static Exemption DegradedMember { get; } = new(
         "degraded-member",
-        "A view needs a clique, so a node that has just stalled or restarted, or has a broken link, can keep a "
-        + "healthy one out. That one is fenced, or loses quorum and stops its resources. A healthy node may also be "
-        + "fenced when the running nodes have just been no majority.");
+        "A view needs a clique, so a member that stalls or restarts while the view forms, or has a broken link, can "
+        + "keep a healthy node out. That one is fenced, or loses quorum and stops its resources. A healthy node may "
+        + "also be fenced when the running nodes have just been no majority.");
 
     public static Exemption FencedOnceMore { get; } = new(
         "fenced-once-more",
@@ -27,6 +27,6 @@ internal static class ThriftExemptions
     public static IReadOnlyList<Exemption> All { get; } =
     [
         LossyLink, DegradedMember, FencedOnceMore, RecoveryExemptions.WaitsForAll, RecoveryExemptions.QuorumMoved,
-        SharedExemptions.VotesInTransition, SharedExemptions.WeighedPlacement, NotAdmitted,
+        RecoveryExemptions.MissedChange, SharedExemptions.WeighedPlacement, NotAdmitted,
     ];
 }

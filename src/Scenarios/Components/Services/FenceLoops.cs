@@ -1,44 +1,79 @@
+using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
 /// <summary>
 /// L6: without a new fault, a node loses its power or storage to fencing at most twice. The second time allows for a
-/// request that was under way when the node came back.
+/// request that was under way when the node came back. A fault of another machine allows one more, because a
+/// coordinator may forget by it what it has fenced. The failure of an agent on another node allows none.
 /// </summary>
 internal sealed class FenceLoops(IServiceTruth truth) : IChecker
 {
     private const int Most = 2;
 
-    private readonly int[] _fenced = new int[truth.Cluster.Nodes.Count];
+    // By node, since its last fault: how often it was fenced, and how often no device confirmed that.
+    private readonly (int All, int Unconfirmed, long Since)[] _fenced = new (int, int, long)[truth.Cluster.Nodes.Count];
     private NodeSet _off;
-    private long _countedSince;
+    private NodeSet _unconfirmed;
+    private long _machineFaultAt;
     private long _seen;
 
-    public Aspect Judges => Aspect.Fencing;
+    public static Exemption Unconfirmed { get; } = new(
+        "unconfirmed-fencing",
+        "A fence device has cut a node, but has failed each request for its status. That proves nothing, so the node "
+        + "is fenced again when it has power.");
+
+    public Aspect Judges => Aspect.Fencing | Aspect.Machines;
 
     public bool IsExercised { get; private set; }
 
     public string? Look()
     {
-        if (_countedSince != truth.LastFaultAt) Array.Clear(_fenced);
+        ForgetByFaults();
         var entries = truth.Fencing.Entries;
         var fresh = (int)Math.Min(entries.Count, truth.Fencing.Count - _seen);
-        (_seen, _countedSince) = (truth.Fencing.Count, truth.LastFaultAt);
+        _seen = truth.Fencing.Count;
         for (var i = entries.Count - fresh; i < entries.Count; i++)
         {
             var node = entries[i].Target;
-            if (entries[i].Kind == FencingKind.Restored) _off -= node;
+            Follow(entries[i]);
             if (!TakesEffect(entries[i]) || _off.Contains(node)) continue;
             (_off, IsExercised) = (_off + node, true);
-            if (++_fenced[node.Index] > Most)
-                return $"{truth.Cluster.NameOf(node)} is fenced {_fenced[node.Index]} times without a new fault";
+            ref var fenced = ref _fenced[node.Index];
+            if (++fenced.All > Most && !(fenced.All - fenced.Unconfirmed <= Most && truth.Exempts(Unconfirmed)))
+                return $"{truth.Cluster.NameOf(node)} is fenced {fenced.All} times without a new fault";
         }
 
         return null;
     }
 
+    private void ForgetByFaults()
+    {
+        foreach (var node in truth.Cluster.AllNodes)
+        {
+            ref var fenced = ref _fenced[node.Index];
+            if (truth.LastFaultOf(node) > fenced.Since) fenced = (0, 0, truth.LastFaultOf(node));
+            else if (truth.LastMachineFaultAt != _machineFaultAt) fenced.All = Math.Max(0, fenced.All - 1);
+        }
+
+        _machineFaultAt = truth.LastMachineFaultAt;
+    }
+
+    private void Follow(FencingEntry entry)
+    {
+        var node = entry.Target;
+        if (entry.Kind == FencingKind.Told && _off.Contains(node))
+            _unconfirmed = entry.Outcome is PowerOutcome.Failed or PowerOutcome.Unknown
+                ? _unconfirmed + node
+                : _unconfirmed - node;
+        if (entry.Kind != FencingKind.Restored) return;
+        if (_unconfirmed.Contains(node)) _fenced[node.Index].Unconfirmed++;
+        (_off, _unconfirmed) = (_off - node, _unconfirmed - node);
+    }
+
     /// <summary>A watchdog answers for its own node.</summary>
-    private bool TakesEffect(FencingEntry entry) => entry.Time > truth.LastFaultAt && (entry.Kind == FencingKind.Cut
-        || (entry.Kind == FencingKind.Answered && entry.By == entry.Target && !truth.HasPower(entry.Target)));
+    private bool TakesEffect(FencingEntry entry) => entry.Time > truth.LastFaultOf(entry.Target)
+        && (entry.Kind == FencingKind.Cut
+            || (entry.Kind == FencingKind.Answered && entry.By == entry.Target && !truth.HasPower(entry.Target)));
 }

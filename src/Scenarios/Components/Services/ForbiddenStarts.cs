@@ -51,7 +51,7 @@ internal sealed class ForbiddenStarts(IServiceTruth truth) : IChecker
             && !order.Members.Contains(cluster.MemberNodes - truth.RemovedNodes);
         if (MayPrecede(order, prohibition)) return SharedExemptions.StaleDecision;
         if (prohibition.MayBeReplaced) return RecoveryExemptions.CommandInDoubt;
-        if (isHalf && !properties.FencingEnabled) return SharedExemptions.SplitPair;
+        if (isHalf && !properties.FencingEnabled) return SharedExemptions.UnfencedPair;
         if (!order.IsQuorate && properties.NoQuorumPolicy == NoQuorumPolicy.Ignore)
             return SharedExemptions.QuorumIgnored;
         if (cluster.Quorum.TwoNode && prohibition.IsSkipped && truth.Exemptions.Quorums.IsSurvivorGivenUp)

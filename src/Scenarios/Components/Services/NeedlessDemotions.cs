@@ -16,9 +16,6 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
     private readonly int[] _quorateIncarnation = new int[truth.Cluster.Nodes.Count];
     private readonly StopCauses _causes = new(truth);
 
-    // The nodes that have started while a fence device could not say whether they have their storage.
-    private readonly RecentNodes _unchecked = new(truth.Exemptions.Settling);
-
     // By resource: the nodes that have had a cause since they last began to promote it.
     private readonly RecentNodes[] _hadCause =
         [.. truth.Cluster.Resources.Select(_ => new RecentNodes(truth.Exemptions.Settling))];
@@ -31,9 +28,8 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
     {
         _causes.Check();
         var isolated = FindIsolated();
-        foreach (var raised in truth.NewlyRaised)
-            if (raised.Raised is LeavingWithQuorum) // NeedlessStops judges whether its quorum had to end.
-                isolated += raised.Node;
+        foreach (var node in truth.Cluster.AllNodes)
+            if (_causes.Nodes.StayingBeside(node) is { } staying && !MayKeepQuorum(staying, node)) isolated += node;
         for (var i = 0; i < _hadCause.Length; i++)
         {
             var role = truth.Promotion(i);
@@ -53,6 +49,11 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
         return null;
     }
 
+    /// <summary>Where a rule decides, <see cref="NeedlessStops"/> judges whether the quorum had to end.</summary>
+    private bool MayKeepQuorum(NodeSet staying, NodeId node) =>
+        staying.Contains(node) && !truth.Exemptions.Quorums.HasRules && truth.ReplacedDisks.IsEmpty
+        && MostVotes.Have(staying, truth.Cluster);
+
     /// <summary>The nodes without storage or quorum. A daemon that restarts has some time to find the others.</summary>
     private NodeSet FindIsolated()
     {
@@ -61,8 +62,6 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
         {
             ref var deadline = ref _rejoinBy[node.Index];
             if (truth.Now > deadline || !truth.HasStorage(node)) nodes += node;
-            if (_quorateIncarnation[node.Index] != truth.LifeOf(node) && truth.IsUp(node) && !truth.AreSwitchesHealthy
-                && truth.Cluster.Fencing.Any(each => each.LeavesPower)) _unchecked.Mark(NodeSet.Of(node));
             if (truth.Quorate(node)) (_quorateIncarnation[node.Index], deadline) = (truth.LifeOf(node), null);
             else if (_quorateIncarnation[node.Index] == truth.LifeOf(node)) nodes += node;
             else deadline = truth.IsUp(node) ? deadline ?? truth.Now + truth.TimingOf(node).Patience.Ticks : null;
@@ -82,9 +81,20 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
         if (group.Members.Any(each => truth.Resource(each.Index) is { IsDisturbed: true } member
             && !member.ActiveOn.Contains(node))) return false;
         var tied = TiedGroups.Of(group, cluster);
-        return !_unchecked.Nodes.Contains(node) && !_causes.IsShunned(node)
+        return !_causes.Nodes.Unchecked.Contains(node) && !_causes.IsShunned(node) && !CannotBeFollowed(tied, node)
             && !tied.Exists(each => IsDrawnAway(each, node)) && !truth.Exempts(FindExemption(tied, node));
     }
+
+    /// <summary>
+    /// An address has failed on the node of its primary, or is left alone on another one. The primary then moves to
+    /// a node that becomes available (a-primary-moves-to-where-its-address-can-run).
+    /// </summary>
+    private bool CannotBeFollowed(List<ResourceGroup> tied, NodeId node) =>
+        !(_causes.Nodes.Arrived - node).IsEmpty && tied.Skip(1).Any(follower =>
+            truth.Cluster.Colocations.Any(each => each.Score > 0 && follower.Has(each.Dependent))
+            && follower.Members.Any(member => !truth.ActiveOn(member.Index).Contains(node)
+                && (truth.IsBarred(member.Index, node)
+                    || (truth.IsLeftAlone(follower.Index, node) && !truth.ActiveOn(member.Index).IsEmpty))));
 
     /// <summary>What follows a primary takes it along.</summary>
     private bool IsDrawnAway(ResourceGroup group, NodeId node) =>

@@ -29,7 +29,7 @@ internal static class ServicesTestbed
     {
         Exemptions =
         [
-            SurvivorGivenUp, SplitPair, QuorumIgnored, BeforeLevel3, StateLost, StaleDecision,
+            SurvivorGivenUp, UnfencedPair, QuorumIgnored, BeforeLevel3, StateLost, StaleDecision,
             RecoveryExemptions.CommandInDoubt,
         ],
         WhyUnknown = "no report shows what was committed when an action began",
@@ -56,6 +56,7 @@ internal static class ServicesTestbed
         "The return of a fenced node had it fenced again. Look at what it does between its start and the next fencing.",
         static truth => truth is IServiceTruth exact ? new FenceLoops(exact) : null)
     {
+        Exemptions = [FenceLoops.Unconfirmed],
         WhyUnknown = "no report shows whether a node had a new fault when it was fenced",
     };
 

@@ -30,7 +30,7 @@ internal sealed class OneHolder(IProgramTruth truth)
             if (all.Count <= limit) continue;
             var isExempt = holders.Count <= limit
                 ? truth.Exemptions.GrantToFrozenNode()
-                : truth.Exemptions.GrantToSplitPair(truth.Cluster);
+                : truth.Exemptions.GrantToUnfencedPair(truth.Cluster);
             if (!isExempt)
                 return $"clients on {string.Join(" and ", all.Select(each => truth.Cluster.NameOf(each.Node)))} "
                     + $"hold '{key}' at once";

@@ -36,7 +36,8 @@ internal sealed class SiteService
 
     /// <summary>Those of L1 that also keep a site from taking a ticket, or from handing it over.</summary>
     public static IReadOnlyList<Exemption> Exemptions { get; } =
-        [FailedStop, FencingUnavailable, StateNotCurrent, AwaitsCleanup, CommandInDoubt];
+        [FailedStop, FencingUnavailable, PillNotRegistered, DetachedNode, StateNotCurrent, AwaitsCleanup,
+            CommandInDoubt];
 
     public bool CanStart => HasQuorum && !_site.Cluster.Properties.MaintenanceMode
         && (_groups.Count == 0 || _groups.Exists(each => !_runnable.For(each).IsEmpty));

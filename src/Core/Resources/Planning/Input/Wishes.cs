@@ -102,7 +102,10 @@ internal readonly struct Wishes(SchedulerModel model, Situation situation, Losse
     {
         var lost = losses.NotKnownOff - (losses.Spared & situation.Detached.Without(group.Members));
         if (lost.IsEmpty && (situation.KnowsState || situation.LacksAttributes)) return NodeSet.Empty;
-        if (group.CloneOptions is null) return PlaceOf(group) is { } here ? NodeSet.Of(here) : NodeSet.Empty;
+        // One that is stopped would start at its last place, and be stopped again for the better one
+        // (a-stopped-resource-starts-at-its-best-place-during-a-fencing).
+        if (group.CloneOptions is null)
+            return situation.IsActive(group) && PlaceOf(group) is { } here ? NodeSet.Of(here) : NodeSet.Empty;
         return group.IsPromotable && !situation.IsStale ? situation.HomesOf(group) & situation.Members : NodeSet.Empty;
     }
 

@@ -1,15 +1,11 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: n2 forms its old quorum behind the split, which lost-nodes-serve excuses for all but L1. Its new disk
-# comes without a reboot, and no-quorum-policy freeze keeps what runs. n1 counts it as off, and cannot hear it.
-# No cluster could notice that. A fix must have the swarm heal its last split before two recoveries, or reboot the node.
-# Remedy: reboot n2.
+# No cluster can notice the second copy, which the exemptions lost-nodes-serve and surplus-copy count. Reboot n2.
 ocf: 1
 name: a-lost-node-that-is-wiped-behind-a-split-keeps-its-service
-summary: A node that was declared lost serves behind a lasting split, and is wiped without a reboot. Its service is frozen there, so it keeps running twice.
-tags: [converges, recovery, tie-breaker]
+summary: A node that was declared lost serves behind a lasting split, and is wiped without a reboot. Its service is frozen there, and the survivor cannot know that it runs twice.
+tags: [recovery, tie-breaker]
 seeds: 1..50
 limit: 6m
-outcome: fail
 
 cluster:
   nodes: [n1, n2]

@@ -1,15 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: a node whose device does not say whether it has its storage keeps what runs, and is banned for what does not
-# (LocalResources). A group keeps off each node that is banned for one member (Wishes.AddBans), so the member
-# that runs is stopped. The checker knows no such cause. A fix must leave that member alone, or count the cause.
-# Remedy: repair the device.
 ocf: 1
-name: a-fence-device-that-errs-stops-a-half-started-group
-summary: The daemons restart while a group is half started, and their fence device reports errors. No node may start the rest of the group, so its healthy first member is stopped.
-tags: [no-needless-fencing, fencing]
+name: a-half-started-group-leaves-a-node-whose-fence-device-errs
+summary: The daemons restart while a group is half started, and their fence device reports errors. No node may start the rest of the group, so its first member stops until the device is repaired.
+tags: [fencing]
 seeds: 1..50
 limit: 6m
-outcome: fail
 
 cluster:
   nodes: [n1, n2, n3]

@@ -1,15 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: the simulated operator makes each edit on the file of the scenario (EditedCluster), which lacks the recovery,
-# and sends it with force and the newest revision as its base (ChangeClient.Send). The cluster does as it is told.
-# A fix must have that operator edit the recovered file.
-# Remedy: run `ocf cluster recover` again.
 ocf: 1
-name: a-forced-file-from-before-a-recovery-undoes-it
-summary: An operator forces an edited cluster file from before a recovery. It gives the lost nodes their votes back, so the survivor loses its quorum and stops the service.
-tags: [converges, reconfigure, recovery]
+name: an-edit-that-has-waited-keeps-a-recovery
+summary: An edit waits for quorum, which a recovery brings. The operator makes it on the recovered file, so the survivor keeps its quorum.
+tags: [reconfigure, recovery]
 seeds: 1..50
 limit: 6m
-outcome: fail
 
 cluster:
   nodes: {n1: {}, n2: {votes: 0}, n3: {}}

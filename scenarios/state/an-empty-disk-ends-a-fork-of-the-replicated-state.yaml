@@ -1,15 +1,11 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# n2 wins ties, so it commits alone on its rolled-back disk before n1 can tell it that it has forgotten something. Both
-# logs then hold applied entries that the other lacks. The leader gives such a member nothing (LogLeader.Diverged), and
-# two nodes in one view commit only together. No rule can say which history the operator wants, so both are kept, and
-# status names the remedy: to stop that member and move its data directory away.
+# No rule can say which history the operator wants, so both are kept, and the status names the remedy.
 ocf: 1
-name: a-rolled-back-winner-of-a-tie-forks-the-replicated-state
-summary: The node that wins ties is rolled back to a snapshot, and serves alone before its peer returns. Their logs have forked, so nothing is committed and no database is promoted.
-tags: [converges, disk, promotion]
+name: an-empty-disk-ends-a-fork-of-the-replicated-state
+summary: The node that wins ties is rolled back to a snapshot, and serves alone before its peer returns. Their logs have forked, so nothing is committed until an operator moves one data directory away.
+tags: [disk, promotion]
 seeds: 1..50
 limit: 6m
-outcome: fail
 
 cluster:
   nodes: [n1, n2]
@@ -26,11 +22,13 @@ steps:
   - {at: 20s, kill: {node: n2, down-for: 60s}}
   - {at: 25s, id: rollback, disk: {node: n2, how: rolled-back, takes: 1.4s}}
   - {at: 35s, fail-resource: {id: db, action: monitor, count: 2}}
+  - {at: 90s, id: remedy, disk: {node: n2, how: replaced}}
 
 expect:
   always:
     - {id: one-primary, that: "promoted(db) <= 1"}
   eventually:
     - {id: starts, that: "active(db) == 2", within: 10s}
+    - {id: promotes, that: "promoted(db) == 1", after: remedy, within: 60s, hold: 5s}
   sometimes:
     - {id: serves-alone, that: "quorate(n2) and not quorate(n1)", from: rollback}

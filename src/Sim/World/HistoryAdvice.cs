@@ -1,0 +1,28 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Sim;
+
+/// <summary>What the status of a node advises where histories have diverged, read by codes and subjects.</summary>
+internal static class HistoryAdvice
+{
+    /// <summary>The peers whose data directories its findings tell an operator to move away.</summary>
+    public static NodeSet StoresToDrop(World world, SimNode node)
+    {
+        var findings = node.Stack?.Components.OfType<IInspected>().SelectMany(each => each.Findings) ?? [];
+        string[] names =
+        [
+            .. from finding in findings
+               where finding.Code is "state-forked" or "peer-before-recovery" or "peer-of-other-recovery"
+               select finding.Subject,
+        ];
+        return world.Configuration.AllNodes.Those(peer => names.Contains(world.Configuration.NameOf(peer)));
+    }
+
+    /// <summary>Whether the election of a database waits for <c>force-promote</c>.</summary>
+    public static bool OffersForce(SimNode node) =>
+        node is { HasManager: true, Stack: { Context.IsRemote: false } stack }
+        && StatusBuilder.ReadWaits(new HostFacts(stack, node.Date, MachineFacts.Simulated))
+            .Any(wait => wait.Remedies.Any(each => each.Action == OperatorAction.ForcePromote));
+}
