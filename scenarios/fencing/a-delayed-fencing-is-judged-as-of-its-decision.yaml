@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-delayed-fencing-is-judged-as-of-its-decision
-summary: A daemon restarts just after it was lost, and stays out during the long delay of its fencing. It is healthy by the time of the request, and L2 accepts that.
+summary: A daemon restarts just after it was lost, and stays out while the heuristic of its fencing is slow. It is healthy by the time of the request, and L2 accepts that.
 tags: [fencing]
 seeds: 1..50
 limit: 6m
@@ -10,13 +10,14 @@ cluster:
   nodes: [n1, n2, n3]
   timing: {token: 300ms}
   fencing:
-    - {id: dump, agent: fence_kdump, timeout: 8s}
+    - {id: ping, agent: fence_heuristics_ping}
     - {id: pdu, agent: "sim:power-switch"}
-  fencing-topology: {all: [dump, pdu]}
+  fencing-topology: {all: [[ping, pdu]]}
   resources:
     - {id: app, agent: "ocf:heartbeat:Dummy", prefer: {n3: 100}}
 
 steps:
+  - {at: 9s, fail-device: {device: ping, how: slow, takes: 8s, count: 1}}
   - {at: 10s, id: fault, kill: {node: n3, down-for: 2s}}
 
 expect:

@@ -2,7 +2,7 @@
 # Level 3 leaves no evidence of a cluster outside the data directory, so the three found one. S4 counts founded-anew.
 ocf: 1
 name: a-majority-on-new-disks-founds-a-cluster-at-its-own-level
-summary: Three of five disks are replaced behind a split, while one node is not upgraded yet. The founders cannot know of it, and it joins once it is upgraded.
+summary: Three of five disks are replaced behind a split, while one node is not upgraded yet. The founders cannot know of it, and it joins once it is upgraded and wiped, as the status advises.
 tags: [upgrade, disk]
 seeds: [1..50, 8802611]
 limit: 6m
@@ -17,7 +17,7 @@ steps:
   - {at: 1s, partition: [[n1, n2, n3], [n4, n5]], for: 2s}
   - {at: 1s, disk: {node: [n1, n2, n3], how: replaced}}
   - {at: 20s, upgrade: n5}
-  - {at: 21s, id: upgraded, kill: {node: n5, down-for: 1s}}
+  - {at: 21s, id: upgraded, disk: {node: n5, how: replaced}}
 
 expect:
   invariants: [view-agreement]

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-primary-moves-to-where-its-address-can-run
-summary: An address cannot follow the failover of its primary, because its start fails there. The primary moves back when the former node returns.
+summary: The start of an address has failed on one node, and the primary has to go there while its peer restarts. It moves back when the peer returns.
 tags: [promotion]
 seeds: 1..50
 limit: 6m
@@ -12,21 +12,22 @@ cluster:
   fencing:
     - {id: pdu, agent: "sim:power-switch"}
   resources:
-    - {id: db, agent: "ocf:pacemaker:Stateful", monitor: 2s, clone: {promotable: true}}
+    - {id: db, agent: "ocf:heartbeat:pgsql", params: {rep_mode: sync}, monitor: 2s, clone: {promotable: true}}
     - {id: vip, agent: "ocf:heartbeat:IPaddr2"}
   constraints:
     - {colocation: vip with promoted db}
-    - {order: promote db then start vip}
 
 steps:
-  - {at: 5s, fail-resource: {id: vip, action: start, count: 1}}
-  - {at: 6s, power-off: primary(db)}
-  - {at: 60s, id: return, power-on: all}
+  - {at: 15s, standby: n2, for: 2s}
+  - {at: 25s, fail-resource: {id: vip, node: n2, action: start}, for: 5s}
+  - {at: 25s, standby: n1, for: 3s}
+  - {at: 70s, id: restart, restart: {node: n1, down-for: 5s}}
+  - {at: 100s, id: later, power-on: all}
 
 expect:
   always:
     - {id: one-primary, that: "promoted(db) <= 1"}
   eventually:
-    - {id: served, that: "running(vip)", after: return, within: 40s}
+    - {id: served, that: "running(vip)", after: later, within: 10s}
   sometimes:
-    - {id: without-address, that: "promoted(db) == 1 and not running(vip)", from: 30s, until: return}
+    - {id: without-address, that: "promoted(db) == 1 and not running(vip)", from: restart}

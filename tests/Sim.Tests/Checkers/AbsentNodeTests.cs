@@ -21,7 +21,7 @@ public sealed class AbsentNodeTests
     public void A_pill_for_a_node_that_never_started_asks_for_a_confirmation()
     {
         Assert.Contains(
-            "ocf fence confirm", FenceHistory.Of(AtEndOf("fencing-unavailable/never-registered", 0))[^1].Text);
+            "ocf fence confirm", FenceHistory.Of(AtEndOf("pill-not-registered", 0))[^1].Text);
         AssertConverges(ExemptionRuns.Text("nodes: [n1, n2, n3], " + ExemptionRuns.Pill,
             "{at: 0s, power-off: n3}, {at: 60s, fence-confirm: n3}"));
     }

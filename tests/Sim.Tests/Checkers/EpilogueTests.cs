@@ -10,12 +10,12 @@ public sealed class EpilogueTests
     private const string Blocks = "monitor: 5s, on-fail: {monitor: block}";
     private const string Dies = "{at: 5s, fail-resource: {id: app, how: die}}";
 
-    /// <summary>That cluster knows of no wait: it has started a second copy, as it was told to.</summary>
-    private const string Unfenced = "fencing-unavailable/disabled";
+    /// <summary>That is a case of L2, after which nothing waits.</summary>
+    private const string Stop = "missed-change/stop";
 
     public static TheoryData<string> Waits =>
     [
-        .. ExemptionRuns.All.Keys.Where(key => key != Unfenced
+        .. ExemptionRuns.All.Keys.Where(key => key != Stop
             && RecoveryExemptions.All.Any(each => each.AwaitsOperator && each.Name == ExemptionRuns.NameOf(key))),
     ];
 
@@ -52,6 +52,10 @@ public sealed class EpilogueTests
         Assert.Contains(result.Story, each => each.Text.Contains("advises 'ocf resource cleanup app'"));
         Assert.Equal(Verdict.Held, result.Verdict);
     }
+
+    [Fact]
+    public void An_exemption_does_not_end_a_run_before_the_cluster_has_had_its_time() =>
+        Assert.True(Run(Dies, "monitor: 0s", null).VirtualTime > TimeSpan.FromSeconds(35));
 
     [Fact]
     public void A_gauge_that_is_a_constant_is_caught()

@@ -91,7 +91,7 @@ internal static class ExemptionRuns
             workload: "{id: w, kind: cluster-topics, clients: 12, think: 200ms, until: 40s}"),
         ["votes-in-transition/proposal"] = Text(Trio, "{at: 5s, reconfigure: {votes: [2, 1, 1]}}",
             workload: "{id: w, kind: voters, clients: 6, keys: 3, think: 20ms, from: 4s, until: 9s}"),
-        ["fencing-unavailable/detached"] = Text($"nodes: [n1, n2, n3], {Pill}",
+        ["detached-node"] = Text($"nodes: [n1, n2, n3], {Pill}",
             "{at: 5s, for: 10s, maintenance: n1}, {at: 8s, leave: n1}, {at: 20s, power-off: n1}",
             app: "prefer: {n1: 100}"),
         ["frozen-node/ticket"] = TicketBugTests.Text("{at: 10s, for: 90s, pause: n1}"),
@@ -102,9 +102,33 @@ internal static class ExemptionRuns
         ["founded-anew/removed"] = "a-single-node-on-a-new-disk-keeps-its-former-peer-out",
         ["state-not-current/unfenced"] = "a-pair-without-fencing-promotes-nothing-on-one-node",
         ["empty-disks/former-votes"] = "a-majority-waits-for-a-last-winner-that-lost-its-disk",
-        ["split-pair"] = "two-node-split-brain",
+        ["split-pair"] = Text($"nodes: [n1, n2], quorum: {{two-node: true}}, {Unfenced}",
+            "{at: 5s, for: 20s, partition: halves}", app: "clone: {}"),
+        ["founded-anew/level"] = "a-majority-on-new-disks-founds-a-cluster-at-its-own-level",
+        ["surplus-copy"] = "a-lost-node-that-is-wiped-behind-a-split-keeps-its-service",
+        ["surplus-copy/unseen"] = Text($"{Trio}, properties: {{startup-fencing: false}}",
+            "{at: 5s, kill: n1}, {at: 5s, crash: {node: [n2, n3], down-for: 1s}}", app: "prefer: {n1: 100}"),
+        ["diverged-histories"] = "an-operator-ends-the-dispute-of-two-recoveries",
+        ["state-not-current/score"] = "the-last-node-of-an-unfenced-pair-promotes-after-a-confirmation",
+        ["state-not-current/unseen"] = Text(
+            $"nodes: [n1, n2], quorum: {{two-node: true, wait-for-all: false}}, {Switch}, "
+            + "properties: {startup-fencing: false}",
+            "{at: 5s, power-off: all}, {at: 10s, power-on: n2}",
+            more: "{id: db, agent: 'ocf:heartbeat:pgsql', clone: {promotable: true}}"),
+        ["replicated-state-lost/change"] = Text(Pair,
+            "{at: 3s, power-off: n2}, {at: 20s, edit: resource update app port=1}, {at: 25s, power-off: n1}, "
+            + "{at: 25s, disk: {node: n1, how: replaced}}, {at: 26s, power-off: n1}, {at: 30s, power-on: n2}, "
+            + "{at: 60s, fence-confirm: {node: n1, without-quorum: true}}", app: "prefer: {n2: 100}"),
+        ["fencing-unavailable/heuristic"] = Text(
+            "nodes: {n1: {votes: 3}, n2: {}, n3: {}}, fencing-topology: {all: [[ping, pdu]]}, "
+            + "fencing: [{id: ping, agent: fence_heuristics_ping}, {id: pdu, agent: 'sim:power-switch'}]",
+            "{at: 10s, unplug: n1}", app: "prefer: {n2: 100}"),
+        ["unconfirmed-fencing"] = Text(
+            "nodes: [n1, n2, n3], properties: {fencing-timeout: 2s, dc-deadtime: 1ms}, "
+            + "fencing: [{id: pdu, agent: 'sim:power-switch', fails: 40%}]",
+            "{at: 0s, disk: {node: n3, how: full}}, {at: 0s, restart: n3}"),
         ["quorum-ignored"] = Text(Reckless, "{at: 0s, power-off: [n1, n2]}, " + Later),
-        ["split-pair/locks"] = Text($"nodes: [n1, n2], quorum: {{two-node: true}}, {Unfenced}",
+        ["unfenced-pair"] = Text($"nodes: [n1, n2], quorum: {{two-node: true}}, {Unfenced}",
             "{at: 5s, for: 20s, partition: halves}",
             workload: "{id: w, kind: dlm-locks, clients: 3, keys: 1, think: 1s, until: 11s}"),
         ["frozen-node"] = Text($"nodes: [n1, n2, n3], {Unfenced}", "{at: 5s, for: 15s, pause: n1}",
@@ -156,14 +180,14 @@ internal static class ExemptionRuns
             + "{at: 40s, recover: n1}, " + Later)
             + "\nprotocol-levels: {from: 2, to: 3}",
         ["unclear-core"] = Text(Trio, "{at: 5s, link: {from: all, loss: 99%}}"),
-        ["votes-in-transition/nodes"] = Text($"nodes: [n1, n2, n3, n4], {Switch}",
+        ["missed-change"] = Text($"nodes: [n1, n2, n3, n4], {Switch}",
             "{at: 5s, reconfigure: {without: [n4]}}, {when: change(n1) == 1, power-off: all}, "
             + "{after: 1s, power-on: [n2, n3]}"),
-        ["votes-in-transition/votes"] = Text($"nodes: {{n1: {{votes: 2}}, n2: {{}}, n3: {{}}}}, {Switch}",
+        ["missed-change/votes"] = Text($"nodes: {{n1: {{votes: 2}}, n2: {{}}, n3: {{}}}}, {Switch}",
             "{at: 5s, reconfigure: {votes: [1, 1, 1]}}, {when: change(n1) == 1, power-off: all}, "
             + "{after: 1s, power-on: [n2, n3]}"),
         ["empty-disks/never-joined"] = Text(Trio, "{at: 0s, for: 10s, power-off: n3}, {at: 5s, power-off: n1}"),
-        ["fencing-unavailable/never-registered"] = Text("nodes: [n1, n2, n3], " + Pill, "{at: 0s, power-off: n3}"),
+        ["pill-not-registered"] = Text("nodes: [n1, n2, n3], " + Pill, "{at: 0s, power-off: n3}"),
         ["primary-in-doubt"] = Text(Trio,
             "{at: 5s, power-off: n3}, {at: 10s, disk: {node: n1, how: replaced}}, " + Later,
             workload: "{id: w, kind: quorum-members, clients: 6, keys: 1, think: 5s, until: 40s}"),
@@ -172,7 +196,7 @@ internal static class ExemptionRuns
         ["empty-disks"] = Text(Trio, "{at: 5s, power-off: n1}, {at: 20s, disk: {node: n3, how: replaced}}"),
         ["fencing-unavailable"] = Text(Trio,
             "{at: 5s, fail-device: {device: pdu, how: error}}, {at: 6s, power-off: owner(app)}"),
-        ["fencing-unavailable/disabled"] = Text($"nodes: [n1, n2, n3], {Unfenced}", "{at: 5s, kill: owner(app)}"),
+        ["fencing-disabled"] = Text($"nodes: [n1, n2, n3], {Unfenced}", "{at: 5s, kill: owner(app)}"),
         ["state-not-current"] = Text(Pair,
             "{at: 5s, id: away, restart: {node: n2, down-for: 10s}}, "
             + "{when: done(away) and members == all, power-off: n1}"),
@@ -207,7 +231,7 @@ internal static class ExemptionRuns
         ["fenced-once-more"] = "a-broken-live-migration-leaves-one-copy",
         ["degraded-member/stop"] = "the-end-of-a-healed-link-may-still-lose-its-quorum",
         ["waits-for-all/restart"] = "a-restarted-node-waits-for-a-stalled-disk-without-quorum",
-        ["votes-in-transition/stop"] = Text($"nodes: [n1, n2, n3, n4], {Switch}",
+        ["missed-change/stop"] = Text($"nodes: [n1, n2, n3, n4], {Switch}",
             "{at: 20s, reconfigure: {votes: [2, 1, 1, 1]}}, {at: 20100ms, kill: [n3, n4]}"),
         ["weighed-placement"] = Text($"{Trio}, constraints: [{{colocation: web with app, score: -100}}]",
             "{at: 0s, for: 20s, standby: [n2, n3]}", more: $"{{id: web, {Dummy}}}"),

@@ -291,7 +291,7 @@ internal sealed class ScheduledPlan
                 return obstacle.Kind == ObstacleKind.WaitsForAction
                     && (PlacementLock.Delays(group, _situation) || LacksState(group))
                     ? obstacle with { Kind = ObstacleKind.WaitsForState }
-                    : obstacle;
+                    : FailureBehind(obstacle, group) ?? obstacle;
         if (!_situation.IsManaged[group.Index] || _situation.Configuration.Properties.MaintenanceMode)
             return Obstacle.Of(RunsInFull(group) ? ObstacleKind.None : ObstacleKind.Unmanaged);
         var enabled = _situation.EnabledMembersOf(group);
@@ -315,6 +315,17 @@ internal sealed class ScheduledPlan
         return _situation.MissingTicket(group) is { } ticket
             ? Obstacle.Of(ObstacleKind.NoTicket, detail: ticket)
             : Obstacle.Of(ObstacleKind.NoNodeMayRunIt, _situation.Members);
+    }
+
+    /// <summary>A step of a clone may wait for ever behind a later member, whose failure has the remedy.</summary>
+    private Obstacle? FailureBehind(in Obstacle wait, ResourceGroup group)
+    {
+        if (wait.Kind != ObstacleKind.WaitsForAction || group.CloneOptions is null) return null;
+        foreach (var member in group.Members)
+            if (member.Index > wait.Resource
+                && ObstacleOf(member.Index) is { Kind: ObstacleKind.StopFailed or ObstacleKind.Blocked } failure)
+                return failure;
+        return null;
     }
 
     private bool LacksState(ResourceGroup group) =>

@@ -1,0 +1,77 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Scenarios;
+using static Ocf.Sim.Tests.ExemptionRuns;
+
+namespace Ocf.Sim.Tests;
+
+/// <summary>An exemption covers its case, and no bug beside it.</summary>
+public sealed class NarrowExemptionTests
+{
+    private const string Switch = "fencing: [{id: pdu, agent: 'sim:power-switch'}]";
+
+    private static readonly NodeId First = new(0);
+    private static readonly NodeId Second = new(1);
+
+    [Fact]
+    public void A_pair_with_fencing_is_judged_by_what_each_half_takes_for_off()
+    {
+        var text = Text($"nodes: [n1, n2], quorum: {{two-node: true}}, {Switch}", "{at: 5s, partition: halves}");
+        var bug = Planting.Does<FencingChanged>(
+            "fencing", changed => changed with { KnownOff = changed.KnownOff | changed.Pending });
+        Assert.Equal(Judgement.Held, Judge("S3", text, new RunOptions()));
+        Assert.Equal(Judgement.Failed, Judge("S3", text, bug));
+    }
+
+    [Fact]
+    public void A_standby_makes_the_stop_of_a_former_primary_due_although_none_is_ordered()
+    {
+        var text = Text(
+            $"nodes: [n1, n2, n3], {Switch}", "{at: 10s, standby: primary(db)}",
+            more: "{id: db, agent: 'ocf:heartbeat:db2', clone: {promotable: true}}")
+            + "\nagents: [{agent: 'ocf:heartbeat:db2', demote: 100ms, primary-until-stopped: true}]";
+        var bug = Planting.In("instantiation", site =>
+        {
+            var wasPrimary = false;
+            return Planting.Lame<ResourceReport>(site.Sound, report =>
+            {
+                wasPrimary |= report.Status.State == ResourceState.Promoted;
+                return wasPrimary && report is { Resource: "db", Status.State: ResourceState.Started }
+                    ? report with { Status = report.Status with { State = ResourceState.Stopped } }
+                    : report;
+            });
+        });
+        Assert.Equal(Judgement.Held, Judge("S1", text, new RunOptions()));
+        Assert.Equal(Judgement.Failed, Judge("S1", text, bug));
+    }
+
+    [Theory]
+    [InlineData(false, true)]
+    [InlineData(true, false)]
+    public void One_change_excuses_no_move_there_and_back(bool hasSecondChange, bool isCaught)
+    {
+        var trips = new RoundTrips(new Settling());
+        trips.OnChanged(10);
+        if (hasSecondChange) trips.OnChanged(11);
+        trips.OnExcused(0, First, 20);
+        Assert.False(trips.EndsOne(0, Second, instances: 1));
+        trips.OnExcused(0, Second, 30);
+        Assert.Equal(isCaught, trips.EndsOne(0, First, instances: 1));
+    }
+
+    [Fact]
+    public void The_failure_of_an_agent_is_no_new_fault_of_another_node()
+    {
+        var faults = new FaultTimes(2);
+        faults.OnFault(10);
+        faults.OnFault(20);
+        faults.OnAgentFailed(First);
+        Assert.Equal((20, 10, 0), (faults.LastOf(First), faults.LastOf(Second), faults.LastOfAnyMachine));
+        faults.OnLinksChanged();
+        Assert.Equal(20, faults.LastOf(Second));
+    }
+
+    private static Judgement Judge(string id, string text, RunOptions options) => ScenarioRunner
+        .Run(ScenarioTexts.Read(text), 1, options with { StopAtFailure = false })
+        .Promises.Single(each => each.Promise.Id == id).Judgement;
+}
