@@ -35,7 +35,7 @@ steps:
   - {at: 10s, maintenance-mode: true}
   - {at: 12s, fail-resource: {id: vip, how: die}}
   - {at: 12s, fail-resource: {id: vip, action: monitor, how: slow, takes: 5s}, for: 10s}
-  - {at: 13s, kill: {node: n1, down-for: 100ms}}
+  - {at: 13s, config: {refresh: vip}}
   - {at: 16s, other-site: take}
 
 expect:

@@ -24,8 +24,7 @@ internal sealed class QuorumHistory(StateCopies copies)
     // By the last recovery, and still on the disks of that time.
     private NodeSet _lost;
 
-    /// <summary>The newest view that has had quorum.</summary>
-    public View? LastQuorum { get; private set; }
+    private View? _lastQuorum;
 
     /// <summary>The nodes, remote ones too, that have been in a view with quorum and were not removed since.</summary>
     public NodeSet Joined { get; private set; }
@@ -82,7 +81,7 @@ internal sealed class QuorumHistory(StateCopies copies)
     {
         Winners?.OnRecovered(lost);
         IsSurvivorGivenUp |= _survivors.Overlaps(lost);
-        IsLastQuorumGivenUp |= LastQuorum is { } last && lost.Contains(last.Nodes);
+        IsLastQuorumGivenUp |= _lastQuorum is { } last && lost.Contains(last.Nodes);
         _lost = lost;
     }
 
@@ -123,7 +122,7 @@ internal sealed class QuorumHistory(StateCopies copies)
             FollowRollback(truth, view, node);
             if (!truth.Quorate(node)) continue;
             Joined |= view.Nodes | view.Remotes;
-            if (LastQuorum is null || view.Id.CompareTo(LastQuorum.Id) > 0) LastQuorum = view;
+            if (_lastQuorum is null || view.Id.CompareTo(_lastQuorum.Id) > 0) _lastQuorum = view;
             HadQuorum += node;
             _withData += node;
             quorate |= view.Nodes;

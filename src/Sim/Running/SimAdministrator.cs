@@ -107,7 +107,7 @@ internal sealed class SimAdministrator(World world, IStage stage, Action<Verb> e
             case AdviceKind.Recover:
                 foreach (var node in nodes.Those(stage.Facts.HasPower))
                     stage.Acts.CutPower(node, "is switched off by an operator");
-                Do(new Recover(NodeSelector.Of(NodeSet.Of(reader))));
+                Do(new Recover(NodeSelector.Of(NodeSet.Of(Survivor(reader)))));
                 break;
             case AdviceKind.Arm:
                 Do(new EditCluster("property set fencing-disarmed=false"));
@@ -120,6 +120,13 @@ internal sealed class SimAdministrator(World world, IStage stage, Action<Verb> e
                 break;
         }
     }
+
+    /// <summary>A node on a new disk refuses to recover, and refers to one that has had quorum.</summary>
+    private NodeId Survivor(NodeId reader) =>
+        stage.Facts.ViewOf(reader) is { } view && view.Newcomers.Contains(reader)
+        && view.Nodes - view.Newcomers is { IsEmpty: false } others
+            ? others.Lowest
+            : reader;
 
     private void Order(Advice advice, NodeSet nodes)
     {

@@ -194,6 +194,9 @@ internal static class ExemptionRuns
         ["inherited-rule"] = "groups-regain-their-quorum-after-random-faults",
         ["waits-for-all"] = Text(Pair, "{at: 0s, power-off: n2}"),
         ["empty-disks"] = Text(Trio, "{at: 5s, power-off: n1}, {at: 20s, disk: {node: n3, how: replaced}}"),
+        ["empty-disks/recovered-elsewhere"] = Text(Trio,
+            "{at: 0s, disk: {node: n2, how: misdirect}}, {at: 1s, power-off: n2}, "
+            + "{at: 1s, disk: {node: n1, how: replaced}}"),
         ["fencing-unavailable"] = Text(Trio,
             "{at: 5s, fail-device: {device: pdu, how: error}}, {at: 6s, power-off: owner(app)}"),
         ["fencing-disabled"] = Text($"nodes: [n1, n2, n3], {Unfenced}", "{at: 5s, kill: owner(app)}"),

@@ -16,9 +16,15 @@ public sealed class NarrowExemptionTests
     [Fact]
     public void A_pair_with_fencing_is_judged_by_what_each_half_takes_for_off()
     {
-        var text = Text($"nodes: [n1, n2], quorum: {{two-node: true}}, {Switch}", "{at: 5s, partition: halves}");
-        var bug = Planting.Does<FencingChanged>(
-            "fencing", changed => changed with { KnownOff = changed.KnownOff | changed.Pending });
+        var text = Text(
+            "nodes: [n1, n2], quorum: {two-node: true}, fencing: [{id: pdu, agent: 'sim:power-switch', off-takes: 3s}]",
+            "{at: 5s, partition: halves}");
+        var bug = Planting.In("fencing", site =>
+        {
+            var asked = NodeSet.Empty;
+            return Planting.Lame<FencingChanged>(
+                site.Sound, changed => changed with { KnownOff = changed.KnownOff | (asked |= changed.Pending) });
+        });
         Assert.Equal(Judgement.Held, Judge("S3", text, new RunOptions()));
         Assert.Equal(Judgement.Failed, Judge("S3", text, bug));
     }

@@ -75,7 +75,6 @@ internal sealed class Converges(ITruth truth) : IChecker
         if (MayLackChange(members) && log.Grant(RecoveryExemptions.MissedChange)) return null;
         if (MayWaitForAll(members) && log.Grant(RecoveryExemptions.WaitsForAll)) return null;
         if (MayWaitForMemory(members, members) && log.Grant(RecoveryExemptions.EmptyDisks)) return null;
-        if (HasLostLastMan(members) && log.Grant(RecoveryExemptions.EmptyDisks)) return null;
         if (NeedsFirstJoin(members) && log.Grant(RecoveryExemptions.EmptyDisks)) return null;
         if (LacksVotes(members) && log.Grant(RecoveryExemptions.MissedChange)) return null;
         if (MayLoseByRule(members) && log.Grant(RecoveryExemptions.QuorumMoved)) return null;
@@ -241,13 +240,6 @@ internal sealed class Converges(ITruth truth) : IChecker
             && truth.ViewOf(inside.Lowest)?.Nodes == (inside | degraded) && !MostVotes.Have(inside, truth.Cluster)
             && !(core - inside).Overlaps(joined - exact.ReplacedDisks);
     }
-
-    /// <summary>The absent nodes may have gone on with the former disk of a member, which no other one knows.</summary>
-    private bool HasLostLastMan(NodeSet core) =>
-        truth is IServiceTruth exact && truth.Cluster.Quorum.LastManStanding is not null
-        && core.Those(truth.Quorate).IsEmpty && truth.ViewOf(core.Lowest) is { } view
-        && truth.Exemptions.Quorums.LastQuorum is { } last && !core.Contains(last.Nodes)
-        && last.Nodes.Overlaps(core) && (view.Newcomers & exact.ReplacedDisks).Contains(last.Nodes & core);
 
     private bool MayLoseByRule(NodeSet core) =>
         core.Those(truth.Quorate).IsEmpty && truth.Exemptions.Quorums.Winners?.Include(core) == false;

@@ -23,8 +23,7 @@ internal static class RecoveryExemptions
     public static Exemption EmptyDisks { get; } = new(
         "empty-disks",
         "The core is a majority only with stores that have never caught up, whose votes do not count yet: new "
-        + "disks, or nodes that have not finished their first join. With `last-man-standing` one new disk is enough, "
-        + "if its node had quorum with absent ones alone.")
+        + "disks, or nodes that have not finished their first join.")
     { AwaitsOperator = true };
 
     public static Exemption FencingUnavailable { get; } = new(
