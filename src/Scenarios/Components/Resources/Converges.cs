@@ -68,15 +68,16 @@ internal sealed class Converges(ITruth truth) : IChecker
     private string? FindMissing(NodeSet core, NodeSet degraded, IEnumerable<ResourceGroup> groups)
     {
         var (members, log) = (core - truth.RemoteNodes, truth.Exemptions);
-        if (MayLackChange(members) && log.Grant(SharedExemptions.VotesInTransition)) return null;
         if (!truth.HaveOneView(members, degraded | truth.RemoteNodes))
-            return MayWaitForStalled(members, degraded) && log.Grant(RecoveryExemptions.EmptyDisks)
-                ? null
-                : $"{truth.Cluster.NamesOf(members)} have not come together in one view";
+            return (MayWaitForStalled(members, degraded) && log.Grant(RecoveryExemptions.EmptyDisks))
+                || (RecoveryDoubts.HaveDiverged(truth) && log.Grant(RecoveryExemptions.DivergedHistories))
+                    ? null
+                    : $"{truth.Cluster.NamesOf(members)} have not come together in one view";
+        if (MayLackChange(members) && log.Grant(RecoveryExemptions.MissedChange)) return null;
         if (MayWaitForAll(members) && log.Grant(RecoveryExemptions.WaitsForAll)) return null;
         if (MayWaitForMemory(members, members) && log.Grant(RecoveryExemptions.EmptyDisks)) return null;
         if (NeedsFirstJoin(members) && log.Grant(RecoveryExemptions.EmptyDisks)) return null;
-        if (LacksVotes(members) && log.Grant(SharedExemptions.VotesInTransition)) return null;
+        if (LacksVotes(members) && log.Grant(RecoveryExemptions.MissedChange)) return null;
         if (MayLoseByRule(members) && log.Grant(RecoveryExemptions.QuorumMoved)) return null;
         foreach (var node in core)
             if (!truth.Quorate(node))
