@@ -45,6 +45,27 @@ public sealed class ResourceUpdateTests : ChangingCluster
     }
 
     [Fact]
+    public async Task A_replaced_resource_is_not_stopped_under_both_ids_at_once()
+    {
+        // Of two unmounts at once one would fail, and the node be fenced.
+        Folder.Script("a/ocf/resource.d/test/mount", $"""
+            [ "$1" != stop ] || flock -n {Folder.At("busy")} sleep 1 || touch {Folder.At("overlap")}
+            exec {Folder.At("a")}/ocf/resource.d/test/still "$1"
+            """);
+        var text = Text("a", "disk web", Network).Replace(":still", ":mount")
+            + "constraints: [{order: disk then web}]\n";
+        await StartAsync("a", text);
+        await Polling.UntilAsync(() => Running().Length == 2, "both run");
+        File.WriteAllText(
+            Folder.At("next"),
+            text.Replace("id: disk", "id: data").Replace("disk then", "data then")
+                .Replace("state: disk", "state: disk, options: sync"));
+        await RunAsync("config", "apply", Folder.At("next"));
+        Assert.False(File.Exists(Folder.At("overlap")));
+        Assert.Equal((1, 2), (Count("start", "data"), Count("start", "web")));
+    }
+
+    [Fact]
     public async Task Eight_resources_stop_side_by_side()
     {
         string[] ids = [.. Enumerable.Range(1, 8).Select(i => $"vm{i}")];

@@ -71,6 +71,13 @@ internal abstract class KnownResources
         OrphanBefore(resource) is { State: not (ResourceState.StopFailed or ResourceState.Unknown) };
 
     /// <summary>
+    /// Whether an agent is changing what may be the same thing under another id. Of two unmounts at once one fails, and
+    /// the node would be fenced. So an order for the other id is dropped meanwhile, and the coordinator repeats it.
+    /// </summary>
+    public bool IsAliasChanging(LocalResource resource) =>
+        (resource.Successor ?? OrphanBefore(resource))?.State.IsChanging() == true;
+
+    /// <summary>
     /// A renamed resource that is left alone counts as its former instance, which nothing stops. Else it would be
     /// started or promoted elsewhere (a-rename-under-maintenance-starts-no-second-instance).
     /// </summary>

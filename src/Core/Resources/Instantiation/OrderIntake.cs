@@ -27,6 +27,7 @@ internal sealed class OrderIntake(
             return;
         }
 
+        if (action.Action is AgentAction.Stop or AgentAction.Demote && resources.IsAliasChanging(resource)) return;
         if (resource.TryDefer(from, action)) return;
         if (action.Action == AgentAction.Notify)
         {

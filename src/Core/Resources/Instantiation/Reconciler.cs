@@ -51,7 +51,7 @@ internal sealed class Reconciler(LocalResources resources, AgentCalls calls)
     public void OnStopOrphan(StopOrphan order, Effects effects)
     {
         if (resources.FindOrphan(order.Resource) is not { IsReleased: false } orphan
-            || order.Action != StopOrphan.NextIn(orphan.State)) return;
+            || order.Action != StopOrphan.NextIn(orphan.State) || resources.IsAliasChanging(orphan)) return;
         if (order.Action == AgentAction.Monitor) calls.CheckAgain(orphan, effects);
         else calls.StepDown(orphan, effects);
     }
