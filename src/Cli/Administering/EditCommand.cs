@@ -37,10 +37,11 @@ internal static class EditCommand
                     IsDryRun = parsed.GetValue(dryRun),
                     SkipsAgents = skipsAgents is not null && parsed.GetValue(skipsAgents),
                 });
+                var before = subject is null || parsed.GetValue(dryRun) ? null : await cluster.StatusAsync();
                 if (await applier.EditAsync(file => Change(order, file)) is not { } change) return;
                 if (parsed.GetValue(noWait)) return;
                 if (finish is not null) await finish(cluster);
-                var shortfall = await change.AwaitCarriedOutAsync(subject);
+                var shortfall = await change.AwaitCarriedOutAsync(subject, before);
                 terminal.Output.WriteLine(shortfall is null ? "done" : $"done, but {shortfall}");
             }));
         return command;

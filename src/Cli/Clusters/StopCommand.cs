@@ -10,6 +10,8 @@ internal static class StopCommand
 {
     private const string Name = "cluster stop";
 
+    private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(2);
+
     public static Command Create(Terminal terminal)
     {
         var (socket, dryRun) = (LocalNode.SocketOption(), ChangeCommand.DryRunOption());
@@ -30,26 +32,39 @@ internal static class StopCommand
             var previews = new Previews(Name, path, terminal, stop);
             if (parsed.GetValue(dryRun))
             {
-                Previews.Print(Name, await previews.GetAsync(new PreviewStop()), terminal);
+                // What is left running is printed as a consequence.
+                var preview = await previews.GetAsync(new PreviewStop());
+                Previews.Print(Name, preview with { Steps = [.. preview.Steps.Where(IsAction)] }, terminal);
                 return ExitCode.Success;
             }
 
             var status = await LocalNode.StatusAsync(path, stop);
             var foreseen = await previews.TryGetAsync(new PreviewStop());
-            await StopAsync(path, TimeSpan.FromSeconds(parsed.GetValue(timeout)), stop);
-            return Report(status, foreseen?.Steps ?? [], terminal);
+            var stopping = StopAsync(path, TimeSpan.FromSeconds(parsed.GetValue(timeout)), stop);
+            await WatchAsync(stopping, foreseen, previews, terminal);
+            return Report(status, foreseen is { Outcome: OperatorOutcome.Done } ? foreseen.Steps : null, terminal);
         });
         return command;
     }
 
-    /// <summary>No node is left to ask afterwards. An unmanaged resource with a lease is among the stops.</summary>
-    private static IEnumerable<(string Id, string Node)> LeftRunning(
-        ClusterStatus before, IReadOnlyList<PreviewStep> steps) =>
-        from resource in before.Resources
-        from node in before.Nodes
-        where resource.MayBeOn(node.Name) && (!resource.IsManaged || node.IsInMaintenance || node.IsDetached)
-            && !steps.Contains(new PreviewStep(AgentAction.Stop.Word(), resource.Id, node.Name))
-        select (resource.Id, node.Name);
+    private static bool IsAction(PreviewStep step) => step.Action != PreviewStep.LeaveRunning;
+
+    private static Consequence? BlockerIn(Previewed? preview) =>
+        preview?.Consequences.FirstOrDefault(each => each is { Kind: Consequence.Node, IsHarmful: true });
+
+    /// <summary>Warns of a stop that has failed, before the command or during it.</summary>
+    private static async Task WatchAsync(Task stopping, Previewed? foreseen, Previews previews, Terminal terminal)
+    {
+        var warned = new HashSet<Consequence>();
+        for (var latest = foreseen; ; latest = await previews.TryGetAsync(new PreviewStop()))
+        {
+            if (BlockerIn(latest) is { } blocker && warned.Add(blocker))
+                terminal.Error.WriteLine($"warning: {Name}: the cluster will {blocker.Text}");
+            if (await Task.WhenAny(stopping, Task.Delay(CheckInterval)) == stopping) break;
+        }
+
+        await stopping;
+    }
 
     private static async Task StopAsync(string socket, TimeSpan timeout, CancellationToken stop)
     {
@@ -69,11 +84,20 @@ internal static class StopCommand
         }
     }
 
-    private static int Report(ClusterStatus before, IReadOnlyList<PreviewStep> steps, Terminal terminal)
+    /// <param name="steps">Of the dry run, since no node is left to ask afterwards; null if there was none.</param>
+    private static int Report(ClusterStatus before, IReadOnlyList<PreviewStep>? steps, Terminal terminal)
     {
-        terminal.Output.WriteLine($"{Name}: stopped {Names(node => node.IsMember)}");
-        foreach (var (id, node) in LeftRunning(before, steps))
-            terminal.Output.WriteLine($"  left running: {id} on {node}");
+        var left = steps?.Where(each => !IsAction(each)).ToList() ?? [];
+        (string Word, string Nodes)[] ends =
+        [
+            ("stopped", Names(node => node.IsMember && !left.Exists(each => each.Node == node.Name))),
+            ("detached", Names(node => node.IsMember && left.Exists(each => each.Node == node.Name))),
+        ];
+        var summary = from end in ends where end.Nodes != "" select $"{end.Word} {end.Nodes}";
+        terminal.Output.WriteLine($"{Name}: {string.Join("; ", summary)}");
+        foreach (var each in left) terminal.Output.WriteLine($"  left running: {each.Resource} on {each.Node}");
+        if (steps is null)
+            terminal.Error.WriteLine($"warning: {Name}: what is unmanaged or in maintenance may be left running");
         if (Names(node => node.IsUnclean) is not "" and var lost)
             throw new CommandFailure(
                 ExitCode.Indeterminate, $"{Name}: could not reach {lost}; run 'systemctl stop ocf' there");

@@ -48,11 +48,12 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
 
     /// <summary>Waits until the cluster has done all that it can, and fails if a changed resource has failed.</summary>
     /// <param name="subject">The resource or group that the command names; null for none.</param>
+    /// <param name="before">The status before the change, if there is a subject.</param>
     /// <returns>
     /// What else keeps the subject from being as it is wanted, or without one a changed resource from running; null for
     /// nothing.
     /// </returns>
-    public async Task<string?> AwaitCarriedOutAsync(string? subject)
+    public async Task<string?> AwaitCarriedOutAsync(string? subject, ClusterStatus? before = null)
     {
         try
         {
@@ -67,15 +68,15 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
 
         var status = await cluster.StatusWithFactsAsync();
         var changed = difference.Outdated.Concat(difference.Created).ToHashSet();
+        var concerned = status.Resources.Where(each => changed.Contains(each.Id)
+            || (subject is not null && each.IsPartOf(subject) && !WasBlocked(each, before))).ToList();
         string[] failures =
         [
-            .. from each in status.Resources
-               where changed.Contains(each.Id) || (subject is not null && each.IsPartOf(subject))
+            .. from each in concerned
                where each is { IsDisabled: false, IsManaged: true } && !each.RunsOn.Any()
                from failed in each.Instances.Where(instance => instance.FailCount > 0).Take(1)
                select $"'{each.Id}' does not run: it has failed on {failed.Node} ({failed.Reason})",
-            .. from each in status.Resources
-               where changed.Contains(each.Id) || (subject is not null && each.IsPartOf(subject))
+            .. from each in concerned
                from stuck in each.Instances
                where stuck.State == ResourceState.StopFailed
                select $"'{each.Id}' could not be stopped on {stuck.Node} ({stuck.Reason})",
@@ -89,6 +90,11 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
         return status.Resources
             .FirstOrDefault(each => changed.Contains(each.Id) && each.Obstacle != "" && !each.RunsOn.Any())?.Obstacle;
     }
+
+    /// <summary>A stop that had failed before is no failure of an edit that asks for neither start nor stop.</summary>
+    private static bool WasBlocked(ResourceSummary now, ClusterStatus? before) =>
+        before?.Resources.FirstOrDefault(each => each.Id == now.Id) is { } was && was.IsDisabled == now.IsDisabled
+        && was.Instances.Any(each => each.State == ResourceState.StopFailed);
 
     /// <summary>A node that unfences itself at a new device restarts once more, which is no failure.</summary>
     private async Task<bool> IsQuorateAsync()

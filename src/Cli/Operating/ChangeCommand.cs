@@ -87,7 +87,9 @@ internal static class ChangeCommand
             // No data is given up before the operator has been shown the loss.
             if (each.Action == OperatorAction.ForcePromote)
                 Previews.Confirm($"{each}", LossOf(each, await previews.GetAsync(PreviewOf(each))), terminal);
+            var endsOwnNode = each.Action == OperatorAction.Lock && await IsOwnNodeAsync(each.Node, socket, stop);
             var outcome = await RunAsync(each, socket, stop);
+            if (!endsOwnNode) RequireStatus(each, outcome.Status);
             Report(each, outcome, terminal);
             last = outcome.Status;
             if (each.Action != asked.Action && each.Lifetime == TimeSpan.Zero)
@@ -103,6 +105,22 @@ internal static class ChangeCommand
                 ExitCode.NotReached,
                 $"{asked}: the command stays in force, but its state is not reached; see 'ocf status'");
     }
+
+    /// <summary>Fails if the status cannot show whether the commanded state is reached.</summary>
+    public static void RequireStatus(ClusterCommand command, ClusterStatus? after)
+    {
+        // Release 0.1.0 gathers the reports only on the coordinator.
+        if (command.NoWait || !CommandedState.CanFallShort(command.Action)
+            || after is { IsComplete: true } or { IsOfEarlierRelease: true }) return;
+        var silent = after?.Nodes.Where(each => each.IsMember && !each.HasReported).Select(each => each.Name).ToList();
+        var why = silent is [_, ..] ? $"no report from {string.Join(", ", silent)}" : "no status from this node";
+        throw new CommandFailure(
+            ExitCode.Indeterminate, $"{command}: accepted, but not known to be done: {why}; see 'ocf status'");
+    }
+
+    /// <summary>A node that is locked ends, and then gives no status.</summary>
+    private static async Task<bool> IsOwnNodeAsync(string? node, string socket, CancellationToken stop) => node is null
+        || (await LocalNode.StatusAsync(socket, stop) is var status && status.Spell(node) == status.Details.Node);
 
     /// <summary>A command that does not wait has no status, and promises only that it is accepted.</summary>
     private static bool IsReached(ClusterCommand command, ClusterStatus? after) =>

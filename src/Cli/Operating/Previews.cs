@@ -9,6 +9,11 @@ internal sealed class Previews(string what, string? socket, Terminal terminal, C
     /// <summary>A member that does not answer must not hold up the command that is to fence it.</summary>
     private static readonly TimeSpan GuardTimeout = TimeSpan.FromSeconds(3);
 
+    private static readonly Previewed Unchecked = new(OperatorOutcome.Unknown, Previewed.NotKnown, [])
+    {
+        Consequences = [new("", "act without a check of the consequences, as a node does not answer", true)],
+    };
+
     /// <param name="lines">In place of the words of the steps.</param>
     public static void Print(string what, Previewed preview, Terminal terminal, IEnumerable<string>? lines = null)
     {
@@ -57,23 +62,10 @@ internal sealed class Previews(string what, string? socket, Terminal terminal, C
     /// <summary>A dry run that fails stops no command: that reports the same fault, or works without quorum.</summary>
     public async Task GuardAsync(PreviewRequest request)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        limit.CancelAfter(GuardTimeout);
-        IReadOnlyList<Consequence> found = [];
-        try
-        {
-            if (await ReadAsync(request, limit.Token) is { Objection: "" } answer) found = answer.Consequences;
-        }
-        catch (CommandFailure)
-        {
-            if (limit.IsCancellationRequested && !stop.IsCancellationRequested)
-                found = [new("", "act without a check of the consequences, as a node does not answer", true)];
-        }
-
-        Confirm(what, found, terminal);
+        if (await TryGetAsync(request) is { Objection: "" } answer) Confirm(what, answer.Consequences, terminal);
     }
 
-    /// <summary>Null if the node cannot plan in time, or runs an earlier release.</summary>
+    /// <summary>Null if the request fails, as with an earlier release. A late answer has an unknown outcome.</summary>
     public async Task<Previewed?> TryGetAsync(PreviewRequest request)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
@@ -84,7 +76,7 @@ internal sealed class Previews(string what, string? socket, Terminal terminal, C
         }
         catch (CommandFailure)
         {
-            return null;
+            return limit.IsCancellationRequested && !stop.IsCancellationRequested ? Unchecked : null;
         }
     }
 

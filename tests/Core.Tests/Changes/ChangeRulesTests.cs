@@ -190,6 +190,17 @@ public sealed class ChangeRulesTests
         AssertJudged(nodes, now with { Fencing = [watchdog] }, "with force: after the restart of all nodes");
     }
 
+    [Fact]
+    public void Arming_beside_a_lost_node_advises_to_fence_it()
+    {
+        var armed = WithVotes(1, 1, 1);
+        var nodes = new ChangingCluster(armed with { Properties = armed.Properties with { IsFencingDisarmed = true } });
+        Lose(nodes, 2);
+        AssertJudged(
+            nodes, armed,
+            "with force: 'n2' is away and would have to be fenced; wait until it is back, or run: ocf fence n2;");
+    }
+
     private static void Lose(ChangingCluster nodes, Index node)
     {
         nodes.Cluster.Nodes[node].PowerOff();

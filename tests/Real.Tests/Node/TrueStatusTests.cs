@@ -68,6 +68,34 @@ public sealed class TrueStatusTests : ChangingCluster
     }
 
     [Fact]
+    public async Task An_earlier_failed_stop_fails_only_the_edits_that_need_a_stop()
+    {
+        await StartAsync("a", Text("a", "web", network: 241).Replace("params", "on-fail: {stop: block}, params"));
+        await File.WriteAllTextAsync(Folder.At("a/running-web.stuck"), "");
+        await FallShortAsync("resource", "ban", "web", "a");
+        Assert.Contains("done, but", await RunAsync("resource", "meta", "web", "migration-threshold=3"));
+        await FallShortAsync("resource", "update", "web", "meta", "target-role=Stopped");
+        await FallShortAsync("resource", "update", "web", "state=other");
+    }
+
+    [Fact]
+    public async Task A_cluster_stop_says_what_blocks_it_and_which_node_detaches()
+    {
+        var text = Text("a b", "web db", network: 242).Replace("params", "on-fail: {stop: block}, params");
+        await StartAsync("a b", text + Slowly + Pair);
+        await UntilStartedAsync("web", "db");
+        await RunAsync("resource", "move", "db", "b");
+        await RunAsync("resource", "unmanage", "db");
+        await File.WriteAllTextAsync(Folder.At("a/running-web.stuck"), "");
+        using var stop = new OcfProgram("cluster", "stop", "--all", "--socket", Socket);
+        await stop.UntilLoggedAsync("first run 'ocf resource cleanup' for web on a");
+        File.Delete(Folder.At("a/running-web.stuck"));
+        (await OcfProgram.RunAsync(90, "resource", "cleanup", "web", "--socket", Socket)).Dispose();
+        Assert.True(await stop.EndAsync(120) == 0, $"{stop}");
+        Assert.Equal("cluster stop: stopped a; detached b\n  left running: db on b\n", stop.Output);
+    }
+
+    [Fact]
     public async Task A_key_that_would_fail_the_next_start_is_a_finding()
     {
         await StartAsync("a b", Text("a b", "web", network: 242) + Slowly + Pair);
@@ -87,6 +115,9 @@ public sealed class TrueStatusTests : ChangingCluster
         await UntilStartedAsync("web");
         await RunAsync("fence", "disarm");
         Kill("a");
+        await UntilStatusSaysAsync("  run: ocf fence a\n");
+        using var early = await OcfProgram.RunAsync(90, "fence", "arm", "--timeout", "3", "--socket", Socket);
+        Assert.Contains("run: ocf fence a; if that fails", early.Output + early.Error);
         foreach (var command in (string[])["fence a", "fence arm"])
         {
             await UntilStatusSaysAsync($"  run: ocf {command}\n");

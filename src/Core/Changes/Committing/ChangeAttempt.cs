@@ -150,7 +150,10 @@ internal sealed class ChangeAttempt(
     private string DelayBy(string peer) =>
         $"one node of a pair commits nothing until the other is off, and '{peer}' is not fenced"
         + (Correction is null ? "" : " with these settings either")
-        + $"; see 'ocf fence history', or switch it off and run: ocf fence confirm {peer}";
+        + (context.Configuration.Properties.MaintenanceMode
+            ? $"; run: ocf fence {peer}; if that fails,"
+            : "; see 'ocf fence history', or")
+        + $" switch it off and run: ocf fence confirm {peer}";
 
     /// <summary>The history comes once the peer is fenced, and the file is then validated again.</summary>
     private void CorrectDevices(ParsedFile running, ParsedFile file, Effects effects)

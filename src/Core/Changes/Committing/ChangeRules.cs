@@ -236,7 +236,8 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         foreach (var name in (_now.AllNodes - context.Present - context.KnownOff).Select(_now.NameOf))
             yield return new Objection(
                 $"'{name}' is away and {(disarms ? "would stay armed" : "would have to be fenced")}; wait until it is "
-                + $"back, or switch it off and run: ocf fence confirm {name}", CanBeForced: true);
+                + $"back, or run: ocf fence {name}; if that fails, switch it off and run: ocf fence confirm {name}",
+                CanBeForced: true);
     }
 
     /// <summary>A deleted DLM runs until it is stopped, but nothing is recovered for it any more.</summary>

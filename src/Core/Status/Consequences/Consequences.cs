@@ -39,17 +39,13 @@ internal static class Consequences
         if (run.Stuck.Select(each => $"{each.Id} on {cluster.NameOf(each.Node)}").ToList() is [_, ..] stuck)
         {
             yield return new(
-                "node", $"wait, because a stop has failed; first run 'ocf resource cleanup' for {List(stuck)}", true);
+                Consequence.Node,
+                $"wait, because a stop has failed; first run 'ocf resource cleanup' for {List(stuck)}", true);
             yield break;
         }
 
-        string[] left =
-        [
-            .. from resource in cluster.Resources
-               from node in cluster.AllNodes.Those(each => run.LeavesRunning(resource, each)).Select(cluster.NameOf)
-               select $"{resource.Id} on {node}",
-        ];
-        if (left.Length > 0) yield return new("node", $"leave {List(left)} running", IsHarmful: false);
+        if (List(run.LeftRunning.Select(each => $"{each.Resource} on {each.Node}")) is not "" and var left)
+            yield return new(Consequence.Node, $"leave {left} running", IsHarmful: false);
         if (!run.Fenced.IsEmpty) yield return OfFencing(run.Fenced, cluster);
         if (!run.After.Members.IsEmpty) yield return OfKept(run.After.Members, cluster);
         if (List(LeasedTickets(run)) is not "" and var lost) yield return OfLostTickets(lost);
@@ -126,7 +122,8 @@ internal static class Consequences
         new("fencing", $"lose {Names(nodes, cluster)} to fencing", IsHarmful: true);
 
     private static Consequence OfKept(NodeSet nodes, ClusterConfiguration cluster) =>
-        new("node", $"keep {Names(nodes, cluster)} as a member, for quorum or a resource that cannot stop", false);
+        new(Consequence.Node, $"keep {Names(nodes, cluster)} as a member, for quorum or a resource that cannot stop",
+            IsHarmful: false);
 
     private static Consequence OfClients(NodeSet nodes, ClusterConfiguration cluster, IEnumerable<string> held)
     {

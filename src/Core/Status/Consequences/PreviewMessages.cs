@@ -57,7 +57,9 @@ internal sealed partial record PreviewStop : PreviewRequest
     internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster) =>
         Manager is IPlanningManager { View.Current: not null, Picture: { IsWhole: true } picture }
         && DryRun.OfClusterStop(picture.Now ?? picture.Known) is var run
-            ? Previewed.Of(run.Stuck.Any() ? [] : run.Steps, Consequences.OfClusterStop(run), isSoAlready: false)
+            ? Previewed.Of(
+                (run.Stuck.Any() ? [] : run.Steps).Concat(run.LeftRunning), Consequences.OfClusterStop(run),
+                isSoAlready: false)
             : Previewed.Of(null);
 }
 

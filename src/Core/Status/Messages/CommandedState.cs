@@ -34,6 +34,11 @@ internal sealed class CommandedState
         ? Obstacle ?? StaysInForce ?? StillActive
         : StaysInForce ?? Obstacle ?? LeftAlone ?? StillActive;
 
+    /// <summary>Whether only a status can tell. For other commands the coordinator's answer is the proof.</summary>
+    public static bool CanFallShort(OperatorAction action) => action is OperatorAction.Disable or OperatorAction.Enable
+        or OperatorAction.Restart or OperatorAction.Ban or OperatorAction.Manage or OperatorAction.Standby
+        or OperatorAction.Unstandby or OperatorAction.Lock or OperatorAction.Unmaintenance;
+
     private string? Obstacle => Array.Find(_meant, each => each.Obstacle != "")?.Obstacle;
 
     private string? LeftAlone => Array.Find(_meant, IsLeftAlone) is { } left

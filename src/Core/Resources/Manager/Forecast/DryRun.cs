@@ -67,6 +67,14 @@ internal sealed class DryRun : IForecastLog
         from node in (nodes - Before.Maintenance - Fenced).Select(one => one)
         select (member.Id, node);
 
+    /// <summary>The instances that go on without a daemon, also where that has ended before.</summary>
+    public IEnumerable<PreviewStep> LeftRunning =>
+        from resource in Cluster.Resources
+        from node in Cluster.AllNodes.Select(one => one)
+        where _leftRunning.Contains((resource.Index, node))
+            || (!Before.Members.Contains(node) && Before.Detached.IsActiveOn(node, resource.Id))
+        select new PreviewStep(PreviewStep.LeaveRunning, resource.Id, Cluster.NameOf(node));
+
     private ClusterConfiguration Cluster => Before.Configuration;
 
     public static DryRun Of(Situation now, bool isQuorate = true) => new DryRun(now, now, isQuorate).Play();
@@ -116,10 +124,6 @@ internal sealed class DryRun : IForecastLog
         run._forecast.Lose(NodeSet.Of(node));
         return run.Play();
     }
-
-    /// <summary>Whether it goes on without a daemon there, also where that has ended before.</summary>
-    public bool LeavesRunning(Resource resource, NodeId node) => _leftRunning.Contains((resource.Index, node))
-        || (!Before.Members.Contains(node) && Before.Detached.IsActiveOn(node, resource.Id));
 
     void IForecastLog.OnPlacing(in Situation now)
     {

@@ -20,6 +20,9 @@ public sealed partial record PreviewStep(
     internal const string ResetNode = "reset node";
     internal const string DetachNode = "detach node";
 
+    /// <summary>Only in the answer to <see cref="PreviewStop"/>.</summary>
+    internal const string LeaveRunning = "leave running";
+
     public static PreviewStep Of(PlannedAction step, ClusterConfiguration cluster) =>
         new(step.Action.Word(), cluster.Resources[step.Resource].Id, cluster.NameOf(step.Node));
 
@@ -35,6 +38,7 @@ public sealed partial record Consequence([Max(20)] string Kind, [Max(1000)] stri
 {
     internal const string Quorum = "quorum";
     internal const string Outage = "outage";
+    internal const string Node = "node";
     internal const string Site = "site";
     internal const string Clients = "clients";
 }
