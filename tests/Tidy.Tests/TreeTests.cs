@@ -18,6 +18,7 @@ public sealed partial class TreeTests
         ["tests/Races.Tests"] = "the threads of the client and of the C library, under Coyote",
         ["tests/Real.Tests/Lab"] = "the lab, which runs the nodes that the other tests of that project run too",
         ["tests/Real.Tests/Monitoring"] = "the monitor beside real nodes",
+        ["tests/Real.Tests/Operator"] = "seeded commands at the whole program, judged by the files of its agents",
         ["tests/Real.Tests/Releases"] = "what earlier releases have stored and offered, against the whole program",
         ["tests/Scheduler.Tests/Mutants"] = "compares plans for mutated cases with those of another scheduler",
         ["tests/Scheduler.Tests/Oracle"] = "compares plans for random clusters with those of another scheduler",
