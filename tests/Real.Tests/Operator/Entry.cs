@@ -23,6 +23,9 @@ internal sealed record Entry(string Arguments = "")
     /// <summary>The node that it is meant to switch off.</summary>
     public string? Fences { get; init; }
 
+    /// <summary>The group in which it changes an id.</summary>
+    public string? Renames { get; init; }
+
     /// <summary>It ends only when all steps of its dry run are done.</summary>
     public bool Settles { get; init; } = true;
 

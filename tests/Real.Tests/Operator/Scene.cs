@@ -6,6 +6,9 @@ namespace Ocf.Tests.Operator;
 /// <summary>The status before a command, and the terminal, node and subject that the seed has chosen.</summary>
 internal sealed record Scene(Dice Dice, ClusterStatus Status, string Terminal, string Node, string Subject)
 {
+    /// <summary>The groups in which an old file may have other ids.</summary>
+    public IReadOnlyCollection<string> Renamed { get; init; } = [];
+
     public string Id => IdOf(Subject);
 
     public string Group => Services.GroupOf(Subject);

@@ -11,6 +11,7 @@ internal sealed class Session
     private readonly Dice _dice;
     private readonly Judge _judge;
     private readonly Keyboard _keyboard;
+    private readonly HashSet<string> _renamed = [];
 
     /// <param name="seed">An even one has a pair, and an odd one three nodes.</param>
     private Session(Site site, ulong seed)
@@ -59,11 +60,13 @@ internal sealed class Session
 
     private (Scene Scene, Entry Entry) Draw()
     {
-        var scene = Scene.Draw(_dice, Status);
+        var scene = Scene.Draw(_dice, Status) with { Renamed = _renamed };
         var holds = _judge.Holds;
         // The more is in force, the sooner some of it ends, so that services run most of the time.
         var undoes = _dice.Chance(Math.Min(60, 12 * holds.Length));
-        return (scene, undoes ? Repertoire.Undo(_dice.Pick(holds), scene) : Repertoire.Draw(scene));
+        var entry = undoes ? Repertoire.Undo(_dice.Pick(holds), scene) : Repertoire.Draw(scene);
+        if (entry.Renames is { } group) _renamed.Add(group);
+        return (scene, entry);
     }
 
     private async Task TypeAsync()
