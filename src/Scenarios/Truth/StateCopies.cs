@@ -87,7 +87,9 @@ internal sealed class StateCopies(Settling settling)
     /// Half of a pair without fencing cannot tell a dead peer from a split, so it commits nothing until an operator
     /// confirms (a-pair-without-fencing-promotes-nothing-on-one-node).
     /// </summary>
-    private bool HasStartedAlone(ITruth truth, NodeId node) => (HolderExemptions.IsUnfencedPair(truth.Cluster) || TrustsAbsence(truth)) && truth is IExactTruth exact && _currentIn[node.Index] != exact.LifeOf(node)
+    private bool HasStartedAlone(ITruth truth, NodeId node) =>
+        (HolderExemptions.IsUnfencedPair(truth.Cluster) || TrustsAbsence(truth))
+        && truth is IExactTruth exact && _currentIn[node.Index] != exact.LifeOf(node)
         && (truth.Cluster.MemberNodes & truth.Fencing.ByOperator).Those(truth.Fenced).IsEmpty;
 
     /// <summary>Without <c>startup-fencing</c> the same holds until the peer that was never seen is fenced.</summary>

@@ -93,8 +93,8 @@ internal sealed class StopCauses(IExactTruth truth)
 
     private bool HasOwnReason(ResourceGroup group, NodeId node) =>
         truth.OrderedOff(group.Index).Contains(node) || Of(group).IsDisturbed || Of(group).OutOfScope.Contains(node)
-        || IsShunned(node) || truth.Cluster.Tickets.Any(each => group.Has(each.Resource) && (IsRevoked(each) || HasExpired(each, node)))
-        || HasChangedRule(group) || IsHalfStarted(group, node);
+        || IsShunned(node) || HasChangedRule(group) || IsHalfStarted(group, node)
+        || truth.Cluster.Tickets.Any(each => group.Has(each.Resource) && (IsRevoked(each) || HasExpired(each, node)));
 
     /// <summary>
     /// A slow node may find by its clock that a lease has ended, before it reports that
