@@ -32,7 +32,7 @@ public sealed class ChangeCommandTests
     }
 
     private static ClusterStatus StatusWith(NodeSummary bob) =>
-        new([Online("alice", 0), bob], []) { Details = Details };
+        new(7, true, [Online("alice", 0), bob], []) { Details = Details };
 
     private static CommandFailure? FailureOf(ClusterCommand command, ClusterStatus? after) =>
         (CommandFailure?)Xunit.Record.Exception(() => ChangeCommand.RequireStatus(command, after));
