@@ -57,6 +57,9 @@ internal interface IServiceTruth : IExactTruth
     /// <summary>The nodes whose cable is pulled, so that their fencing heuristics fail.</summary>
     NodeSet Unplugged { get; }
 
+    /// <summary>Whether the driver of that node's watchdog fails each call.</summary>
+    bool HasBrokenWatchdog(NodeId node);
+
     /// <summary>The nodes that no longer have their first disk.</summary>
     NodeSet ReplacedDisks { get; }
 

@@ -61,6 +61,9 @@ internal sealed class PowerDevice : IWorldPart
 
     public void Remove(DeviceFault fault) => _faults.Remove(fault);
 
+    public bool HasBrokenDriver(NodeId node) =>
+        _faults.Exists(fault => fault is { How: DeviceFaultKind.DriverError, Remaining: null } && fault.Concerns(node));
+
     /// <summary>Uses a fault of that kind once; null if the node meets none.</summary>
     public DeviceFault? Take(NodeId node, DeviceFaultKind how)
     {

@@ -179,6 +179,9 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     bool IExactTruth.IsAnyAgentBroken() => world.Nodes.Any(node => node.Agents.Faults.IsAnyBroken);
 
+    public bool HasBrokenWatchdog(NodeId node) =>
+        Cluster.WatchdogOf(node) is { } device && world.Power[device.Index].HasBrokenDriver(node);
+
     public bool IsDeviceHealthy(int device) => world.Power[device].IsHealthy;
 
     public bool IsWantedInDoubt(int group) =>

@@ -33,7 +33,8 @@ public sealed class PrinterTests
     public void A_cib_is_printed_and_imported(string path)
     {
         var beside = Path.Combine(ProgramRun.Root, Path.GetDirectoryName(path) ?? "", "corosync.conf");
-        Check(File.ReadAllText(Path.Combine(ProgramRun.Root, path)), File.Exists(beside) ? File.ReadAllText(beside) : null);
+        Check(File.ReadAllText(Path.Combine(ProgramRun.Root, path)),
+            File.Exists(beside) ? File.ReadAllText(beside) : null);
     }
 
     [Fact]
@@ -63,7 +64,8 @@ public sealed class PrinterTests
         var config = $"{Pcs} config" + (Regex.IsMatch(cib, "<node [^>]*[^/]>") ? OfNodes : "");
         const string Commands = "pcs -f cib.xml resource config --output-format cmd; echo; "
             + "pcs -f cib.xml stonith config --output-format cmd";
-        (string Command, string Cib)[] printers = [(config, cib), (Commands, OnlyResources(cib)), ("crm configure show", cib)];
+        (string Command, string Cib)[] printers = [(config, cib), (Commands, OnlyResources(cib)),
+            ("crm configure show", cib)];
         var differences = new List<string>();
         foreach (var (command, shown) in printers)
         foreach (var script in (string[])[command, $"script -qec 'stty cols 80; ({command}) 2> /dev/null' /dev/null"])
@@ -95,8 +97,10 @@ public sealed class PrinterTests
 
     private static string Print(PacemakerTools tools, string script)
     {
-        if (Environment.GetEnvironmentVariable("OCF_ORACLE_CACHE") is not { Length: > 0 } folder) return tools.Run(script);
-        var path = Path.Combine(folder, Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(script + tools.Cib))));
+        if (Environment.GetEnvironmentVariable("OCF_ORACLE_CACHE") is not { Length: > 0 } folder)
+            return tools.Run(script);
+        var path =
+            Path.Combine(folder, Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(script + tools.Cib))));
         if (!File.Exists(path)) File.WriteAllText(path, tools.Run(script));
         return File.ReadAllText(path);
     }

@@ -38,11 +38,13 @@ public sealed class ScriptTests
     [InlineData("V=1; ((W++)); systemctl start V; (echo $V)", "1")]
     [InlineData("case a in a) :;; esac; V=1", "1")]
     public async Task A_variable_that_is_followed_has_its_value(string change, string value) => Assert.Matches(
-        $"fake: \"?<{value}>", (await ImportAsync($"{Start}{change}\npcs resource create a Dummy \"fake=<\"\"$V\"\">\"")).Output);
+        $"fake: \"?<{value}>",
+            (await ImportAsync($"{Start}{change}\npcs resource create a Dummy \"fake=<\"\"$V\"\">\"")).Output);
 
     [Fact]
     public async Task A_command_behind_a_query_may_not_run() => Assert.Contains(
-        "read as if it ran once", (await ImportAsync($"{Start}pcs resource status a && pcs resource create a Dummy")).Error);
+        "read as if it ran once",
+            (await ImportAsync($"{Start}pcs resource status a && pcs resource create a Dummy")).Error);
 
     [Fact]
     public async Task A_resource_may_be_called_status()

@@ -88,8 +88,8 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
 
     public string Reason => _attempts.Reason;
 
-    IEnumerable<Finding> IInspected.Findings =>
-        _off.Watchdogs.Findings.Concat(_orders.Findings).Concat(_reboots.Findings).Concat(_admission.Findings);
+    IEnumerable<Finding> IInspected.Findings => _off.Watchdogs.Findings
+        .Concat(_orders.Findings).Concat(_reboots.Findings).Concat(_admission.Findings(Pending));
 
     /// <summary>Those of <see cref="KnownOff"/> that did not leave by themselves.</summary>
     internal NodeSet Fenced => _off.Fenced;

@@ -13,7 +13,7 @@ namespace Ocf.Resources;
 /// <remarks>The replicated state cannot hold this, because its log may get a leader only through a fencing.</remarks>
 internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
 {
-    private static readonly FindingKind FencingOpen = new(
+    internal static readonly FindingKind FencingOpen = new(
         "peer-may-be-fenced", "knows that {peer} gets no resources until a request to fence it has ended",
         "wait, and see 'ocf fence history'") { Form = FindingForm.Shared };
 
@@ -33,8 +33,6 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
         .Where(each => each.Report.View == _sent.View && each.Report.Stage != NodeStage.Admitted)
         .Aggregate(off.View?.Nodes ?? NodeSet.Empty, (nodes, each) => nodes - each.From);
 
-    public IEnumerable<Finding> Findings => Cutting.Select(node => FencingOpen.About(off.Configuration.NameOf(node)));
-
     /// <summary>The members whose storage some member is cutting.</summary>
     private NodeSet Cutting
     {
@@ -46,6 +44,18 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
                     nodes |= report.Cutting;
             return nodes & (off.View?.Nodes ?? NodeSet.Empty);
         }
+    }
+
+    /// <summary>
+    /// A request is also open between two attempts. The failed one may have cut the storage of a member that has not
+    /// noticed it yet (a-member-that-a-hanging-device-has-cut-off-is-reported).
+    /// </summary>
+    /// <param name="pending">The nodes that this one wants fenced.</param>
+    public IEnumerable<Finding> Findings(NodeSet pending)
+    {
+        var retried = (pending & (off.View?.Nodes ?? NodeSet.Empty)).Those(
+            node => off.Configuration.Fencing.Any(device => device.LeavesPower && device.Targets.Contains(node)));
+        return (Cutting | retried).Select(node => FencingOpen.About(off.Configuration.NameOf(node)));
     }
 
     public void Take(in Input input)

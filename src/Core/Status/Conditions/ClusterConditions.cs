@@ -67,7 +67,7 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
             snapshot.Facts.HasFindings ? null : true,
         // It has joined again, and no device has let it in yet.
         var summary when snapshot.Reports(summary, Unfencing.Fenced) == true
-            || snapshot.Reports(summary, Unfencing.MayBeFenced) == true => null,
+            || snapshot.Reports(summary, Unfencing.MayBeFenced) == true || MayBeCutOff(summary) => null,
         _ => KnowsCluster ? false : null,
     };
 
@@ -85,7 +85,7 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
             return IsFenced(node) == true && devices.Contains(FencingOf(node)?.Device) ? false : null;
         // A member that knows of its fencing asks to be let in again, and hears of the result later.
         return FactsOf(node) is not null && snapshot.Reports(summary, Unfencing.Fenced) == false
-            && snapshot.Reports(summary, Unfencing.MayBeFenced) == false
+            && snapshot.Reports(summary, Unfencing.MayBeFenced) == false && !MayBeCutOff(summary)
                 ? true
                 : null;
     }
@@ -106,6 +106,10 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
             .Sum(each => each.Number);
         return number <= int.MaxValue ? (int)number : null;
     }
+
+    /// <summary>A device that has yet to answer may have acted already.</summary>
+    private bool MayBeCutOff(NodeSummary node) =>
+        snapshot.Findings.Any(each => each.Is(NodeAdmission.FencingOpen) && each.Subject == node.Name);
 
     private View? ViewOf(NodeId node) => Details.View is { } view && view.Contains(node) ? view : null;
 

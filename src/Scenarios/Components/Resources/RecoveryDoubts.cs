@@ -199,12 +199,16 @@ internal sealed class RecoveryDoubts(
         && truth.Cluster.Tickets.Any(
             each => each.LossPolicy == "freeze" && group.Has(each.Resource) && rules.Lacks(each) != false);
 
-    /// <summary>A member that cannot stop a resource is fenced only if those that can are a majority.</summary>
+    /// <summary>
+    /// A member that cannot stop a resource is fenced only if those that can are a majority, and not under maintenance.
+    /// </summary>
     private NodeSet StuckWithoutFencing()
     {
         var stuck = StuckWith(truth.Cluster.Resources);
         var canFence = truth.Cluster.Properties.FencingEnabled && new WorkingCore(truth).HasMostVotes(core - stuck);
-        return canFence ? StuckWith(truth.Cluster.Resources.Where(each => each.OnFail.Stop != OnFail.Fence)) : stuck;
+        if (!canFence) return stuck;
+        return StuckWith(truth.Cluster.Resources.Where(each => each.OnFail.Stop != OnFail.Fence))
+            | stuck.Those(node => (truth as IExactTruth)?.IsInMaintenance(node) == true);
     }
 
     private NodeSet StuckWith(IEnumerable<Resource> resources) =>

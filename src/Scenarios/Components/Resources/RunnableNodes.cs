@@ -7,6 +7,7 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// What "can run" means in L1: the nodes of the core that neither the configuration, an operator nor a failure forbids.
+/// A node that cannot arm its watchdog is one of those: nothing that it ran could be recovered.
 /// What depends on other resources needs them to run first, and those are judged by themselves.
 /// </summary>
 internal sealed class RunnableNodes(ITruth truth, NodeSet core, AttributeRules rules)
@@ -17,6 +18,7 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet core, AttributeRules r
     {
         var isWanted = truth.IsWanted(group.Index) || _exact?.IsWantedInDoubt(group.Index) == true;
         if (!isWanted || group.StartedMembers == 0 || truth.Cluster.Properties.StopAllResources) return NodeSet.Empty;
+        if (IsHeldByMaintenance(group)) return NodeSet.Empty;
         var inScope = ZoneVotes.Admitted(group, core, isQuorate: true, truth.Cluster);
         var nodes = Colocated(group, Role.Started, inScope.Those(node => Admits(node, group)));
         foreach (var order in Placers.OrdersBefore(group, truth.Cluster))
@@ -62,12 +64,18 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet core, AttributeRules r
         group.Members.Take(group.StartedMembers).TakeWhile(
             (member, place) => place < group.CriticalMembers || home.Those(node => IsBanned(member, node)).IsEmpty);
 
+    /// <summary>A group that runs in part on a node under maintenance may be neither completed nor moved.</summary>
+    private bool IsHeldByMaintenance(ResourceGroup group) =>
+        group.CloneOptions is null && _exact is { } exact
+        && group.Members.Any(each => !truth.ActiveOn(each.Index).Those(exact.IsInMaintenance).IsEmpty);
+
     private bool IsBanned(Resource member, NodeId node) =>
         _exact?.IsBarred(member.Index, node) == true || truth.IsBanned(member.Index, node);
 
     private bool Admits(NodeId node, ResourceGroup group) =>
         NamedNodes.Admit(truth.Cluster, group, node) && rules.Forbid(group, node, Role.Started) != true
         && !truth.IsStandby(node) && _exact?.IsInMaintenance(node) != true
+        && (truth as IServiceTruth)?.HasBrokenWatchdog(node) != true
         && !group.Members.Any(each => IsBanned(each, node))
         && (truth.ActiveOn(group.Members[^1].Index).Contains(node)
             || !(Placers.InstancesOn(node, group, truth) >= group.Instance?.Owner.NodeMax))

@@ -9,7 +9,8 @@ public sealed class AdviceTests
 {
     private const string Pair = "node 1: ash\nnode 2: elm\n";
     private const string Trio = Pair + "node 3: oak\n";
-    private const string Device = "primitive pdu stonith:fence_apc_snmp params ip=192.0.2.9 pcmk_host_list=\"ash elm oak\"\n";
+    private const string Device =
+        "primitive pdu stonith:fence_apc_snmp params ip=192.0.2.9 pcmk_host_list=\"ash elm oak\"\n";
     private const string Vip = "primitive vip IPaddr2 params ip=192.0.2.50 op monitor interval=10\n";
 
     private const string Script = """
@@ -23,11 +24,14 @@ public sealed class AdviceTests
 
     [Theory, ReleaseOnly, Needs(Need.PacemakerShells)]
     [InlineData(Trio + Device + "primitive vip Dummy op monitor interval=300 timeout=40\nprimitive web Dummy")]
-    [InlineData(Trio + Device + "primitive vip Dummy op monitor interval=10 on-fail=stop op stop interval=0 on-fail=block")]
+    [InlineData(Trio + Device
+        + "primitive vip Dummy op monitor interval=10 on-fail=stop op stop interval=0 on-fail=block")]
     [InlineData(Trio + Device + "primitive vip Dummy op monitor interval=10 op stop interval=0 on-fail=ignore")]
-    [InlineData(Trio + Device + Vip + "location cli-ban-vip-on-ash vip role=Started -inf: ash\nlocation no vip -inf: oak")]
+    [InlineData(Trio + Device + Vip
+        + "location cli-ban-vip-on-ash vip role=Started -inf: ash\nlocation no vip -inf: oak")]
     [InlineData(Trio + Device + Vip + "property symmetric-cluster=false\nlocation a vip 0: ash\nlocation p pdu 0: ash")]
-    [InlineData(Trio + Device + "primitive db ocf:pacemaker:Stateful op monitor interval=10\nclone dbs db meta promotable=true")]
+    [InlineData(Trio + Device
+        + "primitive db ocf:pacemaker:Stateful op monitor interval=10\nclone dbs db meta promotable=true")]
     [InlineData(Trio + Device + Vip + "primitive a Dummy\nclone as a\nclone vips vip\norder o Mandatory: as vips")]
     [InlineData(Trio + Device + Vip + "property no-quorum-policy=ignore maintenance-mode=true")]
     [InlineData(Pair + Vip + """
@@ -51,7 +55,8 @@ public sealed class AdviceTests
     [Fact]
     public async Task A_command_shows_no_password()
     {
-        var report = await RehearseAsync(Script + "pcs resource create db mysql op monitor interval=300s test_passwd=Sesame");
+        var report =
+            await RehearseAsync(Script + "pcs resource create db mysql op monitor interval=300s test_passwd=Sesame");
         Assert.Contains("test_passwd=YOUR_TEST_PASSWD", report);
         Assert.DoesNotContain("Sesame", report);
     }
@@ -68,8 +73,10 @@ public sealed class AdviceTests
             """));
 
     [Theory]
-    [InlineData(Script + "pcs resource create data Dummy", "perhaps of your Pacemaker cluster: the interval is assumed")]
-    [InlineData("pcs resource create vip Dummy op monitor interval=10s", "perhaps of your Pacemaker cluster: the text lists no")]
+    [InlineData(Script + "pcs resource create data Dummy",
+        "perhaps of your Pacemaker cluster: the interval is assumed")]
+    [InlineData("pcs resource create vip Dummy op monitor interval=10s",
+        "perhaps of your Pacemaker cluster: the text lists no")]
     public async Task No_statement_about_Pacemaker_rests_on_an_assumption(string text, string expected)
     {
         var report = await RehearseAsync(text);
@@ -81,7 +88,8 @@ public sealed class AdviceTests
     [Fact]
     public async Task The_report_begins_with_its_result_and_folds_equal_remarks()
     {
-        var resources = Enumerable.Range(1, 9).Select(i => $"primitive r{i} Dummy meta requires=quorum op monitor interval=9\n");
+        var resources =
+            Enumerable.Range(1, 9).Select(i => $"primitive r{i} Dummy meta requires=quorum op monitor interval=9\n");
         var report = await RehearseAsync(Trio + Device + string.Concat(resources));
         Assert.StartsWith("Every service comes back", report);
         Assert.Contains("8 more like it", Assert.Single(Regex.Matches(report, ".*requires=quorum.*")).Value);

@@ -34,10 +34,12 @@ public sealed class PacemakerClaimTests
     [Fact]
     public void Each_claim_in_the_source_has_a_test()
     {
-        var checks = Directory.GetFiles(Path.Combine(ProgramRun.Root, "src/Pacemaker/Checks"), "*.cs", SearchOption.AllDirectories);
+        var checks = Directory.GetFiles(Path.Combine(ProgramRun.Root, "src/Pacemaker/Checks"), "*.cs",
+            SearchOption.AllDirectories);
         var claims = checks.Append(Path.Combine(ProgramRun.Root, "src/Testbed/Rehearsals/Ownership.cs"))
             .SelectMany(path => Regex.Matches(
-                File.ReadAllText(path), @"(?:Check \{ get; \} = new\(|(?:Both|OnlyOcf|Unless)\(\s*\$?|(?:Response|Ignores) = )""([^""]+)"))
+                File.ReadAllText(path),
+                    @"(?:Check \{ get; \} = new\(|(?:Both|OnlyOcf|Unless)\(\s*\$?|(?:Response|Ignores) = )""([^""]+)"))
             .Select(found => found.Groups[1].Value).ToList();
         var tested = PacemakerClaim.OfDoctor.Concat(PacemakerClaim.OfRehearsal).Select(each => each.Says)
             .Concat(BeyondTheScheduler).ToList();

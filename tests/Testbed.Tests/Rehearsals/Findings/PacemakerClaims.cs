@@ -9,7 +9,8 @@ internal sealed record PacemakerClaim(string Says, string Cluster, string Events
 {
     private const string Pair = "node 1: ash\nnode 2: elm\n";
     private const string Trio = Pair + "node 3: oak\n";
-    private const string Device = "primitive pdu stonith:fence_apc params pcmk_host_list=\"ash elm oak\" pcmk_delay_max=9\n";
+    private const string Device =
+        "primitive pdu stonith:fence_apc params pcmk_host_list=\"ash elm oak\" pcmk_delay_max=9\n";
     private const string Board = "primitive pdu stonith:fence_ipmilan params pcmk_host_list=ash\n";
     private const string Vip = "primitive vip Dummy op monitor interval=10 ";
     private const string Home = "\nlocation home vip 100: ash\n";
@@ -26,15 +27,18 @@ internal sealed record PacemakerClaim(string Says, string Cluster, string Events
 
     public static IReadOnlyList<PacemakerClaim> OfDoctor { get; } =
     [
-        new("banned-everywhere", Pair + Device + Vip + "\nlocation a vip -inf: ash\nlocation b vip [-inf|0]: elm", "", NoStart),
+        new("banned-everywhere", Pair + Device + Vip + "\nlocation a vip -inf: ash\nlocation b vip [-inf|0]: elm", "",
+            NoStart),
         new("clone-restart", Two + "clone vips vip\nclone webs web\norder o Mandatory: vips webs [|symmetrical=false]",
             "-d oak|-u oak", "web +stop on ash"),
-        new("clone-restart", Two + "clone vips vip\nclone webs web [|meta interleave=true]\norder o Mandatory: vips webs",
+        new("clone-restart",
+            Two + "clone vips vip\nclone webs web [|meta interleave=true]\norder o Mandatory: vips webs",
             "-d oak|-u oak", "web +stop on ash"),
         new("colocation-against-order",
             Two + "order o Mandatory: vip web\ncolocation c inf: [vip web|web vip]\nlocation a vip -inf: ash\n"
             + "location b web 200: oak\nlocation v vip 100: elm\nlocation w web -inf: elm", "", "vip +start on oak"),
-        new("leftover-move", Pair + Device + Vip + Home + "location [cli-ban-vip-on-elm vip -inf|no vip -1]: elm", "-f ash", NoStart),
+        new("leftover-move", Pair + Device + Vip + Home + "location [cli-ban-vip-on-elm vip -inf|no vip -1]: elm",
+            "-f ash", NoStart),
         new("opt-in-without-node", Pair + Device + Vip + "\nproperty symmetric-cluster=false\nlocation p pdu 0: ash"
             + "[|\nlocation v vip 0: ash]", "", NoStart),
         new("order-circle", Two + "order a Mandatory: vip web\n[order b Mandatory: web vip|]", "", NoStart),
@@ -42,36 +46,46 @@ internal sealed record PacemakerClaim(string Says, string Cluster, string Events
             Fenced + Vip + "\nprimitive db Stateful\nclone dbs db meta promotable=[false|true]\n"
             + "location lead dbs rule $role=Promoted 100: #uname eq oak\ncolocation c inf: vip dbs:Promoted", "",
             @"\A(?!.*vip +start on oak)"),
-        new("together-and-apart", Two + "group g vip web\ncolocation c [-inf|-10]: web vip", "", @"\A(?!.*web +start on)"),
+        new("together-and-apart", Two + "group g vip web\ncolocation c [-inf|-10]: web vip", "",
+            @"\A(?!.*web +start on)"),
         new("unknown-node", Fenced + Vip + "\nlocation l vip 100: [oka|oak]", "", "vip +start on (ash|elm)"),
-        new("unknown-resource", Two + "location l web 100: oak\ncolocation c inf: vip [wep|web]", "", "vip +start on (ash|elm)"),
+        new("unknown-resource", Two + "location l web 100: oak\ncolocation c inf: vip [wep|web]", "",
+            "vip +start on (ash|elm)"),
         new("invalid-value", Fenced + Vip + "meta target-role=[Stoped|Stopped]", "", Starts),
         new("misspelt-option", Fenced + Vip + "meta [target-rol|target-role]=Stopped", "", Starts),
         new("left-switched-off", Fenced + Vip + "\nproperty maintenance-mode=[true|false]", "", NoStart),
         new("no-fencing", Trio + Vip + "\n[|" + Device + "]", "", NoStart),
         new("quorum-ignored", Fenced + Vip + "\nproperty no-quorum-policy=[ignore|stop]", "-q false", Stays),
-        new("duplicate-monitor", Fenced + Vip + "op monitor interval=[10s|11s] timeout=9", "", @"\A(?!.*vip +monitor=1)"),
+        new("duplicate-monitor", Fenced + Vip + "op monitor interval=[10s|11s] timeout=9", "",
+            @"\A(?!.*vip +monitor=1)"),
         new("fence-without-fencing", Fenced + Vip + "on-fail=fence" + Home + "property stonith-enabled=[false|true]",
             Death, @"\A(?!.*Fencing ash)"),
         new("forced-return", Fenced + Vip + "meta resource-stickiness=1000\nlocation home vip [inf|100]: ash",
             "-f ash|-u ash", "vip +start on ash"),
-        new("ignored-stop-failure", Fenced + Vip + "op stop on-fail=[ignore|block]" + Home + "[|]", FailedStop + "|", Starts),
-        new("no-monitor", Fenced + "primitive vip Dummy [|op monitor interval=10]\nmonitor pdu 60", "", @"\A(?!.*vip +monitor=)"),
-        new("unwatched-role", Fenced + "primitive db Stateful op monitor interval=10 [|op monitor interval=9 role=Promoted]" + Db,
+        new("ignored-stop-failure", Fenced + Vip + "op stop on-fail=[ignore|block]" + Home + "[|]", FailedStop + "|",
+            Starts),
+        new("no-monitor", Fenced + "primitive vip Dummy [|op monitor interval=10]\nmonitor pdu 60", "",
+            @"\A(?!.*vip +monitor=)"),
+        new("unwatched-role",
+            Fenced + "primitive db Stateful op monitor interval=10 [|op monitor interval=9 role=Promoted]" + Db,
             "", @"\A(?!.*db(:\d)? +monitor=\d+ on ash)"),
-        new("used-twice", Fenced + "primitive vip IPaddr2 params ip=192.0.2.1\nprimitive web IPaddr2 params ip=192.0.2.[1|2]",
+        new("used-twice",
+            Fenced + "primitive vip IPaddr2 params ip=192.0.2.1\nprimitive web IPaddr2 params ip=192.0.2.[1|2]",
             "", @"(?=.*vip +start on (\w+))(?=.*web +start on (?!\1))(?=.*192.0.2.1"".*192.0.2.1"")"),
         new("cluster-file-system",
-            Fenced + "primitive dlm systemd:dlm\nclone dlms dlm\nprimitive fs Filesystem params fstype=gfs2\nclone fss fs\n"
-            + "property no-quorum-policy=freeze\nlocation l dlms rule -inf: defined #uname\n[|order o Mandatory: dlms fss]",
+            Fenced + "primitive dlm systemd:dlm\nclone dlms dlm\nprimitive fs Filesystem params fstype=gfs2\n"
+            + "clone fss fs\nproperty no-quorum-policy=freeze\nlocation l dlms rule -inf: defined #uname\n"
+            + "[|order o Mandatory: dlms fss]",
             "", "fs(:\\d)? +start on"),
     ];
 
     public static IReadOnlyList<PacemakerClaim> OfRehearsal { get; } =
     [
-        new("without fencing Pacemaker takes a silent node", Fenced + Vip + Home + "property stonith-enabled=[false|true]",
+        new("without fencing Pacemaker takes a silent node",
+            Fenced + Vip + Home + "property stonith-enabled=[false|true]",
             "-f ash", @"\A(?!.*Fencing ash).*vip +start on"),
-        new("the interval is the same", Fenced + "primitive vip Dummy op monitor interval=[120|10]", "", "vip +monitor=120000"),
+        new("the interval is the same", Fenced + "primitive vip Dummy op monitor interval=[120|10]", "",
+            "vip +monitor=120000"),
         new("there it is worse",
             Fenced + "primitive db Stateful op monitor interval=120 [|op monitor interval=121 role=Promoted]" + Db, "",
             @"\A(?!.*db(:\d)? +monitor=\d+ on ash)"),
@@ -81,26 +95,36 @@ internal sealed record PacemakerClaim(string Says, string Cluster, string Events
             "Fencing ash.*vip +start on"),
         new("Pacemaker obeys 'requires' and runs it", Fenced + "node 4: yew\n" + Vip + "meta requires=[nothing|quorum]",
             "-q false", Stays),
-        new("with no-quorum-policy=ignore", Fenced + "node 4: yew\n" + Vip + Home + "property no-quorum-policy=[ignore|stop]",
+        new("with no-quorum-policy=ignore",
+            Fenced + "node 4: yew\n" + Vip + Home + "property no-quorum-policy=[ignore|stop]",
             "-q false -f ash", "Fencing ash.*vip +start on"),
-        new("it has one node", "node 1: ash\n[|node 2: elm\n]" + Vip + Home + "property stonith-enabled=false", "-f ash", NoStart),
-        new("Pacemaker ignores the failed stop", Fenced + Vip + "op stop on-fail=[ignore|block]" + Home, FailedStop + "|", Starts),
-        new("Pacemaker obeys on-fail=block too", Fenced + Vip + "op stop on-fail=[block|fence]" + Home, StuckStop, NoStart),
-        new("without fencing Pacemaker blocks", Fenced + Vip + Home + "property stonith-enabled=[false|true]", StuckStop, NoStart),
+        new("it has one node", "node 1: ash\n[|node 2: elm\n]" + Vip + Home + "property stonith-enabled=false",
+            "-f ash", NoStart),
+        new("Pacemaker ignores the failed stop", Fenced + Vip + "op stop on-fail=[ignore|block]" + Home,
+            FailedStop + "|", Starts),
+        new("Pacemaker obeys on-fail=block too", Fenced + Vip + "op stop on-fail=[block|fence]" + Home, StuckStop,
+            NoStart),
+        new("without fencing Pacemaker blocks", Fenced + Vip + Home + "property stonith-enabled=[false|true]",
+            StuckStop, NoStart),
         new("Pacemaker learns of a death only", Fenced + "primitive vip Dummy [|op monitor interval=10]", "",
             @"\A(?!.*vip +monitor=)"),
         new("Pacemaker obeys the same on-fail", Fenced + Vip + "on-fail=[stop|restart]" + Home, Death, NoStart),
         new("Pacemaker handles a failed resource by the same",
-            Fenced + Vip + "meta migration-threshold=[1|99]" + Home + "location only vip rule -inf: #uname ne ash", Death, NoStart),
+            Fenced + Vip + "meta migration-threshold=[1|99]" + Home + "location only vip rule -inf: #uname ne ash",
+                Death, NoStart),
         new("Pacemaker adds up the same scores",
             Fenced + Vip + Home + "primitive ping ocf:pacemaker:ping op monitor interval=10\nclone pings ping\n"
             + "location near vip rule [-10|-inf]: defined pingd and pingd lte 0", "pingd=0", Stays),
-        new("Pacemaker obeys the same constraints", Fenced + Vip + "\nlocation l vip rule [-inf|-0]: #uname ne yew", "", NoStart),
+        new("Pacemaker obeys the same constraints", Fenced + Vip + "\nlocation l vip rule [-inf|-0]: #uname ne yew",
+            "", NoStart),
         new("by Pacemaker's rules it does not start either",
-            Two + "colocation c inf: vip web\nlocation a vip rule -inf: #uname ne ash\nlocation b web [-inf|0]: ash", "", NoStart),
-        new("by Pacemaker's rules none of the remaining", Fenced + Vip + Home + "location l vip rule [-inf|0]: #uname ne ash",
+            Two + "colocation c inf: vip web\nlocation a vip rule -inf: #uname ne ash\nlocation b web [-inf|0]: ash",
+                "", NoStart),
+        new("by Pacemaker's rules none of the remaining",
+            Fenced + Vip + Home + "location l vip rule [-inf|0]: #uname ne ash",
             "-f ash", NoStart),
         new("by Pacemaker's rules a remaining node may",
-            Fenced + Vip + Home + "location l vip rule -inf: #uname ne ash [and date lt 2020-01-01|]", "-f ash", Starts),
+            Fenced + Vip + Home + "location l vip rule -inf: #uname ne ash [and date lt 2020-01-01|]", "-f ash",
+                Starts),
     ];
 }
