@@ -20,4 +20,4 @@ steps:
 
 expect:
   eventually:
-    - {id: down, that: "not running(app)", from: standby, within: 10s}
+    - {id: down, that: "not running(app)", after: standby, within: 10s}

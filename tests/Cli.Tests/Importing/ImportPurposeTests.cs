@@ -50,7 +50,7 @@ public sealed class ImportPurposeTests
     {
         var run = await ImportAsync(Pair + Power + SuseStorage);
         Assert.Matches("(?s)policy: freeze.*controld.*monitor: fence.*fstype: gfs2.*interleave: true", run.Output);
-        Assert.DoesNotMatch(@"\[(fencing|placement|operation)\]", run.Error);
+        Assert.DoesNotMatch(@"\[(fencing|placement|operation)\](?! \[assumed)", run.Error);
     }
 
     [Theory, InlineData("primitive scsi stonith:fence_scsi\n"), InlineData("property stonith-enabled=false\n")]

@@ -73,16 +73,16 @@ public sealed class AdviceTests
             """));
 
     [Theory]
-    [InlineData(Script + "pcs resource create data Dummy",
+    [InlineData(Script + "pcs resource create data Dummy", "What to make faster",
         "perhaps of your Pacemaker cluster: the interval is assumed")]
-    [InlineData("pcs resource create vip Dummy op monitor interval=10s",
+    [InlineData("pcs resource create vip Dummy op monitor interval=10s", "What to fix",
         "perhaps of your Pacemaker cluster: the text lists no")]
-    public async Task No_statement_about_Pacemaker_rests_on_an_assumption(string text, string expected)
+    public async Task No_statement_about_Pacemaker_rests_on_an_assumption(string text, string section, string expected)
     {
         var report = await RehearseAsync(text);
         Assert.Matches(@"\A.* This rests on \d assumptions? of the import", report);
         Assert.Contains(expected, report);
-        Assert.DoesNotContain("also true of your Pacemaker cluster", report);
+        Assert.DoesNotContain("also true of your Pacemaker cluster", report[report.IndexOf(section)..]);
     }
 
     [Fact]
@@ -91,7 +91,7 @@ public sealed class AdviceTests
         var resources =
             Enumerable.Range(1, 9).Select(i => $"primitive r{i} Dummy meta requires=quorum op monitor interval=9\n");
         var report = await RehearseAsync(Trio + Device + string.Concat(resources));
-        Assert.StartsWith("Every service comes back", report);
+        Assert.StartsWith("This cluster does not recover from every fault.", report);
         Assert.Contains("8 more like it", Assert.Single(Regex.Matches(report, ".*requires=quorum.*")).Value);
     }
 

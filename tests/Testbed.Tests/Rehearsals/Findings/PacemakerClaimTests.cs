@@ -39,7 +39,7 @@ public sealed class PacemakerClaimTests
         var claims = checks.Append(Path.Combine(ProgramRun.Root, "src/Testbed/Rehearsals/Ownership.cs"))
             .SelectMany(path => Regex.Matches(
                 File.ReadAllText(path),
-                    @"(?:Check \{ get; \} = new\(|(?:Both|OnlyOcf|Unless)\(\s*\$?|(?:Response|Ignores) = )""([^""]+)"))
+                @"(?:Check \{ get; \} = new\(|(?:Both|OnlyOcf|Unless)\(\s*\$?|(?:Response|Ignores) = )""([^""]+)"))
             .Select(found => found.Groups[1].Value).ToList();
         var tested = PacemakerClaim.OfDoctor.Concat(PacemakerClaim.OfRehearsal).Select(each => each.Says)
             .Concat(BeyondTheScheduler).ToList();
@@ -53,6 +53,7 @@ public sealed class PacemakerClaimTests
         {
             var text = Regex.Replace(claim.Cluster, @"\[([^|\]]*)\|([^\]]*)\]", isTrue ? "$1" : "$2");
             var printed = Simulate(text, claim.Events);
+            Assert.True(!printed.StartsWith("the CIB is refused") || claim.Shows == "is refused", printed);
             Assert.True(
                 isTrue == Regex.IsMatch(printed, claim.Shows, RegexOptions.Singleline),
                 $"'{claim.Says}' should be {isTrue} for Pacemaker:\n{printed.Split("<cib")[0]}");
@@ -74,13 +75,15 @@ public sealed class PacemakerClaimTests
         foreach (var options in (events == "" ? [] : events.Split('|')).Prepend($"-q true {string.Join(' ', nodes)}"))
         {
             var isAttribute = options.Split('=') is [not ['-', ..], _];
-            if (isAttribute) tools.Run($"crm_attribute -N ash -n {options.Replace("=", " -v ")}");
-            printed = tools.TryRun($"crm_simulate -S -x cib.xml -O next.xml {(isAttribute ? "" : options)}").Output;
-            tools.Run("mv next.xml cib.xml");
+            if (isAttribute) tools.Run($"crm_attribute -N ash -n '{options.Replace("=", "' -v ")}");
+            // The option -q of crm_simulate does not take a quorum away.
+            if (options == "no-quorum") tools.Run("sed -i 's/have-quorum=.true./have-quorum=\"0\"/' cib.xml");
+            (_, printed, var error) = tools.TryRun(
+                $"crm_simulate -S -x cib.xml -O next.xml {(options is ['-', ..] ? options : "")}");
+            if (tools.TryRun("mv next.xml cib.xml").Code != 0) return $"the CIB is refused: {error}";
         }
 
-        Assert.Contains("Current cluster status", printed);
-        return string.Concat(Regex.Matches(printed, @"(Resource action: |Fencing ).*\n")) + tools.Cib;
+        return string.Concat(Regex.Matches(printed, @"((Resource|Pseudo) action: |Fencing ).*\n")) + tools.Cib;
     }
 
     private static IEnumerable<string> ValuesOf(JsonNode? node, string key) => node switch

@@ -3,7 +3,10 @@ namespace Ocf.Tests;
 /// <summary>Something that Ocf says of Pacemaker, with a cluster of which it is true and a near one.</summary>
 /// <param name="Says">The kind of a finding of the doctor, or the beginning of a reason in a rehearsal.</param>
 /// <param name="Cluster">Statements of crmsh. In <c>[a|b]</c> the true cluster has a, and the near one b.</param>
-/// <param name="Events">Options of <c>crm_simulate</c>, after the cluster has started; one run for each part.</param>
+/// <param name="Events">
+/// Options of <c>crm_simulate</c>, after the cluster has started; one run for each part. A part may instead set an
+/// attribute of ash, or be <c>no-quorum</c>.
+/// </param>
 /// <param name="Shows">Matches what the last run prints, or the start if there are no events, if it is true.</param>
 internal sealed record PacemakerClaim(string Says, string Cluster, string Events, string Shows)
 {
@@ -18,8 +21,12 @@ internal sealed record PacemakerClaim(string Says, string Cluster, string Events
     private const string Two = Fenced + Vip + "\nprimitive web Dummy op monitor interval=10\n";
     private const string Db = "\nclone dbs db meta promotable=true\nlocation lead dbs role=Promoted 100: ash\n";
 
+    private const string Nowhere = "rule -inf: defined #uname\n";
+
+    // The import has no value for #site-name, which in Pacemaker is the name of the cluster.
+    private const string Named = "\nproperty cluster-name=shop\n";
+
     private const string Death = "-i vip_monitor_10000@ash=7";
-    private const string FailedStop = "-d ash -F vip_stop_0@ash=1";
     private const string StuckStop = Death + " -F vip_stop_0@ash=1|";
     private const string Starts = "vip +start on";
     private const string NoStart = @"\A(?!.*vip +start on)";
@@ -35,9 +42,9 @@ internal sealed record PacemakerClaim(string Says, string Cluster, string Events
             Two + "clone vips vip\nclone webs web [|meta interleave=true]\norder o Mandatory: vips webs",
             "-d oak|-u oak", "web +stop on ash"),
         new("colocation-against-order",
-            Two + "order o Mandatory: vip web\ncolocation c inf: [vip web|web vip]\nlocation a vip -inf: ash\n"
-            + "location b web 200: oak\nlocation v vip 100: elm\nlocation w web -inf: elm", "", "vip +start on oak"),
-        new("leftover-move", Pair + Device + Vip + Home + "location [cli-ban-vip-on-elm vip -inf|no vip -1]: elm",
+            Two + "order o Mandatory: vip web\ncolocation c inf: [vip web|web vip]\nlocation w web " + Nowhere,
+            "", NoStart),
+        new("leftover-move", Pair + Device + Vip + Home + "location [cli-ban-vip-on-elm vip -inf|no vip 0]: elm",
             "-f ash", NoStart),
         new("opt-in-without-node", Pair + Device + Vip + "\nproperty symmetric-cluster=false\nlocation p pdu 0: ash"
             + "[|\nlocation v vip 0: ash]", "", NoStart),
@@ -50,19 +57,19 @@ internal sealed record PacemakerClaim(string Says, string Cluster, string Events
             @"\A(?!.*web +start on)"),
         new("unknown-node", Fenced + Vip + "\nlocation l vip 100: [oka|oak]", "", "vip +start on (ash|elm)"),
         new("unknown-resource", Two + "location l web 100: oak\ncolocation c inf: vip [wep|web]", "",
-            "vip +start on (ash|elm)"),
+            "is refused"),
         new("invalid-value", Fenced + Vip + "meta target-role=[Stoped|Stopped]", "", Starts),
         new("misspelt-option", Fenced + Vip + "meta [target-rol|target-role]=Stopped", "", Starts),
         new("left-switched-off", Fenced + Vip + "\nproperty maintenance-mode=[true|false]", "", NoStart),
         new("no-fencing", Trio + Vip + "\n[|" + Device + "]", "", NoStart),
-        new("quorum-ignored", Fenced + Vip + "\nproperty no-quorum-policy=[ignore|stop]", "-q false", Stays),
+        new("quorum-ignored", Fenced + Vip + "\nproperty no-quorum-policy=[ignore|stop]", "no-quorum", Stays),
         new("duplicate-monitor", Fenced + Vip + "op monitor interval=[10s|11s] timeout=9", "",
             @"\A(?!.*vip +monitor=1)"),
         new("fence-without-fencing", Fenced + Vip + "on-fail=fence" + Home + "property stonith-enabled=[false|true]",
             Death, @"\A(?!.*Fencing ash)"),
         new("forced-return", Fenced + Vip + "meta resource-stickiness=1000\nlocation home vip [inf|100]: ash",
             "-f ash|-u ash", "vip +start on ash"),
-        new("ignored-stop-failure", Fenced + Vip + "op stop on-fail=[ignore|block]" + Home + "[|]", FailedStop + "|",
+        new("ignored-stop-failure", Fenced + Vip + "op stop on-fail=[ignore|block]" + Home, StuckStop,
             Starts),
         new("no-monitor", Fenced + "primitive vip Dummy [|op monitor interval=10]\nmonitor pdu 60", "",
             @"\A(?!.*vip +monitor=)"),
@@ -74,9 +81,8 @@ internal sealed record PacemakerClaim(string Says, string Cluster, string Events
             "", @"(?=.*vip +start on (\w+))(?=.*web +start on (?!\1))(?=.*192.0.2.1"".*192.0.2.1"")"),
         new("cluster-file-system",
             Fenced + "primitive dlm systemd:dlm\nclone dlms dlm\nprimitive fs Filesystem params fstype=gfs2\n"
-            + "clone fss fs\nproperty no-quorum-policy=freeze\nlocation l dlms rule -inf: defined #uname\n"
-            + "[|order o Mandatory: dlms fss]",
-            "", "fs(:\\d)? +start on"),
+            + "clone fss fs\nproperty no-quorum-policy=freeze\nlocation l dlms " + Nowhere
+            + "[|order o Mandatory: dlms fss]", "", "fs(:\\d)? +start on"),
     ];
 
     public static IReadOnlyList<PacemakerClaim> OfRehearsal { get; } =
@@ -84,24 +90,24 @@ internal sealed record PacemakerClaim(string Says, string Cluster, string Events
         new("without fencing Pacemaker takes a silent node",
             Fenced + Vip + Home + "property stonith-enabled=[false|true]",
             "-f ash", @"\A(?!.*Fencing ash).*vip +start on"),
-        new("the interval is the same", Fenced + "primitive vip Dummy op monitor interval=[120|10]", "",
-            "vip +monitor=120000"),
+        new("the interval is the same", Fenced + "primitive vip Dummy op monitor interval=[600|10]", "",
+            "vip +monitor=600000"),
         new("there it is worse",
-            Fenced + "primitive db Stateful op monitor interval=120 [|op monitor interval=121 role=Promoted]" + Db, "",
+            Fenced + "primitive db Stateful op monitor interval=600 [|op monitor interval=601 role=Promoted]" + Db, "",
             @"\A(?!.*db(:\d)? +monitor=\d+ on ash)"),
         new("Pacemaker obeys 'requires' and recovers it", Trio + Board + Vip + "meta requires=[quorum|fencing]" + Home,
-            "-f ash", @"\A(?!.*Fencing ash.*vip +start on).*vip +start on"),
+            "-f ash", "vip_stop_0.*Fencing ash.*vip +start on"),
         new("Pacemaker has the same devices", Trio + Board + Vip + "meta requires=[fencing|quorum]" + Home, "-f ash",
-            "Fencing ash.*vip +start on"),
+            "Fencing ash.*vip_stop_0.*vip +start on"),
         new("Pacemaker obeys 'requires' and runs it", Fenced + "node 4: yew\n" + Vip + "meta requires=[nothing|quorum]",
-            "-q false", Stays),
+            "no-quorum", Stays),
         new("with no-quorum-policy=ignore",
-            Fenced + "node 4: yew\n" + Vip + Home + "property no-quorum-policy=[ignore|stop]",
-            "-q false -f ash", "Fencing ash.*vip +start on"),
+            Fenced + "node 4: yew\n" + Vip + Home + "property shutdown-lock=true no-quorum-policy=[ignore|stop]",
+            "no-quorum|-f ash", "Fencing ash.*vip +start on"),
         new("it has one node", "node 1: ash\n[|node 2: elm\n]" + Vip + Home + "property stonith-enabled=false",
             "-f ash", NoStart),
         new("Pacemaker ignores the failed stop", Fenced + Vip + "op stop on-fail=[ignore|block]" + Home,
-            FailedStop + "|", Starts),
+            StuckStop, Starts),
         new("Pacemaker obeys on-fail=block too", Fenced + Vip + "op stop on-fail=[block|fence]" + Home, StuckStop,
             NoStart),
         new("without fencing Pacemaker blocks", Fenced + Vip + Home + "property stonith-enabled=[false|true]",
@@ -111,20 +117,21 @@ internal sealed record PacemakerClaim(string Says, string Cluster, string Events
         new("Pacemaker obeys the same on-fail", Fenced + Vip + "on-fail=[stop|restart]" + Home, Death, NoStart),
         new("Pacemaker handles a failed resource by the same",
             Fenced + Vip + "meta migration-threshold=[1|99]" + Home + "location only vip rule -inf: #uname ne ash",
-                Death, NoStart),
+            "fail-count-vip#monitor_10000=1", @"\A(?!.*vip +start on).*vip +stop on"),
         new("Pacemaker adds up the same scores",
             Fenced + Vip + Home + "primitive ping ocf:pacemaker:ping op monitor interval=10\nclone pings ping\n"
             + "location near vip rule [-10|-inf]: defined pingd and pingd lte 0", "pingd=0", Stays),
         new("Pacemaker obeys the same constraints", Fenced + Vip + "\nlocation l vip rule [-inf|-0]: #uname ne yew",
             "", NoStart),
-        new("by Pacemaker's rules it does not start either",
-            Two + "colocation c inf: vip web\nlocation a vip rule -inf: #uname ne ash\nlocation b web [-inf|0]: ash",
-                "", NoStart),
+        new("by Pacemaker's rules it does not start either", Two + "clone webs web\ncolocation c [-inf|inf]: vip webs",
+            "", NoStart),
+        new("by Pacemaker's rules your configuration starts it",
+            Fenced + Vip + Named + "location l vip rule -inf: #site-name ne [shop|other]", "", Starts),
         new("by Pacemaker's rules none of the remaining",
             Fenced + Vip + Home + "location l vip rule [-inf|0]: #uname ne ash",
             "-f ash", NoStart),
         new("by Pacemaker's rules a remaining node may",
-            Fenced + Vip + Home + "location l vip rule -inf: #uname ne ash [and date lt 2020-01-01|]", "-f ash",
-                Starts),
+            Fenced + Vip + Named + "location l vip rule -inf: #uname ne ash and #site-name ne [shop|other]" + Home,
+            "-f ash", Starts),
     ];
 }

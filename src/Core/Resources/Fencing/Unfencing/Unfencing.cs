@@ -75,7 +75,7 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
         Hears =
         [
             typeof(ViewInstalled), typeof(QuorumDecided), typeof(StorageUnused), typeof(Reconfigured),
-            typeof(ConnectivityChanged), typeof(NodeLeaving),
+            typeof(ConnectivityChanged), typeof(NodeLeaving), typeof(AdmissionChanged),
         ],
         Raises = [typeof(StorageChanged), typeof(RestartsAwaited), typeof(PeersIgnored)],
         Tells = [typeof(StorageLifeOver), typeof(UnfencingLearned)],
@@ -150,6 +150,11 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
                 CheckAgain(effects);
                 if (_end is not null && _isQuorate) End(_end, effects);
                 Unfence(effects);
+                break;
+            // A request to fence this member has ended, and may have cut it off without a confirmation. The check that
+            // is under way may hang as that did (a-member-that-a-hanging-device-has-cut-off-is-reported).
+            case AdmissionChanged { IsAdmitted: true } when _hasJoined && _end is null:
+                CheckAgain(effects);
                 break;
             case JoinOverdue:
                 _isJoinOverdue = true;
