@@ -112,6 +112,9 @@ internal sealed partial class CibFile
     /// <inheritdoc cref="CibText.IsPart"/>
     public bool IsPart => _text?.IsPart == true;
 
+    /// <inheritdoc cref="CibText.HasLeftOut"/>
+    public bool HasLeftOut => _text?.HasLeftOut == true;
+
     /// <summary>Whether the element in that line of the XML is the import's, and not the file's.</summary>
     public bool IsGuess(int line) => _text?.IsGuess(line) == true;
 
@@ -120,14 +123,20 @@ internal sealed partial class CibFile
     /// and devices of a cluster that the text shows only in part.
     /// </summary>
     public bool Supports(Finding finding) =>
-        !(IsPart && finding is { Kind: "no-fencing", IsError: true })
+        !((IsPart || HasLeftOut) && finding is { Kind: "no-fencing", IsError: true })
         && !(_text?.Remarks.Any(each => each is { IsAssumption: true, Impact: ImportImpact.Quorum }) == true
             && finding.Kind is "fence-race" or "unfenced-node" or "banned-everywhere")
         && (_text?.WordAt(finding.Line) is not { } word || !_text.Unjudged.Contains((word, finding.Kind)));
 
-    public Finding Locate(Finding finding) => finding.File == Path && _text?.WordAt(finding.Line) is { } word
-        ? finding with { Line = word.Line, Column = word.Column }
-        : finding;
+    /// <summary>With its place in the file. A resource that a part lacks may be in the rest of the cluster.</summary>
+    public Finding Locate(Finding finding)
+    {
+        if (finding.Kind == "unknown-resource" && (IsPart || HasLeftOut))
+            finding = finding with { IsError = false, Problem = $"{finding.Problem}, unless it is defined elsewhere" };
+        return finding.File == Path && _text?.WordAt(finding.Line) is { } word
+            ? finding with { Line = word.Line, Column = word.Column }
+            : finding;
+    }
 
     public CommandFailure Failure(XmlException fault) => new(
         ExitCode.Usage,

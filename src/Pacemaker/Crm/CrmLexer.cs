@@ -106,7 +106,8 @@ internal sealed partial class CrmLexer(string text, int firstLine = 1)
     private static partial Regex Prompt();
 
     /// <summary>Comments, code fences, and commands and messages of the shell that configure nothing.</summary>
-    [GeneratedRegex(@"^(#(?!uname )|```|(INFO|WARNING): |show(\s|$)|(configure|commit|verify|exit|quit|bye)\s*$)")]
+    [GeneratedRegex(
+        @"^(#(?!uname )|```|(INFO|WARNING): |show(\s|$)|((cd )?configure|commit|verify|exit|quit|bye)\s*$)")]
     private static partial Regex Noise();
 
     /// <summary>What can only continue a statement.</summary>

@@ -17,7 +17,15 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
 
     public static bool HasCommand(string text) => Call().IsMatch(text);
 
-    public void Read(string text) => new ShellScript(Tool, Apply, Remark).Read(text, isGuide: false);
+    /// <summary>See <see cref="CibText.HasLeftOut"/>.</summary>
+    public bool HasLeftOut { get; private set; }
+
+    public void Read(string text)
+    {
+        var script = new ShellScript(Tool, Apply, Remark);
+        script.Read(text, isGuide: false);
+        HasLeftOut |= script.HasLeftOut;
+    }
 
     private void Remark(CibWord place, ImportImpact impact, string what) =>
         remarks.Add(new ImportRemark("", place.Line, what) { Impact = impact });
@@ -52,6 +60,7 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
         {
             var impact = words.Keyword.Is("cluster", "corosync") ? ImportImpact.Quorum : ImportImpact.Placement;
             Remark(words.Keyword, impact, $"this command is left out: {fault.Problem}");
+            HasLeftOut = true;
             return false;
         }
     }

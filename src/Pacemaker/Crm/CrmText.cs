@@ -1,16 +1,21 @@
 using System.Text.RegularExpressions;
+using System.Xml.Linq;
 
 namespace Ocf.Pacemaker;
 
 /// <summary>The text of <c>crm configure show</c>, or a <see cref="CrmScript"/>.</summary>
 internal static partial class CrmText
 {
+    private const string AdvisedOperations = "this resource is assumed to have no monitor, but some releases of crmsh "
+        + "add the one that its agent advises; 'crm configure show' has the real operations";
+
     /// <exception cref="CibFault">The text has a mistake.</exception>
     public static CibText Read(string text, CorosyncFile? corosync)
     {
         CibText.Check(text);
         var (parser, remarks) = (new CrmParser(), new List<ImportRemark>());
-        if (CrmScript.IsMeant(text)) new CrmScript(parser, remarks).Read(text);
+        var script = new CrmScript(parser, remarks);
+        if (CrmScript.IsMeant(text)) script.Read(text);
         else foreach (var words in new CrmLexer(text).Read()) parser.Apply(words);
         var configuration = parser.Configuration;
         var isPart = configuration.Part("nodes").Elements().All(node => node.Text("type") == "remote");
@@ -25,8 +30,25 @@ internal static partial class CrmText
             {
                 Impact = ImportImpact.Operation,
             });
-        return new CibText(configuration, remarks) { IsPart = isPart };
+        var unwatched = CrmScript.HasCommand(text) ? WithoutMonitor(configuration) : [];
+        remarks.AddRange(unwatched.Select(word => new ImportRemark("", word.Line, AdvisedOperations)
+        {
+            Impact = ImportImpact.Operation, IsAssumption = true,
+        }));
+        return new CibText(configuration, remarks)
+        {
+            IsPart = isPart, HasLeftOut = script.HasLeftOut,
+            Unjudged = [.. unwatched.Select(word => (word, NoMonitor.Check.Kind))],
+        };
     }
+
+    private static List<CibWord> WithoutMonitor(XElement configuration) =>
+    [
+        .. from primitive in configuration.Descendants("primitive")
+           where primitive.Text("class") != "stonith" && primitive.Text("template") == ""
+               && !primitive.Descendants("op").Any(each => each.Text("name") == "monitor")
+           select CibWord.Of(primitive),
+    ];
 
     public static bool IsMeant(string text) => new CrmLexer(text).Commands.Any(line => Statement().IsMatch(line));
 

@@ -30,6 +30,7 @@ internal static partial class PcsCommands
         catch (CibFault fault)
         {
             draft.Remark(all[0], impact, $"this command is left out: {fault.Problem}");
+            draft.HasLeftOut |= impact != ImportImpact.Operation;
             return false;
         }
 
@@ -49,7 +50,7 @@ internal static partial class PcsCommands
     /// <summary>Commands that show something, or that act on the running cluster and leave its configuration.</summary>
     [GeneratedRegex(
         """
-        ^( \w*$ | (status|pcsd|client|qdevice|host\ auth(?!.*addr=)|config\ backup)\b
+        ^( \w*$ | (status|pcsd|client|qdevice|host\ auth(?!.*addr=)|config\ backup|quorum\ expected-votes)\b
         | \w+(\ (location|order|colocation|ticket|level|sbd|device|group|defaults|op\ defaults|config))?
             ($|\ (show|list|status|verify|describe|config(?!\ update))(?!\ (prefers|avoids|rule|then)\b)(\ |$))
         | (resource|stonith)\ (cleanup|refresh|restart|failcount|debug-\w+|agents|standards|providers|fence|history)\b

@@ -14,6 +14,9 @@ internal sealed class PcsDraft
     /// <summary>See <see cref="CibText.Unjudged"/>.</summary>
     public HashSet<(CibWord Resource, string Check)> Unjudged { get; } = [];
 
+    /// <summary>See <see cref="CibText.HasLeftOut"/>.</summary>
+    public bool HasLeftOut { get; set; }
+
     public XElement Section(string name) => _configuration.Part(name);
 
     public void Remark(CibWord place, ImportImpact impact, string what) =>
@@ -82,7 +85,7 @@ internal sealed class PcsDraft
         return new CibText(_configuration, _remarks)
         {
             Corosync = Setup.Corosync(Section("nodes").Elements().Where(each => each.Text("type") == "")),
-            Sbd = Setup.Sbd, Booth = Setup.Booth, Unjudged = Unjudged, IsPart = isPart,
+            Sbd = Setup.Sbd, Booth = Setup.Booth, Unjudged = Unjudged, IsPart = isPart, HasLeftOut = HasLeftOut,
         };
     }
 }

@@ -17,8 +17,9 @@ internal static partial class PcsScript
     {
         CibText.Check(text);
         var draft = new PcsDraft();
-        new ShellScript("pcs", (words, _) => PcsCommands.Apply(words, draft), draft.Remark)
-            .Read(text, isGuide: !IsMeant(text, orCommented: false));
+        var script = new ShellScript("pcs", (words, _) => PcsCommands.Apply(words, draft), draft.Remark);
+        script.Read(text, isGuide: !IsMeant(text, orCommented: false));
+        draft.HasLeftOut |= script.HasLeftOut;
         return draft.Finish(corosync);
     }
 

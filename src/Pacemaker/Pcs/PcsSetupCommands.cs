@@ -10,7 +10,7 @@ internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDr
     /// <returns>False if it is none of those; it has then taken no word.</returns>
     public bool Apply(string subject)
     {
-        if (Is("cluster", "setup")) SetUp(flags.Take("--name") ?? words.TakeName("the name of the cluster"));
+        if (Is("cluster", "setup")) SetUp(flags.Take("--name"));
         else if (Is("cluster", "config update")) TakeSections();
         else if (Is("cluster", "node add") && _setup.Nodes.Count > 0) TakeNodes();
         else if (Is("cluster", "node add-remote")) AddRemote(words.TakeName("a node"));
@@ -29,10 +29,15 @@ internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDr
         bool Is(string known, string phrase) => subject == known && words.TakePhrase(phrase);
     }
 
-    private void SetUp(CibWord name)
+    /// <param name="oldName">pcs 0.9 takes the name as an option.</param>
+    private void SetUp(CibWord? oldName)
     {
+        var name = oldName ?? words.TakeName("the name of the cluster");
         if (_setup.Nodes.Count > 0) throw name.Fault("the script has set up a cluster already; give each its own file");
-        _setup.Set("totem", [name.With($"cluster_name={name.Text}"), .. flags.TakePairs(PcsFlags.Totem)]);
+        List<CibWord> totem = [name.With($"cluster_name={name.Text}"), .. flags.TakePairs(PcsFlags.Totem)];
+        if (oldName is not null && !totem.Exists(each => each.Name == "token"))
+            draft.Assume(name, ImportImpact.Operation, "the token is assumed to be 3s; with pcs 0.9 it was 1s");
+        _setup.Set("totem", totem);
         _setup.Set("quorum", flags.TakePairs(PcsFlags.Quorum));
         TakeNodes();
         TakeSections();

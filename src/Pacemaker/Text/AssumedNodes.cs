@@ -5,6 +5,11 @@ namespace Ocf.Pacemaker;
 /// <summary>Most scripts are written for a cluster that exists already, and do not list its nodes.</summary>
 internal static class AssumedNodes
 {
+    private const int MaxAssumed = 16;
+
+    private const string NoLimit =
+        "clone-max is left out, because it is the number of the assumed nodes; set it again if you add nodes";
+
     /// <summary>The node of that name, which is added if it is missing.</summary>
     public static XElement Node(XElement configuration, CibWord name)
     {
@@ -20,7 +25,10 @@ internal static class AssumedNodes
             : each.Text("name") == "remote-node" ? each.Text("value") : ""),
     ];
 
-    /// <summary>Adds those of <c>corosync.conf</c>, or else those that the text mentions, and at least two.</summary>
+    /// <summary>
+    /// Adds those of <c>corosync.conf</c>, or else those that the text mentions, at least two, and enough for each
+    /// clone.
+    /// </summary>
     /// <returns>A remark, if they are a guess.</returns>
     public static ImportRemark[] AddTo(XElement configuration, CorosyncFile? corosync)
     {
@@ -37,9 +45,26 @@ internal static class AssumedNodes
         foreach (var name in (listed is [_, ..] ? listed : named).Except([.. RemotesIn(configuration), ""]).ToList())
             Node(configuration, start.With(name));
         if (listed is [_, ..]) return [];
-        for (var number = 1; nodes.Count() < 2; number++) Node(configuration, start.With($"node{number}"));
+        var limits = configuration.Descendants("nvpair").Where(each => each.Text("name") == "clone-max"
+            && each.Parent?.Elements().Any(IsUnique) != true && CountOf(each) is > 0 and <= MaxAssumed).ToList();
+        var least = limits.Select(CountOf).Append(2).Max();
+        for (var number = 1; nodes.Count() < least; number++) Node(configuration, start.With($"node{number}"));
         var what = $"the text lists no nodes, so {string.Join(", ", nodes.Select(each => each.Text("uname")))} are "
             + "assumed; give corosync.conf too";
-        return [new ImportRemark("", start.Line, what) { Impact = ImportImpact.Quorum, IsAssumption = true }];
+        return
+        [
+            new ImportRemark("", start.Line, what) { Impact = ImportImpact.Quorum, IsAssumption = true },
+            .. from limit in limits
+               where CountOf(limit) == nodes.Count()
+               select new ImportRemark("", CibWord.Of(limit).Line, NoLimit)
+               {
+                   Impact = ImportImpact.Placement, IsAssumption = true,
+               },
+        ];
     }
+
+    private static int CountOf(XElement pair) => CibValue.Count(pair.Text("value")) ?? 0;
+
+    private static bool IsUnique(XElement pair) =>
+        pair.Text("name") == "globally-unique" && pair.Text("value") != "false";
 }

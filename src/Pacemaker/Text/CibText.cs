@@ -39,6 +39,9 @@ internal sealed class CibText
     /// </summary>
     public bool IsPart { get; init; }
 
+    /// <summary>It is a script, of which a command that may change the configuration was not read.</summary>
+    public bool HasLeftOut { get; init; }
+
     /// <summary>The sections that every CIB has.</summary>
     public static XElement NewConfiguration() => new(
         "configuration", new XElement("crm_config"), new XElement("nodes"), new XElement("resources"),

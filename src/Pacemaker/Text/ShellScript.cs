@@ -39,6 +39,9 @@ internal sealed partial class ShellScript(
     // A query may fail, and what is joined to it by && is then not run.
     private bool _followsChange;
 
+    /// <summary>Whether it has skipped a program that may change the CIB.</summary>
+    public bool HasLeftOut { get; private set; }
+
     /// <param name="isGuide">Its commands have '#' as their prompt.</param>
     /// <exception cref="CibFault">A shell could not split the text, or it exceeds a limit.</exception>
     public void Read(string text, bool isGuide)
@@ -163,7 +166,8 @@ internal sealed partial class ShellScript(
     {
         var (unknown, document) = (new List<CibWord>(), written.Find(ShellLexer.IsDocument));
         var words = written.SkipWhile(ShellVariables.IsAssignment).Where(word => word != document)
-            .SelectMany(word => _variables.Expand(word, unknown)).SkipWhile(word => word.Is("sudo")).ToList();
+            .SelectMany(word => _variables.Expand(word, unknown)).ToList();
+        if (words is [{ Text: "sudo" }, ..]) words = WithoutSudo(words);
         if (words is not [var program, ..]) return;
         _followsTool = program.Text.Split('/')[^1] == tool;
         if (!_followsTool) Skip(written, program);
@@ -178,6 +182,14 @@ internal sealed partial class ShellScript(
                 + " is not known, so it stays as it is written; replace it");
     }
 
+    private static List<CibWord> WithoutSudo(List<CibWord> words)
+    {
+        var at = 1;
+        while (at < words.Count && (words[at].Text is ['-', ..] || ShellVariables.IsAssignment(words[at])))
+            at += words[at].Is("-u", "-g", "--user", "--group") ? 2 : 1;
+        return words[Math.Min(at, words.Count)..];
+    }
+
     private void Skip(List<CibWord> written, CibWord program)
     {
         var text = string.Join(' ', written.Select(word => word.Text));
@@ -187,10 +199,13 @@ internal sealed partial class ShellScript(
         if (_functions.Contains(program.Text))
             foreach (var name in _setInBlocks)
                 _variables.Set(name, null);
-        if (Silent.Contains(program.Text) && !PcsScript.HasCommand(text) && !CrmScript.HasCommand(text)) return;
+        // The rest of a test, behind its || or &&, is no program.
+        var isSilent = Silent.Contains(program.Text) || written[^1].Is("]]");
+        if (isSilent && !PcsScript.HasCommand(text) && !CrmScript.HasCommand(text)) return;
         var matters = Tool().IsMatch(text) || Command().IsMatch(text) || program.Text is ['$', ..]
             || program.Is("source", ".", "eval", "sh", "bash", "break", "continue")
             || (tool == CrmScript.Tool && CrmText.IsMeant(text));
+        HasLeftOut |= matters;
         remark(
             program, matters ? Placement : Cosmetic,
             $"{program.Shown} is left out: only commands of {tool} are read, and nothing is run");

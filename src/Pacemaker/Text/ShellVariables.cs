@@ -12,7 +12,8 @@ internal sealed partial class ShellVariables
     private const int MaxExpanded = 16 << 20;
 
     private const string Expanded = ShellLexer.Substitution
-        + """ | \$(?<name>\w+|[@*?\#$]) | \$\{(?<name>\w+)(:-(?<default>[^}$`"']*))?\} | \$\{[^}]*\} | \$\[[^\]]*\]""";
+        + """ | \$(?<name>\w+|[@*?\#$]) | \$\{(?<name>\w+)(:-((?<default>[^}$`"']*) | "(?<default>[^}$`"'\s]*)"))?\}"""
+        + """ | \$\{[^}]*\} | \$\[[^\]]*\]""";
 
     private readonly Dictionary<string, string?> _values = new(StringComparer.Ordinal);
     private readonly HashSet<string> _distrusted = new(StringComparer.Ordinal);

@@ -25,6 +25,7 @@ internal sealed record DoctorFinding(Finding Finding, Attribution? Whose, IReadO
 
     private static Attribution OwnerOf(string kind, XElement? place, PacemakerOrigin origin) => kind switch
     {
+        _ when origin.HasLeftOut => new(FindingOwner.Undecided, PacemakerOrigin.WhyLeftOut),
         "quorum-ignored" when origin.Cluster is { Properties.FencingEnabled: true, Quorum.TwoNode: false } =>
             new(FindingOwner.OnlyPacemaker, "Ocf fences only with quorum"),
         "unwatched-role" => new(FindingOwner.OnlyPacemaker, "a monitor of Ocf watches all roles"),

@@ -79,6 +79,7 @@ internal sealed class FixCommands(PacemakerOrigin origin)
         var outlets = origin.Cluster.AllNodes.Select(node => $"{origin.NameOf(node)}:OUTLET{node.Index + 1}");
         string[] parameters = ["ip=PDU_ADDRESS", "community=COMMUNITY", $"pcmk_host_map={string.Join(';', outlets)}"];
         _script.Add($"# fill in PDU_ADDRESS, COMMUNITY and each OUTLET");
+        if (origin.IsPart) _script.Add($"# the nodes are assumed: write yours, and a delay only if they are two");
         if (Remedies.CanRace(origin.Cluster))
         {
             _script.Add($"# the delay keeps the two nodes from fencing each other; it needs Pacemaker 2.1.2 or later");
@@ -152,6 +153,7 @@ internal sealed class FixCommands(PacemakerOrigin origin)
     /// <summary>pcs has no command for <c>two_node</c>.</summary>
     private void SetQuorumFlag(string key)
     {
+        if (origin.IsPart) _script.Add($"# the nodes are assumed: do this only if they are two");
         _script.Add($"# with the cluster stopped:");
         if (origin.UsesCrm) _script.Add($"crm corosync set quorum.{key} 1 && crm corosync push");
         else if (key == "wait_for_all") _script.Add($"pcs quorum update {key}=1");

@@ -24,6 +24,7 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
     /// <param name="remedy">The one that helps, if any does.</param>
     public Attribution Of(RehearsalRow row, Remedy? remedy) => row.Shown switch
     {
+        _ when origin.HasLeftOut => Undecided(PacemakerOrigin.WhyLeftOut),
         { Broken: { } broken } => OfUnsafe(broken.Promise),
         { Cause: OutageCause.None } when row.Fault.IsDeath => OfSlowMonitor(row),
         { Cause: OutageCause.Recurs } => Undecided(Timing),
@@ -124,7 +125,10 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
             ("stop", { OnFail.Stop: OnFail.Block }) => Unless("Pacemaker obeys on-fail=block too"),
             ("stop", _) when !_given.Properties.FencingEnabled =>
                 Unless("without fencing Pacemaker blocks after a failed stop too"),
-            ("death", { IsWatched: false }) => Both("Pacemaker learns of a death only from a monitor"),
+            ("death", { IsWatched: false }) =>
+                origin.Change(ImportImpact.Operation, primitive.Equals) is { IsAssumption: true }
+                    ? Undecided("it is assumed to have no monitor")
+                    : Both("Pacemaker learns of a death only from a monitor"),
             ("death", { OnFail.Monitor: OnFail.Ignore or OnFail.Block or OnFail.Stop }) =>
                 Unless("Pacemaker obeys the same on-fail"),
             ("death", _) when remedy is not null => Unless(SameResponse),
@@ -155,9 +159,7 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
         var (starts, change) = (_placement.Starts(service, outage.Remaining), origin.ChangeOf(service.Needs));
         if (!starts && (_placement.Starts(service, _given.AllNodes) || (isConfined && change is null)))
             return Both("by Pacemaker's rules none of the remaining nodes may run it either");
-        return starts && isConfined
-            ? OnlyOcf("by Pacemaker's rules a remaining node may run it")
-            : Changed(change) ?? Undecided("no setting that both have explains it");
+        return Changed(change) ?? Undecided("no setting that both have explains it");
     }
 
     private bool Requires(RehearsedService service, params string[] values) =>

@@ -159,5 +159,26 @@ public sealed class ScriptTests
         Assert.Matches("-:5:11: pcs has wrapped this value.*through a pipe", run.Error);
     }
 
+    [Theory]
+    [InlineData("pcs resource create a Dummy\nsudo -E -u root pcs resource update a fake=kept", "fake: kept")]
+    [InlineData("D=${D:-\"kept\"}\npcs resource create a Dummy fake=$D", "fake: kept")]
+    [InlineData("crm(live)# cd configure\ncrm(live)configure# show\nprimitive a Dummy params fake=kept", "fake: kept")]
+    [InlineData("pcs resource create a Dummy clone clone-max=3", @"(?s)node3.*set it again if you add nodes")]
+    [InlineData("crm configure primitive a Dummy", @"assumed to have no monitor.*\[assumed]")]
+    [InlineData("pcs cluster setup --name shop ash elm", @"token.*\[assumed]")]
+    [InlineData("[[ $A || $B ]]\npcs resource create a Dummy\npcs quorum expected-votes 2", @"(?s)\A(?!.*left out)")]
+    public async Task What_public_scripts_do_is_read(string text, string expected)
+    {
+        var run = await ImportAsync(text);
+        Assert.Equal(ExitCode.Success, run.ExitCode);
+        Assert.Matches(expected, run.Output + run.Error);
+    }
+
+    [Fact]
+    public async Task A_resource_that_a_part_does_not_show_is_no_error() => Assert.Matches(
+        "warning: there is no resource 'core'.*unless",
+        (await ProgramRun.Of(
+            new StringReader("pcs resource create a Dummy\npcs constraint order core then a"), "doctor", "-")).Output);
+
     private static Task<ProgramRun> ImportAsync(string text) => ProgramRun.Of(new StringReader(text), "import", "-");
 }

@@ -18,7 +18,8 @@ internal static class MisspeltOption
         priority-fencing-delay remove-after-stop shutdown-escalation shutdown-lock shutdown-lock-limit
         start-failure-is-fatal startup-fencing stonith-action stonith-enabled stonith-max-attempts stonith-timeout
         stonith-watchdog-timeout stop-all-resources stop-orphan-actions stop-orphan-resources symmetric-cluster
-        transition-delay fence-remote-without-quorum {string.Join(' ', PacemakerVersions.NewNames)}
+        transition-delay crmd-transition-delay crmd-integration-timeout crmd-finalization-timeout
+        fence-remote-without-quorum {string.Join(' ', PacemakerVersions.NewNames)}
         """);
 
     private static readonly string[] Resource = Words("""

@@ -14,6 +14,8 @@ internal sealed class PacemakerOrigin
 {
     public const string WhyPart = "the text lists no nodes, so it may show only a part of the cluster";
 
+    public const string WhyLeftOut = "the import has left out a command that may change the configuration";
+
     private readonly CibFile _cib;
     private readonly ILookup<int, XElement> _byLine;
 
@@ -43,6 +45,9 @@ internal sealed class PacemakerOrigin
 
     /// <inheritdoc cref="CibText.IsPart"/>
     public bool IsPart => _cib.IsPart;
+
+    /// <inheritdoc cref="CibText.HasLeftOut"/>
+    public bool HasLeftOut => _cib.HasLeftOut;
 
     /// <summary>Otherwise its administrator uses pcs.</summary>
     public bool UsesCrm { get; }

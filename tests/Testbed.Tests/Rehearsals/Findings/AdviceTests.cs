@@ -77,6 +77,8 @@ public sealed class AdviceTests
         "perhaps of your Pacemaker cluster: the interval is assumed")]
     [InlineData("pcs resource create vip Dummy op monitor interval=10s", "What to fix",
         "perhaps of your Pacemaker cluster: the text lists no")]
+    [InlineData(Script + "pcs resource create a Dummy op monitor interval=9\nsh more.sh", "What to fix",
+        "perhaps of your Pacemaker cluster: the import has left out a command")]
     public async Task No_statement_about_Pacemaker_rests_on_an_assumption(string text, string section, string expected)
     {
         var report = await RehearseAsync(text);

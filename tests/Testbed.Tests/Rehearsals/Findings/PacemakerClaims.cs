@@ -130,8 +130,5 @@ internal sealed record PacemakerClaim(string Says, string Cluster, string Events
         new("by Pacemaker's rules none of the remaining",
             Fenced + Vip + Home + "location l vip rule [-inf|0]: #uname ne ash",
             "-f ash", NoStart),
-        new("by Pacemaker's rules a remaining node may",
-            Fenced + Vip + Named + "location l vip rule -inf: #uname ne ash and #site-name ne [shop|other]" + Home,
-            "-f ash", Starts),
     ];
 }
