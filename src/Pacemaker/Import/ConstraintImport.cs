@@ -267,7 +267,7 @@ internal sealed class ConstraintImport(
     /// <summary>The instances of a globally unique clone or bundle, else the resource; null if left out.</summary>
     private string[]? PartsOf(string? name, bool needsRoles) => name is null ? null : resources.UniqueOf(name) switch
     {
-        null when needsRoles && !resources.Groups.Any(group => group.IsPromotable && group.Has(name)) => null,
+        null when needsRoles && resources.GroupWith(name)?.IsPromotable != true => null,
         null => [name],
         { PromotedMax: 0 } when needsRoles => null,
         var clone => [.. resources.Groups.Where(group => group.Instance?.Owner == clone).Select(group => group.Id)],
@@ -298,6 +298,6 @@ internal sealed class ConstraintImport(
 
     private ResourceGroup? GroupOf(string id) =>
         resources.NameOf(id) is { } name
-            ? resources.UniqueOf(name)?.Pattern ?? resources.Groups.FirstOrDefault(group => group.Has(name))
+            ? resources.UniqueOf(name)?.Pattern ?? resources.GroupWith(name)
             : null;
 }

@@ -14,6 +14,8 @@ internal sealed class ResourceImport(
     public const string NodeMax = "promoted-node-max|master-node-max";
 
     private readonly List<ResourceGroup> _groups = [];
+    private readonly Dictionary<string, ResourceGroup> _byName = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, UniqueClone> _uniques = new(StringComparer.Ordinal);
     private readonly HashSet<string> _claimed = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> _names = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> _instanceNames = new(StringComparer.Ordinal);
@@ -30,7 +32,10 @@ internal sealed class ResourceImport(
         _names.Where(each => UniqueOf(each.Value) is null).Concat(_instanceNames);
 
     /// <summary>The globally unique clone or bundle that has that name now; else null.</summary>
-    public UniqueClone? UniqueOf(string name) => _groups.Find(each => each.Instance?.Owner.Id == name)?.Instance?.Owner;
+    public UniqueClone? UniqueOf(string name) => _uniques.GetValueOrDefault(name);
+
+    /// <summary>The group that has that name now, or a member of that name; else null.</summary>
+    public ResourceGroup? GroupWith(string name) => _byName.GetValueOrDefault(name);
 
     /// <summary>Whether what follows that globally unique clone waits for all instances (<c>clone-min</c>).</summary>
     public bool NeedsAll(UniqueClone clone) => _leastInstances.GetValueOrDefault(clone.Id, 1) >= clone.Max;
@@ -44,7 +49,9 @@ internal sealed class ResourceImport(
 
     private void Add(ResourceGroup group)
     {
-        _groups.Add(Movable(group));
+        _groups.Add(group = Movable(group));
+        if (group.Instance?.Owner is { } clone) _uniques.TryAdd(clone.Id, clone);
+        foreach (var name in group.Members.Select(each => each.Id).Append(group.Id)) _byName.TryAdd(name, group);
         _resources += group.Members.Count;
     }
 

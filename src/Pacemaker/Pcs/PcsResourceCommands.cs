@@ -39,7 +39,7 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         {
             var (first, second) = (words.TakeName("a resource"), TakeId());
             var (inner, id) = kind.Is("master") && second is not null ? (second, first) : (first, second);
-            Wrap(draft.Get(inner, "primitive", "group"), TakeClone(kind, id));
+            Clone(draft.Get(inner, "primitive", "group"), TakeClone(kind, id));
         }
         else return false;
 
@@ -199,7 +199,12 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         if (inner.Ancestors().Any(each => each.Name.LocalName is "clone" or "master" or "bundle"))
             throw words.Keyword.Fault($"'{inner.Text("id")}' is part of a clone or bundle already");
         Move(inner, draft.Add(Resources, clone, $"{inner.Text("id")}-{clone.Name}").AddFirst);
-        // As in pcs, the constraints of the resource become those of its clone.
+    }
+
+    /// <summary>As in pcs, the constraints of a resource that exists already become those of its clone.</summary>
+    private void Clone(XElement inner, XElement clone)
+    {
+        Wrap(inner, clone);
         foreach (var named in draft.Section("constraints").Elements().SelectMany(ClusterFiles.References))
             if (named.Value == inner.Text("id")) named.Value = clone.Text("id");
     }
