@@ -99,7 +99,7 @@ public sealed class CoyoteSearchTests : IDisposable
     {
         var run = await ProgramRun.Of(
             "sim", "explore", $"scenarios/exploration/{name}.yaml", "--seed", "1", "--strategy", "coyote",
-            "--scheduler", "dfs");
+            "--scheduler", "dfs", "--from", "0s");
         Assert.Equal(ExitCode.Success, run.ExitCode);
         Assert.Contains("every order in the bounds was tried for 1 seed", run.Output);
     }
