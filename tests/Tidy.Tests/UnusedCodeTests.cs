@@ -12,6 +12,7 @@ public sealed class UnusedCodeTests
     /// <summary>Members and types that only tests use, each with its reason.</summary>
     private static readonly Dictionary<string, string> Kept = new()
     {
+        ["Ocf.Cli.FaultMatrix.Format"] = "the serializer writes it",
         ["Ocf.Client."] = "programs of users call it, and their hosts",
         ["Ocf.Generator.Words.Snake"] = "names the fields of ocf.proto",
         ["Ocf.Grpc."] = "ASP.NET calls it, which this test does not know",

@@ -7,8 +7,6 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> remarks)
 {
-    public const string Tool = "crm";
-
     /// <summary>
     /// A copy of a terminal may have nothing but commands of crm, which need no shell. It is read as a text, which
     /// forgives lost backslashes and refuses each mistake.
@@ -22,7 +20,7 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
 
     public void Read(string text)
     {
-        var script = new ShellScript(Tool, Apply, Remark);
+        var script = new ShellScript("crm", words => HasCommand(words) || CrmText.IsMeant(words), Apply, Remark);
         script.Read(text, isGuide: false);
         HasLeftOut |= script.HasLeftOut;
     }

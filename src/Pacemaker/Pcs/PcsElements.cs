@@ -5,15 +5,6 @@ namespace Ocf.Pacemaker;
 /// <summary>The parts of a CIB that the commands of pcs and its output spell alike.</summary>
 internal static class PcsElements
 {
-    public static string Text(this XElement element, string attribute) => element.Attribute(attribute)?.Value ?? "";
-
-    /// <summary>The child of that name, which is added if it is missing.</summary>
-    public static XElement Part(this XElement parent, string name)
-    {
-        if (parent.Element(name) is not { } part) parent.Add(part = new XElement(name));
-        return part;
-    }
-
     public static List<CibWord> TakeAll(this CibStatement words, Func<CibWord, bool> fits)
     {
         var taken = new List<CibWord>();

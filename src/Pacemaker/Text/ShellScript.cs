@@ -9,11 +9,13 @@ namespace Ocf.Pacemaker;
 /// of those. A variable that may have changed in a way that it does not follow is unknown from then on.
 /// </summary>
 /// <param name="tool">The name of the program whose commands are read.</param>
+/// <param name="mayConfigure">Whether the words of another program hold a command of that one.</param>
 /// <param name="apply">
 /// Is given each command with its here-document, and answers whether it has changed anything.
 /// </param>
 internal sealed partial class ShellScript(
-    string tool, Func<List<CibWord>, CibWord?, bool> apply, Action<CibWord, ImportImpact, string> remark)
+    string tool, Func<string, bool> mayConfigure, Func<List<CibWord>, CibWord?, bool> apply,
+    Action<CibWord, ImportImpact, string> remark)
 {
     private const int MaxCommands = 100_000;
     private const int MaxLoops = 8;
@@ -201,10 +203,9 @@ internal sealed partial class ShellScript(
                 _variables.Set(name, null);
         // The rest of a test, behind its || or &&, is no program.
         var isSilent = Silent.Contains(program.Text) || written[^1].Is("]]");
-        if (isSilent && !PcsScript.HasCommand(text) && !CrmScript.HasCommand(text)) return;
+        if (isSilent && !mayConfigure(text)) return;
         var matters = Tool().IsMatch(text) || Command().IsMatch(text) || program.Text is ['$', ..]
-            || program.Is("source", ".", "eval", "sh", "bash", "break", "continue")
-            || (tool == CrmScript.Tool && CrmText.IsMeant(text));
+            || program.Is("source", ".", "eval", "sh", "bash", "break", "continue") || mayConfigure(text);
         HasLeftOut |= matters;
         remark(
             program, matters ? Placement : Cosmetic,

@@ -16,7 +16,7 @@ public sealed record ClusterDraw(
     /// <summary>Whether the features of all slices are drawn, with workloads and steps.</summary>
     public bool HasEverything { get; init; }
 
-    /// <summary>Whether each even seed takes a <see cref="ReferenceArchitecture"/> instead.</summary>
+    /// <summary>Whether each even seed takes a reference architecture instead.</summary>
     internal bool HasArchitectures { get; init; }
 
     /// <summary>A <c>cluster</c> as a file could have it.</summary>

@@ -38,13 +38,11 @@ internal static class CampaignFile
         }
     }
 
-    public static bool IsMatrix(string path) => Open(path, json => Text(json, "format") == FaultMatrix.FormatName);
+    public static string FormatOf(string path) => Open(path, json => Text(json, "format"));
 
     public static CampaignReport Read(string path) => Read(path, CampaignJson.Format, ReadReport);
 
-    public static FaultMatrix ReadMatrix(string path) => Read(path, FaultMatrix.FormatName, MatrixOutput.Read);
-
-    private static T Read<T>(string path, string format, Func<JsonElement, T> read) => Open(path, json =>
+    public static T Read<T>(string path, string format, Func<JsonElement, T> read) => Open(path, json =>
         Text(json, "format") == format && Text(json, "version") == VersionAction.Version
             ? read(json)
             : throw new CommandFailure(
@@ -94,6 +92,7 @@ internal static class CampaignFile
             Number(json, "undecided"), Number(json, "bugs"), Number(json, "events"), Span(json, "virtualSeconds"),
             ulong.Parse(Text(json, "traceHash"), NumberStyles.HexNumber, CultureInfo.InvariantCulture));
         (tally.WithoutChoice, tally.ChoicePoints) = (Number(json, "withoutChoice"), Number(json, "choicePoints"));
+        tally.Excused.Add(json);
         foreach (var claim in json.GetProperty("claims").EnumerateArray())
         {
             var sum = tally.ClaimFor(

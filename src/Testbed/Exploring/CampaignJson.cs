@@ -42,6 +42,7 @@ internal static class CampaignJson
         json.WriteNumber("events", tally.Events);
         json.WriteNumber("virtualSeconds", JsonText.Seconds(tally.VirtualTime));
         json.WriteString("traceHash", SimulatedRun.Hash(tally.Hash));
+        tally.Excused.Write(json);
         json.WriteStartArray("claims");
         foreach (var claim in tally.Claims) Write(json, claim);
         json.WriteEndArray();

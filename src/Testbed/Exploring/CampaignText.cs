@@ -28,6 +28,7 @@ internal static class CampaignText
             $"held, {Words.Number(tally.Failed)} failed, {Words.Number(tally.Undecided)} undecided" +
             (tally.Bugs > 0 ? $", {Words.Count(tally.Bugs, "bug")} of Ocf itself" : ""));
         if (SearchOptions.Read(report.Search).AssumedEqual is { } equal) WriteCoverage(tally, equal, writer);
+        if (tally.Excused is { Excused: > 0, Line: { } share }) writer.WriteLine($"  {share}");
         var speed = wall > TimeSpan.Zero ? (long)(tally.Runs / wall.TotalMinutes) : 0;
         writer.WriteLine(
             $"  virtual {Words.Span(tally.VirtualTime)} in wall {Words.Span(wall)} " +

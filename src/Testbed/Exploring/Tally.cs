@@ -17,6 +17,8 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
 
     public FailureGroups Groups { get; } = new();
 
+    public ExcusedRuns Excused { get; } = new();
+
     public int BrokenLimits => Limits.Count(limit => limit.Counts.IsBroken);
 
     public long Seeds { get; private set; }
@@ -59,6 +61,7 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
         Hash = unchecked(Hash + StableHash.Mix(StableHash.Mix(seed, (ulong)index), run.TraceHash));
         Groups.Add(run);
         var outcome = SimulatedRun.Claims(run);
+        Excused.Add(outcome.Select(claim => claim.Invariant));
         if (run.Bug != "") Bugs++;
         else if (run.Verdict == Verdict.Failed) Failed++;
         else if (run.Verdict == Verdict.Undecided) Undecided++;
@@ -108,6 +111,7 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
         ChoicePoints = Math.Max(ChoicePoints, other.ChoicePoints);
         AddLimits(other.Limits);
         Groups.Add(other.Groups);
+        Excused.Add(other.Excused);
     }
 
     /// <param name="limits">In the order of the scenario file.</param>

@@ -76,7 +76,8 @@ internal sealed class MatrixReport(FaultMatrix matrix)
                 .OrderByDescending(each => each.Sum()).Select(each => $"{each.Key} in {Words.Number(each.Sum())}");
             if (matrix.ExcusedRuns > 0)
                 yield return $"excused: {Words.Count(matrix.ExcusedRuns, "run")} "
-                    + $"({100 * matrix.ExcusedRuns / matrix.Runs} %): {string.Join(", ", exemptions)}";
+                    + $"({Math.Ceiling(100.0 * matrix.ExcusedRuns / matrix.Runs)} %): "
+                    + string.Join(", ", exemptions);
         }
     }
 

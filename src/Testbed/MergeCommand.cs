@@ -29,9 +29,11 @@ internal static class MergeCommand
         {
             string[] paths = [.. CampaignFile.Find(parsed.GetValue(names) ?? [])];
             var folder = parsed.GetValue(results);
-            if (CampaignFile.IsMatrix(paths[0]))
+            if (CampaignFile.FormatOf(paths[0]) == FaultMatrix.FormatName)
             {
-                var parts = Collect(paths, CampaignFile.ReadMatrix, MatrixOutput.ShardOf, MatrixOutput.FindDifference);
+                var parts = Collect(
+                    paths, path => CampaignFile.Read(path, FaultMatrix.FormatName, MatrixOutput.Read),
+                    MatrixOutput.ShardOf, MatrixOutput.FindDifference);
                 var output = new MatrixOutput(
                     parsed.GetValue(format), folder, ReportOptions.UsualTimelines, Environment.ProcessorCount);
                 return Task.FromResult(output.Write(MatrixOutput.Sum(parts), terminal, stop));

@@ -1,0 +1,16 @@
+using System.Xml.Linq;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>What all readers of texts need of the CIB that they build.</summary>
+internal static class CibElements
+{
+    public static string Text(this XElement element, string attribute) => element.Attribute(attribute)?.Value ?? "";
+
+    /// <summary>The child of that name, which is added if it is missing.</summary>
+    public static XElement Part(this XElement parent, string name)
+    {
+        if (parent.Element(name) is not { } part) parent.Add(part = new XElement(name));
+        return part;
+    }
+}
