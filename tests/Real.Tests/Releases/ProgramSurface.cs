@@ -24,8 +24,8 @@ internal sealed partial class ProgramSurface
         ("simulate", "a/cluster.yaml"),
         ("doctor", "unfenced.xml"),
         ("rehearse", "unfenced.yaml --seeds 1..1"),
-        ("sim run", "scenario.yaml --seed 1"),
-        ("sim explore", "scenario.yaml --seeds 1..2"),
+        ("sim run", "scenario.yaml excused.yaml --seed 1"),
+        ("sim explore", "scenario.yaml excused.yaml --seeds 1..2"),
     ];
 
     private readonly SortedSet<string> _keys = new(StringComparer.Ordinal);
@@ -53,7 +53,7 @@ internal sealed partial class ProgramSurface
         var (surface, known) = (new ProgramSurface(), CommandsOf(tree));
         foreach (var (output, file) in Goldens) surface.Add(output, File.ReadAllText(GoldenOf(tree, file)));
         using var cluster = new ReleaseCluster("a") { Program = program };
-        foreach (var input in (string[])["scenario.yaml", "unfenced.yaml", "unfenced.xml"])
+        foreach (var input in (string[])["scenario.yaml", "excused.yaml", "unfenced.yaml", "unfenced.xml"])
             File.Copy(Beside.Me(input), cluster.At(input));
         await cluster.StartAsync("a");
         await cluster.UntilAsync("a", "web runs", status => cluster.Runs("httpd", "a") && (bool)status["stable"]!);
