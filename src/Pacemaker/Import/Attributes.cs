@@ -133,7 +133,7 @@ internal sealed class Attributes
     }
 
     private IEnumerable<(string Name, string Value, CibElement? Source)> Find(string name) =>
-        name.Split('|').SelectMany(alias => _pairs.Where(pair => pair.Name == alias));
+        _pairs.Count == 0 ? [] : name.Split('|').SelectMany(alias => _pairs.Where(pair => pair.Name == alias));
 
     private static bool IsStatic(Rule rule) => rule.Conditions.All(
         each => each is AgentCondition or OperationCondition || (each is NestedCondition(var it) && IsStatic(it)));

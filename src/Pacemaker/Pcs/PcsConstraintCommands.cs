@@ -61,8 +61,8 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
         {
             var score = node.IsPair ? node.Value : Infinity;
             // A second score for the same node replaces the first.
-            draft.Section("constraints").Elements()
-                .Where(each => each.Text(target.Attribute) == target.Name && each.Text("node") == node.Name).Remove();
+            draft.LocationsOf(target.Attribute == "rsc" ? target.Name : "").Where(each => each.Parent is not null
+                && each.Text(target.Attribute) == target.Name && each.Text("node") == node.Name).Remove();
             draft.AddConstraint(node.Element(
                 "rsc_location", target, ("node", node.Name),
                 ("score", verb.Is("avoids") ? PcsElements.Negated(score) : score)));

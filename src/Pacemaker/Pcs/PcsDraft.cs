@@ -7,6 +7,7 @@ internal sealed class PcsDraft
 {
     private readonly XElement _configuration = CibText.NewConfiguration();
     private readonly Dictionary<string, XElement> _defined = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, List<XElement>> _locations = new(StringComparer.Ordinal);
     private readonly List<ImportRemark> _remarks = [];
 
     public PcsSetup Setup { get; } = new();
@@ -48,8 +49,13 @@ internal sealed class PcsDraft
             throw CibWord.Of(element).Fault($"'{id}' is defined twice, first in line {CibWord.Of(first).Line}");
 
         parent.Add(_defined[id] = element);
+        if (element.Name.LocalName == "rsc_location") LocationsOf(element.Text("rsc")).Add(element);
         return element;
     }
+
+    /// <summary>Those that were added for that name, also deleted ones. A pattern has the empty name.</summary>
+    public List<XElement> LocationsOf(string resource) =>
+        _locations.TryGetValue(resource, out var known) ? known : _locations[resource] = [];
 
     public XElement AddConstraint(XElement constraint)
     {

@@ -207,6 +207,7 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         Wrap(inner, clone);
         foreach (var named in draft.Section("constraints").Elements().SelectMany(ClusterFiles.References))
             if (named.Value == inner.Text("id")) named.Value = clone.Text("id");
+        draft.LocationsOf(clone.Text("id")).AddRange(draft.LocationsOf(inner.Text("id")));
     }
 
     private void Bundle()
