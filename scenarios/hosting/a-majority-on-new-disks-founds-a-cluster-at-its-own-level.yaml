@@ -10,7 +10,7 @@ protocol-levels: {from: 3, to: 4}
 
 cluster:
   nodes: [n1, n2, n3, n4, n5]
-  properties: {fencing-enabled: false}
+  fencing: [{id: pdu, agent: "sim:power-switch"}]
 
 steps:
   - {at: 0s, upgrade: [n1, n2, n3, n4]}

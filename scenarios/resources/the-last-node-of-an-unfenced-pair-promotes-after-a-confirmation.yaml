@@ -10,11 +10,12 @@ limit: 6m
 cluster:
   nodes: [n1, n2]
   quorum: {two-node: true}
-  properties: {fencing-enabled: false}
+  fencing: [{id: pdu, agent: "sim:power-switch"}]
   resources:
     - {id: db, agent: "ocf:heartbeat:pgsql", monitor: 2s, clone: {promotable: true}, avoid: {n2: INFINITY}}
 
 steps:
+  - {at: 2s, edit: "property set fencing-enabled=false"}
   - {at: 0s, fail-resource: {id: db, action: start, how: slow, takes: 8s}, for: 5s}
   - {at: 5s, id: loss, power-off: n2}
 

@@ -22,7 +22,7 @@ public sealed class ImportedClusterTests
     [InlineData("sbd-disk.xml trio.conf", @"(?s)loses power( +\d min \d+ s){2}  guessed.*poison pill", "repaired")]
     [InlineData("sbd-diskless.xml trio.conf", @"its node loses power +\d\d\.\d s", "until repaired")]
     [InlineData("pair.xml qdevice.conf", @"(?s)its node loses power +\d\.\d s.*that vote is missing", "no quorum")]
-    [InlineData("pair.xml", @"(?s)- quorum: [^\n]*two.node.*its node loses power +\d\.\d s", "have no quorum")]
+    [InlineData("pair.xml", @"(?s)its node loses power +\d\.\d s.*- quorum: [^\n]*two.node", "have no quorum")]
     [InlineData("ping.xml trio.conf", @"route to its clients +1?\d\.\d s", "never ran")]
     [InlineData("bundle.xml trio.conf", @"front is down when.*\n  its node loses power +0\.0 s", "front-0|repaired")]
     [InlineData("slow-monitor.xml trio.conf", @"'monitor: 10s'\.\n.*it dies: \d min \d+ s before", "failure-timeout")]

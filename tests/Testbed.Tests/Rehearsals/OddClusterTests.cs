@@ -137,7 +137,7 @@ public sealed class OddClusterTests : IDisposable
 
     [Fact]
     public async Task A_node_without_a_name_is_known_by_its_number() =>
-        Assert.StartsWith("mycluster: 2 nodes", (await RehearseCorosync("name: pcmk-1", "")).Output);
+        Assert.Contains("\nmycluster: 2 nodes", (await RehearseCorosync("name: pcmk-1", "")).Output);
 
     [Fact]
     public async Task A_setting_that_Ocf_refuses_is_named()
