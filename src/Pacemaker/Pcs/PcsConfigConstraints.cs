@@ -82,7 +82,10 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
 
         void Side(string name)
         {
-            if (kind == "rsc_order") constraint.SetAttributeValue($"{name}-action", words.TakeAction());
+            // pcs omits an action that the CIB lacks, and for Pacemaker the second is then the first.
+            if (kind == "rsc_order")
+                constraint.SetAttributeValue(
+                    $"{name}-action", words.TakeAction(constraint.Attribute("first-action")?.Value ?? "start"));
             else if (words.Next?.Text is [>= 'A' and <= 'Z', ..])
                 constraint.SetAttributeValue($"{name}-role", words.TakeRole());
             words.TakeKeyword("resource");

@@ -80,8 +80,8 @@ internal static class PcsElements
             ? char.ToUpperInvariant(role[0]) + role[1..].ToLowerInvariant()
             : null;
 
-    public static string TakeAction(this CibStatement words) =>
-        words.TakeKeyword("start", "stop", "promote", "demote")?.Text ?? "start";
+    public static string TakeAction(this CibStatement words, string otherwise = "start") =>
+        words.TakeKeyword("start", "stop", "promote", "demote")?.Text ?? otherwise;
 
     public static CibWord Require(this CibStatement words, params string[] keywords) =>
         words.TakeKeyword(keywords) ?? throw words.Expected($"'{string.Join("' or '", keywords)}'");

@@ -70,6 +70,7 @@ public sealed class PrinterTests
         foreach (var (command, shown) in printers)
         foreach (var script in (string[])[command, $"script -qec 'stty cols 80; ({command}) 2> /dev/null' /dev/null"])
         {
+            if (Crashes(command, cib)) continue;
             var text = Print(tools, script);
             if (command == Commands && !text.Contains("pcs ", StringComparison.Ordinal)) continue;
             var (expected, actual) = (Import(shown, corosync), Import(text, corosync));
@@ -80,14 +81,18 @@ public sealed class PrinterTests
         Assert.True(differences.Count == 0, string.Join('\n', differences));
     }
 
-    /// <summary>Without passwords, which crmsh masks.</summary>
+    /// <summary>Debian's crmsh fails on a bundle with podman, and its pcs on a template.</summary>
+    private static bool Crashes(string command, string cib) =>
+        cib.Contains(command.StartsWith("crm", StringComparison.Ordinal) ? "<podman" : "<template");
+
+    /// <summary>Without passwords, which crmsh masks, and the numbers of nodes, which it sorts.</summary>
     private static List<string> Import(string text, string corosync)
     {
         try
         {
             var cluster = CibFile.Among([("text", text), ("corosync.conf", corosync)]).Import().Cluster;
             var settings = SettingList.Of(cluster).All.Select(each => $"{each.Path}={each.Value}");
-            return [.. settings.Where(each => !each.Contains("passw", StringComparison.Ordinal))];
+            return [.. settings.Where(each => !Regex.IsMatch(each, @"passw|^nodes\.[^=]*\.number="))];
         }
         catch (Exception refusal) when (refusal is CommandFailure or System.Xml.XmlException)
         {
@@ -105,14 +110,22 @@ public sealed class PrinterTests
         return File.ReadAllText(path);
     }
 
-    /// <summary>pcs 0.11.5 prints commands for resources and devices only.</summary>
+    /// <summary>
+    /// pcs 0.11.5 prints commands for resources and devices only. Run again, they add a missing monitor.
+    /// </summary>
     private static string OnlyResources(string cib)
     {
         var root = XElement.Parse(cib);
         root.Elements("status").Remove();
         var sections = root.Elements("configuration").Elements().ToList();
-        sections.Where(each => each.Name != "resources" && each.Name != "nodes").Elements().Remove();
-        root.Descendants("node").Elements().Remove();
+        sections.Where(each => each.Name != "resources").Elements().Remove();
+        foreach (var primitive in root.Descendants("primitive").ToList())
+        {
+            if (primitive.Descendants("op").Any(each => each.Attribute("name")?.Value == "monitor")) continue;
+            if (primitive.Element("operations") is not { } all) primitive.Add(all = new XElement("operations"));
+            all.Add(XElement.Parse($"<op id='{primitive.Attribute("id")?.Value}-60' name='monitor' interval='60s'/>"));
+        }
+
         return $"{root}";
     }
 
