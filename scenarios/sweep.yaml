@@ -3,7 +3,7 @@ ocf: 1
 name: sweep
 summary: An even seed takes a reference architecture under everyday faults and commands. An odd one makes its run of everything.yaml.
 tags: [chaos, drawn-cluster]
-seeds: [2, 4, 6, 8, 10, 12, 14, 15]
+seeds: 1..50
 limit: 30m
 
 cluster: {drawn: {nodes: 1..6, everything: true, architectures: true}}

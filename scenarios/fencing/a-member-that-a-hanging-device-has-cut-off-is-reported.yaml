@@ -3,7 +3,7 @@ ocf: 1
 name: a-member-that-a-hanging-device-has-cut-off-is-reported
 summary: An operator fences n1, and the device hangs after it has cut the storage. Until n1 notices that, the health is not OK and nobody says that n1 has its storage.
 tags: [fencing, storage]
-seeds: 1..20
+seeds: 1..50
 limit: 15m
 
 cluster:
@@ -22,3 +22,7 @@ steps:
 expect:
   sometimes:
     - {id: cut-off, that: "member(n1) and not running(fs)", from: fence}
+  always:
+    - {id: runs-once, that: "active(fs) <= 1"}
+  eventually:
+    - {id: starts, that: "running(fs)", within: 14s}

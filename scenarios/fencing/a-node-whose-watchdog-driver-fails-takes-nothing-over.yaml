@@ -3,7 +3,7 @@ ocf: 1
 name: a-node-whose-watchdog-driver-fails-takes-nothing-over
 summary: The watchdog driver of n2 and n3 fails for good, and n1 goes on standby. The service stays down, since neither could be fenced.
 tags: [fencing, watchdog]
-seeds: 1..20
+seeds: 1..50
 limit: 15m
 
 cluster:
@@ -21,3 +21,7 @@ steps:
 expect:
   eventually:
     - {id: down, that: "not running(app)", after: standby, within: 10s}
+  always:
+    - {id: runs-once, that: "active(app) <= 1"}
+  sometimes:
+    - {id: ran, that: "running(app)"}

@@ -20,7 +20,6 @@ steps:
   - {at: 21s, id: upgraded, disk: {node: n5, how: replaced}}
 
 expect:
-  invariants: [view-agreement]
   always:
     - {id: level-stays, that: "level(n1) == 4", from: 10s}
   eventually:

@@ -2,7 +2,7 @@
 ocf: 1
 name: a-node-between-the-ends-of-a-cut-link-restores-quorum
 summary: The link between two of three nodes stays cut, and the third restarts. It forms a majority with one of the two.
-seeds: 1..20
+seeds: 1..50
 limit: 10m
 
 cluster:
@@ -17,3 +17,7 @@ steps:
 expect:
   eventually:
     - {id: serves, that: "done(restart) and quorate(n2) and running(app)", after: restart, within: 40s}
+  always:
+    - {id: runs-once, that: "active(app) <= 1"}
+  sometimes:
+    - {id: ran, that: "running(app)"}

@@ -23,3 +23,7 @@ steps:
 expect:
   always:
     - {id: runs-once, that: "active(fs) <= 1"}
+  eventually:
+    - {id: starts, that: "running(fs)", within: 14s}
+  sometimes:
+    - {id: fenced, that: "fenced(n3)"}

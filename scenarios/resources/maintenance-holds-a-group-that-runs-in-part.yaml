@@ -3,7 +3,7 @@ ocf: 1
 name: maintenance-holds-a-group-that-runs-in-part
 summary: Maintenance of n1 begins while a group stops there. The rest of the group stays, and nothing starts elsewhere.
 tags: [maintenance]
-seeds: 1..20
+seeds: 1..50
 limit: 15m
 
 cluster:
@@ -26,3 +26,5 @@ expect:
     - {id: in-part, that: "running(vg) and not running(fs)", from: held}
   always:
     - {id: stays, that: "running(vg)", from: held}
+  eventually:
+    - {id: starts, that: "running(fs)", within: 14s}
