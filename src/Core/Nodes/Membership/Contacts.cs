@@ -19,6 +19,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     private NodeSet _narrow;
     private NodeSet _newDisks;
     private NodeSet _hearsay;
+    private NodeSet _withBadLinks;
     private (ViewId View, Instant Since) _latest;
     private bool _hasEarlierRelease;
     private bool _isExcluded;
@@ -79,6 +80,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         foreach (var node in _nodes)
             _hasEarlierRelease |= picture.Said[node.Index].Newest is > 0 and < FeatureLevel.BadLinks;
         var links = new BadLinks(picture, _heard, _votes);
+        _withBadLinks = mayHaveQuorum ? NodeSet.Empty : links.Ends;
         // Where most votes are in a view without this node, its own view is over and the members there judge.
         var excluded = view?.Level >= FeatureLevel.BadLinks && (Members.IsEmpty || Members.Contains(self))
             ? links.ExcludedFrom(view, isSpent)
@@ -262,11 +264,13 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     /// The view of a node that only others hear is known from before the link broke. By that, each end could wait for
     /// the other, or for a node that has chosen the other, and no view would ever have quorum
     /// (a-node-between-the-ends-of-a-cut-link-restores-quorum). So both ends propose, and the nodes that hear both
-    /// decide.
+    /// decide. They take the end without a bad link. A quorum with the other one would break at the next burst of
+    /// losses, and each change of sides has a node fenced (a-node-without-quorum-prefers-the-peer-with-good-links).
     /// </summary>
-    private bool IsPreferred(NodeId node, NodeId other) => _hearsay.Contains(node) == _hearsay.Contains(other)
-        ? _precedence.IsBefore(node, other)
-        : _hearsay.Contains(other);
+    private bool IsPreferred(NodeId node, NodeId other) =>
+        _hearsay.Contains(node) != _hearsay.Contains(other) ? _hearsay.Contains(other)
+        : _withBadLinks.Contains(node) != _withBadLinks.Contains(other) ? _withBadLinks.Contains(other)
+        : _precedence.IsBefore(node, other);
 
     private bool AreAllInContact(NodeSet nodes)
     {

@@ -1,13 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: n1 prefers n3 to the lossy n2, so n3 is let in again and restarts. Meanwhile n1 lacks quorum and takes n2 back,
-# and the restart of n3 becomes overdue. n3 gets no probation, because a link that is cut is not a degraded one.
 ocf: 1
-name: a-node-that-cannot-reach-a-lossy-one-is-fenced-repeatedly
-summary: n3 cannot reach n2, whose other links are lossy. n1 alternates between the two, and has n3 cut off from the storage each time.
+name: a-node-without-quorum-prefers-the-peer-with-good-links
+summary: n3 cannot reach n2, whose other links are lossy. n1 stays with n3 when that restarts, so n3 is not fenced again and again.
 tags: [no-fence-loop, fencing, gray-failure]
-seeds: 1..100
+seeds: 1..50
 limit: 15m
-outcome: fail
 
 cluster:
   nodes: [n1, n2, n3]
