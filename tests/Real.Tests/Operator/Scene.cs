@@ -26,6 +26,10 @@ internal sealed record Scene(Dice Dice, ClusterStatus Status, string Terminal, s
         dice, status, dice.Pick([.. status.Nodes.Where(each => each.IsMember)]).Name, dice.Pick(status.Nodes).Name,
         dice.Pick(Services.Subjects));
 
+    /// <summary>With the subject and the node of the hold, as far as it names them.</summary>
+    public Scene About(Hold hold) =>
+        this with { Subject = hold.Subject == "" ? Subject : hold.Subject, Node = hold.Node == "" ? Node : hold.Node };
+
     public string IdOf(string subject) => Status.Resources.SelectMany(each => (string[])[each.Id, each.Group])
         .FirstOrDefault(id => Services.SubjectOf(id) == subject) ?? subject;
 

@@ -62,6 +62,8 @@ internal sealed class Session
     {
         var scene = Scene.Draw(_dice, Status) with { Renamed = _renamed };
         var holds = _judge.Holds;
+        // Commands go wrong where they meet: a rename of what is disabled, the removal of a node under maintenance.
+        if (holds is not [] && _dice.Chance(60)) scene = scene.About(_dice.Pick(holds));
         // The more is in force, the sooner some of it ends, so that services run most of the time.
         var undoes = _dice.Chance(Math.Min(60, 12 * holds.Length));
         var entry = undoes ? Repertoire.Undo(_dice.Pick(holds), scene) : Repertoire.Draw(scene);
