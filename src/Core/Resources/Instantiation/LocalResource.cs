@@ -527,9 +527,11 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     {
         if (IsGone) return ResourceStatus.Unknown with { ActionId = LastActionIn(view) };
         var restarts = isManaged && Demands == OnFail.Ignore && (MustRestart || endsWithOrphan) && State.IsRunning();
+        // The dry run of the command that manages it again has only this report to go by.
+        var restartsLater = !isManaged && endsWithOrphan && State.IsRunning();
         return new ResourceStatus(
             _isDoubted ? ResourceState.Unknown : State, FailCount, Ban, LastActionIn(view), Remark,
-            restarts ? OnFail.Restart : Demands, IsDegraded, Failed, IsOutdated, FailedAt: FailedAt,
+            restarts ? OnFail.Restart : Demands, IsDegraded, Failed, IsOutdated || restartsLater, FailedAt: FailedAt,
             IsFailedPrimary: IsFailedPrimary);
     }
 

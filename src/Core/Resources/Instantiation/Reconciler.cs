@@ -110,11 +110,14 @@ internal sealed class Reconciler(LocalResources resources, AgentCalls calls)
 
     /// <summary>
     /// A renamed resource takes its instance over once its agent has found that under the new id. Some agents know
-    /// their instance by the id, and then the orphan is stopped.
+    /// their instance by the id, and then the orphan is stopped. A probe of the orphan is awaited, since its state
+    /// decides (an-unmanaged-primary-is-renamed-without-a-restart).
     /// </summary>
-    public void TryAdopt(LocalResource successor, Effects effects)
+    /// <param name="ended">The one of the two whose call has ended.</param>
+    public void TryAdopt(LocalResource ended, Effects effects)
     {
-        if (successor is not { Predecessor: { } orphan, IsKnown: true }) return;
+        if ((ended.Successor ?? ended) is not { Predecessor: { } orphan, IsKnown: true } successor
+            || orphan is { CallId: not 0, CallAction: AgentAction.Monitor }) return;
         var isAdopted = successor.TryAdopt();
         resources.Report(successor, effects);
         if (isAdopted) resources.Forget(orphan, effects);
