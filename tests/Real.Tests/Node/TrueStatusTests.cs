@@ -96,6 +96,27 @@ public sealed class TrueStatusTests : ChangingCluster
     }
 
     [Fact]
+    public async Task A_lock_fails_while_a_detached_node_runs_a_resource()
+    {
+        await StartAsync("a b", Text("a b", "web", network: 242) + Slowly + Pair);
+        await RunAsync("resource", "move", "web", "b");
+        await RunAsync("resource", "unmanage", "web");
+        (await OcfProgram.RunAsync(90, "node", "leave", "b", "--socket", Socket)).Dispose();
+        await Nodes["b"].EndAsync(90);
+        Assert.StartsWith("lock b: accepted, but", await FallShortAsync("node", "lock", "b"));
+    }
+
+    [Fact]
+    public async Task A_dry_run_names_the_restart_of_what_was_changed_and_renamed_while_unmanaged()
+    {
+        await StartAsync("a", Text("a", "web", network: 241));
+        await RunAsync("resource", "unmanage", "web");
+        await RunAsync("resource", "update", "web", "version=2");
+        await RunAsync("resource", "rename", "web", "www");
+        Assert.Contains("stop www", await RunAsync("resource", "manage", "www", "--dry-run"));
+    }
+
+    [Fact]
     public async Task A_key_that_would_fail_the_next_start_is_a_finding()
     {
         await StartAsync("a b", Text("a b", "web", network: 242) + Slowly + Pair);

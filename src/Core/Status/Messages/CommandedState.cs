@@ -65,7 +65,8 @@ internal sealed class CommandedState
          from instance in resource.Instances
          where instance.IsActive != false
          where _action == OperatorAction.Disable
-            || (_action is OperatorAction.Standby or OperatorAction.Ban && instance.Node == _node.Name)
+            || (_action is OperatorAction.Standby or OperatorAction.Lock or OperatorAction.Ban
+                && instance.Node == _node.Name)
          select $"{resource.Id} has not stopped on {instance.Node}").FirstOrDefault();
 
     private bool LacksStart => _action is OperatorAction.Enable or OperatorAction.Restart
