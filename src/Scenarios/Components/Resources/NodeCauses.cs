@@ -120,7 +120,9 @@ internal sealed class NodeCauses(IExactTruth truth)
         {
             var node = truth.NewlyRaised[i].Node;
             if (truth.NewlyRaised[i].Raised is not StorageChanged { Access: var access }) continue;
-            if (access == StorageAccess.Unclear) _unanswered += node;
+            // Without a faulty device, a node that claims to have no answer would excuse its own bug.
+            if (access == StorageAccess.Unclear && truth.Exemptions.Settling.IsRecent(_deviceFaultyAt))
+                _unanswered += node;
             if (access != StorageAccess.Open || !_unanswered.Contains(node)) continue;
             _unanswered -= node;
             _arrived.Mark(NodeSet.Of(node));
