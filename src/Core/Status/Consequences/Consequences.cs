@@ -58,13 +58,22 @@ internal static class Consequences
         return new(Consequence.Quorum, $"lose its quorum, and act by no-quorum-policy: {policy}", true);
     }
 
-    public static IEnumerable<Consequence> OfArming(ClusterProperties now, ClusterProperties next)
+    public static IEnumerable<Consequence> OfArming(ClusterConfiguration now, ClusterConfiguration next)
     {
-        if (next.IsFencingDisarmed == now.IsFencingDisarmed) yield break;
-        var text = next.IsFencingDisarmed
+        var disarms = next.Properties.IsFencingDisarmed;
+        if (disarms == now.Properties.IsFencingDisarmed) yield break;
+        var text = disarms
             ? "disarm fencing and watchdogs, and neither monitor nor recover any resource"
             : "arm fencing and watchdogs again";
         yield return new("arming", text, IsHarmful: false);
+
+        // Only fencing ends a resource whose lease has expired on a node without a daemon.
+        if (disarms && List(TicketBinding.Of(next).Select(each => each.Ticket).Distinct()) is not "" and var leased)
+            yield return new(
+                Consequence.Site,
+                $"leave the resources of the ticket {leased} running if a daemon dies, while another site may start "
+                + "them too",
+                true);
     }
 
     public static Consequence OfAllClients() =>

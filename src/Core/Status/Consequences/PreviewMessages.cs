@@ -32,7 +32,7 @@ public abstract record PreviewRequest : HostedRequest
             change?.Before.Select(step => PreviewStep.Of(step, present))
                 .Concat(change.Run?.Steps ?? change.After.Select(step => PreviewStep.Of(step, next))),
             (change?.Run is { } run ? Consequences.Of(run, HeldOn) : [])
-                .Concat(Consequences.OfArming(present.Properties, next.Properties)),
+                .Concat(Consequences.OfArming(present, next)),
             isSoAlready);
 
     /// <summary>Every node knows all holders and process groups, but only its own locks.</summary>

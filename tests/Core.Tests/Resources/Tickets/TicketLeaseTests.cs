@@ -195,6 +195,23 @@ public sealed class TicketLeaseTests
             [.. TicketChangeRules.Judge(now, next, level).Select(each => each.CanBeForced)];
     }
 
+    [Fact]
+    public void Disarming_is_harmful_where_a_resource_has_a_lease()
+    {
+        var manual = TestConfiguration.Of(1, new()) with
+        {
+            Tickets = [new TicketConstraint("c", "geo", "vip", Role.Unknown, "stop", [])],
+        };
+        Assert.Empty(HarmOfDisarming(manual));
+        Assert.Contains("ticket geo", Assert.Single(HarmOfDisarming(manual with { ArbitratedTickets = [Geo] })));
+
+        static IEnumerable<string> HarmOfDisarming(ClusterConfiguration cluster) =>
+            from each in Consequences.OfArming(
+                cluster, cluster with { Properties = cluster.Properties with { IsFencingDisarmed = true } })
+            where each.IsHarmful
+            select each.Text;
+    }
+
     private static TimeSpan Seconds(int count) => TimeSpan.FromSeconds(count);
 
     private TicketClient Site(string name) => _sites[name] = _sites.GetValueOrDefault(name) ?? new(name, Geo);
