@@ -104,11 +104,20 @@ internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan pla
                 // One that cannot start would be tried for ever.
                 if (_situation.Table[node, member.Index].Failed?.Action != AgentAction.Start)
                     restarting += node;
+        if (IsSoundPrimaryAmong(restarting, step.Resource)) return true;
         foreach (var other in restarting.IsEmpty ? [] : model.RelatedGroups[model.Related[step.Resource]])
             if (!_situation.IsManaged[other.Index] && _situation.HomesOf(other).Overlaps(restarting))
                 return true;
         return false;
     }
+
+    /// <summary>
+    /// The last primary of a database keeps its role through a restart, or the role would go to whichever copies start
+    /// first (a-database-that-is-restarted-keeps-its-primary). A failover does not wait for one that has failed.
+    /// </summary>
+    private bool IsSoundPrimaryAmong(NodeSet nodes, int resource) =>
+        _situation.Databases?[resource] is { Record: { IsElecting: false, Primary.Node: var last } }
+        && nodes.Contains(last) && _situation.Table[last, resource].FailCount == 0;
 
     /// <summary>
     /// A promotion waits for the planned stops of its clone. The demotion of some databases only records the role, so
