@@ -150,10 +150,12 @@ internal sealed class AgentCalls(LocalResources resources)
                     Notify(resource, own, isBefore: false, effects);
                 break;
             case AgentAction.Monitor or AgentAction.Notify or AgentAction.Reload when resource.State.IsChanging():
-                // A promotion that has waited for this call is judged anew, as if it were ordered now.
+                // A promotion that has waited for this call is judged anew, as if it were ordered now. After a reload
+                // that the agent has declined, the restart would end it at once.
                 var isVoid = resource.State == ResourceState.Promoting
                     && (!resources.MayPromote(resource) || resource.ActionView != resources.View?.Id
-                        || !resources.Tickets.Allow(resource, AgentAction.Promote));
+                        || !resources.Tickets.Allow(resource, AgentAction.Promote)
+                        || resource is { CallAction: AgentAction.Reload, MustRestart: true });
                 if (isVoid) resources.Enter(resource, ResourceState.Started, effects);
                 else CallChange(resource, effects);
                 break;

@@ -162,14 +162,15 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     public string Remark =>
         Health?.Concern is { } concern ? ResourceStatus.Shortened(ResourceStatus.Degraded + concern) : Reason;
 
+    /// <summary>Only a restart can apply the configured definition.</summary>
+    public bool MustRestart => IsOutdated && _reloadingTo is null
+        && (IsInDoubt || _cannotReload || !Applied.HasSameAgent(Definition));
+
     /// <summary>What its failures ask of the cluster, until that is done or an operator has cleaned up.</summary>
     private OnFail Demands { get; set; }
 
     /// <summary>Of the last live migration here: the node at its other end.</summary>
     private NodeId? Peer { get; set; }
-
-    private bool MustRestart => IsOutdated && _reloadingTo is null
-        && (IsInDoubt || _cannotReload || !Applied.HasSameAgent(Definition));
 
     private bool IsStuckOnDefinition =>
         _isRejected && CallId == 0 && State is ResourceState.StopFailed or ResourceState.Unknown;

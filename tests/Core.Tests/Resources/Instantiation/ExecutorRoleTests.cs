@@ -43,6 +43,22 @@ public sealed class ExecutorRoleTests
         Assert.Empty(bench.Calls());
     }
 
+    [Theory]
+    [InlineData(0, ResourceState.Promoting)]
+    [InlineData(3, ResourceState.Started)]
+    public void A_promotion_behind_a_reload_is_dropped_if_a_restart_is_due(int code, ResourceState state)
+    {
+        var bench = ExecutorBench.Running(One);
+        var changed = One.Resources[0] with { Parameters = [new("state", "other")] };
+        bench.Deliver(new Reconfigured(One with { Groups = [One.Groups[0] with { Members = [changed] }] }, 0));
+        var (reload, next) = (bench.Call(), TestViews.View(2, 0, 1, 2));
+        bench.Deliver(new QuorumDecided(next, true));
+        bench.Deliver(ExecutorBench.Coordinator, new RunAction(next.Id, 1, "r0", AgentAction.Promote));
+        Assert.Equal((AgentAction.Reload, ResourceState.Promoting), (reload.Action, bench.State()));
+        bench.Exit(reload, code);
+        Assert.Equal(state, bench.State());
+    }
+
     [Fact]
     public void A_failed_promotion_leaves_an_unknown_role_and_a_ban()
     {
