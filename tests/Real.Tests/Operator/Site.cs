@@ -142,7 +142,7 @@ internal sealed class Site : IDisposable
         {
             var all = await Task.WhenAll(nodes.Select(node => ClientOf(node).GetStatusAsync()));
             return all.All(status => status.IsAtRest && status.Details.Revision == all[0].Details.Revision
-                && status.IsQuorate == all[0].IsQuorate
+                && status.IsQuorate == all[0].IsQuorate && !status.Details.HasLeft
                 && status.Nodes.Where(each => each.IsMember).Select(each => each.Name).Order().SequenceEqual(nodes)
                 && (mayBeUnclean || !IsAboutToFence(status))) ? all : null;
         }
