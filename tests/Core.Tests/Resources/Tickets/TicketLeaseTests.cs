@@ -198,9 +198,9 @@ public sealed class TicketLeaseTests
     [Fact]
     public void Disarming_is_harmful_where_a_resource_has_a_lease()
     {
-        var manual = TestConfiguration.Of(1, new()) with
+        var manual = TestResources.Cluster(3, 1) with
         {
-            Tickets = [new TicketConstraint("c", "geo", "vip", Role.Unknown, "stop", [])],
+            Tickets = [new TicketConstraint("c", "geo", "r0", Role.Unknown, "stop", [])],
         };
         Assert.Empty(HarmOfDisarming(manual));
         Assert.Contains("ticket geo", Assert.Single(HarmOfDisarming(manual with { ArbitratedTickets = [Geo] })));
