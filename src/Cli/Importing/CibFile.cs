@@ -91,9 +91,14 @@ internal sealed partial class CibFile
             (Path, Xml), Beside(InputKind.Corosync, _text?.Corosync), Beside(InputKind.Sbd, _text?.Sbd));
         if (Beside(InputKind.Booth, _text?.Booth) is var (path, booth))
             imported = BoothImport.Into(imported, path, booth);
-        var located = imported.Remarks.Select(each =>
+        var located = imported.Remarks.Select(Marked).Select(each =>
             lines.TryGetValue(each.File, out var lineOf) ? each with { File = Path, Line = lineOf(each.Line) } : each);
         return imported with { Remarks = [.. located.Concat(remarks).Distinct().OrderBy(each => each.Impact)] };
+
+        ImportRemark Marked(ImportRemark remark) =>
+            remark.NamesDefaultTimeout && IsUnjudged(remark.Line, ShortTimeout.Check.Kind)
+                ? remark with { IsAssumption = true }
+                : remark;
 
         (string, string)? Beside(InputKind kind, ImpliedFile? implied)
         {
@@ -126,7 +131,7 @@ internal sealed partial class CibFile
         !((IsPart || HasLeftOut) && finding is { Kind: "no-fencing", IsError: true })
         && !(_text?.Remarks.Any(each => each is { IsAssumption: true, Impact: ImportImpact.Quorum }) == true
             && finding.Kind is "fence-race" or "unfenced-node" or "banned-everywhere")
-        && (_text?.WordAt(finding.Line) is not { } word || !_text.Unjudged.Contains((word, finding.Kind)));
+        && !IsUnjudged(finding.Line, finding.Kind);
 
     /// <summary>With its place in the file. A resource that a part lacks may be in the rest of the cluster.</summary>
     public Finding Locate(Finding finding)
@@ -143,6 +148,9 @@ internal sealed partial class CibFile
         _text?.WordAt(fault.LineNumber) is { } word
             ? $"{Path}:{word.Line}:{word.Column}: {fault.Message.Split($" Line {fault.LineNumber},")[0]}"
             : $"{Path}: {fault.Message}");
+
+    private bool IsUnjudged(int line, string check) =>
+        _text?.WordAt(line) is { } word && _text.Unjudged.Contains((word, check));
 
     [GeneratedRegex(@"\A(?>\s+|<\?.*?\?>|<!--.*?-->)*(?=<configuration[\s/>])", RegexOptions.Singleline)]
     private static partial Regex BeforeBareConfiguration();

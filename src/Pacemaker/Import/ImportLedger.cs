@@ -53,6 +53,13 @@ internal sealed class ImportLedger(string file, CibTree tree)
         _remarks[^1] = _remarks[^1] with { IsAssumption = true };
     }
 
+    /// <summary>A remark on the timeout of an operation, which is null if the CIB lacks it.</summary>
+    public void AddTimeout(CibElement? operation, string resource, ImportImpact impact, string what)
+    {
+        Add(operation ?? ElementOf(resource), impact, what);
+        _remarks[^1] = _remarks[^1] with { NamesDefaultTimeout = operation is null };
+    }
+
     /// <summary>One remark for an element with all that it contains.</summary>
     public void Omit(object source, ImportImpact impact, string what)
     {

@@ -52,4 +52,7 @@ public sealed record ImportRemark(string File, int Line, string What)
 
     /// <summary>The files do not give a value, and the import has guessed one.</summary>
     internal bool IsAssumption { get; init; }
+
+    /// <summary>It names the timeout of an operation that the CIB lacks, and that pcs may have added.</summary>
+    internal bool NamesDefaultTimeout { get; init; }
 }

@@ -151,8 +151,8 @@ internal sealed class OperationImport(
     {
         var longest = operations.Select((each, i) => i == 0 ? each.Limit : each.Timeout).Max() ?? UsualTimeout;
         foreach (var each in operations.Where(each => each.Limit != longest))
-            ledger.Add(
-                each.Element ?? ledger.ElementOf(definition.Id),
+            ledger.AddTimeout(
+                each.Element, definition.Id,
                 each.Name is "reload" or "reload-agent" ? ImportImpact.Cosmetic : ImportImpact.Operation,
                 $"the {each.Name} timeout of {definition.Id} became {TimeText.Write(longest)} instead of "
                 + $"{TimeText.Write(each.Limit)}: it is shared with "

@@ -89,14 +89,17 @@ internal sealed partial class ShellVariables
     }
 
     /// <summary>Quotes mean nothing in a here-document, and it is not split.</summary>
-    public CibWord ExpandDocument(CibWord document, List<CibWord> unknown) => document.Unquoted == 0
-        ? document
-        : document.With(Expansion().Replace(document.Text, match =>
+    public CibWord ExpandDocument(CibWord document, List<CibWord> unknown)
+    {
+        var (line, counted) = (document.Line, 0);
+        return document.Unquoted == 0 ? document : document.With(Expansion().Replace(document.Text, match =>
         {
+            (line, counted) = (line + document.Text.AsSpan(counted..match.Index).Count('\n'), match.Index);
             var value = match.Value is ['\\', var sign] ? $"{sign}" : ValueOf(match);
-            if (value is null) unknown.Add(document.With(match.Value));
+            if (value is null) unknown.Add(document.With(match.Value) with { Line = line });
             return Counted(value ?? match.Value, document);
         }));
+    }
 
     private string Counted(string text, CibWord word) => (_expanded += text.Length + 1) > MaxExpanded
         ? throw word.Fault("the variables and loops expand to more than 16 MiB; use 'pcs cluster cib' instead")

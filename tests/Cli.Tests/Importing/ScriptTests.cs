@@ -142,8 +142,18 @@ public sealed class ScriptTests
     [InlineData("crm resource stop a", "-:3: warning: this command is left out: Ocf does not read it")]
     [InlineData("crm configure <<E\n\nprimitiv b Dummy\nE", "-:5: warning: this command is left out: 'primitiv'")]
     [InlineData("crm configure primitive b Dummy params fake=$X", "-:3: warning: '$X' is not known")]
+    [InlineData("crm configure <<E\nprimitive b Dummy\n\nprimitive c Dummy fake=$X\nE", "-:6: warning: '$X' is not")]
     public async Task What_a_script_of_crm_does_besides_is_reported(string command, string remark) => Assert.Contains(
         remark, (await ImportAsync($"#!/bin/sh\ncrm configure primitive a Dummy\n{command}\n")).Error);
+
+    [Theory, InlineData("", " [assumed]"), InlineData("--no-default-ops", "")]
+    public async Task A_timeout_that_pcs_takes_from_the_agent_is_marked_as_assumed(string option, string mark)
+    {
+        var run = await ImportAsync(
+            $"pcs resource create db Stateful op monitor interval=10 timeout=60 promotable notify=true {option}\n");
+        var remark = Assert.Single(run.Error.Split('\n'), line => line.Contains("notify timeout of db became 60s"));
+        Assert.EndsWith($"[operation]{mark}", remark);
+    }
 
     [Fact]
     public async Task A_wrapped_value_that_may_have_lost_a_blank_is_refused()
