@@ -10,8 +10,12 @@ internal sealed class AgentMetadata(XElement root)
 
     public IEnumerable<string> Parameters => All("parameters", "parameter").Select(each => Name(each));
 
+    /// <summary>Some agents call a parameter required, and have a default for it.</summary>
     public IEnumerable<string> Required =>
-        All("parameters", "parameter").Where(each => each.Attribute("required")?.Value == "1").Select(Name);
+        from each in All("parameters", "parameter")
+        where each.Attribute("required")?.Value == "1"
+            && each.Element("content")?.Attribute("default")?.Value is null or ""
+        select Name(each);
 
     /// <summary>The least timeout in milliseconds that the agent asks for; null if it has no such action.</summary>
     public long? TimeoutOf(string action, string? role)

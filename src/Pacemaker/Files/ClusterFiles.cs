@@ -42,6 +42,12 @@ internal sealed class ClusterFiles
     /// <summary>The nodes that are no remote ones.</summary>
     public IReadOnlyList<XElement> Members { get; }
 
+    /// <summary>With the remote and guest nodes, which a resource defines.</summary>
+    public IEnumerable<string> NodeNames => Nodes.Select(node => Text(node, "uname"))
+        .Concat(Primitives.Where(each => TypeOf(each) == "remote").Select(IdOf))
+        .Concat(Primitives.Select(each => Meta(each, "remote-node")).OfType<string>())
+        .Where(name => name != "");
+
     public IEnumerable<XElement> FenceDevices => Primitives.Where(each => Text(each, "class") == "stonith");
 
     /// <summary>Pacemaker does not fence with a disabled device.</summary>

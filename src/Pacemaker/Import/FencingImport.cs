@@ -72,7 +72,7 @@ internal sealed class FencingImport(
         return inLevels.Count == 1 ? inLevels : avoided.Count == 1 ? avoided : NodeSet.Empty;
     }
 
-    /// <param name="watchdog">Pacemaker falls back on it when all levels have failed.</param>
+    /// <param name="watchdog">It becomes the last level. Pacemaker uses it only for a node without a device.</param>
     private List<FencingLevel> Topology(FencingDevice? watchdog)
     {
         var (topology, unused) = (new List<FencingLevel>(), levels.ToList());

@@ -135,8 +135,9 @@ internal sealed class FixCommands(PacemakerOrigin origin)
         _script.Add($"pcs stonith sbd enable SBD_WATCHDOG_TIMEOUT={seconds}", $"crm cluster init sbd --enable-sbd");
         _script.Add($"# restart the cluster, and go on only if every node runs sbd with a timeout of {seconds} s:");
         _script.Property("stonith-watchdog-timeout", $"{Math.Max(2 * seconds, (long)timeout.TotalSeconds)}s");
-        if (_files.Whole.Descendants("fencing-level").Any())
-            _script.Add($"# test that the watchdog is used after your fencing levels; else add it as their last one");
+        if (!_files.FenceDevices.Any()) return;
+        _script.Add($"# Pacemaker turns to the watchdog after a failed device only if fence_watchdog is a later level");
+        _script.Add($"# add that level and test it: Pacemaker 2.1.5 may time out before the watchdog's wait ends");
     }
 
     private void AddArbiter()

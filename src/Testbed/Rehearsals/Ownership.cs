@@ -65,7 +65,7 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
         remedy?.Fixes is [Fix.ShortenToken] && origin.WatchdogWait is { } wait
         ? OnlyOcf($"Pacemaker waits {Words.Exact(wait)}, and Ocf needs "
             + $"{Words.Exact(_given.Fencing[0].Timeout)} with Corosync's token")
-        : ChangedFencing() ?? Both("Pacemaker tries one device after another");
+        : ChangedFencing() ?? ChangedOrder() ?? Both("Pacemaker tries one device after another");
 
     private Attribution OfSlowMonitor(RehearsalRow row) => origin.PrimitiveOf(row.Service.Victims.First().Id) switch
     {
@@ -80,10 +80,8 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
     private Attribution OfUnfenced(RehearsalRow row) =>
         Requires(row.Service, "quorum", "nothing")
             ? OnlyOcf("Pacemaker obeys 'requires' and recovers it without fencing")
-        : origin.WatchdogWait is not null && !_given.Fencing.Any(each => each.IsWatchdog)
-            ? _given.Quorum.TwoNode
-                ? Undecided("Pacemaker may rely on SBD's watchdog, which is unsafe with two_node: both keep quorum")
-                : OnlyOcf("Pacemaker falls back on SBD's watchdog, which the import has left out")
+        : origin.WatchdogWait is not null && _given.Quorum.TwoNode && !_given.Fencing.Any(each => each.IsWatchdog)
+            ? Undecided("Pacemaker may rely on SBD's watchdog, which is unsafe with two_node: both keep quorum")
         : ChangedFencing() ?? Both("Pacemaker has the same devices, and waits for a confirmed fencing too");
 
     /// <summary>A cluster that needs no quorum may still lack a device that confirms the loss of a node.</summary>
@@ -179,6 +177,14 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
         FencingDevice? Imported(XElement device) =>
             _given.Fencing.FirstOrDefault(each => each.Id == PlainName.Of(IdOf(device)));
     }
+
+    /// <summary>Pacemaker 2.1.5 may time out even on a watchdog that is a level of its own.</summary>
+    private Attribution? ChangedOrder() =>
+        _given.Fencing.Any(each => each.Agent == FencingDevice.WatchdogAgent)
+            ? Undecided("Ocf turns to the watchdog when a device fails, and Pacemaker may never do so")
+        : _given.AllNodes.Select(_given.LevelsOf).Any(levels => levels.Except(_given.Topology).Count() > 1)
+            ? Undecided("without fencing levels Pacemaker may try the devices in another order")
+        : null;
 
     private Attribution? ChangedQuorum() =>
         _files.Corosync is null ? Undecided("the votes are assumed, so name corosync.conf too")

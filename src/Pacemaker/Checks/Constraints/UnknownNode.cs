@@ -9,10 +9,7 @@ internal static class UnknownNode
 
     private static IEnumerable<Finding> Find(ClusterFiles files)
     {
-        var known = files.Nodes.Select(node => ClusterFiles.Text(node, "uname"))
-            .Concat(files.Primitives.Where(each => files.TypeOf(each) == "remote").Select(ClusterFiles.IdOf))
-            .Concat(files.Primitives.Select(each => files.Meta(each, "remote-node")).OfType<string>())
-            .Where(name => name != "").ToList();
+        var known = files.NodeNames.ToList();
         if (known.Count == 0) yield break;
         foreach (var place in files.Constraints.Select(each => each.Attribute("node")).OfType<XAttribute>())
             if (!known.Contains(place.Value, StringComparer.OrdinalIgnoreCase))

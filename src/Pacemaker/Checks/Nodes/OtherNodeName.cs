@@ -10,7 +10,7 @@ internal static class OtherNodeName
         if (files.Corosync is not { } corosync || files.Members.Count == 0) yield break;
         var known = files.Members.Select(node => ClusterFiles.Text(node, "uname")).ToList();
         foreach (var node in corosync.Nodes)
-            if (node["name"] is { } name && !known.Contains(name))
+            if (node["name"] is { } name && !known.Contains(name, StringComparer.OrdinalIgnoreCase))
                 yield return corosync.Warning(
                     node.Line,
                     $"the cluster has no node '{name}'; it knows {string.Join(", ", known)}",

@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Ocf.Configuration;
 using Ocf.Resources;
 
 namespace Ocf.Pacemaker;
@@ -10,6 +11,7 @@ internal static class UnfencedNode
 
     private static IEnumerable<Finding> Find(ClusterFiles files) =>
         from node in In(files)
+        where !HasWatchdogs(files)
         let disabled = files.FenceDevices.FirstOrDefault(device => Reaches(files, device, node))
         select Finding.Error(
             node,
@@ -23,9 +25,17 @@ internal static class UnfencedNode
     public static IEnumerable<XElement> In(ClusterFiles files) => files.Members.Where(
         node => files.FenceDevices.Any() && !files.EnabledFenceDevices.Any(device => Reaches(files, device, node)));
 
-    /// <summary>A device without a list is asked for its nodes, or fences any.</summary>
+    /// <summary>SBD fences each node that has no device, unless a <c>fence_watchdog</c> names the nodes.</summary>
+    private static bool HasWatchdogs(ClusterFiles files) =>
+        files.Option("stonith-watchdog-timeout") is { } wait && files.IsOn("have-watchdog", true)
+        && CibValue.Timeout(ClusterFiles.Text(wait, "value").TrimStart('-')) is not null
+        && files.FenceDevices.All(device => files.TypeOf(device) != FencingDevice.WatchdogAgent);
+
+    /// <summary>A device without a list, or with another check, is asked for its nodes or fences any.</summary>
     private static bool Reaches(ClusterFiles files, XElement device, XElement node) =>
-        HostsOf(files, device)?.Contains(ClusterFiles.Text(node, "uname"), StringComparer.OrdinalIgnoreCase) ?? true;
+        files.Parameter(device, "pcmk_host_check") is not (null or "static-list")
+        || HostsOf(files, device) is not { } hosts
+        || hosts.Contains(ClusterFiles.Text(node, "uname"), StringComparer.OrdinalIgnoreCase);
 
     /// <summary>The nodes that a device names; null if it names none.</summary>
     public static List<string>? HostsOf(ClusterFiles files, XElement device)

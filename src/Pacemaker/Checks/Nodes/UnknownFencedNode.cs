@@ -7,8 +7,8 @@ internal static class UnknownFencedNode
 
     private static IEnumerable<Finding> Find(ClusterFiles files)
     {
-        var known = files.Nodes.Select(node => ClusterFiles.Text(node, "uname")).ToList();
-        if (known.Count == 0) yield break;
+        var known = files.NodeNames.ToList();
+        if (files.Nodes.Count == 0) yield break;
         foreach (var device in files.FenceDevices)
             foreach (var host in UnfencedNode.HostsOf(files, device) ?? [])
                 if (!known.Contains(host, StringComparer.OrdinalIgnoreCase))

@@ -40,7 +40,8 @@ internal static class ShortTimeout
     private static Finding? Compare(
         AgentMetadata agent, XElement resource, string action, XElement? operation, XElement? general)
     {
-        var configured = operation?.Attribute("timeout")?.Value;
+        var configured = operation?.Attribute("timeout")?.Value ?? operation?.Descendants("nvpair")
+            .FirstOrDefault(pair => ClusterFiles.Text(pair, "name") == "timeout")?.Attribute("value")?.Value;
         var actual = configured is not null ? Written.Milliseconds(configured)
             : general is not null ? Written.Milliseconds(ClusterFiles.Text(general, "value")) : Default;
         if (agent.TimeoutOf(action, operation?.Attribute("role")?.Value) is not { } least) return null;

@@ -12,6 +12,8 @@ internal static class UnknownParameter
         from pair in files.Pairs(resource, "instance_attributes")
         let name = ClusterFiles.Text(pair, "name")
         where !agent.Parameters.Contains(name) && !name.StartsWith("CRM_meta_", StringComparison.Ordinal)
+            // The shell library of the agents reads these.
+            && name is not ("trace_ra" or "trace_dir")
         select Finding.Error(
             pair,
             $"the agent {files.TypeOf(resource)} has no parameter '{name}', and ignores it",
