@@ -35,6 +35,7 @@ public enum Need
     PacemakerShells,
     PacemakerDaemons,
     Corosync,
+    Sbd,
     Dlm,
     Mpich,
     PkgConfig,

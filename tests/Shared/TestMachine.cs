@@ -94,6 +94,7 @@ internal static class TestMachine
         Need.PacemakerDaemons => ("Pacemaker", "apt-get install pacemaker{,-cli-utils}", "has pacemakerd crm_mon"),
         Need.Corosync => ("Corosync with headers", "apt-get install corosync lib{cpg,quorum,votequorum,cmap,cfg}-dev",
             "has corosync && cd /usr/include/corosync && ls cpg.h quorum.h votequorum.h cmap.h cfg.h"),
+        Need.Sbd => ("SBD", "apt-get install sbd fence-agents", "has sbd fence_sbd"),
         Need.Dlm => ("the header of libdlm", "apt-get install libdlm-dev", "ls /usr/include/libdlm.h"),
         Need.Mpich => ("MPICH", "apt-get install mpich libmpich-dev", "echo '#include <mpi.h>' | mpicc.mpich -E -"),
         Need.PkgConfig => ("pkg-config", "apt-get install pkg-config", "has pkg-config"),

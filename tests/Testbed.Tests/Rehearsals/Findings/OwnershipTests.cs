@@ -63,6 +63,8 @@ public sealed class OwnershipTests
     [InlineData(Pair + Address + "node 3: oak\nproperty stonith-watchdog-timeout=10", "power", "ocf")]
     [InlineData(Pair + Address + "primitive b stonith:fence_ipmilan\nproperty stonith-watchdog-timeout=10", "power",
         "undecided")]
+    [InlineData(Pair + Address + "primitive b stonith:fence_ipmilan params pcmk_host_list=ash\n"
+        + "primitive pdu stonith:fence_apc params pcmk_host_list=ash,elm\nlocation l vip 9: ash", "power", "undecided")]
     public async Task The_owner_follows_from_the_files(string text, string fault, string owner)
     {
         var row = Row(await Rehearse(text), "vip", fault);

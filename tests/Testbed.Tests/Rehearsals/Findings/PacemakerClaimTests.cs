@@ -10,26 +10,42 @@ namespace Ocf.Tests;
 [Slow, Needs(Need.Pacemaker)]
 public sealed class PacemakerClaimTests
 {
-    /// <summary>These are about Corosync, the fencer, SBD or an agent, none of which <c>crm_simulate</c> has.</summary>
-    private static readonly string[] BeyondTheScheduler =
-    [
-        "even-cluster", "fence-race", "other-node-name", "single-link", "unfenced-node", "unknown-fenced-node",
-        "missing-parameter", "short-timeout", "unknown-parameter",
-        "Corosync counts the same votes", "Pacemaker tries one device after another", "Pacemaker waits",
-        "Pacemaker falls back on SBD's watchdog", "with two_node the unplugged node", "both nodes keep quorum",
-    ];
-
     public static TheoryData<int> OfDoctor => [.. Enumerable.Range(0, PacemakerClaim.OfDoctor.Count)];
 
     public static TheoryData<int> OfRehearsal => [.. Enumerable.Range(0, PacemakerClaim.OfRehearsal.Count)];
 
+    public static TheoryData<int> OfImport => [.. Enumerable.Range(0, PacemakerClaim.OfImport.Count)];
+
     [Theory, MemberData(nameof(OfDoctor))]
-    public Task A_finding_of_the_doctor_is_true(int place) =>
-        CheckAsync(PacemakerClaim.OfDoctor[place], "kind", "doctor", "-", "-o", "json");
+    public Task A_finding_of_the_doctor_is_true(int place) => CheckAsync(PacemakerClaim.OfDoctor[place]);
 
     [Theory, ReleaseOnly, MemberData(nameof(OfRehearsal))]
-    public Task A_reason_in_a_rehearsal_is_true(int place) =>
-        CheckAsync(PacemakerClaim.OfRehearsal[place], "whoseReason", "rehearse", "-", "--seeds", "1", "-o", "json");
+    public Task A_reason_in_a_rehearsal_is_true(int place) => CheckAsync(PacemakerClaim.OfRehearsal[place]);
+
+    /// <summary>
+    /// The other half of a mistake that only Pacemaker has: the import of a cluster that has it is simulated. The
+    /// checks of fence devices have no condition, and are judged by <c>DeviceWatchTests</c>.
+    /// </summary>
+    [Theory, MemberData(nameof(OfImport))]
+    public async Task The_import_ends_a_mistake(int place)
+    {
+        var (says, text, step, expected) = PacemakerClaim.OfImport[place];
+        await AssertSaidAsync(says, true, text);
+        var cluster = (await ProgramRun.Of(new StringReader(text), "import", "-")).Output;
+        using var tools = new PacemakerTools("");
+        var scenario = tools.Save("imported.yaml", $"""
+            ocf: 1
+            name: imported
+            summary: {says}
+            seeds: 1..3
+            cluster:
+              {cluster[cluster.IndexOf("nodes:")..].Replace("\n", "\n  ")}
+            steps: [{step}]
+            expect: {expected}
+            """);
+        var run = await ProgramRun.Of("sim", "run", scenario);
+        Assert.True(run.ExitCode == 0, $"{run}");
+    }
 
     [Fact]
     public void Each_claim_in_the_source_has_a_test()
@@ -42,27 +58,37 @@ public sealed class PacemakerClaimTests
                 @"(?:Check \{ get; \} = new\(|(?:Both|OnlyOcf|Unless)\(\s*\$?|(?:Response|Ignores) = )""([^""]+)"))
             .Select(found => found.Groups[1].Value).ToList();
         var tested = PacemakerClaim.OfDoctor.Concat(PacemakerClaim.OfRehearsal).Select(each => each.Says)
-            .Concat(BeyondTheScheduler).ToList();
+            .Concat(LiveClaim.All.SelectMany(each => each.Says)).ToList();
         Assert.DoesNotContain(claims, claim => !tested.Exists(claim.StartsWith));
         Assert.DoesNotContain(tested, says => !claims.Exists(claim => claim.StartsWith(says)));
     }
 
-    private static async Task CheckAsync(PacemakerClaim claim, string key, params string[] command)
+    internal static string Variant(string text, bool isTrue) =>
+        Regex.Replace(text, @"\[([^|\]]*)\|([^\]]*)\]", isTrue ? "$1" : "$2");
+
+    /// <param name="says">See <see cref="PacemakerClaim.Says"/>. Only a reason has blanks.</param>
+    internal static async Task AssertSaidAsync(string says, bool isTrue, string text, params string[] files)
+    {
+        var (key, command) = says.Contains(' ') ? ("whoseReason", "rehearse --seeds 1") : ("kind", "doctor");
+        var run = await ProgramRun.Of(new StringReader(text), [.. command.Split(' '), "-", .. files, "-o", "json"]);
+        Assert.True(run.Output != "", run.Error);
+        var said = ValuesOf(JsonNode.Parse(run.Output), key).Distinct().ToList();
+        Assert.True(
+            isTrue == said.Exists(each => each == says || each.Contains($": {says}")),
+            $"'{says}' should be {isTrue} for Ocf, which says:\n{string.Join('\n', said)}");
+    }
+
+    private static async Task CheckAsync(PacemakerClaim claim)
     {
         foreach (var isTrue in (bool[])[true, false])
         {
-            var text = Regex.Replace(claim.Cluster, @"\[([^|\]]*)\|([^\]]*)\]", isTrue ? "$1" : "$2");
+            var text = Variant(claim.Cluster, isTrue);
             var printed = Simulate(text, claim.Events);
             Assert.True(!printed.StartsWith("the CIB is refused") || claim.Shows == "is refused", printed);
             Assert.True(
                 isTrue == Regex.IsMatch(printed, claim.Shows, RegexOptions.Singleline),
                 $"'{claim.Says}' should be {isTrue} for Pacemaker:\n{printed.Split("<cib")[0]}");
-            var run = await ProgramRun.Of(new StringReader(text), command);
-            Assert.True(run.Output != "", run.Error);
-            var said = ValuesOf(JsonNode.Parse(run.Output), key).Distinct().ToList();
-            Assert.True(
-                isTrue == said.Exists(each => each == claim.Says || each.Contains($": {claim.Says}")),
-                $"'{claim.Says}' should be {isTrue} for Ocf, which says:\n{string.Join('\n', said)}");
+            await AssertSaidAsync(claim.Says, isTrue, text);
         }
     }
 

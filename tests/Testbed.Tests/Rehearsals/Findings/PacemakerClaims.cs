@@ -73,6 +73,7 @@ internal sealed record PacemakerClaim(string Says, string Cluster, string Events
             Starts),
         new("no-monitor", Fenced + "primitive vip Dummy [|op monitor interval=10]\nmonitor pdu 60", "",
             @"\A(?!.*vip +monitor=)"),
+        new("no-monitor", Fenced + Vip + "[|\nmonitor pdu 60]", "", @"\A(?!.*pdu +monitor=)"),
         new("unwatched-role",
             Fenced + "primitive db Stateful op monitor interval=10 [|op monitor interval=9 role=Promoted]" + Db,
             "", @"\A(?!.*db(:\d)? +monitor=\d+ on ash)"),
@@ -130,5 +131,24 @@ internal sealed record PacemakerClaim(string Says, string Cluster, string Events
         new("by Pacemaker's rules none of the remaining",
             Fenced + Vip + Home + "location l vip rule [-inf|0]: #uname ne ash",
             "-f ash", NoStart),
+    ];
+
+    /// <summary>A reason why only Pacemaker has a mistake, with a step and the claims of a scenario.</summary>
+    public static IReadOnlyList<(string Says, string Cluster, string Step, string Expect)> OfImport { get; } =
+    [
+        ("Ocf fences only with quorum", Fenced + Vip + "\nproperty no-quorum-policy=ignore",
+            "{at: 60s, id: outage, power-off: [ash, elm], for: 2m}",
+            "{always: [{that: 'fence_attempts(ash) == 0 or done(outage)'}], "
+            + "sometimes: [{that: 'up(oak) and down(ash) and not quorate(oak)'}]}"),
+        ("a monitor of Ocf watches all roles", Fenced + "primitive db Stateful op monitor interval=10" + Db,
+            "{at: 60s, id: death, fail-resource: {id: db, node: primary(db), how: die}}",
+            "{eventually: [{that: 'failcount(db) > 0 and promoted(db) == 1', after: death, within: 20s}]}"),
+        ("monitors of Ocf may share an interval", Fenced + Vip + "op monitor interval=10s timeout=9",
+            "{at: 60s, id: death, fail-resource: {id: vip, how: die}}",
+            "{eventually: [{that: 'failcount(vip) > 0 and running(vip)', after: death, within: 20s}]}"),
+        ("Ocf blocks the resource instead", Fenced + Vip + "op stop on-fail=ignore" + Home,
+            "{at: 50s, for: 2m, fail-resource: {id: vip, action: stop, node: ash}}, {at: 60s, for: 1m, standby: ash}",
+            "{always: [{that: 'active_on(elm) == 0 and active_on(oak) == 0 and not fenced(any)'}], "
+            + "sometimes: [{that: 'failcount(vip) > 0'}]}"),
     ];
 }
