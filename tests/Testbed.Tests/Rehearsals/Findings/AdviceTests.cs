@@ -1,5 +1,7 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Ocf.Cli;
+using Ocf.Kernel;
 
 namespace Ocf.Tests;
 
@@ -19,10 +21,30 @@ public sealed class AdviceTests
 
         """;
 
-    [Fact, Needs(Need.PacemakerShells)]
+    /// <summary>
+    /// pcs on the files of a folder. It parses the command that enables SBD, and must then miss nothing but the nodes'
+    /// pcsd, without which it checks no option. 'cluster sync' has no argument to check.
+    /// </summary>
+    private const string Pcs = """
+        pcs() {
+            case "$1 $2" in
+                quorum*) command pcs --corosync_conf corosync.conf "$@" ;;
+                "cluster sync") ;;
+                "stonith sbd")
+                    unshare --net --mount sh -c 'mount --bind . /etc/corosync && mount -t tmpfs tmpfs /var/lib/pcsd &&
+                        pcs "$@"' - "$@" > printed 2>&1 || :
+                    grep 'None of hosts is known' printed
+                    ! grep -vE 'known-hosts|known to pcs|unable to continue' printed ;;
+                *) EDITOR=true command pcs -f cib.xml "$@" ;;
+            esac
+        }
+
+        """;
+
+    [Fact, Needs(Need.PacemakerShells, Need.Namespaces)]
     public Task A_pair_gets_fencing_without_a_race() => FollowAsync(Pair + Vip + "property stonith-enabled=false");
 
-    [Theory, ReleaseOnly, Needs(Need.PacemakerShells)]
+    [Theory, ReleaseOnly, Needs(Need.PacemakerShells, Need.Namespaces)]
     [InlineData(Trio + Device + "primitive vip Dummy op monitor interval=300 timeout=40\nprimitive web Dummy")]
     [InlineData(Trio + Device
         + "primitive vip Dummy op monitor interval=10 on-fail=stop op stop interval=0 on-fail=block")]
@@ -39,6 +61,27 @@ public sealed class AdviceTests
         primitive e stonith:fence_ipmilan params ip=192.0.2.9 pcmk_host_list=elm
         """)]
     public Task Advice_is_accepted_and_leaves_no_new_finding(string text) => FollowAsync(text);
+
+    [Theory, ReleaseOnly, Needs(Need.PacemakerShells, Need.Namespaces)]
+    [InlineData("pcs quorum update", "wait_for_all: 1")]
+    [InlineData("pcs quorum device add", "host: QNETD_HOST")]
+    [InlineData("pcs stonith sbd enable", "stonith-watchdog-timeout")]
+    [InlineData("pcs cluster edit", "CIB not updated")]
+    public void Advice_beyond_the_CIB_is_accepted(string command, string result)
+    {
+        const string Text = Trio + Device + Vip + "primitive web Dummy\nlocation no { vip web } -inf: elm";
+        Fix[] fixes =
+        [
+            new Fix.WaitForAll(), new Fix.AddArbiter(), new Fix.AddWatchdogs(TimeSpan.FromSeconds(30)),
+            new Fix.Unban("vip", NodeSet.FirstNodes(3)),
+        ];
+        using var tools = new PacemakerTools(PacemakerTools.CibOf(Text));
+        tools.Save("corosync.conf", LiveClaimTests.Corosync(Text, ""));
+        var origin = FixCommandsTests.OriginOf(tools.Cib);
+        var commands = Assert.Single(
+            fixes.Select(fix => string.Join('\n', new FixCommands(origin).Of([fix]))), each => each.Contains(command));
+        Assert.Contains(result, tools.Run($"{Pcs}{{\n{commands}\n}} 2>&1; cat corosync.conf cib.xml"));
+    }
 
     [Fact]
     public async Task A_monitor_that_gains_nothing_stays_as_it_is()
@@ -100,25 +143,28 @@ public sealed class AdviceTests
     private static async Task FollowAsync(string text)
     {
         using var tools = new PacemakerTools(PacemakerTools.CibOf(text).Replace("rsc-options", "defaults"));
-        var before = await FindingsAsync(tools.Cib);
+        var corosync = LiveClaimTests.Corosync(text, text.StartsWith(Trio) ? "" : "quorum.two_node=1");
+        var before = await FindingsAsync(tools.Cib, tools.Save("corosync.conf", corosync));
         var report = JsonNode.Parse(await RehearseAsync(tools.Cib, "-o", "json"));
         var advice = ((string[])["faults", "randomFailures", "doctor"]).SelectMany(key => report?[key]?.AsArray() ?? [])
             .Select(each => string.Join('\n', each?["commands"]?.AsArray().Select(line => $"{line}") ?? []))
             .Where(commands => commands != "").Distinct().ToList();
         Assert.NotEmpty(advice);
-        // These need the files of Corosync and SBD on running nodes.
-        foreach (var commands in advice.Where(each => !Regex.IsMatch(each, "pcs (quorum|cluster|stonith sbd)")))
+        foreach (var commands in advice)
         {
             using var changed = new PacemakerTools(tools.Cib);
-            changed.Run(Regex.Replace(commands, "(?m)^pcs ", "pcs -f cib.xml "));
-            var added = (await FindingsAsync(changed.Cib)).Except(before).ToList();
-            Assert.True(added.Count == 0 && changed.Cib != tools.Cib, $"{commands}\n{string.Join('\n', added)}");
+            var path = changed.Save("corosync.conf", corosync);
+            changed.Run(Pcs + commands);
+            var added = (await FindingsAsync(changed.Cib, path)).Except(before).ToList();
+            var isChanged = changed.Cib != tools.Cib || File.ReadAllText(path) != corosync;
+            Assert.True(added.Count == 0 && isChanged, $"{commands}\n{string.Join('\n', added)}");
         }
     }
 
-    private static async Task<List<string>> FindingsAsync(string cib) =>
+    private static async Task<List<string>> FindingsAsync(string cib, string corosync) =>
     [
-        .. Regex.Matches((await ProgramRun.Of(new StringReader(cib), "doctor", "-")).Output, "(error|warning): .*")
+        .. Regex.Matches(
+                (await ProgramRun.Of(new StringReader(cib), "doctor", "-", corosync)).Output, "(error|warning): .*")
             .Select(each => each.Value),
     ];
 

@@ -70,6 +70,6 @@ public sealed class FixCommandsTests
 
     private static string XmlOf(string text) => CibFile.Among([("cib", text)]).Xml;
 
-    private static PacemakerOrigin OriginOf(string text) =>
+    internal static PacemakerOrigin OriginOf(string text) =>
         new(CibFile.Among([("cib", text)]), null, ImportedCluster.Read(("cib", XmlOf(text)), null));
 }
