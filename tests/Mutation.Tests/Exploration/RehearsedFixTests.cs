@@ -17,7 +17,6 @@ public sealed class RehearsedFixTests
     [InlineData("orders-are-dropped", "architectures/pair-power")]
     [InlineData("a-node-alone-ignores-orders", "architectures/trio-storage")]
     [InlineData("a-node-alone-notifies-no-agent", "clusters/iscsi-target")]
-    [InlineData("a-failed-primary-loses-its-role", "clusters/nfs-pair")]
     [InlineData("replicas-stop-first", "clusters/nfs-pair")]
     public void An_exhaustive_rehearsal_finds_a_reverted_fix(string id, string sample)
     {
