@@ -254,7 +254,15 @@ internal sealed class ScenarioRun
     }
 
     private bool IsSettled(long now) =>
-        _invariants.IsComplete(new TimeSpan(now) - _steps.LastDeed) && now - _calmSince >= Calm && _judge.AllDecided;
+        _invariants.IsComplete(new TimeSpan(now) - _steps.LastDeed) && now - _calmSince >= Calm && _judge.AllDecided
+        && _world.Configuration.RemoteNodes.Those(IsAboutToDetach).IsEmpty;
+
+    /// <summary>
+    /// A remote node waits in silence for a new coordinator, for longer than <see cref="Calm"/>. L10 would judge its
+    /// answers before it can know better.
+    /// </summary>
+    private bool IsAboutToDetach(NodeId remote) =>
+        !_world.Nodes[remote.Index].StandsStill && _world.Truth.Beliefs.IsAttachedToFormerView(remote);
 
     private bool IsStepDone(int step) => _steps.IsDone(step);
 

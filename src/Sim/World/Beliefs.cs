@@ -12,6 +12,7 @@ internal sealed class Beliefs(World world)
 {
     private readonly View?[] _views = new View?[world.Configuration.Nodes.Count];
     private readonly bool[] _quorate = new bool[world.Configuration.Nodes.Count];
+    private readonly ViewId[] _attachedIn = new ViewId[world.Configuration.Nodes.Count];
     private readonly int[] _departedIn = new int[world.Configuration.Nodes.Count];
     private readonly NodeSet[] _knownOff = new NodeSet[world.Configuration.Nodes.Count];
     private readonly NodeSet[] _pending = new NodeSet[world.Configuration.Nodes.Count];
@@ -37,6 +38,10 @@ internal sealed class Beliefs(World world)
     public View? ViewOf(NodeId node) => _views[node.Index];
 
     public bool IsQuorate(NodeId node) => _quorate[node.Index];
+
+    /// <summary>Whether that remote node counts on a view which no member has any more.</summary>
+    public bool IsAttachedToFormerView(NodeId remote) =>
+        IsQuorate(remote) && !Array.Exists(_views, view => view?.Id == _attachedIn[remote.Index]);
 
     /// <summary>The last incarnation in which it had stopped everything and was let go, or 0.</summary>
     public int DepartedIn(NodeId node) => _departedIn[node.Index];
@@ -123,7 +128,7 @@ internal sealed class Beliefs(World world)
     private void OnAttachmentChanged(NodeId node, QuorumDecided decided)
     {
         if (!decided.Quorate && !_quorate[node.Index]) return;
-        _quorate[node.Index] = decided.Quorate;
+        (_quorate[node.Index], _attachedIn[node.Index]) = (decided.Quorate, decided.View.Id);
         world.Truth.Changed |= Aspect.Views;
         var member = world.Configuration.NameOf(decided.View.Coordinator);
         world.Report(node, new Told("attachment", decided.Quorate ? $"is attached to {member}" : $"has lost {member}"));

@@ -67,6 +67,21 @@ public sealed class EpilogueTests
         Assert.Equal(["L10"], PlantedBugTests.Broken(Run(Dies, "monitor: 5s", bug)));
     }
 
+    [Fact]
+    public void A_remote_node_is_asked_only_when_it_has_had_the_time_to_miss_its_coordinator()
+    {
+        var scenario = ScenarioTexts.Read("""
+            ocf: 1
+            name: remote
+            cluster: {nodes: {n1: {}, n2: {}, x1: {remote: true}}, fencing: [{id: pdu, agent: 'sim:power-switch'}]}
+            steps: [{at: 5s, power-off: n1}]
+            expect: {invariants: [true-conditions]}
+            """);
+        var result = ScenarioRunner.Run(scenario, 1);
+        Assert.Contains(result.Story, each => each.Text == "has lost n1");
+        Assert.Equal(Verdict.Held, result.Verdict);
+    }
+
     private static RunResult Run(string steps, string app, RunOptions? options) =>
         ScenarioRunner.Run(ScenarioTexts.Read(ExemptionRuns.Text(Trio, steps, app)), 1, options);
 }

@@ -1,0 +1,27 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
+# Cause: the status offers `ocf cluster recover` wherever quorum is missing, and a recovery needs protocol level 3.
+# Remedy: as the refusal says, stop the other survivors and run one node without --max-protocol-level.
+ocf: 1
+name: at-level-2-the-status-advises-a-recovery-that-is-refused
+summary: At protocol level 2 one of three stores is damaged, and another node gets an empty disk. The remedy of the status does not bring quorum back.
+tags: [converges, disk]
+seeds: 1..50
+limit: 7m
+protocol-levels: {from: 2}
+outcome: fail
+
+cluster:
+  nodes: [n1, n2, n3]
+  fencing: [{id: pdu, agent: "sim:power-switch"}]
+
+steps:
+  - {at: 0s, disk: {node: n1, how: bit-rot}}
+  - {at: 1s, disk: {node: n3, how: reinstalled}}
+
+expect:
+  always:
+    - {id: stays-up, that: "up(n2)"}
+  eventually:
+    - {id: joins, that: "member(n3)", within: 10s}
+  sometimes:
+    - {id: has-quorum, that: "quorate(n2)"}
