@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Globalization;
 using System.Diagnostics;
 using Ocf.Scenarios;
 
@@ -92,11 +93,15 @@ internal static class ExploreCommand
             Description = "Search so long, from seed 1 on; several scenarios share the time",
             HelpName = "M",
         };
-        minutes.Validators.Add(result =>
+        // The usual parser drops a comma, and would take 0,2 for 2.
+        minutes.CustomParser = result =>
         {
-            if (result.GetValueOrDefault<double?>() is not (> 0 and <= 100_000))
-                result.AddError("--minutes needs a number above 0, and of at most 100000");
-        });
+            var text = result.Tokens[0].Value;
+            if (double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
+                && number is > 0 and <= 100_000) return number;
+            result.AddError("--minutes needs a number above 0, and of at most 100000, such as 0.5");
+            return null;
+        };
         return minutes;
     }
 

@@ -7,13 +7,13 @@ namespace Ocf.Cli;
 /// How many runs have needed an exemption, for any invariant. The counts of single exemptions do not give that, since
 /// one run may need several. Counts add up in any order.
 /// </summary>
-internal sealed class ExcusedRuns
+internal sealed class ExcusedRuns(long runs = 0, long excused = 0)
 {
     private const string Key = "excusedRuns";
 
-    public long Runs { get; private set; }
+    public long Runs { get; private set; } = runs;
 
-    public long Excused { get; private set; }
+    public long Excused { get; private set; } = excused;
 
     /// <summary>Rounded up, so that 0 % means no run. Null for one run, whose exemptions say it all.</summary>
     public string? Line => Runs > 1

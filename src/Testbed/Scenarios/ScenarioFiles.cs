@@ -54,11 +54,11 @@ internal static class ScenarioFiles
     }
 
     /// <summary>Whatever fits nowhere else is taken for a file; a misspelt option is none.</summary>
-    private static void RefuseOptions(System.CommandLine.Parsing.ArgumentResult result)
+    public static void RefuseOptions(System.CommandLine.Parsing.ArgumentResult result)
     {
         foreach (var token in result.Tokens)
         {
-            if (!token.Value.StartsWith('-') || File.Exists(token.Value)) continue;
+            if (token.Value is not ['-', _, ..] || File.Exists(token.Value)) continue;
             var near = result.Parent is System.CommandLine.Parsing.CommandResult command
                 ? Spelling.NearestOption(command, token.Value)
                 : null;

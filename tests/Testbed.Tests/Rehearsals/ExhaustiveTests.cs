@@ -96,17 +96,39 @@ public sealed class ExhaustiveTests : IDisposable
         Assert.Equal((OperatorNeed.Repair, 0), (outcome?.Operator, outcome?.Broken.Count));
     }
 
+    [Fact]
+    public void A_call_that_outlasts_the_repair_of_its_device_needs_no_command()
+    {
+        var space = SpaceOf(File.ReadAllText($"{ProgramRun.Root}/samples/architectures/trio-storage.yaml"), depth: 2);
+        SearchedFault[] faults = [.. space.Faults.Where(each => each.Name is "device-lun" or "blackout").Reverse()];
+        var outcome = new FaultSequence(space, faults, _ => 0).Play(1);
+        Assert.Equal((2, OperatorNeed.Repair), (outcome?.Faults.Count, outcome?.Operator));
+    }
+
     [Fact, Slow]
     public async Task A_cluster_without_fencing_is_unsafe_and_the_named_scenario_shows_it()
     {
         var file = Save(Nodes + Third + "properties: {fencing-enabled: false}");
         var run = await ProgramRun.Of("rehearse", file, "--exhaustive", "--faults", "1", "--results", _folder);
         Assert.Equal(ExitCode.ClaimFailed, run.ExitCode);
-        Assert.Contains("Some of these faults can destroy data", run.Output);
+        Assert.Matches("(?s)Some of these faults can destroy data.*cells that fail: [1-9]", run.Output);
         var named = Regex.Match(run.Output, @"- (S\d+) fails in .*\n  ./ocf sim run (.*)");
         var replay = await ProgramRun.Of("sim", "run", named.Groups[2].Value);
         Assert.Equal(ExitCode.ClaimFailed, replay.ExitCode);
         Assert.Matches($"FAILED .* {named.Groups[1]} ", replay.Output);
+    }
+
+    [Fact, Slow]
+    public async Task A_cluster_that_cannot_fence_is_told_that_one_fault_takes_it_down()
+    {
+        var stale = Path.Combine(_folder, "faults-99-0.html");
+        await File.WriteAllTextAsync(stale, "");
+        var file = Save(Nodes + Third);
+        var run = await ProgramRun.Of(
+            "rehearse", file, "--exhaustive", "--faults", "1", "--results", _folder, "--timelines", "0");
+        Assert.All([run.Output, await File.ReadAllTextAsync(Path.Combine(_folder, "index.html"))], report =>
+            Assert.Matches("(?s)does not return by itself .* such as: n1 loses power.*No device can fence n1", report));
+        Assert.Equal((false, true), (File.Exists(stale), File.Exists(file)));
     }
 
     [Fact, Slow]
@@ -140,20 +162,25 @@ public sealed class ExhaustiveTests : IDisposable
     {
         var run = await ProgramRun.Of("rehearse", Save(Pair), "--exhaustive", "--minutes", "0.000001");
         Assert.Equal(ExitCode.Undecided, run.ExitCode);
-        Assert.Contains("not exhausted: time ran out", run.Output);
+        Assert.Contains("not exhausted: the search ended", run.Output);
         Assert.DoesNotContain("No sequence of up to", run.Output);
+        Assert.All((await SearchAsync(Save(Pair), "--minutes", "0.000001")).Cells, each => Assert.Null(each.Safe));
     }
 
-    /// <summary>The full search has a row for each twin, each node's own moments, and the longer waits.</summary>
+    /// <summary>
+    /// The full search has a row for each twin, each node's own moments, and the longer waits. One shard of it has
+    /// cells of every row and column, and takes as long as the whole reduced search.
+    /// </summary>
     [Fact, ReleaseOnly]
     public async Task The_reductions_change_no_verdict()
     {
         var file = Save(Trio);
-        var (reduced, full) = (await SearchAsync(file), await SearchAsync(file, "--full"));
+        var (reduced, full) = (await SearchAsync(file), await SearchAsync(file, "--full", "--shard", "1/11"));
         var twins = reduced.Faults.Where(each => each.SameAs is not null).Select(each => each.Name).ToList();
         Assert.Equal(["power-n3", "network-n3", "split-n3"], twins);
-        Assert.True(reduced.Runs < full.Runs);
         var cells = reduced.Cells.ToDictionary(each => (each.First, each.Second));
+        Assert.Equal(twins, twins.Intersect(full.Cells.Select(each => each.First)));
+        Assert.Contains(full.Cells, each => each.Runs > cells.GetValueOrDefault((each.First, each.Second))?.Runs);
         Assert.Empty(
             from cell in full.Cells
             let same = twins.Contains(cell.First)
@@ -196,6 +223,8 @@ public sealed class ExhaustiveTests : IDisposable
     }
 
     [Theory]
+    [InlineData("--exhaustiv", "did you mean '--exhaustive'?")]
+    [InlineData("--exhaustive --minutes 0,2", "--minutes needs a number")]
     [InlineData("--faults 2", "--faults needs --exhaustive")]
     [InlineData("--shard 1/2", "--shard needs --exhaustive")]
     [InlineData("--exhaustive --faults 4", "--faults needs a number from 1 to 3")]

@@ -58,14 +58,19 @@ internal sealed class ExhaustiveOptions
         if (cluster.Running.Count == 0)
             throw new CommandFailure(
                 ExitCode.Usage, "no service runs even without a fault; a rehearsal without --exhaustive says why");
+        var given = input.Source.Cluster;
+        var unfenceable = given.AllNodes.Those(node => !given.LevelsOf(node).Any()).Select(given.NameOf);
         string[] assumptions =
         [
+            .. given.Properties.FencingEnabled && unfenceable.Length > 0
+                ? [$"No device can fence {Rehearsal.List(unfenceable)}, so what runs there is not recovered."]
+                : Array.Empty<string>(),
             .. cluster.Services.Except(cluster.Running).Select(each => $"{each.Id} does not run even without a fault."),
             .. input.Source.Remarks.Where(each => each.IsAssumption).Select(each => $"Of the import: {each.What}."),
             .. input.Source.Remarks.Count > 0
                 ? [$"The import has {Words.Count(input.Source.Remarks.Count, "remark")}, which 'ocf import' prints."]
                 : Array.Empty<string>(),
-            .. new Assumptions(input.Source.Cluster, cluster).All(),
+            .. new Assumptions(given, cluster).All(),
         ];
         var space = new SearchSpace(cluster, parsed.GetValue(_faults) ?? UsualFaults, parsed.GetValue(_full));
         return new ExhaustiveSearch(space, seeds, minutes is { } most ? TimeSpan.FromMinutes(most) : null, stop)

@@ -23,6 +23,7 @@ internal static class RehearseCommand
             Description = ClusterSource.Description,
             Arity = ArgumentArity.OneOrMore,
         };
+        files.Validators.Add(ScenarioFiles.RefuseOptions);
         var seeds = SeedOptions.Many();
         seeds.Description = $"Rehearse each fault with these seeds (default: 1..{UsualRuns}, fewer if large)";
         var times = new Option<string?>("--agent-times")

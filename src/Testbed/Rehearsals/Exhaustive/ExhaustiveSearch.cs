@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 using Ocf.Kernel;
 using Ocf.Scenarios;
 using Ocf.Sim;
@@ -19,8 +20,9 @@ internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpa
     private const int MostFaults = 300;
 
     private readonly Stopwatch _clock = Stopwatch.StartNew();
+    private volatile bool _isInterrupted;
 
-    private bool IsTimeUp => _clock.Elapsed >= enough;
+    private bool IsTimeUp => _isInterrupted || _clock.Elapsed >= enough;
 
     /// <exception cref="CommandFailure">The cluster is too large.</exception>
     public FaultMatrix Run(IReadOnlyList<string> assumptions, Shard shard, int jobs, Terminal terminal)
@@ -37,6 +39,7 @@ internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpa
         var pairs = rows.Select(first => (First: first, Second: (SearchedFault?)null))
             .Concat(rows.SelectMany(_ => seconds, (first, second) => (first, second)));
         var (mine, cells, failed) = (shard.Of(pairs).ToList(), new List<MatrixCell>(), 0);
+        using (PosixSignalRegistration.Create(PosixSignal.SIGINT, OnInterrupt))
         using (var progress = new ProgressLine(terminal, mine.Count))
         {
             OrderedWork<(SearchedFault First, SearchedFault? Second), MatrixCell>.Run(
@@ -56,6 +59,9 @@ internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpa
             Assumptions = assumptions, Faults = faults, Cells = cells, Scenario = space.Frame,
         };
     }
+
+    /// <summary>The first Ctrl-C ends the search with what minutes of work have found; a second, the program.</summary>
+    private void OnInterrupt(PosixSignalContext signal) => (signal.Cancel, _isInterrupted) = (!_isInterrupted, true);
 
     /// <summary>Looks at the calm cluster: which faults have a target there, and which nodes are alike.</summary>
     private MatrixFault[] Survey()
@@ -101,7 +107,7 @@ internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpa
 
     private IEnumerable<string> AssumedEqual(MatrixFault[] faults)
     {
-        yield return $"all latencies, durations and orders of messages, to those of the seeds {seeds}";
+        yield return $"all latencies, durations and orders of messages, to those of --seeds {seeds}";
         if (space.Depth > 1)
         {
             yield return "all moments between two transitions, and each repetition of a transition within one recovery";

@@ -56,7 +56,7 @@ internal sealed record SequenceOutcome
 /// <param name="Second">Null for the first fault alone.</param>
 internal sealed record MatrixCell(string First, string? Second)
 {
-    /// <summary>False if time has run out before its last sequence.</summary>
+    /// <summary>False if the search has ended before its last sequence.</summary>
     public bool Exhausted { get; set; }
 
     /// <summary>Zero if the second fault never has a target.</summary>
@@ -71,7 +71,8 @@ internal sealed record MatrixCell(string First, string? Second)
     /// <summary>The runs that needed each.</summary>
     public SortedDictionary<string, long> Exemptions { get; set; } = new(StringComparer.Ordinal);
 
-    public bool Safe => Worst?.Severity.IsUnsafe != true;
+    /// <summary>Null if the sequences that were not tried could still be unsafe.</summary>
+    public bool? Safe => Worst?.Severity.IsUnsafe == true ? false : Exhausted ? true : null;
 
     public OperatorNeed Operator { get; set; }
 

@@ -176,6 +176,9 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
         if (World.Nodes.Any(node => node.IsBooting || (node.IsHealthy && node.Agents.IsMoving))) return false;
         var isPending = !(_repairs > 0 ? Undone() : Wanted).All(_meter.IsUp)
             || space.Cluster.Cluster.Resources.Any(each => !World.Truth.Resource(each.Index).Unnoticed.IsEmpty);
+        // Only the longest wait shows that a command is needed: a call of a device that hung may outlast the repair.
+        if (isPending && _repairs > 0 && _steps.TrueForAll(each => each.Undo is null)
+            && Stage.Cluster.AllNodes.Those(Stage.Facts.IsUp) == Stage.Cluster.AllNodes) return false;
         var wait = !_meter.Unconfirmed.IsEmpty ? waits.Unfenced : isPending ? waits.Down : waits.Up;
         if (_repairs == 0) wait += _struck.Select(each => each.Fault.Latency).DefaultIfEmpty().Max();
         return now >= waits.Start && (now - _lastChange >= wait || now - _lastNews >= wait + waits.Down);

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
@@ -6,7 +7,7 @@ namespace Ocf.Cli;
 /// <summary>
 /// What <c>--results</c> gets: the matrix, and for each cell a scenario and the timeline of its replay.
 /// </summary>
-internal sealed class MatrixFolder(string folder, MatrixReport report)
+internal sealed partial class MatrixFolder(string folder, MatrixReport report)
 {
     /// <summary>A run in a loop has thousands, of which the first show the loop.</summary>
     private const int MostEvents = 150;
@@ -17,6 +18,9 @@ internal sealed class MatrixFolder(string folder, MatrixReport report)
     /// <param name="timelines">So many of the worst cells get a page with every event.</param>
     public void Save(int timelines, int jobs, Terminal terminal, CancellationToken stop)
     {
+        // The timeline of an earlier search would lie beside this one's scenario of the same name.
+        foreach (var path in Directory.GetFiles(folder).Where(each => OwnFile().IsMatch(Path.GetFileName(each))))
+            File.Delete(path);
         var ranked = report.Ranked.ToList();
         var recorded = report.Failures.Select(each => each.Cell).Concat(ranked.Select(each => each.Cell))
             .Select(report.IdOf).Distinct().Take(timelines).ToHashSet();
@@ -52,11 +56,14 @@ internal sealed class MatrixFolder(string folder, MatrixReport report)
         var run = ScenarioRunner.Run(scenario, worst.Seed);
         var first = run.Deeds.FirstOrDefault(each => each.Step.Index >= scenario.Steps.Count - worst.Steps.Count);
         var events = run.Story.Where(each => each.Time >= first?.At.Ticks).ToList();
-        return events.Take(MostEvents).Select(each => Describe(each, scenario))
+        return events.Take(MostEvents).Select(each => Describe(each, scenario)).Distinct()
             .Concat(events.Count > MostEvents ? [$"and {events.Count - MostEvents} more"] : []);
     }
 
     private static string Describe(KeyEvent told, Scenario scenario) =>
         $"{Words.Moment(new TimeSpan(told.Time)),11}  "
         + $"{(told.Node is { } node ? $"{scenario.Cluster.NameOf(node)} " : "")}{told.Text}";
+
+    [GeneratedRegex(@"\A(faults-\d+-\d+\.(yaml|html)|row-\d+\.html)\z")]
+    private static partial Regex OwnFile();
 }

@@ -19,7 +19,7 @@ internal sealed record MatrixOutput(string? Format, string? Folder, int Timeline
 
         if (Format == "json") terminal.WriteBytes(report.WriteJson);
         else if (Format == "html") new MatrixPage(report, terminal.Output).WriteMatrix(hasRows: false);
-        else new MatrixText(report, terminal).Write(matrix.Shard is null ? Folder : null);
+        else new MatrixText(report, terminal).Write(Folder);
         return matrix.ExitCode;
     }
 

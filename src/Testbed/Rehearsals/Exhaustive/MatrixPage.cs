@@ -12,10 +12,11 @@ internal sealed class MatrixPage(MatrixReport report, TextWriter page)
     /// <param name="hasRows">The pages of the rows lie beside it.</param>
     public void WriteMatrix(bool hasRows)
     {
-        WriteHead($"Every combination of faults in {_matrix.Cluster}");
+        WriteHead($"Combinations of faults in {_matrix.Cluster}");
+        var weakness = report.Weakness is { } text ? $"<strong>{Text(text)}</strong><br>" : "";
         page.WriteLine($"""
             <p><strong class="{(_matrix.ExitCode == ExitCode.Success ? "good" : "bad")}">{Text(report.Verdict)}</strong>
-            <span class="quiet">{report.Size}</span><br>{Rehearsal.Caveat}</p>
+            <span class="quiet">{report.Size}</span><br>{weakness}{Rehearsal.Caveat}</p>
             <p class="note">{string.Join("<br>", report.Totals.Select(Text))}</p>
             """);
         WriteList("Broken invariants", report.Failures.Select(each => Link(each.Cell, Text(each.Text), hasRows)));
@@ -23,14 +24,14 @@ internal sealed class MatrixPage(MatrixReport report, TextWriter page)
             .Select(each => $"<span><i class=\"{each.Style}\">{each.Signs}</i> {each.Meaning}</span>");
         var heads = report.Columns.Select(each => each is null
             ? "<th scope=\"col\"><span>no second fault</span>"
-            : $"<th scope=\"col\"><span>{Text(each.Title)}</span>");
+            : $"<th scope=\"col\"><span>{Label(each)}</span>");
         page.WriteLine($"""
             <p class="note keys">{string.Join('\n', keys)}</p>
             <div class="wide" tabindex="0"><table class="matrix">
             <thead><tr><th scope="col">First fault, and then →{string.Concat(heads)}<tbody>
             """);
         foreach (var fault in _matrix.Faults.Where(each => each.CanBeFirst))
-            page.WriteLine($"<tr><th scope=\"row\">{Text(fault.Title)}" + (fault.SameAs is { } twin
+            page.WriteLine($"<tr><th scope=\"row\">{Label(fault)}" + (fault.SameAs is { } twin
                 ? $"<td class=\"twin\" colspan=\"{report.Columns.Count}\">as when {TitleOf(twin)}"
                 : string.Concat(report.Columns.Select(second => Cell(report.CellOf(fault, second), hasRows)))));
         page.WriteLine($"""
@@ -67,6 +68,9 @@ internal sealed class MatrixPage(MatrixReport report, TextWriter page)
 
         page.WriteLine("</html>");
     }
+
+    /// <summary>The files of a cell are named by these numbers.</summary>
+    private string Label(MatrixFault fault) => $"{report.NumberOf(fault.Name)}. {Text(fault.Title)}";
 
     private string TitleOf(string fault) => Text(_matrix.Faults[report.NumberOf(fault) - 1].Title);
 

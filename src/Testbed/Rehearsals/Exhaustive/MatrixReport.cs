@@ -18,7 +18,8 @@ internal sealed class MatrixReport(FaultMatrix matrix)
 
     public static IReadOnlyList<(string Signs, string Style, string Meaning)> Legend { get; } =
     [
-        (".", "none", "no downtime"), ("1-9", "time", "down for at most 10 to 90 s"), ("+", "long", "for longer"),
+        (".", "none", "no downtime"), ("1-9", "time", "down for up to so many tens of seconds"),
+            ("+", "long", "for longer"),
         ("r", "repair", "down until the faults are repaired"), ("o", "command", "and then needs a command"),
         ("!", "broken", "an invariant of liveness fails"), ("X", "unsafe", "unsafe"), ("?", "open", "no verdict"),
     ];
@@ -49,23 +50,37 @@ internal sealed class MatrixReport(FaultMatrix matrix)
             + $"{Story(first.Worst)}: {first.broken.Explanation}.");
 
     public string Verdict =>
-        matrix.Cells.Any(each => !each.Safe) ? "Some of these faults can destroy data in this cluster."
+        matrix.Cells.Any(each => each.Safe == false) ? "Some of these faults can destroy data in this cluster."
         : !matrix.Passed ? "No sequence that was tried is unsafe, but in some the cluster does not react as it should."
-        : matrix.ExitCode == ExitCode.Success && matrix.Exhausted
-            ? $"No sequence of up to {Words.Count(matrix.Depth, "fault")} breaks an invariant."
-        : "No sequence that was tried breaks an invariant, but not all have a verdict.";
+        : matrix.ExitCode != ExitCode.Success
+            ? "No sequence that was tried breaks an invariant, but not all have a verdict."
+        : matrix.Shard is not null ? "No sequence of this shard breaks an invariant."
+        : $"No sequence of up to {Words.Count(matrix.Depth, "fault")} breaks an invariant.";
+
+    /// <summary>
+    /// A cluster that never fails over breaks no invariant either, so the verdict must not stand alone. Null if each
+    /// single fault is survived.
+    /// </summary>
+    public string? Weakness =>
+        matrix.Faults.Where(IsFatalAlone).ToList() is [var first, ..] all && matrix.Shard is null
+            ? $"A service does not return by itself after {Words.Number(all.Count)} of the single faults and commands, "
+                + $"such as: {first.Title}. A rehearsal without --exhaustive gives causes and remedies."
+            : null;
 
     public IEnumerable<string> Totals
     {
         get
         {
-            var tried = matrix.Cells.Where(each => each.Runs > 0).ToLookup(each => each.Operator);
-            var longest = tried[OperatorNeed.None].Select(each => each.WorstDowntimeSeconds).DefaultIfEmpty().Max();
-            yield return $"{Words.Count(tried[OperatorNeed.None].Count(), "cell")} without an operator, down for at "
-                + $"most {Time(longest)}; {Words.Number(tried[OperatorNeed.Repair].Count())} down until repaired; "
-                + $"{Words.Number(tried[OperatorNeed.Command].Count())} need a command after that";
+            var cells = matrix.Cells.ToLookup(each => SignOf(each).Style);
+            var survived = cells["none"].Concat(cells["time"]).Concat(cells["long"]).ToList();
+            var longest = survived.Select(each => each.WorstDowntimeSeconds).DefaultIfEmpty().Max();
+            if (!matrix.Passed)
+                yield return $"cells that fail: {Count("unsafe")} unsafe, {Count("broken")} in liveness";
+            yield return $"{Words.Count(survived.Count, "cell")} without an operator, down for at most "
+                + $"{Time(longest)}; {Count("repair")} down until repaired; "
+                + $"{Count("command")} need a command after that";
             var open = matrix.Cells.Count(each => !each.Exhausted);
-            var coverage = open > 0 ? $"not exhausted: time ran out for {open} of {matrix.Cells.Count} cells;"
+            var coverage = open > 0 ? $"not exhausted: the search ended before {open} of {matrix.Cells.Count} cells;"
                 : matrix.Shard is not null ? "not exhausted until 'ocf sim merge' has all shards;"
                 : "exhausted:";
             yield return $"{coverage} {Words.Count(matrix.Runs, "run")}, "
@@ -74,10 +89,10 @@ internal sealed class MatrixReport(FaultMatrix matrix)
             var exemptions = matrix.Cells.SelectMany(each => each.Exemptions)
                 .GroupBy(each => each.Key, each => each.Value)
                 .OrderByDescending(each => each.Sum()).Select(each => $"{each.Key} in {Words.Number(each.Sum())}");
-            if (matrix.ExcusedRuns > 0)
-                yield return $"excused: {Words.Count(matrix.ExcusedRuns, "run")} "
-                    + $"({Math.Ceiling(100.0 * matrix.ExcusedRuns / matrix.Runs)} %): "
-                    + string.Join(", ", exemptions);
+            if (new ExcusedRuns(matrix.Runs, matrix.ExcusedRuns) is { Excused: > 0, Line: { } line })
+                yield return $"{line}: {string.Join(", ", exemptions)}";
+
+            string Count(string style) => Words.Number(cells[style].Count());
         }
     }
 
@@ -130,4 +145,7 @@ internal sealed class MatrixReport(FaultMatrix matrix)
         using var json = new Utf8JsonWriter(stream, JsonText.Options);
         JsonSerializer.Serialize(json, matrix, MatrixJson.Default.FaultMatrix);
     }
+
+    private bool IsFatalAlone(MatrixFault fault) =>
+        _cells.GetValueOrDefault((fault.SameAs ?? fault.Name, null)) is { Operator: not OperatorNeed.None };
 }

@@ -8,23 +8,29 @@ internal sealed class MatrixText(MatrixReport report, Terminal terminal)
     private readonly int _digits = $"{report.Matrix.Faults.Count}".Length;
     private readonly int _width = report.Matrix.Faults.Max(each => each.Title.Length);
 
-    /// <param name="folder">Where the page is; null if none was written.</param>
+    /// <param name="folder">Where the results are; null if none were written.</param>
     public void Write(string? folder)
     {
         var verdict =
             _matrix.ExitCode == ExitCode.Success ? terminal.Good(report.Verdict) : terminal.Bad(report.Verdict);
+        if (report.Weakness is { } weakness) verdict += $"\n{weakness}";
         _output.WriteLine($"{verdict}\n{_matrix.Cluster}: {report.Size}\n{Rehearsal.Caveat}");
         if (_matrix.Shard is null) WriteTable();
         WriteList("Broken invariants", report.Failures.Select(each =>
-            folder is null ? each.Text : $"{each.Text}\n  {MatrixFolder.Repeat(folder, report.IdOf(each.Cell))}"));
+            folder is null || _matrix.Shard is not null
+                ? each.Text
+                : $"{each.Text}\n  {MatrixFolder.Repeat(folder, report.IdOf(each.Cell))}"));
         WriteList("Assumed equal", _matrix.AssumedEqual);
         WriteList("Assumptions", _matrix.Assumptions);
         _output.WriteLine($"\n{string.Join('\n', report.Totals)}");
         _output.WriteLine(verdict);
-        if (_matrix.Shard is not null) return;
-        _output.WriteLine(folder is null
-            ? "With '--results DIR' each cell comes with its timeline and a scenario that replays it."
-            : $"Each cell with its timeline: {Path.Combine(folder, RehearsalFolder.Page)}");
+        _output.WriteLine((folder, _matrix.Shard) switch
+        {
+            (null, null) => "With '--results DIR' each cell comes with its timeline and a scenario that replays it.",
+            (null, _) => "With '--results DIR' the shard is kept for 'ocf sim merge'.",
+            (_, null) => $"Each cell with its timeline: {Path.Combine(folder, RehearsalFolder.Page)}",
+            _ => $"The shard is in {CampaignFile.PathOf(folder, MatrixOutput.ShardOf(_matrix))}",
+        });
     }
 
     private void WriteTable()
@@ -49,7 +55,9 @@ internal sealed class MatrixText(MatrixReport report, Terminal terminal)
         _output.WriteLine();
         if (_matrix.Depth > 1)
             _output.WriteLine("A column is the second fault, at its worst moment; blank if it has no target.");
-        foreach (var line in MatrixReport.Legend.Chunk(3))
+        // A fault alone shows its seconds.
+        var legend = MatrixReport.Legend.Where(each => _matrix.Depth > 1 || each.Style is not ("time" or "long"));
+        foreach (var line in legend.Chunk(3))
             _output.WriteLine(string.Join("   ", line.Select(each => $"{each.Signs} {each.Meaning}")));
     }
 
