@@ -58,6 +58,8 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     private bool Applies => !_isLeaving && Window > TimeSpan.Zero && configuration.Fencing.Any(
         device => (device.IsWatchdog || device.LeavesPower) && device.Targets.Contains(self));
 
+    private bool HasWatchdogWithoutPill => configuration.WatchdogOf(self) is { IsPoisonPill: false };
+
     private NodeSet Audible => _picture is null ? NodeSet.Empty : _picture.Hears | _picture.Returning;
 
     private NodeSet Serving => (Audible & configuration.MemberNodes)
@@ -107,6 +109,9 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
         _record = _stored = started.Records.OfType<ProbationRecord>().SingleOrDefault() ?? Clean;
         var wasReset = _record.Boot != _boot && configuration.WatchdogOf(self) is not null;
         if (Applies && !_record.Peers.IsEmpty && (_record.IsInForce || wasReset)) Begin(now, effects);
+        // A reset for another cause counts too, as that for the cut link that left the node with a lossy peer
+        // (a-cut-link-beside-a-lossy-node-resets-no-node-a-third-time).
+        else if (wasReset && _record is { Boot: not "", Relapses: 0 }) _record = _record with { Relapses = 1 };
         if (_record != Clean) SetTimer(effects);
     }
 
@@ -136,9 +141,13 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     private void Watch(Instant now, StorageAccess storage, Effects effects)
     {
         var isSuspect = Recent(_bad, now).Overlaps(Recent(_lost, now))
-            || (storage == StorageAccess.Cut && _record == Clean && IsKeptOutFor(Recent(_bad, now)));
-        if (isSuspect && _decided?.View.Level >= FeatureLevel.Admission && Applies)
-            (_record, _changedAt) = (_record with { Boot = _boot, Peers = _record.Peers | _bad.Peers }, now);
+            || (storage == StorageAccess.Cut && _record is { Relapses: 0, Peers.IsEmpty: true }
+                && IsKeptOutFor(Recent(_bad, now)));
+        var mayBeReset = _record == Clean && _decided is { Quorate: false } && !Recent(_lost, now).IsEmpty
+            && HasWatchdogWithoutPill;
+        if ((isSuspect || mayBeReset) && _decided?.View.Level >= FeatureLevel.Admission && Applies)
+            (_record, _changedAt) =
+                (_record with { Boot = _boot, Peers = isSuspect ? _record.Peers | _bad.Peers : _record.Peers }, now);
         if (_record == Clean) return;
         if (!Applies || now - _changedAt >= Window) _record = Clean;
         else if (storage == StorageAccess.Cut && !_record.Peers.IsEmpty) Begin(now, effects);
@@ -161,7 +170,7 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
 
         // A quorum over a bad link arms the watchdogs of all its members, and the next break resets them
         // (a-degraded-link-resets-no-node-a-third-time).
-        var mayVote = _record.Relapses < 2 || configuration.WatchdogOf(self) is not { IsPoisonPill: false };
+        var mayVote = _record.Relapses < 2 || !HasWatchdogWithoutPill;
         effects.Raise(new PeersIgnored(_record.Peers, OnlyWithQuorum: mayVote));
     }
 
@@ -181,10 +190,10 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     }
 }
 
-/// <summary>Written only by a node that has lost contact while it was degraded.</summary>
+/// <summary>Written by a node that has lost contact while it was degraded, or quorum with a watchdog.</summary>
 /// <param name="Boot">In which that happened.</param>
 /// <param name="Peers">The other ends of its bad links; empty once that is over.</param>
-/// <param name="Relapses">How often in a row it was fenced for that.</param>
+/// <param name="Relapses">How often in a row it was fenced for either.</param>
 /// <param name="IsInForce">The node is on probation.</param>
 [Wire(18, 32), Since(FeatureLevel.Admission)]
 internal sealed partial record ProbationRecord(
