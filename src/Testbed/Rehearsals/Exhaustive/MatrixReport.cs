@@ -80,9 +80,9 @@ internal sealed class MatrixReport(FaultMatrix matrix)
                 + $"{Time(longest)}; {Count("repair")} down until repaired; "
                 + $"{Count("command")} need a command after that";
             var open = matrix.Cells.Count(each => !each.Exhausted);
-            var coverage = open > 0 ? $"not exhausted: the search ended before {open} of {matrix.Cells.Count} cells;"
-                : matrix.Shard is not null ? "not exhausted until 'ocf sim merge' has all shards;"
-                : "exhausted:";
+            var coverage = matrix.Exhausted ? "exhausted:"
+                : open > 0 ? $"not exhausted: the search ended before {open} of {matrix.Cells.Count} cells;"
+                : "not exhausted until 'ocf sim merge' has all shards;";
             yield return $"{coverage} {Words.Count(matrix.Runs, "run")}, "
                 + $"{Words.Count(matrix.ChoicePoints, "choice point")}, "
                 + $"in {Words.Span(TimeSpan.FromSeconds((double)matrix.WallSeconds))}";
