@@ -48,7 +48,7 @@ internal sealed class Judge(Site site)
         foreach (var act in Acts)
         {
             var next = now.After(act);
-            var isOutage = act.Action != "promote" && !next.All.IsSupersetOf(now.All);
+            var isOutage = act.Action != "promote" && !next.All.IsSupersetOf(now.All) && !MayBeFoundAnew(entry, act);
             Assert.True(
                 !isOutage || foreseen.Any(step => step == act || (step.CutsPower && step.Node == act.Node)),
                 $"'{entry}' has led to '{act}', and its dry run said only [{string.Join(", ", foreseen)}]");
@@ -86,6 +86,13 @@ internal sealed class Judge(Site site)
     {
         foreach (var hold in Holds.Where(isGone)) _isCertain.Remove(hold);
     }
+
+    /// <summary>
+    /// An old file can replace an unmanaged resource by a new one for the same service. Only its probe shows that it
+    /// runs, so no dry run can announce its stop.
+    /// </summary>
+    private bool MayBeFoundAnew(Entry entry, Act act) =>
+        Holds.Any(hold => hold.Kind == HoldKind.Unmanage && hold.Forbids(act) && entry.Loosens(hold));
 
     private static bool MayEnd(Entry entry, Hold hold) => entry.Ends(hold) || entry.Loosens(hold);
 
