@@ -19,7 +19,7 @@ internal sealed class MatrixReport(FaultMatrix matrix)
     public static IReadOnlyList<(string Signs, string Style, string Meaning)> Legend { get; } =
     [
         (".", "none", "no downtime"), ("1-9", "time", "down for up to so many tens of seconds"),
-            ("+", "long", "for longer"),
+        ("+", "long", "for longer"),
         ("r", "repair", "down until the faults are repaired"), ("o", "command", "and then needs a command"),
         ("!", "broken", "an invariant of liveness fails"), ("X", "unsafe", "unsafe"), ("?", "open", "no verdict"),
     ];
