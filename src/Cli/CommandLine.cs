@@ -33,6 +33,7 @@ internal static class CommandLine
         ("cluster", ClusterCommands.Create),
         ("node", NodeCommand.Create),
         ("resource", ResourceCommand.Create),
+        ("database", DatabaseCommand.Create),
         ("constraint", ConstraintCommand.Create),
         ("property", PropertyCommand.Create),
         ("ticket", TicketCommand.Create),

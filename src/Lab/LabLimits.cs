@@ -82,6 +82,7 @@ public static class LabLimits
         Act.OtherSites or Act.CopyCluster => "a lab has one cluster",
         Act.ChangeGroups => GroupChange.WhyOnlyCompared,
         Act.BreakDatabase => "only a simulated database has these faults",
+        Act.OrderDatabase => "a lab runs no PostgreSQL; the tests of 'ocf database' do",
         Act.RotateKey => "the lab writes one key into all its files; the tests of 'ocf config' rotate real ones",
         Act.RemoveNode => "the lab judges by a fixed set of nodes; the tests of 'ocf config' add and remove real ones",
         _ => null,

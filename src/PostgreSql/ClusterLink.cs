@@ -26,6 +26,9 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
     /// <summary>The primary's <see cref="ArchivedRange"/>.</summary>
     public string Archived { get; private set; } = "";
 
+    /// <summary>The primary's <see cref="SettingsSurvey.Digest"/>.</summary>
+    public string Settings { get; private set; } = "";
+
     /// <summary>Only administrators read these keys. Unlike attributes they reach no status, alert or report.</summary>
     private string Own => $"{ClusterEntry.Prefix}postgresql/{resource}/";
 
@@ -75,6 +78,11 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
     public void NoteArchived(string range)
     {
         if (range != Archived) TryWrite(Own + "archived", range);
+    }
+
+    public void NoteSettings(string digest)
+    {
+        if (digest != Settings) TryWrite(Own + "settings", digest);
     }
 
     public void KeepFrom(string position)
@@ -129,6 +137,7 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
                 await cluster.State.TrySetAsync(key, ReplicationLogin.NewPassword(), 0);
             KeptFrom = update.Entries.FirstOrDefault(each => each.Key == Own + "kept-from")?.Value ?? KeptFrom;
             Archived = update.Entries.FirstOrDefault(each => each.Key == Own + "archived")?.Value ?? Archived;
+            Settings = update.Entries.FirstOrDefault(each => each.Key == Own + "settings")?.Value ?? Settings;
             wake();
         }
     }

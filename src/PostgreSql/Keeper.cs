@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Text.Unicode;
 using Ocf.Client;
 using Ocf.Kernel;
 using Ocf.Real;
@@ -29,6 +28,7 @@ internal sealed class Keeper : IDisposable
     private ReplicationLogin? _login;
     private string _loggedFault = "";
     private bool _isSettled;
+    private int _reloads;
 
     private Keeper(CopyContext context, NodeId self, ServerPaths paths, Cluster cluster)
     {
@@ -112,12 +112,19 @@ internal sealed class Keeper : IDisposable
         }
 
         var (state, members) = (_login is null ? null : _cluster.State, _cluster.Membership.Members);
+        if (state is not null) TakeIn(state);
+        (var before, _reloads) = (_reloads, _goal.Reloads);
+        _upkeep.IsDue |= _reloads != before;
         var ((local, details), context) = (Observe(), _goal.Context);
         var (attempt, age) = _goal.BeginRound(local.Server, _isSettled);
         var input = new CopyInput(
             context.Settings, _self, context.NodesWhere(_ => true),
-            context.NodesWhere(name => members.Any(each => each.Name == name)), state, local, details, attempt, age);
+            context.NodesWhere(name => members.Any(each => each.Name == name)), state, local, details, attempt, age)
+        {
+            NeverSync = context.NodesWhere(context.Settings.IsNeverSync),
+        };
         var (isPublished, step) = (Publish(input), CopyRules.Decide(input));
+        if (isPublished) _goal.Published = _reloads;
         // After the report, because the log may be on the disk that hangs.
         if (isPublished || state is null) Log(local.Fault);
         // A server that has nothing to replay opens within moments, or not before it streams or is promoted.
@@ -140,6 +147,21 @@ internal sealed class Keeper : IDisposable
             Math.Clamp(_sinceStep.ElapsedMilliseconds / (isUrgent ? 20 : 4), 5, Pause.TotalMilliseconds));
     }
 
+    /// <summary>What follows from the state without a decision.</summary>
+    private void TakeIn(DatabaseState state)
+    {
+        var record = state.Record;
+        _copy.Procedures.Follow(record.Procedure);
+        var hasSlots = state.Serving?.Copy.Facts?.HasFailoverSlots
+            ?? state.Reports.Any(each => each.Copy.Facts is { HasFailoverSlots: true });
+        _server.Successors = hasSlots
+            ? record.Rule.Awaited.Concat(record.Near).Aggregate(NodeSet.Empty, (nodes, each) => nodes + each.Node)
+                .Those(node => record.Primary?.Node == _self && !IsNeverSync(node))
+            : null;
+
+        bool IsNeverSync(NodeId node) => _goal.Context.NodesWhere(_goal.Context.Settings.IsNeverSync).Contains(node);
+    }
+
     private (LocalCopy, CopyDetails) Observe()
     {
         var (local, details) = _copy.Observe();
@@ -147,9 +169,9 @@ internal sealed class Keeper : IDisposable
         if (local.Server != ServerState.Primary || details.Stall < Pause)
             _upkeep.RunIfDue(local, _goal.Context, _login);
         local = _reachability.AddTo(local, _goal.Context);
-        var fault = PlainText.Line(ServerWarnings.Join(local.Fault, _upkeep.Fault));
-        Utf8.FromUtf16(fault, stackalloc byte[LocalCopy.MaxFault], out var fitting, out _);
-        return (local with { Fault = fault[..fitting] }, details);
+        if (_upkeep.Facts is { } facts) _copy.MayLowerLimits = facts.LowersLimits;
+        var fault = ProcedureWorker.Fit(ServerWarnings.Join(local.Fault, _upkeep.Fault), LocalCopy.MaxFault);
+        return (local with { Fault = fault, Facts = _upkeep.Facts }, details);
     }
 
     /// <returns>Whether the cluster knows all that matters of this copy.</returns>
@@ -172,9 +194,14 @@ internal sealed class Keeper : IDisposable
             case CopyStep.Check when input.Local.Upstream is { } node:
                 _copy.Check(ServerOn(node, input), input.Local.Position);
                 return false;
+            // The parameters may have changed how it connects.
+            case CopyStep.Wait when input is { Details.IsAttached: true, Local.Upstream: { } node }
+                && input.Nodes.Contains(node):
+                _copy.Reattach(ServerOn(node, input));
+                return false;
             case CopyStep.Wait:
-            case CopyStep.Start when _server.IsArchiving:
-            case CopyStep.Rewind or CopyStep.Copy when _copy.IsPausing:
+            case CopyStep.Start or CopyStep.Resume or CopyStep.Replace when _server.IsArchiving:
+            case CopyStep.Rewind or CopyStep.Copy or CopyStep.Fetch when _copy.IsPausing:
                 return false;
             default:
                 ServerLog.Write(step, _goal.Context);
@@ -185,12 +212,13 @@ internal sealed class Keeper : IDisposable
 
     private void Take(CopyStep step, CopyInput input)
     {
+        var record = input.State?.Record ?? DatabaseRecord.None;
         try
         {
             switch (step)
             {
                 case CopyStep.Create: _copy.Create(); break;
-                case CopyStep.Start: _copy.Start(); break;
+                case CopyStep.Start: _copy.Start(record.Procedure?.Round ?? 0); break;
                 case CopyStep.Stop: _copy.Stop(_goal.Context.CleanStop); break;
                 case CopyStep.Kill: _copy.Kill(); break;
                 case CopyStep.Renew: _copy.Renew(); break;
@@ -199,13 +227,24 @@ internal sealed class Keeper : IDisposable
                 case CopyStep.Reject reject: _copy.Reject(reject, input.Local.Position); break;
                 case CopyStep.Detach: _copy.Detach(); break;
                 case CopyStep.Rewind(var node): _copy.Begin(CopyJob.Rewind, node, Source(node)); break;
-                case CopyStep.Copy(var node): _copy.Begin(CopyJob.Copy, node, Source(node)); break;
+                case CopyStep.Copy(var node, var isFromBackup):
+                    _copy.Begin(CopyJob.Copy, node, Source(node), isFromBackup);
+                    break;
+                case CopyStep.Fetch(var node): _copy.Fetch(Source(node), input.Local.Position); break;
+                case CopyStep.Examine(var procedure):
+                    _copy.Procedures.Examine(record, procedure, input.Local.Server == ServerState.Primary);
+                    break;
+                case CopyStep.Replace(var procedure): _copy.Replace(record, procedure); break;
+                case CopyStep.Adopt or CopyStep.PutBack: _copy.EndReplacement(step is CopyStep.Adopt); break;
                 case CopyStep.Apply(var rule): _copy.Apply(rule); break;
                 case CopyStep.Decline: _goal.Decline(input.Attempt); break;
                 case CopyStep.Promote(var timeline, var rule):
                     _copy.Promote(input.Local.Position, timeline, rule);
-                    _upkeep.AdmitStandbys(_goal.Context, _login);
-                    _goal.OnPromoted();
+                    OnPromoted();
+                    break;
+                case CopyStep.Resume(var rule):
+                    _copy.Resume(rule);
+                    OnPromoted();
                     break;
                 case CopyStep.Resign(var reason):
                     _copy.Kill();
@@ -224,11 +263,17 @@ internal sealed class Keeper : IDisposable
         UpstreamServer Source(NodeId node) => ServerOn(node, input);
     }
 
+    private void OnPromoted()
+    {
+        _upkeep.AdmitStandbys(_goal.Context, _login);
+        _goal.OnPromoted();
+    }
+
     private UpstreamServer ServerOn(NodeId node, CopyInput input) => new(
         ReplicationLogin.ConnectionTo(
             Array.Find(_goal.Context.Nodes, each => each.Id == node)
             ?? throw new IOException("the node of the primary is not among the 'nodes' of this database"),
-            _goal.Context.Options.Port, _paths),
+            _goal.Context.Options, _paths),
         input.Local.Data == CopyData.Whole ? input.Local.System : input.State?.Record.System ?? 0);
 
     private void Log(string fault)

@@ -19,10 +19,17 @@ internal sealed class KeeperGoal(CopyContext first, Action wake)
     private readonly object _gate = new();
     private readonly Stopwatch _age = new(), _sinceRound = new();
     private ulong _attempt;
+    private int _reloads;
     private (ulong Attempt, ServerState Server, bool IsSettled) _round;
 
     /// <summary>That of the last action.</summary>
     public CopyContext Context { get; private set; } = first;
+
+    /// <summary>Counts the changes of the parameters. To be read before <see cref="Context"/>.</summary>
+    public int Reloads => Volatile.Read(ref _reloads);
+
+    /// <summary>The last of those whose effect the cluster knows.</summary>
+    public int Published { get; set; }
 
     /// <summary>Serves the actions until the process ends.</summary>
     public void Listen()
@@ -92,6 +99,10 @@ internal sealed class KeeperGoal(CopyContext first, Action wake)
             case "start":
                 var waited = Stopwatch.StartNew();
                 WaitUntil(() => _round.IsSettled || waited.Elapsed > StartTimeout);
+                return 0;
+            case "reload":
+                var (own, sinceThen) = (Interlocked.Increment(ref _reloads), Stopwatch.StartNew());
+                WaitUntil(() => Published >= own || sinceThen.Elapsed > StartTimeout);
                 return 0;
             case "promote":
                 return TryPromote(caller) ? 0 : DatabaseSettings.Declined;

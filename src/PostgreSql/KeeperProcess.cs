@@ -12,7 +12,7 @@ namespace Ocf.PostgreSql;
 /// </summary>
 internal sealed class KeeperProcess(ServerPaths paths)
 {
-    public const string Argument = "--postgresql-keeper";
+    public const string Argument = ServerProcess.KeeperArgument;
 
     /// <summary>Relative to <see cref="ServerPaths.Home"/>, whose path may be too long for a socket.</summary>
     public const string SocketName = "keeper.sock";
@@ -29,7 +29,7 @@ internal sealed class KeeperProcess(ServerPaths paths)
     {
         get
         {
-            if (!IsLockUsable) return KeepersOf(paths.Owner).ContainsValue(paths.Data);
+            if (!IsLockUsable) return ServerProcess.KeepersOf(paths.Owner).ContainsValue(paths.Data);
             using var held = TryLock();
             return held is null;
         }
@@ -38,16 +38,6 @@ internal sealed class KeeperProcess(ServerPaths paths)
     /// <summary>Root may have taken the file over. A stop that failed for that would get the node fenced.</summary>
     private bool IsLockUsable =>
         Libc.Open(LockFile, Libc.ReadAndWrite | Libc.CloseOnExec) is >= 0 and var file && Libc.Close(file) == 0;
-
-    /// <summary>The data directories in which keepers of that resource run on this machine, by their ids.</summary>
-    public static Dictionary<int, string> KeepersOf(string resource)
-    {
-        Dictionary<int, string> keepers = [];
-        foreach (var process in ProcessEntry.All())
-            if (new ServerProcess(process.Id).Arguments is [_, Argument, var owner, var data] && owner == resource)
-                keepers[process.Id] = data;
-        return keepers;
-    }
 
     /// <summary>To be called as the caller, so that the keeper can reach the node.</summary>
     public void Begin(string resource, SafeFileHandle log, SafeFileHandle held)
@@ -100,7 +90,8 @@ internal sealed class KeeperProcess(ServerPaths paths)
         for (; HasProcesses; Thread.Sleep(5))
         {
             var session = ServerOptions.NumberOf(ServerFiles.Peek(LockFile).Trim())
-                ?? KeepersOf(paths.Owner).Where(each => each.Value == paths.Data).Max(each => (int?)each.Key);
+                ?? ServerProcess.KeepersOf(paths.Owner).Where(each => each.Value == paths.Data)
+                    .Max(each => (int?)each.Key);
             ProcessEntry.Signal(
                 ProcessEntry.All().Where(each => each.Session == session).Select(each => each.Id), ProcessEntry.Kill);
         }

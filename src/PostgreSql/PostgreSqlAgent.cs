@@ -14,6 +14,7 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
         new(DatabaseSettings.ModeKey, "What a commit waits for: sync, strict or async", "sync", IsReloadable: true),
         new(DatabaseSettings.MaxLagKey, "The most that an asynchronous failover may lose", "16MB", IsReloadable: true),
         new(DatabaseSettings.NodesKey, "The nodes that hold a copy, if not all do", "", IsReloadable: true),
+        new(DatabaseSettings.NeverSyncKey, "The nodes for whose copies no commit waits", "", IsReloadable: true),
         .. ServerOptions.Parameters,
     ]), IReloadableAgent
 {
@@ -26,7 +27,7 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
     public Task ReloadAsync(AgentContext context)
     {
         CheckParameters();
-        return AsUser(paths => Ask(paths, "monitor"));
+        return AsUser(paths => Ask(paths, "reload"));
     }
 
     /// <summary>
@@ -38,6 +39,15 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
             ? throw new AgentException((AgentError)code, "this copy cannot show yet that it has all committed data")
             : 0),
         ["demote"] = _ => AsUser(Demote),
+        ["validate-all"] = async context =>
+        {
+            await base.Actions()["validate-all"](context);
+            await AsUser(paths =>
+            {
+                new Adoption(paths, _context).CheckChange();
+                return paths;
+            });
+        },
     };
 
     protected override Task ValidateAsync(AgentContext context)

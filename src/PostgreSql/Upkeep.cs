@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Text;
 using Ocf.Kernel;
 using Ocf.Resources;
 
@@ -15,8 +16,15 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     private readonly Stopwatch _sinceRun = Stopwatch.StartNew();
     private readonly WalArchive _archive = new(paths);
     private ServerState _last;
+    private string _compared = "";
 
     public string Fault { get; private set; } = "";
+
+    /// <summary>Null until a session has shown them.</summary>
+    public ServerFacts? Facts { get; private set; }
+
+    /// <summary>Set when the parameters have changed.</summary>
+    public bool IsDue { get; set; }
 
     /// <summary>
     /// It is due at once when the server starts, which a full disk may end within seconds, and when it opens, because
@@ -24,11 +32,13 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     /// </summary>
     public void RunIfDue(LocalCopy local, CopyContext context, ReplicationLogin? login)
     {
-        var isNew = _last < ServerState.Standby && local.Server > _last;
-        _last = local.Server;
+        var isNew = IsDue || _compared != cluster.Settings || (_last < ServerState.Standby && local.Server > _last);
+        // A standby has compared itself with the primary that it now replaces.
+        if (local.Server == ServerState.Primary && Facts is { Differing: [_, ..] }) Facts = Facts with { Differing = [] };
+        (_last, _compared, IsDue) = (local.Server, cluster.Settings, false);
         if (local.Server == ServerState.Down)
         {
-            Fault = "";
+            (Fault, Facts) = ("", null);
             Dispose();
             return;
         }
@@ -86,6 +96,29 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
 
         ServerLimits.NoteForBackups(paths, query);
         server.OwnSettings.Refresh(query);
-        return ServerWarnings.Join(_archive.Fault, new ServerWarnings(query, context, isPrimary).Find());
+        var settings = new SettingsSurvey(query, paths, server.OwnSettings.CommonFile);
+        Facts = ReadFacts(query, local, settings);
+        return ServerWarnings.Join(
+            _archive.Fault, new ServerWarnings(query, context, isPrimary).Find(),
+            settings.Overridden is { } name
+                ? $"ALTER SYSTEM overrides {name} of the cluster file: run ALTER SYSTEM RESET {name} on this copy"
+                : null);
+    }
+
+    private ServerFacts ReadFacts(Func<string, List<string[]>> query, LocalCopy local, SettingsSurvey settings)
+    {
+        var isPrimary = local.Server == ServerState.Primary;
+        var slots = new LogicalSlots(query, isPrimary);
+        if (isPrimary) cluster.NoteSettings(settings.Digest);
+        if (local.IsStreaming) slots.DropOutdated(cluster.State?.Serving?.Copy.Slots ?? []);
+        return new ServerFacts(
+            First(settings.Pending, ServerFacts.MaxSettings),
+            First(isPrimary ? [] : settings.DifferFrom(_compared), ServerFacts.MaxSettings),
+            First(slots.Usable, ServerFacts.MaxSlots), server.HasNewPrograms, settings.LowersLimits,
+            slots.HasFailoverSlots, _archive.Unarchived);
+
+        // The name of an extension's setting may be longer than a report allows.
+        static string[] First(IEnumerable<string> names, int count) =>
+            [.. names.Where(each => each.Length <= ServerFacts.MaxName && Ascii.IsValid(each)).Take(count)];
     }
 }

@@ -26,6 +26,7 @@ public enum Need
     Mkdocs,
     Databases,
     NewestPostgreSql,
+    Patroni,
     ResourceAgents,
     ReplicationAgents,
     RabbitMq,

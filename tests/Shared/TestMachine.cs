@@ -79,6 +79,8 @@ internal static class TestMachine
             "has /usr/lib/postgresql/*/bin/initdb /usr/sbin/mariadbd"),
         Need.NewestPostgreSql => ("conda-forge's PostgreSQL", "install micromamba, and run ./test --release as root",
             $"has {NewestPostgreSql}/postgres"),
+        Need.Patroni => ("Patroni, etcd and pgBackRest", "apt-get install patroni python3-etcd etcd-server pgbackrest",
+            "has /usr/bin/patroni /usr/bin/etcd /usr/bin/pgbackrest"),
         Need.ResourceAgents => ("resource agents", "apt-get install resource-agents pacemaker-resource-agents",
             "cd /usr/lib/ocf/resource.d && ls heartbeat/Dummy heartbeat/iSCSITarget pacemaker/Stateful"),
         Need.ReplicationAgents => ("the agents of PAF and DRBD", "apt-get install resource-agents-paf drbd-utils",

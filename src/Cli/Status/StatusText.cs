@@ -143,7 +143,10 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false)
             var lag = copy.Lag is { } bytes ? $", lag {CopyWords.Size(bytes)}" : "";
             Item($"{copy.Node}: {role}{copy.Activity}{position}{lag}");
             if (copy.Fault != "") writer.WriteLine($"      {copy.Fault.ReplaceLineEndings(" ")}");
+            foreach (var note in copy.Notes) writer.WriteLine($"      {note}");
         }
+
+        if (database.Procedure is { IsShown: true } procedure) Item($"{procedure.Name}: {procedure.Activity}");
     }
 
     private void WriteWaits(ClusterStatus status)

@@ -97,8 +97,27 @@ internal static class StatusJson
                 if (copy.Lag is { } lag) json.WriteNumber("lagBytes", lag);
                 if (copy.Percent is { } percent) json.WriteNumber("percent", percent);
                 if (copy.Fault != "") json.WriteString("fault", copy.Fault);
+                if (copy.Facts is not { } facts) return;
+                json.WriteBoolean("restartPending", copy.NeedsRestart);
+                WriteNames(json, "pendingSettings", facts.Pending);
+                WriteNames(json, "differingSettings", facts.Differing);
+                WriteNames(json, "missingSlots", facts.Slots);
             });
+            if (database.Procedure is not { IsCheckOnly: false } procedure) return;
+            json.WriteStartObject("procedure");
+            json.WriteString("task", procedure.Goal.Word);
+            json.WriteString("stage", procedure.StageWord);
+            WriteNames(json, "awaited", procedure.Awaited);
+            if (procedure.Failure != "") json.WriteString("failure", procedure.Failure);
+            json.WriteEndObject();
         });
+
+    private static void WriteNames(Utf8JsonWriter json, string key, IReadOnlyList<string> names)
+    {
+        json.WriteStartArray(key);
+        foreach (var name in names) json.WriteStringValue(name);
+        json.WriteEndArray();
+    }
 
     private static void WriteAttributes(Utf8JsonWriter json, IReadOnlyList<Groups.ListedAttribute> all) =>
         Array(json, "attributes", all, each =>

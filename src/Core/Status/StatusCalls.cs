@@ -86,6 +86,12 @@ internal sealed class StatusCalls(ManagerView view, ClusterPicture picture, Comm
             return;
         }
 
+        if ((request as OrderDatabase)?.Commit(view.Configuration) is { } commit)
+        {
+            effects.Raise(commit);
+            return;
+        }
+
         if (StatusIn(request) is not { } status)
         {
             Send(request, ((PreviewRequest)request).Answer(view.Configuration), effects);

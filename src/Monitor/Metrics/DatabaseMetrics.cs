@@ -17,6 +17,9 @@ internal static class DatabaseMetrics
             copy => copy.Timeline > 0 ? copy.Position : null),
         OfCopy("ocf_database_lag_bytes", "The primary's WAL that the standby has yet to replay.", copy => copy.Lag),
         OfCopy("ocf_database_progress_ratio", "The progress of a rewind or a new copy.", copy => copy.Percent / 100.0),
+        OfCopy(
+            "ocf_database_restart_pending", "1 while a setting or a new program waits for a restart of the copy.",
+            copy => copy.Facts is null ? null : copy.NeedsRestart ? 1 : 0),
     ];
 
     private static Metric OfCopy(string name, string help, Func<CopySummary, double?> read) =>

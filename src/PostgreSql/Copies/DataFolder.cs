@@ -36,6 +36,23 @@ internal sealed class DataFolder(ServerPaths paths)
     public bool IsPristine => paths.HasData && !File.Exists(IdFile) && Control.State == "shut down"
         && Control.NumberOf("Latest checkpoint's NextOID") < FirstUserOid && HasOnlyTemplates;
 
+    /// <summary>Nothing has run on it since it was stopped cleanly as a primary.</summary>
+    public bool IsAtRest => Control.State == "shut down";
+
+    /// <summary>Each start as a standby resets an unlogged relation to its init fork.</summary>
+    public bool HasUnloggedRows => ((string[])["base", "pg_tblspc"]).SelectMany(folder =>
+            new DirectoryInfo(paths.InData(folder)).EnumerateFiles(
+                "*_init", new EnumerationOptions { RecurseSubdirectories = true, MaxRecursionDepth = 3 }))
+        .Any(each => new FileInfo(each.FullName[..^"_init".Length]) is { Exists: true } main && main.Length > each.Length);
+
+    /// <summary>What each of its folders has, without the WAL.</summary>
+    /// <param name="data">Stands for the data directory.</param>
+    public (string Folder, long Bytes)[] Sizes(string data) =>
+    [
+        (data, OwnedFiles.Data(paths.Data).Bytes),
+        .. OwnedFiles.TablespacesOf(paths.Data).Values.Select(each => (each, OwnedFiles.Tablespace(each, paths).Bytes)),
+    ];
+
     /// <summary>What is created in single-user mode gets a low OID, and shows only by its files.</summary>
     private bool HasOnlyTemplates => Numbered(paths.InData("base")) is [var first, _, _] databases
         && databases.All(each => Numbered(each).Length == Numbered(first).Length);
@@ -60,6 +77,7 @@ internal sealed class DataFolder(ServerPaths paths)
         _mayHaveProcesses = _mayHaveProcesses && new Postmaster(paths).FindHung() is not [];
         if (_mayHaveProcesses)
             return Incomplete("a disk hangs, and processes of its last server wait for it: repair that");
+        if (ReplacementMark.Read(paths) is not null) return new LocalCopy([], CopyData.Partial);
         if (RebuildMark.Read(paths) is { } mark)
             return new LocalCopy([], mark.Stage == RebuildStage.Creating ? CopyData.None : CopyData.Partial);
         if (!paths.HasData || IsPristine)

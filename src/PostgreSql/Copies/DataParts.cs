@@ -46,6 +46,9 @@ internal sealed class DataParts(ServerPaths paths)
         return null;
     }
 
+    /// <summary>The agent has moved the folders itself.</summary>
+    public void Forget() => DurableFile.Delete(ListFile);
+
     private IEnumerable<(string Place, string? Folder)> Parts()
     {
         var databases = paths.InData("base");

@@ -18,6 +18,8 @@ internal sealed class FormerData(ServerPaths paths, ServerPrograms programs)
     public string[] Tablespaces =>
         [.. OwnedFiles.TablespacesOf(paths.Data).Values.Union(RebuildMark.Read(paths)?.Tablespaces ?? [])];
 
+    public string NewPlace => paths.InHome($"{SetAside}/data-{Now}");
+
     /// <summary>Where release 0.3.0 has saved the operator's files during a repair.</summary>
     private string OwnFiles => paths.InHome("own-files");
 
@@ -59,9 +61,10 @@ internal sealed class FormerData(ServerPaths paths, ServerPrograms programs)
     /// <param name="isOnlyBehind">
     /// Whole data may go once the new copy is consistent. Any other is never deleted.
     /// </param>
-    public RebuildMark Clear(bool isOnlyBehind)
+    /// <param name="place">Where it goes; null for a <see cref="NewPlace"/>.</param>
+    public RebuildMark Clear(bool isOnlyBehind, string? place = null)
     {
-        var (mark, aside) = (RebuildMark.Read(paths), paths.InHome($"{SetAside}/data-{Now}"));
+        var (mark, aside) = (RebuildMark.Read(paths), place ?? NewPlace);
         aside = mark switch
         {
             null => isOnlyBehind ? paths.InHome($"{Outdated}/{Now}") : aside,
@@ -92,9 +95,31 @@ internal sealed class FormerData(ServerPaths paths, ServerPrograms programs)
                 return;
             }
 
-            var place = Disks.Near(part.Folder, paths, aside);
-            if (!Directory.Exists(place)) ServerLog.Write($"the former data of {part.Folder} goes to {place}");
-            part.MoveTo(Path.Combine(place, name));
+            var near = Disks.Near(part.Folder, paths, aside);
+            if (!Directory.Exists(near)) ServerLog.Write($"the former data of {part.Folder} goes to {near}");
+            part.MoveTo(Path.Combine(near, name));
+        }
+    }
+
+    /// <summary>Where <see cref="Clear"/> has put the WAL, if it was given that place.</summary>
+    public string WalIn(string place) =>
+        Path.Combine(Disks.Near(paths.Wal, paths, place), WalLink == "" ? "data/pg_wal" : "wal");
+
+    /// <summary>Undoes <see cref="Clear"/>.</summary>
+    public void PutBack(string place)
+    {
+        var data = OwnedFiles.Data(Path.Combine(Disks.Near(paths.Data, paths, place), "data"));
+        data.Without("PG_VERSION").MoveTo(paths.Data);
+        foreach (var (oid, folder) in OwnedFiles.TablespacesOf(paths.Data))
+            Return(OwnedFiles.Tablespace($"{Disks.Near(folder, paths, place)}/tablespace-{oid}", paths), folder);
+        Return(OwnedFiles.Wal(WalIn(place)), paths.Wal);
+        Return(data, paths.Data);
+
+        static void Return(OwnedFiles part, string folder)
+        {
+            part.MoveTo(folder);
+            Disks.RemoveIfEmpty(part.Folder);
+            Disks.RemoveIfEmpty(Path.GetDirectoryName(part.Folder) ?? "");
         }
     }
 
@@ -102,6 +127,7 @@ internal sealed class FormerData(ServerPaths paths, ServerPrograms programs)
     public void Release()
     {
         string[] folders = [.. Tablespaces, paths.Wal, paths.Data];
+        new CarriedFiles(paths).Discard();
         RebuildMark.Remove(paths);
         foreach (var folder in folders)
         {

@@ -10,8 +10,12 @@ namespace Ocf.PostgreSql;
 /// <param name="wake">Called on any thread when there is something new to observe.</param>
 internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeId self, Action wake) : IDisposable
 {
+    /// <summary>An archive that is out of reach for a moment should not cost a new copy.</summary>
+    private const int FetchAttempts = 4;
+
     private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(1);
 
+    private readonly int _version = ServerPaths.VersionIn(paths.Home) ?? 0;
     private readonly WalFolder _wal = new(paths.Wal);
     private readonly Stopwatch _sinceFailure = Stopwatch.StartNew();
     private DataFolder _data = new(paths);
@@ -19,14 +23,21 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     private StandbyRole? _standby;
     private PrimaryRole? _primary;
     private UpstreamCheck? _check;
-    private RunningJob? _job;
+    private RunningJob? _job, _fetch;
     private NodeId? _upstream;
     private FollowObstacle _obstacle;
     private (WalPosition End, ulong Fork)? _divergence;
     private TimeSpan _pause;
-    private int _kills;
+    private int _kills, _failedFetches;
+    private ulong _startedIn;
+    private bool? _canResume;
     private string _jobFault = "", _checkFault = "";
-    private bool _hasStreamed, _hasFailedToStream;
+    private bool _hasStreamed, _hasFailedToStream, _hasBackupFailed;
+
+    public ProcedureWorker Procedures { get; } = new(paths, server, self, wake);
+
+    /// <summary>False spares a demotion the question whether a limit is to be lowered.</summary>
+    public bool MayLowerLimits { get; set; } = true;
 
     /// <summary>A job has failed, and the next is to wait.</summary>
     public bool IsPausing => _sinceFailure.Elapsed < _pause;
@@ -34,11 +45,13 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     public (LocalCopy Copy, CopyDetails Details) Observe()
     {
         if (_job is { Work.IsCompleted: true }) EndJob();
+        if (_fetch is { Work.IsCompleted: true }) EndFetch();
         var (copy, details) = _job is { } job
-            ? (new LocalCopy([], CopyData.Partial, Job: job.Kind, Percent: job.Steps.Percent), new CopyDetails())
+            ? (new LocalCopy([], CopyData.Partial, Job: job.Kind, Percent: job.Data.Percent), new CopyDetails())
             : server.IsStarted ? ObserveServer()
-            : (_stored = _data.Observe(), new CopyDetails { TornBytes = _data.End?.TornBytes ?? 0 });
+            : ObserveData();
         if (copy.IsStreaming) (_jobFault, _hasStreamed, _hasFailedToStream) = ("", true, false);
+        if (copy.IsStreaming) (_failedFetches, _hasBackupFailed) = (0, false);
         if (copy.IsStreaming || _primary is not null) _kills = 0;
         _checkFault = _check?.Fault ?? _checkFault;
         string[] faults =
@@ -51,18 +64,29 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
             Upstream = _upstream, Obstacle = _job is null ? _obstacle : FollowObstacle.None,
             Fault = faults.FirstOrDefault(each => each != "", ""),
             IgnoresReload = server.IsStarted && server.IgnoresReloads,
+            Job = _fetch?.Kind ?? copy.Job, Version = _version, StartedIn = _startedIn,
         };
-        details = details with { HasFailedToStream = _hasFailedToStream, Kills = _kills };
+        details = details with
+        {
+            HasFailedToStream = _hasFailedToStream, Kills = _kills, HasFetchFailed = _failedFetches >= FetchAttempts,
+            HasBackupFailed = _hasBackupFailed, Work = Procedures.Work,
+        };
         return (copy, _check?.AddTo(details) ?? details);
     }
 
-    public void Create() => new RebuildJob(paths, server, self, CancellationToken.None).Create();
+    public void Create()
+    {
+        new RebuildJob(paths, server, self, new NewData(paths, server, CancellationToken.None)).Create();
+        _canResume = null;
+    }
 
     public void Renew() => _data.RenewId();
 
-    public void Start()
+    /// <param name="round">See <see cref="LocalCopy.StartedIn"/>.</param>
+    public void Start(ulong round)
     {
         Detach();
+        _startedIn = round;
         _wal.ForgetTimelinesAfter(_data.End?.Target);
         _standby = new StandbyRole(paths, server, _data.End);
         server.Start();
@@ -72,14 +96,14 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     {
         Detach();
         server.ShutDown(cleanly);
-        (_primary, _data) = (null, new DataFolder(paths));
+        (_primary, _data, _canResume) = (null, new DataFolder(paths), null);
     }
 
     public void Kill()
     {
         Detach();
         server.Stop(TimeSpan.Zero);
-        (_primary, _data, _kills) = (null, new DataFolder(paths), _kills + 1);
+        (_primary, _data, _canResume, _kills) = (null, new DataFolder(paths), null, _kills + 1);
     }
 
     public void Follow(NodeId node)
@@ -90,16 +114,18 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
 
     public void Check(UpstreamServer upstream, WalPosition end)
     {
-        Dispose();
+        EndCheck();
         _check = new UpstreamCheck(paths, upstream, end.Lsn, _data.SegmentSize, wake);
     }
 
     public void Attach(UpstreamServer upstream)
     {
-        Dispose();
+        EndCheck();
         (_checkFault, _hasStreamed) = ("", false);
         server.Attach(upstream.StreamFor(new(self, _stored.Id)));
     }
+
+    public void Reattach(UpstreamServer upstream) => server.Reattach(upstream.StreamFor(new(self, _stored.Id)));
 
     public void Reject(CopyStep.Reject step, WalPosition end) =>
         (_obstacle, _divergence) = (step.Obstacle, step.Fork is { } fork ? (end, fork) : null);
@@ -107,27 +133,65 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     public void Detach()
     {
         _job?.Cancellation.Cancel();
+        _fetch?.Cancellation.Cancel();
         EndJob();
-        Dispose();
+        EndFetch();
+        EndCheck();
         _hasFailedToStream |= server.IsAttached && !_hasStreamed;
         (_upstream, _checkFault) = (null, "");
         server.Detach();
     }
 
-    public void Begin(CopyJob kind, NodeId node, UpstreamServer source)
+    public void Begin(CopyJob kind, NodeId node, UpstreamServer source, bool isFromBackup = false)
     {
         Detach();
         var (isWhole, divergence) = (_stored.Data == CopyData.Whole, _divergence);
         if (isWhole) _data.RenewId();
-        var cancellation = new CancellationTokenSource();
-        var steps = new RebuildJob(paths, server, self, cancellation.Token);
-        (_upstream, _job) = (node, new RunningJob(kind, steps, Background.Run(Work, wake), cancellation));
-
-        void Work()
+        _upstream = node;
+        _job = Run(kind, work =>
         {
-            if (kind == CopyJob.Rewind && divergence is var (end, fork)) steps.Rewind(source, end, fork);
-            else steps.Copy(source, isOnlyBehind: isWhole && divergence is null);
-        }
+            var steps = new RebuildJob(paths, server, self, work);
+            try
+            {
+                if (kind == CopyJob.Rewind && divergence is var (end, fork)) steps.Rewind(source, end, fork);
+                else steps.Copy(source, isOnlyBehind: isWhole && divergence is null, isFromBackup);
+            }
+            catch (IOException) when (!work.Cancellation.IsCancellationRequested)
+            {
+                // The keeper reads neither of these before it has seen the end of the job.
+                _hasBackupFailed |= isFromBackup;
+                if (steps.IsHopeless) _obstacle = FollowObstacle.WalMissing;
+                throw;
+            }
+        });
+    }
+
+    public void Fetch(UpstreamServer upstream, WalPosition end)
+    {
+        EndCheck();
+        _fetch = Run(CopyJob.Fetch, work =>
+        {
+            var source = new RepairSource(paths, upstream, work.Cancellation);
+            source.CheckIsPrimary();
+            new WalFetch(paths, server.Context.Options, source, work.Cancellation).Run(end.Lsn);
+        });
+    }
+
+    public void Replace(DatabaseRecord record, DatabaseProcedure procedure)
+    {
+        Detach();
+        Procedures.Dispose();
+        var kind = procedure.From is null ? CopyJob.Restore : CopyJob.Upgrade;
+        _job = Run(kind, work => Procedures.Replace(record, procedure, work));
+        Procedures.Watch(procedure.Round, _job.Work);
+    }
+
+    /// <summary>Ends a replacement, with the new data or with the former.</summary>
+    public void EndReplacement(bool isAdopted)
+    {
+        if (isAdopted) ReplacementMark.Adopt(paths);
+        else ReplacementMark.Read(paths)?.PutBack(paths);
+        (_data, _canResume, _obstacle, _divergence) = (new DataFolder(paths), null, FollowObstacle.None, null);
     }
 
     public void Apply(SyncRule rule) => _primary?.Apply(rule);
@@ -146,8 +210,21 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         _hasFailedToStream = false;
     }
 
-    /// <summary>Ends the check of the upstream.</summary>
+    public void Resume(SyncRule rule)
+    {
+        Detach();
+        server.Resume(rule);
+        (_primary, _obstacle, _jobFault) =
+            (new PrimaryRole(server, _wal.HistoryUpTo(_stored.Position with { Lsn = ulong.MaxValue })), default, "");
+    }
+
     public void Dispose()
+    {
+        EndCheck();
+        Procedures.Dispose();
+    }
+
+    private void EndCheck()
     {
         _check?.Dispose();
         _check = null;
@@ -158,6 +235,16 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         : server.IgnoresReloads ? $"the server does not reload its settings: fix the error that {paths.Log} names"
         : server.Sessions.Refusal is not "" and var refusal ? $"it admits no session: {refusal}"
         : "";
+
+    private (LocalCopy, CopyDetails) ObserveData()
+    {
+        _stored = _data.Observe();
+        if (_stored.Data == CopyData.Whole)
+            _canResume ??= _data.IsAtRest && (_data.HasUnloggedRows || (MayLowerLimits && server.WouldRaiseLimits()));
+        return (
+            _stored with { CanResume = _stored.Data == CopyData.Whole && _canResume == true },
+            new CopyDetails { TornBytes = _data.End?.TornBytes ?? 0, Replacement = ReplacementMark.Read(paths)?.Data });
+    }
 
     private (LocalCopy, CopyDetails) ObserveServer()
     {
@@ -170,7 +257,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         var copy = _stored with { Fault = fault };
         if (_primary is not null) return (_primary.Observe(copy, isApplied), _primary.Details);
         _standby ??= new StandbyRole(paths, server, stored: null);
-        return (_standby.Observe(copy), _standby.Details);
+        return (_standby.Observe(copy, isFetching: _fetch is not null), _standby.Details);
     }
 
     /// <summary>A standby whose disk is too full for its settings must still answer an election.</summary>
@@ -189,11 +276,18 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         }
     }
 
+    private RunningJob Run(CopyJob kind, Action<NewData> steps)
+    {
+        var cancellation = new CancellationTokenSource();
+        var data = new NewData(paths, server, cancellation.Token);
+        return new RunningJob(kind, data, Background.Run(() => steps(data), wake), cancellation);
+    }
+
     private void EndJob()
     {
         if (_job is not { } job) return;
         Task.WaitAny(job.Work);
-        (_job, _standby, _data) = (null, null, new DataFolder(paths));
+        (_job, _standby, _data, _canResume) = (null, null, new DataFolder(paths), null);
         using var cancellation = job.Cancellation;
         if (job.Work.IsCompletedSuccessfully)
         {
@@ -201,21 +295,34 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         }
         else
         {
-            if (!cancellation.IsCancellationRequested) OnFailed(job);
+            if (cancellation.IsCancellationRequested) Procedures.Watch(0, null);
+            else OnFailed(job);
             if (RebuildMark.Read(paths) is not null) server.Stop(TimeSpan.Zero);
         }
 
         _stored = _data.Observe();
     }
 
+    private void EndFetch()
+    {
+        if (_fetch is not { } job) return;
+        Task.WaitAny(job.Work);
+        using var cancellation = job.Cancellation;
+        _fetch = null;
+        _standby?.ForgetEnd();
+        if (job.Work.IsCompletedSuccessfully) (_failedFetches, _pause, _jobFault) = (0, TimeSpan.Zero, "");
+        if (job.Work.IsCompletedSuccessfully || cancellation.IsCancellationRequested) return;
+        _failedFetches++;
+        OnFailed(job);
+    }
+
     private void OnFailed(RunningJob job)
     {
-        var what = job.Kind == CopyJob.Rewind ? "rewind" : "copy";
-        _jobFault = $"the last {what} has failed: {job.Work.Exception?.InnerException?.Message}";
-        if (job.Steps.IsHopeless) _obstacle = FollowObstacle.WalMissing;
+        _jobFault =
+            $"the last {job.Kind.ToString().ToLowerInvariant()} has failed: {job.Work.Exception?.InnerException?.Message}";
         _pause = TimeSpan.FromTicks(Math.Clamp(_pause.Ticks * 2, TimeSpan.TicksPerSecond, LongestPause.Ticks));
         _sinceFailure.Restart();
     }
 
-    private sealed record RunningJob(CopyJob Kind, RebuildJob Steps, Task Work, CancellationTokenSource Cancellation);
+    private sealed record RunningJob(CopyJob Kind, NewData Data, Task Work, CancellationTokenSource Cancellation);
 }

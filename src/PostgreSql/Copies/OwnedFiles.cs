@@ -40,6 +40,10 @@ internal sealed partial record OwnedFiles(string Folder, Func<string, bool> Name
             name.StartsWith(own, StringComparison.Ordinal) && DataNames().IsMatch($"pg_tblspc/0/{name}"));
     }
 
+    /// <summary>An empty data directory may be a mount point, and the place of its WAL may be prepared.</summary>
+    public static bool MayPrecedeData(string entry) =>
+        Path.GetFileName(entry) is RepairAccess.LostAndFound or "pg_wal" or Disks.KeptName;
+
     /// <summary>The folders of the tablespaces of a data directory, by their OIDs.</summary>
     public static Dictionary<string, string> TablespacesOf(string data) => (
         from link in ServerFiles.EntriesOf(Path.Combine(data, "pg_tblspc"))

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Text.RegularExpressions;
 using Ocf.Kernel;
 using Ocf.Real;
 using Ocf.Resources;
@@ -9,26 +8,18 @@ namespace Ocf.PostgreSql;
 /// <summary>
 /// Creates, rewinds or copies the data. It has the server to itself meanwhile, and may be killed at any point.
 /// </summary>
-internal sealed partial class RebuildJob(
-    ServerPaths paths, ManagedServer server, NodeId self, CancellationToken cancellation)
+internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId self, NewData work)
 {
-    /// <summary>A program shows no progress during a checkpoint, while it reads WAL, or in its last sync.</summary>
-    private static readonly TimeSpan SilenceTimeout = TimeSpan.FromMinutes(15);
-
     private static readonly TimeSpan ConnectionTimeout = TimeSpan.FromSeconds(20), Pause = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan ReplayTimeout = TimeSpan.FromMinutes(1);
 
-    private readonly ServerPrograms _programs = new(paths, cancellation);
+    private readonly ServerPrograms _programs = work.Programs;
     private readonly DataFolder _data = new(paths);
     private readonly ArchiveQueue _unarchived = new(paths);
-    private bool _hasProgress;
-
-    public int Percent { get; private set; }
 
     /// <summary>The source was there, and the rewind has failed all the same.</summary>
     public bool IsHopeless { get; private set; }
 
-    private FormerData Former => new(paths, _programs);
+    private FormerData Former => work.Former;
 
     /// <summary>A database that the package has made is kept, because its configuration names its locale.</summary>
     public void Create()
@@ -41,11 +32,11 @@ internal sealed partial class RebuildJob(
             // A mark of any other stage would pass for a part of a database, and prevent the next attempt.
             var isEmpty = !OwnedFiles.Data(paths.Data).HasFiles && !OwnedFiles.Wal(paths.Wal).HasFiles;
             if (!isEmpty) Former.Clear(isOnlyBehind: false);
-            var mark = Mark(RebuildStage.Creating, []);
+            var mark = work.Mark(RebuildStage.Creating, []);
             _programs.Run(
                 "initdb", "--data-checksums", "--auth-local=peer", "--auth-host=scram-sha-256", "-D", staged.Data,
                 $"--waldir={staged.Wal}");
-            InstallNew(staged, mark);
+            work.Install(staged, mark);
         }
 
         _data.RenewId();
@@ -54,7 +45,7 @@ internal sealed partial class RebuildJob(
 
     public void Rewind(UpstreamServer upstream, WalPosition end, ulong fork)
     {
-        var source = new RepairSource(paths, upstream, cancellation);
+        var source = new RepairSource(paths, upstream, work.Cancellation);
         source.CheckIsPrimary();
         // Before version 16 pg_rewind takes the source's timeline from its last checkpoint.
         source.Checkpoint();
@@ -68,21 +59,25 @@ internal sealed partial class RebuildJob(
         if (!TryStopPast(fork)) throw GiveUp(source, $"the server does not stop cleanly; see {paths.Log}");
         _unarchived.TakeReady();
         if (!_unarchived.IsEmpty) _unarchived.Unshare(source.WalNames());
-        for (var waiting = Stopwatch.StartNew(); ; cancellation.WaitHandle.WaitOne(Pause))
+        for (var waiting = Stopwatch.StartNew(); ; work.Cancellation.WaitHandle.WaitOne(Pause))
         {
             if ((source.FindRefusal() ?? RunRewind(upstream, staged, spaces)) is not { } why) break;
             if (!why.Contains("connection to server") || waiting.Elapsed > ConnectionTimeout) throw GiveUp(source, why);
         }
 
-        Finish(upstream, source);
+        Finish(upstream, source, server.Context.Settings.HasArchive);
     }
 
     /// <param name="isOnlyBehind">The source has everything that the present data has.</param>
-    public void Copy(UpstreamServer upstream, bool isOnlyBehind)
+    /// <param name="mayUseBackup">Without one in the source's history, the data comes from the source.</param>
+    public void Copy(UpstreamServer upstream, bool isOnlyBehind, bool mayUseBackup)
     {
-        var source = new RepairSource(paths, upstream, cancellation);
+        var source = new RepairSource(paths, upstream, work.Cancellation);
         source.CheckIsPrimary();
         source.CheckVersion();
+        var backups = new BaseBackups(paths, server.Context.Options, work);
+        var history = mayUseBackup ? source.History : null;
+        var backup = history is null ? null : backups.Choose(DatabaseGoal.Latest, upstream.System, history);
         if (new DataParts(paths).FindUnmounted() is { } unmounted) throw new IOException(unmounted);
         DurableFile.CreateDirectory(paths.Data);
         if (paths.ConfigFolder != paths.Data && !server.OwnSettings.IsSaved)
@@ -92,7 +87,7 @@ internal sealed partial class RebuildJob(
         var isResumed = RebuildMark.Read(paths) is not null;
         if (isResumed) Former.Clear(isOnlyBehind);
         var staged = CheckFolders(source.Tablespaces);
-        CheckRoomForCopy(source);
+        var size = CheckRoomForCopy(source);
         server.Stop(ManagedServer.Timeout);
         if (!isResumed)
         {
@@ -102,22 +97,26 @@ internal sealed partial class RebuildJob(
             Former.Clear(isOnlyBehind);
         }
 
-        Mark(RebuildStage.Copying, source.Tablespaces);
-        RunWithProgress(
-        [
-            "pg_basebackup", "--progress", "--checkpoint=fast", "--no-manifest", "--no-password",
-            $"--slot={ServerSettings.SlotOf(self)}", "-D", staged.Data, $"--waldir={staged.Wal}", .. staged.Mappings,
-            "-d", upstream.Connection,
-        ]);
-        InstallNew(staged, Mark(RebuildStage.Repairing, source.Tablespaces));
-        Finish(upstream, source);
-    }
+        var spaces = source.Tablespaces.Values;
+        work.Mark(RebuildStage.Copying, spaces);
+        if (backup is null)
+        {
+            work.RunWithProgress(
+            [
+                "pg_basebackup", "--progress", "--checkpoint=fast", "--no-manifest", "--no-password",
+                $"--slot={ServerSettings.SlotOf(self)}", "-D", staged.Data, $"--waldir={staged.Wal}",
+                .. staged.Mappings, "-d", upstream.Connection,
+            ]);
+            work.Install(staged, work.Mark(RebuildStage.Repairing, spaces));
+        }
+        else
+        {
+            backups.Install(backup, size, spaces);
+            if (ControlFile.Read(paths).System != upstream.System || !BackupLabel.IsIn(history, paths.Data))
+                throw new IOException("the newest backup is not of the primary's history: take a new one");
+        }
 
-    private RebuildMark Mark(RebuildStage stage, Dictionary<string, string> spaces)
-    {
-        var mark = new RebuildMark(stage, "", Former.WalLink, [.. Former.Tablespaces.Union(spaces.Values)]);
-        mark.Write(paths);
-        return mark;
+        Finish(upstream, source, mayNeedArchive: backup is not null);
     }
 
     /// <summary>Another server of this version may have its tablespace where the primary has ours.</summary>
@@ -133,11 +132,12 @@ internal sealed partial class RebuildJob(
         return staged;
     }
 
-    private void CheckRoomForCopy(RepairSource source)
+    /// <returns>Its bytes.</returns>
+    private long CheckRoomForCopy(RepairSource source)
     {
-        var needs = source.Sizes(isForRewind: false)
-            .Select(each => (PartOf(each.Key, source.Tablespaces).Folder, each.Value));
-        if (Disks.FindShortage(needs) is { } shortage) throw new IOException(shortage);
+        var sizes = source.Sizes(isForRewind: false);
+        var needs = sizes.Select(each => (PartOf(each.Key, source.Tablespaces).Folder, each.Value));
+        return Disks.FindShortage(needs) is { } shortage ? throw new IOException(shortage) : sizes.Values.Sum();
     }
 
     private string? FindRewindObstacle(RepairSource source, Dictionary<string, string> spaces)
@@ -168,35 +168,33 @@ internal sealed partial class RebuildJob(
     {
         for (var starts = 0; ; starts++)
         {
-            server.Stop(SilenceTimeout);
+            server.Stop(NewData.SilenceTimeout);
             var control = ControlFile.Read(paths);
             if (control.State.StartsWith("shut down", StringComparison.Ordinal)
                 && (control.ConsistentFrom > fork || control.Checkpoint.Lsn >= fork))
                 return true;
             if (starts == 2) return false;
             server.Start();
-            TryReplayUntil(() => server.IsConsistent() && Startup is { IsOutOfWal: true });
+            work.TryReplayUntil(() => server.IsConsistent() && work.Startup is { IsOutOfWal: true });
         }
     }
-
-    private ServerProcess? Startup => server.Processes[ServerProcess.Startup].FirstOrDefault();
 
     /// <returns>Why it has left the data untouched; null if it has rewound it.</returns>
     private string? RunRewind(UpstreamServer upstream, StagedData staged, Dictionary<string, string> spaces)
     {
-        var mark = Mark(RebuildStage.Repairing, spaces);
+        var mark = work.Mark(RebuildStage.Repairing, spaces.Values);
         staged.Take();
         string? why;
         try
         {
             // It lets the group read new files if that may read the directory.
             _programs.Run("chmod", $"--reference={paths.Data}", staged.Data);
-            why = RunWithProgress(
+            why = work.RunWithProgress(
                     "pg_rewind", "--progress", "--no-ensure-shutdown", "-D", staged.Data,
                     $"--source-server={upstream.Connection}")
                 .Find(each => each.EndsWith("no rewind required", StringComparison.Ordinal));
         }
-        catch (Exception fault) when (fault is IOException or OperationCanceledException && !_hasProgress)
+        catch (Exception fault) when (fault is IOException or OperationCanceledException && !work.HasProgress)
         {
             // It prints its progress once before it changes the first file.
             why = fault.Message;
@@ -217,72 +215,22 @@ internal sealed partial class RebuildJob(
         return new IOException(why);
     }
 
-    private void InstallNew(StagedData staged, RebuildMark mark)
-    {
-        staged.InstallOtherFiles();
-        staged.Install(mark);
-        // The server refuses a directory that others can read, as one from mkdir.
-        _programs.Run("chmod", "g-w,o=", paths.Data);
-    }
-
     /// <summary>The data is consistent only once the server has replayed what the source wrote meanwhile.</summary>
-    private void Finish(UpstreamServer upstream, RepairSource source)
+    /// <param name="mayNeedArchive">The data may be older than the source's WAL.</param>
+    private void Finish(UpstreamServer upstream, RepairSource source, bool mayNeedArchive)
     {
         // These statuses came from the source, which archives its files itself.
         _unarchived.MarkDone(_unarchived.Ready);
         _data.RenewId();
         // That point may lie just after the last record of an idle source, so it writes another.
         source.WriteRecord();
+        var fetch = new WalFetch(paths, server.Context.Options, source, work.Cancellation);
+        var next = mayNeedArchive ? fetch.Run(BackupLabel.StartIn(paths.Data).Lsn) : null;
         server.Start(upstream.StreamFor(new(self, _data.Id)));
-        if (!TryReplayUntil(server.IsConsistent))
+        if (!work.TryReplayUntil(server.IsConsistent, next is null ? null : FetchMore))
             throw new IOException($"its replay stands still: {new Postmaster(paths).LastWords}; see {paths.Log}");
         Former.Release();
+
+        void FetchMore() => next = next is { } from ? fetch.Run(from) : null;
     }
-
-    /// <summary>A replay may take hours, so the limit is for each segment.</summary>
-    private bool TryReplayUntil(Func<bool> isDone)
-    {
-        var (segments, stall) = (new HashSet<string>(), Stopwatch.StartNew());
-        while (!Postmaster.WaitFor(isDone, Pause))
-        {
-            cancellation.ThrowIfCancellationRequested();
-            var startup = Startup;
-            if (segments.Add(startup?.FindOpenSegment() ?? "")) stall.Restart();
-            var isCutOff = startup is { IsOutOfWal: true } && !server.Processes.Contains(ServerProcess.Receiver);
-            if (stall.Elapsed > (isCutOff ? ReplayTimeout : SilenceTimeout)) return false;
-        }
-
-        return true;
-    }
-
-    private List<string> RunWithProgress(params string[] command)
-    {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        limit.CancelAfter(SilenceTimeout);
-        try
-        {
-            return new ServerPrograms(paths, limit.Token).Run(TakesProgress, command);
-        }
-        catch (IOException) when (limit.IsCancellationRequested && !cancellation.IsCancellationRequested)
-        {
-            throw new IOException($"{command[0]} makes no progress: check the disks here and on the primary");
-        }
-        catch (IOException fault)
-            when (fault.Message.Contains("ERROR: ") && fault.Message.Contains("Permission denied"))
-        {
-            throw new IOException($"{ServerPrograms.MessageOf(fault.Message)}: "
-                + "on the primary, let the server's user read that, or move it out of the data directory");
-        }
-
-        bool TakesProgress(string line)
-        {
-            if (Progress().Match(line) is not { Success: true } match) return false;
-            limit.CancelAfter(SilenceTimeout);
-            Percent = Math.Min(100, ServerOptions.NumberOf(match.Groups[1].Value) ?? 0);
-            return _hasProgress = true;
-        }
-    }
-
-    [GeneratedRegex(@" kB \((\d+)%\)|^pg_rewind: need to copy ")]
-    private static partial Regex Progress();
 }

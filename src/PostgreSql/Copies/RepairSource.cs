@@ -1,4 +1,6 @@
 using System.Globalization;
+using System.Text;
+using Ocf.Resources;
 
 namespace Ocf.PostgreSql;
 
@@ -12,6 +14,24 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
     public Dictionary<string, string> Tablespaces => field ??=
         Pairs(Query("select oid, pg_tablespace_location(oid) from pg_tablespace"))
             .Where(each => each.Value.StartsWith('/')).ToDictionary();
+
+    /// <summary>Up to the end of its WAL now.</summary>
+    public TimelineHistory History
+    {
+        get
+        {
+            UpstreamWal? wal = null;
+            Within(ManagedServer.Timeout, programs => wal = upstream.ReadWal(programs, end: 0, segmentSize: 1));
+            return wal?.History ?? new([]);
+        }
+    }
+
+    /// <summary>The text of its history file for that timeline; null if it has none.</summary>
+    public string? HistoryFile(int timeline) =>
+        Query($"select encode(pg_read_binary_file('pg_wal/{WalFolder.HistoryName(timeline)}', 0, 1e7::int, true), 'hex')")
+            is [.., not "" and var bytes]
+            ? Encoding.UTF8.GetString(Convert.FromHexString(bytes))
+            : null;
 
     public void CheckIsPrimary() => Within(ManagedServer.Timeout, upstream.CheckIsPrimary);
 

@@ -29,16 +29,17 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
 
     public CopyDetails Details { get; private set; } = new();
 
-    public LocalCopy Observe(LocalCopy copy)
+    /// <param name="isFetching">A job adds WAL from the archive.</param>
+    public LocalCopy Observe(LocalCopy copy, bool isFetching)
     {
         var (isAttached, replay) = (server.IsAttached, ReadReplay());
         // A query that has held up the replay is cancelled after a detach, and gets its time for that.
         if (isAttached != _wasAttached) _stall.Reset();
         _wasAttached = isAttached;
-        if (isAttached || replay?.Lsn > _end?.Position.Lsn) _end = null;
+        if (isAttached || isFetching || replay?.Lsn > _end?.Position.Lsn) _end = null;
         var hasMoved = replay is not null && TakeProgress(replay.Lsn);
         var isStreaming = isAttached && (replay?.IsStreaming ?? IsReceiving());
-        if (!isAttached) _end ??= TryFreeze();
+        if (!isAttached && !isFetching) _end ??= TryFreeze();
         _position = _end?.Position ?? _position;
 
         var hasWork = replay is null || replay.Lsn < (_end?.Position.Lsn ?? Math.Max(replay.Received, _position.Lsn));
@@ -49,7 +50,7 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
         // The startup process may have gone to sleep without the last WAL of its receiver.
         else if (hasWork && isOutOfWal && _end is not null) startup?.Signal(Postmaster.Reload);
         hasWork |= startup is { IsStopped: true };
-        Time(_stall, (!isAttached && _end is null) || (hasWork && startup is not null && !isBusy));
+        Time(_stall, (!isAttached && !isFetching && _end is null) || (hasWork && startup is not null && !isBusy));
         Time(_silence, isAttached && !isStreaming && !isBusy);
 
         var (newest, history) = (_wal.NewestTimeline, _wal.HistoryUpTo(_position));
@@ -69,6 +70,9 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
                 : copy.Fault,
         };
     }
+
+    /// <summary>The WAL may have grown since it was last observed.</summary>
+    public void ForgetEnd() => _end = null;
 
     private static void Time(Stopwatch watch, bool isOn)
     {

@@ -18,6 +18,9 @@ internal sealed class ArchiveQueue(ServerPaths paths)
     /// <summary>What an earlier primary may not have archived.</summary>
     public string Inherited => Disks.KeptIn(paths.Wal, "inherited");
 
+    /// <summary>What no restore along the primary's history needs.</summary>
+    public string Abandoned => Disks.Near(paths.Wal, paths, paths.InHome("set-aside/wal-unarchived"));
+
     /// <summary>In the order of the WAL.</summary>
     public string[] Files =>
         [.. FilesIn(Own).Concat(FilesIn(Inherited)).OrderBy(Path.GetFileName, StringComparer.Ordinal)];
@@ -36,18 +39,20 @@ internal sealed class ArchiveQueue(ServerPaths paths)
     private string Statuses => Path.Combine(paths.Wal, "archive_status");
 
     /// <summary>Whether the first page of a segment is the one that its name says.</summary>
-    public static bool IsIntact(string file)
+    /// <param name="meant">The name, if the file does not have it yet.</param>
+    public static bool IsIntact(string file, string? meant = null)
     {
         const int addressAt = 8;
-        return Path.GetFileName(file) is not { Length: 24 } name || (FieldOf(file, addressAt) is { } address
+        return (meant ?? Path.GetFileName(file)) is not { Length: 24 } name || (FieldOf(file, addressAt) is { } address
             && name[8..] == WalFolder.SegmentOf(address, (ulong)new FileInfo(file).Length));
     }
 
     /// <summary>Whether a segment is of another database, such as one that an operator has moved away.</summary>
-    public static bool IsForeign(string file, ulong system)
+    public static bool IsForeign(string file, ulong system, string? meant = null)
     {
         const int systemAt = 24;
-        return WalFolder.IsSegment(Path.GetFileName(file)) && FieldOf(file, systemAt) is { } own && own != system;
+        return WalFolder.IsSegment(meant ?? Path.GetFileName(file))
+            && FieldOf(file, systemAt) is { } own && own != system;
     }
 
     /// <summary>Takes over what waits for the archiver of a server that is stopped.</summary>
@@ -96,15 +101,19 @@ internal sealed class ArchiveQueue(ServerPaths paths)
         File.Delete(StatusOf(name, "done"));
         if (!File.Exists(inWal)) Disks.Link(file, inWal);
         Disks.Sync(paths.Wal);
+        MarkReady(name);
+        DurableFile.Delete(file);
+    }
+
+    public void MarkReady(string name)
+    {
         File.WriteAllText(StatusOf(name, "ready"), "");
         Disks.Sync(Statuses);
-        DurableFile.Delete(file);
     }
 
     public void SetAside(string file, string why)
     {
-        var folder = Disks.Near(paths.Wal, paths, paths.InHome("set-aside/wal-unarchived"));
-        var name = Path.GetFileName(file);
+        var (folder, name) = (Abandoned, Path.GetFileName(file));
         DurableFile.CreateDirectory(folder);
         Unshare([name]);
         Disks.Rename(file, Path.Combine(folder, name));

@@ -48,6 +48,9 @@ internal sealed class CopyContext(string[] variables)
            select $"{name}={Environment.GetEnvironmentVariable(name)}",
     ]);
 
+    /// <summary>The same, with the parameters of another major version.</summary>
+    public CopyContext At(ServerPlace place) => new([.. place.Parameters.Select(it => $"OCF_RESKEY_{it}"), .. variables]);
+
     public string? Parameter(string name) => Find($"OCF_RESKEY_{name}");
 
     public NodeSet NodesWhere(Func<string, bool> isMeant) =>

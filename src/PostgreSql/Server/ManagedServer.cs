@@ -28,7 +28,19 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     public ServerSessions Sessions => field ??= new(_postmaster, (timeout, isForReplication) =>
         SqlSession.Open(_postmaster.Socket, context().Options.User, timeout, isForReplication));
 
-    public OperatorSettings OwnSettings { get; } = new(paths);
+    public OperatorSettings OwnSettings { get; } = new(paths, () => context().Options);
+
+    public CopyContext Context => context();
+
+    /// <inheritdoc cref="ServerSettings.Successors"/>
+    public NodeSet? Successors { get; set; }
+
+    /// <summary>See <see cref="ReplicationLogin.WithRules"/>.</summary>
+    public bool IsInspected { get; set; }
+
+    /// <summary>An upgrade of the package has replaced the program that it runs.</summary>
+    public bool HasNewPrograms => Libc.IdentityOf($"/proc/{_process}/exe") is { } running
+        && running != Libc.IdentityOf(Path.Combine(paths.Programs, "postgres"));
 
     public SyncRule Rule { get; set; } = SyncRule.Never;
 
@@ -37,6 +49,8 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     /// <summary>It has shut down, and its archiver gets a moment to finish.</summary>
     public bool IsArchiving => _sinceShutdown.IsRunning && _sinceShutdown.Elapsed < Postmaster.ArchiverTimeout
         && ProcessEntry.Find(_process) is not null;
+
+    public bool HasEnded => ProcessEntry.Find(_process) is null;
 
     public bool IsAttached => _upstream != "";
 
@@ -51,27 +65,62 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     private ServerSettings Wanted => new(
         self, context().Options.Port, context().Options.SlotSize, OwnSettings.Usable,
         IsAttached ? $"{_upstream} passfile={ServerSettings.Quote(_passwordFile)}" : "", Rule,
-        new ArchiveQueue(paths).IsEmpty);
+        new ArchiveQueue(paths).IsEmpty)
+    {
+        Common = OwnSettings.Common, Successors = Successors,
+    };
 
     /// <summary>Starts it as a standby.</summary>
     public void Start(string upstream = "")
     {
-        if (_process != 0) Stop(TimeSpan.Zero);
-        (Rule, _wasReady, IgnoresReloads) = (SyncRule.Never, false, false);
-        Attach(upstream);
+        _raised = [];
+        StartStandby(upstream);
+    }
+
+    /// <summary>Starts it as the primary. Without a recovery it keeps its unlogged tables, and can lower a limit.</summary>
+    public void Resume(SyncRule rule)
+    {
+        Prepare(rule, upstream: "");
+        File.Delete(paths.InData("standby.signal"));
+        Launch([]);
+        var isReady = Postmaster.WaitFor(() => HasEnded || _postmaster.IsReady, context().ActionTimeout) && !HasEnded;
         KeepStandbySignal();
-        // A copy from a server with Debian's layout has no configuration.
-        if (!File.Exists(paths.Config) && (paths.ConfigFolder == paths.Data || !OwnSettings.IsSaved))
-            ServerFiles.Keep(paths.Config, "");
-        new WalFolder(paths.Wal).ForgetTimelinesAfter(null);
+        if (!isReady) throw new IOException($"the server does not start: {_postmaster.LastWords}");
+        (_raised, _wasReady) = ([], true);
+    }
+
+    /// <summary>Starts the recovery of a restore. No client gets in, and nothing is archived or subscribed to.</summary>
+    /// <param name="time">See <see cref="ServerSettings.TargetTime"/>.</param>
+    /// <param name="used">The highest timeline that was given out. The server begins a higher one.</param>
+    public void StartRecovery(string time, int timeline, int used, string restoreCommand)
+    {
+        Prepare(SyncRule.Alone, upstream: "");
+        new WalFolder(paths.Wal).SkipTimelines(timeline, used + 1);
+        File.Delete(paths.InData("standby.signal"));
+        ServerFiles.Keep(paths.InData("recovery.signal"), "");
+        File.WriteAllText(paths.InHome("closed.conf"), "local all all reject\n");
+        Launch(
+        [
+            $"--restore_command={restoreCommand}", $"--recovery_target_timeline={timeline}", "--listen_addresses=",
+            "--recovery_target_action=promote", "--recovery_target_inclusive=on", "--hot_standby=off",
+            "--archive_mode=off", "--max_logical_replication_workers=0", $"--hba_file={paths.InHome("closed.conf")}",
+        ], time);
+    }
+
+    /// <summary>Of a server that is down: whether a start as a standby would keep a limit above its setting.</summary>
+    public bool WouldRaiseLimits()
+    {
         ServerLimits.RemoveNote(paths);
         OwnSettings.Check();
-        new ArchiveQueue(paths).TakeReadyBeforeStart(OwnSettings.Usable);
+        if (OwnSettings.Error != "") return false;
         WriteSettings();
-        _rulesFile = new ServerPrograms(paths).ReadSetting("hba_file", ServerSettings.FileOf(paths));
-        WriteRules();
-        _process = _postmaster.Start(
-            ["-D", paths.ConfigFolder, "-c", $"config_file={ServerSettings.FileOf(paths)}", .. _raised]);
+        return ServerLimits.Raised(paths) is not [];
+    }
+
+    /// <summary>Takes another connection string for the same upstream.</summary>
+    public void Reattach(string upstream)
+    {
+        if (IsAttached && upstream != _upstream) Attach(upstream);
     }
 
     /// <summary>
@@ -135,7 +184,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     /// <exception cref="ServerEnded">It does not run any more.</exception>
     public bool IsReady()
     {
-        if (ProcessEntry.Find(_process) is not null) return _wasReady = _wasReady || _postmaster.IsReady;
+        if (!HasEnded) return _wasReady = _wasReady || _postmaster.IsReady;
         var words = _postmaster.LastWords;
         if (_wasReady) throw new ServerEnded($"the server has ended: {words}; see {paths.Log}");
         return TryRaiseLimits() ? false : throw new ServerEnded($"the server does not start: {words}");
@@ -154,7 +203,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         // Of two arguments for one setting the last counts.
         _raised = [.. _raised, .. raised];
         Stop(Timeout);
-        Start(upstream);
+        StartStandby(upstream);
         return true;
     }
 
@@ -193,17 +242,49 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     /// <summary>Closes the session.</summary>
     public void Dispose() => Sessions.Dispose();
 
-    private void WriteSettings()
+    private void StartStandby(string upstream)
     {
-        var wanted = Wanted;
+        Prepare(SyncRule.Never, upstream);
+        new ArchiveQueue(paths).TakeReadyBeforeStart(OwnSettings.Usable);
+        Launch(_raised);
+    }
+
+    private void Prepare(SyncRule rule, string upstream)
+    {
+        if (_process != 0) Stop(TimeSpan.Zero);
+        (Rule, _wasReady, IgnoresReloads) = (rule, false, false);
+        Attach(upstream);
+        KeepStandbySignal();
+        // A copy from a server with Debian's layout has no configuration.
+        if (!File.Exists(paths.Config) && (paths.ConfigFolder == paths.Data || !OwnSettings.IsSaved))
+            ServerFiles.Keep(paths.Config, "");
+        new WalFolder(paths.Wal).ForgetTimelinesAfter(null);
+        ServerLimits.RemoveNote(paths);
+        OwnSettings.Check();
+    }
+
+    private void Launch(string[] arguments, string targetTime = "")
+    {
+        WriteSettings(targetTime);
+        _rulesFile = new ServerPrograms(paths).ReadSetting("hba_file", ServerSettings.FileOf(paths));
+        WriteRules();
+        _process = _postmaster.Start(
+            ["-D", paths.ConfigFolder, "-c", $"config_file={ServerSettings.FileOf(paths)}", .. arguments]);
+    }
+
+    private void WriteSettings(string targetTime = "")
+    {
+        var wanted = Wanted with { TargetTime = targetTime };
         if (wanted != _written) _stamp = $"{Guid.NewGuid():N}";
         (_written, _isInForce) = (null, false);
+        if (wanted.Included != OwnSettings.SavedFile) OwnSettings.Write();
         wanted.Write(paths, _stamp);
         _written = wanted;
         _sinceReload.Restart();
     }
 
-    private bool WriteRules() => ServerFiles.Edit(_rulesFile, text => ReplicationLogin.WithRules(text, context()));
+    private bool WriteRules() =>
+        ServerFiles.Edit(_rulesFile, text => ReplicationLogin.WithRules(text, context(), IsInspected));
 
     /// <summary>Null without a session.</summary>
     private bool? ShowsSettings() => Sessions.TryQuery($"""

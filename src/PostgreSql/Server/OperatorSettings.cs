@@ -1,26 +1,55 @@
 namespace Ocf.PostgreSql;
 
 /// <summary>
-/// The operator's configuration. One typo in it makes the server ignore each reload, the agent's too, and fail its next
-/// start. So the settings that have loaded last stand in for it until it is fixed.
+/// The operator's configuration: this node's files, and then the settings of the cluster file. One typo in it makes the
+/// server ignore each reload, the agent's too, and fail its next start. So the settings that have loaded last stand in
+/// for it until it is fixed.
 /// </summary>
-internal sealed class OperatorSettings(ServerPaths paths)
+internal sealed class OperatorSettings(ServerPaths paths, Func<ServerOptions> options)
 {
+    /// <summary>
+    /// The lines for all copies. Those that the parameter <c>pgbackrest</c> stands for come last, so that the server
+    /// names the lines of <c>settings</c> by their own numbers.
+    /// </summary>
+    public string Common => options() is var given && given.Stanza == "" ? given.Settings : string.Join('\n',
+    [
+        given.Settings,
+        .. from line in new[] { "archive_mode = on", $"archive_command = {ServerSettings.Quote(ArchiveCommand)}" }
+           where !ServerSettings.NamesIn(line).Intersect(ServerSettings.NamesIn(given.Settings)).Any()
+           select line,
+    ]);
+
+    public string CommonFile => paths.InHome("settings");
+
+    private string ArchiveCommand => $"{new ArchiveTool(paths, options()).PgBackRest} archive-push %p";
+
+    private string OwnFile => Common == "" ? paths.Config : paths.InHome("combined.conf");
+
     /// <summary>Why the configuration does not load; empty if it did at the last check.</summary>
     public string Error { get; private set; } = "";
 
     public bool IsSaved => File.Exists(SavedFile);
 
     /// <summary>The file that the server is to read.</summary>
-    public string Usable => Error != "" && IsSaved ? SavedFile : paths.Config;
+    public string Usable => Error != "" && IsSaved ? SavedFile : OwnFile;
 
-    private string SavedFile => paths.InHome("last-good.conf");
+    public string SavedFile => paths.InHome("last-good.conf");
+
+    /// <summary>Writes the files that <see cref="Usable"/> may name.</summary>
+    public void Write()
+    {
+        if (Common == "") return;
+        ServerFiles.Keep(CommonFile, Common + "\n");
+        ServerFiles.Keep(
+            OwnFile, $"include {ServerSettings.Quote(paths.Config)}\ninclude {ServerSettings.Quote(CommonFile)}\n");
+    }
 
     public void Check()
     {
         try
         {
-            new ServerPrograms(paths).ReadSetting("port", paths.Config);
+            Write();
+            new ServerPrograms(paths).ReadSetting("port", OwnFile);
             Error = "";
         }
         catch (IOException fault)
@@ -39,6 +68,9 @@ internal sealed class OperatorSettings(ServerPaths paths)
         ServerFiles.Keep(SavedFile, string.Concat(
             from row in rows
             where row[2] != ServerSettings.FileOf(paths) && row[2] != paths.AutoConfig
-            select $"{row[0]} = {ServerSettings.Quote(row[1]).Replace("\n", @"\n")}\n"));
+            select LineOf(row[0], row[1])));
     }
+
+    public static string LineOf(string name, string value) =>
+        $"{name} = {ServerSettings.Quote(value).Replace("\n", @"\n")}\n";
 }

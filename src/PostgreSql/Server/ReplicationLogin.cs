@@ -22,21 +22,29 @@ internal sealed class ReplicationLogin(string password)
     /// Both ends give up a machine that has lost its power. A WAL sender that is ended for its slot would otherwise
     /// wait for a quarter of an hour to send its last message, and hold up all checkpoints.
     /// </summary>
-    public static string ConnectionTo(CopyNode node, string port, ServerPaths paths) =>
-        $"host={string.Join(',', node.Addresses)} port={port} user={Role} dbname=postgres gssencmode=disable "
+    public static string ConnectionTo(CopyNode node, ServerOptions options, ServerPaths paths) =>
+        $"host={string.Join(',', node.Addresses)} port={options.Port} user={Role} dbname=postgres gssencmode=disable "
+        + (options.SslMode == "" ? "" : $"sslmode={options.SslMode} ")
+        + (options.Authority is { } file ? $"sslrootcert={ServerSettings.Quote(file)} " : "")
         + $"passfile={ServerSettings.Quote(paths.InHome("pgpass"))} connect_timeout=5 "
         + "keepalives_idle=4 keepalives_interval=2 keepalives_count=3 tcp_user_timeout=10000 "
         + "options=--tcp_user_timeout=20000";
 
-    /// <summary>The first line that matches counts. So the agent's come first, and those for clients last.</summary>
-    public static string WithRules(string rules, CopyContext context)
+    /// <summary>
+    /// The first line that matches counts. So the agent's come first, then those of the cluster file, then the node's
+    /// own, and those for clients last.
+    /// </summary>
+    /// <param name="rules">The bytes of the file, each as one character.</param>
+    /// <param name="isInspected"><c>pg_upgrade</c> is to log in to each database.</param>
+    public static string WithRules(string rules, CopyContext context, bool isInspected = false)
     {
         string[] first =
         [
-            $"local postgres \"{context.Options.User}\" peer",
+            $"local {(isInspected ? "all" : "postgres")} \"{context.Options.User}\" peer",
             .. context.Nodes.SelectMany(each => each.Addresses).Select(NetworkOf).Distinct()
                 .Select(each => $"host replication,postgres {Role} {each} scram-sha-256"),
             $"host replication,all {Role} all reject",
+            .. context.Options.Rules.Select(line => Encoding.Latin1.GetString(Encoding.UTF8.GetBytes(line))),
         ];
         var own = rules.TrimEnd('\n').Split('\n').Where(line => !line.EndsWith(Mark, StringComparison.Ordinal));
         var last = context.Options.Clients.Select(each => $"host all all {each} scram-sha-256{Mark}");

@@ -20,7 +20,8 @@ internal sealed class ReplicationSlots(Func<string, List<string[]>> query, NodeI
         var names = $"'{{{string.Join(',', nodes.Select(ServerSettings.SlotOf))}}}'::name[]";
         query($"""
             select pg_drop_replication_slot(slot_name) {Ours} and not active and (slot_name <> all ({names})
-                or wal_status = 'lost' or restart_lsn is null or (xmin is not null and pg_is_in_recovery()));
+                or wal_status = 'lost' or restart_lsn is null
+                or (coalesce(xmin, catalog_xmin) is not null and pg_is_in_recovery()));
             select pg_create_physical_replication_slot(name, true) from unnest({names}) name
                 where name not in (select slot_name {Ours})
             """);

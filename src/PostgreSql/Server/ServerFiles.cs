@@ -1,4 +1,5 @@
 using System.Text;
+using Ocf.Client;
 using Ocf.Real;
 
 namespace Ocf.PostgreSql;
@@ -45,6 +46,23 @@ internal static class ServerFiles
     /// <summary>Changes an operator's file. Its other bytes stay, whatever their encoding.</summary>
     public static bool Edit(string path, Func<string, string> change) =>
         Keep(path, change(Read(path, Encoding.Latin1)), Encoding.Latin1);
+
+    /// <summary>Makes the data directory and the agent's folder.</summary>
+    public static void CreateFolders(ServerPaths paths, string user, params string[] more)
+    {
+        foreach (var folder in (string[])[paths.Data, paths.Home, .. more])
+        {
+            try
+            {
+                DurableFile.CreateDirectory(folder);
+            }
+            catch (UnauthorizedAccessException)
+            {
+                throw new AgentException(
+                    AgentError.InvalidHere, $"the agent needs a folder: run 'install -d -m 700 -o {user} {folder}'");
+            }
+        }
+    }
 
     public static string[] EntriesOf(string folder) =>
         Directory.Exists(folder) ? Directory.GetFileSystemEntries(folder) : [];

@@ -13,6 +13,8 @@ internal static partial class ServerLimits
         ("max_locks_per_transaction", "max_locks_per_xact"),
     ];
 
+    private static string Names => string.Join(", ", Limits.Select(each => $"'{each.Name}'"));
+
     /// <summary>The arguments without which this standby refuses to replay the WAL that it has.</summary>
     public static string[] Raised(ServerPaths paths)
     {
@@ -33,15 +35,28 @@ internal static partial class ServerLimits
     public static void NoteForBackups(ServerPaths paths, Func<string, List<string[]>> query)
     {
         if (Note().IsMatch(ServerFiles.Read(paths.AutoConfig))) return;
-        var chosen = query($"""
-            select name, setting from pg_settings
-            where name in ({string.Join(", ", Limits.Select(each => $"'{each.Name}'"))})
-                and (source = 'command line' or sourcefile = current_setting('config_file'))
-            """);
+        var chosen = query($"select name, setting, source, sourcefile from pg_settings where name in ({Names})")
+            .FindAll(row => row[2] == "command line" || Path.GetDirectoryName(row[3]) == paths.Home)
+            .ConvertAll(row => row[..2]);
         if (chosen is []) return;
         ServerFiles.Edit(paths.AutoConfig, text => text.TrimEnd('\n') + '\n' + string.Concat(chosen.Select(LineOf))
             + $"ocf.limits = '{string.Join(' ', chosen.Select(row => string.Join('=', row)))}'\n");
     }
+
+    /// <summary>
+    /// Each limit as the server has it, and as the operator's settings ask for it. The server cannot tell, since the
+    /// note hides those settings.
+    /// </summary>
+    /// <param name="lines">The name, value and file of each line of the configuration, without the note.</param>
+    public static IEnumerable<(string Name, int Running, int Wanted)> Read(
+        Func<string, List<string[]>> query, List<string[]> lines) =>
+        from row in query($"select name, setting, boot_val from pg_settings where name in ({Names})")
+        let running = ServerOptions.NumberOf(row[1]) ?? 0
+        select (row[0], running, ServerOptions.NumberOf(lines.FindLast(it => it[0] == row[0])?[1] ?? row[2]) ?? running);
+
+    /// <summary>The limits of the note, as <c>name=value</c>.</summary>
+    public static string[] Noted(ServerPaths paths) =>
+        [.. Note().Match(ServerFiles.Read(paths.AutoConfig)).Groups["limit"].Captures.Select(each => each.Value)];
 
     /// <summary>At the next start the noted limits would override what the operator has set since.</summary>
     public static void RemoveNote(ServerPaths paths)

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Net;
 using System.Text.RegularExpressions;
 using Ocf.Client;
+using Ocf.Resources;
 
 namespace Ocf.PostgreSql;
 
@@ -19,12 +20,21 @@ internal sealed partial class ServerOptions(Func<ResourceParameter, string> valu
         PortParameter = new("port", "The port of all copies", "5432", IsUnique: true),
         UserParameter = new("user", "The system user of the server, and its superuser role", "postgres"),
         SlotParameter = new("slot_size", "The most WAL that is kept for an absent copy", "4GB", IsReloadable: true),
-        ClientsParameter = new("clients", "Networks whose clients may log in by password", "", IsReloadable: true);
+        ClientsParameter = new("clients", "Networks whose clients may log in by password", "", IsReloadable: true),
+        WalParameter = new("waldir", "The folder for the WAL, if it is not in the data directory", "", IsUnique: true),
+        SettingsParameter = Reloadable("settings", "Lines of postgresql.conf for all copies"),
+        RulesParameter = Reloadable("pg_hba", "Lines of pg_hba.conf for all copies"),
+        StanzaParameter = Reloadable(DatabaseSettings.StanzaKey, "The stanza of pgBackRest that has WAL and backups"),
+        RestoreParameter = Reloadable(DatabaseSettings.RestoreKey, "Copies the file %f from the WAL archive to %p"),
+        BackupParameter = Reloadable(DatabaseSettings.BackupKey, "Unpacks the last base backup before %t into %d"),
+        SslParameter = Reloadable("sslmode", "How a copy checks another: require, verify-ca or verify-full"),
+        AuthorityParameter = Reloadable("sslrootcert", "The certificate of the authority for that check");
 
     public static ResourceParameter[] Parameters =>
     [
         VersionParameter, ProgramsParameter, DataParameter, ConfigParameter, PortParameter, UserParameter,
-        SlotParameter, ClientsParameter,
+        SlotParameter, ClientsParameter, WalParameter, SettingsParameter, RulesParameter, StanzaParameter,
+        RestoreParameter, BackupParameter, SslParameter, AuthorityParameter,
     ];
 
     /// <summary>Null if it is to be found.</summary>
@@ -48,6 +58,32 @@ internal sealed partial class ServerOptions(Func<ResourceParameter, string> valu
         ClientsParameter, text => Split(text).All(each => IPNetwork.TryParse(each, out _)),
         "networks with their prefix lengths, such as '10.0.0.0/24 fd00::/64'"));
 
+    public string? Wal => PathOf(WalParameter);
+
+    public string Settings => valueOf(SettingsParameter);
+
+    /// <summary>A line that is continued could not take the agent's mark, so it is joined.</summary>
+    public string[] Rules =>
+        valueOf(RulesParameter).ReplaceLineEndings("\n").Replace("\\\n", "").TrimEnd() is not "" and var text
+            ? text.Split('\n')
+            : [];
+
+    public string Stanza => Read(StanzaParameter, text => text == "" || Name().IsMatch(text), "a name, such as main");
+
+    public string RestoreCommand => Read(
+        RestoreParameter, text => text == "" || (text.Contains("%f") && text.Contains("%p")),
+        "a command with %f and %p, such as 'cp /archive/%f %p'");
+
+    public string BackupCommand => Read(
+        BackupParameter, text => text == "" || text.Contains("%d"),
+        "a command with %d, such as 'tar -xf /archive/base.tar -C %d'");
+
+    public string SslMode => Read(
+        SslParameter, text => Authority is null ? text is "" or "require" : text is "verify-ca" or "verify-full",
+        "require, or together with 'sslrootcert' verify-ca or verify-full");
+
+    public string? Authority => PathOf(AuthorityParameter);
+
     public bool AreRight
     {
         get
@@ -64,10 +100,22 @@ internal sealed partial class ServerOptions(Func<ResourceParameter, string> valu
         }
     }
 
-    public void Check() => _ = (Version, Programs, Data, Config, Port, User, SlotSize, Clients);
+    public void Check()
+    {
+        _ = (Version, Programs, Data, Config, Port, User, SlotSize, Clients);
+        _ = (Wal, Stanza, RestoreCommand, BackupCommand, SslMode);
+        if (ServerSettings.NamesIn(Settings).FirstOrDefault(ServerSettings.IsOwned) is { } owned)
+            throw new AgentException(
+                AgentError.NotConfigured,
+                $"the agent sets {owned} itself: remove it from 'settings'"
+                + (owned is "port" or "restore_command" ? ", and give the parameter of that name" : ""));
+    }
 
     public static int? NumberOf(string text) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
+
+    private static ResourceParameter Reloadable(string name, string meaning) =>
+        new(name, meaning, "", IsReloadable: true);
 
     private static string[] Split(string list) => list.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries);
 

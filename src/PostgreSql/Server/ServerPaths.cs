@@ -23,6 +23,9 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
 
     public string OwnerFile => InHome("resource");
 
+    /// <summary>Has the major version to which a procedure lets the parameters change.</summary>
+    public string PermitFile => InHome("next-version");
+
     /// <summary>The resource that has started this copy last; empty if none has.</summary>
     public string Owner => ServerFiles.Peek(OwnerFile).Trim();
 
@@ -50,6 +53,25 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
             ?? Folders($"{root}/etc/postgresql", "*").SelectMany(each => Folders(each, "*"))
                 .Select(each => $"{each}/postgresql.conf").FirstOrDefault(each => DataNamedIn(each) == data);
         return new ServerPaths(programs, data, config ?? $"{data}/postgresql.conf");
+    }
+
+    public static int? VersionOf(ServerPrograms programs) =>
+        ServerOptions.NumberOf(MajorVersion().Match(programs.Run("postgres", "--version")[^1]).Groups[1].Value);
+
+    /// <param name="wanted">Null for any that the agent can run.</param>
+    /// <returns>Their major version.</returns>
+    public int CheckPrograms(int? wanted)
+    {
+        if (ServerPrograms.Needed.FirstOrDefault(each => !File.Exists($"{Programs}/{each}")) is { } lacking)
+            throw new AgentException(
+                AgentError.NotInstalled, $"{Programs} lacks {lacking}: install it, or correct 'bindir'");
+        var found = VersionOf(new ServerPrograms(this));
+        return found is >= OldestVersion and { } version && (wanted ?? version) == version
+            ? version
+            : throw new AgentException(
+                AgentError.InvalidHere,
+                $"{Programs} has PostgreSQL {found}: install version "
+                + (wanted is null ? $"{OldestVersion} or later" : $"{wanted}"));
     }
 
     public static int? VersionIn(string folder) =>
@@ -97,6 +119,9 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
 
     private static string? DataNamedIn(string? config) =>
         config is null ? null : DataDirectory().Matches(ServerFiles.Peek(config)).LastOrDefault()?.Groups[1].Value;
+
+    [GeneratedRegex(@"\) (\d+)")]
+    private static partial Regex MajorVersion();
 
     [GeneratedRegex(@"^[ \t]*data_directory[ \t=]*'(/[^']*?)/?'", RegexOptions.Multiline)]
     private static partial Regex DataDirectory();

@@ -7,6 +7,7 @@ namespace Ocf.PostgreSql;
 internal sealed partial record ServerProcess(int Id)
 {
     public const string Startup = "startup", Receiver = "walreceiver", Sender = "walsender", Archiver = "archiver";
+    public const string KeeperArgument = "--postgresql-keeper";
 
     private static readonly TimeSpan WakeTimeout = TimeSpan.FromMilliseconds(200);
 
@@ -41,6 +42,17 @@ internal sealed partial record ServerProcess(int Id)
     public static ILookup<string, ServerProcess> Below(int postmaster) => ProcessEntry.All()
         .Where(each => each.Parent == postmaster).Select(each => new ServerProcess(each.Id))
         .ToLookup(each => each.Kind);
+
+    /// <summary>The data directories in which keepers of that resource run on this machine, by their ids.</summary>
+    public static Dictionary<int, string> KeepersOf(string resource)
+    {
+        Dictionary<int, string> keepers = [];
+        foreach (var process in ProcessEntry.All())
+            if (new ServerProcess(process.Id).Arguments is [_, KeeperArgument, var owner, var data]
+                && owner == resource)
+                keepers[process.Id] = data;
+        return keepers;
+    }
 
     public bool Signal(int signal) => Libc.Signal(Id, signal) == 0;
 

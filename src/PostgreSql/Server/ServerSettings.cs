@@ -40,10 +40,37 @@ internal sealed partial record ServerSettings(
         "restore_command", "archive_cleanup_command",
     ];
 
+    /// <summary>Together with <see cref="Emptied"/>, all that <see cref="Write"/> overrides.</summary>
+    private static readonly string[] Chosen =
+    [
+        "data_directory", "port", "hot_standby", "wal_log_hints", "fsync", "full_page_writes", "restart_after_crash",
+        "max_slot_wal_keep_size", "ignore_invalid_pages", "recovery_min_apply_delay", "recovery_target_timeline",
+        "primary_conninfo", "primary_slot_name", "synchronous_standby_names", "wal_receiver_status_interval",
+        "promote_trigger_file", Stamp,
+    ];
+
+    /// <summary>The text of <see cref="OperatorSettings.Common"/>, so that a change of it causes a reload.</summary>
+    public string Common { get; init; } = "";
+
+    /// <summary>
+    /// Null unless the database has failover slots. Their consumers get no WAL before the standbys on these nodes have
+    /// it, or they would skip the changes that a new primary writes at the same positions.
+    /// </summary>
+    public NodeSet? Successors { get; init; }
+
+    /// <summary>Where a restore stops; empty for any other server.</summary>
+    public string TargetTime { get; init; } = "";
+
     public string StandbyNames => Rule.IsAlone ? ""
         : $"ANY 1 ({string.Join(", ", Rule.Awaited.Select(NameOf).DefaultIfEmpty("ocf_nobody"))})";
 
     public static string FileOf(ServerPaths paths) => paths.InHome("postgresql.conf");
+
+    public static bool IsOwned(string name) => Chosen.Contains(name) || Emptied.Contains(name);
+
+    /// <summary>The names that the lines of a configuration file set, in lower case.</summary>
+    public static IEnumerable<string> NamesIn(string text) =>
+        Assignment().Matches(text).Select(line => line.Groups[1].Value.ToLowerInvariant());
 
     public static string SlotOf(NodeId node) => $"ocf_{node.Index}";
 
@@ -77,7 +104,13 @@ internal sealed partial record ServerSettings(
         string[] lines =
         [
             "# Ocf rewrites this file. Put your settings into the one that it includes.", Defaults,
+            Successors is { } nodes && ServerPaths.VersionIn(paths.Data) >= 17
+                ? "sync_replication_slots = on\nhot_standby_feedback = on\n"
+                    + $"synchronized_standby_slots = '{string.Join(',', nodes.Select(SlotOf))}'"
+                : "",
             $"include {Quote(Included)}", .. owned.Select(each => $"{each.Name} = {Quote(each.Value)}"),
+            // The server takes even an empty target for a second one, if that comes after the first.
+            TargetTime == "" ? "" : $"recovery_target_time = {Quote(TargetTime)}",
             // An election waits for the replay, which no query may hold up then.
             Upstream == "" ? "max_standby_streaming_delay = 0\nmax_standby_archive_delay = 0\n" : "",
         ];

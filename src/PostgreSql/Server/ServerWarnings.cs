@@ -51,8 +51,9 @@ internal sealed class ServerWarnings(Func<string, List<string[]>> query, CopyCon
 
     /// <summary>A former primary keeps the slots of consumers, which have gone on to the new one.</summary>
     private string? IdleSlot() => !isPrimary && query("""
-        select slot_name from pg_get_replication_slots()
-        where not active and slot_name !~ '^ocf_[0-9]+$' and wal_status = 'extended' order by 1 limit 1
+        select slot_name from pg_get_replication_slots() slot
+        where not active and slot_name !~ '^ocf_[0-9]+$' and wal_status = 'extended'
+            and to_jsonb(slot) ->> 'synced' is distinct from 'true' order by 1 limit 1
         """) is [[var slot]]
         ? $"the idle slot {slot} keeps WAL here: call pg_drop_replication_slot on this copy if nothing needs it"
         : null;

@@ -16,14 +16,21 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     /// <summary>Some files wait after each failover, which needs no operator.</summary>
     private static readonly TimeSpan UsualWait = TimeSpan.FromSeconds(30);
 
+    /// <summary>A command that has neither failed nor succeeded for this long hangs.</summary>
+    private static readonly TimeSpan LongestWait = TimeSpan.FromMinutes(2);
+
     private readonly ArchiveQueue _queue = new(paths);
-    private readonly Stopwatch _waiting = new();
+    private readonly Stopwatch _waiting = new(), _sinceArchived = new();
     private readonly Dictionary<string, HashSet<string>> _doubts = [];
     private CancellationTokenSource? _cancellation;
     private Task<List<string>>? _pass;
     private Archiver? _atPass;
     private string? _passFault;
     private int _timeline;
+    private (string? Name, string Failures) _oldest;
+
+    /// <summary>See <see cref="ServerFacts.Unarchived"/>.</summary>
+    public int Unarchived { get; private set; }
 
     /// <summary>What a primary is to publish; null if it has no archive, or each copy has its own.</summary>
     public ArchivedRange? Range { get; private set; }
@@ -43,6 +50,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         // Until a standby streams, it cannot tell which of its WAL is abandoned.
         if (!isPrimary && (!local.IsStreaming || _queue.IsEmpty)) return;
         var archiver = Archiver.Read(query);
+        Unarchived = isPrimary && archiver.Mode != "off" ? CountStuck(archiver) : 0;
         var history = new WalFolder(paths.Wal).HistoryUpTo(new(local.NewestTimeline, ulong.MaxValue));
         if (!isPrimary || _timeline != local.NewestTimeline)
         {
@@ -76,6 +84,19 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         (_cancellation, _passFault) = (null, null);
         _doubts.Clear();
         _waiting.Reset();
+        (_oldest, Unarchived) = (default, 0);
+    }
+
+    /// <summary>The server archives in order, so it is stuck while the oldest file that waits is the same.</summary>
+    private int CountStuck(Archiver archiver)
+    {
+        var ready = _queue.Ready;
+        var oldest = ready.Order(StringComparer.Ordinal).FirstOrDefault();
+        if (oldest != _oldest.Name) _sinceArchived.Restart();
+        if (oldest != _oldest.Name) _oldest = (oldest, archiver.Failures);
+        return _sinceArchived.Elapsed > (archiver.Failures != _oldest.Failures ? UsualWait : LongestWait)
+            ? ready.Length
+            : 0;
     }
 
     /// <summary>Queues what the last primary has not reported as archived, as far back as this copy has it.</summary>

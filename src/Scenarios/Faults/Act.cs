@@ -83,4 +83,7 @@ internal enum Act
 
     /// <summary>Apply a cluster file in which a group has other members, or a clone another limit.</summary>
     ChangeGroups,
+
+    /// <summary>Restart, restore or upgrade a database under Ocf's own agent.</summary>
+    OrderDatabase,
 }

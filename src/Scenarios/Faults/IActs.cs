@@ -85,6 +85,9 @@ internal interface IActs
     /// <summary>Returns how to end the fault.</summary>
     Action BreakDatabase(NodeSet nodes, int resource, DatabaseFault fault);
 
+    /// <param name="task">Null to cancel.</param>
+    void OrderDatabase(int resource, DatabaseTask? task);
+
     /// <summary>The resource itself ends, whatever its agent believes.</summary>
     void EndResource(NodeId node, int resource);
 

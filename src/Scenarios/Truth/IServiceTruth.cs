@@ -110,6 +110,12 @@ internal interface IDatabaseTruth
 
     /// <summary>The copies that are being rewound or copied.</summary>
     NodeSet Repairing { get; }
+
+    /// <summary>How many procedures have ended well.</summary>
+    int Finished { get; }
+
+    /// <summary>The nodes of a procedure that a primary knows as open, and that waits for no operator.</summary>
+    NodeSet Unfinished { get; }
 }
 
 /// <summary>An action that an agent has begun.</summary>

@@ -71,6 +71,7 @@ public static class StandardVerbs
         Restore.Word,
         FailWitness.Word,
         FailDatabase.Word,
+        DatabaseVerb.Word,
         ProcedureVerb.Add,
         ProcedureVerb.Remove,
         ProcedureVerb.Rotate,

@@ -85,5 +85,6 @@ public static class SimulatedCluster
 
     private static IEnumerable<KeyValuePair<string, string>> ModelledOf(Resource resource) =>
         resource.Parameters.Where(each => resource.IsDatabase
-            && each.Key is DatabaseSettings.ModeKey or DatabaseSettings.MaxLagKey or DatabaseSettings.NodesKey);
+            && each.Key is DatabaseSettings.ModeKey or DatabaseSettings.MaxLagKey or DatabaseSettings.NodesKey
+                or DatabaseSettings.NeverSyncKey);
 }

@@ -114,6 +114,12 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
     public Action BreakDatabase(NodeSet nodes, int resource, DatabaseFault fault) =>
         world.Truth.Replication(resource)?.Break(nodes, fault) ?? (() => { });
 
+    public void OrderDatabase(int resource, DatabaseTask? task)
+    {
+        if (world.Truth.Replication(resource) is { } copies)
+            new DatabaseOperator(world, script, Editor, resource, copies).Order(task);
+    }
+
     public void ByHand(NodeId node, int resource, HandAction action) =>
         new SimHands(world, facts).Do(node, resource, action);
 

@@ -112,6 +112,10 @@ internal sealed class SimAdministrator(World world, IStage stage, Action<Verb> e
             case AdviceKind.Arm:
                 Do(new EditCluster("property set fencing-disarmed=false"));
                 break;
+            case AdviceKind.Cancel or AdviceKind.Undo:
+                Do(new DatabaseVerb(
+                    Cluster.FindResource(advice.Subject), advice.Kind == AdviceKind.Undo ? DatabaseTask.Undo : null));
+                break;
             case AdviceKind.Edit:
                 Do(new EditCluster(advice.Subject));
                 break;

@@ -7,11 +7,42 @@ namespace Ocf.Sim;
 internal sealed class AcknowledgedWrites(World world, int resource)
 {
     private readonly HashSet<SimTimeline> _blamed = [];
+    private readonly SortedDictionary<long, SimWal> _moments = [];
+    private readonly List<(SimWal Wal, long Protected)> _beforeUpgrades = [];
     private SimWal? _acknowledged;
     private long _protected;
     private (NodeId Node, SimWal Wal, bool IsForced)? _last;
 
     public NodeId? LastPrimary => _last?.Node;
+
+    /// <summary>An operator has asked for the data from before an upgrade.</summary>
+    public bool MayGoBack { get; set; }
+
+    /// <summary>An operator names a moment to restore: that of two thirds of the writes.</summary>
+    public void Remember(long time)
+    {
+        if (_acknowledged is { } wal) _moments.TryAdd(time, wal.UpTo(wal.End * 2 / 3));
+    }
+
+    /// <summary>What the archive has of that moment; null if nothing, or if it is of another major version.</summary>
+    public SimWal? AsOf(long time) =>
+        _moments.TryGetValue(time, out var wal) && wal.Timeline.System == _acknowledged?.Timeline.System ? wal : null;
+
+    /// <summary>A restore gives up what came after its moment. An upgrade gives up nothing.</summary>
+    /// <param name="source">What the new data was made from.</param>
+    public void OnReplaced(NodeId node, SimWal wal, SimWal source)
+    {
+        var isRestore = wal.Timeline.System == source.Timeline.System;
+        _last = (node, wal, isRestore);
+        if (!isRestore && _acknowledged is { } before)
+        {
+            Report(before.End, _protected, source.SharedWith(before));
+            _beforeUpgrades.Add((before, _protected));
+        }
+
+        _acknowledged = isRestore ? source : wal;
+        _protected = _acknowledged.Value.End;
+    }
 
     /// <param name="safe">How many of these writes no failover may lose.</param>
     public void Add(SimWal wal, long safe)
@@ -32,6 +63,9 @@ internal sealed class AcknowledgedWrites(World world, int resource)
     /// <summary>A loss is reported once, and then written off.</summary>
     public void OnPromoted(NodeId node, SimWal wal, bool isForced)
     {
+        if (MayGoBack && wal.Timeline.System != _acknowledged?.Timeline.System
+            && _beforeUpgrades.FindLastIndex(each => each.Wal.Timeline.System == wal.Timeline.System) is >= 0 and var at)
+            (_acknowledged, _protected) = _beforeUpgrades[at];
         var kept = wal.SharedWith(_acknowledged);
         _last = (node, wal, isForced);
         Report(_acknowledged?.End ?? 0, _protected, kept);
@@ -39,7 +73,13 @@ internal sealed class AcknowledgedWrites(World world, int resource)
     }
 
     /// <summary>No promotion is to blame for a write that a fault has erased from every disk.</summary>
-    public void OnErased(IEnumerable<SimWal?> left) => Limit(left.Max(each => _acknowledged?.SharedWith(each) ?? 0));
+    public void OnErased(SimWal?[] left)
+    {
+        Limit(left.Max(each => _acknowledged?.SharedWith(each) ?? 0));
+        for (var i = 0; i < _beforeUpgrades.Count; i++)
+            if (_beforeUpgrades[i] is var (wal, safe) && left.Max(wal.SharedWith) is var end)
+                _beforeUpgrades[i] = (wal.UpTo(end), Math.Min(safe, end));
+    }
 
     private void Limit(long end) => (_acknowledged, _protected) = (_acknowledged?.UpTo(end), Math.Min(_protected, end));
 

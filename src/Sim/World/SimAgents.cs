@@ -286,6 +286,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         switch (run.Call.Action)
         {
             case AgentAction.Start:
+                _world.Truth.Replication(run.Call.Resource)?.OnStarting(_node.Id, run.Call.Definition);
                 _world.Truth.Copies.Start(run.Call.Definition, _node.Id);
                 break;
             case AgentAction.Promote:

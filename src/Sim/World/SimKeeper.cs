@@ -15,6 +15,7 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
 
     private KeeperLink? _link;
     private CopyStep? _step;
+    private DatabaseRecord _decidedBy = DatabaseRecord.None;
     private Action<int>? _onPromoted;
     private Instant _since;
     private Instant _publishedAt;
@@ -25,6 +26,7 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
     private long _startEndsAtMs;
     private bool _isCommitting;
     private bool _isForced;
+    private ulong _round;
 
     public SimNode Node => world.Nodes[id.Index];
 
@@ -35,6 +37,10 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
 
     /// <summary>A start ends when the cluster knows the copy as it is, unless its server replays for long.</summary>
     public bool HoldsStart => Settings is not null && all.NowMs < _startEndsAtMs;
+
+    public bool IsServing => Settings is not null && Server.IsPrimary;
+
+    public DatabaseProcedure? Procedure => _link?.State?.Record.Procedure;
 
     private SimServer Server => all.Servers[id.Index];
 
@@ -55,8 +61,9 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
         if (Settings is null) return;
         all.Refresh();
         _attempt = 0;
-        if (_step is CopyStep.Promote promote && dice.CoinFlip()) Promote(promote);
+        if (_step is CopyStep.Promote or CopyStep.Resume && dice.CoinFlip()) Promote(_step);
         StopServer(isClean);
+        Server.Worker.Forget();
         if (isClean && _link?.State?.ReportOf(id) is { } last) _link.TryPublish(last.AfterStop());
         _link?.Close();
         (Settings, _link, _step) = (null, null, null);
@@ -116,16 +123,20 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
         if (input.Local.IsStreaming || Server.IsPrimary) _kills = 0;
         _isCommitting &= input.State is null || input.State.Revision == _revision;
         Publish(input);
+        if (Procedure is { } procedure && (procedure.Round != _round || (Server.IsPrimary
+            && procedure.Stage is DatabaseStage.Switching or DatabaseStage.Stopping)))
+            all.OnSeen(procedure);
+        _round = Procedure?.Round ?? 0;
         var step = world.Options.CopyRules(input);
         if (step is CopyStep.Commit { Record: var next } && input.State is { } known) Commit(known, next);
         if (step is CopyStep.Wait && input.State is not null && !_isCommitting && Server.IsWriting) Vouch(settings);
-        _step = step is CopyStep.Wait or CopyStep.Commit ? null : step;
+        (_step, _decidedBy) = (step is CopyStep.Wait or CopyStep.Commit ? null : step, input.State?.Record ?? _decidedBy);
         Sleep(step switch
         {
             CopyStep.Wait wait when wait.IsUrgent || Server.IsAboutToChange => UrgentPollMs,
             CopyStep.Wait or CopyStep.Commit => PollMs,
             CopyStep.Create => dice.Between(300, 1000),
-            CopyStep.Promote => dice.Draw(world.Options.Agents.Of(Definition.Agent).Of(AgentAction.Promote))
+            CopyStep.Promote or CopyStep.Resume => dice.Draw(world.Options.Agents.Of(Definition.Agent).Of(AgentAction.Promote))
                 / TimeSpan.TicksPerMillisecond,
             _ => dice.Between(1, 20),
         });
@@ -133,7 +144,10 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
 
     private CopyInput Observe(DatabaseSettings settings) => new(
         settings, id, settings.NodesIn(Node.Program.File), Members, _link?.State, Server.Observe(),
-        Server.Details with { Kills = _kills }, _attempt, Node.Now - _since);
+        Server.Details with { Kills = _kills }, _attempt, Node.Now - _since)
+    {
+        NeverSync = Node.Program.File.AllNodes.Those(node => settings.IsNeverSync(Node.Program.File.NameOf(node))),
+    };
 
     /// <summary>MODEL: mere progress is published only around faults, or no run would ever come to rest.</summary>
     private void Publish(CopyInput input)
@@ -168,7 +182,7 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
                 Report("is created");
                 break;
             case CopyStep.Start:
-                Server.Start();
+                Server.Start(_round);
                 break;
             case CopyStep.Stop:
                 StopServer(isClean: true);
@@ -201,13 +215,32 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
             case CopyStep.Rewind rewind:
                 return TryBegin(CopyJob.Rewind, rewind.Node);
             case CopyStep.Copy copy:
-                return TryBegin(CopyJob.Copy, copy.Node);
+                return TryBegin(CopyJob.Copy, copy.Node, copy.IsFromBackup);
+            case CopyStep.Fetch:
+                Server.BeginFetch();
+                Report("fetches WAL from the archive");
+                break;
+            case CopyStep.Examine(var procedure):
+                Server.Worker.Examine(procedure);
+                break;
+            case CopyStep.Replace(var procedure):
+                Server.SetAside(_decidedBy, procedure);
+                Report($"begins its {procedure.Goal.Word}");
+                break;
+            case CopyStep.Adopt:
+                Server.Adopt();
+                Report("takes the new data");
+                break;
+            case CopyStep.PutBack:
+                Server.PutBack();
+                Report("gets its former data back");
+                break;
             case CopyStep.Apply { Rule: var rule }:
                 Server.Apply(rule);
                 Report(Describe(rule));
                 break;
-            case CopyStep.Promote promote:
-                Promote(promote);
+            case CopyStep.Promote or CopyStep.Resume:
+                Promote(step);
                 break;
             case CopyStep.Decline:
                 _attempt = 0;
@@ -226,10 +259,19 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
     }
 
     /// <summary>A promotion that nobody waits for any more leaves its timeline, and a server that is down.</summary>
-    private void Promote(CopyStep.Promote step)
+    private void Promote(CopyStep step)
     {
-        all.Writes.OnPromoted(id, Server.Promote(step.Timeline, step.Rule), _isForced);
-        Report($"begins timeline {step.Timeline}, and {Describe(step.Rule)}");
+        if (step is CopyStep.Promote(var timeline, var rule))
+        {
+            all.Writes.OnPromoted(id, Server.Promote(timeline, rule), _isForced);
+            Report($"begins timeline {timeline}, and {Describe(rule)}");
+        }
+        else if (step is CopyStep.Resume resume)
+        {
+            all.Writes.OnPromoted(id, Server.Resume(resume.Rule), isForced: false);
+            Report($"resumes its timeline, and {Describe(resume.Rule)}");
+        }
+
         _since = Node.Now;
         if (_attempt == 0)
         {
@@ -248,10 +290,10 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
         all.Refresh();
     }
 
-    private bool TryBegin(CopyJob job, NodeId from)
+    private bool TryBegin(CopyJob job, NodeId from, bool isFromBackup = false)
     {
-        if (!Server.TryBegin(job, from)) return false;
-        Report($"is {(job == CopyJob.Rewind ? "rewound" : "copied")} from {NameOf(from)}");
+        if (!Server.TryBegin(job, from, isFromBackup)) return false;
+        Report($"is {(job == CopyJob.Rewind ? "rewound" : "copied")} from {(isFromBackup ? "a backup" : NameOf(from))}");
         return true;
     }
 

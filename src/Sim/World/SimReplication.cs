@@ -11,7 +11,16 @@ namespace Ocf.Sim;
 /// <remarks>No write is an event: <see cref="Refresh"/> accounts for the time since its last call.</remarks>
 internal sealed class SimReplication : IDatabaseTruth
 {
+    /// <summary>That of a resource without the parameter.</summary>
+    public const int FirstVersion = 15;
+
     private readonly World _world;
+    private readonly Dice[] _dice;
+    private readonly List<DatabaseFault>[] _faults;
+
+    // Each major version has its own data directory.
+    private readonly List<SimServer> _all = [];
+    private readonly HashSet<ulong> _finished = [];
     private readonly int _resource;
     private NodeSet _writing;
     private ulong _lastId;
@@ -21,11 +30,31 @@ internal sealed class SimReplication : IDatabaseTruth
     {
         (_world, _resource, Writes) = (world, resource, new AcknowledgedWrites(world, resource));
         var nodes = NodeSet.FirstNodes(world.Configuration.Nodes.Count);
-        var dice = nodes.Select(node => new Dice(world.Choices, "database", $"{resource}/{node.Index}"));
-        Servers = nodes.Select(node => new SimServer(this, node, dice[node.Index]));
-        Keepers = nodes.Select(node => new SimKeeper(world, this, node, resource, dice[node.Index]));
+        _dice = nodes.Select(node => new Dice(world.Choices, "database", $"{resource}/{node.Index}"));
+        _faults = nodes.Select(_ => new List<DatabaseFault>());
+        Servers = nodes.Select(node => ServerOf(node, FirstVersion));
+        Keepers = nodes.Select(node => new SimKeeper(world, this, node, resource, _dice[node.Index]));
+        var settings = DatabaseSettings.ParametersOf(world.Configuration.Resources[resource])("settings");
+        (HasSettings, LowersLimit) = (settings is not null, settings?.Contains("max_connections") == true);
     }
 
+    /// <summary>MODEL: a database with the parameter <c>settings</c> has rows in unlogged tables.</summary>
+    public bool HasSettings { get; }
+
+    /// <summary>MODEL: one whose settings name <c>max_connections</c> was created with a higher value.</summary>
+    public bool LowersLimit { get; }
+
+    /// <summary>A primary has started with the lower value.</summary>
+    public bool IsLimitLowered { get; set; }
+
+    public int Finished => _finished.Count;
+
+    public NodeSet Unfinished => Keepers.Where(each => each.IsServing).Select(each => each.Procedure)
+        .FirstOrDefault() is { IsOpen: true, Stage: not DatabaseStage.Ready } open
+        ? open.Nodes
+        : NodeSet.Empty;
+
+    /// <summary>Those of the version with which each instance has started last.</summary>
     public SimServer[] Servers { get; }
 
     public SimKeeper[] Keepers { get; }
@@ -58,6 +87,31 @@ internal sealed class SimReplication : IDatabaseTruth
         }
     }
 
+    public SimServer ServerOf(NodeId node, int version)
+    {
+        if (_all.Find(each => each.Name.Node == node && each.Version == version) is { } known) return known;
+        _all.Add(new SimServer(this, node, _dice[node.Index], version, _faults[node.Index]));
+        return _all[^1];
+    }
+
+    public void OnStarting(NodeId node, Resource definition)
+    {
+        if (Keepers[node.Index].Settings is not null) return;
+        var given = DatabaseSettings.ParametersOf(definition)(ServerPlace.VersionKey);
+        Servers[node.Index] = ServerOf(node, int.TryParse(given, out var version) ? version : FirstVersion);
+    }
+
+    /// <summary>A keeper sees the procedure. The operator's command is the cause of each stop that it needs.</summary>
+    public void OnSeen(DatabaseProcedure procedure)
+    {
+        if (procedure.Stage == DatabaseStage.Done && _finished.Add(procedure.Id)) _world.Truth.DataChanged(_resource);
+        _world.Truth.Orders.Add(OperatorAction.Restart, default, _resource);
+    }
+
+    /// <summary>Two copies have different WAL at the same positions of one timeline, which nothing would notice.</summary>
+    public void OnForked(NodeId node) =>
+        _world.BlameAnswer($"{_world.Configuration.NameOf(node)} resumes a timeline that another copy has continued");
+
     /// <summary>Stands for a random number.</summary>
     public ulong NextId() => ++_lastId << 32;
 
@@ -68,13 +122,13 @@ internal sealed class SimReplication : IDatabaseTruth
     public void Erase(NodeId node)
     {
         _world.Nodes[node.Index].Agents.Die(_resource);
-        Servers[node.Index].Erase();
+        foreach (var server in _all.Where(each => each.Name.Node == node)) server.Erase();
         OnDataLost();
     }
 
     public void OnDataLost()
     {
-        Writes.OnErased(Servers.Select(each => each.Wal));
+        Writes.OnErased([.. _all.SelectMany(each => each.Worker.Kept.Append(each.Wal))]);
         _wasErased = true;
     }
 

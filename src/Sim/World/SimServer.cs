@@ -9,10 +9,14 @@ namespace Ocf.Sim;
 /// it can acknowledge. A standby flushes a few writes later, shows too little unless it is final, and takes a broken
 /// stream for alive until a timeout. A new rule takes effect late. A job that is interrupted leaves useless data.
 /// </summary>
-internal sealed class SimServer(SimReplication all, NodeId node, Dice dice)
+/// <param name="faults">Those of the node, which its copies of all major versions share.</param>
+internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int version, List<DatabaseFault> faults)
 {
     /// <summary>A slot keeps so many writes.</summary>
     private const int KeptWrites = 45_000;
+
+    /// <summary>One job fetches so many from the archive.</summary>
+    private const int FetchedWrites = 30_000;
 
     /// <summary>A new database has so many.</summary>
     private const int FirstWrites = 1000;
@@ -24,7 +28,6 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice)
 
     // By standby: what its sender shows, and when it last received something.
     private readonly SortedDictionary<int, (WalStream Stream, long AtMs)> _senders = [];
-    private readonly List<DatabaseFault> _faults = [];
     private LocalCopy _shown = LocalCopy.Empty;
     private SyncRule _rule = SyncRule.Never;
     private SimServer? _source;
@@ -36,6 +39,8 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice)
     private SimTimeline? _target;
     private SimWal? _backup;
     private bool _isRolledBack, _wasIncomplete;
+    private bool _isAtRest, _isRaised, _isFromBackup, _hasBackupFailed, _hasFetchFailed;
+    private ulong _startedIn;
 
     // It has replayed WAL without a tablespace.
     private bool _hasGaps;
@@ -47,13 +52,17 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice)
     /// <summary>Null unless the data is whole.</summary>
     public SimWal? Wal { get; private set; }
 
+    public int Version => version;
+
+    public SimProcedureWorker Worker { get; } = new(all, dice);
+
     public CopyName Name => new(node, _shown.Id);
 
     public bool IsPrimary => _shown.Server == ServerState.Primary;
 
     public bool IsWriting => IsPrimary && !Has(DatabaseFault.CannotFlush);
 
-    public bool IsBroken => _faults.Exists(each => each != DatabaseFault.RefusesSessions);
+    public bool IsBroken => faults.Exists(each => each != DatabaseFault.RefusesSessions);
 
     public bool IsIncomplete =>
         _hasGaps || Has(DatabaseFault.LosesTablespace) || (IsDown && Has(DatabaseFault.CannotFlush));
@@ -71,6 +80,8 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice)
     {
         History = IsFinal ? Wal?.History : null, IsMisled = _target?.Number > Wal?.Timeline.Number,
         Stall = TimeSpan.FromMilliseconds(Now - _progressAtMs),
+        HasBackupFailed = _hasBackupFailed, HasFetchFailed = _hasFetchFailed, Replacement = Worker.Replacement,
+        Work = Worker.Work,
     };
 
     public bool IsRepairing => _shown.Job != CopyJob.None;
@@ -92,7 +103,7 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice)
 
     private bool IsOpen => IsPrimary || (_shown.Server == ServerState.Standby && !Has(DatabaseFault.RefusesSessions));
 
-    private bool IsFinal => IsDown || (IsInRecovery && !Link.HasReceiver);
+    private bool IsFinal => IsDown || (IsInRecovery && !Link.HasReceiver && _shown.Job != CopyJob.Fetch);
 
     private bool IsReplayStuck => IsInRecovery && (Has(DatabaseFault.ReplayHangs) || Has(DatabaseFault.ReplayStalls));
 
@@ -100,7 +111,45 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice)
 
     private long Now => all.NowMs;
 
-    public LocalCopy Observe()
+    public LocalCopy Observe() => ObserveData() with
+    {
+        Version = version, StartedIn = _startedIn, Job = Worker.Job == CopyJob.None ? _shown.Job : Worker.Job,
+        CanResume = IsDown && _isAtRest && Wal is not null && !IsIncomplete && all.HasSettings,
+        Facts = IsOpen && all.HasSettings ? ServerFacts.None with { LowersLimits = _isRaised } : null,
+    };
+
+    /// <summary>Begins a restore or an upgrade.</summary>
+    public void SetAside(DatabaseRecord record, DatabaseProcedure procedure)
+    {
+        var source = procedure.From is { } from ? all.ServerOf(node, from.Version) : null;
+        Stop(isClean: false);
+        Worker.Begin(record, procedure, (Wal, _shown), source?.Name == record.Primary ? source?.Wal : null);
+        (Wal, _shown, _isAtRest) = (null, LocalCopy.Empty with { Data = CopyData.Partial }, false);
+    }
+
+    public void Adopt()
+    {
+        var (wal, id) = Worker.Adopt(node);
+        (_shown, _isAtRest) = (LocalCopy.Empty with { Id = id }, true);
+        Fill(wal);
+    }
+
+    public void PutBack() => (Wal, _shown) = Worker.PutBack();
+
+    /// <summary>The server goes on with its own timeline.</summary>
+    public SimWal Resume(SyncRule rule)
+    {
+        if (Wal is not { } wal || !IsDown || !_isAtRest || IsIncomplete)
+            throw new InvariantViolation("a copy resumes that was not stopped cleanly as a primary");
+        if (all.Servers.Any(each => each.Wal?.Timeline == wal.Timeline && each.Wal?.End > wal.End))
+            all.OnForked(node);
+        (_isAtRest, _isRaised, all.IsLimitLowered) = (false, false, true);
+        return Lead(wal, rule);
+    }
+
+    public void BeginFetch() => (_shown, _jobEndsAtMs) = (_shown with { Job = CopyJob.Fetch }, Now + dice.Between(50, 800));
+
+    private LocalCopy ObserveData()
     {
         if (IsIncomplete) return _shown with { Data = CopyData.Partial, IsIncomplete = true };
         if (Wal is not { } wal) return _shown;
@@ -117,13 +166,13 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice)
 
     public void Break(DatabaseFault fault)
     {
-        if (fault != DatabaseFault.RolledBack) _faults.Add(fault);
+        if (fault != DatabaseFault.RolledBack) faults.Add(fault);
         if (fault != DatabaseFault.RolledBack || Wal is null) return;
         (Wal, _oldest, _isRolledBack) = (_backup, 0, true);
         all.OnDataLost();
     }
 
-    public void Fix(DatabaseFault fault) => _faults.Remove(fault);
+    public void Fix(DatabaseFault fault) => faults.Remove(fault);
 
     public void Renew()
     {
@@ -143,11 +192,14 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice)
     public void Erase()
     {
         Stop(isClean: false);
-        (Wal, _shown) = (null, LocalCopy.Empty with { Id = all.NextId() });
+        Worker.Erase();
+        (Wal, _shown, _isAtRest) = (null, LocalCopy.Empty with { Id = all.NextId() }, false);
     }
 
-    public void Start()
+    /// <param name="round">See <see cref="LocalCopy.StartedIn"/>.</param>
+    public void Start(ulong round)
     {
+        (_startedIn, _isAtRest, _isRaised) = (round, false, all.LowersLimit && !all.IsLimitLowered);
         Invariant.That(Wal is not null && _shown.Server == ServerState.Down);
         Detach();
         _shown = _shown with { Server = ServerState.Starting };
@@ -162,6 +214,7 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice)
             (standby.Wal, standby._streamEndsAtMs) = (Wal, 0);
         if (_shown.Server != ServerState.Down) _unreplayed = isClean && IsPrimary ? 0 : dice.Between(0, 2000);
         if (!isClean) _source = null;
+        _isAtRest |= isClean && IsPrimary;
         Detach();
         _senders.Clear();
         _shown = _shown with { Server = ServerState.Down, Rule = null, Barrier = null };
@@ -184,14 +237,16 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice)
         _source?._senders.Remove(node.Index);
         (_source, _deceived, _streamEndsAtMs) = (null, null, 0);
         Link.Detach();
+        Worker.Cancel();
         _shown = _shown with { Upstream = null, Job = CopyJob.None };
         _replayedAtMs = Math.Max(_replayedAtMs, Now + dice.Between(0, 20));
     }
 
     /// <summary><c>pg_rewind</c> finds nothing to do between two timelines of one number.</summary>
-    public bool TryBegin(CopyJob job, NodeId from)
+    public bool TryBegin(CopyJob job, NodeId from, bool isFromBackup)
     {
-        if (Reach(from) is not { } source) return false;
+        if (Reach(from) is not { } source || source.Version != version) return false;
+        _isFromBackup = isFromBackup;
         if (job == CopyJob.Rewind && source.Wal?.Timeline.Number == Wal?.Timeline.Number) return false;
         Erase();
         _shown = _shown with { Data = CopyData.Partial, Job = job, Upstream = from };
@@ -210,16 +265,7 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice)
     {
         if (Wal is not { } before || IsIncomplete || IsDown)
             throw new InvariantViolation("a copy is promoted that is down, or lacks data");
-        Detach();
-        Apply(rule);
-        _rule = Has(DatabaseFault.IgnoresReload) ? SyncRule.Never : rule;
-        _shown = _shown with
-        {
-            Server = ServerState.Primary, Obstacle = FollowObstacle.None, NewestTimeline = timeline,
-        };
-        var wal = new SimWal(new SimTimeline(before.Timeline.System, timeline, before), before.End + 1);
-        (Wal, _unreplayed) = (wal, 0);
-        return wal;
+        return Lead(new SimWal(new SimTimeline(before.Timeline.System, timeline, before), before.End + 1), rule);
     }
 
     public void Write(long elapsedMs)
@@ -233,6 +279,7 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice)
         var end = Math.Min(own.End + elapsedMs * Speed, sent.End - (source.IsPrimary ? _lag : 0));
         if (end > own.End && !Has(DatabaseFault.CannotFlush)) Wal = own = sent.UpTo(end);
         Link.OnStreamed();
+        (_hasBackupFailed, _hasFetchFailed) = (false, false);
         _streamEndsAtMs = Now + StreamTimeoutMs;
         if (source.IsPrimary && own.End + KeptWrites / 10 >= sent.End)
             source._senders[node.Index] = (new WalStream(Name, own.Position.Lsn), Now);
@@ -247,15 +294,30 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice)
         if (_shown.Server == ServerState.Starting && Now >= _readyAtMs && !IsReplayStuck)
             _shown = _shown with { Server = ServerState.Standby };
         if (!Has(DatabaseFault.IgnoresReload)) Reload();
+        Worker.Proceed();
         var (source, before) = (_shown.Upstream is { } upstream ? Reach(upstream) : null, _source);
         (_source, _deceived) = (null, null);
+        if (source?.Wal?.Timeline.System != (Wal ?? source?.Wal)?.Timeline.System) source = null;
         if (Link.IsCheckDue) Link.EndCheck(source?.Wal is { } wal ? new(wal.History, source.Keeps(Wal)) : null);
         if (IsRepairing) ProceedWithJob(source);
         // Only a replay that has run out of WAL starts a receiver.
         else if (source is not null && Link.MayConnect && (!IsReplaying || before == source)) Connect(source);
     }
 
-    private bool Has(DatabaseFault fault) => _faults.Contains(fault);
+    private SimWal Lead(SimWal wal, SyncRule rule)
+    {
+        Detach();
+        Apply(rule);
+        _rule = Has(DatabaseFault.IgnoresReload) ? SyncRule.Never : rule;
+        _shown = _shown with
+        {
+            Server = ServerState.Primary, Obstacle = FollowObstacle.None, NewestTimeline = wal.Timeline.Number,
+        };
+        (Wal, _unreplayed) = (wal, 0);
+        return wal;
+    }
+
+    private bool Has(DatabaseFault fault) => faults.Contains(fault);
 
     private bool Keeps(SimWal? from) => from?.End >= _oldest && from?.End >= Wal?.End - KeptWrites;
 
@@ -286,8 +348,21 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice)
     private void ProceedWithJob(SimServer? source)
     {
         if (source is not null && Now < _jobEndsAtMs) return;
-        if (source?.Wal is { } wal && (_shown.Job == CopyJob.Copy || dice.Below(8) != 7)) Fill(wal);
+        if (_shown.Job == CopyJob.Fetch) EndFetch(source?.Wal);
+        else if (_isFromBackup && dice.Below(4) == 3) _hasBackupFailed = true;
+        else if (source?.Wal is { } wal && (_shown.Job == CopyJob.Copy || dice.Below(8) != 7))
+            Fill(_isFromBackup ? wal.UpTo(wal.End / 2) : wal);
         Detach();
+    }
+
+    /// <summary>The archive has the history of the primary, and fails for good in one case of eight.</summary>
+    private void EndFetch(SimWal? archived)
+    {
+        if (Wal is not { } own || archived is not { } history || own.SharedWith(history) < own.End) return;
+        _hasFetchFailed = dice.Below(8) == 7 || Has(DatabaseFault.CannotFlush);
+        if (_hasFetchFailed) return;
+        (Wal, _replayedAtMs) = (history.UpTo(own.End + FetchedWrites), Now + dice.Between(0, 500));
+        _shown = _shown with { NewestTimeline = Math.Max(_shown.NewestTimeline, Wal.Value.Timeline.Number) };
     }
 
     private void Fill(SimWal wal)

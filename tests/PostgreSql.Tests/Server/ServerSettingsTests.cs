@@ -25,7 +25,7 @@ public sealed class ServerSettingsTests
         ServerLimits.RemoveNote(paths);
         Assert.Equal(["work_mem = '7MB'"], File.ReadLines(paths.AutoConfig).Where(line => line is not ['#', ..]));
 
-        var settings = new OperatorSettings(paths);
+        var settings = new OperatorSettings(paths, () => new ServerOptions(each => each.Default ?? ""));
         settings.Refresh(server.Query);
         Assert.Equal(paths.Config, settings.Usable);
         File.AppendAllText(paths.Config, "work_men = 8MB\n");

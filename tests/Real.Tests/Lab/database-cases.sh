@@ -117,15 +117,14 @@ remove_agents_folder() {
     until_done 300 test -e "$folder/n$primary$data.ocf/pgpass"
 }
 
-# By the steps of the manual.
+# The limit is lowered on each node, and not in the cluster file.
 lower_a_limit() {
     for each in $numbers; do sql "$each" 'alter system set max_connections = 50'; done
     ocf "$primary" resource disable db
-    rm "$folder/n$primary$data/standby.signal"
-    as_postgres "$primary" "$bin/postgres" --single -D "$data" -c "config_file=$data.ocf/postgresql.conf" < /dev/null
     ocf "$primary" resource enable db
     await_health
-    expect "$primary" 'show max_connections' 50
+    ocf "$primary" database restart db
+    for each in $numbers; do expect "$each" 'show max_connections' 50; done
 }
 
 mishaps() {

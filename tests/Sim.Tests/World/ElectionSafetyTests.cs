@@ -41,6 +41,19 @@ public sealed class ElectionSafetyTests
         ["a new primary begins alone"] = Mispromotes((_, step) => step with { Rule = SyncRule.Alone }),
         ["the server chooses its timeline"] = Mispromotes((input, step) =>
             step with { Timeline = input.Local.Position.Timeline + 1 }),
+        ["a former primary resumes"] = input => input is { Attempt: not 0, Local.CanResume: true, State.Record: var record }
+            && CopyRules.Decide(input) is CopyStep.Start
+                ? new CopyStep.Resume(record.Rule)
+                : CopyRules.Decide(input),
+        ["a restore that was cancelled takes effect"] = Replaces<CopyStep.PutBack>(new CopyStep.Adopt()),
+        ["an election is held during a restore"] = input => CopyRules.Decide(
+            input is { Attempt: not 0, State: { Record.Procedure.HoldsElections: true } state }
+                ? input with { State = state with { Record = state.Record.In(DatabaseStage.Checking) } }
+                : input) is var step && step is CopyStep.Commit(var next) && input.Attempt != 0
+            ? new CopyStep.Commit(next with { Procedure = input.State?.Record.Procedure })
+            : step,
+        ["the holders outlast a restore"] = Miswrites((state, next) =>
+            state.Record.Procedure?.Stage == DatabaseStage.Working ? next with { Holders = state.Record.Holders } : next),
     };
 
     public static TheoryData<string> BugNames => [.. Bugs.Keys];
@@ -48,15 +61,18 @@ public sealed class ElectionSafetyTests
     [Fact, Slow]
     public void No_write_is_lost_whoever_is_promoted_and_whenever()
     {
-        var successions = 0;
+        var (successions, resumptions, restores) = (0, 0, 0);
         for (var seed = 0; seed < 300; seed++)
         {
             var copies = new UnfencedCopies(seed, CopyRules.Decide);
             if (copies.Run() is { } offence) Assert.Fail($"seed {seed}: {offence}");
             successions += copies.Successions;
+            resumptions += copies.Resumptions;
+            restores += copies.Restores;
         }
 
         Assert.InRange(successions, 1000, int.MaxValue);
+        Assert.InRange(Math.Min(resumptions, restores), 20, int.MaxValue);
     }
 
     [Theory, Slow, MemberData(nameof(BugNames))]

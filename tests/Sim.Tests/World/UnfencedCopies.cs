@@ -5,7 +5,8 @@ namespace Ocf.Sim.Tests;
 
 /// <summary>
 /// Keepers without a manager or fencing: any of them may be promoted at any time, and nothing stops a former primary.
-/// Each reads the state late, its writes land late and in any order, and its members are made up.
+/// Each reads the state late, its writes land late and in any order, and its members are made up. An operator
+/// orders and cancels restores at any time.
 /// </summary>
 internal sealed class UnfencedCopies
 {
@@ -21,6 +22,7 @@ internal sealed class UnfencedCopies
     private SimWal? _acknowledged;
     private SimWal? _newest;
     private ulong _lastId;
+    private int _restoredTimeline;
     private string? _offence;
 
     public UnfencedCopies(int seed, Func<CopyInput, CopyStep> rules)
@@ -33,6 +35,10 @@ internal sealed class UnfencedCopies
     /// <summary>The promotions that had acknowledged writes to keep.</summary>
     public int Successions { get; private set; }
 
+    public int Resumptions { get; private set; }
+
+    public int Restores { get; private set; }
+
     private NodeSet Nodes => NodeSet.FirstNodes(_machines.Length);
 
     /// <summary>Null if nothing went wrong.</summary>
@@ -42,15 +48,37 @@ internal sealed class UnfencedCopies
         {
             var machine = _machines[_random.Next(_machines.Length)];
             if (OneIn(25)) Disturb(machine);
+            if (OneIn(_history[^1].Record.Procedure is { HoldsElections: true } ? 100 : 1500)) OrderRestore(machine);
             if (OneIn(2)) Serve(machine);
             else if (!machine.IsStalled) Keep(machine);
             if (_writes.Count == 0 || OneIn(2)) continue;
             var next = _random.Next(_writes.Count);
             _history.Add(_writes[next](_history[^1]));
             _writes.RemoveAt(next);
+            if (_history[^1].Record.Primary != _history[^2].Record.Primary) NoteRestore(_history[^1].Record.Primary);
         }
 
         return _offence;
+    }
+
+    /// <summary>A keeper of 0.3.0 knows no procedures, so the manager begins none beside it.</summary>
+    private void OrderRestore(Machine worker)
+    {
+        if (_history[^1] is not { Record.Primary: not null } state || _machines.Any(each => each.IsOld)) return;
+        var next = state.Record.Procedure is { HoldsElections: true }
+            ? state.Record.In(DatabaseStage.Failed)
+            : state.Record with { Procedure = new(NextId(), new(DatabaseTask.Restore), DatabaseStage.Stopping, worker.Node, Nodes) };
+        _history.Add(new(next, state.Revision + 1, state.Reports));
+    }
+
+    /// <summary>Only the commit that names restored data gives writes up, also those that old primaries still take.</summary>
+    private void NoteRestore(CopyName? primary)
+    {
+        if (_machines.FirstOrDefault(each => each.Node == primary?.Node) is not { Made: var (made, wal) }
+            || made.Id != primary?.Id) return;
+        if (wal.Timeline.Number <= _newest?.Timeline.Number) _offence = "a timeline is used twice";
+        (_acknowledged, _newest, _restoredTimeline) = (wal.Timeline.Parent, wal, wal.Timeline.Number);
+        Restores++;
     }
 
     private void Disturb(Machine machine)
@@ -62,7 +90,9 @@ internal sealed class UnfencedCopies
         if (OneIn(8))
         {
             (machine.Attempt, machine.Step, machine.Seen) = (0, null, _history.Count - 1);
+            machine.IsAtRest |= machine.Local.Server == ServerState.Primary && !machine.IsOld && OneIn(2);
             machine.Stop();
+            if (machine.Made is not null) return;
             if (OneIn(10) && _newest is not null) Replace(machine, null, CopyData.None);
             else if (!machine.IsOld && OneIn(4)) Damage(machine);
         }
@@ -122,11 +152,12 @@ internal sealed class UnfencedCopies
     {
         History = machine.Wal?.History, TornBytes = TornBytes, IsAttached = machine.IsAttached,
         Checked = machine.Checked, Silence = TimeSpan.FromMinutes(machine.Source is null && OneIn(5) ? 1 : 0),
-        Stall = TimeSpan.FromMinutes(machine.IsSlow && OneIn(20) ? 1 : 0),
+        Stall = TimeSpan.FromMinutes(machine.IsSlow && OneIn(20) ? 1 : 0), Replacement = machine.Made?.Data,
     };
 
     private LocalCopy Observe(Machine machine)
     {
+        if (machine.Made is not null) return LocalCopy.Empty with { Data = CopyData.Partial };
         if (machine is not { Wal: { } wal, Local: var local }) return machine.Local;
         if (machine.IsIncomplete) return LocalCopy.Empty with { Data = CopyData.Partial, IsIncomplete = true };
         var isStandby = local.Server == ServerState.Standby;
@@ -135,6 +166,7 @@ internal sealed class UnfencedCopies
         return local with
         {
             System = wal.Timeline.System, Forks = wal.History.LastForks, IsFinal = isFinal,
+            CanResume = machine.IsAtRest,
             Position = wal.Position with { Lsn = wal.Position.Lsn + (isFinal ? 0 : TornBytes) },
             Server = isStandby && !machine.IsOpen ? ServerState.Starting : local.Server,
             IsReplaying = isStandby && !machine.HasReplayed,
@@ -158,7 +190,7 @@ internal sealed class UnfencedCopies
                 Replace(machine, new SimWal(new SimTimeline(NextId(), 1, null), 1), CopyData.Whole);
                 break;
             case CopyStep.Start:
-                machine.Local = machine.Local with { Server = ServerState.Standby };
+                (machine.Local, machine.IsAtRest) = (machine.Local with { Server = ServerState.Standby }, false);
                 break;
             case CopyStep.Follow follow:
                 machine.Detach();
@@ -194,6 +226,18 @@ internal sealed class UnfencedCopies
             case CopyStep.Promote promote:
                 Promote(machine, promote);
                 break;
+            case CopyStep.Resume resume:
+                Resume(machine, resume.Rule);
+                break;
+            case CopyStep.Replace:
+                Restore(machine);
+                break;
+            case CopyStep.Adopt or CopyStep.PutBack:
+                (var made, machine.Made) = (Assert.NotNull(machine.Made), null);
+                if (step is CopyStep.PutBack) break;
+                Replace(machine, made.Wal, CopyData.Whole);
+                machine.Local = machine.Local with { Id = made.Data.Id };
+                break;
             default:
                 machine.Attempt = 0;
                 if (step is not CopyStep.Decline) machine.Stop();
@@ -214,6 +258,24 @@ internal sealed class UnfencedCopies
         _newest = machine.Wal;
         if (_acknowledged is not null) Successions++;
         if (before.SharedWith(_acknowledged) < _acknowledged?.End) _offence = "a promotion loses a write";
+    }
+
+    private void Resume(Machine machine, SyncRule rule)
+    {
+        var wal = Assert.NotNull(machine.Wal);
+        machine.Local = machine.Local with { Server = ServerState.Primary, Rule = machine.Rule = rule };
+        (machine.IsAtRest, Resumptions) = (false, Resumptions + 1);
+        if (_machines.Any(each => each.Wal?.Timeline == wal.Timeline && each.Wal?.End > wal.End))
+            _offence = "a timeline forks without a new number";
+    }
+
+    private void Restore(Machine machine)
+    {
+        if (_acknowledged?.UpTo(_acknowledged.Value.End / 2 + 1) is not { } target) return;
+        machine.Stop();
+        var record = _history[machine.Seen].Record;
+        var timeline = new SimTimeline(record.System, record.Timeline + 1, target);
+        machine.Made = (new(record.Procedure?.Id ?? 0, NextId(), record.System, timeline.Number), new(timeline, target.End + 1));
     }
 
     private void Serve(Machine machine)
@@ -245,6 +307,7 @@ internal sealed class UnfencedCopies
 
     private void Acknowledge(SimWal wal)
     {
+        if (wal.Timeline.Number < _restoredTimeline) return;
         if (wal.Timeline != _newest?.Timeline && wal.SharedWith(_newest) < wal.End)
             _offence = "a former primary acknowledges a write";
         if (!(wal.End <= _acknowledged?.End)) _acknowledged = wal;
@@ -254,7 +317,7 @@ internal sealed class UnfencedCopies
     {
         machine.Stop();
         (machine.Wal, machine.Local) = (wal, LocalCopy.Empty with { Data = data, Id = NextId() });
-        (machine.IsRolledBack, machine.IsIncomplete) = (false, false);
+        (machine.IsRolledBack, machine.IsIncomplete, machine.IsAtRest) = (false, false, false);
     }
 
     private ulong NextId() => ++_lastId << 32;
@@ -310,6 +373,12 @@ internal sealed class UnfencedCopies
         public bool IsIncomplete { get; set; }
 
         public bool IsRolledBack { get; set; }
+
+        /// <summary>It was stopped cleanly as a primary, and has unlogged rows.</summary>
+        public bool IsAtRest { get; set; }
+
+        /// <summary>Restored data, beside which its own is set aside.</summary>
+        public (Replacement Data, SimWal Wal)? Made { get; set; }
 
         public bool IsAttached { get; set; }
 

@@ -38,12 +38,10 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
     public CopyStep Decide()
     {
         var isOwn = Record.Attempt == input.Attempt;
-        // While its commit was under way, the winner may have begun to fetch from a late answer, or been killed.
-        if (isOwn && !Record.IsElecting)
-            return StandbyRules.Freeze(Local) ?? new CopyStep.Promote(Record.Timeline, Record.Rule);
+        if (isOwn && !Record.IsElecting) return TakeOffice();
         var isHopeless = Record.Forced != input.Self
             && (Record.IsForeign(Local) || !Succession.Missing(_state, input.Nodes, Reachable).IsEmpty);
-        if (isHopeless || input.Age >= Timeout) return GiveUp(input);
+        if (isHopeless || input.Age >= Timeout || Record.Procedure is { HoldsElections: true }) return GiveUp(input);
         if (!isOwn)
             return new CopyStep.Commit(
                 Record with { Attempt = input.Attempt, Term = Record.Term + 1, IsElecting = true });
@@ -59,13 +57,38 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
         var mayGetProof = input.Age < ForcedTimeout && IsProof(answered | Reachable.Those(_state.Runs));
         if ((!IsProof(usable) && (!isForced || mayGetProof))
             || (input.Age < AnswerTimeout && !(Reachable - usable).Those(MayBeAhead).IsEmpty))
-            return StandbyRules.Freeze(Local) ?? new CopyStep.Wait();
+            return Freeze() ?? new CopyStep.Wait();
         if (!isForced && Succession.IsAmbiguous(_state, answered)) return GiveUp(input);
         if (Local.Data == CopyData.Whole) return CatchUp(usable, isForced);
         return _state.ReportsOf(answered).All(each => each.Copy.Data == CopyData.None)
             ? StandbyRules.Freeze(Local) ?? new CopyStep.Create()
             : GiveUp(input);
     }
+
+    /// <summary>
+    /// While its commit was under way, the winner may have begun to fetch from a late answer, or been killed. One that
+    /// was to resume then needs a timeline after all.
+    /// </summary>
+    private CopyStep TakeOffice()
+    {
+        if (Local is { CanResume: true, Server: ServerState.Down }
+            && Local.Position == new WalPosition(Record.Timeline, Record.ResumedAt))
+            return new CopyStep.Resume(Record.Rule);
+        if (StandbyRules.Freeze(Local) is { } freeze) return freeze;
+        return Local.Position.Timeline < Record.Timeline
+            ? new CopyStep.Promote(Record.Timeline, Record.Rule)
+            : new CopyStep.Commit(Record with { Timeline = Local.Position.Timeline + 1 });
+    }
+
+    /// <summary>The highest timeline that the record has given out, or that a copy of this database knows.</summary>
+    private int UsedTimeline => _state.Reports.Where(each => each.Copy.System == Local.System)
+        .Select(each => Math.Max(each.Copy.NewestTimeline, each.Copy.Position.Timeline)).Append(Record.Timeline).Max();
+
+    private bool Resumes =>
+        StandbyRules.MayResume(Record, input) && Record.Forced != input.Self && UsedTimeline == Local.Position.Timeline;
+
+    /// <summary>A server that is down is frozen too, and one that resumes has nothing to replay.</summary>
+    private CopyStep? Freeze() => Resumes ? null : StandbyRules.Freeze(Local);
 
     private bool IsProof(NodeSet copies) => Succession.Missing(_state, input.Nodes, copies).IsEmpty;
 
@@ -101,7 +124,7 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
         ];
         if (others is not [var best, ..] || !Local.Position.IsBehind(best.Copy.Position)
             || (isForced && Local.Obstacle != FollowObstacle.None))
-            return StandbyRules.Freeze(Local) ?? new CopyStep.Commit(Win(others, isForced));
+            return Freeze() ?? new CopyStep.Commit(Win(others, isForced));
         // A copy that is ahead of all sources seems within reach only until this one is final.
         var source = Array.Find(others, each => each.Copy.IsSource && IsAhead(each.Node))?.Node;
         // Until it is frozen, a copy may only seem to be behind.
@@ -115,18 +138,18 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
     private DatabaseRecord Win(CopyReport[] others, bool isForced)
     {
         var isAsync = input.Settings.Mode == ReplicationMode.Async;
-        var rule = isAsync ? SyncRule.Alone : SyncRule.Awaiting(others.Select(each => each.Name));
+        var awaited = others.Where(each => !input.NeverSync.Contains(each.Node)).Select(each => each.Name);
+        var rule = isAsync ? SyncRule.Alone : SyncRule.Awaiting(awaited);
         var level = others.Where(each => each.Copy.Position == Local.Position).Select(each => each.Name).ToArray();
         IReadOnlyList<CopyName> complete = level.Length > 0 ? level[..1]
             : isForced || Record.Near.Count > 0 ? []
             : Record.Primary is { } former && former.Node != input.Self ? new[] { former }
             : Record.Holders;
-        var used = _state.Reports.Where(each => each.Copy.System == Local.System)
-            .Max(each => Math.Max(each.Copy.NewestTimeline, each.Copy.Position.Timeline));
-        return Record with
+        return (Record.Procedure?.Stage == DatabaseStage.Switching ? Record.In(DatabaseStage.Following) : Record) with
         {
             System = Local.System, Primary = input.Name, IsElecting = false, Forced = null, Rule = rule,
-            Timeline = Math.Max(Record.Timeline, used) + (isForced && Record.Primary is null ? UnknownTimelines : 1),
+            Timeline = UsedTimeline + (Resumes ? 0 : isForced && Record.Primary is null ? UnknownTimelines : 1),
+            ResumedAt = Resumes ? Local.Position.Lsn : 0,
             Holders = PrimaryRules.Widen(complete, rule, _state.Exists), Near = isAsync ? level : [],
         };
     }

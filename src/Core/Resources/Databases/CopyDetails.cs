@@ -40,7 +40,29 @@ internal sealed record CopyDetails
 
     /// <summary>The result of the last check of this upstream; null unless it has ended and succeeded.</summary>
     public UpstreamWal? Checked { get; init; }
+
+    /// <summary>The archive has not given the WAL that it needs, since it last streamed.</summary>
+    public bool HasFetchFailed { get; init; }
+
+    /// <summary>A copy from a backup has failed, since it last streamed.</summary>
+    public bool HasBackupFailed { get; init; }
+
+    /// <summary>Null unless a procedure has begun to replace the data. It is stored with the data.</summary>
+    public Replacement? Replacement { get; init; }
+
+    /// <summary>The last check or work that this keeper has begun for a procedure.</summary>
+    public ProcedureWork? Work { get; init; }
 }
+
+/// <summary>New data that a procedure makes. It counts as partial until the record names it.</summary>
+/// <param name="Procedure">See <see cref="DatabaseProcedure.Id"/>.</param>
+/// <param name="Id">See <see cref="CopyName"/>. Zero until the data is complete.</param>
+/// <param name="Timeline">Its last one, which no other copy of that system has.</param>
+internal sealed record Replacement(ulong Procedure, ulong Id = 0, ulong System = 0, int Timeline = 0);
+
+/// <summary>What a keeper does in the background for a <see cref="DatabaseProcedure.Round"/>.</summary>
+/// <param name="Failure">Null while it runs, and empty if it has succeeded.</param>
+internal sealed record ProcedureWork(ulong Round, string? Failure);
 
 /// <summary>The WAL of an upstream, as its server describes it.</summary>
 /// <param name="HasSegment">It still has the segment from which the standby would stream.</param>

@@ -17,7 +17,7 @@ internal static class CopyRules
         if (local.IsIncomplete && state.ReportOf(input.Self) is { Copy: var last })
             local = local with { System = last.System, Id = last.Id, Position = last.Position, Forks = last.Forks };
         if (local is { Data: CopyData.Whole, Server: ServerState.Down } && !record.IsForeign(local))
-            local = local with { Server = ServerState.Starting, IsReplaying = true };
+            local = local with { Server = ServerState.Starting, IsReplaying = !local.CanResume };
         if (local.Server == ServerState.Primary && input.Details.Stall > PrimaryRules.SlowFlush)
             local = local with { CannotFlush = true };
         return new(input.Self, record.Election, local);
@@ -32,9 +32,12 @@ internal static class CopyRules
         if (local is { IsIncomplete: true, Upstream: not null }) return new CopyStep.Detach();
         if (input.State is not { } state || local.IsIncomplete)
             return isPrimary || input.Attempt == 0 ? new CopyStep.Wait() : Candidacy.GiveUp(input);
-        if (isPrimary) return PrimaryRules.Decide(input, state);
-        if (IsRolledBack(input)) return new CopyStep.Renew();
-        return input.Attempt == 0 ? StandbyRules.Decide(input, state) : new Candidacy(input, state).Decide();
+        if (!isPrimary && IsRolledBack(input)) return new CopyStep.Renew();
+        if (!isPrimary && input.Attempt != 0) return new Candidacy(input, state).Decide();
+        var step = isPrimary
+            ? PrimaryRules.Decide(input, state)
+            : ReplacementRules.Decide(input, state) ?? StandbyRules.Decide(input, state);
+        return step is CopyStep.Wait ? ProcedureRules.Decide(input, state) ?? step : step;
     }
 
     /// <summary>A stop needs no help from the server, and leaves the copy frozen.</summary>

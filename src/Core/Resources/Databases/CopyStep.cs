@@ -13,6 +13,9 @@ internal sealed record CopyInput(
     DatabaseSettings Settings, NodeId Self, NodeSet Nodes, NodeSet Members, DatabaseState? State, LocalCopy Local,
     CopyDetails Details, ulong Attempt, TimeSpan Age)
 {
+    /// <summary>The nodes for whose copies no commit is to wait.</summary>
+    public NodeSet NeverSync { get; init; }
+
     public CopyName Name => new(Self, Local.Id);
 }
 
@@ -69,7 +72,26 @@ internal abstract record CopyStep
     public sealed record Rewind(NodeId Node) : CopyStep;
 
     /// <inheritdoc cref="Rewind"/>
-    public sealed record Copy(NodeId Node) : CopyStep;
+    /// <param name="IsFromBackup">That node gives only its history and its newest WAL.</param>
+    public sealed record Copy(NodeId Node, bool IsFromBackup = false) : CopyStep;
+
+    /// <summary>
+    /// Begins to fetch some of the WAL that the primary has removed. The job takes from the archive only files of that
+    /// primary's history, so the copy gets nothing that a stream would not have brought.
+    /// </summary>
+    public sealed record Fetch(NodeId Node) : CopyStep;
+
+    /// <summary>Checks in the background whether this node can do its part. It changes no data.</summary>
+    public sealed record Examine(DatabaseProcedure Procedure) : CopyStep;
+
+    /// <summary>Begins the job that sets the data aside, and makes a <see cref="Replacement"/>.</summary>
+    public sealed record Replace(DatabaseProcedure Procedure) : CopyStep;
+
+    /// <summary>Makes the replacement this node's copy.</summary>
+    public sealed record Adopt : CopyStep;
+
+    /// <summary>Deletes the replacement. The data that was set aside returns, with its id.</summary>
+    public sealed record PutBack : CopyStep;
 
     /// <summary>Replaces the record, if its entry still has the revision of the input.</summary>
     public sealed record Commit(DatabaseRecord Record) : CopyStep;
@@ -80,6 +102,9 @@ internal abstract record CopyStep
     /// Promotes the server to exactly that timeline. Until it has loaded the rule, it acknowledges nothing.
     /// </summary>
     public sealed record Promote(int Timeline, SyncRule Rule) : CopyStep;
+
+    /// <summary>Starts a copy that <see cref="LocalCopy.CanResume"/> as the primary, with that rule.</summary>
+    public sealed record Resume(SyncRule Rule) : CopyStep;
 
     /// <summary>Ends the attempt, and its action with <see cref="DatabaseSettings.Declined"/>.</summary>
     public sealed record Decline : CopyStep;

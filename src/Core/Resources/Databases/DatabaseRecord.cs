@@ -40,11 +40,17 @@ internal sealed partial record SyncRule(bool IsAlone, [Max(SyncRule.MaxAwaited)]
 /// <param name="Attempt">The promotion that has opened the last election.</param>
 /// <param name="Term">Counts the elections.</param>
 /// <param name="Forced">The node that an operator lets win the next election without a proof.</param>
+/// <param name="ResumedAt">Where a primary has last continued its timeline after a clean stop.</param>
+/// <param name="Former">What the last upgrade has replaced, until that is undone or the next is ready.</param>
 [Wire, Since(FeatureLevel.Databases)]
 internal sealed partial record DatabaseRecord(
     ulong Generation, [Fixed64] ulong System, int Timeline, CopyName? Primary, SyncRule Rule,
     [Max(NodeSet.Capacity)] IReadOnlyList<CopyName> Holders, [Max(NodeSet.Capacity)] IReadOnlyList<CopyName> Near,
-    [Fixed64] ulong Attempt = 0, ulong Term = 0, bool IsElecting = false, NodeId? Forced = null)
+    [Fixed64] ulong Attempt = 0, ulong Term = 0, bool IsElecting = false, NodeId? Forced = null,
+    [Since(FeatureLevel.DatabaseProcedures)] ulong ResumedAt = 0,
+    [Since(FeatureLevel.DatabaseProcedures)] DatabaseProcedure? Procedure = null,
+    [Since(FeatureLevel.DatabaseProcedures)] FormerDatabase? Former = null,
+    [Since(FeatureLevel.DatabaseProcedures)] LeftTimelines? Left = null)
 {
     public static DatabaseRecord None { get; } = new(0, 0, 0, null, SyncRule.Never, [], []);
 
@@ -52,6 +58,9 @@ internal sealed partial record DatabaseRecord(
     public ulong Election => Attempt ^ Term;
 
     public DatabaseRecord Forcing(NodeId node) => this with { Forced = node };
+
+    public DatabaseRecord In(DatabaseStage stage) =>
+        Procedure is { } procedure ? this with { Procedure = procedure with { Stage = stage } } : this;
 
     /// <summary>Whether that is another database than the cluster's.</summary>
     public bool IsForeign(LocalCopy copy) =>

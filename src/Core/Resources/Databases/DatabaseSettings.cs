@@ -28,11 +28,25 @@ internal sealed record DatabaseSettings(ReplicationMode Mode, ulong MaxLagBytes,
     public const int Declined = 75;
 
     public const string ModeKey = "replication", MaxLagKey = "max_lag", NodesKey = "nodes";
+    public const string NeverSyncKey = "never_sync", StanzaKey = "pgbackrest";
+    public const string RestoreKey = "restore_command", BackupKey = "restore_backup_command";
 
     private const ulong DefaultMaxLagBytes = 16 << 20;
 
-    public static DatabaseSettings Of(Resource resource) =>
-        Read(key => resource.Parameters.FirstOrDefault(each => each.Key == key).Value, out _);
+    /// <summary>The nodes for whose copies no commit waits.</summary>
+    public IReadOnlyList<string> NeverSyncNames { get; init; } = [];
+
+    /// <summary>The agent can fetch WAL from an archive.</summary>
+    public bool HasArchive { get; init; }
+
+    /// <summary>It can fetch base backups too.</summary>
+    public bool HasBackups { get; init; }
+
+    public static DatabaseSettings Of(Resource resource) => Read(ParametersOf(resource), out _);
+
+    /// <summary>Gives null for a parameter that is not set.</summary>
+    public static Func<string, string?> ParametersOf(Resource resource) =>
+        key => resource.Parameters.FirstOrDefault(each => each.Key == key && each.Value != "").Value;
 
     /// <param name="parameter">Gives null for one that is not set.</param>
     /// <param name="fault">The first parameter that is wrong. Its default stands in for it.</param>
@@ -50,10 +64,19 @@ internal sealed record DatabaseSettings(ReplicationMode Mode, ulong MaxLagBytes,
         fault = mode is null ? (ModeKey, $"'{ModeKey}' is sync, strict or async, not '{word}'")
             : lag is null ? (MaxLagKey, $"'{MaxLagKey}' is a size in B, kB, MB or GB, such as 16MB, not '{size}'")
             : size is not null && mode != ReplicationMode.Async ? (MaxLagKey, $"'{MaxLagKey}' needs '{ModeKey}: async'")
+            : Has(StanzaKey) && (Has(RestoreKey) || Has(BackupKey))
+                ? (StanzaKey, $"'{StanzaKey}' stands for '{RestoreKey}' and '{BackupKey}'; give either it or them")
+            : Has(BackupKey) && !Has(RestoreKey) ? (BackupKey, $"a backup needs its WAL; give '{RestoreKey}' too")
             : null;
-        return new DatabaseSettings(
-            mode ?? ReplicationMode.Sync, lag ?? DefaultMaxLagBytes,
-            parameter(NodesKey)?.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries) ?? []);
+        return new DatabaseSettings(mode ?? ReplicationMode.Sync, lag ?? DefaultMaxLagBytes, NamesIn(NodesKey))
+        {
+            NeverSyncNames = NamesIn(NeverSyncKey), HasArchive = Has(StanzaKey) || Has(RestoreKey),
+            HasBackups = Has(StanzaKey) || Has(BackupKey),
+        };
+
+        bool Has(string key) => parameter(key) is not null;
+
+        string[] NamesIn(string key) => parameter(key)?.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries) ?? [];
     }
 
     /// <summary>Reads a size with PostgreSQL's units, which are powers of 1,024. Null if the text is none.</summary>
@@ -68,6 +91,8 @@ internal sealed record DatabaseSettings(ReplicationMode Mode, ulong MaxLagBytes,
     }
 
     public bool Admits(string node) => NodeNames.Count == 0 || NodeNames.Any(each => NodeName.Same(each, node));
+
+    public bool IsNeverSync(string node) => NeverSyncNames.Any(each => NodeName.Same(each, node));
 
     public NodeSet NodesIn(ClusterConfiguration cluster) =>
         cluster.MemberNodes.Those(node => Admits(cluster.NameOf(node)));

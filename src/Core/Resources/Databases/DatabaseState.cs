@@ -19,6 +19,10 @@ internal sealed record DatabaseState(DatabaseRecord Record, ulong Revision, IRea
             ? report
             : null;
 
+    /// <summary>The highest on which a copy has WAL. The record may have given out one that was never begun.</summary>
+    public int Timeline => Reports.Where(each => Exists(each.Name)).Max(each => (int?)each.Copy.Position.Timeline)
+        ?? Record.Timeline;
+
     /// <param name="value">Null if the entry is gone.</param>
     public DatabaseState With(string key, string? value, ulong revision)
     {
@@ -50,6 +54,13 @@ internal sealed record DatabaseState(DatabaseRecord Record, ulong Revision, IRea
 
     /// <summary>Whether a keeper ran a server there when it last reported.</summary>
     public bool Runs(NodeId node) => ReportOf(node) is { Copy.Server: not ServerState.Down };
+
+    /// <summary>Whether both ends report a stream from the primary to that node.</summary>
+    public bool Streams(NodeId node) => ReportOf(node) is { Copy.IsStreaming: true } own
+        && Serving?.Copy.Streams.Any(each => each.Copy == own.Name) == true;
+
+    /// <summary>The logical slots of the primary that a failover to that node would lose.</summary>
+    public string[] SlotsLackingOn(NodeId node) => [.. Serving?.Copy.Slots.Except(ReportOf(node)?.Copy.Slots ?? []) ?? []];
 
     /// <summary>A position from before the election may have grown since, by writes that were acknowledged.</summary>
     public bool HasAnswered(NodeId node) =>

@@ -41,6 +41,11 @@ internal enum CopyJob
     None,
     Rewind,
     Copy,
+
+    /// <summary>Adds WAL from the archive. The data stays whole, and the server runs.</summary>
+    Fetch,
+    Restore,
+    Upgrade,
 }
 
 /// <summary>The end of a copy's flushed WAL.</summary>
@@ -81,6 +86,11 @@ internal readonly partial record struct WalStream(CopyName Copy, ulong Flushed, 
 /// <param name="Forks">Those that lead to its position.</param>
 /// <param name="CannotFlush">Of a primary: its disk takes no WAL, so commits wait.</param>
 /// <param name="IgnoresReload">Its settings do not load, so as a new primary it would acknowledge nothing.</param>
+/// <param name="Version">The major version of its programs; zero if its keeper knows no procedures.</param>
+/// <param name="StartedIn">The <see cref="DatabaseProcedure.Round"/> in which its server was started.</param>
+/// <param name="CanResume">
+/// It was stopped cleanly as a primary, and a start as a standby would empty its unlogged tables or keep a limit high.
+/// </param>
 [Wire]
 internal sealed partial record LocalCopy(
     [Max(NodeSet.Capacity)] IReadOnlyList<WalStream> Streams, CopyData Data = CopyData.None,
@@ -93,7 +103,11 @@ internal sealed partial record LocalCopy(
     [Since(FeatureLevel.CopyConditions)] bool IsIncomplete = false,
     [Since(FeatureLevel.CopyConditions)] TimelineForks? Forks = null,
     [Since(FeatureLevel.CopyConditions)] bool CannotFlush = false,
-    [Since(FeatureLevel.CopyConditions)] bool IgnoresReload = false)
+    [Since(FeatureLevel.CopyConditions)] bool IgnoresReload = false,
+    [Since(FeatureLevel.DatabaseProcedures), Max(ServerPlace.MaxVersion)] int Version = 0,
+    [Since(FeatureLevel.DatabaseProcedures), Fixed64] ulong StartedIn = 0,
+    [Since(FeatureLevel.DatabaseProcedures)] bool CanResume = false,
+    [Since(FeatureLevel.DatabaseProcedures)] ServerFacts? Facts = null)
 {
     /// <summary>In bytes.</summary>
     public const int MaxFault = 1024;
@@ -102,6 +116,8 @@ internal sealed partial record LocalCopy(
 
     /// <summary>Whether another copy can fetch WAL from it, which takes a session.</summary>
     public bool IsSource => Server >= ServerState.Standby && !IsUnreachable;
+
+    public IReadOnlyList<string> Slots => Facts?.Slots ?? [];
 
     public bool CannotFollow(NodeId node) => Upstream == node && Obstacle != FollowObstacle.None;
 }
@@ -124,7 +140,7 @@ internal sealed partial record CopyReport(NodeId Node, [Fixed64] ulong Election,
     {
         Copy = new LocalCopy(
             [], Copy.Data, Copy.System, Copy.Id, ServerState.Down, Copy.Position, Copy.NewestTimeline,
-            IsIncomplete: Copy.IsIncomplete, Forks: Copy.Forks),
+            IsIncomplete: Copy.IsIncomplete, Forks: Copy.Forks, Version: Copy.Version),
     };
 
     public string ToText() => DatabaseKeys.TextOf(this);

@@ -30,7 +30,8 @@ internal static class PrimaryRules
         WalStream[] streams =
             [.. local.Streams.Where(each => IsUsable(each.Copy)).OrderBy(each => each.Copy.Node.Index)];
         // A commit that only an unreachable standby has would force its promotion, so that one is the last resort.
-        var hasReachable = streams.Any(each => input.Members.Contains(each.Copy.Node) && IsReachable(each.Copy));
+        var hasReachable = streams.Any(
+            each => (input.Members - input.NeverSync).Contains(each.Copy.Node) && IsReachable(each.Copy));
         var rule = ChooseRule(
             input, [.. streams.Select(each => each.Copy).Where(IsWanted)], [.. record.Rule.Awaited.Where(IsWanted)]);
         // What was acknowledged under an earlier rule lies before the barrier.
@@ -47,7 +48,8 @@ internal static class PrimaryRules
         };
         return next != record ? new CopyStep.Commit(next) : new CopyStep.Wait(!hasCaughtUp && input.Age < Grace);
 
-        bool IsWanted(CopyName copy) => IsUsable(copy) && (!hasReachable || IsReachable(copy));
+        bool IsWanted(CopyName copy) =>
+            IsUsable(copy) && !input.NeverSync.Contains(copy.Node) && (!hasReachable || IsReachable(copy));
 
         bool IsReachable(CopyName copy) => state.ReportOf(copy.Node) is { Copy.IsUnreachable: false };
 

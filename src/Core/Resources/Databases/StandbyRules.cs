@@ -9,7 +9,11 @@ internal static class StandbyRules
     {
         var (local, record) = (input.Local, state.Record);
         if (record.IsForeign(local) && record.Forced != input.Self)
-            return local.Server == ServerState.Down ? new CopyStep.Wait() : new CopyStep.Stop();
+            return local.Server != ServerState.Down ? new CopyStep.Stop()
+                : IsSuperseded(record, local) && state.Serving is { } serving ? Repair(input, record, serving.Node)
+                : new CopyStep.Wait();
+        // The manager may promote it again. In the election of another copy it must be able to send its WAL.
+        if (!record.IsElecting && MayResume(record, input)) return new CopyStep.Wait();
         if (record is not { IsElecting: false, Primary.Node: var primary } || primary == input.Self
             || record.IsForeign(local))
             return Freeze(local) ?? new CopyStep.Wait();
@@ -22,6 +26,14 @@ internal static class StandbyRules
         if (local.Data != CopyData.Whole || local.CannotFollow(primary)) return Repair(input, record, primary);
         return UpstreamRules.Follow(input, state, primary) ?? new CopyStep.Wait();
     }
+
+    /// <summary>
+    /// Whether the copy may go on with its own timeline, which no other copy has continued. A snapshot that is restored
+    /// would write the same positions again, so no primary resumes twice at one position.
+    /// </summary>
+    public static bool MayResume(DatabaseRecord record, CopyInput input) =>
+        input.Local is { CanResume: true, Server: ServerState.Down, Position: var end } && end.Lsn > record.ResumedAt
+        && (record.Primary is null || record.Primary == input.Name) && end.Timeline >= record.Timeline;
 
     /// <summary>Whether the copy acknowledges nothing to any primary, and shows all that it has.</summary>
     public static bool IsFrozen(LocalCopy local) => local is { Upstream: null, Job: CopyJob.None }
@@ -38,13 +50,23 @@ internal static class StandbyRules
         : local is { IsFinal: true, IsReplaying: false } ? null
         : new CopyStep.Wait(IsUrgent: true);
 
+    /// <summary>The operator has ordered that the copies get another database, so a foreign one is set aside.</summary>
+    private static bool IsSuperseded(DatabaseRecord record, LocalCopy local) =>
+        record.Procedure is { Stage: DatabaseStage.Following, Goal.Task: DatabaseTask.Restore or DatabaseTask.Upgrade }
+        && record.Procedure.Concerns(local);
+
     /// <summary>
     /// The primary may just have died, and a holder may then have the only copy of a write. So it keeps its data until
     /// the primary has committed a record without it. A rewind undoes only WAL that was replayed.
     /// </summary>
     private static CopyStep Repair(CopyInput input, DatabaseRecord record, NodeId primary) =>
         record.Holders.Contains(input.Name) || !input.Members.Contains(primary) ? new CopyStep.Wait()
-        : input.Local is not { Data: CopyData.Whole, Obstacle: FollowObstacle.Diverged } ? new CopyStep.Copy(primary)
+        : input.Local is not { Data: CopyData.Whole, Obstacle: FollowObstacle.Diverged }
+            ? new CopyStep.Copy(primary, MayUseBackup(input, record))
         : input.Local.IsReplaying ? new CopyStep.Wait()
         : new CopyStep.Rewind(primary);
+
+    /// <summary>Just after an upgrade all backups are of the former version.</summary>
+    private static bool MayUseBackup(CopyInput input, DatabaseRecord record) => input.Settings.HasBackups
+        && !input.Details.HasBackupFailed && record.Procedure is not { IsOpen: true, Goal.Task: DatabaseTask.Upgrade };
 }

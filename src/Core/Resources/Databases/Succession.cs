@@ -11,8 +11,8 @@ internal static class Succession
     /// <summary>The promotion score of an instance that has the role, or is taking it.</summary>
     public const int PrimaryScore = 1000;
 
-    private const int ForcedScore = 500, CompleteScore = 100, HolderScore = 50, StandbyScore = 10;
-    private const int FetchingScore = 3, ReplayingScore = 2, LastResortScore = 1;
+    private const int ForcedScore = 500, ChosenScore = 200, CompleteScore = 100, HolderScore = 50, StandbyScore = 10;
+    private const int SlotlessScore = 5, FetchingScore = 3, ReplayingScore = 2, LastResortScore = 1;
 
     /// <summary>
     /// The nodes whose copies are waited for; empty if those present have every acknowledged write between them. The
@@ -65,7 +65,8 @@ internal static class Succession
     {
         var (record, own) = (state.Record, state.ReportOf(node)?.Copy ?? LocalCopy.Empty);
         var hasData = own.Data == CopyData.Whole || state.ReportsOf(present).All(it => it.Copy.Data == CopyData.None);
-        if (!hasData || !nodes.Contains(node)) return Score.MinusInfinity;
+        if (!hasData || !nodes.Contains(node) || record.Procedure is { HoldsElections: true })
+            return Score.MinusInfinity;
         if (record.Forced == node) return ForcedScore;
         if (!IsProvable(state, nodes, present, node)) return Score.MinusInfinity;
 
@@ -73,17 +74,26 @@ internal static class Succession
         var name = new CopyName(node, own.Id);
         return isBehind && own.Obstacle != FollowObstacle.None ? Score.MinusInfinity
             : !CanServe(own) ? LastResortScore
+            : !record.IsElecting && IsChosen(record, node, own, isBehind) ? ChosenScore
             : isSound && record.Primary == name && !record.IsElecting ? CompleteScore
             : own is { IsReplaying: true } or { Server: ServerState.Starting, IsFinal: false } ? ReplayingScore
             // An election that is still open was declined, perhaps because a firewall kept the candidate from the WAL.
             : record.IsElecting && isBehind ? FetchingScore
             : (record.Primary is null ? !isBehind : record.Primary == name) ? CompleteScore
+            : CopiesOn(state, present).Any(each => each.Server != ServerState.Primary && each.Slots.Count > own.Slots.Count)
+                ? SlotlessScore
             : record.Rule.Awaited.Contains(name) || record.Near.Contains(name) ? HolderScore
             : StandbyScore;
     }
 
     /// <summary>Whether clients could commit on that copy, once it is promoted.</summary>
     public static bool CanServe(LocalCopy copy) => copy is { IsUnreachable: false, IgnoresReload: false };
+
+    /// <summary>The successor in a restart, or a primary whose unlogged tables an adoption would otherwise lose.</summary>
+    private static bool IsChosen(DatabaseRecord record, NodeId node, LocalCopy own, bool isBehind) =>
+        record.Procedure is { Stage: DatabaseStage.Switching } procedure
+            ? procedure.Node == node
+            : record.Primary is null && own.CanResume && !isBehind;
 
     private static bool IsProvable(DatabaseState state, NodeSet nodes, NodeSet present, NodeId node) =>
         Missing(state, nodes, WithinReach(state, present, node)).IsEmpty && !IsAmbiguous(state, present)

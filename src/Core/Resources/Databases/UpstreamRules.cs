@@ -33,6 +33,10 @@ internal static class UpstreamRules
             return new CopyStep.Attach();
 
         var step = details.Checked is { } theirs ? Judge(own, theirs, isPrimary: primary is not null) : null;
+        // Each job fetches only some WAL, so a copy that is far behind does not fill its disk.
+        if (step is CopyStep.Reject { Fork: null } && primary is not null && input.Settings.HasArchive
+            && !details.HasFetchFailed)
+            return local.IsReplaying ? null : new CopyStep.Fetch(upstream);
         return step ?? (details.SinceCheck < CheckPause ? null : new CopyStep.Check());
     }
 

@@ -50,7 +50,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
             QuorumEnding.Wire, StopCluster.Wire, ConfinedNodes.Wire, GetSurvival.Wire, SurvivalTold.Wire,
             SurvivalWanted.Wire, SurvivalReport.Wire, ReadinessWanted.Wire, ReadinessReport.Wire,
             GetHealthFacts.Wire, HealthFacts.Wire, WarningsWanted.Wire, WarningsReport.Wire, GetDatabases.Wire,
-            ProbesBegun.Wire, FindingsReport.Wire, PreviewStop.Wire,
+            ProbesBegun.Wire, FindingsReport.Wire, PreviewStop.Wire, OrderDatabase.Wire,
         ],
         Records = [OperatorRecord.Wire, SeenRecord.Wire],
         Hears =

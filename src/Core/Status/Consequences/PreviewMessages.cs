@@ -97,7 +97,8 @@ public sealed partial record PreviewCommand(
         if (why is not null) return [new Previewed(OperatorOutcome.Done, "", []) { Objection = why }];
         var run = check.Foresee(node);
         return Previewed.Of(
-            run.Steps, Consequences.Of(run, HeldOn).Concat(check.LossOf(node)), check.IsSoAlready(node));
+            run.Steps, Consequences.Of(run, HeldOn).Concat(check.LossOf(node)).Concat(check.SlotsLostTo(node)),
+            check.IsSoAlready(node));
     }
 
     private string? ObjectionTo(Situation now, NodeId node, string subject) => Action switch

@@ -57,6 +57,15 @@ internal sealed class HealthVerdict
         "copy-not-streaming", "not streaming", "wait while it rewinds or copies, or fix what the reason names")
     { Form = FindingForm.OfCluster };
 
+    private static readonly FindingKind ArchiveFailing = new(
+        "archive-failing", "archiving fails", "see the server's log on {node}, and fix archive_command or the archive")
+    { Form = FindingForm.OfCluster };
+
+    private static readonly FindingKind ProcedureOpen = new(
+        "database-procedure", "unfinished procedure",
+        "wait, repeat its command to follow it, or run: ocf database cancel {resource}")
+    { Form = FindingForm.OfCluster };
+
     private static readonly FindingKind DeviceFailing = new(
         "fence-device-failing", "failing fence device", "fix it, and run: ocf fence device test {device}")
     { Form = FindingForm.OfCluster };
@@ -176,6 +185,12 @@ internal sealed class HealthVerdict
                 yield return new(CommitsWait.About(database.Id), "the primary cannot flush its WAL");
             else if (database.IsBlocked)
                 yield return new(CommitsWait.About(database.Id), "no synchronous standby streams");
+            if (database.Procedure is { IsOpen: true, IsCheckOnly: false } procedure)
+                yield return new(ProcedureOpen.About(database.Id), $"{procedure.Name}: {procedure.Activity}");
+            foreach (var copy in database.Copies.Where(each => each.Facts is { Unarchived: > 0 }))
+                yield return new(
+                    ArchiveFailing.About(database.Id) with { Node = copy.Node },
+                    $"WAL files that wait: {copy.Facts?.Unarchived}");
             foreach (var copy in database.Copies.Where(each => LevelOf(each) > HealthLevel.Ok))
             {
                 var found = copy.Phase is CopyPhase.Running or CopyPhase.Streaming

@@ -36,6 +36,8 @@ internal sealed record Advice(AdviceKind Kind, string Subject = "", string Nodes
         AdviceKind.Arm => "ocf fence arm",
         AdviceKind.Grant => $"ocf ticket grant {Subject}",
         AdviceKind.Edit => $"ocf {Subject}",
+        AdviceKind.Cancel => $"ocf database cancel {Subject}",
+        AdviceKind.Undo => $"ocf database undo-upgrade {Subject}",
         AdviceKind.Order when Subject == "" => $"ocf node {OperatorActionKind.Of(Action).Word} {Nodes}",
         AdviceKind.Order => $"ocf resource {OperatorActionKind.Of(Action).Word} {Subject} {Nodes}".TrimEnd(),
         _ => Subject,
@@ -53,6 +55,12 @@ internal enum AdviceKind
     Recover,
     Arm,
     Grant,
+
+    /// <summary>Ends the procedure of a database.</summary>
+    Cancel,
+
+    /// <summary>Ends its upgrade.</summary>
+    Undo,
 
     /// <summary>A command that edits the configuration.</summary>
     Edit,

@@ -122,8 +122,9 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members, NodeS
     /// <summary>Null unless the group is a database that cannot elect a primary.</summary>
     private AdvisedWait? ForCopies(ResourceGroup group, Situation now)
     {
-        if (DatabaseCopies.Of(group, now) is not { } copies
-            || new ForcedPromotion(cluster, copies) is not { WhyNeeded: { } why } forced) return null;
+        if (DatabaseCopies.Of(group, now) is not { } copies) return null;
+        if (ForProcedure(group, now, copies) is { } procedure) return procedure;
+        if (new ForcedPromotion(cluster, copies) is not { WhyNeeded: { } why } forced) return null;
         // An agent that runs without its copy may only look in the wrong place, and force would give the data up.
         var emptied = forced.Missing & members & now.Table.RunningOn(group.Members[0].Index);
         var lookAgain = Order(OperatorAction.Restart, group.Id) with
@@ -135,6 +136,26 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members, NodeS
         var losses = forced.Candidates.Select(node => Order(OperatorAction.ForcePromote, group.Id, cluster.NameOf(node))
             with { Condition = $"only to {forced.LossOf(node)}" });
         return WaitOf(group.Id, why, returns.SelectMany(each => each).Take(WaitSummary.MaxRemedies / 2).Concat(losses));
+    }
+
+    /// <summary>Null unless a procedure keeps the database from having a primary. Force would give its data up.</summary>
+    private AdvisedWait? ForProcedure(ResourceGroup group, Situation now, DatabaseCopies copies)
+    {
+        if (copies.State.Record.Procedure is not { } open || copies.Procedure is not { } summary) return null;
+        var isMoved = open.Stage == DatabaseStage.Ready
+            && !copies.Present.Those(node => open.Concerns(copies.CopyOn(node))).IsEmpty;
+        if (!open.HoldsElections && !isMoved) return null;
+        var needed = open.Goal.Task == DatabaseTask.Undo ? NodeSet.Of(open.Node) & cluster.AllNodes : copies.Awaited;
+        var absent = needed - copies.Present - copies.Starting;
+        var isStuck = open.Failure != "" || !absent.IsEmpty || needed.IsEmpty
+            || !(needed & copies.Present).Those(node => !open.Concerns(copies.CopyOn(node))).IsEmpty;
+        var end = new Advice(open.Goal.Task == DatabaseTask.Restore ? AdviceKind.Cancel : AdviceKind.Undo, copies.Id)
+        {
+            Condition = "to go on with the data from before",
+        };
+        return WaitOf(
+            group.Id, $"{summary.Name}: {summary.Activity}",
+            absent.Select(node => ForNode(group, node, now)).SelectMany(each => each).Concat(isStuck ? [end] : []));
     }
 
     private IEnumerable<Advice> ForPromotion(ResourceGroup group, Situation now, Plan plan)

@@ -10,13 +10,16 @@ internal static class DatabaseSection
         <div class="bar"><h2>Database {database.Id}</h2>
         <span class="quiet">{database.Replication} replication</span></div>
         <table><thead><tr><th>Node</th><th>Role</th><th>State</th><th>Timeline</th><th>Position</th><th>Lag</th></tr>
-        </thead><tbody>{Html.Each(database.Copies, Row)}</tbody></table></section>
+        </thead><tbody>{Html.Each(database.Copies, Row)}</tbody></table>{Procedure(database.Procedure)}</section>
         """;
+
+    private static Html Procedure(ProcedureSummary? last) =>
+        Html.If(last is { IsShown: true }, $"<p>{last?.Name ?? ""}: {last?.Activity ?? ""}</p>");
 
     private static Html Row(CopySummary copy) => $"""
         <tr data-key="{copy.Node}"><th scope="row" class="sign {HealthVerdict.LevelOf(copy)}">{copy.Node}</th>
         <td>{(copy.Role == CopyRole.None ? "" : copy.Role.Word())}</td>
-        <td>{copy.Activity}<p class="quiet">{copy.Fault}</p></td>
+        <td>{copy.Activity}<p class="quiet">{string.Join("; ", copy.Notes.Prepend(copy.Fault).Where(it => it != ""))}</p></td>
         <td>{Html.If(copy.Timeline > 0, $"{copy.Timeline}")}</td>
         <td>{(copy.Timeline > 0 ? CopyWords.Lsn(copy.Position) : "")}</td>
         <td>{(copy.Lag is { } lag ? CopyWords.Size(lag) : "")}</td></tr>

@@ -146,7 +146,7 @@ internal sealed class Converges(ITruth truth) : IChecker
             ?? Demand(nodes, doubts.About(group, nodes, Role.Promoted), left => FindUnhealed(group.Members[0], left));
     }
 
-    /// <summary>Beside a primary each copy of a database streams, and commits return unless they must wait.</summary>
+    /// <summary>Beside a primary each copy of a database streams, and commits return unless they must wait. A procedure ends once its copies run.</summary>
     private string? FindUnhealed(Resource resource, NodeSet nodes)
     {
         if ((truth as IServiceTruth)?.Database(resource.Index) is not { } database) return null;
@@ -155,7 +155,11 @@ internal sealed class Converges(ITruth truth) : IChecker
         if (primary.IsEmpty) return null;
         if (standbys - database.Streaming is { IsEmpty: false } idle)
             return $"{resource.Id} does not stream to {truth.Cluster.NamesOf(idle)}";
-        var mustWait = standbys.IsEmpty && DatabaseSettings.Of(resource).Mode == ReplicationMode.Strict;
+        if (database.Unfinished is { IsEmpty: false } needed && (primary | standbys).Contains(needed))
+            return $"the procedure of {resource.Id} does not end";
+        var settings = DatabaseSettings.Of(resource);
+        var mustWait = standbys.Those(node => !settings.IsNeverSync(truth.Cluster.NameOf(node))).IsEmpty
+            && settings.Mode == ReplicationMode.Strict;
         return mustWait || database.Acknowledging.Overlaps(primary) ? null : $"{resource.Id} acknowledges no write";
     }
 

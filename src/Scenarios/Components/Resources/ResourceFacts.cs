@@ -20,17 +20,18 @@ internal static class ResourceFacts
             "outdated",
             "outdated(vip): on how many nodes it runs without a parameter that has changed",
             Outdated),
-        OfCopies("writable", "on how many nodes it acknowledges writes", each => each.Acknowledging),
-        OfCopies("streaming", "how many of its standbys have caught up with a primary", each => each.Streaming),
-        OfCopies("repairing", "how many of its copies are being rewound or copied", each => each.Repairing),
+        OfCopies("writable", "on how many nodes it acknowledges writes", each => each.Acknowledging.Count),
+        OfCopies("streaming", "how many of its standbys have caught up with a primary", each => each.Streaming.Count),
+        OfCopies("repairing", "how many of its copies are being rewound or copied", each => each.Repairing.Count),
+        OfCopies("finished", "how many of its procedures have ended well", each => each.Finished),
     ];
 
-    private static Fact OfCopies(string name, string meaning, Func<IDatabaseTruth, NodeSet> nodesOf)
+    private static Fact OfCopies(string name, string meaning, Func<IDatabaseTruth, int> count)
     {
         return Fact.OfResources(name, $"{name}(db): {meaning} (ocf:ocf:postgresql)", Count);
 
         int? Count(IFacts facts, int[] resources) =>
-            (facts as IServiceTruth)?.Database(resources[0]) is { } database ? nodesOf(database).Count : null;
+            (facts as IServiceTruth)?.Database(resources[0]) is { } database ? count(database) : null;
     }
 
     private static NodeSet? PreviousOwners(IFacts facts, int[] resources)

@@ -70,6 +70,11 @@ internal static class ResourceFeatures
         {
             Fits = draft => draft.Members.Length > 1 && Switchable(draft).Contains("pg"),
         },
+        new("procedures of a database", 2, AddDatabaseProcedures)
+        {
+            Fits = draft => Switchable(draft).Contains("pg"),
+            Excludes = ["an upgrade", "an upgrade by clean restarts"],
+        },
         new("faults of a database", 2, AddDatabaseFaults)
         {
             Fits = draft => Switchable(draft).Contains("pg"),
@@ -100,6 +105,13 @@ internal static class ResourceFeatures
         draft.AddStep($"at: 10s..14s, for: 12s, standby: [{string.Join(", ", draft.Members[1..])}]");
         draft.AddStep($"at: 20s, for: 8s..18s, standby: {draft.Members[0]}");
         draft.AddStep($"at: 26s..32s, force-promote: {{resource: pg, to: {draft.Members[^1]}}}");
+    }
+
+    private static void AddDatabaseProcedures(Draft draft)
+    {
+        draft.AddStep($"at: 8s..25s, database: {{id: pg, do: {draft.OneOf("restart", "restore", "upgrade")}}}");
+        draft.AddStep(
+            $"after: 100ms..20s, database: {{id: pg, do: {draft.OneOf("restart", "restore", "undo-upgrade", "cancel")}}}");
     }
 
     private static void AddDatabaseFaults(Draft draft)
@@ -143,7 +155,10 @@ internal static class ResourceFeatures
     private static void AddPostgreSql(Draft draft)
     {
         var mode = draft.OneOf("sync", "sync", draft.Members.Length > 2 ? "strict" : "sync", "async, max_lag: 256kB");
-        draft.Add("resources", $"id: pg, agent: '{DatabaseSettings.Agent}', params: {{replication: {mode}}}");
+        var more = draft.OneOf("", ", settings: jit = off", ", settings: max_connections = 50")
+            + draft.OneOf("", ", pgbackrest: main", ", pgbackrest: main")
+            + (draft.Members.Length > 2 ? draft.OneOf("", "", $", never_sync: {draft.Members[^1]}") : "");
+        draft.Add("resources", $"id: pg, agent: '{DatabaseSettings.Agent}', params: {{replication: {mode}{more}}}");
         draft.AddStep("at: 8s..30s, " + draft.OneOf(
             "fail-resource: {id: pg, node: primary(pg), how: die}", "for: 2s..10s, move: {resource: pg, to: random}",
             "for: 2s..10s, ban: {resource: pg, node: primary(pg)}", "switchover: {resource: pg, to: random}"));

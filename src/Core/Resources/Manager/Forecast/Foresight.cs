@@ -86,6 +86,7 @@ internal static class Foresight
             {
                 Finish(next.Table, step.Node, step.Resource, step.Action);
                 SupposeScore(next.Configuration, scores, step);
+                if (step.Action == AgentAction.Promote) next = AfterElection(next, step.Resource);
             }
 
             isOnSchedule = plan.Scheduled?.TryGoOn(done) == true;
@@ -121,6 +122,15 @@ internal static class Foresight
             from place in Enumerable.Range(0, configuration.Nodes.Count)
             select scores[peer.Index, place];
         if (scores[own.Index, node] is not < 0) scores[own.Index, node] = known.Where(score => score > 0).Min() ?? 1;
+    }
+
+    /// <summary>An election ends the stage of a restart in which the primary must step down.</summary>
+    private static Situation AfterElection(in Situation now, int resource)
+    {
+        if (now.Databases?[resource] is not { Record.Procedure.Stage: DatabaseStage.Switching } state) return now;
+        var all = now.Databases.ToArray();
+        all[resource] = state with { Record = state.Record.In(DatabaseStage.Following) };
+        return now with { Databases = all };
     }
 
     /// <summary>The table as it is when everything that is under way has ended well.</summary>

@@ -56,8 +56,14 @@ internal sealed class SwitchoverCheck(Situation now, OperatorState decisions, Op
             ? [new Consequence("data", forced.LossOf(node), IsHarmful: true)]
             : [];
 
+    public IEnumerable<Consequence> SlotsLostTo(NodeId node) => Copies?.State.SlotsLackingOn(node) is [_, ..] lost
+        ? [new Consequence("data", $"lose {CopyWords.Slots(lost)}, whose consumers then miss changes", IsHarmful: true)]
+        : [];
+
     private string? WhyNotForced(NodeId node) =>
         Forced is not { } forced ? $"only a database with the agent {DatabaseSettings.Agent} can be forced"
+        : Copies is { State.Record.Procedure.HoldsElections: true, Procedure: { } procedure }
+            ? $"its {procedure.Name} is under way; see 'ocf status'"
         : !Primary.IsEmpty ? $"it has a primary on {NameOf(Primary.Lowest)}; use 'ocf resource switchover'"
         : forced.WhyRefused(node);
 

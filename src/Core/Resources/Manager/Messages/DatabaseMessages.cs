@@ -16,7 +16,48 @@ internal sealed partial record DatabaseSummary(
     [Max(NodeSet.Capacity)] IReadOnlyList<CopySummary> Copies,
     bool IsBlocked = false,
     [Since(FeatureLevel.CopyConditions)] bool CannotFlush = false,
-    [Since(FeatureLevel.CopyConditions)] bool IsUnreachable = false);
+    [Since(FeatureLevel.CopyConditions)] bool IsUnreachable = false,
+    [Since(FeatureLevel.DatabaseProcedures)] ProcedureSummary? Procedure = null);
+
+/// <summary>The last procedure of a database.</summary>
+/// <param name="Awaited">The nodes for which its stage waits.</param>
+[Wire, Since(FeatureLevel.DatabaseProcedures)]
+internal sealed partial record ProcedureSummary(
+    [Fixed64] ulong Id, DatabaseGoal Goal, DatabaseStage Stage,
+    [Max(NodeSet.Capacity, MemberTold.MaxName)] IReadOnlyList<string> Awaited, bool IsCheckOnly,
+    [Max(DatabaseProcedure.MaxFailure)] string Failure)
+{
+    public bool IsOpen => Stage < DatabaseStage.Done;
+
+    /// <summary>A failure stays in the status until the next procedure, since its client may have been gone.</summary>
+    public bool IsShown => !IsCheckOnly && Stage != DatabaseStage.Done;
+
+    public string StageWord => Stage.ToString().ToLowerInvariant();
+
+    /// <summary>Such as "upgrade to version 18".</summary>
+    public string Name => Goal.Task switch
+    {
+        DatabaseTask.Restart => "restart",
+        DatabaseTask.Restore => $"restore to {Goal.TimeText}",
+        DatabaseTask.Upgrade => $"upgrade to version {Goal.Place?.Version}",
+        _ => $"return to version {Goal.Place?.Version}",
+    };
+
+    public string Activity => Failure != "" ? $"failed: {Failure}" : Stage switch
+    {
+        DatabaseStage.Checking => $"checking on {Nodes}",
+        DatabaseStage.Standbys when Awaited.Count > 0 => $"restarting the standbys, waiting for {Nodes}",
+        DatabaseStage.Standbys or DatabaseStage.Switching => "restarting the primary",
+        DatabaseStage.Ready => $"checked, waiting for the copies to run with version={Goal.Place?.Version}",
+        DatabaseStage.Stopping => "stopping the primary",
+        DatabaseStage.Working => $"making the new data on {Nodes}",
+        DatabaseStage.Following => Awaited.Count > 0 ? $"waiting for {Nodes} to stream" : "ending",
+        _ => StageWord,
+    };
+
+    private string Nodes =>
+        string.Join(", ", Awaited.Take(3)) + (Awaited.Count > 3 ? $" and {Awaited.Count - 3} more" : "");
+}
 
 /// <summary>The copy of a database on one node. Of one that does not run, the last reported position.</summary>
 /// <param name="Timeline">Zero if the position is unknown.</param>
@@ -25,6 +66,8 @@ internal sealed partial record DatabaseSummary(
 /// <param name="Percent">The progress of a rewind or a new copy.</param>
 /// <param name="Fault">What its agent has failed to do; may be empty.</param>
 /// <param name="IsIncomplete">A part of its data is out of reach. Earlier clients know no phase for that.</param>
+/// <param name="Job">Nor do they for the jobs after <see cref="CopyJob.Copy"/>.</param>
+/// <param name="Facts">Of a server that runs. Its slots are those of the primary that it lacks.</param>
 [Wire]
 internal sealed partial record CopySummary(
     [Max(MemberTold.MaxName)] string Node,
@@ -35,9 +78,34 @@ internal sealed partial record CopySummary(
     ulong? Lag = null,
     int? Percent = null,
     [Max(LocalCopy.MaxFault)] string Fault = "",
-    [Since(FeatureLevel.CopyConditions)] bool IsIncomplete = false)
+    [Since(FeatureLevel.CopyConditions)] bool IsIncomplete = false,
+    [Since(FeatureLevel.DatabaseProcedures)] CopyJob Job = CopyJob.None,
+    [Since(FeatureLevel.DatabaseProcedures)] ServerFacts? Facts = null)
 {
-    public string State => IsIncomplete ? "incomplete" : Phase.ToString().ToLowerInvariant();
+    public string State => IsIncomplete ? "incomplete" : Job switch
+    {
+        CopyJob.Fetch => "fetching",
+        CopyJob.Restore => "restoring",
+        CopyJob.Upgrade => "upgrading",
+        _ => Phase.ToString().ToLowerInvariant(),
+    };
+
+    public bool NeedsRestart => Facts is { HasNewPrograms: true } or { Pending.Count: > 0 };
+
+    /// <summary>What an operator should know, although the copy works.</summary>
+    public IEnumerable<string> Notes
+    {
+        get
+        {
+            if (Facts is not { } facts) yield break;
+            if (NeedsRestart)
+                yield return "restart pending for "
+                    + string.Join(", ", facts.HasNewPrograms ? facts.Pending.Append("new programs") : facts.Pending);
+            if (facts.Differing.Count > 0)
+                yield return $"differs from the primary in {string.Join(", ", facts.Differing)}";
+            if (facts.Slots.Count > 0) yield return $"a failover to it would lose {CopyWords.Slots(facts.Slots)}";
+        }
+    }
 
     /// <summary>Such as "rewinding, 40 %".</summary>
     public string Activity => Percent is { } done ? $"{State}, {done} %" : State;
@@ -86,6 +154,10 @@ internal static class CopyWords
 {
     public static string Word(this CopyRole role) =>
         role == CopyRole.SyncStandby ? "sync-standby" : role.ToString().ToLowerInvariant();
+
+    public static string Slots(IReadOnlyList<string> names) =>
+        $"the logical slot{(names.Count == 1 ? "" : "s")} {string.Join(", ", names.Take(8))}"
+        + (names.Count > 8 ? " and more" : "");
 
     /// <summary>As PostgreSQL writes a <c>pg_lsn</c>.</summary>
     public static string Lsn(ulong position) => $"{position >> 32:X}/{position & uint.MaxValue:X}";

@@ -28,6 +28,12 @@ internal sealed class DatabaseCopies(
 
     public NodeSet Promoting => Present.Those(node => stateOn(node) == ResourceState.Promoting);
 
+    public NodeSet Awaited => ProcedureRules.Awaited(state, Nodes, members) & cluster.AllNodes;
+
+    public ProcedureSummary? Procedure => state.Record.Procedure is { } last
+        ? new(last.Id, last.Goal, last.Stage, Awaited.Select(cluster.NameOf), last.IsCheckOnly, last.Failure)
+        : null;
+
     private LocalCopy? Primary => isCurrent && state.Serving is { Node: var node } report && members.Contains(node)
         && stateOn(node) is ResourceState.Promoted or ResourceState.Unknown
             ? report.Copy
@@ -48,7 +54,8 @@ internal sealed class DatabaseCopies(
         (Present | Nodes.Those(node => state.ReportOf(node) is not null)).Select(On),
         IsBlocked: Primary is { Rule: { IsAlone: false } rule }
             && !rule.Awaited.Any(each => PhaseOf(each.Node) == CopyPhase.Streaming),
-        CannotFlush: Primary is { CannotFlush: true }, IsUnreachable: Primary is { IsUnreachable: true });
+        CannotFlush: Primary is { CannotFlush: true }, IsUnreachable: Primary is { IsUnreachable: true },
+        Procedure: Procedure);
 
     public CopySummary On(NodeId node)
     {
@@ -63,14 +70,17 @@ internal sealed class DatabaseCopies(
             _ => CopyRole.None,
         };
         var end = copy.Data == CopyData.Whole ? copy.Position : default;
-        var fault = phase is CopyPhase.Offline or CopyPhase.Stopped ? ""
+        var runs = phase is not (CopyPhase.Offline or CopyPhase.Stopped);
+        var fault = !runs ? ""
             : copy.Fault == "" && phase == CopyPhase.Streaming && !copy.IsSource ? "it admits no session"
             : copy.Fault;
         return new CopySummary(
             cluster.NameOf(node), role, phase, end.Timeline, end.Lsn,
             phase == CopyPhase.Streaming ? state.LagOf(node) : null,
             phase is CopyPhase.Rewinding or CopyPhase.Copying ? copy.Percent : null,
-            fault, IsIncomplete: phase == CopyPhase.Empty && copy.IsIncomplete);
+            fault, IsIncomplete: phase == CopyPhase.Empty && copy.IsIncomplete,
+            Job: phase is CopyPhase.Copying or CopyPhase.Waiting ? copy.Job : CopyJob.None,
+            Facts: runs && copy.Facts is { } facts ? facts with { Slots = state.SlotsLackingOn(node) } : null);
     }
 
     public LocalCopy CopyOn(NodeId node) => state.ReportOf(node)?.Copy ?? LocalCopy.Empty;
@@ -91,14 +101,14 @@ internal sealed class DatabaseCopies(
     private CopyPhase PhaseOfStandby(NodeId node, LocalCopy copy) => copy switch
     {
         { Job: CopyJob.Rewind } => CopyPhase.Rewinding,
-        { Job: CopyJob.Copy } => CopyPhase.Copying,
+        { Job: CopyJob.Copy or CopyJob.Restore or CopyJob.Upgrade } => CopyPhase.Copying,
+        { Job: CopyJob.Fetch } => CopyPhase.Waiting,
         { IsIncomplete: true } => CopyPhase.Empty,
         _ when state.Record.IsForeign(copy) => CopyPhase.Foreign,
         { Obstacle: not FollowObstacle.None } => CopyPhase.Diverged,
         { Data: not CopyData.Whole, Server: ServerState.Down } => CopyPhase.Empty,
         { Data: not CopyData.Whole } or { Server: ServerState.Down or ServerState.Primary } => CopyPhase.Starting,
-        { IsStreaming: true } when Primary?.Streams.Any(each => each.Copy == new CopyName(node, copy.Id)) == true =>
-            CopyPhase.Streaming,
+        _ when Primary is not null && state.Streams(node) => CopyPhase.Streaming,
         { Server: ServerState.Starting } => CopyPhase.Starting,
         _ => CopyPhase.Waiting,
     };

@@ -15,7 +15,10 @@ internal static class DatabaseScores
         if (situation.Databases?[resource] is not { } state || said == Score.MinusInfinity) return said;
         var present = situation.KeepersOf(resource);
         if (!present.Contains(node)) return Score.MinusInfinity;
-        if (situation.Table[node, resource].State != ResourceState.Started) return Succession.PrimaryScore;
+        if (situation.Table[node, resource].State is not ResourceState.Started and var role)
+            return role != ResourceState.Promoting && MustStepDown(state.Record, node)
+                ? Score.MinusInfinity
+                : Succession.PrimaryScore;
 
         // No constraint may demote a primary for a standby that has yet to catch up.
         if (present.Overlaps(situation.Table.In(resource, ResourceState.Promoted))
@@ -25,6 +28,10 @@ internal static class DatabaseScores
         var nodes = DatabaseSettings.Of(cluster.Resources[resource]).NodesIn(cluster);
         return Succession.ScoreOf(state, nodes, present, node, isSound: situation.Table[node, resource].FailCount == 0);
     }
+
+    private static bool MustStepDown(DatabaseRecord record, NodeId node) => record.Procedure is { } procedure
+        && (procedure.HoldsElections
+            || (procedure.Stage == DatabaseStage.Switching && !record.IsElecting && record.Primary?.Node == node));
 
     /// <summary>The members on which an instance of the database would answer an election.</summary>
     public static NodeSet KeepersOf(this in Situation situation, int resource) => situation.Members

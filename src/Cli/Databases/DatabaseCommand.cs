@@ -1,0 +1,99 @@
+using System.CommandLine;
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Ocf.Resources;
+using Argument = System.CommandLine.Argument;
+
+namespace Ocf.Cli;
+
+/// <summary><c>ocf database</c>: the procedures of a database under Ocf's own agent.</summary>
+internal static partial class DatabaseCommand
+{
+    private static readonly string[] PlaceKeys = ["bindir", "pgdata", "config", "waldir"];
+
+    public static Command Create(Terminal terminal)
+    {
+        var time = new Argument<string>("TIME") { Description = "Such as '2027-01-03 14:05:00+01', or latest" };
+        var version = new Argument<int>("VERSION") { Description = "The new major version" };
+        var places = new Argument<string[]>("NAME=PATH")
+        {
+            Description = "Its bindir, pgdata, config or waldir, where the present ones are set or unusual",
+            Arity = ArgumentArity.ZeroOrMore,
+        };
+        var next = NodeArgument("The primary afterwards (default: the standby with the least lag)");
+        var worker = NodeArgument("The node that restores, and is the primary afterwards (default: the primary's)");
+        return new Command("database", "Restart, restore and upgrade a PostgreSQL database")
+        {
+            Procedure(
+                "restart", "Restart the standbys one by one, and then switch over", [next], terminal,
+                parsed => (new(DatabaseTask.Restart), parsed.GetValue(next))),
+            Procedure(
+                "restore", "Go back to a point in time, from a backup and the archive", [time, worker], terminal,
+                parsed => (new(DatabaseTask.Restore, TimeOf(parsed.GetRequiredValue(time))), parsed.GetValue(worker))),
+            Procedure(
+                "upgrade", "Go to a new major version with pg_upgrade, and keep the old data", [version, places], terminal,
+                parsed => (new(DatabaseTask.Upgrade, Place: PlaceOf(parsed.GetValue(version), parsed.GetValue(places) ?? [])), null)),
+            Procedure(
+                "undo-upgrade", "Go back to the version and the data from before the last upgrade", [], terminal,
+                _ => (new(DatabaseTask.Undo), null)),
+            Procedure("cancel", "End the procedure that is under way", [], terminal, _ => (null, null)),
+        };
+    }
+
+    /// <summary>A time without a zone is refused: the clocks of the operator, the node and the server may differ.</summary>
+    internal static long TimeOf(string text)
+    {
+        if (text == "latest") return DatabaseGoal.Latest;
+        if (Timestamp().Match(text) is { Success: true, Groups: var parts } && DateTimeOffset.TryParse(
+                parts["clock"].Value + (parts["hours"].Success ? $"{parts["hours"]}:{parts["minutes"].Value.PadLeft(2, '0')}" : "Z"),
+                CultureInfo.InvariantCulture, out var time) && time >= DateTimeOffset.UnixEpoch)
+            return (time - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond;
+        throw new CommandFailure(
+            ExitCode.Usage,
+            $"'{text}' is no time with a zone; write it as '2027-01-03 14:05:00+01' or '2027-01-03 13:05 UTC', or latest");
+    }
+
+    private static ServerPlace PlaceOf(int version, string[] words)
+    {
+        if (version is < 1 or > ServerPlace.MaxVersion)
+            throw new CommandFailure(ExitCode.Usage, $"{version} is no major version; write one such as 18");
+        var given = new Dictionary<string, string>();
+        foreach (var word in words)
+            if (word.Split('=', 2) is not [var key, ['/', ..] path] || !PlaceKeys.Contains(key)
+                || path.Length > ServerPlace.MaxPath / 4 || !given.TryAdd(key, path))
+                throw new CommandFailure(
+                    ExitCode.Usage, $"'{word}': give each of {string.Join(", ", PlaceKeys)} once, with an absolute path");
+        return ServerPlace.Of(version, given.GetValueOrDefault);
+    }
+
+    private static Argument<string?> NodeArgument(string description)
+    {
+        var node = new Argument<string?>("NODE") { Description = description, Arity = ArgumentArity.ZeroOrOne };
+        node.CompleteNodes();
+        return node;
+    }
+
+    private static Command Procedure(
+        string name, string description, Argument[] arguments, Terminal terminal,
+        Func<ParseResult, (DatabaseGoal? Goal, string? Node)> read)
+    {
+        var database = new Argument<string?>("DATABASE") { Description = "The id of its resource" };
+        database.CompleteResources();
+        var (socket, dryRun) = (LocalNode.SocketOption(), ChangeCommand.DryRunOption());
+        var command = new Command(name, description) { database, socket, dryRun };
+        foreach (var argument in arguments) command.Add(argument);
+        var noWait = new Option<bool>("--no-wait") { Description = "End once the cluster needs this command no more" };
+        if (name != "cancel") command.Add(noWait);
+        command.SetAction((parsed, stop) =>
+        {
+            var (goal, node) = read(parsed);
+            var order = new DatabaseOrder(0, parsed.GetValue(database) ?? "", goal, node ?? "");
+            var client = new DatabaseClient(parsed.GetValue(socket), terminal, stop) { Waits = !parsed.GetValue(noWait) };
+            return ClientCommand.RunAsync(() => client.RunAsync(order, parsed.GetValue(dryRun)), stop);
+        });
+        return command;
+    }
+
+    [GeneratedRegex(@"^(?<clock>\d{4}-\d\d-\d\d[ T]\d\d:\d\d(:\d\d(\.\d+)?)?) ?(Z|UTC|(?<hours>[+-]\d\d)(:?(?<minutes>\d\d))?)\z")]
+    private static partial Regex Timestamp();
+}

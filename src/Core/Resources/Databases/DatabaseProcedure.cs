@@ -1,0 +1,137 @@
+using System.Globalization;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>What an operator can have done to all copies of a database.</summary>
+internal enum DatabaseTask
+{
+    Restart,
+    Restore,
+    Upgrade,
+
+    /// <summary>Goes back to the data from before the last upgrade.</summary>
+    Undo,
+}
+
+/// <summary>How far a <see cref="DatabaseProcedure"/> has come. Each task has some of these, in this order.</summary>
+internal enum DatabaseStage
+{
+    /// <summary>Nodes check what would make it fail later. The database serves.</summary>
+    Checking,
+
+    /// <summary>The standbys restart one by one.</summary>
+    Standbys,
+
+    /// <summary>The primary has no promotion score, until the next election is won.</summary>
+    Switching,
+
+    /// <summary>It waits until the instances run with the parameters of the other version.</summary>
+    Ready,
+
+    /// <summary>No copy has a promotion score.</summary>
+    Stopping,
+
+    /// <summary>One node makes the new data. There is no primary, and no election.</summary>
+    Working,
+
+    /// <summary>It cannot fail any more, and waits until the standbys stream.</summary>
+    Following,
+    Done,
+
+    /// <summary>The database has the data that it had before.</summary>
+    Failed,
+}
+
+/// <summary>The parameters that say where a server's programs and files are. An empty one is not set.</summary>
+[Wire, Since(FeatureLevel.DatabaseProcedures)]
+internal sealed partial record ServerPlace(
+    [Max(ServerPlace.MaxVersion)] int Version, [Max(ServerPlace.MaxPath)] string Programs = "",
+    [Max(ServerPlace.MaxPath)] string Data = "", [Max(ServerPlace.MaxPath)] string Config = "",
+    [Max(ServerPlace.MaxPath)] string Wal = "")
+{
+    public const int MaxVersion = 999, MaxPath = 1000;
+
+    public const string VersionKey = "version";
+
+    /// <summary>As <c>NAME=value</c>.</summary>
+    public string[] Parameters =>
+    [
+        string.Create(CultureInfo.InvariantCulture, $"{VersionKey}={Version}"), $"bindir={Programs}", $"pgdata={Data}",
+        $"config={Config}", $"waldir={Wal}",
+    ];
+
+    public static ServerPlace Of(int version, Func<string, string?> parameter) => new(
+        version, parameter("bindir") ?? "", parameter("pgdata") ?? "", parameter("config") ?? "",
+        parameter("waldir") ?? "");
+}
+
+/// <summary>What a procedure is to bring about. A command with the goal of the open procedure follows that.</summary>
+/// <param name="Time">Of a restore: microseconds since 1970, or <see cref="Latest"/>.</param>
+/// <param name="Place">Of an upgrade and its undoing: where the database is to run.</param>
+[Wire, Since(FeatureLevel.DatabaseProcedures)]
+internal sealed partial record DatabaseGoal(
+    DatabaseTask Task, [Max(DatabaseGoal.Latest)] long Time = 0, ServerPlace? Place = null)
+{
+    /// <summary>The last moment of the year 9999, which stands for all that the archive has.</summary>
+    public const long Latest = 253_402_300_799_999_999;
+
+    public string Word => Task == DatabaseTask.Undo ? "undo-upgrade" : Task.ToString().ToLowerInvariant();
+
+    /// <summary>As PostgreSQL reads and writes a timestamp.</summary>
+    public string TimeText => Time == Latest
+        ? "latest"
+        : DateTime.UnixEpoch.AddTicks(Time * TimeSpan.TicksPerMicrosecond)
+            .ToString("yyyy-MM-dd HH:mm:ss.FFFFFF'+00'", CultureInfo.InvariantCulture);
+}
+
+/// <summary>
+/// The last procedure of a database (paper 4.4.5). It is part of the record, so it outlasts its client and any node,
+/// and no election can overlap a change of its stage.
+/// </summary>
+/// <param name="Id">Random.</param>
+/// <param name="Node">The one that is to be the primary afterwards. It makes the new data.</param>
+/// <param name="Nodes">Those whose copies ran when it began.</param>
+/// <param name="Unchecked">The nodes that have yet to pass the stage <see cref="DatabaseStage.Checking"/>.</param>
+/// <param name="IsCheckOnly">It is part of a dry run, and ends after that stage.</param>
+/// <param name="Timeline">Of a restore: the one whose history it replays; zero for the archive's newest.</param>
+/// <param name="From">Of an upgrade: where the database ran before.</param>
+/// <param name="Began">Microseconds since 1970, by the clock of the operator's machine.</param>
+/// <param name="Failure">Why it has failed. An upgrade then stays in its stage, since it has no way back alone.</param>
+[Wire, Since(FeatureLevel.DatabaseProcedures)]
+internal sealed partial record DatabaseProcedure(
+    [Fixed64] ulong Id, DatabaseGoal Goal, DatabaseStage Stage, NodeId Node, NodeSet Nodes,
+    NodeSet Unchecked = default, bool IsCheckOnly = false, int Timeline = 0, ServerPlace? From = null, long Began = 0,
+    [Max(DatabaseProcedure.MaxFailure)] string Failure = "")
+{
+    /// <summary>In bytes. The status puts it into a sentence.</summary>
+    public const int MaxFailure = 800;
+
+    public bool IsOpen => Stage < DatabaseStage.Done;
+
+    public bool HoldsElections => Stage is DatabaseStage.Stopping or DatabaseStage.Working;
+
+    /// <summary>Names this stage of this procedure.</summary>
+    public ulong Round => Id + (ulong)Stage;
+
+    /// <summary>Whether that copy runs the version that is wanted. Any other is to be left as it is.</summary>
+    public bool Concerns(LocalCopy copy) => Goal.Place is not { } place || place.Version == copy.Version;
+}
+
+/// <summary>The record from before an upgrade. It still holds for the old data, which nothing has written since.</summary>
+[Wire, Since(FeatureLevel.DatabaseProcedures)]
+internal sealed partial record FormerDatabase(
+    ServerPlace Place, [Fixed64] ulong System, int Timeline, CopyName Primary,
+    [Max(NodeSet.Capacity)] IReadOnlyList<CopyName> Holders, ulong ResumedAt);
+
+/// <summary>The timelines that restores have left, the oldest first.</summary>
+[Wire, Since(FeatureLevel.DatabaseProcedures)]
+internal sealed partial record LeftTimelines([Max(LeftTimelines.Capacity)] IReadOnlyList<LeftTimeline> All)
+{
+    public const int Capacity = 16;
+}
+
+/// <summary>A timeline that was the database's until a restore.</summary>
+/// <param name="Until">Microseconds since 1970.</param>
+[Wire]
+internal readonly partial record struct LeftTimeline(int Timeline, long Until);

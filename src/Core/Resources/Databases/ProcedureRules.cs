@@ -1,0 +1,99 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// The stages of a <see cref="DatabaseProcedure"/> in which the database serves (paper 4.4.4). A keeper turns to them
+/// when its copy needs nothing else.
+/// </summary>
+internal static class ProcedureRules
+{
+    /// <summary>Null if this copy has nothing to do for the procedure now.</summary>
+    public static CopyStep? Decide(CopyInput input, DatabaseState published)
+    {
+        if (published.Record.Procedure is not { IsOpen: true } procedure) return null;
+        if (procedure.Stage == DatabaseStage.Checking) return Check(input, published.Record, procedure);
+        var state = published.With(new CopyReport(input.Self, published.Record.Election, input.Local));
+        if (procedure.Stage is not (DatabaseStage.Standbys or DatabaseStage.Following) || state.Serving is null)
+            return null;
+        if (input.Local.Server != ServerState.Primary)
+            return IsTurnOf(input, state, procedure) ? new CopyStep.Stop() : null;
+        return Awaited(state, input.Nodes, input.Members).IsEmpty && procedure.Concerns(input.Local)
+            ? new CopyStep.Commit(AfterStandbys(input, state.Record, procedure))
+            : null;
+    }
+
+    /// <summary>The nodes for which the present stage waits.</summary>
+    public static NodeSet Awaited(DatabaseState state, NodeSet nodes, NodeSet members) => state.Record.Procedure switch
+    {
+        { Stage: DatabaseStage.Checking } procedure => procedure.Unchecked,
+        { Stage: DatabaseStage.Standbys or DatabaseStage.Following } procedure =>
+            Standbys(state, procedure, nodes, members)
+                .Those(node => !state.Streams(node) || IsDue(state, procedure, node)),
+        { Stage: DatabaseStage.Ready, Goal.Task: DatabaseTask.Upgrade } when state.Record.Primary is { } primary =>
+            NodeSet.Of(primary.Node),
+        { Stage: DatabaseStage.Switching or DatabaseStage.Stopping or DatabaseStage.Working } procedure =>
+            NodeSet.Of(procedure.Node),
+        _ => NodeSet.Empty,
+    };
+
+    /// <summary>
+    /// A standby that does not return from its restart holds up the others, since a setting that keeps it down would
+    /// keep them down too. The last stage waits only for members.
+    /// </summary>
+    private static NodeSet Standbys(DatabaseState state, DatabaseProcedure procedure, NodeSet nodes, NodeSet members) =>
+        (procedure.Nodes & nodes & (procedure.Stage == DatabaseStage.Following ? members : nodes))
+        .Those(node => node != state.Record.Primary?.Node);
+
+    /// <summary>A standby restarts a second time to follow a primary that has lowered a limit.</summary>
+    private static bool IsDue(DatabaseState state, DatabaseProcedure procedure, NodeId node) =>
+        procedure.Goal.Task == DatabaseTask.Restart && state.ReportOf(node) is { Copy: var copy }
+        && copy.StartedIn != procedure.Round
+        && (procedure.Stage == DatabaseStage.Standbys || copy.Facts is { LowersLimits: true });
+
+    /// <summary>
+    /// One at a time, so commits need not wait. A lower limit is in the WAL before the primary's barrier, and a standby
+    /// that has not replayed that would start with the higher one again.
+    /// </summary>
+    private static bool IsTurnOf(CopyInput input, DatabaseState state, DatabaseProcedure procedure)
+    {
+        var standbys = Standbys(state, procedure, input.Nodes, input.Members);
+        return standbys.Those(node => IsDue(state, procedure, node)) is { IsEmpty: false } due
+            && due.Lowest == input.Self && standbys.Those(state.Streams) == standbys
+            && input.Local.Position.Lsn >= state.Serving?.Copy.Barrier;
+    }
+
+    /// <summary>A standby would bring the higher limit with it, so a primary that lowers one restarts in place.</summary>
+    private static DatabaseRecord AfterStandbys(CopyInput input, DatabaseRecord record, DatabaseProcedure procedure)
+    {
+        if (procedure.Stage == DatabaseStage.Following) return record.In(DatabaseStage.Done);
+        if (input.Local.Facts is { LowersLimits: true })
+            return record with { Procedure = procedure with { Stage = DatabaseStage.Switching, Node = input.Self } };
+        // A failover may have promoted a standby that had restarted.
+        return record.In(input.Local.StartedIn == procedure.Round ? DatabaseStage.Following : DatabaseStage.Switching);
+    }
+
+    private static CopyStep? Check(CopyInput input, DatabaseRecord record, DatabaseProcedure procedure)
+    {
+        if (!procedure.Unchecked.Contains(input.Self)) return null;
+        if (input.Details.Work is not { } work || work.Round != procedure.Round) return new CopyStep.Examine(procedure);
+        if (work.Failure is not { } failure) return null;
+        return new CopyStep.Commit(failure != ""
+            ? record with { Procedure = procedure with { Stage = DatabaseStage.Failed, Failure = failure } }
+            : AfterCheck(record, procedure with { Unchecked = procedure.Unchecked - input.Self }));
+    }
+
+    /// <summary>The record with that procedure, which goes on if no node is left to check it.</summary>
+    public static DatabaseRecord AfterCheck(DatabaseRecord record, DatabaseProcedure procedure)
+    {
+        record = record with { Procedure = procedure };
+        if (!procedure.Unchecked.IsEmpty) return record;
+        return procedure.IsCheckOnly ? record.In(DatabaseStage.Done) : procedure.Goal.Task switch
+        {
+            DatabaseTask.Restart => record.In(DatabaseStage.Standbys),
+            DatabaseTask.Restore => record.In(DatabaseStage.Stopping),
+            DatabaseTask.Upgrade => record.In(DatabaseStage.Ready) with { Former = null },
+            _ => record.In(DatabaseStage.Ready),
+        };
+    }
+}

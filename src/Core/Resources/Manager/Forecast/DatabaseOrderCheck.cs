@@ -1,0 +1,240 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>What an operator asks of a database.</summary>
+/// <param name="Id">Random. It names the procedure that this begins.</param>
+/// <param name="Goal">Absent to cancel the open procedure. The place of an upgrade has only what is to change.</param>
+/// <param name="Node">The one that is to be the primary afterwards; empty to let the cluster choose.</param>
+/// <param name="Date">Microseconds since 1970.</param>
+/// <param name="IsCheckOnly">See <see cref="DatabaseProcedure.IsCheckOnly"/>.</param>
+[Wire, Since(FeatureLevel.DatabaseProcedures)]
+internal sealed partial record DatabaseOrder(
+    [Fixed64] ulong Id, [Max(WireBounds.Id)] string Resource, DatabaseGoal? Goal,
+    [Max(Nodes.MemberTold.MaxName)] string Node = "", long Date = 0, bool IsCheckOnly = false);
+
+/// <summary>What would become of a <see cref="DatabaseOrder"/>.</summary>
+/// <param name="Next">The record that begins or cancels the procedure; null if there is nothing to commit.</param>
+internal sealed record OrderVerdict(DatabaseRecord? Next, IReadOnlyList<Consequence> Consequences, string Refusal = "")
+{
+    public static OrderVerdict Refused(string why) => new(null, [], why);
+}
+
+/// <summary>
+/// Whether a procedure of a database is to be begun, and what it would do. No write rests on this, since the keepers
+/// decide each step by the record.
+/// </summary>
+internal sealed class DatabaseOrderCheck(
+    Situation now, OperatorState decisions, DatabaseCopies copies, DatabaseOrder order)
+{
+    private const string Data = "data";
+
+    private readonly Resource _resource = now.Configuration.Resources[now.Configuration.FindResource(copies.Id)];
+
+    private DatabaseRecord Record => copies.State.Record;
+
+    private NodeId? Primary =>
+        copies.State.Serving is { Node: var node } && copies.On(node).Role == CopyRole.Primary ? node : null;
+
+    private NodeId? Named => now.Configuration.FindNode(order.Node);
+
+    public OrderVerdict Judge()
+    {
+        if (now.Currency != StateCurrency.Current) return Refused("the replicated state is not current");
+        if (order.Goal is not { } asked) return Cancel();
+        if (order.Node != "" && !(Named is { } named && copies.Present.Contains(named)))
+            return Refused($"no copy runs on '{order.Node}'");
+        if (Record.Procedure is { IsOpen: true, IsCheckOnly: false } open)
+        {
+            if (IsSame(asked, open.Goal)) return Continue(open);
+            // One that only waits for its standbys gives way, and an upgrade gives way to its undoing.
+            if (open.Stage != DatabaseStage.Following && !(asked.Task == DatabaseTask.Undo && IsUndoable(open)))
+                return Refused($"its {copies.Procedure?.Name} is under way");
+        }
+
+        if (WhyNotNow() is { } why) return OrderVerdict.Refused(why);
+        return asked.Task switch
+        {
+            DatabaseTask.Restart => Restart(asked),
+            DatabaseTask.Restore => Restore(asked),
+            DatabaseTask.Upgrade => Upgrade(asked),
+            _ => Undo(),
+        };
+    }
+
+    private static bool IsSame(DatabaseGoal asked, DatabaseGoal open) => asked.Task == open.Task
+        && asked.Time == open.Time && (asked.Place is not { } place || Over(place, open.Place) == open.Place);
+
+    private static ServerPlace Over(ServerPlace given, ServerPlace? other) => new(
+        given.Version, Or(given.Programs, other?.Programs), Or(given.Data, other?.Data),
+        Or(given.Config, other?.Config), Or(given.Wal, other?.Wal));
+
+    private static string Or(string given, string? other) => given != "" ? given : other ?? "";
+
+    private static bool IsUndoable(DatabaseProcedure procedure) =>
+        procedure is { Goal.Task: DatabaseTask.Upgrade, Stage: DatabaseStage.Ready or DatabaseStage.Working };
+
+    private static OrderVerdict Refused(string why) => OrderVerdict.Refused($"{why}; see 'ocf status'");
+
+    private static Consequence Step(string text) => new(Consequence.Node, text, IsHarmful: false);
+
+    private string? WhyNotNow()
+    {
+        var group = now.Configuration.FindGroupWith(copies.Id);
+        if (now.Configuration.Properties.MaintenanceMode || !now.IsManaged[group]) return OperatorCommands.Unmanaged;
+        if ((copies.Present & now.Maintenance) is { IsEmpty: false } held) return $"{Names(held)} is in maintenance";
+        var old = copies.Present.Those(node => copies.State.ReportOf(node) is { Copy.Version: 0 });
+        return old.IsEmpty ? null
+            : $"the agent on {Names(old)} is of an earlier release; restart it by 'ocf node standby' and 'unstandby'";
+    }
+
+    /// <summary>An upgrade that has failed is tried again.</summary>
+    private OrderVerdict Continue(DatabaseProcedure open) => new(
+        open.Failure == "" ? null : Record with { Procedure = open with { Id = order.Id, Failure = "" } },
+        [Step($"go on with the {copies.Procedure?.Name}")]);
+
+    private OrderVerdict Cancel()
+    {
+        if (Record.Procedure is not { IsOpen: true } open) return new(null, []);
+        if (open.Stage == DatabaseStage.Following)
+            return new(Record.In(DatabaseStage.Done), [Step("stop waiting for the standbys, and undo nothing")]);
+        var runsGoal = open.Goal.Place is { } place
+            && DatabaseSettings.ParametersOf(_resource)(ServerPlace.VersionKey) == $"{place.Version}";
+        if (open.Stage != DatabaseStage.Checking && open.Goal.Place is not null
+            && (runsGoal || open.HoldsElections || (open.From is null && Record.Former is null)))
+            return OrderVerdict.Refused(
+                $"the database would be left without a primary; run 'ocf database undo-upgrade {copies.Id}'");
+        return new(
+            Record with { Procedure = open with { Stage = DatabaseStage.Failed, Failure = "it was cancelled" } },
+            [Step($"cancel the {copies.Procedure?.Name}, and keep the data from before it")]);
+    }
+
+    private OrderVerdict Restart(DatabaseGoal goal)
+    {
+        if (Primary is not { } primary) return Refused("it has no primary");
+        if (WhyNotStreaming(copies.Present - primary) is { } why) return Refused(why);
+        var check = new SwitchoverCheck(now, decisions, OperatorAction.Switchover, copies.Id);
+        var lowers = copies.CopyOn(primary).Facts is { LowersLimits: true };
+        var next = Named ?? (lowers ? primary : check.Choose());
+        if (next != primary && lowers)
+            return OrderVerdict.Refused($"a limit can be lowered only in place; name {NameOf(primary)} or no node");
+        if (next != primary && check.WhyRefused(next) is { } refusal)
+        {
+            if (Named is not null) return OrderVerdict.Refused(refusal);
+            next = primary;
+        }
+
+        var standbys = (copies.Present - primary).Select(node => Step($"restart the standby on {NameOf(node)}"));
+        return Begin(new(order.Id, goal, DatabaseStage.Checking, next, copies.Present),
+        [
+            .. standbys.Take(8),
+            Step(next == primary
+                ? $"restart the primary on {NameOf(primary)}, which ends its sessions"
+                : $"switch over to {NameOf(next)}, which ends the sessions and restarts {NameOf(primary)}"),
+            .. lowers && standbys.Length > 0 ? new[] { Step("restart the standbys again, for the lower limits") } : [],
+            .. check.SlotsLostTo(next),
+        ]);
+    }
+
+    private OrderVerdict Restore(DatabaseGoal goal)
+    {
+        if (!copies.Settings.HasBackups)
+            return OrderVerdict.Refused(
+                $"it has no backups; set the parameter '{DatabaseSettings.StanzaKey}' or '{DatabaseSettings.BackupKey}'");
+        if (goal.Time != DatabaseGoal.Latest && goal.Time > order.Date)
+            return OrderVerdict.Refused($"{goal.TimeText} is in the future; check the time zone");
+        if (copies.Present.IsEmpty) return Refused("no copy runs");
+        var node = Named ?? (Record.Primary is { Node: var last } && copies.Present.Contains(last)
+            ? last
+            : copies.Present.Lowest);
+        var check = new SwitchoverCheck(now, decisions, OperatorAction.Switchover, copies.Id);
+        if (Primary is { } primary && node != primary && check.WhyRefused(node) is { } why)
+            return OrderVerdict.Refused(why);
+        // The database of that time may be one that an earlier restore has left.
+        var timeline = goal.Time == DatabaseGoal.Latest ? 0
+            : Record.Left?.All.Where(each => each.Until > goal.Time).Select(each => (int?)each.Timeline).FirstOrDefault()
+                ?? copies.State.Timeline;
+        var loss = goal.Time == DatabaseGoal.Latest
+            ? "replace the present data by the newest in the archive"
+            : $"lose all commits after {goal.TimeText}, which is {Span(order.Date - goal.Time)} ago";
+        return Begin(
+            new(order.Id, goal, DatabaseStage.Checking, node, copies.Present, NodeSet.Of(node), Timeline: timeline),
+            [
+                new(Consequence.Outage, $"take no writes until {NameOf(node)} has replayed a backup", IsHarmful: true),
+                new(Data, loss, IsHarmful: true), .. AllSlotsLost(),
+                Step($"set the present data aside on {NameOf(node)}, and rewind or copy the standbys"),
+            ]);
+    }
+
+    private OrderVerdict Upgrade(DatabaseGoal asked)
+    {
+        if (asked.Place is not { } given) return OrderVerdict.Refused("an upgrade needs a version");
+        if (Primary is not { } primary) return Refused("it has no primary; enable it if it is disabled");
+        var from = ServerPlace.Of(copies.CopyOn(primary).Version, DatabaseSettings.ParametersOf(_resource));
+        if (given.Version == from.Version) return new(null, []);
+        if (given.Version < from.Version)
+            return OrderVerdict.Refused($"it runs version {from.Version}, and only 'undo-upgrade' leads back");
+        var to = Over(given, from);
+        var shared = to.Parameters.Intersect(from.Parameters).Select(each => each.Split('=', 2))
+            .FirstOrDefault(each => each is [not "config", not ""]);
+        if (shared is [var key, _])
+            return OrderVerdict.Refused($"the old version keeps its '{key}' for the way back; add {key}=PATH");
+        if (WhyNotStreaming((copies.Nodes - primary).Those(copies.State.Runs) | (copies.Present - primary)) is { } why)
+            return Refused(why);
+        return Begin(
+            new(order.Id, asked with { Place = to }, DatabaseStage.Checking, primary, copies.Present, copies.Present,
+                From: from),
+            [
+                Step($"set {Changes(from, to)}"),
+                new(Consequence.Outage, $"stop the database until pg_upgrade has copied it on {NameOf(primary)}", true),
+                .. from.Version < 17 ? AllSlotsLost() : [],
+                Step($"copy the standbys anew, and keep the data of version {from.Version} on all nodes"),
+            ]);
+    }
+
+    private OrderVerdict Undo()
+    {
+        var unfinished = Record.Procedure is { } last && IsUndoable(last) ? last.From : null;
+        if ((unfinished ?? Record.Former?.Place) is not { } place)
+            return Record.Procedure is { Goal.Task: DatabaseTask.Undo, Stage: DatabaseStage.Done }
+                ? new(null, [])
+                : OrderVerdict.Refused("the cluster knows of no upgrade");
+        var node = (unfinished is null ? Record.Former?.Primary : Record.Primary)?.Node ?? default;
+        // Without new data no write is at stake, and nothing must keep the database from returning.
+        return Begin(
+            new(order.Id, new(DatabaseTask.Undo, Place: place), DatabaseStage.Checking, node, copies.Present,
+                unfinished is null ? copies.Present : NodeSet.Empty),
+            [
+                Step($"restart all copies with the data and the parameters of version {place.Version}"),
+                .. unfinished is null ? new Consequence[] { new(Data, "lose all commits since the upgrade", true) } : [],
+            ]);
+    }
+
+    private OrderVerdict Begin(DatabaseProcedure procedure, Consequence[] consequences) => new(
+        order.IsCheckOnly && procedure.Unchecked.IsEmpty ? null : ProcedureRules.AfterCheck(
+            Record, procedure with { IsCheckOnly = order.IsCheckOnly, Began = order.Date }),
+        consequences);
+
+    private static string Changes(ServerPlace from, ServerPlace to) =>
+        string.Join(' ', to.Parameters.Except(from.Parameters).Select(each => each[..Math.Min(each.Length, 180)]));
+
+    private static string Span(long microseconds) => (microseconds / 1_000_000) switch
+    {
+        < 120 and var seconds => $"{seconds} s",
+        < 7200 and var seconds => $"{seconds / 60} min",
+        < 172_800 and var seconds => $"{seconds / 3600} h",
+        var seconds => $"{seconds / 86_400} days",
+    };
+
+    private Consequence[] AllSlotsLost() => copies.State.Serving is { Copy.Slots: [_, ..] slots }
+        ? [new Consequence(Data, $"lose {CopyWords.Slots(slots)}", IsHarmful: true)]
+        : [];
+
+    private string? WhyNotStreaming(NodeSet nodes) => nodes.Select(copies.On)
+        .Where(copy => copy.Phase != CopyPhase.Streaming)
+        .Select(copy => $"the copy on {copy.Node} does not stream: it is {copy.Activity}").FirstOrDefault();
+
+    private string NameOf(NodeId node) => now.Configuration.NameOf(node);
+
+    private string Names(NodeSet nodes) => NameOf(nodes.Lowest) + (nodes.Count > 1 ? " and others" : "");
+}

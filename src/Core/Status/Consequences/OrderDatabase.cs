@@ -1,0 +1,47 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// An administrator begins or cancels a procedure of a database. A <see cref="StateChanged"/> answers for the commit,
+/// and a <see cref="Previewed"/> if there is none. The procedure then needs neither the client nor this node.
+/// </summary>
+[Wire(7, 15), Since(FeatureLevel.DatabaseProcedures)]
+internal sealed partial record OrderDatabase(DatabaseOrder Order, bool IsDryRun = false) : PreviewRequest
+{
+    internal override string? Audited => IsDryRun || Order.IsCheckOnly ? null
+        : $"database {Order.Goal?.Word ?? "cancel"} {string.Concat(Order.Resource.Where(it => !char.IsControl(it)))}"
+        + Order.Goal switch
+        {
+            { Task: DatabaseTask.Restore } goal => $" {goal.TimeText}",
+            { Place: { } place } => $" {place.Version}",
+            _ => "",
+        };
+
+    /// <summary>The condition keeps an order from outliving the state in which it was judged.</summary>
+    internal ProgramCommand? Commit(ClusterConfiguration cluster) =>
+        !IsDryRun && Judge(cluster) is ({ Next: { } next }, var revision) && DatabaseKeys.Record(Order.Resource) is var key
+            ? new(new([new StateCondition(key, revision)], [new(StateActionKind.Set, key, next.ToText())]), Call, Timeout)
+            : null;
+
+    internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster) =>
+        ResourceIn(cluster) is null
+            ? Previewed.Refusal($"there is no database '{Order.Resource}' with the agent {DatabaseSettings.Agent}")
+        : Judge(cluster).Verdict is not { } verdict ? Previewed.Of(null)
+        : verdict.Refusal != "" ? [new Previewed(OperatorOutcome.Done, "", []) { Objection = verdict.Refusal }]
+        : Previewed.Of([], verdict.Consequences, isSoAlready: verdict.Consequences.Count == 0);
+
+    private Resource? ResourceIn(ClusterConfiguration cluster) =>
+        cluster.Resources.FirstOrDefault(each => each.IsDatabase && each.Id == Order.Resource);
+
+    private (OrderVerdict? Verdict, ulong Revision) Judge(ClusterConfiguration cluster)
+    {
+        if (Now is not { } now || ResourceIn(cluster) is not { } resource) return (null, 0);
+        if ((Manager as IPlanningManager)?.View.Current?.Level < FeatureLevel.DatabaseProcedures)
+            return (OrderVerdict.Refused(OperatorCommands.TooNew), 0);
+        var copies = DatabaseCopies.Of(resource, now, node => now.Table[node, resource.Index].State);
+        return (new DatabaseOrderCheck(now, Manager.Decisions, copies, Order).Judge(), copies.State.Revision);
+    }
+}

@@ -1,0 +1,88 @@
+using Ocf.Real;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>Runs <c>pg_upgrade</c>, and makes the empty database that it needs.</summary>
+/// <param name="own">
+/// The paths of the keeper that runs this. The servers get their files from its folder, by which a stop finds them.
+/// </param>
+internal sealed class PgUpgrade(ServerPaths own, ServerPaths old, ServerPaths next, string user)
+{
+    private const string Output = "pg_upgrade_output.d";
+
+    /// <summary>No client, standby or archive has any business with these servers.</summary>
+    private string Isolation => string.Concat(
+        OperatorSettings.LineOf("hba_file", own.InHome("upgrade-hba.conf")),
+        "listen_addresses = ''\nssl = off\narchive_mode = off\nwal_recycle = off\nsynchronous_standby_names = ''\n",
+        "shared_buffers = 128MB\nhuge_pages = off\nlogging_collector = off\ndefault_transaction_read_only = off\n");
+
+    private string OldConfig => own.InHome("upgrade-old.conf");
+
+    private string NextConfig => own.InHome("upgrade-new.conf");
+
+    /// <param name="settings">Those of the new version, which may name libraries that the data needs.</param>
+    public void Prepare(ServerPrograms programs, string data, string? wal, string settings)
+    {
+        var control = ControlFile.Read(old);
+        string[] checksums = control.NumberOf("Data page checksum version") != 0 ? ["--data-checksums"]
+            : ServerPaths.VersionOf(programs) >= 18 ? ["--no-data-checksums"]
+            : [];
+        programs.Run(
+        [
+            "initdb", "--no-sync", "--auth-local=peer", "--auth-host=scram-sha-256", "-U", user, "-D", data,
+            $"--wal-segsize={control.SegmentSize >> 20}", .. checksums, .. wal is null ? [] : new[] { $"--waldir={wal}" },
+        ]);
+        File.WriteAllText(own.InHome("upgrade-hba.conf"), $"local all \"{user}\" peer\n");
+        File.WriteAllText(OldConfig, $"include {ServerSettings.Quote(ServerSettings.FileOf(old))}\n{Isolation}");
+        File.WriteAllText(NextConfig, $"max_replication_slots = 80\n{settings}\n{Isolation}");
+    }
+
+    /// <summary>
+    /// It takes only a primary that was stopped cleanly. This copy was the last to write its timeline, so it may add the
+    /// checkpoint that ends a recovery.
+    /// </summary>
+    public void StopOldAsPrimary(CancellationToken cancellation)
+    {
+        DurableFile.Delete(old.InData("standby.signal"));
+        if (ControlFile.Read(old).State != "shut down")
+            new ServerPrograms(old, cancellation).Run(
+                "postgres", "--single", "-D", old.Data, "-c", $"config_file={OldConfig}", "postgres");
+    }
+
+    /// <param name="more">Further arguments.</param>
+    public void Run(ServerPrograms programs, string data, params string[] more)
+    {
+        var said = new List<string>();
+        try
+        {
+            // The servers that it starts must not hold the keeper's lock, for which a stop waits.
+            programs.Run(
+                Note,
+                [
+                    "sh", "-c", """cd "$0" && exec "$@" 3>&-""", own.Home, Path.Combine(next.Programs, "pg_upgrade"),
+                    "-b", old.Programs, "-B", next.Programs, "-d", old.Data, "-D", data, "-U", user,
+                    "-o", $"-c config_file='{OldConfig}'", "-O", $"-c config_file='{NextConfig}'", .. more,
+                ]);
+        }
+        catch (IOException) when (said.Count > 0)
+        {
+            var kept = own.InHome(Output);
+            if (Directory.Exists(kept)) ServerFiles.Remove(kept);
+            if (Directory.Exists($"{data}/{Output}")) new ServerPrograms(own).Run("cp", "-a", $"{data}/{Output}", kept);
+            throw new IOException($"pg_upgrade: {string.Join(' ', said).Replace($"{data}/{Output}", kept)}");
+        }
+        finally
+        {
+            new Postmaster(next with { Data = data }).Stop(TimeSpan.Zero);
+        }
+
+        // What follows its last step that went well says what is wrong.
+        bool Note(string line)
+        {
+            if (line.EndsWith(" ok", StringComparison.Ordinal)) said.Clear();
+            else if (line.Trim('-', ' ') is not ("" or "Failure, exiting") && said.Count < 20)
+                said.Add(string.Join(' ', line.Split(' ', StringSplitOptions.RemoveEmptyEntries)));
+            return false;
+        }
+    }
+}

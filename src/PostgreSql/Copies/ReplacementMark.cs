@@ -1,0 +1,74 @@
+using Ocf.Real;
+using Ocf.Resources;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>
+/// Durable before a procedure sets the data aside, and removed once the cluster has named the new data, or the former
+/// data is back. Meanwhile the copy is partial. Each method can be repeated after a power loss.
+/// </summary>
+/// <param name="Aside">Where the former data is.</param>
+/// <param name="IsReturning">The new data is deleted, and what is in the data directory is the former.</param>
+internal sealed record ReplacementMark(Replacement Data, string Aside, bool IsReturning = false)
+{
+    public static ReplacementMark? Read(ServerPaths paths) => ServerFiles.Read(FileOf(paths)).Split('\n') switch
+    {
+        [""] => null,
+        [var procedure, var id, var system, var timeline, var aside, var direction] => new(
+            new(WalText.Hex(procedure), WalText.Hex(id), WalText.Hex(system), (int)WalText.Hex(timeline)), aside,
+            direction == "back"),
+        _ => throw new IOException($"{FileOf(paths)} is damaged: move it and {paths.Data} away"),
+    };
+
+    /// <summary>Sets the data aside, or deletes what an earlier attempt has made.</summary>
+    public static ReplacementMark Begin(ServerPaths paths, NewData work, ulong procedure)
+    {
+        var mark = Read(paths) ?? new ReplacementMark(new(procedure), work.Former.NewPlace);
+        mark.Write(paths);
+        work.Former.Clear(isOnlyBehind: false, RebuildMark.Read(paths) is null ? mark.Aside : null);
+        return mark;
+    }
+
+    /// <summary>The server has stopped cleanly on the new data.</summary>
+    public void Complete(ServerPaths paths)
+    {
+        var (data, control) = (new DataFolder(paths), ControlFile.Read(paths));
+        if (control.State != "shut down") throw new IOException($"the server does not stop cleanly; see {paths.Log}");
+        ServerFiles.Keep(paths.InData("standby.signal"), "");
+        data.RenewId();
+        (this with { Data = new(Data.Procedure, data.Id, control.System, control.Checkpoint.Timeline) }).Write(paths);
+    }
+
+    public static void Adopt(ServerPaths paths)
+    {
+        new CarriedFiles(paths).Discard();
+        RebuildMark.Remove(paths);
+        DurableFile.Delete(FileOf(paths));
+    }
+
+    public void PutBack(ServerPaths paths)
+    {
+        var former = new FormerData(paths, new ServerPrograms(paths));
+        // A procedure that is repeated must not take what is deleted here for complete.
+        var back = this with { Data = new(Procedure: 0) };
+        if (!IsReturning)
+        {
+            back.Write(paths);
+            if (RebuildMark.Read(paths) is not null) former.Clear(isOnlyBehind: false);
+            (back with { IsReturning = true }).Write(paths);
+        }
+
+        former.PutBack(Aside);
+        // A folder that had files of the operator was not moved, but made anew.
+        new DataParts(paths).Forget();
+        if (paths.HasData) RebuildMark.Remove(paths);
+        else new RebuildMark(RebuildStage.Creating, "", former.WalLink, []).Write(paths);
+        DurableFile.Delete(FileOf(paths));
+    }
+
+    private static string FileOf(ServerPaths paths) => paths.InHome("replacement");
+
+    private void Write(ServerPaths paths) => ServerFiles.Keep(
+        FileOf(paths),
+        $"{Data.Procedure:x}\n{Data.Id:x}\n{Data.System:x}\n{Data.Timeline:x}\n{Aside}\n{(IsReturning ? "back" : "on")}");
+}

@@ -1,0 +1,97 @@
+using Ocf.Resources;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>Makes the data of an earlier time from a base backup and the archive. It may be killed at any point.</summary>
+/// <param name="record">The one that has the procedure.</param>
+internal sealed class RestoreJob(
+    ServerPaths paths, ManagedServer server, NewData work, DatabaseRecord record, DatabaseProcedure procedure)
+{
+    /// <summary>A forced promotion skips 32 timelines, of which the archive has no history.</summary>
+    private const int MaxSkipped = 40;
+
+    private readonly ServerOptions _options = server.Context.Options;
+
+    private ArchiveTool Archive => new(paths, _options);
+
+    private BaseBackups Backups => new(paths, _options, work);
+
+    /// <summary>Changes nothing.</summary>
+    public void Check()
+    {
+        var backup = Choose(HistoryIn(paths.Wal));
+        var sizes = new DataFolder(paths).Sizes(paths.Data);
+        if (backup.Bytes > 0) sizes[0].Bytes = backup.Bytes - sizes.Skip(1).Sum(each => each.Bytes);
+        if (Disks.FindShortage(sizes) is { } shortage) throw new IOException(shortage);
+    }
+
+    public void Run()
+    {
+        server.Stop(ManagedServer.Timeout);
+        var queue = new ArchiveQueue(paths);
+        var (isFirst, size) = (ReplacementMark.Read(paths) is null, new DataFolder(paths).Sizes("").Sum(it => it.Bytes));
+        if (isFirst) queue.TakeReady();
+        var history = HistoryIn(isFirst ? paths.Wal : work.Former.WalIn(ReplacementMark.Read(paths)?.Aside ?? ""));
+        var backup = Choose(history);
+        var mark = ReplacementMark.Begin(paths, work, procedure.Id);
+        work.Mark(RebuildStage.Copying, []);
+        Backups.Install(backup, size, []);
+
+        var isSame = ControlFile.Read(paths).System == record.System;
+        var timeline = isSame && procedure.Timeline != 0 ? procedure.Timeline : FindNewestTimeline();
+        // The last WAL may not have reached the archive, or may have been set aside by an earlier restore.
+        string[] folders = isSame ? [work.Former.WalIn(mark.Aside), queue.Own, queue.Inherited, queue.Abandoned] : [];
+        var command = $"({Archive.RestoreCommand}\n)" + string.Concat(folders.Select(each =>
+            $" || cp {ArchiveTool.Quote(each).Replace("%", "%%")}/%f %p 2> /dev/null"));
+        Recover(timeline, command);
+        queue.MarkDone(queue.Ready);
+        queue.MarkReady(WalFolder.HistoryName(ControlFile.Read(paths).Checkpoint.Timeline));
+        mark.Complete(paths);
+    }
+
+    private BaseBackup Choose(TimelineHistory? history) =>
+        Backups.Choose(procedure.Goal.Time, record.System, history, mayBeForeign: true) ?? throw new IOException(
+            $"pgBackRest has no backup of this database and version that leads to {procedure.Goal.TimeText}; "
+            + $"see 'pgbackrest --stanza={_options.Stanza} info'");
+
+    /// <summary>That of the wanted timeline; null if neither the folder nor the archive gives it.</summary>
+    private TimelineHistory? HistoryIn(string wal)
+    {
+        if (procedure.Timeline == 0) return null;
+        var file = Path.Combine(wal, WalFolder.HistoryName(procedure.Timeline));
+        // The present data has only a placeholder for a timeline that a restore has left.
+        var text = procedure.Timeline == 1 || ServerFiles.Read(file).Contains('\t')
+            ? ServerFiles.Read(file)
+            : paths.HasData ? Archive.FetchHistory(procedure.Timeline, work.Cancellation) : null;
+        return text is null ? null : WalText.HistoryOf(text, new(procedure.Timeline, ulong.MaxValue));
+    }
+
+    /// <summary>The server's own search would end at the first timeline that was skipped.</summary>
+    private int FindNewestTimeline()
+    {
+        var newest = BackupLabel.StartIn(paths.Data).Timeline;
+        for (var next = newest + 1; next <= newest + MaxSkipped; next++)
+            if (Archive.FetchHistory(next, work.Cancellation) is not null)
+                newest = next;
+        return newest;
+    }
+
+    private void Recover(int timeline, string command)
+    {
+        var (postmaster, goal) = (new Postmaster(paths), procedure.Goal);
+        server.StartRecovery(goal.Time == DatabaseGoal.Latest ? "" : goal.TimeText, timeline, record.Timeline, command);
+        if (!work.TryReplayUntil(() => server.HasEnded || postmaster.IsReady, onOutOfWal: () => { }))
+            throw new IOException($"the replay stands still; see {paths.Log}");
+        if (server.HasEnded) throw new IOException(Explain(postmaster.LastWords));
+        server.Stop(NewData.SilenceTimeout);
+        if (ControlFile.Read(paths).Checkpoint.Timeline <= record.Timeline)
+            throw new IOException($"the server has begun a timeline that was used before; see {paths.Log}");
+    }
+
+    private string Explain(string words) =>
+        words.Contains("before configured recovery target")
+            ? $"the archive has no commit after {procedure.Goal.TimeText}: give an earlier time, or 'latest'"
+        : words.Contains("before consistent recovery point")
+            ? $"the backup has ended after {procedure.Goal.TimeText}: give a later time, or fetch an older backup"
+        : $"the recovery has failed: {words}; see {paths.Log}";
+}

@@ -1,0 +1,30 @@
+namespace Ocf.PostgreSql;
+
+/// <summary>
+/// The logical slots of a server. From version 17 on a standby keeps a copy of each slot that has the option
+/// <c>failover</c>, which is usable once it is no longer temporary.
+/// </summary>
+internal sealed class LogicalSlots(Func<string, List<string[]>> query, bool isPrimary)
+{
+    /// <summary>Earlier versions lack some of these columns.</summary>
+    private readonly List<string[]> _rows = query("""
+        select slot_name, to_jsonb(slot) ->> 'failover', to_jsonb(slot) ->> 'synced', active,
+            not temporary and wal_status <> 'lost' and to_jsonb(slot) ->> 'invalidation_reason' is null
+        from pg_get_replication_slots() slot where slot_type = 'logical' order by 1
+        """);
+
+    /// <summary>Those that consumers would find on this server as the primary.</summary>
+    public IEnumerable<string> Usable =>
+        from row in _rows where row[4] == "t" && (isPrimary || row[2] == "true") select row[0];
+
+    public bool HasFailoverSlots => _rows.Exists(row => row[1] == "true");
+
+    /// <summary>A former primary synchronizes no slot while it has its own of the same name.</summary>
+    /// <param name="successors">The slots of the present primary.</param>
+    public void DropOutdated(IReadOnlyList<string> successors)
+    {
+        foreach (var row in _rows)
+            if (row is [var name, "true", "false", "f", _] && successors.Contains(name))
+                query($"select pg_drop_replication_slot('{name}')");
+    }
+}

@@ -1,0 +1,70 @@
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>A command of <c>ocf database</c>.</summary>
+/// <param name="Resource">Index in <c>ClusterConfiguration.Resources</c>.</param>
+/// <param name="Task">Null to cancel.</param>
+internal sealed record DatabaseVerb(int Resource, DatabaseTask? Task) : DirectVerb
+{
+    /// <summary>Stands for the command that has no task.</summary>
+    private const DatabaseTask Cancel = (DatabaseTask)(-1);
+
+    private static readonly (string Word, DatabaseTask Value)[] Tasks =
+    [
+        ("restart", DatabaseTask.Restart), ("restore", DatabaseTask.Restore), ("upgrade", DatabaseTask.Upgrade),
+        ("undo-upgrade", DatabaseTask.Undo), ("cancel", Cancel),
+    ];
+
+    internal static VerbKind Word { get; } = new(
+        "database", VerbFamily.Operator,
+        """
+        description: An operator runs ocf database. A refusal is not repeated. Only the simulator does this.
+        type: object
+        required: [id, do]
+        additionalProperties: false
+        properties:
+          id:
+            $ref: "#/definitions/id"
+            description: A resource with the agent ocf:ocf:postgresql. On any other the step has no effect.
+          do:
+            enum: [restart, restore, upgrade, undo-upgrade, cancel]
+            description: The command.
+            enumDescriptions:
+              - >-
+                The standbys restart, and one takes over. With the parameter settings the database has unlogged rows,
+                and if that names max_connections, the primary restarts in place to lower it.
+              - It goes back to two thirds of its writes. That needs the parameter pgbackrest.
+              - It goes from version 15 to 16.
+              - It goes back to the data from before the upgrade.
+              - The procedure that is under way ends.
+        examples:
+          - {id: vip, do: restart}
+        """,
+        Read);
+
+    public override VerbKind Kind => Word;
+
+    internal override IReadOnlyList<Act> Needs => [Act.OrderDatabase];
+
+    private string Command => Words.Of(Tasks, Task ?? Cancel);
+
+    internal override YamlNode Write(StepWriter steps) =>
+        new MappingBuilder().Add("id", steps.Cluster.Resources[Resource].Id).Add("do", Command).Mapping;
+
+    internal override Action Do(IStage stage)
+    {
+        stage.Report(Kind.Name, null, $"an operator runs 'database {Command} {stage.Cluster.Resources[Resource].Id}'");
+        stage.Acts.OrderDatabase(Resource, Task);
+        return Nothing;
+    }
+
+    private static DatabaseVerb? Read(VerbReading reading, YamlNode value)
+    {
+        if (reading.Mapping(value) is not { } step) return null;
+        var resource = reading.Resource(step.Require("id"));
+        var task = reading.Values.Word(step.Require("do"), "'do'", Cancel, Tasks);
+        step.Finish();
+        return resource is { } found ? new DatabaseVerb(found, task == Cancel ? null : task) : null;
+    }
+}

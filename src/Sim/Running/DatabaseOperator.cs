@@ -1,0 +1,82 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// One command of <c>ocf database</c>. As the command line does, it changes the version once an upgrade is checked, and
+/// undoes one that has failed. MODEL: an operator whose node is lost repeats it at another, for two minutes.
+/// </summary>
+internal sealed class DatabaseOperator(
+    World world, Script script, IClusterEditor editor, int resource, SimReplication copies)
+{
+    private const int MaxRequests = 240;
+
+    private static readonly long Pause = TimeSpan.TicksPerSecond / 2;
+
+    private readonly string _id = world.Configuration.Resources[resource].Id;
+    private int _requests;
+
+    public void Order(DatabaseTask? task)
+    {
+        var date = world.Simulation.Now / TimeSpan.TicksPerMicrosecond;
+        if (task == DatabaseTask.Restore) copies.Writes.Remember(date);
+        copies.Writes.MayGoBack |= task == DatabaseTask.Undo;
+        world.Operators.AnyGiven = true;
+        Send(new DatabaseOrder(copies.NextId(), _id, task switch
+        {
+            null => null,
+            DatabaseTask.Restore => new(DatabaseTask.Restore, date),
+            DatabaseTask.Upgrade => new(DatabaseTask.Upgrade, Place: new(SimReplication.FirstVersion + 1)),
+            _ => new(task.Value),
+        }, Date: date));
+    }
+
+    private void Send(DatabaseOrder order) => Ask(new OrderDatabase(order), answer =>
+    {
+        if (answer is Previewed { Objection: not "" and var why })
+            world.Report(null, CommandStory.NoEffect($"database {order.Goal?.Word ?? "cancel"} {_id}", why));
+        else if (answer is Previewed { Outcome: OperatorOutcome.Done } or StateChanged { Result.Outcome: StateOutcome.Done })
+            Follow(order.Goal?.Task, hasMoved: false);
+        else script.After(Pause, () => Send(order));
+    });
+
+    private void Follow(DatabaseTask? task, bool hasMoved)
+    {
+        if (task is not (DatabaseTask.Upgrade or DatabaseTask.Undo)) return;
+        Ask(new ReadState(DatabaseKeys.Record(_id), IsPrefix: false, IsNewest: true, IsWatch: false, 0), answer =>
+        {
+            if (answer is StateTold told)
+            {
+                var last = DatabaseKeys.Parse<DatabaseRecord>(told.Entries.Select(each => each.Value).FirstOrDefault());
+                if (last?.Procedure is not { Stage: < DatabaseStage.Following } open || open.Goal.Task != task) return;
+                if (open.Failure != "")
+                {
+                    Order(DatabaseTask.Undo);
+                    return;
+                }
+
+                if (!hasMoved && open is { Stage: DatabaseStage.Ready, Goal.Place: { } place })
+                    hasMoved = editor.Add($"resource update {_id} {place.Parameters[0]}") is null;
+            }
+
+            script.After(Pause, () => Follow(task, hasMoved));
+        });
+    }
+
+    private void Ask(ClientRequest request, Action<ClientAnswer?> then)
+    {
+        if (++_requests > MaxRequests) return;
+        SimNode[] ready =
+        [
+            .. world.Nodes.Where(node => node is { IsHealthy: true, Stack.Context.IsRemote: false }
+                && world.Truth.Beliefs.IsQuorate(node.Id)),
+        ];
+        world.Truth.DryRuns.OnDisturbed();
+        // The answer comes within a step of the node.
+        if (ready is []) script.After(0, () => then(null));
+        else new SimCall(ready[_requests % ready.Length], answer => script.After(0, () => then(answer))).Ask(request);
+    }
+}

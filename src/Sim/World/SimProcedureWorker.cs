@@ -1,0 +1,80 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// The checks of a simulated copy for a procedure, and the new data of a restore or an upgrade. MODEL: one check in
+/// twenty fails, and one job in six. What a job has made and set aside outlasts a loss of power.
+/// </summary>
+internal sealed class SimProcedureWorker(SimReplication all, Dice dice)
+{
+    private (SimWal? Wal, LocalCopy Shown) _aside;
+    private (SimWal Wal, SimWal Source)? _result;
+    private long _endsAtMs;
+
+    public CopyJob Job { get; private set; }
+
+    public Replacement? Replacement { get; private set; }
+
+    public ProcedureWork? Work { get; private set; }
+
+    /// <summary>The WAL that is on the disk besides that of the copy.</summary>
+    public IEnumerable<SimWal?> Kept => Replacement is null ? [] : [_aside.Wal];
+
+    public void Examine(DatabaseProcedure procedure) =>
+        (Work, _endsAtMs) = (new(procedure.Round, null), all.NowMs + dice.Between(50, 1500));
+
+    /// <param name="present">The data that is in the data directory.</param>
+    /// <param name="old">Of an upgrade: the data of the last primary, if this node has it.</param>
+    public void Begin(DatabaseRecord record, DatabaseProcedure procedure, (SimWal?, LocalCopy) present, SimWal? old)
+    {
+        if (Replacement is null) _aside = present;
+        (Replacement, Work) = (new(procedure.Id), new(procedure.Round, null));
+        (Job, _endsAtMs) = (procedure.From is null ? CopyJob.Restore : CopyJob.Upgrade, all.NowMs + dice.Between(500, 6000));
+        if (procedure.From is null)
+            _result = all.Writes.AsOf(procedure.Goal.Time) is { } target
+                ? (new SimWal(new SimTimeline(target.Timeline.System, record.Timeline + 1, target), target.End + 1), target)
+                : null;
+        else
+            _result = old is { } source && source.Timeline.Number == record.Timeline
+                ? (new SimWal(new SimTimeline(all.NextId(), 1, null), source.End), source)
+                : null;
+    }
+
+    public void Proceed()
+    {
+        if (Work is not { Failure: null } work || all.NowMs < _endsAtMs) return;
+        var hasFailed = Job == CopyJob.None ? dice.Below(20) == 19 : _result is null || dice.Below(6) == 5;
+        if (!hasFailed && Job != CopyJob.None && Replacement is { } begun && _result is var (wal, _))
+            Replacement = begun with { Id = all.NextId(), System = wal.Timeline.System, Timeline = wal.Timeline.Number };
+        (Work, Job) = (work with { Failure = hasFailed ? "a program has failed" : "" }, CopyJob.None);
+    }
+
+    /// <summary>Ends the job, if one runs.</summary>
+    public void Cancel()
+    {
+        if (Job != CopyJob.None) (Job, Work) = (CopyJob.None, null);
+    }
+
+    /// <summary>The keeper has ended.</summary>
+    public void Forget() => (Job, Work) = (CopyJob.None, null);
+
+    public void Erase() => Replacement = null;
+
+    public (SimWal Wal, ulong Id) Adopt(NodeId node)
+    {
+        if (Replacement is not { Id: not 0 and var id } || _result is not var (wal, source))
+            throw new InvariantViolation("a copy takes new data that is not complete");
+        Replacement = null;
+        all.Writes.OnReplaced(node, wal, source);
+        return (wal, id);
+    }
+
+    public (SimWal? Wal, LocalCopy Shown) PutBack()
+    {
+        Replacement = null;
+        return _aside;
+    }
+}
