@@ -274,7 +274,9 @@ internal sealed class Keeper : IDisposable
             Array.Find(_goal.Context.Nodes, each => each.Id == node)
             ?? throw new IOException("the node of the primary is not among the 'nodes' of this database"),
             _goal.Context.Options, _paths),
-        input.Local.Data == CopyData.Whole ? input.Local.System : input.State?.Record.System ?? 0);
+        input.Local.Data == CopyData.Whole && input.State?.Record.IsForeign(input.Local) != true
+            ? input.Local.System
+            : input.State?.Record.System ?? 0);
 
     private void Log(string fault)
     {

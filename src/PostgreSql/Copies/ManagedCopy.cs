@@ -146,6 +146,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     {
         Detach();
         var (isWhole, divergence) = (_stored.Data == CopyData.Whole, _divergence);
+        var isOnlyBehind = isWhole && divergence is null && _stored.System == source.System;
         if (isWhole) _data.RenewId();
         _upstream = node;
         _job = Run(kind, work =>
@@ -154,7 +155,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
             try
             {
                 if (kind == CopyJob.Rewind && divergence is var (end, fork)) steps.Rewind(source, end, fork);
-                else steps.Copy(source, isOnlyBehind: isWhole && divergence is null, isFromBackup);
+                else steps.Copy(source, isOnlyBehind, isFromBackup);
             }
             catch (IOException) when (!work.Cancellation.IsCancellationRequested)
             {

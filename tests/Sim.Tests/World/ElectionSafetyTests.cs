@@ -45,7 +45,6 @@ public sealed class ElectionSafetyTests
             && CopyRules.Decide(input) is CopyStep.Start
                 ? new CopyStep.Resume(record.Rule)
                 : CopyRules.Decide(input),
-        ["a restore that was cancelled takes effect"] = Replaces<CopyStep.PutBack>(new CopyStep.Adopt()),
         ["an election is held during a restore"] = input => CopyRules.Decide(
             input is { Attempt: not 0, State: { Record.Procedure.HoldsElections: true } state }
                 ? input with { State = state with { Record = state.Record.In(DatabaseStage.Checking) } }

@@ -77,7 +77,7 @@ internal sealed class UnfencedCopies
         if (_machines.FirstOrDefault(each => each.Node == primary?.Node) is not { Made: var (made, wal) }
             || made.Id != primary?.Id) return;
         if (wal.Timeline.Number <= _newest?.Timeline.Number) _offence = "a timeline is used twice";
-        (_acknowledged, _newest, _restoredTimeline) = (wal.Timeline.Parent, wal, wal.Timeline.Number);
+        (_acknowledged, _newest, _restoredTimeline) = (wal, wal, wal.Timeline.Number);
         Restores++;
     }
 

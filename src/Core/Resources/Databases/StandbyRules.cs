@@ -62,6 +62,7 @@ internal static class StandbyRules
     private static CopyStep Repair(CopyInput input, DatabaseRecord record, NodeId primary) =>
         record.Holders.Contains(input.Name) || !input.Members.Contains(primary) ? new CopyStep.Wait()
         : input.Local is not { Data: CopyData.Whole, Obstacle: FollowObstacle.Diverged }
+            || record.IsForeign(input.Local)
             ? new CopyStep.Copy(primary, MayUseBackup(input, record))
         : input.Local.IsReplaying ? new CopyStep.Wait()
         : new CopyStep.Rewind(primary);
