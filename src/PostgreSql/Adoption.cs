@@ -33,7 +33,8 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
             CheckMove(paths with { Data = used });
         if (IsUnfinished) return;
         if (paths.HasData) CheckData();
-        else if (ServerFiles.EntriesOf(paths.Data).FirstOrDefault(each => !OwnedFiles.MayPrecedeData(each)) is { } entry)
+        else if (ServerFiles.EntriesOf(paths.Data)
+            .FirstOrDefault(each => !OwnedFiles.MayPrecedeData(each)) is { } entry)
             throw Refusal(
                 $"{paths.Data} has {Path.GetFileName(entry)}, but no database: set 'pgdata' to an empty folder");
         // A server that runs may be the unused one of a package, which shows only once it is stopped.

@@ -34,7 +34,8 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     {
         var isNew = IsDue || _compared != cluster.Settings || (_last < ServerState.Standby && local.Server > _last);
         // A standby has compared itself with the primary that it now replaces.
-        if (local.Server == ServerState.Primary && Facts is { Differing: [_, ..] }) Facts = Facts with { Differing = [] };
+        if (local.Server == ServerState.Primary && Facts is { Differing: [_, ..] })
+            Facts = Facts with { Differing = [] };
         (_last, _compared, IsDue) = (local.Server, cluster.Settings, false);
         if (local.Server == ServerState.Down)
         {

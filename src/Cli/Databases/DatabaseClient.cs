@@ -8,8 +8,8 @@ using Ocf.Scenarios;
 namespace Ocf.Cli;
 
 /// <summary>
-/// Orders a procedure of a database, and shows its progress. The cluster takes its steps. An upgrade also needs a change
-/// of the parameters, which this sends once the nodes have checked it; until then the database serves.
+/// Orders a procedure of a database, and shows its progress. The cluster takes its steps. An upgrade also needs a
+/// change of the parameters, which this sends once the nodes have checked it; until then the database serves.
 /// </summary>
 internal sealed class DatabaseClient(string? socket, Terminal terminal, CancellationToken stop)
 {
@@ -29,7 +29,8 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
         var what = $"{order.Goal?.Word ?? "cancel"} {order.Resource}";
         try
         {
-            var preview = await new Previews(what, socket, terminal, stop).GetAsync(new OrderDatabase(Fresh(order), true));
+            var preview =
+                await new Previews(what, socket, terminal, stop).GetAsync(new OrderDatabase(Fresh(order), true));
             if (isDryRun) await ForetellAsync(what, order, preview);
             else if (preview.IsSoAlready) terminal.Output.WriteLine($"{what}: nothing to change");
             else await CarryOutAsync(what, order, preview);
@@ -109,6 +110,12 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
             await new ConfigurationApplier(cluster, terminal, new ChangeOptions())
                 .EditAsync(file => EditCommand.Change(new UpdateResource(resource, place.Parameters), file));
         }
+        catch (CommandFailure refused)
+        {
+            throw new CommandFailure(
+                refused.ExitCode,
+                $"{refused.Message}; the procedure waits: repeat the command, or run 'ocf database cancel {resource}'");
+        }
         finally
         {
             (terminal.Output, terminal.MayAsk) = (output, mayAsk);
@@ -125,13 +132,16 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
             switch (answers[0])
             {
                 case Previewed { Outcome: OperatorOutcome.Done, Objection: "" } answer:
-                    return answer.IsSoAlready || order.IsCheckOnly ? null : (await ReadAsync(order.Resource))?.Procedure?.Id;
+                    return answer.IsSoAlready || order.IsCheckOnly
+                        ? null
+                        : (await ReadAsync(order.Resource))?.Procedure?.Id;
                 case Previewed answer:
                     throw Refusal(what, answer.Why + answer.Objection);
                 case StateChanged { Result.Outcome: StateOutcome.Done }:
                     return request.Order.Id;
                 case StateChanged { Result.Outcome: not StateOutcome.Conflict }:
-                    throw new CommandFailure(ExitCode.Indeterminate, $"{what}: not known to have begun; see 'ocf status'");
+                    throw new CommandFailure(
+                        ExitCode.Indeterminate, $"{what}: not known to have begun; see 'ocf status'");
             }
         }
 
@@ -154,7 +164,8 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
     }
 
     private async Task<DatabaseSummary?> ReadAsync(string resource) =>
-        (await LocalNode.StatusWithFactsAsync(socket, "", stop)).Facts.Databases.FirstOrDefault(it => it.Id == resource);
+        (await LocalNode.StatusWithFactsAsync(socket, "", stop)).Facts.Databases
+            .FirstOrDefault(it => it.Id == resource);
 
     /// <summary>Each stage has a line, and so has the progress within it every few seconds.</summary>
     private void Show(DatabaseSummary database, ProcedureSummary procedure)
@@ -163,7 +174,8 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
             from copy in database.Copies
             where procedure.Awaited.Contains(copy.Node) && copy.Phase is not (CopyPhase.Running or CopyPhase.Streaming)
             select $"; {copy.Node} is {copy.Activity}{(copy.Fault == "" ? "" : $" ({copy.Fault})")}");
-        if (procedure.Activity == _shown.Stage && (copies == _shown.Copies || _sinceLine.Elapsed < ProgressPause)) return;
+        if (procedure.Activity == _shown.Stage && (copies == _shown.Copies || _sinceLine.Elapsed < ProgressPause))
+            return;
         _shown = (procedure.Activity, copies);
         _sinceLine.Restart();
         terminal.Error.WriteLine($"{procedure.Name}: {procedure.Activity}{copies}");

@@ -31,8 +31,9 @@ internal static partial class DatabaseCommand
                 "restore", "Go back to a point in time, from a backup and the archive", [time, worker], terminal,
                 parsed => (new(DatabaseTask.Restore, TimeOf(parsed.GetRequiredValue(time))), parsed.GetValue(worker))),
             Procedure(
-                "upgrade", "Go to a new major version with pg_upgrade, and keep the old data", [version, places], terminal,
-                parsed => (new(DatabaseTask.Upgrade, Place: PlaceOf(parsed.GetValue(version), parsed.GetValue(places) ?? [])), null)),
+                "upgrade", "Go to a new major version with pg_upgrade, and keep the old data", [version, places],
+                terminal,
+                parsed => (UpgradeTo(parsed.GetValue(version), parsed.GetValue(places) ?? []), null)),
             Procedure(
                 "undo-upgrade", "Go back to the version and the data from before the last upgrade", [], terminal,
                 _ => (new(DatabaseTask.Undo), null)),
@@ -40,20 +41,24 @@ internal static partial class DatabaseCommand
         };
     }
 
-    /// <summary>A time without a zone is refused: the clocks of the operator, the node and the server may differ.</summary>
+    /// <summary>
+    /// A time without a zone is refused: the clocks of the operator, the node and the server may differ.
+    /// </summary>
     internal static long TimeOf(string text)
     {
         if (text == "latest") return DatabaseGoal.Latest;
-        if (Timestamp().Match(text) is { Success: true, Groups: var parts } && DateTimeOffset.TryParse(
-                parts["clock"].Value + (parts["hours"].Success ? $"{parts["hours"]}:{parts["minutes"].Value.PadLeft(2, '0')}" : "Z"),
-                CultureInfo.InvariantCulture, out var time) && time >= DateTimeOffset.UnixEpoch)
+        var parts = Timestamp().Match(text).Groups;
+        var zone = parts["hours"].Success ? $"{parts["hours"]}:{parts["minutes"].Value.PadLeft(2, '0')}" : "Z";
+        if (parts["clock"].Success
+            && DateTimeOffset.TryParse(parts["clock"].Value + zone, CultureInfo.InvariantCulture, out var time)
+            && time >= DateTimeOffset.UnixEpoch)
             return (time - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond;
         throw new CommandFailure(
             ExitCode.Usage,
-            $"'{text}' is no time with a zone; write it as '2027-01-03 14:05:00+01' or '2027-01-03 13:05 UTC', or latest");
+            $"'{text}' is no time with a zone; write '2027-01-03 14:05:00+01', '2027-01-03 13:05 UTC' or latest");
     }
 
-    private static ServerPlace PlaceOf(int version, string[] words)
+    private static DatabaseGoal UpgradeTo(int version, string[] words)
     {
         if (version is < 1 or > ServerPlace.MaxVersion)
             throw new CommandFailure(ExitCode.Usage, $"{version} is no major version; write one such as 18");
@@ -62,8 +67,9 @@ internal static partial class DatabaseCommand
             if (word.Split('=', 2) is not [var key, ['/', ..] path] || !PlaceKeys.Contains(key)
                 || path.Length > ServerPlace.MaxPath / 4 || !given.TryAdd(key, path))
                 throw new CommandFailure(
-                    ExitCode.Usage, $"'{word}': give each of {string.Join(", ", PlaceKeys)} once, with an absolute path");
-        return ServerPlace.Of(version, given.GetValueOrDefault);
+                    ExitCode.Usage,
+                    $"'{word}': give each of {string.Join(", ", PlaceKeys)} once, with an absolute path");
+        return new(DatabaseTask.Upgrade, Place: ServerPlace.Of(version, given.GetValueOrDefault));
     }
 
     private static Argument<string?> NodeArgument(string description)
@@ -88,12 +94,16 @@ internal static partial class DatabaseCommand
         {
             var (goal, node) = read(parsed);
             var order = new DatabaseOrder(0, parsed.GetValue(database) ?? "", goal, node ?? "");
-            var client = new DatabaseClient(parsed.GetValue(socket), terminal, stop) { Waits = !parsed.GetValue(noWait) };
+            var client = new DatabaseClient(parsed.GetValue(socket), terminal, stop)
+            {
+                Waits = !parsed.GetValue(noWait),
+            };
             return ClientCommand.RunAsync(() => client.RunAsync(order, parsed.GetValue(dryRun)), stop);
         });
         return command;
     }
 
-    [GeneratedRegex(@"^(?<clock>\d{4}-\d\d-\d\d[ T]\d\d:\d\d(:\d\d(\.\d+)?)?) ?(Z|UTC|(?<hours>[+-]\d\d)(:?(?<minutes>\d\d))?)\z")]
+    [GeneratedRegex(@"^(?<clock>\d{4}-\d\d-\d\d[ T]\d\d:\d\d(:\d\d(\.\d+)?)?)"
+        + @" ?(Z|UTC|(?<hours>[+-]\d\d)(:?(?<minutes>\d\d))?)\z")]
     private static partial Regex Timestamp();
 }

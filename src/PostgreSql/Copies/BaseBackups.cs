@@ -17,7 +17,9 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
     private static readonly TimeSpan ListTimeout = TimeSpan.FromMinutes(5);
 
     /// <summary>pgBackRest alone would take the newest, also if a restore has left its timeline since.</summary>
-    /// <param name="system">That of the history. Backups of another database count only if there is none of this.</param>
+    /// <param name="system">
+    /// That of the history. Backups of another database count only if there is none of this.
+    /// </param>
     /// <param name="history">Null if it is unknown.</param>
     /// <param name="mayBeForeign">The database may have been lost, and a new one created in its place.</param>
     /// <returns>Null if there is none.</returns>
@@ -41,7 +43,8 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
         staged.Check();
         Directory.CreateDirectory(staged.Data);
         ServerLog.Write($"fetch the base backup {backup.Label}".TrimEnd());
-        work.RunWatching(staged, backup.Bytes > 0 ? backup.Bytes : expected, programs => Fetch(programs, backup, staged));
+        work.RunWatching(
+            staged, backup.Bytes > 0 ? backup.Bytes : expected, programs => Fetch(programs, backup, staged));
         if (ServerPaths.VersionIn(staged.Data) is var version && version != ServerPaths.VersionIn(paths.Home))
             throw new IOException(version is null
                 ? $"'{DatabaseSettings.BackupKey}' has left no database in %d"
@@ -109,7 +112,8 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
             ];
         }
         catch (Exception fault)
-            when (fault is JsonException or KeyNotFoundException or InvalidOperationException or IndexOutOfRangeException)
+            when (fault is JsonException or KeyNotFoundException or InvalidOperationException
+                or IndexOutOfRangeException)
         {
             throw new IOException($"the output of 'pgbackrest info' cannot be read: {fault.Message}");
         }

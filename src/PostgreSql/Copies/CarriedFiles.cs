@@ -26,7 +26,8 @@ internal sealed class CarriedFiles(ServerPaths paths)
         where Path.GetDirectoryName(row[2]) != old.Home && row[2] != old.AutoConfig
             && !ServerSettings.IsOwned(row[0]) && !Places.Contains(row[0])
             // Debian's name has the version.
-            && !(row[0] == "cluster_name" && old.Config.EndsWith($"/{row[1]}/postgresql.conf", StringComparison.Ordinal))
+            && !(row[0] == "cluster_name"
+                && old.Config.EndsWith($"/{row[1]}/postgresql.conf", StringComparison.Ordinal))
         select OperatorSettings.LineOf(row[0], row[1]));
 
     public bool AreWaiting => File.Exists(SettingsFile);
@@ -42,7 +43,8 @@ internal sealed class CarriedFiles(ServerPaths paths)
         DurableFile.CreateDirectory($"{Folder}/rules");
         // Such as certificates. A larger file is more likely a log or a dump.
         foreach (var file in new DirectoryInfo(old.Data).GetFiles())
-            if (!owns(file.Name) && file.Length <= MaxBytes && file.FullName != old.Config && !rules.Contains(file.FullName))
+            if (!owns(file.Name) && file.Length <= MaxBytes
+                && file.FullName != old.Config && !rules.Contains(file.FullName))
                 programs.Run("cp", "-a", file.FullName, $"{Folder}/data");
         ServerLimits.RemoveNote(old with { Data = $"{Folder}/data" });
         foreach (var (file, name) in rules.Zip(["pg_hba.conf", "pg_ident.conf"]))

@@ -43,7 +43,8 @@ internal sealed class DataFolder(ServerPaths paths)
     public bool HasUnloggedRows => ((string[])["base", "pg_tblspc"]).SelectMany(folder =>
             new DirectoryInfo(paths.InData(folder)).EnumerateFiles(
                 "*_init", new EnumerationOptions { RecurseSubdirectories = true, MaxRecursionDepth = 3 }))
-        .Any(each => new FileInfo(each.FullName[..^"_init".Length]) is { Exists: true } main && main.Length > each.Length);
+        .Any(each => new FileInfo(each.FullName[..^"_init".Length]) is { Exists: true } main
+            && main.Length > each.Length);
 
     /// <summary>What each of its folders has, without the WAL.</summary>
     /// <param name="data">Stands for the data directory.</param>

@@ -319,8 +319,8 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
 
     private void OnFailed(RunningJob job)
     {
-        _jobFault =
-            $"the last {job.Kind.ToString().ToLowerInvariant()} has failed: {job.Work.Exception?.InnerException?.Message}";
+        var what = job.Kind.ToString().ToLowerInvariant();
+        _jobFault = $"the last {what} has failed: {job.Work.Exception?.InnerException?.Message}";
         _pause = TimeSpan.FromTicks(Math.Clamp(_pause.Ticks * 2, TimeSpan.TicksPerSecond, LongestPause.Ticks));
         _sinceFailure.Restart();
     }

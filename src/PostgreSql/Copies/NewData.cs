@@ -3,7 +3,9 @@ using System.Text.RegularExpressions;
 
 namespace Ocf.PostgreSql;
 
-/// <summary>What all jobs do that fill a data directory: mark it, run a program, install its result, and replay.</summary>
+/// <summary>
+/// What all jobs do that fill a data directory: mark it, run a program, install its result, and replay.
+/// </summary>
 internal sealed partial class NewData(ServerPaths paths, ManagedServer server, CancellationToken cancellation)
 {
     /// <summary>A program shows no progress during a checkpoint, while it reads WAL, or in its last sync.</summary>

@@ -30,7 +30,8 @@ internal sealed class PgUpgrade(ServerPaths own, ServerPaths old, ServerPaths ne
         programs.Run(
         [
             "initdb", "--no-sync", "--auth-local=peer", "--auth-host=scram-sha-256", "-U", user, "-D", data,
-            $"--wal-segsize={control.SegmentSize >> 20}", .. checksums, .. wal is null ? [] : new[] { $"--waldir={wal}" },
+            $"--wal-segsize={control.SegmentSize >> 20}", .. checksums,
+            .. wal is null ? [] : new[] { $"--waldir={wal}" },
         ]);
         File.WriteAllText(own.InHome("upgrade-hba.conf"), $"local all \"{user}\" peer\n");
         File.WriteAllText(OldConfig, $"include {ServerSettings.Quote(ServerSettings.FileOf(old))}\n{Isolation}");
@@ -38,8 +39,8 @@ internal sealed class PgUpgrade(ServerPaths own, ServerPaths old, ServerPaths ne
     }
 
     /// <summary>
-    /// It takes only a primary that was stopped cleanly. This copy was the last to write its timeline, so it may add the
-    /// checkpoint that ends a recovery.
+    /// It takes only a primary that was stopped cleanly. This copy was the last to write its timeline, so it may add
+    /// the checkpoint that ends a recovery.
     /// </summary>
     public void StopOldAsPrimary(CancellationToken cancellation)
     {

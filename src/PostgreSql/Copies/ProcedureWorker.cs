@@ -76,6 +76,7 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
     }
 
     private string FailureOf(Exception? fault) => fault is null ? "" : Fit(
-        $"on {server.Context.Self?.Name}, {(fault is OperationCanceledException ? "the check does not end" : fault.Message)}",
+        $"on {server.Context.Self?.Name}, "
+            + (fault is OperationCanceledException ? "the check does not end" : fault.Message),
         DatabaseProcedure.MaxFailure);
 }

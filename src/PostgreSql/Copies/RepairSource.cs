@@ -28,7 +28,7 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
 
     /// <summary>The text of its history file for that timeline; null if it has none.</summary>
     public string? HistoryFile(int timeline) =>
-        Query($"select encode(pg_read_binary_file('pg_wal/{WalFolder.HistoryName(timeline)}', 0, 1e7::int, true), 'hex')")
+        Query($"select encode(pg_read_binary_file('pg_wal/{timeline:X8}.history', 0, 1e7::int, true), 'hex')")
             is [.., not "" and var bytes]
             ? Encoding.UTF8.GetString(Convert.FromHexString(bytes))
             : null;

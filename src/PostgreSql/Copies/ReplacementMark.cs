@@ -70,5 +70,6 @@ internal sealed record ReplacementMark(Replacement Data, string Aside, bool IsRe
 
     private void Write(ServerPaths paths) => ServerFiles.Keep(
         FileOf(paths),
-        $"{Data.Procedure:x}\n{Data.Id:x}\n{Data.System:x}\n{Data.Timeline:x}\n{Aside}\n{(IsReturning ? "back" : "on")}");
+        $"{Data.Procedure:x}\n{Data.Id:x}\n{Data.System:x}\n{Data.Timeline:x}\n{Aside}\n"
+            + (IsReturning ? "back" : "on"));
 }

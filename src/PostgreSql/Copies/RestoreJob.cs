@@ -2,7 +2,9 @@ using Ocf.Resources;
 
 namespace Ocf.PostgreSql;
 
-/// <summary>Makes the data of an earlier time from a base backup and the archive. It may be killed at any point.</summary>
+/// <summary>
+/// Makes the data of an earlier time from a base backup and the archive. It may be killed at any point.
+/// </summary>
 /// <param name="record">The one that has the procedure.</param>
 internal sealed class RestoreJob(
     ServerPaths paths, ManagedServer server, NewData work, DatabaseRecord record, DatabaseProcedure procedure)
@@ -29,10 +31,9 @@ internal sealed class RestoreJob(
     {
         server.Stop(ManagedServer.Timeout);
         var queue = new ArchiveQueue(paths);
-        var (isFirst, size) = (ReplacementMark.Read(paths) is null, new DataFolder(paths).Sizes("").Sum(it => it.Bytes));
-        if (isFirst) queue.TakeReady();
-        var history = HistoryIn(isFirst ? paths.Wal : work.Former.WalIn(ReplacementMark.Read(paths)?.Aside ?? ""));
-        var backup = Choose(history);
+        var (earlier, size) = (ReplacementMark.Read(paths), new DataFolder(paths).Sizes("").Sum(each => each.Bytes));
+        if (earlier is null) queue.TakeReady();
+        var backup = Choose(HistoryIn(earlier is null ? paths.Wal : work.Former.WalIn(earlier.Aside)));
         var mark = ReplacementMark.Begin(paths, work, procedure.Id);
         work.Mark(RebuildStage.Copying, []);
         Backups.Install(backup, size, []);
@@ -51,7 +52,7 @@ internal sealed class RestoreJob(
 
     private BaseBackup Choose(TimelineHistory? history) =>
         Backups.Choose(procedure.Goal.Time, record.System, history, mayBeForeign: true) ?? throw new IOException(
-            $"pgBackRest has no backup of this database and version that leads to {procedure.Goal.TimeText}; "
+            $"pgBackRest has no backup of this database and version that leads to {procedure.Goal.Moment()}; "
             + $"see 'pgbackrest --stanza={_options.Stanza} info'");
 
     /// <summary>That of the wanted timeline; null if neither the folder nor the archive gives it.</summary>
@@ -79,7 +80,7 @@ internal sealed class RestoreJob(
     private void Recover(int timeline, string command)
     {
         var (postmaster, goal) = (new Postmaster(paths), procedure.Goal);
-        server.StartRecovery(goal.Time == DatabaseGoal.Latest ? "" : goal.TimeText, timeline, record.Timeline, command);
+        server.StartRecovery(goal.Time == DatabaseGoal.Latest ? "" : goal.Moment(), timeline, record.Timeline, command);
         if (!work.TryReplayUntil(() => server.HasEnded || postmaster.IsReady, onOutOfWal: () => { }))
             throw new IOException($"the replay stands still; see {paths.Log}");
         if (server.HasEnded) throw new IOException(Explain(postmaster.LastWords));
@@ -90,8 +91,8 @@ internal sealed class RestoreJob(
 
     private string Explain(string words) =>
         words.Contains("before configured recovery target")
-            ? $"the archive has no commit after {procedure.Goal.TimeText}: give an earlier time, or 'latest'"
+            ? $"the archive has no commit after {procedure.Goal.Moment()}: give an earlier time, or 'latest'"
         : words.Contains("before consistent recovery point")
-            ? $"the backup has ended after {procedure.Goal.TimeText}: give a later time, or fetch an older backup"
+            ? $"the backup has ended after {procedure.Goal.Moment()}: give a later time, or fetch an older backup"
         : $"the recovery has failed: {words}; see {paths.Log}";
 }

@@ -54,7 +54,8 @@ internal sealed class UpgradeJob(
             throw new IOException($"the agent still runs in {old.Data}");
         new Postmaster(old).Stop(ManagedServer.Timeout);
         var source = new DataFolder(old);
-        if (source.Observe() is var copy && (copy.Id != record.Primary?.Id || copy.Position.Timeline != record.Timeline))
+        if (source.Observe() is var copy
+            && (copy.Id != record.Primary?.Id || copy.Position.Timeline != record.Timeline))
             throw new IOException($"{old.Data} does not have the data of the last primary");
         var (sizes, staged) = (source.Sizes(paths.Data), new StagedData(paths, []));
         var spaces = OwnedFiles.TablespacesOf(old.Data).Values;
@@ -82,7 +83,8 @@ internal sealed class UpgradeJob(
         mark.Complete(paths);
     }
 
-    private static bool HasFiles(ServerPaths next) => ServerFiles.EntriesOf(next.Data).Any(it => !OwnedFiles.MayPrecedeData(it));
+    private static bool HasFiles(ServerPaths next) =>
+        ServerFiles.EntriesOf(next.Data).Any(it => !OwnedFiles.MayPrecedeData(it));
 
     private ServerPaths FindPaths(ServerPlace place)
     {

@@ -31,7 +31,8 @@ internal static partial class ArchiveCommand
     public static string[] InShell(ServerPaths paths, string command) =>
         ["sh", "-c", """cd "$1" && exec sh -c "$2" >>"$3" 2>&1 3>&-""", "sh", paths.Data, command, paths.Log];
 
-    public static bool TryRun(ServerPaths paths, string command, string name, string file, CancellationToken cancellation)
+    public static bool TryRun(
+        ServerPaths paths, string command, string name, string file, CancellationToken cancellation)
     {
         // The relative path has only the agent's names, so it needs no quotes.
         command = Placeholder().Replace(command, each =>

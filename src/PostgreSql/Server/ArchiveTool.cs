@@ -5,7 +5,9 @@ namespace Ocf.PostgreSql;
 /// <summary>The operator's commands that read the archive, or those of pgBackRest.</summary>
 internal sealed partial class ArchiveTool(ServerPaths paths, ServerOptions options)
 {
-    /// <summary>The beginning of a command for the server. The path spares its configuration a change in an upgrade.</summary>
+    /// <summary>
+    /// The beginning of a command for the server. The path spares its configuration a change in an upgrade.
+    /// </summary>
     public string PgBackRest =>
         $"pgbackrest --stanza={options.Stanza} --pg1-path={Quote(paths.Data).Replace("%", "%%")}";
 
@@ -20,7 +22,9 @@ internal sealed partial class ArchiveTool(ServerPaths paths, ServerOptions optio
     {
         var file = Path.Combine(paths.Wal, "xlogtemp.0");
         File.Delete(file);
-        return ArchiveCommand.TryRun(paths, RestoreCommand, name, file, cancellation) && File.Exists(file) ? file : null;
+        return ArchiveCommand.TryRun(paths, RestoreCommand, name, file, cancellation) && File.Exists(file)
+            ? file
+            : null;
     }
 
     /// <returns>Null if the archive has no history of that timeline.</returns>

@@ -49,7 +49,8 @@ internal sealed class CopyContext(string[] variables)
     ]);
 
     /// <summary>The same, with the parameters of another major version.</summary>
-    public CopyContext At(ServerPlace place) => new([.. place.Parameters.Select(it => $"OCF_RESKEY_{it}"), .. variables]);
+    public CopyContext At(ServerPlace place) =>
+        new([.. place.Parameters.Select(it => $"OCF_RESKEY_{it}"), .. variables]);
 
     public string? Parameter(string name) => Find($"OCF_RESKEY_{name}");
 

@@ -77,7 +77,9 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         StartStandby(upstream);
     }
 
-    /// <summary>Starts it as the primary. Without a recovery it keeps its unlogged tables, and can lower a limit.</summary>
+    /// <summary>
+    /// Starts it as the primary. Without a recovery it keeps its unlogged tables, and can lower a limit.
+    /// </summary>
     public void Resume(SyncRule rule)
     {
         Prepare(rule, upstream: "");
@@ -89,7 +91,9 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         (_raised, _wasReady) = ([], true);
     }
 
-    /// <summary>Starts the recovery of a restore. No client gets in, and nothing is archived or subscribed to.</summary>
+    /// <summary>
+    /// Starts the recovery of a restore. No client gets in, and nothing is archived or subscribed to.
+    /// </summary>
     /// <param name="time">See <see cref="ServerSettings.TargetTime"/>.</param>
     /// <param name="used">The highest timeline that was given out. The server begins a higher one.</param>
     public void StartRecovery(string time, int timeline, int used, string restoreCommand)

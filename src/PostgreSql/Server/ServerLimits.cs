@@ -52,7 +52,8 @@ internal static partial class ServerLimits
         Func<string, List<string[]>> query, List<string[]> lines) =>
         from row in query($"select name, setting, boot_val from pg_settings where name in ({Names})")
         let running = ServerOptions.NumberOf(row[1]) ?? 0
-        select (row[0], running, ServerOptions.NumberOf(lines.FindLast(it => it[0] == row[0])?[1] ?? row[2]) ?? running);
+        select (row[0], running,
+            ServerOptions.NumberOf(lines.FindLast(it => it[0] == row[0])?[1] ?? row[2]) ?? running);
 
     /// <summary>The limits of the note, as <c>name=value</c>.</summary>
     public static string[] Noted(ServerPaths paths) =>

@@ -21,7 +21,8 @@ internal static class ServerLog
         {
             CopyStep.Follow(var node) => $"follow {NameOf(node)}",
             CopyStep.Rewind(var node) => $"rewind from {NameOf(node)}",
-            CopyStep.Copy(var node, var isFromBackup) => $"copy from {(isFromBackup ? "a backup, or " : "")}{NameOf(node)}",
+            CopyStep.Copy(var node, var isFromBackup) =>
+                $"copy from {(isFromBackup ? "a backup, or " : "")}{NameOf(node)}",
             CopyStep.Fetch => "fetch WAL from the archive",
             CopyStep.Examine(var procedure) => $"check the {procedure.Goal.Word}",
             CopyStep.Replace(var procedure) => $"begin the {procedure.Goal.Word}",

@@ -22,8 +22,8 @@ internal sealed class SettingsSurvey
             .FindAll(row => row[2] != paths.AutoConfig || !noted.Contains($"{row[0]}={row[1]}"));
         var limits = ServerLimits.Read(query, lines).ToList();
         var rows = query("""
-            select name, reset_val, pending_restart, source = 'configuration file' and reset_val is distinct from boot_val
-                and sourcefile <> current_setting('config_file')
+            select name, reset_val, pending_restart, source = 'configuration file'
+                and reset_val is distinct from boot_val and sourcefile <> current_setting('config_file')
             from pg_settings where pending_restart or source = 'configuration file'
             """).FindAll(row => !ServerSettings.IsOwned(row[0]) && !limits.Exists(each => each.Name == row[0]));
         Pending =
@@ -37,7 +37,8 @@ internal sealed class SettingsSurvey
             .FirstOrDefault(set => lines.FindLast(row => row[0] == set.Key) is [_, var value, var file]
                 && file == paths.AutoConfig && value != set.Last())?.Key;
 
-        foreach (var row in rows.Where(row => row[3] == "t" && !OfNode.Contains(row[0]))) _values[row[0]] = Hash(row[1]);
+        foreach (var row in rows.Where(row => row[3] == "t" && !OfNode.Contains(row[0])))
+            _values[row[0]] = Hash(row[1]);
         foreach (var (name, _, wanted) in limits) _values[name] = $"{wanted}";
         _values[Rules] = Hash(query("""
             select string_agg(concat_ws(' ', type, database, user_name, address, netmask, auth_method, options), ','
@@ -66,5 +67,6 @@ internal sealed class SettingsSurvey
                 .Order(StringComparer.Ordinal);
     }
 
-    private static string Hash(string value) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(value)), 0, 3);
+    private static string Hash(string value) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(value)), 0, 3);
 }

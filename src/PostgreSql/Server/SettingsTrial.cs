@@ -22,8 +22,8 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
     /// <returns>What is wrong; null if nothing is.</returns>
     public string? Run(string settings, string[] rules)
     {
-        var (folder, programs) = (Directory.CreateTempSubdirectory("ocf-trial-").FullName, new ServerPrograms(paths, cancellation));
-        var said = new List<string>();
+        var folder = Directory.CreateTempSubdirectory("ocf-trial-").FullName;
+        var (programs, said) = (new ServerPrograms(paths, cancellation), new List<string>());
         try
         {
             programs.Run("initdb", "--no-sync", "--wal-segsize=1", "--auth=reject", "-D", $"{folder}/data");
@@ -32,9 +32,10 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
             File.WriteAllText($"{folder}/query", $"copy ({Faults.ReplaceLineEndings(" ")}) to '{folder}/faults'\n");
             // The real server may have taken the memory and the huge pages.
             programs.Run(
-                Keep, "sh", "-c", """exec "$@" postgres < "$0" > /dev/null""", $"{folder}/query", "postgres", "--single",
-                "-D", $"{folder}/data", $"--hba_file={folder}/rules", "--shared_buffers=16MB", "--huge_pages=off",
-                "--exit_on_error=on", "--log_destination=stderr", "--log_min_messages=warning", "--lc_messages=C");
+                Keep, "sh", "-c", """exec "$@" postgres < "$0" > /dev/null""", $"{folder}/query", "postgres",
+                "--single", "-D", $"{folder}/data", $"--hba_file={folder}/rules", "--shared_buffers=16MB",
+                "--huge_pages=off", "--exit_on_error=on", "--log_destination=stderr", "--log_min_messages=warning",
+                "--lc_messages=C");
             return File.ReadLines($"{folder}/faults").FirstOrDefault();
         }
         catch (IOException) when (said.Exists(each => Complaint().IsMatch(each)))

@@ -38,7 +38,8 @@ internal sealed class DatabaseOperator(
     {
         if (answer is Previewed { Objection: not "" and var why })
             world.Report(null, CommandStory.NoEffect($"database {order.Goal?.Word ?? "cancel"} {_id}", why));
-        else if (answer is Previewed { Outcome: OperatorOutcome.Done } or StateChanged { Result.Outcome: StateOutcome.Done })
+        else if (answer is Previewed { Outcome: OperatorOutcome.Done }
+            or StateChanged { Result.Outcome: StateOutcome.Done })
             Follow(order.Goal?.Task, hasMoved: false);
         else script.After(Pause, () => Send(order));
     });

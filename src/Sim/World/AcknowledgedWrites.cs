@@ -64,7 +64,8 @@ internal sealed class AcknowledgedWrites(World world, int resource)
     public void OnPromoted(NodeId node, SimWal wal, bool isForced)
     {
         if (MayGoBack && wal.Timeline.System != _acknowledged?.Timeline.System
-            && _beforeUpgrades.FindLastIndex(each => each.Wal.Timeline.System == wal.Timeline.System) is >= 0 and var at)
+            && _beforeUpgrades.FindLastIndex(each => each.Wal.Timeline.System == wal.Timeline.System)
+                is >= 0 and var at)
             (_acknowledged, _protected) = _beforeUpgrades[at];
         var kept = wal.SharedWith(_acknowledged);
         _last = (node, wal, isForced);

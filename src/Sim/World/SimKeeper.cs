@@ -130,13 +130,15 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
         var step = world.Options.CopyRules(input);
         if (step is CopyStep.Commit { Record: var next } && input.State is { } known) Commit(known, next);
         if (step is CopyStep.Wait && input.State is not null && !_isCommitting && Server.IsWriting) Vouch(settings);
-        (_step, _decidedBy) = (step is CopyStep.Wait or CopyStep.Commit ? null : step, input.State?.Record ?? _decidedBy);
+        _step = step is CopyStep.Wait or CopyStep.Commit ? null : step;
+        _decidedBy = input.State?.Record ?? _decidedBy;
         Sleep(step switch
         {
             CopyStep.Wait wait when wait.IsUrgent || Server.IsAboutToChange => UrgentPollMs,
             CopyStep.Wait or CopyStep.Commit => PollMs,
             CopyStep.Create => dice.Between(300, 1000),
-            CopyStep.Promote or CopyStep.Resume => dice.Draw(world.Options.Agents.Of(Definition.Agent).Of(AgentAction.Promote))
+            CopyStep.Promote or CopyStep.Resume =>
+                dice.Draw(world.Options.Agents.Of(Definition.Agent).Of(AgentAction.Promote))
                 / TimeSpan.TicksPerMillisecond,
             _ => dice.Between(1, 20),
         });
@@ -293,7 +295,8 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
     private bool TryBegin(CopyJob job, NodeId from, bool isFromBackup = false)
     {
         if (!Server.TryBegin(job, from, isFromBackup)) return false;
-        Report($"is {(job == CopyJob.Rewind ? "rewound" : "copied")} from {(isFromBackup ? "a backup" : NameOf(from))}");
+        var source = isFromBackup ? "a backup" : NameOf(from);
+        Report($"is {(job == CopyJob.Rewind ? "rewound" : "copied")} from {source}");
         return true;
     }
 

@@ -32,10 +32,11 @@ internal sealed class SimProcedureWorker(SimReplication all, Dice dice)
     {
         if (Replacement is null) _aside = present;
         (Replacement, Work) = (new(procedure.Id), new(procedure.Round, null));
-        (Job, _endsAtMs) = (procedure.From is null ? CopyJob.Restore : CopyJob.Upgrade, all.NowMs + dice.Between(500, 6000));
+        Job = procedure.From is null ? CopyJob.Restore : CopyJob.Upgrade;
+        _endsAtMs = all.NowMs + dice.Between(500, 6000);
         if (procedure.From is null)
             _result = all.Writes.AsOf(procedure.Goal.Time) is { } target
-                ? (new SimWal(new SimTimeline(target.Timeline.System, record.Timeline + 1, target), target.End + 1), target)
+                ? (new(new SimTimeline(target.Timeline.System, record.Timeline + 1, target), target.End + 1), target)
                 : null;
         else
             _result = old is { } source && source.Timeline.Number == record.Timeline
@@ -48,7 +49,8 @@ internal sealed class SimProcedureWorker(SimReplication all, Dice dice)
         if (Work is not { Failure: null } work || all.NowMs < _endsAtMs) return;
         var hasFailed = Job == CopyJob.None ? dice.Below(20) == 19 : _result is null || dice.Below(6) == 5;
         if (!hasFailed && Job != CopyJob.None && Replacement is { } begun && _result is var (wal, _))
-            Replacement = begun with { Id = all.NextId(), System = wal.Timeline.System, Timeline = wal.Timeline.Number };
+            Replacement =
+                begun with { Id = all.NextId(), System = wal.Timeline.System, Timeline = wal.Timeline.Number };
         (Work, Job) = (work with { Failure = hasFailed ? "a program has failed" : "" }, CopyJob.None);
     }
 

@@ -108,7 +108,9 @@ internal sealed class SimReplication : IDatabaseTruth
         _world.Truth.Orders.Add(OperatorAction.Restart, default, _resource);
     }
 
-    /// <summary>Two copies have different WAL at the same positions of one timeline, which nothing would notice.</summary>
+    /// <summary>
+    /// Two copies have different WAL at the same positions of one timeline, which nothing would notice.
+    /// </summary>
     public void OnForked(NodeId node) =>
         _world.BlameAnswer($"{_world.Configuration.NameOf(node)} resumes a timeline that another copy has continued");
 

@@ -147,7 +147,8 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
         return Lead(wal, rule);
     }
 
-    public void BeginFetch() => (_shown, _jobEndsAtMs) = (_shown with { Job = CopyJob.Fetch }, Now + dice.Between(50, 800));
+    public void BeginFetch() =>
+        (_shown, _jobEndsAtMs) = (_shown with { Job = CopyJob.Fetch }, Now + dice.Between(50, 800));
 
     private LocalCopy ObserveData()
     {

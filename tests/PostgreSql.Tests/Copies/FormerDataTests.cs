@@ -118,6 +118,30 @@ public sealed class FormerDataTests : IDisposable
             new HashSet<string> { "data/pg_hba.conf", $"wal/{Rows}", "data.ocf/outdated/1/data/pg_log/mine" });
     }
 
+    [Theory]
+    [InlineData("before the data has moved")]
+    [InlineData("with half of the new data")]
+    [InlineData("while the former data returns")]
+    public void A_restore_that_is_given_up_leaves_each_file_where_it_was(string moment)
+    {
+        Put(Operators);
+        var (before, aside) = (Files, _former.NewPlace);
+        var note = $"1\n0\n0\n0\n{aside}\n";
+        File.WriteAllText(_paths.InHome("replacement"), note + "on");
+        if (moment != "before the data has moved")
+            (_former.Clear(isOnlyBehind: false, aside) with { Stage = RebuildStage.Copying }).Write(_paths);
+        if (moment == "with half of the new data")
+            Put("data/base/7/1", "wal/000000090000000000000001", "space/PG_15_1/7/1");
+        if (moment == "while the former data returns")
+        {
+            File.WriteAllText(_paths.InHome("replacement"), note + "back");
+            File.Move($"{aside}/data/global/pg_control", _paths.InData("global/pg_control"));
+        }
+
+        Assert.IsType<ReplacementMark>(ReplacementMark.Read(_paths)).PutBack(_paths);
+        Assert.Equal(before, Files);
+    }
+
     private (StagedData, RebuildMark) Stage()
     {
         var staged = new StagedData(_paths, OwnedFiles.TablespacesOf(_paths.Data));

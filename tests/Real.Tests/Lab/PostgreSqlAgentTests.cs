@@ -60,11 +60,16 @@ public sealed class PostgreSqlAgentTests(ITestOutputHelper output)
             OcfProgram.Tested, $"{ProtocolLevel.Newest}"));
     }
 
+    [Fact]
+    public Task A_restart_begins_an_archive_from_which_a_dropped_table_is_restored() =>
+        RunProceduresAsync("", "begin_empty", "archive_by_commands", "restore_after_drop");
+
     [Fact, ReleaseOnly, Needs(Need.Patroni)]
     public Task A_database_from_patroni_goes_through_its_years_and_loses_no_row() => RunProceduresAsync(
-        "begin_with_patroni", "change_settings", "lower_a_limit", "fail_over", "harden_replication", "begin_archive",
-        "copy_from_backup", "catch_up_from_archive", "restore_after_drop", "restore_in_vain", "upgrade",
-        "archive_by_commands", "copy_from_backup", "restore_after_drop", "fail_over_under_consumer");
+        ProgramsOf("newest"), "begin_with_patroni", "change_settings", "lower_a_limit", "fail_over",
+        "harden_replication", "begin_archive", "copy_from_backup", "catch_up_from_archive", "restore_after_drop",
+        "restore_in_vain", "upgrade",
+        "archiving_fails", "archive_by_commands", "copy_from_backup", "restore_after_drop", "fail_over_under_consumer");
 
     /// <summary><c>OCF_FAILOVERS</c> sets the number of faults, and <c>OCF_FAULT_SEED</c> their order.</summary>
     [Theory, ReleaseOnly, Needs(Need.Services, Need.LoopDevices)]
@@ -83,8 +88,8 @@ public sealed class PostgreSqlAgentTests(ITestOutputHelper output)
         return TestMachine.NewestPostgreSql;
     }
 
-    private Task RunProceduresAsync(params string[] steps) =>
-        RunAsync("database-procedures.sh", steps.Length, [Debians, ProgramsOf("newest"), .. steps]);
+    private Task RunProceduresAsync(string newest, params string[] steps) =>
+        RunAsync("database-procedures.sh", steps.Length, [Debians, newest, .. steps]);
 
     private Task RunIncidentsAsync(int nodes, string programs, params string[] incidents) =>
         RunAsync("database-incidents.sh", incidents.Length, [$"{nodes}", programs, "audit", .. incidents]);

@@ -19,6 +19,8 @@ await_status() { until_done 900 shows "$1" "$2"; }
 
 lacks() { ! shows "$@"; }
 
+major() { sed 's/[^)]*) \([0-9]*\).*/\1/'; }
+
 is_ok() { ocf "$primary" status -o oneline > "$folder/health"; }
 
 times_logged() { log_of "$1" | grep -c "$2" || :; }
@@ -46,6 +48,9 @@ give_up_since() { echo "$1 $(date +%s.%N)" >> "$folder/given-up"; }
 
 start_load() {
     start_clients
+    for each in $numbers; do as_postgres "$each" mkdir $home/space; done
+    sql "$primary" "create tablespace space location '$home/space'"
+    sql "$primary" 'alter table numbers set tablespace space'
     as_postgres "$primary" "$bin/pgbench" -h /run/postgresql --initialize --quiet
     sql "$primary" 'grant all on all tables in schema public to writer'
     : > "$folder/given-up"
@@ -66,7 +71,7 @@ start-fast=y
 pg1-path=$data
 pg1-socket-path=/run/postgresql
 END
-    mount --bind "$folder/pgbackrest.conf" /etc/pgbackrest.conf
+    [ ! -e /etc/pgbackrest.conf ] || mount --bind "$folder/pgbackrest.conf" /etc/pgbackrest.conf
 }
 
 begin_empty() {
@@ -74,8 +79,11 @@ begin_empty() {
     data=$home/15/main
     make_storage
     make_machines
-    write_cluster 'slot_size: 16MB, '
+    write_cluster "slot_size: 16MB, waldir: $home/wal, "
     until_done 300 all_stream
+    for each in $numbers; do
+        [ "$(readlink "$folder/n$each$data/pg_wal")" = $home/wal ] || fail "the WAL of n$each is elsewhere"
+    done
     start_load
 }
 
@@ -161,6 +169,9 @@ change_settings() {
     sql "$standby" 'select pg_reload_conf()' > /dev/null
     await_status 1 "n$standby: .*ALTER SYSTEM overrides work_mem.*differs from the primary in work_mem"
     sql "$standby" 'alter system reset work_mem'
+    # As a minor upgrade replaces the program.
+    on "$primary" sh -c "cp $bin/postgres /run/postgres && mount --bind /run/postgres $bin/postgres"
+    await_status 1 "n$primary: .*new programs"
     ocf 1 database restart db --dry-run | grep 'switch over to'
     former=$primary
     cut_off_at "$standby" 'ocf: stop' database restart db
@@ -216,7 +227,7 @@ begin_archive() {
 
 copy_from_backup() {
     ocf "$primary" node standby "n$standby"
-    rm -r "$folder/n$standby$data"
+    rm -r "$folder/n$standby$data" "$folder/n$standby$home"/space/PG_"$("$bin/psql" --version | major)"_*
     cut_off_at "$standby" 'ocf: fetch the base backup' node unstandby "n$standby"
     await_health
     ! has_logged "$standby" 'copy has failed' || fail 'the backup was of no use'
@@ -286,7 +297,7 @@ use_version() {
 }
 
 upgrade() {
-    old_bin=$bin old_data=$data next=$("$newest/postgres" --version | sed 's/[^)]*) \([0-9]*\).*/\1/')
+    old_bin=$bin old_data=$data next=$("$newest/postgres" --version | major)
     set -- database upgrade db "$next" "bindir=$newest" "pgdata=$home/$next/main"
     refused 'ocf database upgrade' resource update db "version=$next" "$5" "$6"
     sql "$primary" 'create table odd (function regproc)'
@@ -294,7 +305,6 @@ upgrade() {
     sql "$primary" 'drop table odd'
     ocf 1 "$@" --dry-run | grep 'stop the database'
     ocf 1 "$@"
-    since=$(date +%s.%N)
     use_version "$newest" "$home/$next/main"
     # The rows of the new version were acknowledged before the command had ended.
     since=$(sql "$primary" 'select extract(epoch from pg_postmaster_start_time())')
@@ -304,7 +314,7 @@ upgrade() {
     use_version "$old_bin" "$old_data"
     check_rows_so_far
     sql "$primary" 'create unlogged table if not exists cache (answer int); truncate cache; insert into cache values (8)'
-    mkdir -p "$folder/n$primary$home/$next/main.ocf"
+    rm -r "$folder"/n?"$home/space/PG_$next"_*
     data=$home/$next/main
     cut_off_at "$primary" 'ocf: begin the upgrade' "$@"
     use_version "$newest" "$home/$next/main"
@@ -312,12 +322,13 @@ upgrade() {
 }
 
 # Debian's pgBackRest is too old for the newest PostgreSQL.
+archiving_fails() { await_status 1 'archiving fails: db on'; }
+
 archive_by_commands() {
-    sql "$primary" 'select pg_switch_wal()' > /dev/null
-    until_done 600 sh -c "OCF_SOCKET='$folder/n1/socket' '$program' status -o json | grep -q archive-failing"
     set_all 'archive_mode = on' "archive_command = 'cp %p $storage/wal/.%f && mv $storage/wal/.%f $storage/wal/%f'" \
         'max_connections = 60' 'wal_level = logical'
-    update pgbackrest= "restore_command=cp $storage/wal/%f %p" "restore_backup_command=tar -xf $storage/base/base.tar -C %d"
+    update pgbackrest= "restore_command=cp $storage/wal/%f %p" \
+        "restore_backup_command=tar -xf $storage/base/base.tar -C %d && tar -xf $storage/base/[0-9]*.tar -C $home/space"
     ocf 1 database restart db
     await_health
     until_done 600 is_ok
@@ -337,7 +348,8 @@ has_all_changes() {
 }
 
 fail_over_under_consumer() {
-    sql "$primary" "alter role writer replication; select pg_create_logical_replication_slot('plain', 'test_decoding')"
+    sql "$primary" 'alter role writer replication'
+    sql "$primary" "select pg_create_logical_replication_slot('plain', 'test_decoding')"
     await_status 1 "n$standby: .*would lose the logical slot plain"
     ocf 1 resource switchover db --dry-run | grep 'lose the logical slot plain'
     sql "$primary" "select pg_drop_replication_slot('plain')"

@@ -41,7 +41,8 @@ public sealed class ElectionSafetyTests
         ["a new primary begins alone"] = Mispromotes((_, step) => step with { Rule = SyncRule.Alone }),
         ["the server chooses its timeline"] = Mispromotes((input, step) =>
             step with { Timeline = input.Local.Position.Timeline + 1 }),
-        ["a former primary resumes"] = input => input is { Attempt: not 0, Local.CanResume: true, State.Record: var record }
+        ["a former primary resumes"] = input =>
+            input is { Attempt: not 0, Local.CanResume: true, State.Record: var record }
             && CopyRules.Decide(input) is CopyStep.Start
                 ? new CopyStep.Resume(record.Rule)
                 : CopyRules.Decide(input),
@@ -52,7 +53,9 @@ public sealed class ElectionSafetyTests
             ? new CopyStep.Commit(next with { Procedure = input.State?.Record.Procedure })
             : step,
         ["the holders outlast a restore"] = Miswrites((state, next) =>
-            state.Record.Procedure?.Stage == DatabaseStage.Working ? next with { Holders = state.Record.Holders } : next),
+            state.Record.Procedure?.Stage == DatabaseStage.Working
+                ? next with { Holders = state.Record.Holders }
+                : next),
     };
 
     public static TheoryData<string> BugNames => [.. Bugs.Keys];

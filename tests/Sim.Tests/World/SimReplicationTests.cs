@@ -25,6 +25,13 @@ public sealed class SimReplicationTests
     public void A_copy_that_is_never_rewound_is_caught() => PlantedBugTests.AssertCaught(
         Text(Failover), Replacing(step => step is CopyStep.Rewind ? new CopyStep.Wait() : step), "L1");
 
+    [Fact]
+    public void A_procedure_that_never_ends_is_caught() => PlantedBugTests.AssertCaught(
+        Text("{at: 10s, database: {id: db, do: restart}}"),
+        Replacing(step =>
+            step is CopyStep.Commit { Record.Procedure.Stage: DatabaseStage.Done } ? new CopyStep.Wait() : step),
+        "L1");
+
     [Theory]
     [InlineData("no answer without a session", "a-database-returns-although-no-standby-admits-a-session")]
     [InlineData("no stall", "standbys-whose-replay-hangs-block-no-failover")]

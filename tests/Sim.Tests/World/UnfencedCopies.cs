@@ -67,11 +67,16 @@ internal sealed class UnfencedCopies
         if (_history[^1] is not { Record.Primary: not null } state || _machines.Any(each => each.IsOld)) return;
         var next = state.Record.Procedure is { HoldsElections: true }
             ? state.Record.In(DatabaseStage.Failed)
-            : state.Record with { Procedure = new(NextId(), new(DatabaseTask.Restore), DatabaseStage.Stopping, worker.Node, Nodes) };
+            : state.Record with
+            {
+                Procedure = new(NextId(), new(DatabaseTask.Restore), DatabaseStage.Stopping, worker.Node, Nodes),
+            };
         _history.Add(new(next, state.Revision + 1, state.Reports));
     }
 
-    /// <summary>Only the commit that names restored data gives writes up, also those that old primaries still take.</summary>
+    /// <summary>
+    /// Only the commit that names restored data gives writes up, also those that old primaries still take.
+    /// </summary>
     private void NoteRestore(CopyName? primary)
     {
         if (_machines.FirstOrDefault(each => each.Node == primary?.Node) is not { Made: var (made, wal) }
@@ -275,7 +280,8 @@ internal sealed class UnfencedCopies
         machine.Stop();
         var record = _history[machine.Seen].Record;
         var timeline = new SimTimeline(record.System, record.Timeline + 1, target);
-        machine.Made = (new(record.Procedure?.Id ?? 0, NextId(), record.System, timeline.Number), new(timeline, target.End + 1));
+        machine.Made = (new(record.Procedure?.Id ?? 0, NextId(), record.System, timeline.Number),
+            new(timeline, target.End + 1));
     }
 
     private void Serve(Machine machine)

@@ -77,12 +77,6 @@ internal sealed partial record DatabaseGoal(
     public const long Latest = 253_402_300_799_999_999;
 
     public string Word => Task == DatabaseTask.Undo ? "undo-upgrade" : Task.ToString().ToLowerInvariant();
-
-    /// <summary>As PostgreSQL reads and writes a timestamp.</summary>
-    public string TimeText => Time == Latest
-        ? "latest"
-        : DateTime.UnixEpoch.AddTicks(Time * TimeSpan.TicksPerMicrosecond)
-            .ToString("yyyy-MM-dd HH:mm:ss.FFFFFF'+00'", CultureInfo.InvariantCulture);
 }
 
 /// <summary>
@@ -118,7 +112,9 @@ internal sealed partial record DatabaseProcedure(
     public bool Concerns(LocalCopy copy) => Goal.Place is not { } place || place.Version == copy.Version;
 }
 
-/// <summary>The record from before an upgrade. It still holds for the old data, which nothing has written since.</summary>
+/// <summary>
+/// The record from before an upgrade. It still holds for the old data, which nothing has written since.
+/// </summary>
 [Wire, Since(FeatureLevel.DatabaseProcedures)]
 internal sealed partial record FormerDatabase(
     ServerPlace Place, [Fixed64] ulong System, int Timeline, CopyName Primary,

@@ -60,7 +60,8 @@ internal sealed record DatabaseState(DatabaseRecord Record, ulong Revision, IRea
         && Serving?.Copy.Streams.Any(each => each.Copy == own.Name) == true;
 
     /// <summary>The logical slots of the primary that a failover to that node would lose.</summary>
-    public string[] SlotsLackingOn(NodeId node) => [.. Serving?.Copy.Slots.Except(ReportOf(node)?.Copy.Slots ?? []) ?? []];
+    public string[] SlotsLackingOn(NodeId node) =>
+        [.. Serving?.Copy.Slots.Except(ReportOf(node)?.Copy.Slots ?? []) ?? []];
 
     /// <summary>A position from before the election may have grown since, by writes that were acknowledged.</summary>
     public bool HasAnswered(NodeId node) =>

@@ -63,7 +63,9 @@ internal static class ProcedureRules
             && input.Local.Position.Lsn >= state.Serving?.Copy.Barrier;
     }
 
-    /// <summary>A standby would bring the higher limit with it, so a primary that lowers one restarts in place.</summary>
+    /// <summary>
+    /// A standby would bring the higher limit with it, so a primary that lowers one restarts in place.
+    /// </summary>
     private static DatabaseRecord AfterStandbys(CopyInput input, DatabaseRecord record, DatabaseProcedure procedure)
     {
         if (procedure.Stage == DatabaseStage.Following) return record.In(DatabaseStage.Done);

@@ -18,7 +18,9 @@ internal static class ReplacementRules
                 ? working
                 : null;
         if (local.Job is CopyJob.Restore or CopyJob.Upgrade)
-            return own is not null && own.Round == input.Details.Work?.Round ? new CopyStep.Wait() : new CopyStep.Detach();
+            return own is not null && own.Round == input.Details.Work?.Round
+                ? new CopyStep.Wait()
+                : new CopyStep.Detach();
         if (made is { Id: not 0 } && record.Primary == new CopyName(input.Self, made.Id)) return new CopyStep.Adopt();
         // Its commit was for an earlier revision of the record, so it can no longer succeed.
         if (made is not null && made.Procedure != own?.Id) return new CopyStep.PutBack();
@@ -30,7 +32,8 @@ internal static class ReplacementRules
     {
         var record = state.Record;
         // A primary that saw the commit would fail, where the manager is about to stop it cleanly.
-        var isServing = state.Serving is { Node: var serving } && serving != input.Self && input.Members.Contains(serving);
+        var isServing = state.Serving is { Node: var serving } && serving != input.Self
+            && input.Members.Contains(serving);
         return (procedure.Stage, procedure.Goal.Task) switch
         {
             (DatabaseStage.Stopping, _) when procedure.Node == input.Self && !isServing => Hold(procedure),
@@ -77,7 +80,9 @@ internal static class ReplacementRules
         };
     }
 
-    /// <summary>Null until the old copies that run could elect a primary, or no way would lead forward either.</summary>
+    /// <summary>
+    /// Null until the old copies that run could elect a primary, or no way would lead forward either.
+    /// </summary>
     private static DatabaseRecord? GoBack(CopyInput input, DatabaseState state)
     {
         if (state.Record.Former is not { } former) return null;

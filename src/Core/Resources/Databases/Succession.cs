@@ -80,16 +80,20 @@ internal static class Succession
             // An election that is still open was declined, perhaps because a firewall kept the candidate from the WAL.
             : record.IsElecting && isBehind ? FetchingScore
             : (record.Primary is null ? !isBehind : record.Primary == name) ? CompleteScore
-            : CopiesOn(state, present).Any(each => each.Server != ServerState.Primary && each.Slots.Count > own.Slots.Count)
-                ? SlotlessScore
+            : CopiesOn(state, present).Any(HasMoreSlots) ? SlotlessScore
             : record.Rule.Awaited.Contains(name) || record.Near.Contains(name) ? HolderScore
             : StandbyScore;
+
+        bool HasMoreSlots(LocalCopy other) =>
+            other.Server != ServerState.Primary && other.Slots.Count > own.Slots.Count;
     }
 
     /// <summary>Whether clients could commit on that copy, once it is promoted.</summary>
     public static bool CanServe(LocalCopy copy) => copy is { IsUnreachable: false, IgnoresReload: false };
 
-    /// <summary>The successor in a restart, or a primary whose unlogged tables an adoption would otherwise lose.</summary>
+    /// <summary>
+    /// The successor in a restart, or a primary whose unlogged tables an adoption would otherwise lose.
+    /// </summary>
     private static bool IsChosen(DatabaseRecord record, NodeId node, LocalCopy own, bool isBehind) =>
         record.Procedure is { Stage: DatabaseStage.Switching } procedure
             ? procedure.Node == node

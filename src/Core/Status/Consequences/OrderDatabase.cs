@@ -15,16 +15,19 @@ internal sealed partial record OrderDatabase(DatabaseOrder Order, bool IsDryRun 
         : $"database {Order.Goal?.Word ?? "cancel"} {string.Concat(Order.Resource.Where(it => !char.IsControl(it)))}"
         + Order.Goal switch
         {
-            { Task: DatabaseTask.Restore } goal => $" {goal.TimeText}",
+            { Task: DatabaseTask.Restore } goal => $" {goal.Moment()}",
             { Place: { } place } => $" {place.Version}",
             _ => "",
         };
 
     /// <summary>The condition keeps an order from outliving the state in which it was judged.</summary>
-    internal ProgramCommand? Commit(ClusterConfiguration cluster) =>
-        !IsDryRun && Judge(cluster) is ({ Next: { } next }, var revision) && DatabaseKeys.Record(Order.Resource) is var key
-            ? new(new([new StateCondition(key, revision)], [new(StateActionKind.Set, key, next.ToText())]), Call, Timeout)
-            : null;
+    internal ProgramCommand? Commit(ClusterConfiguration cluster)
+    {
+        if (IsDryRun || Judge(cluster) is not ({ Next: { } next }, var revision)) return null;
+        var key = DatabaseKeys.Record(Order.Resource);
+        var command = new StateCommand([new(key, revision)], [new(StateActionKind.Set, key, next.ToText())]);
+        return new ProgramCommand(command, Call, Timeout);
+    }
 
     internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster) =>
         ResourceIn(cluster) is null

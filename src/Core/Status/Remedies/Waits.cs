@@ -138,7 +138,9 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members, NodeS
         return WaitOf(group.Id, why, returns.SelectMany(each => each).Take(WaitSummary.MaxRemedies / 2).Concat(losses));
     }
 
-    /// <summary>Null unless a procedure keeps the database from having a primary. Force would give its data up.</summary>
+    /// <summary>
+    /// Null unless a procedure keeps the database from having a primary. Force would give its data up.
+    /// </summary>
     private AdvisedWait? ForProcedure(ResourceGroup group, Situation now, DatabaseCopies copies)
     {
         if (copies.State.Record.Procedure is not { } open || copies.Procedure is not { } summary) return null;

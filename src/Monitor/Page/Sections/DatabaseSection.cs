@@ -16,10 +16,13 @@ internal static class DatabaseSection
     private static Html Procedure(ProcedureSummary? last) =>
         Html.If(last is { IsShown: true }, $"<p>{last?.Name ?? ""}: {last?.Activity ?? ""}</p>");
 
+    private static string Remarks(CopySummary copy) =>
+        string.Join("; ", copy.Notes.Prepend(copy.Fault).Where(each => each != ""));
+
     private static Html Row(CopySummary copy) => $"""
         <tr data-key="{copy.Node}"><th scope="row" class="sign {HealthVerdict.LevelOf(copy)}">{copy.Node}</th>
         <td>{(copy.Role == CopyRole.None ? "" : copy.Role.Word())}</td>
-        <td>{copy.Activity}<p class="quiet">{string.Join("; ", copy.Notes.Prepend(copy.Fault).Where(it => it != ""))}</p></td>
+        <td>{copy.Activity}<p class="quiet">{Remarks(copy)}</p></td>
         <td>{Html.If(copy.Timeline > 0, $"{copy.Timeline}")}</td>
         <td>{(copy.Timeline > 0 ? CopyWords.Lsn(copy.Position) : "")}</td>
         <td>{(copy.Lag is { } lag ? CopyWords.Size(lag) : "")}</td></tr>

@@ -146,7 +146,10 @@ internal sealed class Converges(ITruth truth) : IChecker
             ?? Demand(nodes, doubts.About(group, nodes, Role.Promoted), left => FindUnhealed(group.Members[0], left));
     }
 
-    /// <summary>Beside a primary each copy of a database streams, and commits return unless they must wait. A procedure ends once its copies run.</summary>
+    /// <summary>
+    /// Beside a primary each copy of a database streams, and commits return unless they must wait. A procedure ends
+    /// once its copies run.
+    /// </summary>
     private string? FindUnhealed(Resource resource, NodeSet nodes)
     {
         if ((truth as IServiceTruth)?.Database(resource.Index) is not { } database) return null;

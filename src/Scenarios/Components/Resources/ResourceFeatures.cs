@@ -110,8 +110,8 @@ internal static class ResourceFeatures
     private static void AddDatabaseProcedures(Draft draft)
     {
         draft.AddStep($"at: 8s..25s, database: {{id: pg, do: {draft.OneOf("restart", "restore", "upgrade")}}}");
-        draft.AddStep(
-            $"after: 100ms..20s, database: {{id: pg, do: {draft.OneOf("restart", "restore", "undo-upgrade", "cancel")}}}");
+        var next = draft.OneOf("restart", "restore", "undo-upgrade", "cancel");
+        draft.AddStep($"after: 100ms..20s, database: {{id: pg, do: {next}}}");
     }
 
     private static void AddDatabaseFaults(Draft draft)

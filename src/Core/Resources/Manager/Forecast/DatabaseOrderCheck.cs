@@ -46,10 +46,11 @@ internal sealed class DatabaseOrderCheck(
             return Refused($"no copy runs on '{order.Node}'");
         if (Record.Procedure is { IsOpen: true, IsCheckOnly: false } open)
         {
-            if (IsSame(asked, open.Goal)) return Continue(open);
+            if (IsSame(asked, open.Goal) && !order.IsCheckOnly) return Continue(open);
             // One that only waits for its standbys gives way, and an upgrade gives way to its undoing.
-            if (open.Stage != DatabaseStage.Following && !(asked.Task == DatabaseTask.Undo && IsUndoable(open)))
-                return Refused($"its {copies.Procedure?.Name} is under way");
+            var givesWay = open.Stage == DatabaseStage.Following
+                || (asked.Task == DatabaseTask.Undo && IsUndoable(open));
+            if (!givesWay || order.IsCheckOnly) return Refused($"its {copies.Procedure?.Name} is under way");
         }
 
         if (WhyNotNow() is { } why) return OrderVerdict.Refused(why);
@@ -140,9 +141,9 @@ internal sealed class DatabaseOrderCheck(
     {
         if (!copies.Settings.HasBackups)
             return OrderVerdict.Refused(
-                $"it has no backups; set the parameter '{DatabaseSettings.StanzaKey}' or '{DatabaseSettings.BackupKey}'");
+                $"it has no backups; set '{DatabaseSettings.StanzaKey}' or '{DatabaseSettings.BackupKey}'");
         if (goal.Time != DatabaseGoal.Latest && goal.Time > order.Date)
-            return OrderVerdict.Refused($"{goal.TimeText} is in the future; check the time zone");
+            return OrderVerdict.Refused($"{goal.Moment()} is in the future; check the time zone");
         if (copies.Present.IsEmpty) return Refused("no copy runs");
         var node = Named ?? (Record.Primary is { Node: var last } && copies.Present.Contains(last)
             ? last
@@ -152,11 +153,12 @@ internal sealed class DatabaseOrderCheck(
             return OrderVerdict.Refused(why);
         // The database of that time may be one that an earlier restore has left.
         var timeline = goal.Time == DatabaseGoal.Latest ? 0
-            : Record.Left?.All.Where(each => each.Until > goal.Time).Select(each => (int?)each.Timeline).FirstOrDefault()
+            : Record.Left?.All.Where(each => each.Until > goal.Time)
+                .Select(each => (int?)each.Timeline).FirstOrDefault()
                 ?? copies.State.Timeline;
         var loss = goal.Time == DatabaseGoal.Latest
             ? "replace the present data by the newest in the archive"
-            : $"lose all commits after {goal.TimeText}, which is {Span(order.Date - goal.Time)} ago";
+            : $"lose all commits after {goal.Moment()}, which is {Span(order.Date - goal.Time)} ago";
         return Begin(
             new(order.Id, goal, DatabaseStage.Checking, node, copies.Present, NodeSet.Of(node), Timeline: timeline),
             [
@@ -206,7 +208,9 @@ internal sealed class DatabaseOrderCheck(
                 unfinished is null ? copies.Present : NodeSet.Empty),
             [
                 Step($"restart all copies with the data and the parameters of version {place.Version}"),
-                .. unfinished is null ? new Consequence[] { new(Data, "lose all commits since the upgrade", true) } : [],
+                .. unfinished is null
+                    ? new Consequence[] { new(Data, "lose all commits since the upgrade", true) }
+                    : [],
             ]);
     }
 

@@ -26,6 +26,8 @@ internal sealed class SwitchoverCheck(Situation now, OperatorState decisions, Op
         var index = _group.Members[0].Index;
         var ranked = now.Configuration.AllNodes.Select(node => node).OrderBy(Primary.Contains)
             .ThenBy(node => now.Members.Contains(node) && now.Table.RunningOn(index).Contains(node) ? 0 : 1)
+            .ThenBy(node => Copies?.Settings.IsNeverSync(NameOf(node)))
+            .ThenBy(node => Copies?.State.SlotsLackingOn(node).Length)
             .ThenBy(node => Copies?.On(node).Lag ?? ulong.MaxValue)
             .ThenByDescending(node => now.PromotionScoreOf(index, node)).ToList();
         return ranked.FirstOrDefault(node => !Primary.Contains(node) && WhyRefused(node) is null, ranked[0]);

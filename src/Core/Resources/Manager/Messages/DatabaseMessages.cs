@@ -38,7 +38,7 @@ internal sealed partial record ProcedureSummary(
     public string Name => Goal.Task switch
     {
         DatabaseTask.Restart => "restart",
-        DatabaseTask.Restore => $"restore to {Goal.TimeText}",
+        DatabaseTask.Restore => $"restore to {Goal.Moment()}",
         DatabaseTask.Upgrade => $"upgrade to version {Goal.Place?.Version}",
         _ => $"return to version {Goal.Place?.Version}",
     };
@@ -154,6 +154,16 @@ internal static class CopyWords
 {
     public static string Word(this CopyRole role) =>
         role == CopyRole.SyncStandby ? "sync-standby" : role.ToString().ToLowerInvariant();
+
+    /// <summary>The time of a restore, as PostgreSQL reads and writes a timestamp.</summary>
+    public static string Moment(this DatabaseGoal goal)
+    {
+        if (goal.Time == DatabaseGoal.Latest) return "latest";
+        var (seconds, fraction) = Math.DivRem(goal.Time, 1_000_000);
+        var day = new Scheduling.CivilTime(seconds);
+        return $"{day.Year:D4}-{day.Month:D2}-{day.MonthDay:D2} {seconds / 3600 % 24:D2}:{seconds / 60 % 60:D2}:"
+            + $"{seconds % 60:D2}{$".{fraction:D6}".TrimEnd('0').TrimEnd('.')}+00";
+    }
 
     public static string Slots(IReadOnlyList<string> names) =>
         $"the logical slot{(names.Count == 1 ? "" : "s")} {string.Join(", ", names.Take(8))}"

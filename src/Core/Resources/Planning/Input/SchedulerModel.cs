@@ -83,6 +83,18 @@ internal sealed class SchedulerModel
 
     public bool RulesReadScores { get; }
 
+    /// <summary>The groups that a mandatory colocation leaves no choice of a node.</summary>
+    public IReadOnlyList<int> Followers => field ??=
+    [
+        .. from each in Cluster.Colocations
+           where each is { Score: >= Score.Infinity, NodeAttribute: null }
+           let dependent = GroupOf(MembersOf(Cluster, each.Dependent).First())
+           let primary = GroupOf(MembersOf(Cluster, each.Primary).First())
+           where dependent.Index != primary.Index && dependent.CloneOptions is null && (primary.CloneOptions is null
+               || (each.PrimaryRole == Role.Promoted && primary.CloneOptions.PromotedMax == 1))
+           select dependent.Index,
+    ];
+
     /// <summary>By resource: those that must never share a node with it.</summary>
     public IReadOnlyList<IReadOnlyList<int>> KeptApart { get; }
 

@@ -16,7 +16,9 @@ internal readonly struct Wishes(SchedulerModel model, Situation situation, Losse
     public void Add(ResourceGroup group)
     {
         AddBans(group);
-        if (situation.Unsteady.Overlaps(situation.Members))
+        // The score of a follower is added to that of its primary. Two would make INFINITY, and tie with a command
+        // (a-switchover-works-beside-a-degraded-node).
+        if (situation.Unsteady.Overlaps(situation.Members) && !model.Followers.Contains(group.Index))
             foreach (var node in situation.Members - situation.Unsteady)
                 if (group.Scores[node.Index] >= 0)
                     Add(group, NodeSet.Of(node), Steady, ReasonKind.Unsteady);

@@ -1,0 +1,26 @@
+using Ocf.Cli;
+using Ocf.Resources;
+
+namespace Ocf.Tests;
+
+public sealed class DatabaseCommandTests
+{
+    [Theory]
+    [InlineData("2027-01-03 14:05:00.25+01", "2027-01-03 13:05:00.25+00")]
+    [InlineData("2027-01-03T14:05:00-0330", "2027-01-03 17:35:00+00")]
+    [InlineData("2027-01-03 14:05:00+05:45", "2027-01-03 08:20:00+00")]
+    [InlineData("2027-01-03 14:05 UTC", "2027-01-03 14:05:00+00")]
+    [InlineData("2027-01-03T14:05:10Z", "2027-01-03 14:05:10+00")]
+    [InlineData("latest", "latest")]
+    public void The_server_gets_the_moment_that_was_typed(string typed, string target) =>
+        Assert.Equal(target, new DatabaseGoal(DatabaseTask.Restore, DatabaseCommand.TimeOf(typed)).Moment());
+
+    [Theory]
+    [InlineData("2027-01-03 14:05:00")]
+    [InlineData("2027-01-03 14:05 CET")]
+    [InlineData("2027-13-03 14:05Z")]
+    [InlineData("03/01/2027 14:05Z")]
+    [InlineData("1969-01-01 00:00Z")]
+    public void A_time_that_could_mean_another_is_refused(string typed) =>
+        Assert.Equal(ExitCode.Usage, Assert.Throws<CommandFailure>(() => DatabaseCommand.TimeOf(typed)).ExitCode);
+}
