@@ -19,7 +19,7 @@ internal static class DatabaseMetrics
         OfCopy("ocf_database_progress_ratio", "The progress of a rewind or a new copy.", copy => copy.Percent / 100.0),
         OfCopy(
             "ocf_database_restart_pending", "1 while a setting or a new program waits for a restart of the copy.",
-            copy => copy.Facts is null ? null : copy.NeedsRestart ? 1 : 0),
+            copy => copy.NeedsRestart ? 1 : 0),
     ];
 
     private static Metric OfCopy(string name, string help, Func<CopySummary, double?> read) =>

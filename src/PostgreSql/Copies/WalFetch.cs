@@ -1,3 +1,4 @@
+using Ocf.Real;
 using Ocf.Resources;
 
 namespace Ocf.PostgreSql;
@@ -52,7 +53,7 @@ internal sealed class WalFetch(
         if ((ulong)new FileInfo(file).Length != control.SegmentSize || !ArchiveQueue.IsIntact(file, name)
             || ArchiveQueue.IsForeign(file, control.System, name))
             throw new IOException($"{name} in the archive is damaged, or of another database");
-        using (var segment = File.OpenHandle(file, access: FileAccess.ReadWrite)) RandomAccess.FlushToDisk(segment);
+        using (var segment = File.OpenHandle(file)) DurableFile.Sync(ChildProcess.NumberOf(segment), file);
         Disks.Rename(file, Path.Combine(paths.Wal, name));
         Disks.Sync(paths.Wal);
         new ArchiveQueue(paths).MarkDone([name]);

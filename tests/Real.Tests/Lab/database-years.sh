@@ -309,7 +309,8 @@ upgrade() {
     # The rows of the new version were acknowledged before the command had ended.
     since=$(sql "$primary" 'select extract(epoch from pg_postmaster_start_time())')
     ocf 1 "$@" | grep 'nothing to change'
-    ocf 1 database undo-upgrade db
+    data=$old_data
+    cut_off_at "$primary" 'ocf: start' database undo-upgrade db
     give_up_since "$since"
     use_version "$old_bin" "$old_data"
     check_rows_so_far
