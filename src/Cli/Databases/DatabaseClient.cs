@@ -96,7 +96,7 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
     {
         var now = await FollowAsync(
             what, resource, id, each => each.Goal.Place is null || each.Stage != DatabaseStage.Checking);
-        if (now.Procedure is { Stage: DatabaseStage.Ready, Goal.Place: { } place }) await MoveAsync(resource, place);
+        if (now.Procedure.Goal.DueIn(now.Procedure.Stage) is { } place) await MoveAsync(resource, place);
         return Waits ? await FollowAsync(what, resource, id, each => !each.IsOpen || each.Failure != "") : now;
     }
 
@@ -173,7 +173,9 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
         var copies = string.Concat(
             from copy in database.Copies
             where procedure.Awaited.Contains(copy.Node) && copy.Phase is not (CopyPhase.Running or CopyPhase.Streaming)
-            select $"; {copy.Node} is {copy.Activity}{(copy.Fault == "" ? "" : $" ({copy.Fault})")}");
+            select $"; {copy.Node} is {copy.Activity}" + (copy.Fault != "" ? $" ({copy.Fault})"
+                : copy.Phase == CopyPhase.Stopped ? " (if it stays so, see 'ocf status', and fix that or cancel)"
+                : ""));
         if (procedure.Activity == _shown.Stage && (copies == _shown.Copies || _sinceLine.Elapsed < ProgressPause))
             return;
         _shown = (procedure.Activity, copies);

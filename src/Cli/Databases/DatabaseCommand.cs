@@ -14,7 +14,7 @@ internal static partial class DatabaseCommand
     public static Command Create(Terminal terminal)
     {
         var time = new Argument<string>("TIME") { Description = "Such as '2027-01-03 14:05:00+01', or latest" };
-        var version = new Argument<int>("VERSION") { Description = "The new major version" };
+        var version = new Argument<string>("VERSION") { Description = "The new major version" };
         var places = new Argument<string[]>("NAME=PATH")
         {
             Description = "Its bindir, pgdata, config or waldir, where the present ones are set or unusual",
@@ -33,7 +33,7 @@ internal static partial class DatabaseCommand
             Procedure(
                 "upgrade", "Go to a new major version with pg_upgrade, and keep the old data", [version, places],
                 terminal,
-                parsed => (UpgradeTo(parsed.GetValue(version), parsed.GetValue(places) ?? []), null)),
+                parsed => (UpgradeTo(parsed.GetRequiredValue(version), parsed.GetValue(places) ?? []), null)),
             Procedure(
                 "undo-upgrade", "Go back to the version and the data from before the last upgrade", [], terminal,
                 _ => (new(DatabaseTask.Undo), null)),
@@ -55,13 +55,15 @@ internal static partial class DatabaseCommand
             return (time - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond;
         throw new CommandFailure(
             ExitCode.Usage,
-            $"'{text}' is no time with a zone; write '2027-01-03 14:05:00+01', '2027-01-03 13:05 UTC' or latest");
+            $"'{text}' cannot be read; write a time in quotes, with a zone as an offset or as UTC, such as "
+            + "'2027-01-03 14:05:00+01', or write latest");
     }
 
-    private static DatabaseGoal UpgradeTo(int version, string[] words)
+    private static DatabaseGoal UpgradeTo(string text, string[] words)
     {
-        if (version is < 1 or > ServerPlace.MaxVersion)
-            throw new CommandFailure(ExitCode.Usage, $"{version} is no major version; write one such as 18");
+        if (!int.TryParse(text, CultureInfo.InvariantCulture, out var version)
+            || version is < 1 or > ServerPlace.MaxVersion)
+            throw new CommandFailure(ExitCode.Usage, $"'{text}' is no major version; write one such as 18");
         var given = new Dictionary<string, string>();
         foreach (var word in words)
             if (word.Split('=', 2) is not [var key, ['/', ..] path] || !PlaceKeys.Contains(key)

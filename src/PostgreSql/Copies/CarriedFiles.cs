@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.RegularExpressions;
 using Ocf.Real;
 
 namespace Ocf.PostgreSql;
@@ -8,9 +9,10 @@ namespace Ocf.PostgreSql;
 /// in the new version's folder until that has data.
 /// </summary>
 /// <param name="paths">Those of the new version.</param>
-internal sealed class CarriedFiles(ServerPaths paths)
+internal sealed partial class CarriedFiles(ServerPaths paths)
 {
     private const string Heading = "# Ocf has carried the following lines over from the former major version.\n";
+    private const string Ending = "# Here they end.\n";
     private const long MaxBytes = 1 << 20;
 
     /// <summary>These would lead to the files of the old version.</summary>
@@ -63,12 +65,26 @@ internal sealed class CarriedFiles(ServerPaths paths)
         foreach (var file in ServerFiles.EntriesOf($"{Folder}/rules"))
             DurableFile.Replace(Path.Combine(paths.ConfigFolder, Path.GetFileName(file)), File.ReadAllBytes(file));
         if (ServerFiles.Read(SettingsFile, Encoding.Latin1) is not "" and var settings)
-            ServerFiles.Edit(paths.Config, text => $"{text.Split(Heading)[0].TrimEnd('\n')}\n\n{Heading}{settings}");
+            ServerFiles.Edit(paths.Config, text => WithSettings(text, settings));
         programs.Run("sync", "--file-system", paths.Data);
+    }
+
+    /// <summary>
+    /// They come before the included files, in which configuration management must stay able to override them.
+    /// </summary>
+    public static string WithSettings(string config, string settings)
+    {
+        config = config.Split(Heading, 2) is [var before, var rest] ? before + rest.Split(Ending, 2)[^1] : config;
+        config = config.TrimEnd('\n') + '\n';
+        var at = Include().Match(config) is { Success: true } first ? first.Index : config.Length;
+        return config.Insert(at, Heading + settings + Ending);
     }
 
     public void Discard()
     {
         if (Directory.Exists(Folder)) ServerFiles.Remove(Folder);
     }
+
+    [GeneratedRegex(@"^[ \t]*include", RegexOptions.Multiline)]
+    private static partial Regex Include();
 }

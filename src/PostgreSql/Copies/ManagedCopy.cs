@@ -32,7 +32,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     private ulong _startedIn;
     private bool? _canResume;
     private string _jobFault = "", _checkFault = "";
-    private bool _hasStreamed, _hasFailedToStream, _hasBackupFailed;
+    private bool _hasStreamed, _hasFailedToStream, _hasTriedBackup;
 
     public ProcedureWorker Procedures { get; } = new(paths, server, self, wake);
 
@@ -51,7 +51,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
             : server.IsStarted ? ObserveServer()
             : ObserveData();
         if (copy.IsStreaming) (_jobFault, _hasStreamed, _hasFailedToStream) = ("", true, false);
-        if (copy.IsStreaming) (_failedFetches, _hasBackupFailed) = (0, false);
+        if (copy.IsStreaming) (_failedFetches, _hasTriedBackup) = (0, false);
         if (copy.IsStreaming || _primary is not null) _kills = 0;
         _checkFault = _check?.Fault ?? _checkFault;
         string[] faults =
@@ -69,7 +69,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         details = details with
         {
             HasFailedToStream = _hasFailedToStream, Kills = _kills, HasFetchFailed = _failedFetches >= FetchAttempts,
-            HasBackupFailed = _hasBackupFailed, Work = Procedures.Work,
+            HasTriedBackup = _hasTriedBackup, Work = Procedures.Work,
         };
         return (copy, _check?.AddTo(details) ?? details);
     }
@@ -148,7 +148,9 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         var (isWhole, divergence) = (_stored.Data == CopyData.Whole, _divergence);
         var isOnlyBehind = isWhole && divergence is null && _stored.System == source.System;
         if (isWhole) _data.RenewId();
-        _upstream = node;
+        (_upstream, _failedFetches) = (node, 0);
+        // If it has not streamed before the next copy, the backup was of no use.
+        _hasTriedBackup |= isFromBackup;
         _job = Run(kind, work =>
         {
             var steps = new RebuildJob(paths, server, self, work);
@@ -159,8 +161,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
             }
             catch (IOException) when (!work.Cancellation.IsCancellationRequested)
             {
-                // The keeper reads neither of these before it has seen the end of the job.
-                _hasBackupFailed |= isFromBackup;
+                // The keeper does not read this before it has seen the end of the job.
                 if (steps.IsHopeless) _obstacle = FollowObstacle.WalMissing;
                 throw;
             }
@@ -174,7 +175,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         {
             var source = new RepairSource(paths, upstream, work.Cancellation);
             source.CheckIsPrimary();
-            new WalFetch(paths, server.Context.Options, source, work.Cancellation).Run(end.Lsn);
+            new WalFetch(paths, server.Context.Options, source, work.Cancellation).Run(end.Lsn, isNeeded: true);
         });
     }
 

@@ -37,7 +37,8 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
         void Check()
         {
             var upgrade = new UpgradeJob(paths, server, work, record, procedure);
-            if (procedure.Goal.Place is not { } place) new RestoreJob(paths, server, work, record, procedure).Check();
+            var restore = new RestoreJob(paths, server, work, record, procedure);
+            if (procedure.Goal.Place is not { } place) restore.Check(isPrimary);
             else if (procedure.Goal.Task == DatabaseTask.Upgrade) upgrade.Check(place, isPrimary);
             else upgrade.CheckWayBack(place, wasPrimary: procedure.Node == self);
         }

@@ -18,13 +18,17 @@ internal sealed class RestoreJob(
 
     private BaseBackups Backups => new(paths, _options, work);
 
-    /// <summary>Changes nothing.</summary>
-    public void Check()
+    /// <summary>Changes no data.</summary>
+    public void Check(bool isPrimary)
     {
-        var backup = Choose(HistoryIn(paths.Wal));
+        var backup = Choose(record.System, HistoryOf(procedure.Timeline, paths.Wal));
         var sizes = new DataFolder(paths).Sizes(paths.Data);
         if (backup.Bytes > 0) sizes[0].Bytes = backup.Bytes - sizes.Skip(1).Sum(each => each.Bytes);
         if (Disks.FindShortage(sizes) is { } shortage) throw new IOException(shortage);
+        if (!isPrimary) return;
+        // A recovery knows that it has reached its time only by a later commit, and fails without one.
+        using var session = server.Sessions.Connect(ManagedServer.Timeout);
+        session.Query("set synchronous_commit = local; select pg_current_xact_id()");
     }
 
     public void Run()
@@ -33,13 +37,18 @@ internal sealed class RestoreJob(
         var queue = new ArchiveQueue(paths);
         var (earlier, size) = (ReplacementMark.Read(paths), new DataFolder(paths).Sizes("").Sum(each => each.Bytes));
         if (earlier is null) queue.TakeReady();
-        var backup = Choose(HistoryIn(earlier is null ? paths.Wal : work.Former.WalIn(earlier.Aside)));
-        var mark = ReplacementMark.Begin(paths, work, procedure.Id);
-        work.Mark(RebuildStage.Copying, []);
-        Backups.Install(backup, size, []);
+        var present = earlier is null ? paths.Wal : work.Former.WalIn(earlier.Aside);
+        var backup = Choose(record.System, HistoryOf(procedure.Timeline, present));
+        var mark = Install(backup, size);
 
-        var isSame = ControlFile.Read(paths).System == record.System;
-        var timeline = isSame && procedure.Timeline != 0 ? procedure.Timeline : FindNewestTimeline();
+        // Only data in its place lets pgBackRest read the archive of a database that this cluster has not known.
+        var system = ControlFile.Read(paths).System;
+        var isSame = system == record.System;
+        var timeline = isSame && procedure.Goal.Time != DatabaseGoal.Latest ? procedure.Timeline : FindNewestTimeline();
+        var history = HistoryOf(timeline, isSame ? work.Former.WalIn(mark.Aside) : paths.Wal);
+        if (Choose(system, history) is var better && better != backup) Install(better, size);
+        if (!BackupLabel.IsIn(history, paths.Data))
+            throw new IOException($"the backup is of a history that timeline {timeline} has left: fetch an older one");
         // The last WAL may not have reached the archive, or may have been set aside by an earlier restore.
         string[] folders = isSame ? [work.Former.WalIn(mark.Aside), queue.Own, queue.Inherited, queue.Abandoned] : [];
         var command = $"({Archive.RestoreCommand}\n)" + string.Concat(folders.Select(each =>
@@ -47,24 +56,33 @@ internal sealed class RestoreJob(
         Recover(timeline, command);
         queue.MarkDone(queue.Ready);
         queue.MarkReady(WalFolder.HistoryName(ControlFile.Read(paths).Checkpoint.Timeline));
+        EndSegment();
         mark.Complete(paths);
     }
 
-    private BaseBackup Choose(TimelineHistory? history) =>
-        Backups.Choose(procedure.Goal.Time, record.System, history, mayBeForeign: true) ?? throw new IOException(
-            $"pgBackRest has no backup of this database and version that leads to {procedure.Goal.Moment()}; "
-            + $"see 'pgbackrest --stanza={_options.Stanza} info'");
-
-    /// <summary>That of the wanted timeline; null if neither the folder nor the archive gives it.</summary>
-    private TimelineHistory? HistoryIn(string wal)
+    private ReplacementMark Install(BaseBackup backup, long size)
     {
-        if (procedure.Timeline == 0) return null;
-        var file = Path.Combine(wal, WalFolder.HistoryName(procedure.Timeline));
+        var mark = ReplacementMark.Begin(paths, work, procedure.Id);
+        work.Mark(RebuildStage.Copying, []);
+        Backups.Install(backup, size, []);
+        return mark;
+    }
+
+    private BaseBackup Choose(ulong system, TimelineHistory? history) =>
+        Backups.Choose(procedure.Goal.Time, system, history, mayBeForeign: true) ?? throw new IOException(
+            $"pgBackRest has no backup that leads to {procedure.Goal.Moment()}, and none from before an upgrade "
+            + $"counts; see 'pgbackrest --stanza={_options.Stanza} info'");
+
+    /// <summary>Null if neither that folder nor the archive gives it.</summary>
+    private TimelineHistory? HistoryOf(int timeline, string wal)
+    {
+        if (timeline == 0) return null;
+        var own = ServerFiles.Read(Path.Combine(wal, WalFolder.HistoryName(timeline)));
         // The present data has only a placeholder for a timeline that a restore has left.
-        var text = procedure.Timeline == 1 || ServerFiles.Read(file).Contains('\t')
-            ? ServerFiles.Read(file)
-            : paths.HasData ? Archive.FetchHistory(procedure.Timeline, work.Cancellation) : null;
-        return text is null ? null : WalText.HistoryOf(text, new(procedure.Timeline, ulong.MaxValue));
+        var text = timeline == 1 || own.Contains('\t') ? own
+            : paths.HasData ? Archive.FetchHistory(timeline, work.Cancellation)
+            : null;
+        return text is null ? null : WalText.HistoryOf(text, new(timeline, ulong.MaxValue));
     }
 
     /// <summary>The server's own search would end at the first timeline that was skipped.</summary>
@@ -88,6 +106,13 @@ internal sealed class RestoreJob(
         if (ControlFile.Read(paths).Checkpoint.Timeline <= record.Timeline)
             throw new IOException($"the server has begun a timeline that was used before; see {paths.Log}");
     }
+
+    /// <summary>
+    /// The promotion that follows must not fork in the same segment. See <see cref="UpstreamServer.SentSegment"/>.
+    /// </summary>
+    private void EndSegment() => work.Programs.Run(
+        "sh", "-c", """echo 'select pg_switch_wal()' | "$@" """, "sh", "postgres", "--single", "-D", paths.ConfigFolder,
+        $"--config_file={ServerSettings.FileOf(paths)}", "--exit_on_error=on", "postgres");
 
     private string Explain(string words) =>
         words.Contains("before configured recovery target")

@@ -1,3 +1,4 @@
+using Ocf.Client;
 using Ocf.Resources;
 
 namespace Ocf.PostgreSql;
@@ -26,9 +27,10 @@ internal sealed class UpgradeJob(
         using var session = server.Sessions.Connect(ManagedServer.Timeout);
         var own = CarriedFiles.SettingsOf(session.Query, paths);
         var all = string.Join('\n', own, server.OwnSettings.Common, ServerFiles.Read(paths.AutoConfig));
-        if (new SettingsTrial(next, work.Cancellation).Run(all, _context.Options.Rules) is { } fault)
+        if (new SettingsTrial(next, work.Cancellation).Run(all, _context.Options.Rules, namesLine: false) is { } fault)
             throw new IOException(
-                $"version {place.Version} refuses this copy's configuration, so change that first: {fault}");
+                $"version {place.Version} refuses a line in 'settings', in this node's files or of ALTER SYSTEM: "
+                + fault);
         if (isPrimary) CheckDatabase(next, all);
         if (procedure.IsCheckOnly) return;
         ServerFiles.CreateFolders(next, _context.Options.User);
@@ -90,7 +92,19 @@ internal sealed class UpgradeJob(
     {
         var context = _context.At(place);
         context.Options.Check();
-        var found = ServerPaths.Find(context);
+        if (context.Options.Programs is { } programs) (paths with { Programs = programs }).CheckPrograms(place.Version);
+        ServerPaths found;
+        try
+        {
+            found = ServerPaths.Find(context);
+        }
+        catch (AgentException fault) when (fault.Error == AgentError.NotInstalled)
+        {
+            throw new IOException(place.Programs == ""
+                ? $"PostgreSQL {place.Version} is in no usual place: install it, or add bindir=PATH pgdata=PATH"
+                : $"the programs in {place.Programs} have no usual data directory: add pgdata=PATH");
+        }
+
         found.CheckPrograms(place.Version);
         return found;
     }

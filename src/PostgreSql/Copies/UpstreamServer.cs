@@ -41,6 +41,22 @@ internal sealed record UpstreamServer(string Connection, ulong System)
         var file = rows.Find(row => row[0] == WalFolder.HistoryName(last.Timeline))?[1]
             ?? (last.Timeline == 1 ? "" : throw new IOException($"its timeline {number} has no history"));
         var history = WalText.HistoryOf(Encoding.UTF8.GetString(Convert.FromHexString(file)), last);
-        return new UpstreamWal(history, last.Lsn <= end || rows.Exists(row => row is [{ Length: 24 }, ""]));
+        var needed = SentSegment(history, end, segmentSize);
+        return new UpstreamWal(history, last.Lsn <= end || rows.Exists(row => row[0] == needed));
+    }
+
+    /// <summary>
+    /// The file from which a server sends the WAL at that position. It reads a segment with a fork from the next
+    /// timeline, and has renamed that file if a second promotion followed within the segment.
+    /// </summary>
+    public static string SentSegment(TimelineHistory history, ulong position, ulong segmentSize)
+    {
+        var timeline = history.Ends.SkipWhile(each => each.Lsn < position).ToList() switch
+        {
+            [var read, var next, ..] when read.Lsn / segmentSize == position / segmentSize => next.Timeline,
+            [var read, ..] => read.Timeline,
+            _ => 0,
+        };
+        return ArchivedRange.NameOf(new(timeline, position), segmentSize);
     }
 }

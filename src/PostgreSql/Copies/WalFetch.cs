@@ -16,9 +16,10 @@ internal sealed class WalFetch(
 
     private readonly ArchiveTool _archive = new(paths, options);
 
+    /// <param name="isNeeded">The primary cannot send the first segment, whichever files it has.</param>
     /// <returns>From where on the next run is to fetch; null if the primary has the rest.</returns>
     /// <exception cref="IOException">The archive lacks the first segment.</exception>
-    public ulong? Run(ulong from)
+    public ulong? Run(ulong from, bool isNeeded = false)
     {
         var (control, history, kept) = (ControlFile.Read(paths), source.History, source.WalNames().ToHashSet());
         var (size, timeline) = (control.SegmentSize, 0);
@@ -28,7 +29,8 @@ internal sealed class WalFetch(
             // The segment with a fork is completed on the next timeline.
             var next = history.Ends.FirstOrDefault(end => end.Lsn >= at + size).Timeline;
             var name = ArchivedRange.NameOf(new(next, at), size);
-            if (next == 0 || kept.Contains(name)) return null;
+            if (!(isNeeded && at == first) && (next == 0 || kept.Contains(name))) return null;
+            if (next == 0) throw new IOException("it needs the segment that the primary still writes");
             if (at - first >= MaxBytes) return at;
             if (next != timeline) CheckHistory(timeline = next, history);
             if (_archive.Fetch(name, cancellation) is not { } file)

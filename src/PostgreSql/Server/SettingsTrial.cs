@@ -20,7 +20,8 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
         """;
 
     /// <returns>What is wrong; null if nothing is.</returns>
-    public string? Run(string settings, string[] rules)
+    /// <param name="namesLine">False if the settings were put together from several files.</param>
+    public string? Run(string settings, string[] rules, bool namesLine = true)
     {
         var folder = Directory.CreateTempSubdirectory("ocf-trial-").FullName;
         var (programs, said) = (new ServerPrograms(paths, cancellation), new List<string>());
@@ -41,7 +42,7 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
         catch (IOException) when (said.Exists(each => Complaint().IsMatch(each)))
         {
             var first = Complaint().Match(said.First(each => Complaint().IsMatch(each))).Groups[1].Value;
-            return $"'settings': {Place().Replace(first, " in line")}";
+            return namesLine ? $"'settings': {Place().Replace(first, " in line $1")}" : Place().Replace(first, "");
         }
         finally
         {
@@ -58,6 +59,6 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
     [GeneratedRegex(@"(?:LOG|FATAL):  (.*)")]
     private static partial Regex Complaint();
 
-    [GeneratedRegex(" in file \"[^\"]*\" line")]
+    [GeneratedRegex(" in file \"[^\"]*\" line (\\d+)")]
     private static partial Regex Place();
 }

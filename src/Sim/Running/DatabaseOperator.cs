@@ -52,15 +52,15 @@ internal sealed class DatabaseOperator(
             if (answer is StateTold told)
             {
                 var last = DatabaseKeys.Parse<DatabaseRecord>(told.Entries.Select(each => each.Value).FirstOrDefault());
-                if (last?.Procedure is not { Stage: < DatabaseStage.Following } open || open.Goal.Task != task) return;
+                if (last?.Procedure is not { } open || open.Goal.Task != task) return;
+                if (!hasMoved && open.Goal.DueIn(open.Stage) is { } place)
+                    hasMoved = editor.Add($"resource update {_id} {place.Parameters[0]}") is null;
+                if (open.Stage >= DatabaseStage.Following) return;
                 if (open.Failure != "")
                 {
                     Order(DatabaseTask.Undo);
                     return;
                 }
-
-                if (!hasMoved && open is { Stage: DatabaseStage.Ready, Goal.Place: { } place })
-                    hasMoved = editor.Add($"resource update {_id} {place.Parameters[0]}") is null;
             }
 
             script.After(Pause, () => Follow(task, hasMoved));

@@ -165,6 +165,7 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
     {
         if (_link?.TryCommit(next, known.Revision) != true) return;
         (_isCommitting, _revision) = (true, known.Revision);
+        if (next.Procedure?.Stage != known.Record.Procedure?.Stage) all.OnAdvancing();
         _isForced = known.Record.Forced == id;
     }
 

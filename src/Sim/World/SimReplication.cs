@@ -101,12 +101,15 @@ internal sealed class SimReplication : IDatabaseTruth
         Servers[node.Index] = ServerOf(node, int.TryParse(given, out var version) ? version : FirstVersion);
     }
 
-    /// <summary>A keeper sees the procedure. The operator's command is the cause of each stop that it needs.</summary>
+    /// <summary>A keeper sees a new stage of the procedure.</summary>
     public void OnSeen(DatabaseProcedure procedure)
     {
         if (procedure.Stage == DatabaseStage.Done && _finished.Add(procedure.Id)) _world.Truth.DataChanged(_resource);
-        _world.Truth.Orders.Add(OperatorAction.Restart, default, _resource);
+        OnAdvancing();
     }
+
+    /// <summary>The operator's command is the cause of each stop that its procedure needs, however late.</summary>
+    public void OnAdvancing() => _world.Truth.Orders.Add(OperatorAction.Restart, default, _resource);
 
     /// <summary>
     /// Two copies have different WAL at the same positions of one timeline, which nothing would notice.

@@ -39,7 +39,7 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
     private SimTimeline? _target;
     private SimWal? _backup;
     private bool _isRolledBack, _wasIncomplete;
-    private bool _isAtRest, _isRaised, _isFromBackup, _hasBackupFailed, _hasFetchFailed;
+    private bool _isAtRest, _isRaised, _isFromBackup, _hasTriedBackup, _hasFetchFailed;
     private ulong _startedIn;
 
     // It has replayed WAL without a tablespace.
@@ -80,7 +80,7 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
     {
         History = IsFinal ? Wal?.History : null, IsMisled = _target?.Number > Wal?.Timeline.Number,
         Stall = TimeSpan.FromMilliseconds(Now - _progressAtMs),
-        HasBackupFailed = _hasBackupFailed, HasFetchFailed = _hasFetchFailed, Replacement = Worker.Replacement,
+        HasTriedBackup = _hasTriedBackup, HasFetchFailed = _hasFetchFailed, Replacement = Worker.Replacement,
         Work = Worker.Work,
     };
 
@@ -247,7 +247,7 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
     public bool TryBegin(CopyJob job, NodeId from, bool isFromBackup)
     {
         if (Reach(from) is not { } source || source.Version != version) return false;
-        _isFromBackup = isFromBackup;
+        (_isFromBackup, _hasTriedBackup, _hasFetchFailed) = (isFromBackup, _hasTriedBackup || isFromBackup, false);
         if (job == CopyJob.Rewind && source.Wal?.Timeline.Number == Wal?.Timeline.Number) return false;
         Erase();
         _shown = _shown with { Data = CopyData.Partial, Job = job, Upstream = from };
@@ -280,7 +280,7 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
         var end = Math.Min(own.End + elapsedMs * Speed, sent.End - (source.IsPrimary ? _lag : 0));
         if (end > own.End && !Has(DatabaseFault.CannotFlush)) Wal = own = sent.UpTo(end);
         Link.OnStreamed();
-        (_hasBackupFailed, _hasFetchFailed) = (false, false);
+        (_hasTriedBackup, _hasFetchFailed) = (false, false);
         _streamEndsAtMs = Now + StreamTimeoutMs;
         if (source.IsPrimary && own.End + KeptWrites / 10 >= sent.End)
             source._senders[node.Index] = (new WalStream(Name, own.Position.Lsn), Now);
@@ -345,13 +345,12 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
         else _streamEndsAtMs = 0;
     }
 
-    /// <summary>One rewind in eight fails, as when WAL from before the fork is gone.</summary>
+    /// <summary>One rewind or backup in eight fails, as when WAL from before the fork is gone.</summary>
     private void ProceedWithJob(SimServer? source)
     {
         if (source is not null && Now < _jobEndsAtMs) return;
         if (_shown.Job == CopyJob.Fetch) EndFetch(source?.Wal);
-        else if (_isFromBackup && dice.Below(4) == 3) _hasBackupFailed = true;
-        else if (source?.Wal is { } wal && (_shown.Job == CopyJob.Copy || dice.Below(8) != 7))
+        else if (source?.Wal is { } wal && ((_shown.Job == CopyJob.Copy && !_isFromBackup) || dice.Below(8) != 7))
             Fill(_isFromBackup ? wal.UpTo(wal.End / 2) : wal);
         Detach();
     }

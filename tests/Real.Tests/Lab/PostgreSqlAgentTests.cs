@@ -68,7 +68,7 @@ public sealed class PostgreSqlAgentTests(ITestOutputHelper output)
     public Task A_database_from_patroni_goes_through_its_years_and_loses_no_row() => RunProceduresAsync(
         ProgramsOf("newest"), "begin_with_patroni", "change_settings", "lower_a_limit", "fail_over",
         "harden_replication", "begin_archive", "copy_from_backup", "catch_up_from_archive", "restore_after_drop",
-        "restore_in_vain", "upgrade",
+        "restore_in_vain", "restore_behind_a_backup", "upgrade",
         "archiving_fails", "archive_by_commands", "copy_from_backup", "restore_after_drop", "fail_over_under_consumer");
 
     /// <summary><c>OCF_FAILOVERS</c> sets the number of faults, and <c>OCF_FAULT_SEED</c> their order.</summary>

@@ -273,21 +273,31 @@ restore_after_drop() {
     ls -d "$folder/n$victim$data.ocf"/set-aside/data-*/data/global
 }
 
-# It is too early for any backup, or later than the last commit. Neither may lose a row.
+# It is too early for any backup, or the backup cannot be read. Neither may lose a row.
 restore_in_vain() {
     refused 'no backup' database restore db '2020-01-01 00:00 UTC' --dry-run
     refused 'no backup' database restore db '2020-01-01 00:00 UTC'
-    update 'pg_hba=host all writer all reject'
-    sql "$primary" "select pg_terminate_backend(pid, 5000) from pg_stat_activity where usename = 'writer'" > /dev/null
-    sql "$primary" 'alter system set autovacuum = off'
-    sql "$primary" 'select pg_reload_conf()' > /dev/null
     copies=$(count_copies)
-    sleep 1
-    refused 'no commit after' database restore db "$(now)"
-    sql "$primary" 'alter system reset autovacuum' || :
-    update pg_hba=
+    chmod 0 "$storage"/repository/backup/main/2*/pg_data
+    refused 'keeps its data.*pgbackrest: ' database restore db "$(now)"
+    chmod 750 "$storage"/repository/backup/main/2*/pg_data
     await_health
     [ "$(count_copies)" = "$copies" ] || fail 'a copy was replaced'
+    ocf 1 database cancel db
+    lacks 1 failed || fail 'the failure is still shown'
+}
+
+# The nightly backup has the mistake, so neither a new copy nor the next restore may use it.
+restore_behind_a_backup() {
+    since=$(date +%s.%N) && sleep 0.5 && time=$(now)
+    sql "$primary" 'create table mistake (); select pg_switch_wal()' > /dev/null
+    backrest backup
+    ocf 1 database restore db "$time"
+    give_up_since "$since"
+    run_each copy_from_backup
+    ocf 1 database restore db latest
+    await_health
+    answers "$primary" "select to_regclass('mistake') is null" t || fail 'the mistake is back'
 }
 
 use_version() {

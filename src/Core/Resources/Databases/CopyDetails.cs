@@ -44,8 +44,8 @@ internal sealed record CopyDetails
     /// <summary>The archive has not given the WAL that it needs, since it last streamed.</summary>
     public bool HasFetchFailed { get; init; }
 
-    /// <summary>A copy from a backup has failed, since it last streamed.</summary>
-    public bool HasBackupFailed { get; init; }
+    /// <summary>It has been copied from a backup, or has tried that, since it last streamed.</summary>
+    public bool HasTriedBackup { get; init; }
 
     /// <summary>Null unless a procedure has begun to replace the data. It is stored with the data.</summary>
     public Replacement? Replacement { get; init; }

@@ -77,6 +77,15 @@ internal sealed partial record DatabaseGoal(
     public const long Latest = 253_402_300_799_999_999;
 
     public string Word => Task == DatabaseTask.Undo ? "undo-upgrade" : Task.ToString().ToLowerInvariant();
+
+    /// <summary>
+    /// The parameters that its command is to set in that stage. An undoing goes on as soon as one copy has them, which
+    /// may be a copy that has yet to take the parameters of the upgrade.
+    /// </summary>
+    public ServerPlace? DueIn(DatabaseStage stage) => stage == DatabaseStage.Ready
+        || (Task == DatabaseTask.Undo && stage is DatabaseStage.Following or DatabaseStage.Done)
+            ? Place
+            : null;
 }
 
 /// <summary>
@@ -88,7 +97,7 @@ internal sealed partial record DatabaseGoal(
 /// <param name="Nodes">Those whose copies ran when it began.</param>
 /// <param name="Unchecked">The nodes that have yet to pass the stage <see cref="DatabaseStage.Checking"/>.</param>
 /// <param name="IsCheckOnly">It is part of a dry run, and ends after that stage.</param>
-/// <param name="Timeline">Of a restore: the one whose history it replays; zero for the archive's newest.</param>
+/// <param name="Timeline">Of a restore: the one whose history it replays, unless it takes all of the archive.</param>
 /// <param name="From">Of an upgrade: where the database ran before.</param>
 /// <param name="Began">Microseconds since 1970, by the clock of the operator's machine.</param>
 /// <param name="Failure">Why it has failed. An upgrade then stays in its stage, since it has no way back alone.</param>

@@ -69,5 +69,5 @@ internal static class StandbyRules
 
     /// <summary>Just after an upgrade all backups are of the former version.</summary>
     private static bool MayUseBackup(CopyInput input, DatabaseRecord record) => input.Settings.HasBackups
-        && !input.Details.HasBackupFailed && record.Procedure is not { IsOpen: true, Goal.Task: DatabaseTask.Upgrade };
+        && !input.Details.HasTriedBackup && record.Procedure is not { IsOpen: true, Goal.Task: DatabaseTask.Upgrade };
 }

@@ -135,7 +135,12 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members, NodeS
             .Select(node => emptied.Contains(node) ? [lookAgain] : ForNode(group, node, now));
         var losses = forced.Candidates.Select(node => Order(OperatorAction.ForcePromote, group.Id, cluster.NameOf(node))
             with { Condition = $"only to {forced.LossOf(node)}" });
-        return WaitOf(group.Id, why, returns.SelectMany(each => each).Take(WaitSummary.MaxRemedies / 2).Concat(losses));
+        Advice[] restore = copies.Settings.HasBackups && !emptied.IsEmpty
+            ? [Inquire("if no copy has the data any more", $"ocf database restore {group.Id} latest")]
+            : [];
+        return WaitOf(
+            group.Id, why,
+            [.. returns.SelectMany(each => each).Take(WaitSummary.MaxRemedies / 2), .. restore, .. losses]);
     }
 
     /// <summary>
@@ -144,6 +149,12 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members, NodeS
     private AdvisedWait? ForProcedure(ResourceGroup group, Situation now, DatabaseCopies copies)
     {
         if (copies.State.Record.Procedure is not { } open || copies.Procedure is not { } summary) return null;
+        var end = new Advice(open.Goal.Task == DatabaseTask.Restore ? AdviceKind.Cancel : AdviceKind.Undo, copies.Id)
+        {
+            Condition = "to go on with the data from before",
+        };
+        if (copies.Stranded is { Version: var version })
+            return WaitOf(group.Id, $"its data is of version {version}, and its parameters are not", [end]);
         var isMoved = open.Stage == DatabaseStage.Ready
             && !copies.Present.Those(node => open.Concerns(copies.CopyOn(node))).IsEmpty;
         if (!open.HoldsElections && !isMoved) return null;
@@ -151,10 +162,6 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members, NodeS
         var absent = needed - copies.Present - copies.Starting;
         var isStuck = open.Failure != "" || !absent.IsEmpty || needed.IsEmpty
             || !(needed & copies.Present).Those(node => !open.Concerns(copies.CopyOn(node))).IsEmpty;
-        var end = new Advice(open.Goal.Task == DatabaseTask.Restore ? AdviceKind.Cancel : AdviceKind.Undo, copies.Id)
-        {
-            Condition = "to go on with the data from before",
-        };
         return WaitOf(
             group.Id, $"{summary.Name}: {summary.Activity}",
             absent.Select(node => ForNode(group, node, now)).SelectMany(each => each).Concat(isStuck ? [end] : []));

@@ -44,7 +44,7 @@ internal sealed class DatabaseOrderCheck(
         if (order.Goal is not { } asked) return Cancel();
         if (order.Node != "" && !(Named is { } named && copies.Present.Contains(named)))
             return Refused($"no copy runs on '{order.Node}'");
-        if (Record.Procedure is { IsOpen: true, IsCheckOnly: false } open)
+        if (Record.Procedure is { IsOpen: true, IsCheckOnly: false } open && copies.Stranded is null)
         {
             if (IsSame(asked, open.Goal) && !order.IsCheckOnly) return Continue(open);
             // One that only waits for its standbys gives way, and an upgrade gives way to its undoing.
@@ -96,6 +96,8 @@ internal sealed class DatabaseOrderCheck(
 
     private OrderVerdict Cancel()
     {
+        if (Record.Procedure is { Stage: DatabaseStage.Failed, IsCheckOnly: false } && Primary is not null)
+            return new(Record with { Procedure = null }, [Step($"forget the failed {copies.Procedure?.Name}")]);
         if (Record.Procedure is not { IsOpen: true } open) return new(null, []);
         if (open.Stage == DatabaseStage.Following)
             return new(Record.In(DatabaseStage.Done), [Step("stop waiting for the standbys, and undo nothing")]);
@@ -152,10 +154,8 @@ internal sealed class DatabaseOrderCheck(
         if (Primary is { } primary && node != primary && check.WhyRefused(node) is { } why)
             return OrderVerdict.Refused(why);
         // The database of that time may be one that an earlier restore has left.
-        var timeline = goal.Time == DatabaseGoal.Latest ? 0
-            : Record.Left?.All.Where(each => each.Until > goal.Time)
-                .Select(each => (int?)each.Timeline).FirstOrDefault()
-                ?? copies.State.Timeline;
+        var timeline = Record.Left?.All.Where(each => each.Until > goal.Time)
+            .Select(each => (int?)each.Timeline).FirstOrDefault() ?? copies.State.Timeline;
         var loss = goal.Time == DatabaseGoal.Latest
             ? "replace the present data by the newest in the archive"
             : $"lose all commits after {goal.Moment()}, which is {Span(order.Date - goal.Time)} ago";
@@ -196,7 +196,7 @@ internal sealed class DatabaseOrderCheck(
 
     private OrderVerdict Undo()
     {
-        var unfinished = Record.Procedure is { } last && IsUndoable(last) ? last.From : null;
+        var unfinished = Record.Procedure is { } last && IsUndoable(last) ? last.From : copies.Stranded;
         if ((unfinished ?? Record.Former?.Place) is not { } place)
             return Record.Procedure is { Goal.Task: DatabaseTask.Undo, Stage: DatabaseStage.Done }
                 ? new(null, [])

@@ -29,7 +29,7 @@ internal sealed partial record ProcedureSummary(
 {
     public bool IsOpen => Stage < DatabaseStage.Done;
 
-    /// <summary>A failure stays in the status until the next procedure, since its client may have been gone.</summary>
+    /// <summary>A failure stays in the status until it is cancelled or replaced, as its client may be gone.</summary>
     public bool IsShown => !IsCheckOnly && Stage != DatabaseStage.Done;
 
     public string StageWord => Stage.ToString().ToLowerInvariant();

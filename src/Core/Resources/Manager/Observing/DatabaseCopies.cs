@@ -34,6 +34,18 @@ internal sealed class DatabaseCopies(
         ? new(last.Id, last.Goal, last.Stage, Awaited.Select(cluster.NameOf), last.IsCheckOnly, last.Failure)
         : null;
 
+    /// <summary>
+    /// Where the data is, if copies run with the parameters of an upgrade that has ended without new data. Their change
+    /// may have been under way when another operator cancelled it (a-late-change-of-version-is-undone).
+    /// </summary>
+    public ServerPlace? Stranded => state.Record switch
+    {
+        { Former: null, Procedure: { Stage: DatabaseStage.Failed, From: { } from } } => IfLeft(from),
+        { Former: null, Procedure: { Stage: >= DatabaseStage.Following, Goal: (DatabaseTask.Undo, _, { } to) } } =>
+            IfLeft(to),
+        _ => null,
+    };
+
     private LocalCopy? Primary => isCurrent && state.Serving is { Node: var node } report && members.Contains(node)
         && stateOn(node) is ResourceState.Promoted or ResourceState.Unknown
             ? report.Copy
@@ -84,6 +96,9 @@ internal sealed class DatabaseCopies(
     }
 
     public LocalCopy CopyOn(NodeId node) => state.ReportOf(node)?.Copy ?? LocalCopy.Empty;
+
+    private ServerPlace? IfLeft(ServerPlace place) =>
+        Present.Those(node => CopyOn(node).Version > place.Version).IsEmpty ? null : place;
 
     private CopyPhase PhaseOf(NodeId node) => !members.Contains(node) ? CopyPhase.Offline : stateOn(node) switch
     {
