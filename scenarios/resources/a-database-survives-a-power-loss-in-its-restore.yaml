@@ -5,7 +5,7 @@ summary: The node that makes the new data loses its power at any moment of the r
 seeds: 1..50
 
 cluster:
-  nodes: [n1, n2, n3]
+  nodes: {n1: {}, n2: {number: 3}, n3: {number: 4}} # As after the removal of nodes.
   fencing: [{id: pdu, agent: "sim:power-switch"}]
   resources:
     - {id: db, agent: "ocf:ocf:postgresql", params: {pgbackrest: main}}

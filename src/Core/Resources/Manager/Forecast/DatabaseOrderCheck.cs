@@ -36,7 +36,8 @@ internal sealed class DatabaseOrderCheck(
     private NodeId? Primary =>
         copies.State.Serving is { Node: var node } && copies.On(node).Role == CopyRole.Primary ? node : null;
 
-    private NodeId? Named => now.Configuration.FindNode(order.Node);
+    /// <summary>An empty name would find a number that no node has.</summary>
+    private NodeId? Named => order.Node == "" ? null : now.Configuration.FindNode(order.Node);
 
     public OrderVerdict Judge()
     {
