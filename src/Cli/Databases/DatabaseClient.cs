@@ -38,9 +38,7 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
         }
         catch (Exception) when (stop.IsCancellationRequested)
         {
-            throw new CommandFailure(
-                ExitCode.Interrupted,
-                $"{what}: interrupted; repeat the command to go on, or run 'ocf database cancel {order.Resource}'");
+            throw Interruption(what, order.Resource);
         }
     }
 
@@ -49,6 +47,11 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
         Id = (ulong)Random.Shared.NextInt64(1, long.MaxValue),
         Date = (DateTime.UtcNow - DateTime.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond,
     };
+
+    private static CommandFailure Interruption(string what, string resource) => new(
+        ExitCode.Interrupted,
+        $"{what}: interrupted, and not cancelled; see 'ocf status', and then repeat the command to follow it, or run "
+        + $"'ocf database cancel {resource}'");
 
     private static CommandFailure Refusal(string what, string why) =>
         new(ExitCode.Unsatisfied, $"{what}: refused, nothing was changed: {why}");
@@ -151,9 +154,11 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
     private async Task<(DatabaseSummary Database, ProcedureSummary Procedure)> FollowAsync(
         string what, string resource, ulong id, Func<ProcedureSummary, bool> isReached)
     {
+        using var signals = new EndSignals();
         // The node that has answered for the commit tells its manager a moment later.
         for (var sinceSeen = Stopwatch.StartNew(); sinceSeen.Elapsed < ProgressPause; await Task.Delay(Pause, stop))
         {
+            if (signals.Token.IsCancellationRequested) throw Interruption(what, resource);
             if (await ReadAsync(resource) is not { Procedure: { } procedure } database || procedure.Id != id) continue;
             if (procedure.IsOpen) Show(database, procedure);
             if (isReached(procedure)) return (database, procedure);
