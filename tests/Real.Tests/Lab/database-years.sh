@@ -325,7 +325,7 @@ upgrade() {
     use_version "$old_bin" "$old_data"
     check_rows_so_far
     sql "$primary" 'create unlogged table if not exists cache (answer int); truncate cache; insert into cache values (8)'
-    rm -r "$folder"/n?"$home/space/PG_$next"_*
+    rm -r "$folder"/n?"$home/space/PG_$next"_* "$folder"/n?"$home/$next/main"
     data=$home/$next/main
     cut_off_at "$primary" 'ocf: begin the upgrade' "$@"
     use_version "$newest" "$home/$next/main"
