@@ -359,6 +359,8 @@ has_all_changes() {
 }
 
 fail_over_under_consumer() {
+    # After all these losses of power the nodes would be avoided.
+    ocf 1 property set fence-loop-window=0s > /dev/null
     sql "$primary" 'alter role writer replication'
     sql "$primary" "select pg_create_logical_replication_slot('plain', 'test_decoding')"
     await_status 1 "n$standby: .*would lose the logical slot plain"
