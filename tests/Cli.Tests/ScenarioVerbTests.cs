@@ -42,6 +42,11 @@ public sealed class ScenarioVerbTests
         ["resource rename"] = "reconfigure: {rename: vip}",
         ["resource delete"] = "reconfigure: {remove: vip}",
         ["resource create"] = "reconfigure: {remove: vip}, for: 1s",
+        ["database restart"] = "database: {id: vip, do: restart}",
+        ["database restore"] = "database: {id: vip, do: restore}",
+        ["database upgrade"] = "database: {id: vip, do: upgrade}",
+        ["database undo-upgrade"] = "database: {id: vip, do: undo-upgrade}",
+        ["database cancel"] = "database: {id: vip, do: cancel}",
         ["constraint add"] = "edit: constraint add location vip avoids n2",
         ["constraint remove"] = "edit: constraint remove location vip prefers n1",
         ["constraint location"] = "edit: constraint add location vip prefers n2",
@@ -133,9 +138,10 @@ public sealed class ScenarioVerbTests
             "command.yaml");
         Assert.True(read.Value is not null, string.Join('\n', read.Diagnostics));
 
-        // The lab has a fixed set of nodes and one key. LifeCycleTests gives these commands to real nodes.
+        // The lab has a fixed set of nodes and one key. LifeCycleTests gives these commands to real nodes. Nor
+        // has it a PostgreSQL, for which there is PostgreSqlAgentTests.
         Assert.Equal(
-            read.Value.Steps[0].Verb.Kind.Name is "add-node" or "remove-node" or "rotate-key",
+            read.Value.Steps[0].Verb.Kind.Name is "add-node" or "remove-node" or "rotate-key" or "database",
             LabLimits.Of(read.Value).Any());
         Assert.Equal(Verdict.Held, Sim.ScenarioRunner.Run(read.Value, 1).Verdict);
     }

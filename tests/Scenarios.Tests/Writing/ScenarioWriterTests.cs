@@ -77,6 +77,7 @@ public sealed class ScenarioWriterTests
         - {after: 1s, restore: all}
         - {after: 1s, for: 5s, copy-cluster: cloned}
         - {after: 1s, for: 5s, fail-database: {id: store, node: bob, how: replay-stalls}}
+        - {after: 1s, database: {id: store, do: cancel}}
         - {after: 1s, maintenance-mode: false}
         - {after: 1s, fence: dc}
         - {after: 1s, terminate: dc}

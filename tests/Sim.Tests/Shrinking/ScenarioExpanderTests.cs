@@ -82,6 +82,7 @@ public sealed class ScenarioExpanderTests
           - {at: 390s, cluster-stop: any, for: 1s..2s}
           - {at: 394s, for: 1s, copy-cluster: restored}
           - {at: 395s, for: 1s, fail-database: {id: vip, node: any, how: cannot-flush}}
+          - {at: 396s, database: {id: vip, do: restart}}
           - {at: 396s, by-hand: {id: vip, node: any, action: move}}
           - {at: 396s, rotate-key: any}
           - {at: 396s, backup: any}
