@@ -22,6 +22,9 @@ internal sealed class UpgradeJob(
             throw new IOException($"a server runs in {next.Data}: stop it, and disable its unit");
         if (next.Owner != _context.Resource && (next.HasData ? !new DataFolder(next).IsPristine : HasFiles(next)))
             throw new IOException($"{next.Data} is in use: move it away, or add pgdata=PATH");
+        // The data of an undone upgrade is set aside, which needs all its parts.
+        if (next.Owner == _context.Resource && new DataFolder(next).Observe().IsIncomplete)
+            throw new IOException($"{next.Data} has a part of the data of an earlier upgrade: move it away");
         if (Disks.FindShortage(new DataFolder(paths).Sizes(next.Data)) is { } shortage) throw new IOException(shortage);
 
         using var session = server.Sessions.Connect(ManagedServer.Timeout);

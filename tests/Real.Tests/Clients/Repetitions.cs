@@ -38,6 +38,8 @@ internal static class Repetitions
 {
     private static readonly (Repetition Reason, Type[] Requests)[] Declared =
     [
+        // The id of its order is the key, which the record of the database keeps.
+        (Repetition.Recognised, [typeof(OrderDatabase)]),
         (Repetition.OnlyReads,
             [
                 typeof(ReadStore), typeof(ListBranches), typeof(ListSubordinates), typeof(TestDevices),

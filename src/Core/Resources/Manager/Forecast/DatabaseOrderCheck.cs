@@ -43,6 +43,8 @@ internal sealed class DatabaseOrderCheck(
     {
         if (now.Currency != StateCurrency.Current) return Refused("the replicated state is not current");
         if (order.Goal is not { } asked) return Cancel();
+        // The repetition of a restore that is done would give up the commits since then.
+        if (Record.Procedure?.Id == order.Id) return new(null, [Step($"go on with the {copies.Procedure?.Name}")]);
         if (order.Node != "" && !(Named is { } named && copies.Present.Contains(named)))
             return Refused($"no copy runs on '{order.Node}'");
         if (Record.Procedure is { IsOpen: true, IsCheckOnly: false } open && copies.Stranded is null)
