@@ -30,7 +30,7 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
     public string Settings { get; private set; } = "";
 
     /// <summary>Only administrators read these keys. Unlike attributes they reach no status, alert or report.</summary>
-    private string Own => $"{ClusterEntry.Prefix}postgresql/{resource}/";
+    private string Own => $"{ClusterEntry.PostgreSql}{resource}/";
 
     /// <summary>
     /// Spares an election the wait for a stopped copy. A stop must not depend on quorum, so it may fail.
@@ -77,7 +77,7 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
 
     public void NoteArchived(string range)
     {
-        if (range != Archived) TryWrite(Own + "archived", range);
+        if (range != Archived) TryWrite(Own + ClusterEntry.Archived, range);
     }
 
     public void NoteSettings(string digest)
@@ -87,7 +87,7 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
 
     public void KeepFrom(string position)
     {
-        if (position != KeptFrom) TryWrite(Own + "kept-from", position);
+        if (position != KeptFrom) TryWrite(Own + ClusterEntry.KeptFrom, position);
     }
 
     private static async Task RepeatAsync(Func<Task> watch)
@@ -135,10 +135,12 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
             if (password is not null) Login = new ReplicationLogin(password);
             else if (update.IsWhole || update.Removed.Contains(key))
                 await cluster.State.TrySetAsync(key, ReplicationLogin.NewPassword(), 0);
-            KeptFrom = update.Entries.FirstOrDefault(each => each.Key == Own + "kept-from")?.Value ?? KeptFrom;
-            Archived = update.Entries.FirstOrDefault(each => each.Key == Own + "archived")?.Value ?? Archived;
-            Settings = update.Entries.FirstOrDefault(each => each.Key == Own + "settings")?.Value ?? Settings;
+            KeptFrom = ValueOf(ClusterEntry.KeptFrom) ?? KeptFrom;
+            Archived = ValueOf(ClusterEntry.Archived) ?? Archived;
+            Settings = ValueOf("settings") ?? Settings;
             wake();
+
+            string? ValueOf(string name) => update.Entries.FirstOrDefault(each => each.Key == Own + name)?.Value;
         }
     }
 }

@@ -34,7 +34,8 @@ internal sealed class BackupSource(ChangeContext context)
         return new BackupTold("", _parts.Dequeue(), _next);
     }
 
-    private static int SizeOf(StatePiece piece) => StatePiece.Length + piece.Entries.Sum(each => each.CountBytes());
+    private static int SizeOf(StatePiece piece) => StatePiece.Length + piece.Entries.Sum(each => each.CountBytes())
+        + (piece.Audit?.Records.Sum(each => each.CountBytes()) ?? 0);
 
     private static int SizeOf(LogEntry entry) => StateLimits.Overhead + entry.Command.CountBytes();
 

@@ -37,6 +37,11 @@ internal sealed class Restoration(IReadOnlyList<BackupPart> backup, long date, u
 
     private IEnumerable<LogEntry> Entries => backup.SelectMany(part => part.Entries);
 
+    /// <summary>Whether its snapshot has audit records, or its entries will make some.</summary>
+    public static bool HasAuditRecords(IReadOnlyList<BackupPart> backup) => backup.Any(part =>
+        part.Pieces.Any(piece => piece.Audit is not null)
+        || part.Entries.Any(entry => entry is { Level: >= FeatureLevel.AuditRecords, Command.Author: not null }));
+
     public IEnumerable<Record> RecordsOf(NodeId node, ClusterConfiguration cluster)
     {
         var number = new ViewId(FirstEpoch, default).Packed;
@@ -47,7 +52,10 @@ internal sealed class Restoration(IReadOnlyList<BackupPart> backup, long date, u
         if (role == GenerationRole.Joiner) yield break;
 
         yield return new PromiseRecord(Epoch, node, [], IsNew: true);
-        if (_head.Snapshot.Cluster is not null || Entries.Any(entry => entry.Cluster is not null))
+        // At a lower level the next snapshot would be written without the records that its digest covers.
+        if (HasAuditRecords(backup))
+            yield return new LevelRecord(FeatureLevel.AuditRecords);
+        else if (_head.Snapshot.Cluster is not null || Entries.Any(entry => entry.Cluster is not null))
             yield return new LevelRecord(FeatureLevel.Identity);
         yield return new SnapshotRecord(1, _head.Snapshot with { Cluster = null });
         foreach (var (index, piece) in backup.SelectMany(part => part.Pieces).Index())

@@ -50,7 +50,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     {
         Interface = typeof(IEvents),
         Create = node => new EventService(node),
-        Messages = [PublishEvent.Wire, UseTopic.Wire, ReadEvents.Wire, EventsTold.Wire],
+        Messages = [PublishEvent.Wire, UseTopic.Wire, ReadEvents.Wire, EventsTold.Wire, GetAuditTrail.Wire],
         Hears =
         [
             typeof(MirroredEntriesChanged), typeof(QuorumDecided), typeof(LeaveBegun), typeof(CallEnded),
@@ -59,7 +59,10 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
         ],
         Raises = [typeof(ProgramCommand), typeof(ComponentCommand), typeof(LastingEventKept), typeof(NodeNewsWanted)],
         Commands =
-            [typeof(PublishEvent), typeof(UseTopic), typeof(ReadEvents), typeof(CallEnded), typeof(CommandAudited)],
+        [
+            typeof(PublishEvent), typeof(UseTopic), typeof(ReadEvents), typeof(CallEnded), typeof(CommandAudited),
+            typeof(GetAuditTrail),
+        ],
     };
 
     /// <summary>How many clients on this node wait for events.</summary>
@@ -113,6 +116,9 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
             case CallEnded ended:
                 _readers?.End(ended.Call);
                 break;
+            case GetAuditTrail request:
+                SendTrail(request.Call, effects);
+                break;
             case ClientRequest request:
                 OnRequest(request, effects);
                 break;
@@ -128,6 +134,8 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     }
 
     public IReadOnlyList<EventTold> EventsOf(string topic) => _readers?.EventsOf(topic) ?? [];
+
+    IReadOnlyList<EventTold> IEvents.LastEventsOf(string topic, int count) => _readers?.EventsOf(topic, count) ?? [];
 
     public void Describe(StateText state) => state.Add("programs that wait for events", Programs);
 
@@ -199,6 +207,15 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
                 Readers.Read(read, effects);
                 break;
         }
+    }
+
+    private void SendTrail(ClientCall call, Effects effects)
+    {
+        var events = EventsOf(Topics.Audit)
+            .Where(each => each is not { Subject: StateChronicle.Subject, Priority: > 0 });
+        foreach (var some in events.Chunk(GetAuditTrail.InAnswer))
+            effects.Answer(call, new EventsTold(0, some, some[^1].Number), false);
+        effects.Answer(call, new EventsTold(0, [], 0));
     }
 
     private void OnQuorumDecided(QuorumDecided decided, Effects effects)

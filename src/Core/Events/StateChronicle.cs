@@ -11,14 +11,18 @@ namespace Ocf.Events;
 /// </summary>
 internal static class StateChronicle
 {
-    /// <summary>So many of the longest lines fit an event.</summary>
-    private const int MaxLines = 24;
+    public const string Subject = "state";
+
+    private const int MaxLines = AuditRecord.MaxKeys;
+
+    private static readonly string AuditKey = Topics.KeyOf(Topics.Audit);
 
     public static void Note(StateEditor state, StateAuthor? author)
     {
         var count = state.Changes.Count;
         Invariant.That(count > 0);
-        if (author is not null) Audit(state, author);
+        if (author is not null && state.Level >= FeatureLevel.AuditRecords) Audit(state, author);
+        else if (author is not null) AuditAsText(state, author);
         foreach (var topic in ClusterTopic.Known)
         {
             if (topic.Follows is not { } prefix || !Concerns(state, prefix, count)) continue;
@@ -28,6 +32,13 @@ internal static class StateChronicle
         }
     }
 
+    /// <summary>The text of a record of the audit trail.</summary>
+    public static string TextOf(AuditRecord record) => string.Join(
+        '\n', record.Keys.Select(each => AuditLineOf(record.Revision, each.Key, each.IsRemoved)));
+
+    public static EventHeader HeaderOf(StateAuthor author, bool isAdministrative) =>
+        new(Subject, author.User, isAdministrative ? 0 : Topics.LowestPriority, author.At);
+
     private static bool Concerns(StateEditor state, string prefix, int count)
     {
         for (var i = 0; i < count; i++)
@@ -36,21 +47,30 @@ internal static class StateChronicle
         return false;
     }
 
-    /// <summary>Values are left out, because they may be secrets that were removed for good.</summary>
     private static void Audit(StateEditor state, StateAuthor author)
     {
         Invariant.That(state.Caller.Life > 0);
-        var (lines, priority) = (new string[state.Changes.Count], Topics.LowestPriority);
-        var revision = state.Revision.ToString(CultureInfo.InvariantCulture);
-        for (var i = 0; i < lines.Length; i++)
+        var (keys, isAdministrative) = (new List<AuditedKey>(state.Changes.Count), false);
+        for (var i = 0; i < state.Changes.Count; i++)
         {
-            var change = state.Changes[i];
-            lines[i] = $"revision={revision} {LineOf(change)}";
-            // No flood of writes by other users pushes out those of administrators.
-            if (ClusterEntry.IsMeant(change.Key)) priority = 0;
+            var (key, _, after, _) = state.Changes[i];
+            if (after is not null && ClusterEntry.IsProgress(key)) continue;
+            keys.Add(new AuditedKey(key, IsRemoved: after is null));
+            isAdministrative |= ClusterEntry.IsMeant(key);
         }
 
-        Publish(state, Topics.KeyOf(Topics.Audit), lines, new EventHeader("state", author.User, priority, author.At));
+        for (var first = 0; first < keys.Count; first += MaxLines)
+            state.Audit(new AuditRecord(
+                TopicLog.LastOf(state, AuditKey) + 1, state.Revision, state.Caller.Node, author, isAdministrative,
+                keys.Count <= MaxLines ? keys : keys[first..Math.Min(keys.Count, first + MaxLines)]));
+    }
+
+    /// <summary>Below <see cref="FeatureLevel.AuditRecords"/> the topic keeps a change as it keeps any event.</summary>
+    private static void AuditAsText(StateEditor state, StateAuthor author)
+    {
+        Invariant.That(state.Caller.Life > 0);
+        string[] lines = [.. state.Changes.Select(each => AuditLineOf(state.Revision, each.Key, each.After is null))];
+        Publish(state, AuditKey, lines, HeaderOf(author, state.Changes.Any(each => ClusterEntry.IsMeant(each.Key))));
     }
 
     private static void Follow(StateEditor state, string key, string prefix, int count)
@@ -61,8 +81,9 @@ internal static class StateChronicle
             from change in state.Changes.Take(count)
             where change.Key.StartsWith(prefix, StringComparison.Ordinal)
             where change.Before is null || change.After is not { Value: "", Holder: not null, IsExclusive: false }
-            select LineOf(change) + (change.After is { } after ? $" value={ClusterTopic.Quote(after.Value)}" : "");
-        Publish(state, key, [.. lines], new EventHeader("state", "", 0, 0));
+            select LineOf(change.Key, change.After is null)
+                + (change.After is { } after ? $" value={ClusterTopic.Quote(after.Value)}" : "");
+        Publish(state, key, [.. lines], new EventHeader(Subject, "", 0, 0));
     }
 
     /// <summary>The file is left out, as it can have passwords. Number zero is the file before any change.</summary>
@@ -77,8 +98,12 @@ internal static class StateChronicle
         Publish(state, key, [.. lines], new EventHeader("change", "", 0, date));
     }
 
-    private static string LineOf(StateChange change) =>
-        $"change={(change.After is null ? "removed" : "set")} key={ClusterTopic.Quote(change.Key)}";
+    private static string LineOf(string key, bool isRemoved) =>
+        $"change={(isRemoved ? "removed" : "set")} key={ClusterTopic.Quote(key)}";
+
+    /// <summary>The value is left out, because it may be a secret that was removed on purpose.</summary>
+    private static string AuditLineOf(ulong revision, string key, bool isRemoved) =>
+        string.Create(CultureInfo.InvariantCulture, $"revision={revision} {LineOf(key, isRemoved)}");
 
     private static void Publish(StateEditor state, string key, string[] lines, EventHeader header)
     {

@@ -17,31 +17,39 @@ internal sealed class TopicCopy(ComponentContext context)
     /// <summary>By their numbers.</summary>
     public SortedList<ulong, StateEntry> Events { get; } = [];
 
-    public IEnumerable<EventTold> All => Events.Select(each => ToTold(each.Key, each.Value.Data.Unpack<EventHeader>()));
+    /// <summary>Further events; null in any topic but <see cref="Topics.Audit"/>.</summary>
+    public AuditTrail? Trail { get; set; }
 
     public string? LastText => Events.Count == 0 ? null : Events.GetValueAtIndex(Events.Count - 1).Value;
 
     public TopicHead Head { get; set; } = new(0, []);
 
+    /// <summary>The number of the last event.</summary>
+    public ulong Last => Math.Max(Head.Last, Trail?.Last ?? 0);
+
+    /// <summary>Oldest first.</summary>
+    public IEnumerable<EventTold> Newest(int most) =>
+        After(most < Events.Count ? Events.GetKeyAtIndex(Events.Count - most - 1) : 0).TakeLast(most)
+            .Select(each => ToTold(each, HeaderOf(each)));
+
     /// <summary>The events that follow what a client knows, up to the next gap. Both may be none.</summary>
     public EventsTold Next(ReadEvents read, TopicPlace place)
     {
         var (told, lost, last, size) = (new List<EventTold>(), 0UL, place.After, 0);
-        var index = Events.Count;
-        while (index > 0 && Events.GetKeyAtIndex(index - 1) > last) index--;
-        for (; last < Head.Last && size < MaxAnswer; index++)
+        using var kept = After(last).GetEnumerator();
+        while (last < Last && size < MaxAnswer)
         {
-            var isKept = index < Events.Count;
-            var number = isKept ? Events.GetKeyAtIndex(index) : Head.Last;
-            Invariant.That(number <= Head.Last);
+            var isKept = kept.MoveNext();
+            var number = isKept ? kept.Current.Number : Last;
+            Invariant.That(number > last && number <= Last);
             var gap = (isKept ? number - 1 : number) - last;
             if (gap > 0 && told.Count > 0) break;
             (lost, last) = (lost + gap, number);
             if (!isKept) continue;
-            var header = Events[number].Data.Unpack<EventHeader>();
+            var header = HeaderOf(kept.Current);
             if (header.Priority > read.Priority || header.Generation != (place.Generation ?? Head.Generation)) continue;
             if (read.Subjects.Count > 0 && !read.Subjects.Any(filter => Matches(filter, header.Subject))) continue;
-            var next = ToTold(number, header);
+            var next = ToTold(kept.Current, header);
             told.Add(next);
             size += Overhead + next.Text.Length + (next.Bytes?.Bytes.Length ?? 0);
         }
@@ -50,15 +58,33 @@ internal sealed class TopicCopy(ComponentContext context)
         return new EventsTold(lost, told, last);
     }
 
-    private EventTold ToTold(ulong number, EventHeader header)
+    private IEnumerable<KeptEvent> After(ulong last)
     {
-        var entry = Events[number];
+        var (records, next, index) = (Trail?.After(last) ?? [], 0, Events.Count);
+        while (index > 0 && Events.GetKeyAtIndex(index - 1) > last) index--;
+        while (index < Events.Count || next < records.Count)
+            yield return next == records.Count
+                || (index < Events.Count && Events.GetKeyAtIndex(index) < records[next].Number)
+                    ? new KeptEvent(Events.GetKeyAtIndex(index), Events.GetValueAtIndex(index++), null)
+                    : new KeptEvent(records[next].Number, null, records[next++]);
+    }
+
+    private EventHeader HeaderOf(KeptEvent kept) => kept.Record is { } record
+        ? StateChronicle.HeaderOf(record.Author, record.IsAdministrative)
+            with { Node = record.Node, Generation = Head.Generation }
+        : (kept.Entry?.Data ?? default).Unpack<EventHeader>();
+
+    private EventTold ToTold(KeptEvent kept, EventHeader header)
+    {
+        var (text, revision) = kept.Record is { } record
+            ? (StateChronicle.TextOf(record), record.Revision)
+            : (kept.Entry?.Value ?? "", kept.Entry?.Created ?? 0);
         var (subject, publisher, priority, at, _, node, generation, _, isBinary, reference, _) = header;
         Invariant.That(generation is not null);
         var name = node is { } known && context.Knows(known) ? context.Configuration.NameOf(known) : "";
         return new EventTold(
-            number, isBinary ? "" : entry.Value, subject, priority, publisher, name, at, entry.Created, reference,
-            isBinary ? new Payload(Convert.FromBase64String(entry.Value)) : null);
+            kept.Number, isBinary ? "" : text, subject, priority, publisher, name, at, revision, reference,
+            isBinary ? new Payload(Convert.FromBase64String(text)) : null);
     }
 
     private static bool Matches(ReadOnlySpan<char> filter, ReadOnlySpan<char> subject) => filter switch
@@ -68,4 +94,7 @@ internal sealed class TopicCopy(ComponentContext context)
         [.. var prefix, '*'] => subject.StartsWith(prefix),
         _ => subject.SequenceEqual(filter),
     };
+
+    /// <summary>An event, as an entry or else as a record of the audit trail.</summary>
+    private readonly record struct KeptEvent(ulong Number, StateEntry? Entry, AuditRecord? Record);
 }

@@ -14,6 +14,7 @@ internal sealed class TopicLog
     private readonly StateEditor _state;
     private readonly string _key;
     private readonly int[] _kept;
+    private ulong[]? _oldest;
     private ulong _last;
     private bool _isRemoved;
     private ulong _generation;
@@ -21,12 +22,20 @@ internal sealed class TopicLog
     public TopicLog(StateEditor state, string key)
     {
         var head = state.Find(key)?.Data.Unpack<TopicHead>() ?? new TopicHead(0, new int[Topics.LowestPriority + 1]);
-        (_state, _key, _last, _isRemoved, _generation) = (state, key, head.Last, head.IsRemoved, head.Generation);
-        _kept = [.. head.Kept];
+        (_state, _key, _last) = (state, key, LastOf(state, key));
+        (_isRemoved, _generation) = (head.IsRemoved, head.Generation);
+        (_kept, _oldest) = ([.. head.Kept], head.Oldest?.Numbers.ToArray());
         Invariant.That(_kept.Length == Topics.LowestPriority + 1 && (ulong)_kept.Sum() <= _last);
     }
 
     private IEnumerable<StateEntry> Events => _state.Below(StateTopic.PrefixOf(_key));
+
+    /// <summary>The number of the last event. The audit topic shares its numbers with the audit records.</summary>
+    public static ulong LastOf(StateEditor state, string key)
+    {
+        var last = state.Find(key)?.Data.Unpack<TopicHead>().Last ?? 0;
+        return key == Topics.Audit ? Math.Max(last, state.LastAudited) : last;
+    }
 
     /// <param name="isChronicle">
     /// The event is about a change that is made already. So it is not refused, and takes no room from a weightier one.
@@ -50,7 +59,7 @@ internal sealed class TopicLog
             var lowest = Array.FindLastIndex(_kept, kept => kept > 0);
             if (isChronicle && lowest < header.Priority && count < Topics.MaxEvents) break;
             // Mostly all events have one priority, and no header has to be decoded.
-            Drop(Events.First(entry => _kept[lowest] == count || HeaderOf(entry).Priority == lowest), lowest);
+            Drop(_kept[lowest] == count ? Events.First() : TakeOldest(lowest), lowest);
         }
 
         _kept[header.Priority]++;
@@ -114,6 +123,19 @@ internal sealed class TopicLog
 
     private static EventHeader HeaderOf(StateEntry entry) => entry.Data.Unpack<EventHeader>();
 
+    /// <summary>
+    /// Finds the oldest event of a priority, which the caller drops. The search begins where the last one has ended, or
+    /// each event would decode the headers of all the weightier ones that have gathered before it.
+    /// </summary>
+    private StateEntry TakeOldest(int priority)
+    {
+        var from = StateTopic.KeyOf(_key, _oldest?[priority] ?? 0);
+        var oldest = _state.Below(StateTopic.PrefixOf(_key), from).First(each => HeaderOf(each).Priority == priority);
+        if (_state.Level >= FeatureLevel.EvictionHints)
+            (_oldest ??= new ulong[_kept.Length])[priority] = StateTopic.NumberOf(oldest.Key) + 1;
+        return oldest;
+    }
+
     /// <summary>Decodes only those headers whose bytes contain the name.</summary>
     private StateEntry? FindBy(string publisher)
     {
@@ -143,7 +165,8 @@ internal sealed class TopicLog
         // A user who may only read must not be able to fill the state with empty topics.
         var isNeeded = isCreated || _last > 0 || _generation > 0 || ClusterEntry.IsMeant(_key)
             || _key.StartsWith(Topics.Prefix + ClusterEntry.Prefix, StringComparison.Ordinal);
-        var head = new TopicHead(_last, _kept, _isRemoved, _generation).Pack(_state.Writer);
+        var oldest = _oldest is null ? null : new OldestEvents(_oldest);
+        var head = new TopicHead(_last, _kept, _isRemoved, _generation, oldest).Pack(_state.Writer);
         if (isNeeded && head != _state.Find(_key)?.Data) PutNumber(_key, _last, head);
         return new StateResult(StateOutcome.Done, number);
     }

@@ -27,8 +27,8 @@ internal sealed class TopicReaders(ComponentContext context)
 
     public bool IsOpen(string topic) => _topics.GetValueOrDefault(Topics.KeyOf(topic)) is { Head.IsRemoved: false };
 
-    public IReadOnlyList<EventTold> EventsOf(string topic) =>
-        [.. _topics.GetValueOrDefault(Topics.KeyOf(topic))?.All ?? []];
+    public IReadOnlyList<EventTold> EventsOf(string topic, int most = int.MaxValue) =>
+        [.. _topics.GetValueOrDefault(Topics.KeyOf(topic))?.Newest(most) ?? []];
 
     public string? LastTextOf(string topic) => _topics.GetValueOrDefault(Topics.KeyOf(topic))?.LastText;
 
@@ -56,6 +56,7 @@ internal sealed class TopicReaders(ComponentContext context)
         // A command with several events may have dropped the first one for the next.
         for (var i = 0; i < changed.Written.Count; i++) Copy(changed.Written[i], isThere: true);
         for (var i = 0; i < changed.Removed.Count; i++) Copy(changed.Removed[i], isThere: false);
+        if (changed.Audited.Count > 0) Copy(changed.Audited);
         if (_waiting.Count == 0) return;
         var woken = _waiting.FindAll(HasNews);
         _waiting.RemoveAll(HasNews);
@@ -102,17 +103,29 @@ internal sealed class TopicReaders(ComponentContext context)
     private bool HasNews(Reader reader)
     {
         foreach (var (key, place) in reader.Places)
-            if (_topics.GetValueOrDefault(key)?.Head.Last > place.After)
+            if (_topics.GetValueOrDefault(key)?.Last > place.After)
                 return true;
         return false;
+    }
+
+    private TopicCopy CopyOf(string key)
+    {
+        if (!_topics.TryGetValue(key, out var topic)) _topics.Add(key, topic = new TopicCopy(context));
+        return topic;
+    }
+
+    /// <summary>The copy drops old records by the same rule as the state, so it need not be told of that.</summary>
+    private void Copy(IReadOnlyList<AuditRecord> records)
+    {
+        var trail = CopyOf(Topics.KeyOf(Topics.Audit)).Trail ??= new AuditTrail();
+        for (var i = 0; i < records.Count; i++) trail.Add(records[i]);
     }
 
     private void Copy(StateEntry entry, bool isThere)
     {
         if (entry.Key.Contains(Topics.Cursor)) return;
         if (!Topics.TopicOf(entry.Key).SequenceEqual(_lastKey)) _lastKey = Topics.TopicOf(entry.Key).ToString();
-        var key = _lastKey;
-        if (!_topics.TryGetValue(key, out var topic)) _topics.Add(key, topic = new TopicCopy(context));
+        var (key, topic) = (_lastKey, CopyOf(_lastKey));
         if (key == entry.Key)
         {
             Invariant.That(isThere);

@@ -98,4 +98,7 @@ internal static class FeatureLevel
     public const int Renames = 5; // Commands and promotion scores follow a rename or a regrouping
     public const int Findings = 5; // Members report findings with codes, and the gauges that conditions ask for
     public const int DatabaseProcedures = 5; // `ocf database`, and the settings, slots and archive of each copy
+    public const int AuditRecords = 5; // Commands, changes by administrators and other changes are audited apart
+    public const int EvictionHints = 5; // A full topic remembers where the oldest event of each priority is
+    public const int CommitNotices = 5; // A follower learns of a commit by a message that needs no answer
 }

@@ -20,11 +20,14 @@ internal sealed record BackupFile(byte[] ClusterFile, IReadOnlyList<BackupPart> 
 
     private static ReadOnlySpan<byte> Format => "ocf backup 1\n"u8;
 
+    /// <summary>With audit records. A release that skipped them would restore a store that cannot start.</summary>
+    private static ReadOnlySpan<byte> AuditedFormat => "ocf backup 2\n"u8;
+
     /// <exception cref="InvalidDataException">It is no backup, or is damaged.</exception>
     public static BackupFile Read(string path)
     {
         ReadOnlySpan<byte> file = new FileInfo(path).Length is > 0 and <= MaxLength ? File.ReadAllBytes(path) : [];
-        if (!file.StartsWith(Format))
+        if (!HasFormat(file))
             throw new InvalidDataException(file.StartsWith(Format[..^2])
                 ? $"{path}: a backup of a newer release; restore it with that release"
                 : $"{path}: this is no file of 'ocf cluster backup'");
@@ -53,7 +56,7 @@ internal sealed record BackupFile(byte[] ClusterFile, IReadOnlyList<BackupPart> 
         using var file = new MemoryStream();
         var length = new byte[ClientFrames.HeaderLength];
         System.Buffers.Binary.BinaryPrimitives.WriteInt32BigEndian(length, ClusterFile.Length);
-        file.Write([.. Format, .. length, .. ClusterFile]);
+        file.Write([.. Restoration.HasAuditRecords(Parts) ? AuditedFormat : Format, .. length, .. ClusterFile]);
         foreach (var part in Parts) file.Write(ClientFrames.Encode(part));
         file.Write(SHA256.HashData(file.GetBuffer().AsSpan(0, (int)file.Length)));
         DurableFile.Replace(path, file.GetBuffer().AsSpan(0, (int)file.Length));
@@ -91,6 +94,8 @@ internal sealed record BackupFile(byte[] ClusterFile, IReadOnlyList<BackupPart> 
         if (new FileInfo(path) is not { Exists: true, Length: > 0 }) return false;
         using var file = File.OpenRead(path);
         var start = new byte[Format.Length];
-        return start.AsSpan(0, file.Read(start)).SequenceEqual(Format);
+        return HasFormat(start.AsSpan(0, file.Read(start)));
     }
+
+    private static bool HasFormat(ReadOnlySpan<byte> file) => file.StartsWith(Format) || file.StartsWith(AuditedFormat);
 }

@@ -176,7 +176,7 @@ public sealed class ClusterTopicTests
     {
         _cluster = TestClient.Formed(1);
         Ask(Change("cluster/secret"));
-        for (var i = 0; i < Topics.MaxEvents; i++) Ask(Change("a"));
+        for (var i = 0; i <= AuditTrail.MaxRecords; i++) Ask(Change("a"));
         Assert.EndsWith("key=\"cluster/secret\"", Assert.Single(LinesOf(Topics.Audit)));
     }
 

@@ -24,6 +24,7 @@ internal sealed class LogScreen(
     {
         EntriesGiven given => given.View,
         EntriesKept kept => kept.View,
+        CommitAdvanced advanced => advanced.View,
         CommandGiven given => given.View,
         NewestWanted wanted => wanted.View,
         NewestIs newest => newest.View,
@@ -56,6 +57,8 @@ internal sealed class LogScreen(
         EntriesGiven given => MayLead(from) && Continues(given) && given.Entries.All(entry => IsKnown(entry.Caller)),
         SnapshotOffered { Head: var head } => MayLead(from) && head.Callers.All(caller => IsKnown(caller))
             && (head.At.Position <= machine.At.Position || head.At.Term >= machine.At.Term),
+        CommitAdvanced { At: var at } =>
+            from == member.Leader && (at.Position <= member.CommitIndex || log.Contains(at)),
         PieceGiven => from == member.Leader,
         NewestIs newest => from == member.Leader && requests.HasNumbered(newest.Number),
         _ => true,
@@ -74,7 +77,7 @@ internal sealed class LogScreen(
         var first = log.Snapshot.At.Position;
         if (given.Previous.Position >= first && !log.Contains(given.Previous)) return false;
         foreach (var entry in given.Entries)
-            if (entry.At.Position >= first && entry.At.Position <= member.Agreed && !log.Contains(entry.At))
+            if (entry.At.Position >= first && entry.At.Position <= member.CommitIndex && !log.Contains(entry.At))
                 return false;
         return true;
     }

@@ -42,6 +42,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
     private readonly LocalState _local;
     private readonly CatchUp _catchUp;
     private readonly LogScreen _screen;
+    private readonly StateNews _news;
     private ViewId _followedIn;
     // No later view of this node has a lower protocol level.
     private int _level;
@@ -65,6 +66,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
         _decisions = new DecisionEntries(_log, _machine);
         _local = new LocalState(_node);
         _screen = new LogScreen(self, _member, _log, _machine, _requests);
+        _news = new StateNews(_machine);
         _catchUp = new CatchUp(self, _log, _machine, _requests);
     }
 
@@ -77,7 +79,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
             LogReport.Wire, LogLed.Wire, EntriesGiven.Wire, EntriesKept.Wire, SnapshotOffered.Wire, PieceWanted.Wire,
             PieceGiven.Wire, CommandGiven.Wire, NewestWanted.Wire, NewestIs.Wire, ChangeState.Wire, StateChanged.Wire,
             ReadState.Wire, StateTold.Wire, HoldEntry.Wire, HoldTold.Wire, ProgramRefused.Wire, LocalStateKept.Wire,
-            OpenClientSession.Wire, ClientSessionOpened.Wire, ChangeStateFor.Wire, HoldPermit.Wire,
+            OpenClientSession.Wire, ClientSessionOpened.Wire, ChangeStateFor.Wire, HoldPermit.Wire, CommitAdvanced.Wire,
         ],
         Records =
         [
@@ -162,9 +164,15 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
             case EntriesKept kept when kept.View == _member.View?.Id:
                 _member.Leading?.OnKept(from, kept, effects);
                 break;
+            case CommitAdvanced advanced:
+                _member.OnCommitAdvanced(advanced);
+                break;
+            case ReplicationDue due when due.View == _member.View?.Id:
+                _member.Leading?.OnDue(due, effects);
+                break;
             case CommandGiven given when given.View == _member.View?.Id:
                 var caller = new ProgramCall(from, _member.View.IncarnationOf(from), given.Number);
-                _member.Leading?.Take(caller, given.Previous, given.Command, effects);
+                _member.Leading?.Propose(caller, given.Previous, given.Command, effects);
                 break;
             case NewestWanted wanted when wanted.View == _member.View?.Id:
                 _member.Leading?.OnNewestWanted(from, wanted.Number, effects);
@@ -339,7 +347,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
                     $"that needs protocol level {command.Level}, and the cluster runs at {_level}; upgrade all nodes"));
     }
 
-    /// <summary>Draws the consequences: of a new leader, and of what is agreed on by now.</summary>
+    /// <summary>Draws the consequences: of a new leader, and of what is committed by now.</summary>
     private void GoOn(Effects effects)
     {
         if (_member.TrySkipRevisions(_editor, effects)) OnReplaced(effects);
@@ -350,7 +358,8 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
             _requests.Follow(view, _member.ActiveLeader, _member.Leading, effects);
         }
 
-        while (_machine.At.Position < _member.Agreed) Apply(_log[_machine.At.Position + 1], effects);
+        while (_machine.At.Position < _member.CommitIndex) Apply(_log[_machine.At.Position + 1], effects);
+        _news.EndBatch(effects);
         Invariant.That(_machine.At.Position <= _log.Last.Position, _machine.At.Position, _log.Last.Position);
         _identity.Keep(_machine.Cluster, effects);
         if (!_member.HasBacklog) _catchUp.Report(view, effects);
@@ -378,7 +387,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
         if (entry.Caller is { } again && again == _machine.LastOf(again.Node))
             effects.Dispute(_member.Leader ?? _self, new CommandGiven(_followedIn, again.Number, entry.Command, 0));
         var result = _machine.Apply(entry, _editor);
-        StateNews.ReportChanges(_machine, effects);
+        _news.ReportChanges(effects);
         if (entry.Caller is { } caller && caller.Node == _self && caller.Life == _requests.Incarnation)
         {
             _requests.OnApplied(caller.Number, result, effects);

@@ -193,8 +193,8 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
         Invariant.That(command.Previous < number, command.Previous, number);
         // The next command names the number of this one, so the number is given also without its content.
         var content = command.OnlyIn == ViewId.None || command.OnlyIn == view ? command.Content : StateCommand.Nothing;
-        if (here is not null) here.Take(new ProgramCall(self, Incarnation, number), command.Previous, content, effects);
-        else effects.Send(node, new CommandGiven(view, number, content, command.Previous));
+        if (here is null) effects.Send(node, new CommandGiven(view, number, content, command.Previous));
+        else here.Propose(new ProgramCall(self, Incarnation, number), command.Previous, content, effects);
     }
 
     private void AskNewest(Effects effects)

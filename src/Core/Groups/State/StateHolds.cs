@@ -143,8 +143,8 @@ internal sealed class StateHolds(
             }
         }
 
-        if (actions.Count > 0) leading.Take(new StateCommand([], actions), effects);
-        if (afterwards.Count > 0) leading.Take(new StateCommand([], afterwards), effects);
+        if (actions.Count > 0) leading.Propose(new StateCommand([], actions), effects);
+        if (afterwards.Count > 0) leading.Propose(new StateCommand([], afterwards), effects);
     }
 
     private static bool FreesPermit(StateChange change) =>

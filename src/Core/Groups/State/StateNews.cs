@@ -5,14 +5,22 @@ namespace Ocf.Groups;
 /// <summary>Entries of a procedure that asks for them have changed (<see cref="StateProcedure.IsMirrored"/>).</summary>
 /// <param name="IsWhole">These are all that there are: what was known before is void.</param>
 public sealed record MirroredEntriesChanged(
-    IReadOnlyList<StateEntry> Written, IReadOnlyList<StateEntry> Removed, bool IsWhole) : Event;
+    IReadOnlyList<StateEntry> Written, IReadOnlyList<StateEntry> Removed, bool IsWhole) : Event
+{
+    /// <summary>What was added to the <see cref="AuditTrail"/>.</summary>
+    internal IReadOnlyList<AuditRecord> Audited { get; init; } = [];
+}
 
 /// <summary>Tells the other components of this node about the entries that concern them.</summary>
-internal static class StateNews
+internal sealed class StateNews(StateMachine machine)
 {
+    // Most commands change no mirrored entry, and the records of a whole batch share one event.
+    private readonly List<AuditRecord> _audited = [];
+
     /// <summary>Tells what the last command has changed.</summary>
-    public static void ReportChanges(StateMachine machine, Effects effects)
+    public void ReportChanges(Effects effects)
     {
+        for (var i = 0; i < machine.Audited.Count; i++) _audited.Add(machine.Audited[i]);
         var (changes, others) = (machine.Changes, machine.Changes.Count);
         // The events that tell of a change come behind it.
         while (others > 0 && IsMirrored(machine, changes[others - 1].Key)) others--;
@@ -23,7 +31,7 @@ internal static class StateNews
             for (var i = others; i < changes.Count; i++)
                 if (changes[i].After is { } after) written.Add(after);
                 else if (changes[i].Before is { } before) removed.Add(before);
-            effects.Raise(new MirroredEntriesChanged(written, removed, IsWhole: false));
+            Mirror(written, removed, effects);
         }
 
         List<ClusterEntry>? changed = null;
@@ -33,6 +41,12 @@ internal static class StateNews
         if (changed is not null) effects.Raise(new ClusterEntriesChanged(changed, IsWhole: false));
     }
 
+    /// <summary>No further command is applied in this step.</summary>
+    public void EndBatch(Effects effects)
+    {
+        if (_audited.Count > 0) Mirror([], [], effects);
+    }
+
     public static void ReportAll(StateMachine machine, bool isCurrent, Effects effects)
     {
         var (entries, mirrored) = (new List<ClusterEntry>(), new List<StateEntry>());
@@ -40,7 +54,14 @@ internal static class StateNews
             if (IsMirrored(machine, entry.Key)) mirrored.Add(entry);
             else if (ClusterEntry.IsMeant(entry.Key)) entries.Add(new(entry.Key, entry.Value, entry.Changed));
         effects.Raise(new ClusterEntriesChanged(entries, IsWhole: true, isCurrent));
-        if (mirrored.Count > 0) effects.Raise(new MirroredEntriesChanged(mirrored, [], IsWhole: true));
+        if (mirrored.Count > 0 || machine.Trail.Last > 0)
+            effects.Raise(new MirroredEntriesChanged(mirrored, [], IsWhole: true) { Audited = machine.Trail.After(0) });
+    }
+
+    private void Mirror(IReadOnlyList<StateEntry> written, IReadOnlyList<StateEntry> removed, Effects effects)
+    {
+        effects.Raise(new MirroredEntriesChanged(written, removed, IsWhole: false) { Audited = [.. _audited] });
+        _audited.Clear();
     }
 
     private static bool IsMirrored(StateMachine machine, string key) => machine.OwnerOf(key) is { IsMirrored: true };

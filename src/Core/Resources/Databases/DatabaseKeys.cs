@@ -19,7 +19,8 @@ internal static class DatabaseKeys
 
     public static string Report(string resource, NodeId node) => PrefixOf(resource) + ReportName(node);
 
-    public static string ReportName(NodeId node) => string.Create(CultureInfo.InvariantCulture, $"copy-{node.Index}");
+    public static string ReportName(NodeId node) =>
+        string.Create(CultureInfo.InvariantCulture, $"{ClusterEntry.DatabaseCopy}{node.Index}");
 
     public static string TextOf<T>(T value) where T : class, IWirePart<T> =>
         Convert.ToBase64String(value.Pack().Bytes.Span);

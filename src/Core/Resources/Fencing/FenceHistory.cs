@@ -13,9 +13,11 @@ public static class FenceHistory
     /// <summary>Those in the replicated state, and then those that this node has yet to enter; oldest first.</summary>
     public static IReadOnlyList<FenceLine> Of(Stack stack)
     {
-        var entered = stack.Of<IEvents>().EventsOf(Topics.Fencing);
+        var (events, backlog) = (stack.Of<IEvents>(), stack.Of<IFencing>().Backlog);
+        // Each status asks, and the older events are needed only to tell whether a waiting one is among them.
+        var entered = events.LastEventsOf(Topics.Fencing, backlog.Any() ? Topics.MaxEvents : Shown);
         var waiting =
-            from entry in stack.Of<IFencing>().Backlog
+            from entry in backlog
             select FenceNews.Of(entry, stack.Context.Configuration) into news
             where !entered.Any(each => each.Publisher == news.Id)
             select news.Text;

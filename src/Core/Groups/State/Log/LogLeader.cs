@@ -4,28 +4,40 @@ using Ocf.Nodes;
 namespace Ocf.Groups;
 
 /// <summary>
-/// The member that leads the log in one view: it puts commands in order, gives them to the other members, and says what
-/// is agreed on. No view has two leaders, and a member takes part in one view at a time, so an earlier leader that is
-/// cut off can agree on nothing.
+/// The member that leads the log in one view: it puts commands in order, replicates them to the other members, and
+/// advances the commit index. No view has two leaders, and a member takes part in one view at a time, so an earlier
+/// leader that is isolated can commit nothing.
 /// </summary>
+/// <remarks>
+/// Changes of clients come in numbers, and a message costs far more than an entry. So they are sent as one batch when
+/// the node has handled all inputs that wait. The cluster's own commands are few and urgent, and leave at once.
+/// </remarks>
 internal sealed class LogLeader
 {
-    /// <summary>A member that answers within that time has a link and a disk that can take more.</summary>
-    private static readonly TimeSpan Quick = TimeSpan.FromMilliseconds(50);
+    /// <summary>Commits for one node that follow each other within this time are a stream.</summary>
+    private static readonly TimeSpan StreamGap = TimeSpan.FromMilliseconds(5);
+
+    /// <summary>So long a commit of a stream waits for the next entries to carry it to the other nodes.</summary>
+    private static readonly TimeSpan NoticeDelay = TimeSpan.FromMilliseconds(2);
 
     private readonly NodeId _self;
     private readonly View _view;
     private readonly ReplicatedLog _log;
     private readonly CommitRule _rule;
-    private readonly Follower?[] _followers;
-    private readonly ProgramCall[] _taken;
-    private readonly Queue<Question> _questions = new();
-    private readonly ulong _opening;
+    private readonly FollowerProgress?[] _followers;
+    private readonly ProgramCall[] _lastOf;
+    private readonly Queue<ReadIndexRequest> _reads = new();
+    private readonly ulong _firstOfView;
     private ulong _round;
 
-    // The last position that is agreed on and changes the state. That an empty entry is agreed on is told with the next
-    // one: each message counts for a node with a slow processor.
-    private ulong _news;
+    // The last committed position that changes the state. The commit of an empty entry is sent with the next entry:
+    // each message counts for a node with a slow processor.
+    private ulong _lastChange;
+
+    // The last committed request, and whether it has closely followed another of the same node.
+    private (NodeId Node, Instant At, bool IsStream) _lastCommitted;
+    private bool _isBatchDue;
+    private bool _isNoticeDue;
     private Instant _now;
 
     /// <param name="machine">Knows the last request of each node before the entries that are not yet applied.</param>
@@ -35,24 +47,25 @@ internal sealed class LogLeader
         ClusterIdentity? offer, Effects effects)
     {
         _now = now;
-        (_self, _view, _log, _rule, Agreed) = (self, view, log, rule, machine.At.Position);
-        Invariant.That(view.Contains(self) && Agreed <= log.Last.Position, view, self, Agreed, log.Last.Position);
-        (_followers, _taken) = (new Follower?[view.Nodes.IndexLimit], new ProgramCall[view.Nodes.IndexLimit]);
-        foreach (var node in view.Nodes) _taken[node.Index] = machine.LastOf(node);
-        for (var position = Agreed + 1; position <= log.Last.Position; position++)
+        (_self, _view, _log, _rule, CommitIndex) = (self, view, log, rule, machine.At.Position);
+        Invariant.That(view.Contains(self) && CommitIndex <= LastIndex, view, self, CommitIndex, LastIndex);
+        (_followers, _lastOf) = (new FollowerProgress?[view.Nodes.IndexLimit], new ProgramCall[view.Nodes.IndexLimit]);
+        foreach (var node in view.Nodes) _lastOf[node.Index] = machine.LastOf(node);
+        for (var position = CommitIndex + 1; position <= log.Last.Position; position++)
             if (log[position].Caller is { } caller && view.Nodes.Contains(caller.Node))
-                _taken[caller.Node.Index] = caller;
-        _news = Agreed;
-        _followers[self.Index] = new Follower();
-        // What earlier leaders left is agreed on together with this entry, and never before: another one could still
+                _lastOf[caller.Node.Index] = caller;
+        _lastChange = CommitIndex;
+        _followers[self.Index] = new FollowerProgress();
+        // What earlier leaders left is committed together with this entry, and never before: another one could still
         // put something else in its place.
-        _opening = log.Last.Position + 1;
-        log.Append(new LogEntry(new(view.Id.Packed, _opening), null, StateCommand.Nothing, view.Level, offer), effects);
-        Give(_self, effects);
+        _firstOfView = log.Last.Position + 1;
+        var first = new LogPoint(view.Id.Packed, _firstOfView);
+        log.Append(new LogEntry(first, null, StateCommand.Nothing, view.Level, offer), effects);
+        Send(_self, effects);
     }
 
-    /// <summary>Up to that position the log is agreed on.</summary>
-    public ulong Agreed { get; private set; }
+    /// <summary>Up to that position the log is committed.</summary>
+    public ulong CommitIndex { get; private set; }
 
     /// <summary>The time of the event that is being handled.</summary>
     public Instant Now
@@ -64,11 +77,16 @@ internal sealed class LogLeader
         }
     }
 
-    /// <summary>Whether everything from before this view is agreed on.</summary>
-    public bool IsOpen => Agreed >= _opening;
+    /// <summary>Whether everything from before this view is committed.</summary>
+    public bool IsOpen => CommitIndex >= _firstOfView;
 
-    /// <summary>Members that have applied an entry which this log lacks. They are given nothing.</summary>
+    /// <summary>Members that have applied an entry which this log lacks. They are sent nothing.</summary>
     public NodeSet Diverged { get; private set; }
+
+    private ulong LastIndex => _log.Last.Position;
+
+    /// <summary>The log ends with the change of a client.</summary>
+    private bool IsBatching => LastIndex > _log.Oldest && _log[LastIndex].Command.Session is not null;
 
     /// <summary>A member says how far its log goes.</summary>
     public void OnReport(NodeId from, LogReport report, Effects effects)
@@ -76,23 +94,23 @@ internal sealed class LogLeader
         Invariant.That(report.Applied.Position <= report.Last.Position, report.Applied.Position, report.Last.Position);
         Invariant.That(report.View == _view.Id && from != _self, report.View, _view.Id, from, _self);
         var common = _log.Contains(report.Last) ? report.Last : report.Applied;
-        // What was agreed on is in the log of every leader, or in its snapshot, unless most disks were lost.
+        // What was committed is in the log of every leader, or in its snapshot, unless most disks were lost.
         var isKnown = common.Position >= _log.Oldest;
-        if (common.Position > _log.Last.Position || (isKnown && _log.PointAt(common.Position) != common))
+        if (common.Position > LastIndex || (isKnown && _log.PointAt(common.Position) != common))
             Diverged += from;
         if (Diverged.Contains(from)) return;
-        _followers[from.Index] = new Follower { Next = common.Position + 1 };
-        Give(from, effects);
+        _followers[from.Index] = new FollowerProgress { NextIndex = common.Position + 1 };
+        Send(from, effects);
     }
 
     /// <summary>
     /// Puts a command at the end of the log, unless it is there already. If the one before it was lost with the contact
     /// to its node, both come again in the next view. Otherwise the lost one would be taken for done.
     /// </summary>
-    public void Take(ProgramCall caller, ulong previous, StateCommand command, Effects effects)
+    public void Propose(ProgramCall caller, ulong previous, StateCommand command, Effects effects)
     {
         Invariant.That(_view.Contains(caller.Node), _view, caller.Node);
-        ref var last = ref _taken[caller.Node.Index];
+        ref var last = ref _lastOf[caller.Node.Index];
         Invariant.That(previous < caller.Number, caller, previous);
         if (caller.Life < last.Life)
         {
@@ -105,16 +123,14 @@ internal sealed class LogLeader
         var known = caller.Life == last.Life ? last.Number : 0;
         if (caller.Number <= known || previous > known) return;
         last = caller;
-        Add(caller, command, effects);
-        GiveAll(effects);
+        Append(caller, command, effects);
     }
 
     /// <summary>Adds a command of the leader's own.</summary>
-    public void Take(StateCommand command, Effects effects)
+    public void Propose(StateCommand command, Effects effects)
     {
         Invariant.That(IsOpen, _view.Id);
-        Add(null, command, effects);
-        GiveAll(effects);
+        Append(null, command, effects);
     }
 
     /// <summary>
@@ -124,35 +140,45 @@ internal sealed class LogLeader
     public void OnNewestWanted(NodeId from, ulong number, Effects effects)
     {
         Invariant.That(_view.Contains(from) && number > 0, _view, from, number);
-        _questions.Enqueue(new Question(from, number, ++_round));
-        Answer(effects);
-        GiveAll(effects);
+        _reads.Enqueue(new ReadIndexRequest(from, number, ++_round));
+        AnswerReads(effects);
+        SendAll(effects);
     }
 
     /// <summary>A member can confirm only what this leader has.</summary>
-    public bool HasAskedFor(EntriesKept kept) => kept.Round <= _round && kept.Position <= _log.Last.Position;
+    public bool HasAskedFor(EntriesKept kept) => kept.Round <= _round && kept.Position <= LastIndex;
 
     public void OnKept(NodeId from, EntriesKept kept, Effects effects)
     {
         // A round that is yet to be asked would confirm a later read.
         Invariant.That(kept.Round <= _round, kept.Round, _round);
-        Invariant.That(kept.Position <= _log.Last.Position, kept.Position, _log.Last.Position);
+        Invariant.That(kept.Position <= LastIndex, kept.Position, LastIndex);
         if (_followers[from.Index] is not { } follower) return;
-        follower.Kept = Math.Max(follower.Kept, kept.Position);
-        follower.Round = Math.Max(follower.Round, kept.Round);
-        follower.Answered(_now);
-        follower.Next = Math.Max(follower.Next, kept.Position + 1);
-        if (Agree(follower.Kept)) GiveAll(effects);
-        else Give(from, effects);
-        Answer(effects);
+        follower.MatchIndex = Math.Max(follower.MatchIndex, kept.Position);
+        follower.ConfirmedRound = Math.Max(follower.ConfirmedRound, kept.Round);
+        follower.OnAnswered(_now);
+        follower.NextIndex = Math.Max(follower.NextIndex, kept.Position + 1);
+        var hasCommitted = TryCommit(follower.MatchIndex);
+        if (IsBatching) SendAfterTurn(effects);
+        else if (hasCommitted) SendAll(effects);
+        else Send(from, effects);
+        AnswerReads(effects);
+    }
+
+    public void OnDue(ReplicationDue due, Effects effects)
+    {
+        Invariant.That(due.View == _view.Id, due.View, _view.Id);
+        if (due.IsNotice) (_isNoticeDue, _lastCommitted.IsStream) = (false, false);
+        else _isBatchDue = false;
+        SendAll(effects);
     }
 
     /// <summary>Fewer members may be enough now: the peer of a pair is off, or the electorate has changed.</summary>
     public void OnRuleChanged(Effects effects)
     {
-        if (Agree(_log.Last.Position) && _view.Members.Count > 1) GiveAll(effects);
-        Answer(effects);
-        Invariant.That(Agreed <= _log.Last.Position, Agreed, _log.Last.Position);
+        if (TryCommit(LastIndex) && _view.Members.Count > 1) SendAll(effects);
+        AnswerReads(effects);
+        Invariant.That(CommitIndex <= LastIndex, CommitIndex, LastIndex);
     }
 
     /// <summary>A member asks for a piece of the snapshot, which may have been replaced by a newer one.</summary>
@@ -165,37 +191,57 @@ internal sealed class LogLeader
             effects.Send(from, new PieceGiven(_view.Id, wanted.At, wanted.Index, snapshot.Pieces[wanted.Index]));
     }
 
-    private void Add(ProgramCall? caller, StateCommand command, Effects effects)
+    private void Append(ProgramCall? caller, StateCommand command, Effects effects)
     {
-        var at = new LogPoint(_view.Id.Packed, _log.Last.Position + 1);
+        var at = new LogPoint(_view.Id.Packed, LastIndex + 1);
         _log.Append(new LogEntry(at, caller, command, _view.Level), effects);
-        Give(_self, effects);
+        if (IsBatching)
+        {
+            SendAfterTurn(effects);
+            return;
+        }
+
+        Send(_self, effects);
+        SendAll(effects);
     }
 
-    private bool Agree(ulong position)
+    /// <summary>A timer without delay is due once the inputs that wait now are handled.</summary>
+    private void SendAfterTurn(Effects effects)
     {
-        Invariant.That(position <= _log.Last.Position, position, _log.Last.Position);
-        for (; position > Agreed && position >= _opening; position--)
+        if (!_isBatchDue) effects.After(TimeSpan.Zero, new ReplicationDue(_view.Id, IsNotice: false));
+        _isBatchDue = true;
+    }
+
+    private bool TryCommit(ulong position)
+    {
+        Invariant.That(position <= LastIndex, position, LastIndex);
+        for (; position > CommitIndex && position >= _firstOfView; position--)
         {
             if (!_rule.IsWriteQuorum(Having(position, round: 0), _view)) continue;
             Invariant.That(_log[position].At.Term == _view.Id.Packed, _log[position].At, _view.Id);
-            for (var each = Agreed + 1; each <= position; each++)
-                if (_log[each].Caller is not null || _log[each].Command.Actions.Count > 0)
-                    _news = each;
-            Agreed = position;
+            for (var each = CommitIndex + 1; each <= position; each++) NoteCommitted(_log[each]);
+            CommitIndex = position;
             return true;
         }
 
         return false;
     }
 
-    private void Answer(Effects effects)
+    private void NoteCommitted(LogEntry entry)
     {
-        Invariant.That(_news <= Agreed, _news, Agreed); // A read waits for that position.
-        while (IsOpen && _questions.TryPeek(out var next) && IsConfirmed(next.Round))
+        if (entry.Caller is not null || entry.Command.Actions.Count > 0) _lastChange = entry.At.Position;
+        if (entry.Caller is not { Node: var node }) return;
+        _lastCommitted = (node, _now, node == _lastCommitted.Node && _now - _lastCommitted.At < StreamGap);
+        if (_view.Nodes.Contains(node) && _followers[node.Index] is { } follower) follower.LastOwn = entry.At.Position;
+    }
+
+    private void AnswerReads(Effects effects)
+    {
+        Invariant.That(_lastChange <= CommitIndex, _lastChange, CommitIndex); // A read waits for that position.
+        while (IsOpen && _reads.TryPeek(out var next) && IsConfirmed(next.Round))
         {
-            _questions.Dequeue();
-            effects.Send(next.From, new NewestIs(_view.Id, next.Number, _news));
+            _reads.Dequeue();
+            effects.Send(next.From, new NewestIs(_view.Id, next.Number, _lastChange));
         }
     }
 
@@ -206,47 +252,76 @@ internal sealed class LogLeader
     {
         var nodes = NodeSet.Empty;
         foreach (var node in _view.Nodes)
-            if (_followers[node.Index] is { } follower && follower.Kept >= position && follower.Round >= round)
+            if (_followers[node.Index] is { } follower && follower.MatchIndex >= position
+                && follower.ConfirmedRound >= round)
                 nodes += node;
         return nodes;
     }
 
-    private void GiveAll(Effects effects)
+    private void SendAll(Effects effects)
     {
         Invariant.That(_followers[_self.Index] is not null, _view, _self);
-        foreach (var node in _view.Nodes) Give(node, effects);
+        foreach (var node in _view.Nodes) Send(node, effects);
     }
 
     /// <summary>
-    /// Gives a member what it lacks. One message is under way to each at a time: what comes meanwhile is in the next
+    /// Sends a member what it lacks. One batch is in flight to each at a time: what comes meanwhile is in the next
     /// one, so that a slow member gets few large messages.
     /// </summary>
-    private void Give(NodeId node, Effects effects)
+    private void Send(NodeId node, Effects effects)
     {
-        if (_followers[node.Index] is not { IsBusy: false } follower) return;
+        if (_followers[node.Index] is not { IsInFlight: false } follower) return;
         if (node == _self)
         {
             // This comes back once everything up to here is on the disk.
-            follower.IsBusy = follower.Kept < _log.Last.Position;
-            if (follower.IsBusy) effects.Send(_self, new EntriesKept(_view.Id, _log.Last.Position, _round));
+            follower.IsInFlight = follower.MatchIndex < LastIndex;
+            if (follower.IsInFlight) effects.Send(_self, new EntriesKept(_view.Id, LastIndex, _round));
             return;
         }
 
-        Invariant.That(follower.Next <= _log.Last.Position + 1, follower.Next, _log.Last.Position);
+        Invariant.That(follower.NextIndex <= LastIndex + 1, follower.NextIndex, LastIndex);
         // A member that only lags gets the entries: after a snapshot its clients would not know what they have missed.
-        var hasStayed = _view.BornOf(node) < _view.Id.Epoch || follower.Kept > 0;
-        if (follower.Next <= (hasStayed ? _log.Oldest : _log.Snapshot.At.Position))
+        var hasStayed = _view.BornOf(node) < _view.Id.Epoch || follower.MatchIndex > 0;
+        if (follower.NextIndex <= (hasStayed ? _log.Oldest : _log.Snapshot.At.Position))
         {
-            follower.IsBusy = true;
+            (follower.IsInFlight, follower.SentCommit) = (true, 0);
             effects.Send(node, new SnapshotOffered(_view.Id, _log.Snapshot.Head));
             return;
         }
 
-        var hasNews = follower.Next <= _log.Last.Position || follower.Told < _news || follower.Asked < _round;
-        if (!hasNews) return;
+        if (follower.NextIndex <= LastIndex || follower.SentRound < _round) SendEntries(node, follower, effects);
+        else if (follower.SentCommit < _lastChange) SendCommit(node, follower, effects);
+    }
+
+    /// <summary>
+    /// The follower has all entries. A client that writes again and again would wait for the answer to each empty
+    /// batch, so a notice needs none. In a stream only the node of the client gets it at once.
+    /// </summary>
+    private void SendCommit(NodeId node, FollowerProgress follower, Effects effects)
+    {
+        // Only a batch tells a member that it has caught up, also after a snapshot that has left nothing to send.
+        if (!IsBatching || _view.Level < FeatureLevel.CommitNotices || follower.SentCommit < _firstOfView
+            || follower.MatchIndex < CommitIndex)
+        {
+            SendEntries(node, follower, effects);
+        }
+        else if (_lastCommitted.IsStream && follower.LastOwn <= follower.SentCommit)
+        {
+            if (!_isNoticeDue) effects.After(NoticeDelay, new ReplicationDue(_view.Id, IsNotice: true));
+            _isNoticeDue = true;
+        }
+        else
+        {
+            follower.SentCommit = CommitIndex;
+            effects.Send(node, new CommitAdvanced(_view.Id, _log.PointAt(CommitIndex)));
+        }
+    }
+
+    private void SendEntries(NodeId node, FollowerProgress follower, Effects effects)
+    {
         var entries = new List<LogEntry>();
         var bytes = 0;
-        for (var next = follower.Next; next <= _log.Last.Position; next++)
+        for (var next = follower.NextIndex; next <= LastIndex; next++)
         {
             if (bytes >= follower.Budget || entries.Count == EntriesGiven.MaxEntries) break;
             entries.Add(_log[next]);
@@ -254,61 +329,14 @@ internal sealed class LogLeader
         }
 
         // Else it would never catch up.
-        Invariant.That(
-            entries.Count > 0 || follower.Next > _log.Last.Position, entries.Count, follower.Next, _log.Last.Position);
-        (follower.IsBusy, follower.Told, follower.Asked, follower.GivenAt) = (true, Agreed, _round, _now);
+        Invariant.That(entries.Count > 0 || follower.NextIndex > LastIndex, follower.NextIndex, LastIndex);
+        (follower.IsInFlight, follower.SentAt) = (true, _now);
+        (follower.SentCommit, follower.SentRound) = (CommitIndex, _round);
         follower.HasUsedBudget = bytes >= follower.Budget;
-        var previous = _log.PointAt(follower.Next - 1);
-        effects.Send(node, new EntriesGiven(_view.Id, previous, entries, Agreed, _round));
-    }
-
-    /// <summary>What the leader knows of a member that follows it.</summary>
-    private sealed class Follower
-    {
-        // How long it took to answer the last message of the least size.
-        private TimeSpan _latency;
-
-        /// <summary>The first position that it lacks.</summary>
-        public ulong Next { get; set; }
-
-        /// <summary>The last position that it holds on its disk.</summary>
-        public ulong Kept { get; set; }
-
-        /// <summary>The last round that it has confirmed.</summary>
-        public ulong Round { get; set; }
-
-        /// <summary>It has yet to answer.</summary>
-        public bool IsBusy { get; set; }
-
-        /// <summary>When it was given something last.</summary>
-        public Instant GivenAt { get; set; }
-
-        /// <summary>About how many bytes it is given at once.</summary>
-        public int Budget { get; private set; } = EntriesGiven.LeastLength;
-
-        public bool HasUsedBudget { get; set; }
-
-        /// <summary>The position that it was told to be agreed on.</summary>
-        public ulong Told { get; set; }
-
-        /// <summary>The last round that it was asked to confirm.</summary>
-        public ulong Asked { get; set; }
-
-        /// <summary>
-        /// Messages grow while their size adds little delay. On a narrow link a large one would hold up the heartbeats
-        /// behind it. A slow disk or a long link delays all sizes alike, and small messages would never catch up.
-        /// </summary>
-        public void Answered(Instant now)
-        {
-            IsBusy = false;
-            if (Budget == EntriesGiven.LeastLength) _latency = now - GivenAt;
-            Budget = now - GivenAt > (HasUsedBudget ? _latency + Quick : Quick)
-                ? EntriesGiven.LeastLength
-                : Math.Min(2 * Budget, EntriesGiven.Length);
-            Invariant.That(Budget >= EntriesGiven.LeastLength, Budget);
-        }
+        var previous = _log.PointAt(follower.NextIndex - 1);
+        effects.Send(node, new EntriesGiven(_view.Id, previous, entries, CommitIndex, _round));
     }
 
     /// <summary>A client on a node waits for the newest state.</summary>
-    private readonly record struct Question(NodeId From, ulong Number, ulong Round);
+    private readonly record struct ReadIndexRequest(NodeId From, ulong Number, ulong Round);
 }

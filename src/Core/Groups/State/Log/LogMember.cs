@@ -37,7 +37,7 @@ internal sealed class LogMember(
     private readonly SnapshotIntake _intake = new();
     private LogReport?[] _reports = new LogReport?[configuration.Nodes.Count];
     private BehindRecord _behind = new(false);
-    private ulong _agreed;
+    private ulong _commitIndex;
     private ulong _generation;
     private bool _hasCaughtUp;
     private ViewId _reportedIn;
@@ -83,8 +83,8 @@ internal sealed class LogMember(
     /// <summary>The time of the event that is being handled.</summary>
     public Instant Now { get; set; }
 
-    /// <summary>Up to that position this node knows the log to be agreed on.</summary>
-    public ulong Agreed => Leading?.Agreed ?? _agreed;
+    /// <summary>Up to that position this node knows the log to be committed.</summary>
+    public ulong CommitIndex => Leading?.CommitIndex ?? _commitIndex;
 
     /// <summary>Timeouts count at once, and votes with the view that has them.</summary>
     public void OnChanged(Event changed)
@@ -103,7 +103,7 @@ internal sealed class LogMember(
         (var records, _generation) = (started.Records, started.Generation?.Number ?? 0);
         log.Restore(records, effects);
         machine.Restore(log.Snapshot);
-        _agreed = machine.At.Position;
+        _commitIndex = machine.At.Position;
         _behind = records.OfType<BehindRecord>().SingleOrDefault() ?? _behind;
         if (IsBehind) effects.Raise(new StateBehind(true));
         if (started.Recovering() is not null) AcceptLoss(effects);
@@ -128,7 +128,7 @@ internal sealed class LogMember(
     {
         var view = decided is { Quorate: true, View.Level: >= FeatureLevel.ReplicatedState } ? decided.View : null;
         if (view is not null && view.Id == View?.Id) return;
-        _agreed = Agreed;
+        _commitIndex = CommitIndex;
         Invariant.That(view is null || view.Contains(self), view, self);
         (View, Leader, Leading, _hasHeardLeader, _backlogEnd) = (view, null, null, false, null);
         _rule.Quorum = view is null ? null : ViewQuorum.Of(view, configuration);
@@ -213,10 +213,10 @@ internal sealed class LogMember(
         Invariant.That(
             previous.Position < log.Snapshot.At.Position || log.Contains(previous),
             previous, log.Snapshot.At, log.Last);
-        log.Take(entries, _agreed, effects);
+        log.Append(entries, _commitIndex, effects);
         var last = previous.Position + (ulong)entries.Count;
-        _agreed = Math.Max(_agreed, Math.Min(given.Agreed, last));
-        Invariant.That(_agreed <= log.Last.Position, _agreed, log.Last.Position);
+        _commitIndex = Math.Max(_commitIndex, Math.Min(given.Agreed, last));
+        Invariant.That(_commitIndex <= log.Last.Position, _commitIndex, log.Last.Position);
         if (log.Last.Term == View.Id.Packed)
         {
             if (_backlogEnd is null || machine.At.Term != View.Id.Packed) _backlogEnd = given.Agreed;
@@ -224,6 +224,13 @@ internal sealed class LogMember(
         }
 
         effects.Send(from, new EntriesKept(View.Id, last, given.Round));
+    }
+
+    public void OnCommitAdvanced(CommitAdvanced advanced)
+    {
+        if (advanced.View != View?.Id) return;
+        Invariant.That(Leading is null && advanced.At.Position <= log.Last.Position, advanced.At, log.Last);
+        _commitIndex = Math.Max(_commitIndex, advanced.At.Position);
     }
 
     /// <returns>True if the state has been replaced.</returns>
@@ -255,7 +262,7 @@ internal sealed class LogMember(
         {
             log.Fold(snapshot, effects);
             machine.Restore(snapshot);
-            _agreed = Math.Max(_agreed, machine.At.Position);
+            _commitIndex = Math.Max(_commitIndex, machine.At.Position);
         }
 
         Invariant.That(snapshot.At.Position <= log.Last.Position, snapshot.At.Position, log.Last.Position);

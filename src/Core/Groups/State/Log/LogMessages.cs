@@ -79,6 +79,18 @@ public sealed partial record EntriesKept(ViewId View, ulong Position, ulong Roun
     public override Channel Channel => Channel.Reliable;
 }
 
+/// <summary>The log is committed up to a point that the member has confirmed. It does not answer.</summary>
+[Wire(10, 11), Since(FeatureLevel.CommitNotices)]
+internal sealed partial record CommitAdvanced(ViewId View, LogPoint At) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+
+    /// <summary>A commit is durable whatever the leader has synced.</summary>
+    internal override bool Overtakes => true;
+
+    internal override bool IsPlausible => At.Term == View.Packed;
+}
+
 /// <summary>The leader no longer has the entries that a member lacks, but a snapshot of what they led to.</summary>
 [Wire(10, 4), Since(2)]
 public sealed partial record SnapshotOffered(ViewId View, SnapshotHead Head) : Message
@@ -137,6 +149,9 @@ public sealed partial record NewestIs(ViewId View, ulong Number, ulong Position)
 
 /// <summary>Time to say again how far this log goes, if no leader has answered yet.</summary>
 internal sealed record ReportDue(ViewId View, int Attempt) : Alarm;
+
+/// <summary>Time for the leader to send the batch of a turn, or the commit notices that it has put off.</summary>
+internal sealed record ReplicationDue(ViewId View, bool IsNotice) : Alarm;
 
 /// <summary>A client has waited as long as it wants to.</summary>
 internal sealed record PatienceOver(ulong Number) : Alarm;

@@ -93,22 +93,22 @@ internal sealed class ReplicatedLog
     /// Takes entries from the leader. Those that this log has already stay as they are, because this member has told
     /// others that it holds them; from the first that differs on, its own were never agreed on, and go.
     /// </summary>
-    /// <param name="agreed">The position up to which this member knows its log to be agreed on.</param>
-    public void Take(IReadOnlyList<LogEntry> entries, ulong agreed, Effects effects)
+    /// <param name="commitIndex">The position up to which this member knows its log to be committed.</param>
+    public void Append(IReadOnlyList<LogEntry> entries, ulong commitIndex, Effects effects)
     {
         foreach (var entry in entries)
         {
             if (entry.At.Position <= Last.Position)
             {
                 if (entry.At.Position <= Snapshot.At.Position || PointAt(entry.At.Position) == entry.At) continue;
-                Invariant.That(entry.At.Position > agreed, entry.At.Position, agreed);
+                Invariant.That(entry.At.Position > commitIndex, entry.At.Position, commitIndex);
                 CutFrom(entry.At.Position, effects);
             }
 
             Append(entry, effects);
         }
 
-        Invariant.That(Last.Position >= agreed, Last.Position, agreed);
+        Invariant.That(Last.Position >= commitIndex, Last.Position, commitIndex);
     }
 
     /// <summary>

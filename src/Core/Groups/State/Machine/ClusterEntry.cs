@@ -19,7 +19,23 @@ public readonly record struct ClusterEntry(string Key, string? Value, ulong Revi
     /// <summary>What the keys of databases begin with, and the name of the entry that proves their copies.</summary>
     internal const string Databases = Prefix + "attributes/database/", DatabaseRecord = "record";
 
+    /// <summary>What the name begins with under which each copy of a database reports.</summary>
+    internal const string DatabaseCopy = "copy-";
+
+    /// <summary>The prefix of what the agents of a database share, and the names of their progress.</summary>
+    internal const string PostgreSql = Prefix + "postgresql/", Archived = "archived", KeptFrom = "kept-from";
+
     public static bool IsMeant(string key) => key.StartsWith(Prefix, StringComparison.Ordinal);
+
+    /// <summary>An agent writes such a key every few seconds while its database is busy, and decides nothing.</summary>
+    internal static bool IsProgress(string key)
+    {
+        if (!IsMeant(key)) return false;
+        var name = key.AsSpan(key.LastIndexOf(StateLimits.Below) + 1);
+        return key.StartsWith(Databases, StringComparison.Ordinal)
+            ? name.StartsWith(DatabaseCopy, StringComparison.Ordinal)
+            : key.StartsWith(PostgreSql, StringComparison.Ordinal) && name is Archived or KeptFrom;
+    }
 
     internal static bool IsDecision(string key) => key.StartsWith(Decisions, StringComparison.Ordinal);
 }

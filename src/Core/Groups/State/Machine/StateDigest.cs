@@ -22,6 +22,15 @@ internal static class StateDigest
         return Add(Add(Add(hash, (ulong)result.Outcome), result.Revision), unchecked((ulong)result.Sum));
     }
 
+    public static ulong Of(AuditRecord record)
+    {
+        var hash = Add(Add(Add(record.Number, record.Revision), record.Node.Packed), record.Author.User);
+        hash = Add(Add(hash, unchecked((ulong)record.Author.At)), record.IsAdministrative ? 1UL : 0);
+        for (var i = 0; i < record.Keys.Count; i++)
+            hash = Add(Add(hash, record.Keys[i].Key), record.Keys[i].IsRemoved ? 1UL : 0);
+        return hash;
+    }
+
     private static ulong Add(ulong hash, ProgramCall caller) =>
         Add(Add(Add(hash, caller.Node.Packed), caller.Life), caller.Number);
 

@@ -21,6 +21,9 @@ internal sealed class StateEditor(StateMachine machine, ComponentContext context
     /// <summary>What the command has changed so far, in order.</summary>
     public IReadOnlyList<StateChange> Changes => machine.Changes;
 
+    /// <inheritdoc cref="AuditTrail.Last"/>
+    public ulong LastAudited => machine.Trail.Last;
+
     /// <summary>What the command means for clients. Each node passes on what is for its own.</summary>
     public List<SessionNotice> Notices { get; } = [];
 
@@ -39,6 +42,11 @@ internal sealed class StateEditor(StateMachine machine, ComponentContext context
     public StateEntry? Find(string key) => machine.Find(key);
 
     public IEnumerable<StateEntry> Below(string prefix) => machine.Select(prefix, isPrefix: true);
+
+    /// <inheritdoc cref="StateEntries.Below"/>
+    public IEnumerable<StateEntry> Below(string prefix, string from) => machine.Below(prefix, from);
+
+    public void Audit(AuditRecord record) => machine.Audit(record);
 
     /// <param name="holder">The request with whose node the entry goes; null if the entry stays.</param>
     public void Put(string key, string value, Payload data, ProgramCall? holder = null)

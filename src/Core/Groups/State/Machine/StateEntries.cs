@@ -23,9 +23,10 @@ internal sealed class StateEntries
     public StateEntry? Find(string key) => PlaceOf(key) is (var page, >= 0 and var index) ? _pages[page][index] : null;
 
     /// <summary>All entries whose keys begin so. No key may be added or removed meanwhile.</summary>
-    public IEnumerable<StateEntry> Below(string prefix)
+    /// <param name="from">Keys before this one, which begins so too, are skipped.</param>
+    public IEnumerable<StateEntry> Below(string prefix, string? from = null)
     {
-        var (count, (page, index)) = (Count, PlaceOf(prefix));
+        var (count, (page, index)) = (Count, PlaceOf(from ?? prefix));
         for (index = index < 0 ? ~index : index; page < _pages.Count; page++, index = 0)
             for (; index < _pages[page].Count; index++)
             {

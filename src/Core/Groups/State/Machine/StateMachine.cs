@@ -13,7 +13,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
 
     private const int MaxResultsAtLevel2 = 1000;
 
-    /// <summary>The other pieces of a snapshot are for results and sessions.</summary>
+    /// <summary>The other pieces of a snapshot are for results, sessions and audit records.</summary>
     private const int MaxEntryPieces = SnapshotHead.MaxPieces - 1024;
 
     private readonly StateProcedure[] _procedures = [.. procedures];
@@ -22,6 +22,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     private readonly SortedDictionary<string, StateResult> _results = new(StringComparer.Ordinal);
     private readonly Queue<KeptResult> _resultsInOrder = new();
     private readonly List<StateChange> _changes = [];
+    private readonly List<AuditRecord> _audited = [];
 
     // By node. It grows, since the state may know nodes that the configuration of this node does not.
     private ProgramCall[] _callers = new ProgramCall[8];
@@ -52,12 +53,18 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     public int Bytes => Room.Bytes;
 
     /// <summary>
-    /// A number for all entries and client sessions, to compare two members: an exclusive or of the hash of each.
+    /// A number for all entries, client sessions and audit records, to compare two members: an exclusive or of the hash
+    /// of each.
     /// </summary>
-    public ulong Digest => _digest ^ _sessions.Digest;
+    public ulong Digest => _digest ^ _sessions.Digest ^ Trail.Digest;
 
     /// <summary>What the last command changed, in order.</summary>
     public IReadOnlyList<StateChange> Changes => _changes;
+
+    public AuditTrail Trail { get; private set; } = new();
+
+    /// <summary>What the last command added to the <see cref="Trail"/>.</summary>
+    public IReadOnlyList<AuditRecord> Audited => _audited;
 
     public IReadOnlyList<StateProcedure> Procedures => _procedures;
 
@@ -88,6 +95,9 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         if (!isPrefix) return Find(key) is { } entry ? [entry] : [];
         return _entries.Below(key);
     }
+
+    /// <inheritdoc cref="StateEntries.Below"/>
+    public IEnumerable<StateEntry> Below(string prefix, string from) => _entries.Below(prefix, from);
 
     /// <summary>The last request of a node that the state knows, or the default.</summary>
     public ProgramCall LastOf(NodeId node) => node.Index < _callers.Length ? _callers[node.Index] : default;
@@ -133,6 +143,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         (At, Level) = (entry.At, entry.Level);
         Cluster ??= entry.Cluster;
         _changes.Clear();
+        _audited.Clear();
         if (entry.Caller is { } caller) NoteCaller(caller);
         if (recalled is { } known) return known;
         var result = new StateResult(CommandJudge.Judge(this, command, editor), At.Position);
@@ -170,11 +181,13 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         foreach (var results in _resultsInOrder.Chunk(StatePiece.Length / StateLimits.Overhead / 2))
             pieces.Add(new StatePiece([], results));
         foreach (var sessions in _sessions.Snapshot()) pieces.Add(new StatePiece([], [], sessions));
+        foreach (var records in Trail.Snapshot()) pieces.Add(new StatePiece([], [], null, records));
         Invariant.That(pieces.Count <= SnapshotHead.MaxPieces, pieces.Count);
         Invariant.That(pieces.Sum(piece => piece.Entries.Count) == Count, pieces.Count, Count);
         ProgramCall[] callers = [.. _callers.Where(each => each.Life > 0)];
         // The size decides when the next snapshot is due. Many results must not be written for a few small commands.
-        var size = Bytes + StateLimits.Overhead * (Sessions + Math.Max(0, _results.Count - MaxResultsAtLevel2));
+        var size = Bytes + Trail.Bytes
+            + StateLimits.Overhead * (Sessions + Math.Max(0, _results.Count - MaxResultsAtLevel2));
         return new StateSnapshot(new SnapshotHead(At, Digest, pieces.Count, size, callers, Cluster), pieces);
     }
 
@@ -188,6 +201,8 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         _results.Clear();
         _resultsInOrder.Clear();
         _changes.Clear();
+        _audited.Clear();
+        Trail = new AuditTrail();
         Array.Clear(_callers);
         Room.Clear();
         _sessions.Restore(snapshot.Pieces.Select(piece => piece.Sessions).OfType<SessionPiece>());
@@ -197,6 +212,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         {
             foreach (var entry in piece.Entries) Replace(entry);
             foreach (var result in piece.Results) Keep(result);
+            foreach (var record in piece.Audit?.Records ?? []) Trail.Add(record);
         }
 
         Invariant.That(Digest == snapshot.Head.Digest, Digest, snapshot.Head.Digest);
@@ -305,6 +321,12 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
 
     public void Put(StateEntry entry, StateChangeReason reason = StateChangeReason.Set) =>
         _changes.Add(new StateChange(entry.Key, Replace(entry), entry, reason));
+
+    public void Audit(AuditRecord record)
+    {
+        Trail.Add(record);
+        _audited.Add(record);
+    }
 
     /// <summary>Returns the entry that had the key until now.</summary>
     private StateEntry? Replace(StateEntry entry)

@@ -29,7 +29,15 @@ internal sealed record StateSnapshot(SnapshotHead Head, IReadOnlyList<StatePiece
             digest ^= StateDigest.Of(result);
         }
 
-        return (digest ^ (sessions is [.., var last] ? last.Horizon : 0)) == Head.Digest;
+        var trail = new AuditTrail();
+        foreach (var record in Pieces.SelectMany(piece => piece.Audit?.Records ?? []))
+        {
+            if (record.Number <= trail.Last || record.Number >= LogPoint.Limit || record.Revision > At.Position)
+                return false;
+            trail.Add(record);
+        }
+
+        return (digest ^ trail.Digest ^ (sessions is [.., var last] ? last.Horizon : 0)) == Head.Digest;
     }
 }
 
@@ -52,11 +60,12 @@ public sealed partial record SnapshotHead(
 }
 
 /// <summary>Some of the state, in the order of the keys.</summary>
-[Wire, ReleasedAt(2)]
+[Wire, ReleasedAt(2, 4)]
 public sealed partial record StatePiece(
     [Max(StatePiece.MaxParts)] IReadOnlyList<StateEntry> Entries,
     [Max(StatePiece.MaxParts)] IReadOnlyList<KeptResult> Results,
-    [Since(3)] SessionPiece? Sessions = null)
+    [Since(3)] SessionPiece? Sessions = null,
+    [Since(FeatureLevel.AuditRecords)] AuditPiece? Audit = null)
 {
     /// <summary>A piece that has reached so many bytes is full.</summary>
     public const int Length = 4 << 10;

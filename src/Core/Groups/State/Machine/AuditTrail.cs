@@ -1,0 +1,121 @@
+using System.Text;
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>An entry that a client has set or removed. Its value is left out, because it may be a secret.</summary>
+[Wire, Since(FeatureLevel.AuditRecords)]
+public readonly partial record struct AuditedKey([Max(StateLimits.Key)] string Key, bool IsRemoved);
+
+/// <summary>What one command of a client has changed. It becomes a text only when someone reads it.</summary>
+/// <param name="Number">Its number among the events of the audit topic.</param>
+/// <param name="IsAdministrative">The command has changed a key of the cluster.</param>
+[Wire, Since(FeatureLevel.AuditRecords)]
+public sealed partial record AuditRecord(
+    ulong Number, ulong Revision, NodeId Node, StateAuthor Author, bool IsAdministrative,
+    [Max(AuditRecord.MaxKeys)] IReadOnlyList<AuditedKey> Keys)
+{
+    /// <summary>So many of the longest lines fit an event.</summary>
+    internal const int MaxKeys = 24;
+
+    internal int CountBytes()
+    {
+        var bytes = StateLimits.Overhead + Author.User.Length;
+        for (var i = 0; i < Keys.Count; i++) bytes += sizeof(long) + Encoding.UTF8.GetByteCount(Keys[i].Key);
+        return bytes;
+    }
+}
+
+/// <summary>Some of the audit records in a snapshot, in the order of their numbers.</summary>
+[Wire, Since(FeatureLevel.AuditRecords)]
+public sealed partial record AuditPiece([Max(StatePiece.MaxParts)] IReadOnlyList<AuditRecord> Records);
+
+/// <summary>
+/// The last changes that clients have made to the replicated state. They are kept beside the entries, because an entry
+/// for each would triple the work of a write. Changes of administrators have a ring of their own, so that no flood of
+/// other writes pushes them out.
+/// </summary>
+/// <remarks>The sizes are rules of the state machine: to change one needs a new protocol level.</remarks>
+internal sealed class AuditTrail
+{
+    public const int MaxRecords = 1000;
+
+    /// <summary>Enough for <see cref="MaxRecords"/> changes of one key of any length.</summary>
+    private const int MaxBytes = 512 << 10;
+
+    /// <summary>Both full rings take 130 pieces of a snapshot at most.</summary>
+    private const int PieceLength = 2 * StatePiece.Length;
+
+    private readonly Ring _administrative = new();
+    private readonly Ring _others = new();
+
+    /// <summary>The number of the last record; zero without any.</summary>
+    public ulong Last { get; private set; }
+
+    public int Bytes => _administrative.Bytes + _others.Bytes;
+
+    /// <summary>See <see cref="StateMachine.Digest"/>.</summary>
+    public ulong Digest { get; private set; }
+
+    public IReadOnlyList<AuditRecord> After(ulong number) =>
+        [.. _administrative.After(number).Concat(_others.After(number)).OrderBy(each => each.Number)];
+
+    public void Add(AuditRecord record)
+    {
+        Invariant.That(record.Number > Last, record.Number, Last);
+        Last = record.Number;
+        var ring = record.IsAdministrative ? _administrative : _others;
+        ring.Add(record);
+        Digest ^= StateDigest.Of(record);
+        while (ring.Count > MaxRecords || ring.Bytes > MaxBytes) Digest ^= StateDigest.Of(ring.TakeOldest());
+    }
+
+    public IEnumerable<AuditPiece> Snapshot()
+    {
+        var (piece, bytes) = (new List<AuditRecord>(), 0);
+        foreach (var record in After(0))
+        {
+            piece.Add(record);
+            if ((bytes += record.CountBytes()) < PieceLength) continue;
+            yield return new AuditPiece(piece);
+            (piece, bytes) = ([], 0);
+        }
+
+        if (piece.Count > 0) yield return new AuditPiece(piece);
+    }
+
+    private sealed class Ring
+    {
+        // Those before _first were dropped. They go in bulk, because each removal moves all the others.
+        private readonly List<AuditRecord> _records = [];
+        private int _first;
+
+        public int Count => _records.Count - _first;
+
+        public int Bytes { get; private set; }
+
+        /// <summary>Searches from the end, where a reader that follows the topic is.</summary>
+        public List<AuditRecord> After(ulong number)
+        {
+            var start = _records.Count;
+            while (start > _first && _records[start - 1].Number > number) start--;
+            return _records[start..];
+        }
+
+        public void Add(AuditRecord record)
+        {
+            _records.Add(record);
+            Bytes += record.CountBytes();
+        }
+
+        public AuditRecord TakeOldest()
+        {
+            var oldest = _records[_first++];
+            Bytes -= oldest.CountBytes();
+            if (_first <= Count / 4) return oldest;
+            _records.RemoveRange(0, _first);
+            _first = 0;
+            return oldest;
+        }
+    }
+}
