@@ -16,14 +16,18 @@ public sealed class StoredRecords
     /// <summary>Files below this length are never folded, so that a small store does not write twice.</summary>
     public const int MinFold = 1 << 20;
 
-    private readonly SortedSet<Entry> _entries;
+    // By tag, and then by key. Most records are appended to a log and deleted from its front in bulk, which a list does
+    // at a fraction of the cost of a tree.
+    private readonly SortedList<int, List<Entry>> _byTag = [];
 
-    public StoredRecords() => _entries = [];
+    public StoredRecords()
+    {
+    }
 
     /// <summary>The same records, which later changes of the other leave as they are.</summary>
     public StoredRecords(StoredRecords other)
     {
-        _entries = new SortedSet<Entry>(other._entries);
+        foreach (var (tag, entries) in other._byTag) _byTag.Add(tag, [.. entries]);
         Length = other.Length;
     }
 
@@ -31,11 +35,11 @@ public sealed class StoredRecords
     public long Length { get; private set; }
 
     /// <summary>The records as they were written.</summary>
-    public IEnumerable<byte[]> Bytes => _entries.Select(entry => entry.Bytes);
+    public IEnumerable<byte[]> Bytes => _byTag.Values.SelectMany(entries => entries, (_, entry) => entry.Bytes);
 
     /// <summary>The changes that would make the same records again.</summary>
     public IEnumerable<StoreChange> Changes =>
-        _entries.Select(entry => StoreChange.Write(entry.Key.Tag, entry.Key.Key, entry.Bytes));
+        _byTag.SelectMany(each => each.Value, (each, entry) => StoreChange.Write(each.Key, entry.Key, entry.Bytes));
 
     /// <summary>Whether files of that length hold so much out of date that they are to be written anew.</summary>
     public bool IsOutgrownBy(long length) => length > Math.Max(MinFold, 4 * Length);
@@ -43,28 +47,30 @@ public sealed class StoredRecords
     public void Apply(in StoreChange change)
     {
         Invariant.That(change.Key.Key <= change.Last);
-        if (change.Key.Key == change.Last) Remove(new Entry(change.Key, []));
-        else RemoveUpTo(change);
-        if (change.Bytes is not { } bytes) return;
-        _entries.Add(new Entry(change.Key, bytes));
-        Length += change.Length;
+        if (!_byTag.TryGetValue(change.Key.Tag, out var entries)) _byTag.Add(change.Key.Tag, entries = []);
+        var first = FirstFrom(entries, change.Key.Key);
+        var end = first;
+        for (; end < entries.Count && entries[end].Key <= change.Last; end++)
+            Length -= StoreChange.HeaderLength + entries[end].Bytes.Length;
+        if (change.Bytes is { } bytes)
+        {
+            if (first < end) entries[first++] = new Entry(change.Key.Key, bytes);
+            else entries.Insert(first, new Entry(change.Key.Key, bytes));
+            Length += change.Length;
+        }
+
+        entries.RemoveRange(first, end - first);
         Invariant.That(Length <= MaxLength);
     }
 
-    private void RemoveUpTo(in StoreChange change)
+    private static int FirstFrom(List<Entry> entries, ulong key)
     {
-        var last = new Entry(change.Key with { Key = change.Last }, []);
-        foreach (var entry in _entries.GetViewBetween(new Entry(change.Key, []), last).ToArray()) Remove(entry);
+        if (entries.Count == 0 || entries[^1].Key < key) return entries.Count;
+        var found = entries.BinarySearch(new Entry(key, []));
+        return found < 0 ? ~found : found;
     }
 
-    private void Remove(in Entry wanted)
-    {
-        if (!_entries.TryGetValue(wanted, out var entry)) return;
-        _entries.Remove(entry);
-        Length -= StoreChange.HeaderLength + entry.Bytes.Length;
-    }
-
-    private readonly record struct Entry(RecordKey Key, byte[] Bytes) : IComparable<Entry>
+    private readonly record struct Entry(ulong Key, byte[] Bytes) : IComparable<Entry>
     {
         public int CompareTo(Entry other) => Key.CompareTo(other.Key);
     }

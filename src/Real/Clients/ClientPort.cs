@@ -87,7 +87,7 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
         }
     }
 
-    /// <summary>Has the session write its answers after the input at hand. Called on the node's thread.</summary>
+    /// <summary>Has the session write its answers at the end of the turn. Called on the node's thread.</summary>
     public void FlushSoon(ClientSession session) => _unflushed.Add(session);
 
     public void Flush()

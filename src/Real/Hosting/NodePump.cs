@@ -23,12 +23,16 @@ internal sealed class NodePump : IDisposable
     /// <summary>With so many requests in the queue, each connection adds only one until the queue has passed.</summary>
     public const int MaxAsked = 1024;
 
+    /// <summary>A turn that lasts longer than this sends what it has gathered before it goes on.</summary>
+    private static readonly TimeSpan MaxGathering = TimeSpan.FromMicroseconds(500);
+
     private readonly Mailbox _mailbox;
     private readonly Work[] _batch = new Work[BatchSize];
     private readonly RealClock _clock;
     private readonly Thread _thread;
     private NodeHost? _host;
     private IGathering[] _ports = [];
+    private Instant _gathersSince;
 
     public NodePump(RealClock clock, string name)
     {
@@ -125,16 +129,17 @@ internal sealed class NodePump : IDisposable
         // Also if a timer is due: a node that was held up must hear its peers before it judges their silence.
         Poller.Serve();
         if (!_mailbox.Take(_batch, out var count, out var durable)) return false;
+        _gathersSince = _clock.Now;
         if (durable is { } sequence) host.OnDurable(sequence);
         for (var i = 0; i < count && !host.IsHalted; i++)
         {
-            Flush();
+            FlushIfDue();
             Deliver(host, _batch[i]);
         }
 
         Array.Clear(_batch, 0, count);
         ServeClients(host);
-        Flush();
+        FlushIfDue();
         _clock.Fire(host);
         Flush();
         TurnEnded?.Invoke();
@@ -146,10 +151,17 @@ internal sealed class NodePump : IDisposable
         var began = _clock.Now;
         for (var i = 0; i < BatchSize && !host.IsHalted && _mailbox.TryTakeAsked(out var asked); i++)
         {
-            Flush();
+            FlushIfDue();
             Deliver(host, asked);
             if (_clock.Now - began >= ClientShare) return;
         }
+    }
+
+    private void FlushIfDue()
+    {
+        if (_clock.Now - _gathersSince < MaxGathering) return;
+        Flush();
+        _gathersSince = _clock.Now;
     }
 
     private void Flush()

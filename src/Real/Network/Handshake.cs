@@ -17,6 +17,9 @@ internal sealed class Handshake(ClusterKey key, byte self, byte peer, byte[] own
     /// </summary>
     public const ulong OpensDigests = 1;
 
+    /// <summary>A second such flag: the sender takes <see cref="MessageBundles"/> apart.</summary>
+    public const ulong OpensBundles = 2;
+
     private const int MacLength = 32;
 
     private readonly byte[][] _macKeys = [.. key.Known.Select(each => each.Derive("hello", [], MacLength))];
@@ -61,7 +64,7 @@ internal sealed class Handshake(ClusterKey key, byte self, byte peer, byte[] own
 
     private void Write(Span<byte> frame, FrameKind kind, ReadOnlySpan<byte> bound, int known)
     {
-        new FrameHeader(kind, self, peer, OpensDigests).Write(frame, key.Id, own, bound);
+        new FrameHeader(kind, self, peer, OpensDigests | OpensBundles).Write(frame, key.Id, own, bound);
         HMACSHA256.HashData(_macKeys[known], frame[..FrameHeader.Length], frame.Slice(FrameHeader.Length, MacLength));
     }
 }

@@ -34,8 +34,13 @@ internal sealed class HeldAcknowledgements(Action<NodeId, Acknowledge> send)
 
     public void ReleaseDue(long now)
     {
-        if (UntilDue(now) != 0) return;
-        foreach (var peer in _peers) Release(peer);
+        if (UntilDue(now) == 0) ReleaseTo(_peers);
+    }
+
+    /// <summary>A packet goes to these peers anyway.</summary>
+    public void ReleaseTo(NodeSet peers)
+    {
+        foreach (var peer in _peers & peers) Release(peer);
     }
 
     private void Release(NodeId peer)

@@ -39,6 +39,9 @@ internal sealed class Peer : IDisposable
     /// <summary>Null until the peer proved which incarnation it is in.</summary>
     public PeerSession? Session { get; private set; }
 
+    /// <summary>Whether its answer has had <see cref="Handshake.OpensBundles"/>.</summary>
+    public bool OpensBundles { get; set; }
+
     /// <summary>The number of the next message that has to be cut in pieces.</summary>
     public uint NextMessage { get; set; }
 

@@ -80,6 +80,8 @@ internal sealed class SecureChannel : IDisposable
     /// <summary>Whether a node with those keys would be understood.</summary>
     public bool Knows(ClusterKey key) => Array.Exists(key.Known, each => _key.IndexOf(each) >= 0);
 
+    public bool OpensBundles(NodeId node) => _peers[node.Index] is { OpensBundles: true };
+
     /// <summary>Takes other keys. The sessions go on.</summary>
     public void Replace(ClusterKey key)
     {
@@ -173,6 +175,7 @@ internal sealed class SecureChannel : IDisposable
             if (peer.Knows(FrameHeader.Session(frame))) return FrameFault.None;
             Counters.Sessions++;
             var kind = (header.Counter & Handshake.OpensDigests) != 0 ? FrameKind.DigestData : FrameKind.Data;
+            peer.OpensBundles = (header.Counter & Handshake.OpensBundles) != 0;
             if (peer.Establish(FrameHeader.Session(frame), known, kind)) Greet(peer);
             return FrameFault.None;
         }

@@ -20,6 +20,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
     private readonly object _gate = new();
     private readonly SecureChannel _channel;
     private readonly HeldAcknowledgements _acknowledgements;
+    private readonly MessageBundles _bundles;
     private readonly WireWriter _writer = new();
     private readonly Codec _codec;
     private readonly Action<NodeId, Message> _deliver;
@@ -36,6 +37,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
         (_codec, _deliver) = (codec, deliver);
         _paths = new NetworkPaths(self, endPoints, packets => Counters.TakeBack(packets));
         _channel = new SecureChannel(self, endPoints.Nodes, key, Transmit);
+        _bundles = new MessageBundles((peer, bytes) => _channel.Send(peer, bytes));
         _acknowledgements = new HeldAcknowledgements((peer, acknowledge) => Seal(NodeSet.Of(peer), acknowledge));
     }
 
@@ -93,6 +95,8 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
             if (_closed) return;
             var now = Now;
             _acknowledgements.ReleaseDue(now);
+            _acknowledgements.ReleaseTo(_bundles.Peers);
+            _bundles.ReleaseAll();
             _paths.Flush();
             _paths.ForgetFormer(now);
         }
@@ -199,7 +203,12 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
         _writer.Clear();
         Codec.Encode(message, _writer);
         Invariant.That(_writer.Length <= WireWriter.MaxLength);
-        foreach (var node in to) _channel.Send(node, _writer.Written, (message as NetworkBeat)?.Network);
+        var isOfLink = message is Data or Acknowledge;
+        // A goodbye must not overtake what its sender has sent before.
+        if (!isOfLink) _bundles.ReleaseAll();
+        foreach (var node in to)
+            if (isOfLink && _channel.OpensBundles(node)) _bundles.Add(node, _writer.Written);
+            else _channel.Send(node, _writer.Written, (message as NetworkBeat)?.Network);
     }
 
     private void ReportClosed(NodeSocket socket)
@@ -247,8 +256,21 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
         if (_channel.Accept(frame, out var sender) is not { } bytes) return false;
         _paths.NoteHeard(sender);
         _heard += sender;
-        if (_codec.DecodeMessage(bytes.Span) is { } message) _deliver(sender, message);
-        else _channel.Refuse(FrameFault.Undecodable, sender);
+        if (!MessageBundles.IsBundle(bytes.Span))
+        {
+            Deliver(sender, bytes.Span);
+            return true;
+        }
+
+        var rest = bytes.Span[1..];
+        while (MessageBundles.TryTake(ref rest, out var each)) Deliver(sender, each);
+        if (!rest.IsEmpty) _channel.Refuse(FrameFault.Undecodable, sender);
         return true;
+    }
+
+    private void Deliver(NodeId sender, ReadOnlySpan<byte> bytes)
+    {
+        if (_codec.DecodeMessage(bytes) is { } message) _deliver(sender, message);
+        else _channel.Refuse(FrameFault.Undecodable, sender);
     }
 }
