@@ -34,17 +34,24 @@ internal sealed partial record ChangeBatch(
 }
 
 /// <summary>Asks for the <see cref="Inventory"/>. Answered at once, by this node alone.</summary>
+/// <param name="Known">The actions are left out if they are still those of an earlier answer.</param>
 [Wire(44, 2), Since(3)]
-internal sealed partial record GetInventory : HostedRequest;
+internal sealed partial record GetInventory([Since(5)] ActionsVersion? Known = null) : HostedRequest;
+
+/// <summary>Changes whenever the actions of an <see cref="InventoryPart"/> do.</summary>
+[Wire, Since(5)]
+internal sealed partial record ActionsVersion(ulong Incarnation, long Changes);
 
 /// <summary>One of the answers to a <see cref="GetInventory"/>.</summary>
 /// <param name="Inventory">In the first part.</param>
 /// <param name="Actions">Oldest first: the last 1,000, and the last start or promotion of each resource.</param>
 /// <param name="Preferences">The positive scores of the configuration that name a node; bans are in the status.</param>
+/// <param name="Version">In the first part.</param>
 [Wire(44, 3), Since(3)]
 internal sealed partial record InventoryPart(
     Inventory? Inventory, [Max(InventoryPart.MaxActions)] IReadOnlyList<ActionSummary> Actions,
-    [Max(InventoryPart.MaxPreferences)] IReadOnlyList<Resources.LocationSummary> Preferences) : ClientAnswer
+    [Max(InventoryPart.MaxPreferences)] IReadOnlyList<Resources.LocationSummary> Preferences,
+    [Since(5)] ActionsVersion? Version = null) : ClientAnswer
 {
     public const int MaxActions = 200;
     public const int MaxPreferences = 400;

@@ -33,10 +33,10 @@ internal sealed class ClusterObserver : IClusterObserver
         _collector = new ChangeCollector(cluster, _feed, journal, limit, log);
         _explanations = new Explanations(cluster, limit);
         _checked = new CheckedIds(cluster.Time);
-        _whole = Share(stop => SnapshotReader.ReadAsync(cluster, stop));
-        _health = Share(stop => SnapshotReader.ReadHealthAsync(cluster, _checked.Recent(), stop));
+        _whole = Share((last, stop) => SnapshotReader.ReadAsync(cluster, last, stop));
+        _health = Share((_, stop) => SnapshotReader.ReadHealthAsync(cluster, _checked.Recent(), stop));
 
-        SharedReading Share(Func<CancellationToken, Task<Snapshot>> read) =>
+        SharedReading Share(Func<Snapshot, CancellationToken, Task<Snapshot>> read) =>
             new(read, _feed, _collector, limit, cluster.Time);
     }
 

@@ -3,8 +3,9 @@ using Ocf.Client;
 namespace Ocf.Monitor;
 
 /// <summary>Reads snapshots only on demand and one at a time, and shares each among all callers.</summary>
+/// <param name="read">Is given the last snapshot that it has read.</param>
 internal sealed class SharedReading(
-    Func<CancellationToken, Task<Snapshot>> read, ChangeFeed feed, ChangeCollector collector, TimeSpan limit,
+    Func<Snapshot, CancellationToken, Task<Snapshot>> read, ChangeFeed feed, ChangeCollector collector, TimeSpan limit,
     TimeProvider time)
 {
     private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(1);
@@ -66,7 +67,7 @@ internal sealed class SharedReading(
         using var timeout = new CancellationTokenSource(limit, time);
         try
         {
-            var snapshot = await read(timeout.Token);
+            var snapshot = await read(_lastGood.Snapshot, timeout.Token);
             return _lastGood = new Reading(snapshot with { Sequence = sequence }, time.GetTimestamp())
             {
                 Lifetime = LifetimeOf(snapshot.Status, time.GetElapsedTime(began)),

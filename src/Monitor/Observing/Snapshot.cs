@@ -40,6 +40,9 @@ internal sealed record Snapshot(ClusterStatus Status, DateTimeOffset TakenAt)
     /// <summary>The last actions in the whole cluster, oldest first.</summary>
     public IReadOnlyList<ActionSummary> Actions { get; init; } = [];
 
+    /// <summary>Null if the node runs an earlier release.</summary>
+    public ActionsVersion? ActionsVersion { get; init; }
+
     /// <summary>The positive scores of the configuration that name a node.</summary>
     public IReadOnlyList<LocationSummary> Preferences { get; init; } = [];
 

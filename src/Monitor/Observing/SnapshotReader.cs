@@ -18,9 +18,10 @@ internal static class SnapshotReader
 
     private static readonly TimeSpan SurvivalTimeout = TimeSpan.FromMilliseconds(250);
 
+    /// <param name="last">Its thousand actions are asked for again only if they have changed.</param>
     /// <exception cref="NodeUnavailableException">The node does not run.</exception>
     /// <exception cref="RequestRefusedException">This user may not read.</exception>
-    public static async Task<Snapshot> ReadAsync(Cluster cluster, CancellationToken cancellation)
+    public static async Task<Snapshot> ReadAsync(Cluster cluster, Snapshot last, CancellationToken cancellation)
     {
         for (var attempt = 1; ; attempt++)
         {
@@ -31,17 +32,21 @@ internal static class SnapshotReader
             var status = await asked;
             var peers = AskAsync<LivenessTold>(cluster, new GetLiveness(), cancellation);
             var quorum = AskAsync<QuorumReport>(cluster, new GetQuorum(), cancellation);
-            var inventory = AskAsync<InventoryPart>(cluster, new GetInventory(), cancellation);
+            var inventory = AskAsync<InventoryPart>(cluster, new GetInventory(last.ActionsVersion), cancellation);
             await Task.WhenAll(peers, quorum, inventory);
             ulong?[] views = [(await survival).View, (await quorum).View, (await inventory).View];
             if (attempt < MaxAttempts && views.Any(view => view is not null && view != status.View)) continue;
-            ActionSummary[] actions = [.. (await inventory).Parts.SelectMany(part => part.Actions)];
+            var version = (await inventory).Parts is [var head, ..] ? head.Version : null;
+            var actions = version is not null && version == last.ActionsVersion
+                ? last.Actions
+                : [.. (await inventory).Parts.SelectMany(part => part.Actions)];
             return new Snapshot(status, cluster.Time.GetUtcNow())
             {
                 Peers = [.. (await peers).Parts.SelectMany(part => part.Peers)],
                 Quorum = (await quorum).Parts is [var report] ? report : null,
                 Inventory = (await inventory).Parts is [var first, ..] ? first.Inventory : null,
                 Actions = actions,
+                ActionsVersion = version,
                 Preferences = [.. (await inventory).Parts.SelectMany(part => part.Preferences)],
                 Reasons = ReasonsOf(status, actions),
                 Survival = [.. (await survival).Parts.Select(part => part.Survival)],
@@ -105,7 +110,7 @@ internal static class SnapshotReader
         }
     }
 
-    public static Dictionary<string, string> ReasonsOf(ClusterStatus status, ActionSummary[] actions)
+    public static Dictionary<string, string> ReasonsOf(ClusterStatus status, IReadOnlyList<ActionSummary> actions)
     {
         var placements = actions.Where(each => each.IsPlacement).ToLookup(each => each.Resource);
         var reasons = new Dictionary<string, string>();

@@ -13,6 +13,9 @@ internal sealed class ActionRecorder(ChangeHistory history)
 
     // By resource: the last placement among the actions that are no longer recent.
     private readonly SortedDictionary<string, ActionSummary> _placed = new(StringComparer.Ordinal);
+    private long _changes;
+
+    public ActionsVersion Version => new(history.Incarnation, _changes);
 
     public TopicTail Topic { get; } = new(Topics.Resources, history);
 
@@ -29,12 +32,14 @@ internal sealed class ActionRecorder(ChangeHistory history)
 
     public void OnReconfigured()
     {
+        _changes++;
         foreach (var id in _placed.Keys.Where(id => history.Configuration.FindResource(id) < 0).ToArray())
             _placed.Remove(id);
     }
 
     private void Add(ActionSummary action)
     {
+        _changes++;
         _recent.Enqueue(action);
         if (_recent.Count > MaxRecent && _recent.Dequeue() is { IsPlacement: true } old) _placed[old.Resource] = old;
         if (!Topic.WasCurrent) return;

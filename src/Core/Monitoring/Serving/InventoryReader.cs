@@ -11,7 +11,7 @@ namespace Ocf.Monitoring;
 internal sealed class InventoryReader(
     ChangeRecorder recorder, Func<LatencySummary> syncLatency, Func<ComponentKind, bool> isBuiltIn)
 {
-    public IReadOnlyList<InventoryPart> Read(Stack stack, Instant now)
+    public IReadOnlyList<InventoryPart> Read(Stack stack, Instant now, ActionsVersion? known)
     {
         var cluster = stack.Context.Configuration;
         var lockspaces =
@@ -30,11 +30,12 @@ internal sealed class InventoryReader(
             Rows(lockspaces), Rows(recorder.InDoubt()), Rows(components), Rows(recorder.Fencing.ChecksAt(now)),
             Rows(recorder.History.Counts), syncLatency(), cluster.Properties.FencingEnabled,
             cluster.Properties.MaintenanceMode, [.. clones.OfType<CloneTarget>().Take(Inventory.MaxClones)]);
+        var actions = recorder.Actions.Version == known ? [] : recorder.Actions.All;
         return
         [
-            new(inventory, [], []),
+            new(inventory, [], [], recorder.Actions.Version),
             new(null, [], [.. PreferencesOf(cluster).Take(InventoryPart.MaxPreferences)]),
-            .. recorder.Actions.All.Chunk(InventoryPart.MaxActions).Select(some => new InventoryPart(null, some, [])),
+            .. actions.Chunk(InventoryPart.MaxActions).Select(some => new InventoryPart(null, some, [])),
         ];
     }
 

@@ -45,7 +45,8 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
         switch (input.Event)
         {
             case GetInventory request:
-                var parts = _inventory?.Read(request.Host.Stack, input.Now) ?? [new InventoryPart(null, [], [])];
+                var parts = _inventory?.Read(request.Host.Stack, input.Now, request.Known)
+                    ?? [new InventoryPart(null, [], [])];
                 foreach (var (i, part) in parts.Index()) effects.Answer(request.Call, part, i == parts.Count - 1);
                 break;
             case WatchChanges request:
