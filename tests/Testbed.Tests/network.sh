@@ -35,8 +35,12 @@ timing: {token: ${token:-1s}}
 nodes:
 $(for node in $nodes; do echo "  n$node: {address: 10.79.0.$node}"; done)
 EOF
+    "$ocf" real aged-backup "$folder/cluster.yaml" "$folder/aged.backup"
     for node in $nodes; do
-        ip netns exec "$lab-$node" "$ocf" node run --config "$folder/cluster.yaml" --node "n$node" \
+        rm -rf "$folder/n$node" "$folder/n$node.yaml"
+        "$ocf" cluster restore "$folder/aged.backup" --config "$folder/n$node.yaml" --node "n$node" \
+            --data "$folder/n$node" > /dev/null
+        ip netns exec "$lab-$node" "$ocf" node run --config "$folder/n$node.yaml" --node "n$node" \
             --data "$folder/n$node" --socket "$folder/n$node.sock" 2> "$folder/n$node.log" &
         started="$started $!"
     done

@@ -18,6 +18,8 @@ internal static class LabCommand
         RequestsCommand.Create(terminal),
         LockSpeedCommand.Create(terminal),
         WritesCommand.Create(terminal),
+        AgingCommand.Create(terminal),
+        AgingCommand.Backup(),
         Inside(terminal),
         Clean(terminal),
     };

@@ -52,17 +52,20 @@ internal static class LockSpeedCommand
             string At(string name) => Path.Combine(folder.FullName, name);
             ClusterKey.Create(At("key"));
             var members = Enumerable.Range(1, Nodes).Select(i => $"n{i}: {{address: 127.63.0.{i}}}");
-            await File.WriteAllTextAsync(At("cluster.yaml"), $$"""
+            await File.WriteAllTextAsync(At("n1.yaml"), $$"""
                 name: locks
                 key-file: key
                 nodes: { {{string.Join(", ", members)}} }
                 properties: {fencing-enabled: false}
                 """, stop);
+            AgedState.Restore(
+                At("n1.yaml"), Enumerable.Range(1, Nodes).Select(i => ($"n{i}", At($"n{i}.yaml"), At($"d{i}"))));
             for (var i = 1; i <= Nodes; i++)
                 nodes.Add(new PinnedProcess(
-                    At($"s{i}"), "node", "run", "--config", At("cluster.yaml"), "--node", $"n{i}", "--data",
+                    At($"s{i}"), "node", "run", "--config", At($"n{i}.yaml"), "--node", $"n{i}", "--data",
                     At($"d{i}"), "--socket", At($"s{i}"), "--no-realtime"));
             Cluster[] clusters = [.. Enumerable.Range(1, Nodes).Select(i => new Cluster(At($"s{i}")))];
+            await AgingWork.RunAsync(clusters, stop);
             var inside = new InProcessLocks();
             RequestsRow[] rows =
             [
@@ -159,7 +162,7 @@ internal static class LockSpeedCommand
         page.WriteLine(string.Create(CultureInfo.InvariantCulture, $"""
             # How fast clients get locks
 
-            Made by `ocf real locks`. Three nodes share one core, and the .NET program that takes the locks has another.
+            Made by `ocf real locks`. Three aged nodes share one core, and the .NET client has another.
             PostgreSQL, where it is installed, runs on one machine alone, and its advisory locks end with it.
 
             """));

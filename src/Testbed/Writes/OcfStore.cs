@@ -4,7 +4,7 @@ using Ocf.Real;
 
 namespace Ocf.Cli;
 
-/// <summary>The replicated state of three nodes. Each client has a connection of its own.</summary>
+/// <summary>The replicated state of three aged nodes. Each client has a connection of its own.</summary>
 internal sealed class OcfStore : MeasuredStore
 {
     private const int Port = 21405;
@@ -14,18 +14,25 @@ internal sealed class OcfStore : MeasuredStore
     {
         ClusterKey.Create(At("key"));
         var nodes = Enumerable.Range(0, Members).Select(i => $"n{i}: {{address: {AddressOf(i)}, port: {Port}}}");
-        File.WriteAllText(At("cluster.yaml"), $$"""
+        File.WriteAllText(At("n0.yaml"), $$"""
             name: writes
             key-file: key
             nodes: { {{string.Join(", ", nodes)}} }
             properties: {fencing-enabled: false}
             """);
+        AgedState.Restore(
+            At("n0.yaml"), Enumerable.Range(0, Members).Select(i => ($"n{i}", At($"n{i}.yaml"), At($"d{i}"))));
         // The collector is set as by './ocf node run'.
         for (var i = 0; i < Members; i++)
             Start(
                 "env", "DOTNET_GCgen0size=1000000", InstalledPrograms.Node, "node", "run", "--config",
-                At("cluster.yaml"), "--node", $"n{i}", "--data", At($"d{i}"), "--socket", At($"s{i}"), "--no-realtime");
+                At($"n{i}.yaml"), "--node", $"n{i}", "--data", At($"d{i}"), "--socket", At($"s{i}"), "--no-realtime");
     }
 
-    public override StoreWriter Connect(int number) => new Cluster(At($"s{number % Members}")).State.SetAsync;
+    public Task AgeAsync(CancellationToken stop) =>
+        AgingWork.RunAsync([.. Enumerable.Range(0, Members).Select(ClientOf)], stop);
+
+    public override StoreWriter Connect(int number) => ClientOf(number).State.SetAsync;
+
+    private Cluster ClientOf(int number) => new(At($"s{number % Members}"));
 }

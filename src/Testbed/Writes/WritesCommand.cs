@@ -31,6 +31,7 @@ internal static class WritesCommand
             using var signals = new HeldSignals(terminal, "stopping the servers");
             var stop = signals.First;
             using var ours = new OcfStore();
+            await ours.AgeAsync(stop);
             using var theirs = parsed.GetValue(etcd) is { } program ? new EtcdStore(program.FullName) : null;
             WriteLoad[] loads = theirs is null ? [new(ours, count)] : [new(ours, count), new(theirs, count)];
             foreach (var load in loads) await load.WarmUpAsync(2 * span, stop);
@@ -54,8 +55,9 @@ internal static class WritesCommand
         Made by `ocf real writes`, in {rounds} rounds of {span.TotalSeconds} s; the rate is that of the median round.
         Three members and {clients} clients share {Environment.ProcessorCount} processors and one disk. The clients are
         spread over the members. Each writes {WriteLoad.ValueBytes} bytes to one of its {WriteLoad.KeysOfClient} keys,
-        and waits until a majority has synced them. Ocf encrypts between nodes and audits each write. etcd has its
-        default settings: no TLS, and a history of all revisions. Its clients use gRPC over .NET's `HttpClient`.
+        and waits until a majority has synced them. Ocf is aged as by `ocf real aging`, encrypts between nodes and
+        audits each write. etcd is new, and has its default settings: no TLS, and a history of all revisions. Its
+        clients use gRPC over .NET's `HttpClient`.
 
         """;
 

@@ -11,7 +11,8 @@ mount --bind "$(dirname "$0")/fence.sh" /usr/sbin/fence_dummy
 mkdir /run/resource-agents
 mount --bind "$run/$node/state" /run/resource-agents
 if [ "$stack" = Ocf ]; then
-    cp -p "$run/cluster.yaml" "$run/key" /run
+    cp -p "$run/key" /run
+    "$ocf" cluster restore "$run/aged.backup" --config /run/cluster.yaml --node "$node" --data /run/data
     "$ocf" node run --config /run/cluster.yaml --node "$node" --data /run/data &
 else
     mount --bind "$run/corosync" /etc/corosync

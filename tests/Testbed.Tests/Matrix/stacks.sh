@@ -23,6 +23,7 @@ $(for node in $nodes; do echo "  n$node: {address: 10.79.0.$node}"; done)
 fencing: [{id: pdu, agent: fence_dummy, targets: all, params: {run: $run}}]
 resources: [{id: app, agent: "ocf:heartbeat:Dummy", prefer: {n$last: 2000, n$((last - 1)): 1000}}]
 EOF
+    "$ocf" real aged-backup "$run/cluster.yaml" "$run/aged.backup"
     tr ';' '\n' > "$run/corosync/corosync.conf" <<EOF
 totem {;version: 2;cluster_name: gray;${totem}crypto_cipher: aes256;crypto_hash: sha256;}
 logging {;to_stderr: yes;to_syslog: no;}

@@ -1,0 +1,107 @@
+using System.CommandLine;
+using System.Diagnostics;
+using System.Globalization;
+
+namespace Ocf.Cli;
+
+/// <summary><c>ocf real aging</c>: what each kind of work costs in an aged cluster, beside a new one.</summary>
+internal static class AgingCommand
+{
+    private const int Writers = 64;
+
+    /// <summary>The monitor shares a reading for a second, and a scrape that gets it asks the node nothing.</summary>
+    private static readonly TimeSpan BetweenScrapes = TimeSpan.FromMilliseconds(1100);
+
+    private static readonly TimeSpan Round = TimeSpan.FromSeconds(1);
+
+    private static readonly (string Name, Func<ServiceCluster, CancellationToken, Task<TimeSpan>> Measure)[] Kinds =
+    [
+        ("a write", (cluster, stop) => RepeatAsync(() => cluster.Clients[0].State.SetAsync("key", "value", stop))),
+        ($"a write, of {Writers} clients", WriteTogetherAsync),
+        ("a lock", (cluster, stop) => RepeatAsync(async () =>
+            await (await cluster.Clients[0].Locks.AcquireAsync("lock", cancellation: stop)).DisposeAsync())),
+        ("a status", (cluster, stop) => RepeatAsync(() => cluster.Clients[0].GetStatusAsync(stop))),
+        ("a scrape", ScrapeAsync),
+    ];
+
+    public static Command Create(Terminal terminal)
+    {
+        var rounds = NumberOption.Create("--rounds", "N", "How often each kind of work is measured", 7, most: 100);
+        var command = new Command("aging", "Measure a cluster whose histories are all full, beside a new one")
+        {
+            rounds,
+        };
+        command.SetAction((parsed, stop) => CompareAsync(parsed.GetValue(rounds), terminal.Output, stop));
+        return command;
+    }
+
+    /// <summary>For the scripts that measure other stacks too, and start their own nodes.</summary>
+    public static Command Backup()
+    {
+        var (file, backup) = (new Argument<FileInfo>("FILE").AcceptExistingOnly(), new Argument<string>("BACKUP"));
+        var command = new Command("aged-backup", "Write a backup of a cluster file with full histories")
+        {
+            file, backup,
+        };
+        command.Hidden = true;
+        command.SetAction(parsed =>
+            AgedState.Of(parsed.GetRequiredValue(file).FullName).Backup.Write(parsed.GetRequiredValue(backup)));
+        return command;
+    }
+
+    private static async Task CompareAsync(int rounds, TextWriter output, CancellationToken stop)
+    {
+        using ServiceCluster young = new(isAged: false), aged = new(isAged: true);
+        await Task.WhenAll(young.StartAsync(stop), aged.StartAsync(stop));
+        await AgingWork.RunAsync(aged.Clients, stop);
+        await output.WriteLineAsync("| time for | new | aged | aged : new |\n|---|--:|--:|--:|");
+        foreach (var kind in Kinds) await RunAsync([kind]);
+        await RunAsync(
+        [
+            ("a failover", (cluster, token) => cluster.FailOverAsync(token)),
+            ("a restart", (cluster, token) => cluster.RestartAsync(token)),
+        ]);
+
+        // In turns, so that other work on the machine slows both alike.
+        async Task RunAsync((string Name, Func<ServiceCluster, CancellationToken, Task<TimeSpan>> Measure)[] steps)
+        {
+            var times = new List<(string Name, ServiceCluster Cluster, double Milliseconds)>();
+            for (var round = 0; round < rounds; round++)
+                foreach (var cluster in new[] { young, aged })
+                    foreach (var (name, measure) in steps)
+                        times.Add((name, cluster, (await measure(cluster, stop)).TotalMilliseconds));
+            var taken = times.ToLookup(each => (each.Name, each.Cluster), each => each.Milliseconds);
+            foreach (var (name, _) in steps)
+            {
+                var (before, after) = (Median(taken[(name, young)]), Median(taken[(name, aged)]));
+                await output.WriteLineAsync(string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"| {name} | {before:F2} ms | {after:F2} ms | {after / before:F2} |"));
+            }
+        }
+
+        double Median(IEnumerable<double> times) => times.Order().ElementAt(rounds / 2);
+    }
+
+    private static async Task<TimeSpan> RepeatAsync(Func<Task> work)
+    {
+        var (clock, count) = (Stopwatch.StartNew(), 0);
+        for (; clock.Elapsed < Round; count++) await work();
+        return clock.Elapsed / count;
+    }
+
+    private static async Task<TimeSpan> WriteTogetherAsync(ServiceCluster cluster, CancellationToken stop)
+    {
+        var times = await Task.WhenAll(Enumerable.Range(0, Writers).Select(client => RepeatAsync(() =>
+            cluster.Clients[client % cluster.Clients.Count].State.SetAsync($"keys/{client}", "value", stop))));
+        return TimeSpan.FromSeconds(1 / times.Sum(each => 1 / each.TotalSeconds));
+    }
+
+    private static async Task<TimeSpan> ScrapeAsync(ServiceCluster cluster, CancellationToken stop)
+    {
+        await Task.Delay(BetweenScrapes, stop);
+        var clock = Stopwatch.StartNew();
+        await cluster.ScrapeAsync(stop);
+        return clock.Elapsed;
+    }
+}

@@ -1,0 +1,134 @@
+using System.Diagnostics;
+using Ocf.Client;
+using Ocf.Lab;
+using Ocf.Real;
+
+namespace Ocf.Cli;
+
+/// <summary>Three nodes on the loopback with one service, a power switch that acts at once, and a monitor.</summary>
+internal sealed class ServiceCluster : IDisposable
+{
+    private const int Members = 3, Port = 21406, HttpPort = 21407;
+
+    private const string Agent = """
+        #!/bin/sh
+        case $1 in
+            meta-data) echo '<resource-agent name="App"><parameters/><actions/></resource-agent>';;
+            start) : > "$OCF_SOCKET.active";;
+            stop) rm -f "$OCF_SOCKET.active";;
+            monitor) [ -e "$OCF_SOCKET.active" ] || exit 7;;
+        esac
+        """;
+
+    // The benchmark has killed the node by the time that it is fenced.
+    private const string Switch = """
+        #!/bin/sh
+        while IFS== read -r key value; do case $key in action) action=$value;; plug | port) off=$0.$value;; esac; done
+        case $action in metadata) exit 1;; off) : > "$off";; status) [ ! -e "$off" ] || exit 2;; esac
+        """;
+
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ocf-aging-");
+    private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false });
+    private readonly ServerProcess[] _nodes;
+    private readonly ServerProcess _monitor;
+    private readonly string _network;
+
+    public ServiceCluster(bool isAged)
+    {
+        _network = isAged ? "127.63.3" : "127.63.2";
+        int[] members = [.. Enumerable.Range(0, Members)];
+        ClusterKey.Create(At("key"));
+        Install("agents/resource.d/bench/App", Agent);
+        Install("fence_bench", Switch);
+        var nodes = members.Select(i => $"n{i}: {{address: {_network}.{i + 1}, port: {Port}}}");
+        foreach (var i in members)
+            File.WriteAllText(At($"n{i}.yaml"), $$$"""
+                name: aging
+                key-file: key
+                nodes: { {{{string.Join(", ", nodes)}}} }
+                properties: {fence-loop-window: 0s}
+                fencing: [{id: pdu, agent: fence_bench, targets: all}]
+                resources: [{id: app, agent: "ocf:bench:App", prefer: {n2: 2000, n1: 1000}}]
+                """);
+        if (isAged) AgedState.Restore(At("n0.yaml"), members.Select(i => ($"n{i}", At($"n{i}.yaml"), At($"d{i}"))));
+        Clients = [.. members.Select(i => new Cluster(At($"s{i}")))];
+        _nodes =
+        [
+            .. members.Select(i => new ServerProcess(At($"{i}.log"),
+            [
+                "env", "DOTNET_GCgen0size=1000000", InstalledPrograms.Node, "node", "run", "--config", At($"n{i}.yaml"),
+                "--node", $"n{i}", "--data", At($"d{i}"), "--socket", At($"s{i}"), "--agents", At("agents"),
+                "--fence-agents", _folder.FullName, "--no-realtime",
+            ])),
+        ];
+        _monitor = new ServerProcess(
+            At("monitor.log"),
+            [InstalledPrograms.Node, "monitor", "--socket", At("s0"), "--listen", $"{_network}.1:{HttpPort}"]);
+    }
+
+    public IReadOnlyList<Cluster> Clients { get; }
+
+    public async Task StartAsync(CancellationToken stop)
+    {
+        // The oldest node coordinates, and is to be the same one in each cluster.
+        _nodes[0].Start();
+        await AgingWork.WaitAsync(
+            "a node does not start", async () => (await Clients[0].GetMembershipAsync(stop)).Members.Count > 0, stop);
+        foreach (var node in _nodes) node.Start();
+        await WhenServingAsync(stop);
+        _monitor.Start();
+        await AgingWork.WaitAsync("the monitor does not start", async () => await ScrapeAsync(stop) != "", stop);
+    }
+
+    public Task<string> ScrapeAsync(CancellationToken stop) =>
+        _http.GetStringAsync(new Uri($"http://{_network}.1:{HttpPort}/metrics"), stop);
+
+    /// <returns>The time from the end of the service's node to the start of the service on another one.</returns>
+    public async Task<TimeSpan> FailOverAsync(CancellationToken stop)
+    {
+        _nodes[2].Kill();
+        var clock = Stopwatch.StartNew();
+        File.Delete(At("s2.active"));
+        await AgingWork.WaitAsync("the service is not recovered", () => Task.FromResult(RunsOn(1)), stop);
+        return clock.Elapsed;
+    }
+
+    /// <returns>The time from the start of the lost node until it runs the service again.</returns>
+    public async Task<TimeSpan> RestartAsync(CancellationToken stop)
+    {
+        await Clients[0].Orders.SettleAsync(TimeSpan.FromMinutes(1), stop);
+        File.Delete(At("fence_bench.n2"));
+        var clock = Stopwatch.StartNew();
+        _nodes[2].Start();
+        await AgingWork.WaitAsync("the service does not return", () => Task.FromResult(RunsOn(2)), stop);
+        var took = clock.Elapsed;
+        await WhenServingAsync(stop);
+        return took;
+    }
+
+    public void Dispose()
+    {
+        _http.Dispose();
+        _monitor.Dispose();
+        foreach (var node in _nodes) node.Dispose();
+        _folder.Delete(recursive: true);
+    }
+
+    private async Task WhenServingAsync(CancellationToken stop)
+    {
+        await AgingWork.WaitAsync("the service does not start", () => Task.FromResult(RunsOn(2)), stop);
+        await AgingWork.WhenFormedAsync(Clients, stop);
+    }
+
+    private bool RunsOn(int node) => File.Exists(At($"s{node}.active"));
+
+    private string At(string file) => Path.Combine(_folder.FullName, file);
+
+    private void Install(string file, string script)
+    {
+        if (OperatingSystem.IsWindows()) throw new PlatformNotSupportedException();
+        Directory.CreateDirectory(Path.GetDirectoryName(At(file)) ?? _folder.FullName);
+        File.WriteAllText(At(file), script + "\n");
+        File.SetUnixFileMode(At(file), UnixFileMode.UserRead | UnixFileMode.UserExecute);
+    }
+}
