@@ -62,7 +62,7 @@ public sealed class DatabaseCheckTests : ServedApi
     public async Task The_haproxy_example_drops_a_replica_that_lags()
     {
         Set(Standby, lag: 0);
-        using var haproxy = new HaproxyExample("postgresql-operations.md", Client.BaseAddress?.Port);
+        using var haproxy = new HaproxyExample("postgresql-load-balancer.md", Client.BaseAddress?.Port);
         await haproxy.LogsAsync("primary/db1 is DOWN").WaitAsync(Limit);
         Set(Standby, lag: 17 << 20);
         await haproxy.LogsAsync("replicas/db1 is DOWN").WaitAsync(Limit);

@@ -122,8 +122,8 @@ public sealed class MetricsTests
     public void The_rules_and_the_manual_name_only_metrics_and_alerts_that_exist()
     {
         var rules = File.ReadAllText(Scrape.Rules);
-        var manual = string.Concat(
-            Directory.GetFiles(Path.Combine(Scrape.Root, "docs/operate"), "*.md").Select(File.ReadAllText));
+        var manual = string.Concat(Directory.GetFiles(Path.Combine(Scrape.Root, "docs/operate"), "*.md")
+            .Append(Path.Combine(Scrape.Root, "docs/reference/prometheus.md")).Select(File.ReadAllText));
         string[] names = [.. All.Select(family => family.Name), "ha_cluster_exporter", "ocf_replicator"];
         Assert.All(
             Regex.Matches(rules + manual, @"\b(ocf|ha_cluster)_[a-z_]+"),

@@ -264,7 +264,8 @@ public sealed class AdministratorTests : ChangingCluster
 
     private static string[] PageCommands([CallerFilePath] string file = "") =>
     [
-        .. from page in Directory.GetFiles(Path.Combine(Path.GetDirectoryName(file) ?? "", "../../../docs/operate"))
+        .. from folder in new[] { "operate", "reference" }
+           from page in Directory.GetFiles(Path.GetFullPath($"{file}/../../../../docs/{folder}"))
            from line in File.ReadLines(page)
            where line.Split(' ') is ["./ocf", "resource" or "constraint" or "property" or "ticket", ..]
            select line,
