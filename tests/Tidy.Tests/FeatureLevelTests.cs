@@ -9,9 +9,9 @@ public sealed class FeatureLevelTests
     private const string Introduction = """
         # Protocol levels
 
-        A feature begins once the cluster has reached its level. [Upgrading](../operate/upgrade.md) gives the levels of
-        each release, and [the limits](limits.md#during-a-rolling-upgrade) say what applies until then. Level 1 has
-        membership, quorum, fencing and resources. This page is generated from `src/Core/Kernel/FeatureLevel.cs`.
+        A feature begins once the cluster has reached its level. [Compatibility](compatibility.md) gives the levels of
+        each release, and leads to what applies until then. Level 1 has membership, quorum, fencing and resources.
+        This page is generated from `src/Core/Kernel/FeatureLevel.cs`.
         """;
 
     [Fact]
