@@ -3,7 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Sim.Tests;
 
 /// <summary>
-/// The rules of docs/operate/quorum.md, for an observer who sees all partitions. Where vqsim differs, this shows that
+/// The rules of docs/reference/quorum.md, for an observer who sees all partitions. Where vqsim differs, this shows that
 /// Ocf's verdict is the intended one.
 /// </summary>
 internal sealed class DocumentedQuorum(QuorumScript script)

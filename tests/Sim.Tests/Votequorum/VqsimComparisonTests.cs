@@ -36,7 +36,7 @@ public sealed class VqsimComparisonTests
         await File.WriteAllLinesAsync(Recording, lines, TestContext.Current.CancellationToken);
     }
 
-    /// <summary>A kind for each partition after each step. docs/operate/quorum.md describes them.</summary>
+    /// <summary>A kind for each partition after each step. docs/reference/quorum.md describes them.</summary>
     private static List<string> Compare(QuorumScript script, string line)
     {
         NodeSet[] theirs =
