@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Ocf.Tests;
 
-/// <summary>A program in C# or C that a page of <c>docs/develop</c> shows.</summary>
+/// <summary>A program in C# or C that a page of <c>docs/develop</c> or its reference shows.</summary>
 /// <param name="Name">Its page, its number there, and the ending of its language.</param>
 internal sealed partial record Example(string Name, string Code)
 {
@@ -39,7 +39,8 @@ internal sealed partial record Example(string Name, string Code)
     /// <summary>The gateway's tests run its examples, and a plug-in is no program.</summary>
     public static IReadOnlyList<Example> All { get; } =
     [
-        .. from page in Directory.GetFiles($"{Installed.Tree}/docs/develop", "*.md").Order()
+        .. from page in Directory.GetFiles($"{Installed.Tree}/docs/develop", "*.md")
+               .Concat(Directory.GetFiles($"{Installed.Tree}/docs/reference", "client-*.md")).Order()
            let name = Path.GetFileNameWithoutExtension(page)
            where name is not ("grpc" or "quorum-plugin")
            from each in Blocks().Matches(File.ReadAllText(page)).SelectMany(ProgramsOf).Index()

@@ -18,23 +18,23 @@ public sealed class DocumentedProgramTests : IDisposable
     }
 
     [Theory]
-    [InlineData("docs/develop/events.md", 0, "/var is full")]
+    [InlineData("docs/reference/client-events.md", 0, "/var is full")]
     [InlineData("docs/develop/votes-and-barriers.md", 0, "schema 12")]
     [InlineData("docs/develop/clients.md", 1, "only")]
     [InlineData("docs/develop/clients.md", 2, "working")]
-    [InlineData("docs/develop/clients.md", 3, "done")]
+    [InlineData("docs/develop/administration.md", 0, "done")]
     [InlineData("docs/develop/groups.md", 0, "5")]
     [InlineData("docs/develop/state.md", 0, "changed")]
     [InlineData("docs/develop/state.md", 1, "the session has expired")]
     [InlineData("docs/develop/state.md", 2, "services/web/alice = 10.0.0.1:80")]
-    [InlineData("docs/develop/state.md", 3, "one of at most three backups")]
+    [InlineData("docs/develop/elections.md", 0, "one of at most three backups")]
     [InlineData("docs/develop/locks.md", 0, "changing order 17")]
-    [InlineData("docs/develop/clients.md", 4, "nodes: only")]
+    [InlineData("docs/develop/administration.md", 1, "nodes: only")]
     [InlineData("docs/develop/transactions.md", 2, "committed")]
-    [InlineData("docs/develop/transactions.md", 3, "committed")]
-    [InlineData("docs/develop/transactions.md", 4, "committed")]
-    [InlineData("docs/develop/locks.md", 1, "changing order 17")]
-    [InlineData("docs/develop/locks.md", 2, "Granted")]
+    [InlineData("docs/reference/client-transactions.md", 0, "committed")]
+    [InlineData("docs/reference/client-transactions.md", 1, "committed")]
+    [InlineData("docs/reference/client-locks.md", 0, "changing order 17")]
+    [InlineData("docs/reference/client-locks.md", 1, "Granted")]
     public async Task Does_what_the_page_says(string page, int place, string says)
     {
         Compile(ProgramOf(page, place), _folder);

@@ -12,7 +12,7 @@ public sealed class LeavingNodeTests : ChangingCluster
     public async Task A_client_vetoes_an_order_to_leave_and_delays_a_forced_one_and_a_signal()
     {
         using var folder = new TemporaryFolder();
-        DocumentedProgram.Compile(DocumentedProgram.ProgramOf("docs/develop/clients.md", 6), folder);
+        DocumentedProgram.Compile(DocumentedProgram.ProgramOf("docs/develop/leave.md", 0), folder);
         await StartAsync("a b", Text("a b", "web", network: 186) + "timing: {token: 2s}\n");
         var backup = folder.At("backup.running");
         await File.WriteAllTextAsync(backup, "");
