@@ -1,4 +1,4 @@
-# The manual as a site; see CONTRIBUTING.md. The hook reads the menu from the table in README.md.
+# The manual as a site; see CONTRIBUTING.md. The hook reads the menu from docs/README.md.
 site_name: Ocf
 site_dir: artifacts/site
 strict: true

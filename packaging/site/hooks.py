@@ -28,6 +28,7 @@ except ImportError:
 
 ROOT = Path(__file__).resolve().parents[2]
 HOME = ROOT / "README.md"
+MENU = ROOT / "docs/README.md"
 MARKDOWN = MarkdownIt("commonmark").enable("table")
 BUILD_FOLDERS = {"bin", "obj", "__pycache__"}
 
@@ -117,14 +118,21 @@ def collect(path: Path) -> None:
         collect(target)
 
 
-def on_config(config: MkDocsConfig) -> None:
-    table = HOME.read_text(encoding="utf-8").partition("\n## The manual\n")[2]
-    config["nav"] = [
-        {part: [{title.replace("`", ""): page} for title, page in re.findall(r"\[([^]]+)\]\(([^)]+\.md)\)", pages)]}
-        for part, pages in re.findall(r"^\| (.+?) \| (\[.+) \|$", table, re.MULTILINE)
+def pages_of(section: str) -> list[dict[str, str]]:
+    """The title and path of each list item that begins with a link to a page."""
+    return [
+        {title.replace("`", ""): os.path.relpath(MENU.parent / page, ROOT)}
+        for title, page in re.findall(r"^- \[([^]]+)\]\(([^)]+\.md)\)", section, re.MULTILINE)
     ]
-    if not config["nav"]:
-        raise PluginError("README.md has no table of pages under '## The manual', from which the menu is made")
+
+
+def on_config(config: MkDocsConfig) -> None:
+    sections = [section.partition("\n") for section in MENU.read_text(encoding="utf-8").split("\n## ")[1:]]
+    parts = [(title, pages) for title, _, text in sections if (pages := pages_of(text))]
+    if not parts:
+        raise PluginError("docs/README.md has no list of pages under a '## ' heading, from which the menu is made")
+    parts[0][1].insert(0, {"All pages": str(MENU.relative_to(ROOT))})
+    config["nav"] = [{title: pages} for title, pages in parts]
 
 
 def on_files(files: Files, config: MkDocsConfig) -> Files:

@@ -31,7 +31,7 @@ public sealed class ManualSiteTests(Browser browser)
             Directory.GetFiles($"{Root()}/docs", "*.md", SearchOption.AllDirectories).Length,
             await window.Page.Locator("nav a[href^='docs/']").CountAsync());
         await window.Page.FillAsync("#site-query", "Rotate-key --force");
-        await window.Page.ClickAsync("#site-found a[href$='security.html#replace-the-key']");
+        await window.Page.ClickAsync("#site-found a[href$='rotate-key.html#if-the-key-was-stolen']");
         await window.Sees("article ol pre:has-text('ocf cluster rotate-key')");
         Assert.All(window.Requests, request => Assert.StartsWith(Address, request));
         Assert.Empty(window.Complaints);
@@ -45,7 +45,8 @@ public sealed class ManualSiteTests(Browser browser)
         Directory.CreateDirectory($"{tree}/packaging/site/theme");
         foreach (var file in new[] { "mkdocs.yml", "packaging/site/hooks.py", "packaging/site/theme/main.html" })
             File.Copy($"{Root()}/{file}", $"{tree}/{file}");
-        File.WriteAllText($"{tree}/README.md", "# Ocf\n## The manual\n| Start | [a](docs/a.md) |\n");
+        File.WriteAllText($"{tree}/README.md", "# Ocf\n[The manual](docs/README.md)\n");
+        File.WriteAllText($"{tree}/docs/README.md", "# The manual\n## Start\n- [a](a.md)\n");
         File.WriteAllText($"{tree}/docs/a.md", "# A\n[b](b.md) [c](#c) ![d](//localhost/d.png)");
 
         var (code, log) = await BuildAsync(tree, $"{tree}/site");

@@ -6,6 +6,7 @@ namespace Ocf.Tests;
 public sealed partial class DocumentTests
 {
     private const int MaxReadmeLines = 120;
+    private const string Menu = "docs/README.md";
 
     private static IEnumerable<string> Pages => SourceTree.Files().Where(path => path.EndsWith(".md"));
 
@@ -31,9 +32,12 @@ public sealed partial class DocumentTests
         "These pages have no such heading:");
 
     [Fact]
-    public void The_readme_lists_every_page_of_the_manual() => SourceTree.AssertNone(
-        Pages.Where(page => page.StartsWith("docs/") && !SourceTree.Read("README.md").Contains($"]({page})")),
-        "Add these to the README's table:");
+    public void The_menu_lists_every_page_of_the_manual() => SourceTree.AssertNone(
+        from page in Pages
+        where page.StartsWith("docs/") && page != Menu
+        where !SourceTree.Read(Menu).Contains($"]({Path.GetRelativePath("docs", page)})")
+        select page,
+        $"Add these to {Menu}:");
 
     [Fact]
     public void The_changelog_begins_with_this_version() => Assert.Contains(

@@ -6,7 +6,8 @@ namespace Ocf.Sim.Tests;
 /// <summary>Each exemption is needed and listed: without it, a run of correct code fails.</summary>
 public sealed class ExemptionTests
 {
-    private const string TableHead = "| exemption | of | what is not demanded |\n|---|---|---|\n";
+    private const string ExemptionsHead = "| exemption | of | what is not demanded |\n|---|---|---|\n";
+    private const string InvariantsHead = "| id | name in a scenario | meaning |\n|---|---|---|\n";
 
     // Most scenarios need their exemption with the first seed. For a race, a change of a protocol moves the seed.
     private const ulong Seeds = 100;
@@ -52,18 +53,21 @@ public sealed class ExemptionTests
     [Fact]
     public void The_manual_lists_them_all()
     {
-        var path = Path.Combine(Root, "docs/test/verdicts.md");
         var rows = Declared.Select(each =>
             $"| `{each.Key.Name}` | {Invariants(each)} | {each.Key.Reason}"
             + $"{(each.Key.AwaitsOperator ? " *Awaits an operator.*" : "")} |\n");
         var invariants = Testbed.Promises.Select(each => $"| {each.Id} | `{each.Word}` | {each.Sentence} |\n");
-        GeneratedFile.AssertCurrent(
-            File.ReadAllText(path).Split(TableHead)[0] + TableHead + string.Concat(rows)
-            + "\n## Invariants\n\n| id | name in a scenario | meaning |\n|---|---|---|\n" + string.Concat(invariants),
-            path);
+        AssertEndsWithTable("docs/internals/exemptions.md", ExemptionsHead, rows);
+        AssertEndsWithTable("docs/test/verdicts.md", InvariantsHead, invariants);
         Assert.Equal(
             Declared.Select(each => each.Key.Name).Order(),
             ExemptionRuns.All.Keys.Select(ExemptionRuns.NameOf).Distinct().Order());
+    }
+
+    private static void AssertEndsWithTable(string page, string head, IEnumerable<string> rows)
+    {
+        var path = Path.Combine(Root, page);
+        GeneratedFile.AssertCurrent(File.ReadAllText(path).Split(head)[0] + head + string.Concat(rows), path);
     }
 
     private static string Invariants(IEnumerable<string> ids) =>

@@ -9,7 +9,7 @@ namespace Ocf.Sim.Tests;
 /// </summary>
 public sealed partial class OpenFailureTests
 {
-    private const string Page = "docs/test/verdicts.md";
+    private const string Page = "docs/reference/known-failures.md";
 
     private static readonly string Root = ScenarioFilesTests.RootOf(AppContext.BaseDirectory);
 
