@@ -1,12 +1,13 @@
 namespace Ocf.Tests;
 
-[Slow, Needs(Need.Mypy)]
+[Slow, Needs(Need.Mypy, Need.Cryptography)]
 public sealed class PythonTypeTests
 {
     [Theory]
     [InlineData("samples/python")]
     [InlineData("tests/Interop.Tests/Grpc --disable-error-code import")] // Their modules are generated or untyped.
     [InlineData("tests/Interop.Tests/Kernel")]
+    [InlineData("tests/Real.Tests/Network")]
     [InlineData("tests/Real.Tests/Releases")]
     [InlineData("packaging/site")]
     // Ansible has no types, and it joins module_utils to the modules only in a play.

@@ -16,6 +16,7 @@ public enum Need
     Compiler,
     Python,
     Mypy,
+    Cryptography,
     Grpc,
     Wheel,
     OtherPythons,

@@ -53,6 +53,8 @@ internal static class TestMachine
     {
         Need.Python => ("Python", "apt-get install python3", "has python3"),
         Need.Mypy => ("mypy", "apt-get install mypy", "has mypy"),
+        Need.Cryptography => ("cryptography for Python", "apt-get install python3-cryptography",
+            "/usr/bin/python3 -c 'import cryptography'"),
         Need.Grpc => ("gRPC for Python", "apt-get install python3-{grpcio,protobuf} protobuf-compiler{,-grpc} openssl",
             "has protoc grpc_python_plugin openssl && /usr/bin/python3 -c 'import grpc, google.protobuf'"),
         Need.Wheel => ("the tools for a Python package", "apt-get install python3-{pip,venv}",
