@@ -1,6 +1,7 @@
 #!/bin/sh
 # disaster.sh ROOT PACKAGES FOLDER: the life of a cluster, with the commands of docs/start/first-cluster.md,
-# docs/operate/upgrade.md and docs/operate/backup-and-recovery.md. PACKAGES has the node in the revisions 1 and 2.
+# docs/operate/upgrade.md, and docs/operate/backup-and-recovery.md with the procedures that it lists. PACKAGES has the
+# node in the revisions 1 and 2.
 # shellcheck source=machines.sh disable=SC2016
 . "${0%/*}/machines.sh"
 

@@ -1,6 +1,6 @@
 namespace Ocf.Monitor;
 
-/// <summary>The limits that docs/operate/http.md states.</summary>
+/// <summary>The limits that docs/reference/http.md states.</summary>
 internal sealed record HttpLimits
 {
     public const int RequestLineBytes = 8192, HeaderBytes = 16384, Headers = 64, BufferBytes = 32768;

@@ -10,8 +10,9 @@ internal static class StandardExcuses
 
     private const string LyingDisk =
         "A disk forgets what it confirmed: it loses a sync or its last record, or is rolled back and its node votes "
-        + "before it meets a peer that remembers more. No other node can know what was promised. But for the last "
-        + "record, it ends when all nodes have been at rest and nothing is lost.";
+        + "before it meets a peer that remembers more. No other node can know what was promised. The exemption "
+        + "ends when all nodes have been at rest and nothing is lost. If the disk has lost its last record, it never "
+        + "ends.";
 
     private const string LyingDevice =
         "A power switch says that a node is off which is not. The others start its resources, take its locks, and "

@@ -1,5 +1,6 @@
 #!/bin/sh
-# What docs/operate/postgresql-operations.md says, on three machines: status, health checks, a switchover, a forced copy.
+# What postgresql-operations.md, postgresql-load-balancer.md and postgresql-force-promote.md in docs/operate say, on
+# three machines: status, health checks, a switchover, a forced copy.
 #
 #   unshare --net --pid --mount --ipc --fork --kill-child --mount-proc --propagation private \
 #       database-operations.sh OCF FOLDER 3

@@ -93,7 +93,7 @@ def plan(text: str, hosts: List[str], inspected: List[NodeInfo]) -> Plan:
     ids = {node["cluster_id"]: host for host, node in nodes.items() if node["cluster_id"]}
     if len(ids) > 1:
         raise AnsibleFilterError(
-            f"{' and '.join(ids.values())} are in different clusters; see 'Two histories' in backup-and-recovery.md.")
+            f"{' and '.join(ids.values())} are in different clusters; see docs/operate/two-histories.md.")
     founds = not any(node["has_run"] or file["name"] in node["clusters"] for node in nodes.values())
     if founds:
         check_founding(file, absent)

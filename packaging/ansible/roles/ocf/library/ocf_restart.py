@@ -61,7 +61,7 @@ class Restart:
     def refuse_if_bound(self, status: Report) -> None:
         """Fails at once if the node's resources cannot outlive its daemon, since no wait changes that."""
         if status and status.get("version", "0.1.").startswith("0.1."):
-            self.module.fail_json(msg="Ocf 0.1.0 stops its resources at a restart. Follow upgrade.md by hand.")
+            self.module.fail_json(msg="Ocf 0.1.0 stops its resources at a restart. Follow docs/releases/0.2.0.md.")
         for each in status.get("resources", []):
             if each["agent"].endswith(":controld") and each["node"] == status["local"]:
                 self.module.fail_json(
