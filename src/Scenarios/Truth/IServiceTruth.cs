@@ -140,8 +140,8 @@ internal readonly record struct IssuedOrder(
 /// <param name="View">The view of its log entry; none for a ticket that was never granted.</param>
 internal sealed record Prohibition(string What, bool IsTicket, ViewId View, long Since)
 {
-    /// <summary>A node that had missed it has continued the log after a gap.</summary>
-    public bool IsSkipped { get; init; }
+    /// <summary>An operator has let nodes go on whose logs lack it.</summary>
+    public bool IsGivenUp { get; init; }
 
     /// <summary>An attribute has ended with a boot, which the log does not have yet.</summary>
     public bool FollowsFromBoot { get; init; }
@@ -158,4 +158,8 @@ internal sealed record Prohibition(string What, bool IsTicket, ViewId View, long
 /// <param name="Kept">How many of them this copy has.</param>
 /// <param name="IsForced">An operator has accepted a loss.</param>
 internal sealed record DataPromotion(
-    NodeId Node, int Resource, long Acknowledged, long Protected, long Kept, bool IsForced = false);
+    NodeId Node, int Resource, long Acknowledged, long Protected, long Kept, bool IsForced = false)
+{
+    /// <summary>Of <c>pgsql</c>: an operator has let nodes go on whose logs lack this copy's data status.</summary>
+    public bool IsStatusGivenUp { get; init; }
+}

@@ -24,8 +24,6 @@ internal sealed class QuorumHistory(StateCopies copies)
     // By the last recovery, and still on the disks of that time.
     private NodeSet _lost;
 
-    private View? _lastQuorum;
-
     /// <summary>The nodes, remote ones too, that have been in a view with quorum and were not removed since.</summary>
     public NodeSet Joined { get; private set; }
 
@@ -64,8 +62,8 @@ internal sealed class QuorumHistory(StateCopies copies)
     /// <summary>An operator has confirmed as off a node that has worked alone since it last met another.</summary>
     public bool IsSurvivorGivenUp { get; private set; }
 
-    /// <summary>A recovery has declared all members of the newest view with quorum lost.</summary>
-    public bool IsLastQuorumGivenUp { get; private set; }
+    /// <summary>An operator has confirmed a node as off.</summary>
+    public bool HasConfirmation { get; private set; }
 
     /// <summary>Null until the cluster has zones, or a rule besides the majority and <c>two-node</c>.</summary>
     public DueWinners? Winners { get; private set; }
@@ -75,13 +73,16 @@ internal sealed class QuorumHistory(StateCopies copies)
     /// <summary>Whether <c>two-node</c> is in force, or may still be after a rule has replaced it.</summary>
     public bool MayBePair(ClusterConfiguration cluster) => cluster.Quorum.TwoNode || Winners is { MayBePair: true };
 
-    public void OnConfirmedOff(NodeId node) => IsSurvivorGivenUp |= _survivors.Contains(node);
+    public void OnConfirmedOff(NodeId node)
+    {
+        HasConfirmation = true;
+        IsSurvivorGivenUp |= _survivors.Contains(node);
+    }
 
     public void OnRecovered(NodeSet lost)
     {
         Winners?.OnRecovered(lost);
         IsSurvivorGivenUp |= _survivors.Overlaps(lost);
-        IsLastQuorumGivenUp |= _lastQuorum is { } last && lost.Contains(last.Nodes);
         _lost = lost;
     }
 
@@ -122,7 +123,6 @@ internal sealed class QuorumHistory(StateCopies copies)
             FollowRollback(truth, view, node);
             if (!truth.Quorate(node)) continue;
             Joined |= view.Nodes | view.Remotes;
-            if (_lastQuorum is null || view.Id.CompareTo(_lastQuorum.Id) > 0) _lastQuorum = view;
             HadQuorum += node;
             _withData += node;
             quorate |= view.Nodes;

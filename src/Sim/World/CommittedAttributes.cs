@@ -1,6 +1,5 @@
 using Ocf.Groups;
 using Ocf.Kernel;
-using Ocf.Nodes;
 using Ocf.Resources;
 using Ocf.Resources.Scheduling;
 using Ocf.Scenarios;
@@ -15,8 +14,12 @@ internal sealed class CommittedAttributes(World world)
 {
     private readonly OrderedDictionary<AttributeName, Write> _writes = [];
 
-    public void Take(AttributeName name, string? value, ViewId view) =>
-        _writes[name] = new Write(value, view, world.Simulation.Now, BootOf(name));
+    public void Take(AttributeName name, string? value, Commit commit) =>
+        _writes[name] = new Write(value, commit, BootOf(name));
+
+    /// <summary>Whether an operator has given up the last write of that attribute.</summary>
+    public bool IsGivenUp(AttributeName name) =>
+        _writes.TryGetValue(name, out var last) && world.Truth.Prohibitions.GivenUp.Include(last.Commit);
 
     /// <summary>S15: null unless the rule bans from that node by its attributes.</summary>
     public Prohibition? FindBan(Rule rule, NodeId node)
@@ -28,9 +31,10 @@ internal sealed class CommittedAttributes(World world)
             && conditions.Any(each => (each as AttributeCondition)?.Attribute == name.Name)).ToList();
         var values = read.Select(name => new AttributeValue(name, ValueOf(name))).Where(each => each.Value is not null);
         if (new AttributeRules(cluster, [.. values], null).Fits(rule, node) != true) return null;
-        var last = read.Select(name => _writes[name]).DefaultIfEmpty().MaxBy(write => write.Time);
+        var last = read.Select(name => _writes[name].Commit).DefaultIfEmpty().MaxBy(commit => commit.Time);
         return new Prohibition("a rule on attributes bans it there", IsTicket: false, last.View, last.Time)
         {
+            IsGivenUp = read.Exists(IsGivenUp),
             FollowsFromBoot = read.Exists(name => ValueOf(name) != _writes[name].Value),
         };
     }
@@ -51,11 +55,13 @@ internal sealed class CommittedAttributes(World world)
     private void OnConfirmed(NodeId node, SetAttribute set, long askedAt)
     {
         if (set.Delay > TimeSpan.Zero || !_writes.TryGetValue(set.Name, out var last)) return;
-        if (last.Time >= askedAt || ValueOf(set.Name) == set.Value) return;
+        if (last.Commit.Time >= askedAt || ValueOf(set.Name) == set.Value) return;
         if (world.Configuration.RemoteNodes.Contains(node)) return; // It has no views.
-        if (world.Truth.Beliefs.ViewOf(node)?.Id.CompareTo(last.View) <= 0) return;
+        if (world.Truth.Beliefs.ViewOf(node)?.Id.CompareTo(last.Commit.View) <= 0) return;
         if (world.Truth.MayHaveLostState
             && world.Exemptions.GrantTo(OperatorsTestbed.Answered.Id, SharedExemptions.StateLost)) return;
+        if (IsGivenUp(set.Name)
+            && world.Exemptions.GrantTo(OperatorsTestbed.Answered.Id, SharedExemptions.SurvivorGivenUp)) return;
         world.BlameAnswer(
             $"{world.Configuration.NameOf(node)} confirms a write of {set.Name.Name} of {set.Name.Owner}, "
             + "which is not committed");
@@ -68,5 +74,5 @@ internal sealed class CommittedAttributes(World world)
             ? world.Nodes[owner.Index].PowerGeneration
             : 0;
 
-    private readonly record struct Write(string? Value, ViewId View, long Time, int Boot);
+    private readonly record struct Write(string? Value, Commit Commit, int Boot);
 }

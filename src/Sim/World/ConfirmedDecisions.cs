@@ -12,7 +12,8 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class ConfirmedDecisions(World world)
 {
-    private readonly List<(OperatorCommand Command, ViewId View)> _inForce = [];
+    // With the view of the answer, and the last commit before it.
+    private readonly List<(OperatorCommand Command, ViewId View, Commit Commit)> _inForce = [];
 
     // Orders that nothing given so far can undo, and the orders to undo something that may yet take effect.
     private readonly List<GivenCommand> _unopposed = [];
@@ -32,7 +33,7 @@ internal sealed class ConfirmedDecisions(World world)
     {
         var isUnopposed = _unopposed.RemoveAll(each => ReferenceEquals(each, given)) > 0;
         if (isUnopposed && given.Outcome == OperatorOutcome.Done && ViewOf(given.Listener.Id) is { } view)
-            _inForce.Add((given.Command, view));
+            _inForce.Add((given.Command, view, world.Truth.Prohibitions.Last));
     }
 
     /// <summary>A decision ends with the node or the group that it is about.</summary>
@@ -60,7 +61,7 @@ internal sealed class ConfirmedDecisions(World world)
         var cluster = world.Configuration;
         var id = cluster.Resources[resource].Id;
         var group = cluster.FindGroupWith(id);
-        foreach (var (command, view) in _inForce)
+        foreach (var (command, view, commit) in _inForce)
         {
             var isForbidden = command.Action switch
             {
@@ -69,7 +70,8 @@ internal sealed class ConfirmedDecisions(World world)
                 OperatorAction.Ban => command.Node == node && command.Resource == group,
                 _ => false,
             };
-            if (isForbidden && !(IsBefore(node, view) && Grant(SharedExemptions.StaleDecision)) && !IsExempt(cluster))
+            if (!isForbidden || (IsBefore(node, view) && Grant(SharedExemptions.StaleDecision))) continue;
+            if (!IsExempt(cluster, commit))
                 world.BlameAnswer($"{cluster.NameOf(node)} starts {id}, although an operator was told that "
                     + $"'{OperatorActionKind.Of(command.Action).Word}' is done");
         }
@@ -91,14 +93,14 @@ internal sealed class ConfirmedDecisions(World world)
     };
 
     /// <summary>Whether a partition can act without a member that knows the command.</summary>
-    private bool IsExempt(ClusterConfiguration cluster)
+    private bool IsExempt(ClusterConfiguration cluster, Commit commit)
     {
         var (isPair, properties) = (world.Exemptions.Quorums.MayBePair(cluster), cluster.Properties);
         return (properties.NoQuorumPolicy == NoQuorumPolicy.Ignore && Grant(SharedExemptions.QuorumIgnored))
             || (isPair && !properties.FencingEnabled && Grant(SharedExemptions.UnfencedPair))
             || (world.Truth.MayHaveLostState && Grant(SharedExemptions.StateLost))
-            || (isPair && world.Exemptions.Quorums is { IsSurvivorGivenUp: true }
-                && Grant(SharedExemptions.SurvivorGivenUp));
+            || (isPair && world.Exemptions.Quorums.IsSurvivorGivenUp && Grant(SharedExemptions.SurvivorGivenUp))
+            || (world.Truth.Prohibitions.GivenUp.Include(commit) && Grant(SharedExemptions.SurvivorGivenUp));
     }
 
     private bool Grant(Exemption exemption) => world.Exemptions.GrantTo(OperatorsTestbed.Answered.Id, exemption);

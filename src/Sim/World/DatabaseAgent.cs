@@ -135,8 +135,7 @@ internal sealed class DatabaseAgent(World world, SimNode node, int resource, Sim
 
     private string? Find(AttributeName name) => node.Stack?.Of<IAttributes>().Find(name);
 
-    private AttributeName StatusOf(NodeId of) =>
-        new(AttributeName.Permanent, NameOf(of), world.Configuration.Resources[resource].Id + "-data-status");
+    private AttributeName StatusOf(NodeId of) => data.StatusOf(of);
 
     private AttributeName ScoreOf(NodeId of) =>
         AttributeName.PromotionScore(NameOf(of), world.Configuration.Resources[resource].Id);

@@ -24,22 +24,21 @@ internal sealed class Prohibitions(World world)
     private readonly Dictionary<(NodeId Node, string Resource, bool Activates), IssuedOrder> _orders = [];
     private readonly Dictionary<(ViewId View, long Id, NodeId To), IssuedOrder> _sent = [];
     private readonly List<(AttributeName Name, ResourceGroup Group, NodeSet Nodes, Commit Commit)> _promotionBans = [];
-    private readonly ulong[] _applied = new ulong[world.Configuration.Nodes.Count];
     private readonly HashSet<ulong> _terms = [];
     private IReadOnlyList<ClusterEntry> _changed = [];
-    private ulong _committed;
     private NodeSet _emptied;
 
     // The term of the last commit, if its node was alone.
     private ulong? _loneTerm;
 
-    // The last gap in the log: who left it, and the positions that this node applied before and after it.
-    private (NodeId By, ulong Before, ulong After) _gap;
-
     /// <summary>Whether a ticket, ban or disable has forbidden anything so far.</summary>
     public bool AreInUse { get => field || world.Configuration.Tickets.Count > 0; private set; }
 
     public CommittedAttributes Attributes { get; } = new(world);
+
+    public GivenUpCommits GivenUp { get; } = new(world);
+
+    public Commit Last { get; private set; }
 
     /// <summary>When the <c>disable</c> of the group was committed; null if it is not disabled.</summary>
     public long? DisabledSince(ResourceGroup group) =>
@@ -69,17 +68,19 @@ internal sealed class Prohibitions(World world)
         var opensView = _terms.Add(at.Term) && at.Term == world.Truth.Beliefs.ViewOf(node)?.Id.Packed;
         // A node that is alone applies an entry before its disk has it, and tells nobody until then. After a crash a
         // later term goes on without that entry (a-takeover-that-a-crash-undoes-commits-nothing).
-        var undoes = at.Term > _loneTerm && at.Position <= _committed;
-        if (undoes && at.Position < _gap.After && at.Position > _gap.Before) _gap = default;
-        if (at.Position > _committed || undoes || (opensView && world.Exemptions.Quorums.Revivals > 1))
+        var undoes = at.Term > _loneTerm && at.Position <= Last.At.Position;
+        if (undoes) GivenUp.OnUndone(at.Position);
+        var mayFork = opensView && world.Exemptions.Quorums.Revivals > 1;
+        if (at.Position > Last.At.Position || undoes || mayFork)
         {
-            var members = world.Truth.Beliefs.ViewOf(node)?.Nodes ?? NodeSet.Empty;
-            for (var i = 0; i < _changed.Count; i++) Take(_changed[i], new Commit(at, world.Simulation.Now, members));
-            if (at.Position > _committed + 1) _gap = (node, _applied[node.Index], at.Position);
-            (_committed, _loneTerm) = (at.Position, members.Count == 1 ? at.Term : null);
+            if (at.Position > Last.At.Position + 1 || (mayFork && at.Position <= Last.At.Position))
+                GivenUp.OnGap(at.Position);
+            Last = new Commit(at, world.Simulation.Now);
+            for (var i = 0; i < _changed.Count; i++) Take(_changed[i], Last);
+            _loneTerm = world.Truth.Beliefs.ViewOf(node)?.Nodes.Count == 1 ? at.Term : null;
         }
 
-        (_applied[node.Index], _changed) = (at.Position, []);
+        _changed = [];
     }
 
     public void OnSent(NodeId from, NodeId to, RunAction order)
@@ -144,8 +145,7 @@ internal sealed class Prohibitions(World world)
             };
         foreach (var (_, banned, nodes, commit) in _promotionBans)
             if (call.Action == AgentAction.Promote && banned.Id == group.Id && nodes.Contains(place))
-                yield return new Prohibition(
-                    "its promotion is banned there", IsTicket: false, ViewId.FromPacked(commit.At.Term), commit.Time);
+                yield return Forbid("its promotion is banned there", isTicket: false, commit);
         foreach (var location in order.Configuration?.Locations ?? [])
         foreach (var rule in location.Rules)
             if (location.Role is Role.Unknown or Role.Started && location.Resources.Contains(group.Id)
@@ -154,16 +154,11 @@ internal sealed class Prohibitions(World world)
     }
 
     private Prohibition Forbid(string what, bool isTicket, Commit commit) =>
-        new(what, isTicket, ViewId.FromPacked(commit.At.Term), commit.Time)
-        {
-            IsSkipped = !commit.Members.Contains(_gap.By)
-                && commit.At.Position > _gap.Before && commit.At.Position < _gap.After,
-        };
+        new(what, isTicket, commit.View, commit.Time) { IsGivenUp = GivenUp.Include(commit) };
 
     private void Take(ClusterEntry entry, Commit commit)
     {
-        if (AttributeName.Of(entry.Key) is { } attribute)
-            Attributes.Take(attribute, entry.Value, ViewId.FromPacked(commit.At.Term));
+        if (AttributeName.Of(entry.Key) is { } attribute) Attributes.Take(attribute, entry.Value, commit);
         if (entry.Key == ClusterEntry.Decisions + "head")
             _emptied = Decode(entry.Value).Emptied;
         else if (entry.Key.StartsWith(GroupKeys, StringComparison.Ordinal))
@@ -205,6 +200,4 @@ internal sealed class Prohibitions(World world)
             AreInUse |= isForbidden;
         }
     }
-
-    private readonly record struct Commit(LogPoint At, long Time, NodeSet Members);
 }

@@ -1,3 +1,4 @@
+using Ocf.Groups;
 using Ocf.Kernel;
 using Ocf.Resources;
 using Ocf.Scenarios;
@@ -32,6 +33,11 @@ internal sealed class SimDatabase(World world, int resource, bool isSynchronous)
 
     public long PositionOf(NodeId node) => _copies[node.Index].Position;
 
+    /// <summary>The attribute in which the agent records whether the copy of that node is fit to take over.</summary>
+    public AttributeName StatusOf(NodeId node) => new(
+        AttributeName.Permanent, world.Configuration.NameOf(node),
+        world.Configuration.Resources[resource].Id + "-data-status");
+
     public NodeSet StreamingFrom(NodeId primary) => _copies[primary.Index].Streaming;
 
     /// <summary>The standbys that may count as fit to take over. A synchronous commit waits for them.</summary>
@@ -47,7 +53,10 @@ internal sealed class SimDatabase(World world, int resource, bool isSynchronous)
     public DataPromotion Promote(NodeId node)
     {
         Advance();
-        var promotion = new DataPromotion(node, resource, _acknowledged, _protected, PositionOf(node));
+        var promotion = new DataPromotion(node, resource, _acknowledged, _protected, PositionOf(node))
+        {
+            IsStatusGivenUp = world.Truth.Prohibitions.Attributes.IsGivenUp(StatusOf(node)),
+        };
         _acknowledged = _protected = promotion.Kept;
         foreach (var copy in _copies) copy.Position = Math.Min(copy.Position, promotion.Kept);
         _copies[node.Index].Successors = NodeSet.Empty;

@@ -31,6 +31,22 @@ public sealed class ServiceBugTests
     }
 
     [Fact]
+    public void A_recovery_excuses_no_command_that_its_survivor_has() => PlantedBugTests.AssertCaught(
+        Pair(
+            Application,
+            "{at: 5s, config: {disable: app}}, {at: 10s, power-off: n1}, {at: 20s, power-off: n2}, "
+            + "{at: 21s, power-on: n2}, {at: 60s, recover: n2}"),
+        AfterRestart<DecisionsLogged>(logged => logged with { Entries = [] }), "S15");
+
+    [Fact]
+    public void A_recovery_excuses_no_data_status_that_its_survivor_has() => PlantedBugTests.AssertCaught(
+        Pair(
+            Database("sync"),
+            "{at: 5s, standby: n2}, {at: 20s, power-off: all}, {at: 21s, power-on: n2}, {at: 60s, recover: n2}, "
+            + "{at: 80s, move: {resource: db, to: n2}}, {at: 85s, unstandby: n2}"),
+        Overlooks(each => each.Value is "DISCONNECT" or "-INFINITY"), "S14");
+
+    [Fact]
     public void Recovery_is_not_demanded_of_an_outdated_copy() =>
         Assert.Equal(Judgement.Held, ResultOf("L1", Pair(Database("sync"), OnlyOldDataLeft)).Judgement);
 

@@ -129,6 +129,15 @@ public sealed class HealthTests
     }
 
     [Fact]
+    public void The_advice_to_recover_names_the_loss()
+    {
+        var trial = Settle($"{Three}, resources: [{{{OnN1}}}]", "{at: 20s, power-off: [n2, n3]}");
+        var remedy = Judge(trial, trial["n1"]).Findings.SelectMany(each => each.Remedies)
+            .First(each => each.Command == "ocf cluster recover --lost n2,n3");
+        Assert.Contains("database writes", remedy.Condition);
+    }
+
+    [Fact]
     public void A_remedy_enables_the_disabled_member_and_not_its_group()
     {
         var members = $"{{id: ip, {Dummy}, meta: {{target-role: Stopped}}}}, {{id: web, {Dummy}}}";

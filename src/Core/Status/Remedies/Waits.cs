@@ -27,9 +27,11 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members, NodeS
 
     private NodeSet Absent => cluster.MemberNodes - members;
 
+    /// <summary>With <c>--lost</c> the command acts at once, so its own warning of the loss comes too late.</summary>
     private Advice Recover => new(AdviceKind.Recover, Nodes: string.Join(',', Absent.Select(cluster.NameOf)))
     {
-        Condition = "only if the absent nodes are off and permanently lost",
+        Condition = "only to give up the changes and database writes that the survivors lack, "
+            + "if the absent nodes are off and permanently lost",
     };
 
     public AdvisedWait ForQuorum(NodeSet knownOff, bool waitsForAll)

@@ -54,8 +54,7 @@ internal sealed class ForbiddenStarts(IServiceTruth truth) : IChecker
         if (isHalf && !properties.FencingEnabled) return SharedExemptions.UnfencedPair;
         if (!order.IsQuorate && properties.NoQuorumPolicy == NoQuorumPolicy.Ignore)
             return SharedExemptions.QuorumIgnored;
-        if (cluster.Quorum.TwoNode && prohibition.IsSkipped && truth.Exemptions.Quorums.IsSurvivorGivenUp)
-            return SharedExemptions.SurvivorGivenUp;
+        if (prohibition.IsGivenUp) return SharedExemptions.SurvivorGivenUp;
         if (prohibition.FollowsFromBoot && truth.ViewOf(order.From) is { Level: < FeatureLevel.CatchUpMarkers })
             return SharedExemptions.BeforeLevel3;
         return truth.MayHaveLostState ? SharedExemptions.StateLost : null;

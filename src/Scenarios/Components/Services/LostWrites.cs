@@ -36,20 +36,19 @@ internal sealed class LostWrites(IServiceTruth truth) : IChecker
         promotion.Kept >= promotion.Protected ? AsynchronousLag
         : promotion.IsForced ? ForcedPromotion
         : truth.MayHaveLostState ? SharedExemptions.StateLost
-        : AreWritersGivenUp(promotion.Resource) ? SharedExemptions.SurvivorGivenUp
+        : promotion.IsStatusGivenUp || IsLoneWriterGivenUp(promotion.Resource) ? SharedExemptions.SurvivorGivenUp
         : null;
 
     /// <summary>
-    /// The survivors of a recovery cannot know that a quorum without them has marked their copies as outdated. Ocf's
-    /// own agent is not excused, because it trusts no such mark from before a recovery or a takeover. But the node that
-    /// a takeover gave up may return alone, and cannot know that an operator has forced its peer's copy.
+    /// Nodes that serve alone by turns cannot know that the other has marked their copies as outdated. Ocf's own agent
+    /// is not excused, because it trusts no such mark from before a recovery or a takeover. But the node that a
+    /// takeover gave up may return alone, and cannot know that an operator has forced its peer's copy.
     /// </summary>
-    private bool AreWritersGivenUp(int resource)
+    private bool IsLoneWriterGivenUp(int resource)
     {
         var quorums = truth.Exemptions.Quorums;
         if (quorums.IsSurvivorGivenUp && truth.Cluster.Quorum.TwoNode)
             return truth.Database(resource) is null || _forced.Contains(resource);
-        return quorums.IsRevived && (quorums.IsSurvivorGivenUp || quorums.IsLastQuorumGivenUp)
-            && truth.Database(resource) is null;
+        return quorums.IsRevived && quorums.IsSurvivorGivenUp && truth.Database(resource) is null;
     }
 }
