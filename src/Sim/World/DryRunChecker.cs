@@ -19,6 +19,7 @@ internal sealed class DryRunChecker(World world) : IChecker
     private static readonly long Lasting = TimeSpan.FromSeconds(45).Ticks;
 
     private Comparison? _open;
+    private NodeSet _askingClients;
     private long _disturbedAt;
     private long _disturbedBefore;
     private int _disturbancesNow;
@@ -38,7 +39,7 @@ internal sealed class DryRunChecker(World world) : IChecker
         var since = _disturbedAt == Now && _disturbancesNow == 1 ? _disturbedBefore : _disturbedAt;
         if (Now - since < Calm || Coordinator is not { } head
             || ManagerOf(head) is not { IsStable: true, Decisions.Lifetimes: [], Picture.Now: { } now }
-            || !now.Leaving.IsEmpty || HasTimers(now)) return false;
+            || !(now.Leaving | _askingClients).IsEmpty || HasTimers(now)) return false;
         // A member gets no resources while a request to fence it is open, and no dry run knows when that ends.
         return Enumerable.Range(0, world.Power.Count).All(i => world.Power[i] is { IsHealthy: true, IsBusy: false })
             && world.Nodes.All(node => node.IsRunning
@@ -78,8 +79,16 @@ internal sealed class DryRunChecker(World world) : IChecker
             Conclude(open, $"{world.Configuration.Resources[resource].Id} stops on {world.Configuration.NameOf(node)}");
     }
 
+    /// <summary>
+    /// A leave is a command under way while its node waits for its clients, although the coordinator knows nothing of
+    /// it yet (a-leave-that-waits-for-clients-outlasts-a-later-command).
+    /// </summary>
+    public void OnLeave(NodeId node, bool asksClients) =>
+        _askingClients = asksClients ? _askingClients + node : _askingClients - node;
+
     public void OnDaemonChanged(NodeId node, bool isRunning)
     {
+        _askingClients -= node;
         if (_open is null || (isRunning && !_open.Foreseen.Restarting.Contains(node))) OnDisturbed();
     }
 
