@@ -124,7 +124,7 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
     /// <summary>
     /// Where what has left its node is to arrive. None if it runs somewhere: then that migration is over.
     /// </summary>
-    private static NodeSet ArrivingOn(in Situation situation, Resource resource)
+    public static NodeSet ArrivingOn(in Situation situation, Resource resource)
     {
         var (table, index) = (situation.Table, resource.Index);
         var sources = table.In(index, ResourceState.Departed) & situation.Members;

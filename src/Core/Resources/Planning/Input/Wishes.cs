@@ -117,6 +117,9 @@ internal readonly struct Wishes(SchedulerModel model, Situation situation, Losse
         // The instances of a clone without roles are all alike: there is nothing to move.
         if (group.CloneOptions is { IsPromotable: false }) return null;
         if (situation.Preferred[group.Index] is { } preferred) return (preferred, Score.Infinity, ReasonKind.Move);
+        // Stickiness counts on neither end of a migration. A tie would then be broken anew, and the migration be given
+        // up for an equal node (a-displaced-resource-arrives-where-its-dry-run-said).
+        if (ArrivalOf(group) is { } target) return (target, Math.Max(group.TotalStickiness, 1), ReasonKind.None);
         // A lock ends when the group is active. Until its removal is committed it would draw the group away from where
         // it has just started (a-resource-stays-where-it-has-started-despite-its-lock).
         if (situation.IsActive(group)) return null;
@@ -124,6 +127,17 @@ internal readonly struct Wishes(SchedulerModel model, Situation situation, Losse
 
         // Between its stop and its start a group keeps the place that was chosen for it.
         return group.CloneOptions is null && PlaceOf(group) is { } last ? (last, group.TotalStickiness, default) : null;
+    }
+
+    /// <summary>The target of a live migration that has left its source.</summary>
+    private NodeId? ArrivalOf(ResourceGroup group)
+    {
+        if (group.CloneOptions is not null || !situation.Table.HasAny(ResourceState.Departed)) return null;
+        foreach (var member in group.Members)
+            if (situation.Table.In(member.Index, ResourceState.Departed).Overlaps(situation.Members)
+                && Copy.ArrivingOn(situation, member) is { IsEmpty: false } target)
+                return target.Lowest;
+        return null;
     }
 
     /// <summary>Where the first of its members runs, or where it was last placed.</summary>
