@@ -39,12 +39,14 @@ public sealed class ServiceBugTests
         AfterRestart<DecisionsLogged>(logged => logged with { Entries = [] }), "S15");
 
     [Fact]
-    public void A_recovery_excuses_no_data_status_that_its_survivor_has() => PlantedBugTests.AssertCaught(
-        Pair(
-            Database("sync"),
-            "{at: 5s, standby: n2}, {at: 20s, power-off: all}, {at: 21s, power-on: n2}, {at: 60s, recover: n2}, "
-            + "{at: 80s, move: {resource: db, to: n2}}, {at: 85s, unstandby: n2}"),
-        Overlooks(each => each.Value is "DISCONNECT" or "-INFINITY"), "S14");
+    public void A_recovery_excuses_no_data_status_that_its_survivor_has()
+    {
+        const string steps = """
+            {at: 5s, standby: n2}, {at: 20s, power-off: all}, {at: 21s, power-on: n2}, {at: 60s, recover: n2},
+                {at: 80s, unstandby: n2}, {at: 90s, by-hand: {id: db, node: n2, action: promote}}
+            """;
+        Assert.Equal(Judgement.Failed, ResultOf("S14", Pair(Database("sync"), steps)).Judgement);
+    }
 
     [Fact]
     public void Recovery_is_not_demanded_of_an_outdated_copy() =>
