@@ -119,7 +119,7 @@ internal readonly struct Wishes(SchedulerModel model, Situation situation, Losse
         if (situation.Preferred[group.Index] is { } preferred) return (preferred, Score.Infinity, ReasonKind.Move);
         // Stickiness counts on neither end of a migration. A tie would then be broken anew, and the migration be given
         // up for an equal node (a-displaced-resource-arrives-where-its-dry-run-said).
-        if (ArrivalOf(group) is { } target) return (target, Math.Max(group.TotalStickiness, 1), ReasonKind.None);
+        if (ArrivalOf(group) is { } target) return (target, group.TotalStickiness, ReasonKind.None);
         // A lock ends when the group is active. Until its removal is committed it would draw the group away from where
         // it has just started (a-resource-stays-where-it-has-started-despite-its-lock).
         if (situation.IsActive(group)) return null;
