@@ -22,6 +22,7 @@ public sealed class LockHold : ILockHold
     private readonly CancellationTokenSource _lost = new();
     private volatile CancellationTokenSource _wanted = new();
     private volatile LockTold _told = Nothing;
+    private volatile LockCall? _conversion;
     private Task? _released;
 
     internal LockHold(LockLine line, string name, LockOptions options) =>
@@ -75,6 +76,9 @@ public sealed class LockHold : ILockHold
     /// <summary>The call that lasts as long as the lock.</summary>
     internal ulong Call { get; private set; }
 
+    /// <summary>A lock below this one has been asked for.</summary>
+    internal bool MayHaveChildren { get; set; }
+
     /// <summary>The options with this lock as their <see cref="LockOptions.Parent"/>.</summary>
     public LockOptions AsParent(LockOptions? options = null) => (options ?? LockOptions.Default) with { Parent = this };
 
@@ -112,7 +116,7 @@ public sealed class LockHold : ILockHold
             throw new ArgumentException($"a value has at most {LockLimits.Value} bytes", nameof(value));
         CheckKnown(mode, flags);
         var convert = new ConvertLock(Call, mode, wait ?? Timeout.InfiniteTimeSpan, value, (uint)flags);
-        var call = await Line.AskAsync(convert, OnConverted).ConfigureAwait(false);
+        var call = _conversion = await Line.AskAsync(convert, OnConverted).ConfigureAwait(false);
         await ((Task)call.First).WaitAsync(cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (!call.First.IsCompleted) await Line.AskAsync(new CancelLock(Call)).ConfigureAwait(false);
         var outcome = LockCall.OutcomeOf(await call.First.ConfigureAwait(false), Name);
@@ -129,8 +133,7 @@ public sealed class LockHold : ILockHold
     public async Task ReleaseAsync(ReleaseScope scope = ReleaseScope.Alone)
     {
         if (!Enum.IsDefined(scope)) throw new ArgumentOutOfRangeException(nameof(scope));
-        var call = await Line.AskAsync(new ReleaseLock(Call, scope)).ConfigureAwait(false);
-        LockCall.OutcomeOf(await call.First.ConfigureAwait(false), Name);
+        LockCall.OutcomeOf(await AskToReleaseAsync(scope).ConfigureAwait(false), Name);
     }
 
     /// <summary>Leaves a value, and then releases the lock. The value stays also if the release is refused.</summary>
@@ -161,7 +164,7 @@ public sealed class LockHold : ILockHold
         {
             if (_lost.IsCancellationRequested) return;
             stopping = _lost.CancelAsync();
-            await EndAsync().ConfigureAwait(false);
+            await EndAsync().WaitAsync(ReceiptTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
         finally
         {
@@ -204,12 +207,26 @@ public sealed class LockHold : ILockHold
         }
     }
 
+    /// <summary>
+    /// One release ends a lock, unless it waits or has children: only the end of its call withdraws the wait, and makes
+    /// orphans of persistent children. The node has the last word, since another thread may just have asked for more.
+    /// </summary>
     private async Task EndAsync()
     {
+        var isAlone = Token > 0 && !MayHaveChildren && _conversion is null or { First.IsCompleted: true };
+        if (isAlone && await AskToReleaseAsync(ReleaseScope.Alone).ConfigureAwait(false)
+            is { Answer: LockTold { Outcome: LockOutcome.Done } })
+            return;
         await Line.EndAsync(Call).ConfigureAwait(false);
-        // The end of a call has no answer. This finds no lock, and is answered when the masters have the release.
-        var receipt = await Line.AskAsync(new ReleaseLock(Call, ReleaseScope.Alone)).ConfigureAwait(false);
-        await ((Task)receipt.First).WaitAsync(ReceiptTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        // The end of a call has no answer, so a release that finds no lock brings the receipt.
+        await AskToReleaseAsync(ReleaseScope.Alone).ConfigureAwait(false);
+    }
+
+    /// <summary>The answer comes when the masters have all releases of this node.</summary>
+    private async Task<ClientTold?> AskToReleaseAsync(ReleaseScope scope)
+    {
+        var call = await Line.AskAsync(new ReleaseLock(Call, scope)).ConfigureAwait(false);
+        return await call.First.ConfigureAwait(false);
     }
 
     private void OnTold(ClientTold? told)

@@ -165,6 +165,7 @@ public abstract class LockScope : ILockScope
             name, mode, wait, options.Program, options.Owner, (uint)flags, parent?.Call ?? 0, options.Range,
             options.Priority, options.Signal);
         var hold = new LockHold(line, name, options);
+        parent?.MayHaveChildren = true;
         var outcome = await hold.TakeAsync(take, adopts ? default : cancellation, isTimed ? wait + Overtime : null)
             .ConfigureAwait(false);
         if (outcome == LockOutcome.Granted) return hold;

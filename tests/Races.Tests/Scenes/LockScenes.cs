@@ -14,6 +14,7 @@ internal static class LockScenes
         new("lock: cancel against conversion", CancelAgainstConversionAsync, "converted", "cancelled"),
         new("lock: dispose against loss", DisposeAgainstLossAsync, "lost first", "disposed first"),
         new("lock: two disposals", TwoDisposalsAsync),
+        new("lock: dispose against child", DisposeAgainstChildAsync, "child first", "disposed first"),
         new("lock: acquire against idle close", AcquireAgainstIdleCloseAsync),
         new("lock: frozen node", FrozenNodeAsync, "lost", "kept"),
     ];
@@ -93,6 +94,31 @@ internal static class LockScenes
             await hold.DisposeAsync();
             stage.Check(await CanTakeAsync(others, LockMode.ProtectedRead), "the lock is held after its disposal");
         }
+    }
+
+    /// <summary>The node refuses to release a lock alone that has just got a child.</summary>
+    private static async Task DisposeAgainstChildAsync(Stage stage)
+    {
+        var (locks, others) = (stage.NewClient().Locks, stage.NewClient().Locks);
+        var hold = await locks.AcquireAsync(Name);
+        await stage.Together(
+            stage.Sometime(async () =>
+            {
+                await hold.DisposeAsync();
+                stage.Check(await CanTakeAsync(others), "the lock is held after its disposal");
+            }),
+            stage.Sometime(async () =>
+            {
+                try
+                {
+                    await locks.AcquireAsync("child", options: hold.AsParent());
+                    stage.Saw("child first");
+                }
+                catch (Exception gone) when (gone is RequestRefusedException or NodeUnavailableException)
+                {
+                    stage.Saw("disposed first");
+                }
+            }));
     }
 
     private static async Task AcquireAgainstIdleCloseAsync(Stage stage)
