@@ -8,6 +8,7 @@ namespace Ocf.Real;
 /// </summary>
 /// <remarks>
 /// After a single asynchronous call of the socket itself, each of its events would wake two threads of the runtime.
+/// The socket stays armed from one wait to the next, which saves a system call for each request.
 /// </remarks>
 internal sealed class WatchedSocket : IDisposable
 {
@@ -19,6 +20,7 @@ internal sealed class WatchedSocket : IDisposable
     private readonly CancellationTokenRegistration _ending;
     private TaskCompletionSource? _reader;
     private TaskCompletionSource? _writer;
+    private int _armed;
     private bool _isOver;
 
     /// <param name="ending">Cancels all waits. To close the socket does not.</param>
@@ -51,8 +53,12 @@ internal sealed class WatchedSocket : IDisposable
         return waiter.Task;
     }
 
-    private void Arm() => _poller.Arm(
-        _socket.SafeHandle, _id, (_reader is null ? 0 : Libc.Readable) | (_writer is null ? 0 : Libc.Writable));
+    private void Arm()
+    {
+        var awaited = (_reader is null ? 0 : Libc.Readable) | (_writer is null ? 0 : Libc.Writable);
+        if (awaited != _armed) _poller.Arm(_socket.SafeHandle, _id, awaited);
+        _armed = awaited;
+    }
 
     private void OnReady(int events)
     {
@@ -61,10 +67,11 @@ internal sealed class WatchedSocket : IDisposable
         {
             using (_gate.Hold())
             {
+                // An event that nobody awaits any more would end every wait of the node's thread.
+                Arm();
                 // An error or a hang-up is for both.
                 if (events != Libc.Writable) (reader, _reader) = (_reader, null);
                 if (events != Libc.Readable) (writer, _writer) = (_writer, null);
-                if ((_reader ?? _writer) is not null) Arm();
             }
         }
         catch (ObjectDisposedException)

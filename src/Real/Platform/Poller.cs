@@ -48,7 +48,7 @@ internal sealed partial class Poller : IDisposable
     /// <summary>Names another socket that the reader of the first one reads, until the socket is closed.</summary>
     public void JoinFirst(SafeHandle socket) => Control(Add, socket, Libc.Readable, FirstId);
 
-    /// <param name="serve">Is given the events of the socket, once after each <see cref="Arm"/>.</param>
+    /// <param name="serve">Is given the events of the socket in each turn in which it has any.</param>
     /// <returns>The id of the socket here.</returns>
     public long Watch(SafeHandle socket, Action<int> serve)
     {
@@ -58,7 +58,8 @@ internal sealed partial class Poller : IDisposable
         return id;
     }
 
-    public void Arm(SafeHandle socket, long id, int events) => Control(Change, socket, events | Once, id);
+    /// <summary>Replaces the events to wait for. A hang-up cannot be left out, so with none it comes once.</summary>
+    public void Arm(SafeHandle socket, long id, int events) => Control(Change, socket, events == 0 ? Once : events, id);
 
     public void Forget(SafeHandle socket, long id)
     {

@@ -67,6 +67,29 @@ public sealed class PollerTests : IDisposable
         Assert.True(readable.IsCanceled);
     }
 
+    /// <summary>A session that is held up leaves its requests in the socket, and the node must still sleep.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_socket_that_nobody_awaits_stops_waking_the_poller_until_the_next_wait(bool hangsUp)
+    {
+        var (near, far) = Pair();
+        using var watched = new WatchedSocket(_poller, near, default);
+        var readable = watched.WhenReadableAsync();
+        far.Send([1]);
+        if (hangsUp) far.Dispose();
+        for (var turn = 0; turn < 3; turn++) _poller.Serve();
+        Assert.True(readable.IsCompletedSuccessfully);
+
+        // If this wait found the socket, the turn that follows would serve the new reader.
+        _poller.Wait(0);
+        readable = watched.WhenReadableAsync();
+        _poller.Serve();
+        Assert.False(readable.IsCompleted);
+        _poller.Serve();
+        Assert.True(readable.IsCompletedSuccessfully);
+    }
+
     private (Socket Near, Socket Far) Pair()
     {
         using var listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
