@@ -33,6 +33,8 @@ internal sealed record PlantedRace(string Id, string Scene, string Symptom, stri
             "Client/Groups/GroupSender.cs", "|| Volatile.Read(ref _isOver))", "|| Volatile.Read(ref _isOver) && !ON)"),
         new("a-second-disposal-outruns-the-release", "lock: two disposals", "held after its disposal",
             "Client/Locks/LockHold.cs", "await earlier.", "if (!ON) await earlier."),
+        new("a-late-callback-resumes-a-borrowed-reader", "lock: cancel against grant", "InvalidOperationException",
+            "Client/Connecting/ReaderLoan.cs", "if (_watched != reader)", "if (_watched != reader && !ON)"),
         new("a-second-disposal-outruns-the-resignation", "election: two disposals", "held after its disposal",
             "Client/Locks/Hold.cs", "await _ended.Task.", "if (!ON) await _ended.Task."),
         new("two-disposals-both-leave-a-group", "group: two disposals", nameof(ObjectDisposedException),

@@ -35,6 +35,9 @@ internal sealed class Connection : IDisposable
     /// <summary>A read waits on the thread that has begun it, and so needs no thread of the runtime.</summary>
     public bool ReadsInPlace { get; set; }
 
+    /// <summary>Null before <see cref="LendReader"/>.</summary>
+    public ReaderLoan? Reader { get; private set; }
+
     /// <summary>The bytes of the answer that was read last.</summary>
     public int LastLength { get; private set; }
 
@@ -66,6 +69,9 @@ internal sealed class Connection : IDisposable
 
     /// <summary>To reads and writes a node that is frozen for so long is one that has died.</summary>
     public void EndWhenFrozen(NodeProbe probe, TimeSpan timeout) => _watch = new(probe, _path, timeout, OnFrozen);
+
+    /// <summary>Lets a thread that asks go on with the read that waits. Called before the first read.</summary>
+    public void LendReader() => Reader = new ReaderLoan(_transport);
 
     /// <inheritdoc cref="ITransport.MakeRoom"/>
     public void MakeRoom(int bytes) => _transport.MakeRoom(bytes);
@@ -170,10 +176,13 @@ internal sealed class Connection : IDisposable
         cancellation.ThrowIfCancellationRequested();
         while (_end - _begin < length)
         {
+            var mayHaveMore = _end == _bytes.Length;
             var target = length <= _bytes.Length ? _bytes : new byte[2 * length];
             _bytes.AsSpan(_begin, _end - _begin).CopyTo(target);
             (_bytes, _begin, _end) = (target, 0, _end - _begin);
             while (ReadsInPlace && !_transport.Poll(Timeout.Infinite)) cancellation.ThrowIfCancellationRequested();
+            if (Reader is not null && !(mayHaveMore && _transport.Poll(0)))
+                await Reader.WhenReadableAsync().WaitAsync(cancellation).ConfigureAwait(false);
             _end += await _transport.ReadAsync(_bytes.AsMemory(_end), cancellation).ConfigureAwait(false);
         }
 

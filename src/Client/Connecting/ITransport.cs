@@ -25,6 +25,13 @@ internal interface ITransport : IDisposable
     /// <summary>Blocks until bytes or the end can be read. False after the timeout, which may be infinite.</summary>
     bool Poll(int microseconds);
 
+    /// <summary>
+    /// Has the pool call back once, when bytes or the end can be read or this is disposed. It replaces the callback
+    /// before, which still comes if it is on its way. Null only withdraws that one.
+    /// </summary>
+    /// <returns>False, and no exception, if it cannot watch.</returns>
+    bool TryWatch(Action? onReadable);
+
     /// <summary>Reads at least one byte.</summary>
     /// <exception cref="IOException">The connection has ended.</exception>
     ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellation);

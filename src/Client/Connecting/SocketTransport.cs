@@ -9,8 +9,10 @@ internal sealed class SocketTransport : ITransport
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
 
     private readonly NetworkStream _stream;
+    private readonly SocketWatch _watch;
 
-    public SocketTransport(Socket socket) => _stream = new NetworkStream(socket, ownsSocket: true);
+    public SocketTransport(Socket socket) =>
+        (_stream, _watch) = (new NetworkStream(socket, ownsSocket: true), new SocketWatch(socket.SafeHandle));
 
     public SafeSocketHandle Descriptor => _stream.Socket.SafeHandle;
 
@@ -71,7 +73,12 @@ internal sealed class SocketTransport : ITransport
 
     public void MakeRoom(int bytes) => _stream.Socket.SendBufferSize = bytes;
 
-    public bool Poll(int microseconds) => _stream.Socket.Poll(microseconds, SelectMode.SelectRead);
+    /// <summary>The runtime rounds a timeout down to milliseconds.</summary>
+    public bool Poll(int microseconds) => microseconds is > 0 and < 1000
+        ? _watch.Poll(microseconds)
+        : _stream.Socket.Poll(microseconds, SelectMode.SelectRead);
+
+    public bool TryWatch(Action? onReadable) => _watch.TrySet(onReadable);
 
     public ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellation) =>
         _stream.ReadAtLeastAsync(buffer, 1, throwOnEndOfStream: true, cancellation);
@@ -83,5 +90,9 @@ internal sealed class SocketTransport : ITransport
 
     public void Break() => _stream.Socket.Shutdown(SocketShutdown.Both);
 
-    public void Dispose() => _stream.Dispose();
+    public void Dispose()
+    {
+        _watch.Dispose();
+        _stream.Dispose();
+    }
 }

@@ -89,9 +89,10 @@ public sealed class ClusterLocks : LockScope, IClusterLocks
         await _connecting.WaitAsync(cancellation).ConfigureAwait(false);
         try
         {
-            if (_line?.TryUse() != true)
-                _line = new LockLine(await Link.Node.OpenSessionAsync(cancellation).ConfigureAwait(false));
-            return _line;
+            if (_line?.TryUse() == true) return _line;
+            var connection = await Link.Node.OpenSessionAsync(cancellation).ConfigureAwait(false);
+            connection.LendReader();
+            return _line = new LockLine(connection);
         }
         finally
         {

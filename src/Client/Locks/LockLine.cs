@@ -9,6 +9,9 @@ namespace Ocf.Client;
 /// </summary>
 internal sealed class LockLine
 {
+    /// <summary>A client with more open calls may be sending a burst, which must not wait for each answer.</summary>
+    private const int MaxOpenInPlace = 4;
+
     private static readonly TimeSpan Rest = TimeSpan.FromSeconds(1);
 
     private readonly Connection _connection;
@@ -19,6 +22,9 @@ internal sealed class LockLine
     private ulong _last;
     private bool _isUsed = true;
     private volatile bool _isOver;
+
+    // The call whose thread may be running the listener.
+    private volatile LockCall? _inPlace;
 
     public LockLine(Connection connection)
     {
@@ -46,18 +52,32 @@ internal sealed class LockLine
     public async ValueTask<LockCall> AskAsync(ClientRequest request, Action<ClientTold?>? listener = null)
     {
         await _writing.WaitAsync().ConfigureAwait(false);
-        try
+        var call = new LockCall(++_last, listener) { IsOfThisRelease = request is Groups.HoldPermit };
+        bool isOpen;
+        lock (_calls) isOpen = !_isOver && _calls.TryAdd(call.Number, call);
+        // Before the write, or the answer could wake another thread first.
+        var reader = isOpen ? TryBorrowReader(call) : null;
+        var written = SendAsync();
+        if (reader is not null)
         {
-            var call = new LockCall(++_last, listener) { IsOfThisRelease = request is Groups.HoldPermit };
-            bool isOpen;
-            lock (_calls) isOpen = !_isOver && _calls.TryAdd(call.Number, call);
-            if (isOpen) await WriteAsync(request, call.Number).ConfigureAwait(false);
-            else call.Abort();
-            return call;
+            reader.ReadOrReturn();
+            _inPlace = null;
         }
-        finally
+
+        await written.ConfigureAwait(false);
+        return call;
+
+        async ValueTask SendAsync()
         {
-            _writing.Release();
+            try
+            {
+                if (isOpen) await WriteAsync(request, call.Number).ConfigureAwait(false);
+                else call.Abort();
+            }
+            finally
+            {
+                _writing.Release();
+            }
         }
     }
 
@@ -76,6 +96,17 @@ internal sealed class LockLine
         {
             _writing.Release();
         }
+    }
+
+    /// <summary>Called by the one thread that may write.</summary>
+    private ReaderLoan? TryBorrowReader(LockCall call)
+    {
+        lock (_calls)
+            if (_inPlace is not null || _calls.Count > MaxOpenInPlace)
+                return null;
+        if (_connection.Reader is not { } reader || !reader.TryBorrow()) return null;
+        _inPlace = call;
+        return reader;
     }
 
     private async ValueTask WriteAsync(ClientRequest? request, ulong call)
@@ -116,7 +147,8 @@ internal sealed class LockLine
             var isFirst = call?.Receive(told) == true;
             next = ReadAsync();
             if (call is null || !isFirst) continue;
-            if (next.IsCompleted)
+            // A client that reads in place may hold a monitor, or be awaited by the other: it never runs that one.
+            if (next.IsCompleted || _inPlace is { } asking && asking != call)
             {
                 _ = Task.Run(() => call.Complete(told));
                 continue;

@@ -10,6 +10,7 @@ internal sealed class MemoryTransport : ITransport
     private readonly MemoryTransport _peer;
     private readonly List<byte> _incoming = [];
     private TaskCompletionSource? _arrival;
+    private Action? _onReadable;
     private bool _isEnded;
 
     /// <summary>Makes both ends.</summary>
@@ -45,8 +46,18 @@ internal sealed class MemoryTransport : ITransport
     public bool Poll(int microseconds)
     {
         ObjectDisposedException.ThrowIf(IsDisposed, this);
-        if (microseconds != 0) Arrival()?.Wait(microseconds < 0 ? Timeout.Infinite : microseconds / 1000);
+        if (microseconds is < 0 or >= 1000) Arrival()?.Wait(microseconds < 0 ? Timeout.Infinite : microseconds / 1000);
         lock (_gate) return IsReadable;
+    }
+
+    public bool TryWatch(Action? onReadable)
+    {
+        lock (_gate)
+        {
+            _onReadable = onReadable;
+            if (IsReadable) Wake();
+            return true;
+        }
     }
 
     public async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellation)
@@ -122,7 +133,8 @@ internal sealed class MemoryTransport : ITransport
 
     private void Wake()
     {
-        (var arrival, _arrival) = (_arrival, null);
+        (var arrival, var onReadable, _arrival, _onReadable) = (_arrival, _onReadable, null, null);
         arrival?.SetResult();
+        if (onReadable is not null) _ = Task.Run(onReadable);
     }
 }

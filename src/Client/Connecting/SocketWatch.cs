@@ -1,0 +1,115 @@
+using System.Collections.Concurrent;
+using System.Runtime.InteropServices;
+
+namespace Ocf.Client;
+
+/// <summary>
+/// A wait for a socket that can be withdrawn. That of the runtime cannot: after one read that had to wait, each event
+/// of the socket wakes two threads, also if another thread reads it. One thread waits for all sockets (epoll).
+/// </summary>
+internal sealed partial class SocketWatch(SafeHandle socket) : IDisposable
+{
+    private const int Add = 1;
+    private const int Remove = 2;
+    private const int Change = 3;
+    private const int Readable = 1;
+    private const int Once = 1 << 30;
+    private const int CloseOnExec = 0x80000;
+    private const int MaxReady = 64;
+
+    /// <summary>Of <c>struct epoll_event</c>: four bytes of events, and an id in the last eight.</summary>
+    private static readonly int EventLength =
+        RuntimeInformation.ProcessArchitecture is Architecture.X64 or Architecture.X86 ? 12 : 16;
+
+    private static readonly Lazy<int> Epoll = new(Start);
+
+    /// <summary>Each has an id of its own, so a late event finds no later callback of its socket.</summary>
+    private static readonly ConcurrentDictionary<long, Action> Callbacks = new();
+
+    private static long _lastId;
+
+    private readonly Lock _gate = new();
+    private long _id;
+    private bool _isDisposed;
+
+    /// <inheritdoc cref="ITransport.TryWatch"/>
+    public bool TrySet(Action? onReadable)
+    {
+        lock (_gate)
+        {
+            if (_isDisposed || Epoll.Value < 0) return false;
+            Callbacks.TryRemove(_id, out _);
+            var what = _id == 0 ? Add : Change;
+            _id = Interlocked.Increment(ref _lastId);
+            if (onReadable is not null) Callbacks[_id] = onReadable;
+            if (TryControl(what, onReadable is null ? Once : Readable | Once)) return true;
+            Callbacks.TryRemove(_id, out _);
+            return false;
+        }
+    }
+
+    /// <summary>Blocks for less than a second, until the socket is readable. A signal may end the wait early.</summary>
+    public bool Poll(int microseconds)
+    {
+        // If the socket is closed meanwhile, this may watch another file. The read that follows fails all the same.
+        var wanted = new PollEntry((int)socket.DangerousGetHandle(), Readable, 0);
+        return Poll(ref wanted, 1, [0, microseconds * 1000], 0) > 0;
+    }
+
+    /// <summary>Comes before the socket is closed: the kernel watches on while a child process has it.</summary>
+    public void Dispose()
+    {
+        lock (_gate)
+        {
+            if (_id != 0 && !_isDisposed) TryControl(Remove, 0);
+            _isDisposed = true;
+            Notify(_id);
+        }
+    }
+
+    /// <returns>The descriptor; negative if there is none.</returns>
+    private static int Start()
+    {
+        var epoll = OperatingSystem.IsLinux() ? Create(CloseOnExec) : -1;
+        if (epoll >= 0) new Thread(() => Serve(epoll)) { IsBackground = true, Name = "Ocf sockets" }.UnsafeStart();
+        return epoll;
+    }
+
+    private static void Serve(int epoll)
+    {
+        var events = new byte[MaxReady * EventLength];
+        while (true)
+        {
+            var ready = Wait(epoll, events, MaxReady, Timeout.Infinite);
+            for (var i = 1; i <= ready; i++) Notify(BitConverter.ToInt64(events, i * EventLength - sizeof(long)));
+        }
+    }
+
+    private static void Notify(long id)
+    {
+        if (Callbacks.TryRemove(id, out var callback)) _ = Task.Run(callback);
+    }
+
+    private bool TryControl(int what, int events)
+    {
+        Span<byte> wanted = stackalloc byte[EventLength];
+        BitConverter.TryWriteBytes(wanted, events);
+        BitConverter.TryWriteBytes(wanted[^sizeof(long)..], _id);
+        return Control(Epoll.Value, what, socket, wanted) == 0;
+    }
+
+    [LibraryImport("libc", EntryPoint = "epoll_create1")]
+    private static partial int Create(int flags);
+
+    [LibraryImport("libc", EntryPoint = "epoll_ctl")]
+    private static partial int Control(int epoll, int what, SafeHandle socket, ReadOnlySpan<byte> wanted);
+
+    [LibraryImport("libc", EntryPoint = "epoll_wait")]
+    private static partial int Wait(int epoll, Span<byte> events, int most, int milliseconds);
+
+    [LibraryImport("libc", EntryPoint = "ppoll")]
+    private static partial int Poll(ref PollEntry entries, nuint count, ReadOnlySpan<nint> timeout, nint signals);
+
+    /// <summary><c>struct pollfd</c>.</summary>
+    private readonly record struct PollEntry(int Descriptor, short Wanted, short Found);
+}
