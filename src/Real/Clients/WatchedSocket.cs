@@ -28,7 +28,7 @@ internal sealed class WatchedSocket : IDisposable
     {
         (_poller, _socket) = (poller, socket);
         _id = poller.Watch(socket.SafeHandle, OnReady);
-        _ending = ending.Register(Cancel);
+        _ending = ending.Register(Dispose);
     }
 
     /// <summary>Ends also when the client has gone.</summary>
@@ -40,8 +40,16 @@ internal sealed class WatchedSocket : IDisposable
     public void Dispose()
     {
         _ending.Unregister();
-        Cancel();
-        _poller.Forget(_socket.SafeHandle, _id);
+        TaskCompletionSource? reader, writer;
+        using (_gate.Hold())
+        {
+            if (_isOver) return;
+            (reader, writer, _reader, _writer, _isOver) = (_reader, _writer, null, null, true);
+            _poller.Forget(_socket.SafeHandle, _id);
+        }
+
+        reader?.SetCanceled();
+        writer?.SetCanceled();
     }
 
     private Task WaitAsync(ref TaskCompletionSource? waiter)
@@ -67,6 +75,8 @@ internal sealed class WatchedSocket : IDisposable
         {
             using (_gate.Hold())
             {
+                // Another thread may have disposed this since the event, and a forgotten socket cannot be armed.
+                if (_isOver) return;
                 // An event that nobody awaits any more would end every wait of the node's thread.
                 Arm();
                 // An error or a hang-up is for both.
@@ -76,19 +86,10 @@ internal sealed class WatchedSocket : IDisposable
         }
         catch (ObjectDisposedException)
         {
-            Cancel();
+            Dispose();
         }
 
         writer?.SetResult();
         reader?.SetResult();
-    }
-
-    private void Cancel()
-    {
-        TaskCompletionSource? reader, writer;
-        using (_gate.Hold())
-            (reader, writer, _reader, _writer, _isOver) = (_reader, _writer, null, null, true);
-        reader?.SetCanceled();
-        writer?.SetCanceled();
     }
 }

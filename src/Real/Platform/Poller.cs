@@ -63,7 +63,6 @@ internal sealed partial class Poller : IDisposable
 
     public void Forget(SafeHandle socket, long id)
     {
-        if (!_watchers.TryRemove(id, out _)) return;
         try
         {
             Control(Remove, socket, 0, id);
@@ -72,6 +71,8 @@ internal sealed partial class Poller : IDisposable
         {
             // The kernel has forgotten what was closed.
         }
+
+        _watchers.TryRemove(id, out _);
     }
 
     /// <summary>Ends the present wait, or the next one. Called on any thread.</summary>

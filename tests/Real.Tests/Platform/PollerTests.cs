@@ -90,6 +90,24 @@ public sealed class PollerTests : IDisposable
         Assert.True(readable.IsCompletedSuccessfully);
     }
 
+    /// <summary>A session ends in the pool, while the node's thread serves the last event of its socket.</summary>
+    [Fact]
+    public async Task A_socket_may_be_disposed_while_it_is_served()
+    {
+        var (near, far) = Pair();
+        far.Send([1]);
+        var sessions = Task.Run(() =>
+        {
+            for (var i = 0; i < 20_000; i++)
+            {
+                using var watched = new WatchedSocket(_poller, near, default);
+                _ = watched.WhenReadableAsync();
+            }
+        });
+        while (!sessions.IsCompleted) _poller.Serve();
+        await sessions;
+    }
+
     private (Socket Near, Socket Far) Pair()
     {
         using var listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
