@@ -8,6 +8,7 @@ namespace Ocf.Real;
 /// </summary>
 /// <remarks>
 /// After a single asynchronous call of the socket itself, each of its events would wake two threads of the runtime.
+/// The socket stays armed from one wait to the next, which saves a system call for each request.
 /// </remarks>
 internal sealed class WatchedSocket : IDisposable
 {
@@ -19,6 +20,7 @@ internal sealed class WatchedSocket : IDisposable
     private readonly CancellationTokenRegistration _ending;
     private TaskCompletionSource? _reader;
     private TaskCompletionSource? _writer;
+    private int _armed;
     private bool _isOver;
 
     /// <param name="ending">Cancels all waits. To close the socket does not.</param>
@@ -26,7 +28,7 @@ internal sealed class WatchedSocket : IDisposable
     {
         (_poller, _socket) = (poller, socket);
         _id = poller.Watch(socket.SafeHandle, OnReady);
-        _ending = ending.Register(Cancel);
+        _ending = ending.Register(Dispose);
     }
 
     /// <summary>Ends also when the client has gone.</summary>
@@ -38,8 +40,16 @@ internal sealed class WatchedSocket : IDisposable
     public void Dispose()
     {
         _ending.Unregister();
-        Cancel();
-        _poller.Forget(_socket.SafeHandle, _id);
+        TaskCompletionSource? reader, writer;
+        using (_gate.Hold())
+        {
+            if (_isOver) return;
+            (reader, writer, _reader, _writer, _isOver) = (_reader, _writer, null, null, true);
+            _poller.Forget(_socket.SafeHandle, _id);
+        }
+
+        reader?.SetCanceled();
+        writer?.SetCanceled();
     }
 
     private Task WaitAsync(ref TaskCompletionSource? waiter)
@@ -51,8 +61,12 @@ internal sealed class WatchedSocket : IDisposable
         return waiter.Task;
     }
 
-    private void Arm() => _poller.Arm(
-        _socket.SafeHandle, _id, (_reader is null ? 0 : Libc.Readable) | (_writer is null ? 0 : Libc.Writable));
+    private void Arm()
+    {
+        var awaited = (_reader is null ? 0 : Libc.Readable) | (_writer is null ? 0 : Libc.Writable);
+        if (awaited != _armed) _poller.Arm(_socket.SafeHandle, _id, awaited);
+        _armed = awaited;
+    }
 
     private void OnReady(int events)
     {
@@ -61,27 +75,21 @@ internal sealed class WatchedSocket : IDisposable
         {
             using (_gate.Hold())
             {
+                // Another thread may have disposed this since the event, and a forgotten socket cannot be armed.
+                if (_isOver) return;
+                // An event that nobody awaits any more would end every wait of the node's thread.
+                Arm();
                 // An error or a hang-up is for both.
                 if (events != Libc.Writable) (reader, _reader) = (_reader, null);
                 if (events != Libc.Readable) (writer, _writer) = (_writer, null);
-                if ((_reader ?? _writer) is not null) Arm();
             }
         }
         catch (ObjectDisposedException)
         {
-            Cancel();
+            Dispose();
         }
 
         writer?.SetResult();
         reader?.SetResult();
-    }
-
-    private void Cancel()
-    {
-        TaskCompletionSource? reader, writer;
-        using (_gate.Hold())
-            (reader, writer, _reader, _writer, _isOver) = (_reader, _writer, null, null, true);
-        reader?.SetCanceled();
-        writer?.SetCanceled();
     }
 }

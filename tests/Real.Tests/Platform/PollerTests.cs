@@ -26,7 +26,8 @@ public sealed class PollerTests : IDisposable
         }).ToArray();
         var (network, peer) = Pair();
         var reads = 0;
-        _poller.WatchFirst(network.SafeHandle, () => reads += network.Receive(new byte[1]));
+        // A full turn reads it whether or not something has come.
+        _poller.WatchFirst(network.SafeHandle, () => reads += network.Available > 0 ? network.Receive(new byte[1]) : 0);
         peer.Send([1]);
         _poller.Serve();
         Assert.Equal((1, Poller.MaxReady), (reads, clients.Count(each => each.IsCompleted)));
@@ -65,6 +66,47 @@ public sealed class PollerTests : IDisposable
         readable = watched.WhenReadableAsync();
         ending.Cancel();
         Assert.True(readable.IsCanceled);
+    }
+
+    /// <summary>A session that is held up leaves its requests in the socket, and the node must still sleep.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_socket_that_nobody_awaits_stops_waking_the_poller_until_the_next_wait(bool hangsUp)
+    {
+        var (near, far) = Pair();
+        using var watched = new WatchedSocket(_poller, near, default);
+        var readable = watched.WhenReadableAsync();
+        far.Send([1]);
+        if (hangsUp) far.Dispose();
+        for (var turn = 0; turn < 3; turn++) _poller.Serve();
+        Assert.True(readable.IsCompletedSuccessfully);
+
+        // If this wait found the socket, the turn that follows would serve the new reader.
+        _poller.Wait(0);
+        readable = watched.WhenReadableAsync();
+        _poller.Serve();
+        Assert.False(readable.IsCompleted);
+        _poller.Serve();
+        Assert.True(readable.IsCompletedSuccessfully);
+    }
+
+    /// <summary>A session ends in the pool, while the node's thread serves the last event of its socket.</summary>
+    [Fact]
+    public async Task A_socket_may_be_disposed_while_it_is_served()
+    {
+        var (near, far) = Pair();
+        far.Send([1]);
+        var sessions = Task.Run(() =>
+        {
+            for (var i = 0; i < 20_000; i++)
+            {
+                using var watched = new WatchedSocket(_poller, near, default);
+                _ = watched.WhenReadableAsync();
+            }
+        });
+        while (!sessions.IsCompleted) _poller.Serve();
+        await sessions;
     }
 
     private (Socket Near, Socket Far) Pair()
