@@ -9,6 +9,7 @@ internal static partial class DlmSettings
 
     private const string Needed = "enable_fencing|enable_quorum_lockspace|repeat_failed_fencing";
     private const string MustWait = "but the DLM must wait for Ocf's quorum and fencing; remove it";
+    private const string OnlyOcfFences = "but only Ocf may fence; move it to 'fencing' in the cluster file";
 
     /// <param name="arguments">The agent's parameter <c>args</c>.</param>
     /// <param name="file">The lines of <see cref="Path"/>.</param>
@@ -16,20 +17,25 @@ internal static partial class DlmSettings
     {
         if (DisablingArgument().Match(arguments) is { Success: true } found)
             return $"'args' has '{found.Value}', {MustWait}";
+        if (DeviceArgument().Match(arguments) is { Success: true } device)
+            return $"'args' has '{device.Value}', {OnlyOcfFences}";
         foreach (var (index, line) in file.Select(each => each.Trim()).Index())
         {
             if (DisablingLine().IsMatch(line)) return $"{Path}:{index + 1} has '{line}', {MustWait}";
             // The line is not quoted, because it may have a password.
-            if (DeviceLine().IsMatch(line))
-                return $"{Path}:{index + 1} sets up a fence device, but only Ocf may fence; move it to 'fencing' in "
-                    + "the cluster file";
+            if (DeviceLine().IsMatch(line)) return $"{Path}:{index + 1} sets up a fence device, {OnlyOcfFences}";
         }
 
         return null;
     }
 
-    [GeneratedRegex($@"(?<!\S)(-f|--({Needed}))[\s=]*0+(?!\d)")]
+    /// <summary>After "--" the daemon would ignore the options that Ocf appends.</summary>
+    [GeneratedRegex($@"(?<!\S)((-f|--({Needed}))[\s=]*0+(?!\d)|--(?!\S))")]
     private static partial Regex DisablingArgument();
+
+    /// <summary><c>--fence_all</c> and <c>--unfence_all</c>, which the daemon also accepts abbreviated.</summary>
+    [GeneratedRegex(@"(?<!\S)--(fe\w*\b(?!(=|\s+)dlm_stonith(?!\S))|u\w*)")]
+    private static partial Regex DeviceArgument();
 
     /// <summary>The daemon reads a word, even "yes", as zero.</summary>
     [GeneratedRegex($@"^({Needed})\b(?!\s*=\s*0*[1-9])")]

@@ -9,6 +9,7 @@ public sealed class DlmSettingsTests
     [InlineData("-s 0 -q 0 -f 1", "# enable_fencing=0")]
     [InlineData("--enable_startup_fencing 0", "enable_fencing=1")]
     [InlineData("", "fence_all dlm_stonith")]
+    [InlineData("--foreground --fence_all dlm_stonith --fence_all=dlm_stonith", "")]
     [InlineData("", "post_join_delay=0")]
     public void What_leaves_the_fencing_to_Ocf_is_accepted(string arguments, string line) =>
         Assert.Null(DlmSettings.ObjectionTo(arguments, [line]));
@@ -18,8 +19,18 @@ public sealed class DlmSettingsTests
     [InlineData("-f0")]
     [InlineData("--enable_fencing=0")]
     [InlineData("--enable_quorum_lockspace 0")]
+    [InlineData("--")]
     public void An_argument_that_ends_the_wait_is_named(string argument) =>
         Assert.StartsWith($"'args' has '{argument}'", DlmSettings.ObjectionTo($"-K {argument} -s 0", []));
+
+    [Theory]
+    [InlineData("--fence_all", " /bin/true")]
+    [InlineData("--fence_all", "=/bin/true")]
+    [InlineData("--fence_all", " dlm_stonith.old")]
+    [InlineData("--fence", " /bin/true")]
+    [InlineData("--unfence_all", "")]
+    public void An_argument_that_replaces_the_helper_is_named(string option, string value) => Assert.StartsWith(
+        $"'args' has '{option}', but only Ocf may fence", DlmSettings.ObjectionTo($"-K {option}{value} -s 0", []));
 
     [Theory]
     [InlineData("enable_fencing = 0")]
