@@ -24,6 +24,9 @@ public sealed record MachineFacts(string Version, IReadOnlyList<string> Missing,
     /// <summary>The host names of nodes that have no address now, each with the reason.</summary>
     internal IReadOnlyList<string> Unresolved { get; init; } = [];
 
+    /// <summary>The IP addresses in use for the node with a number, by network.</summary>
+    internal Func<int, IReadOnlyList<string>> AddressesOf { get; init; } = static _ => [];
+
     /// <summary>When the configuration was changed, in seconds since 1970, and by whom.</summary>
     public (long At, string By) LastChange { get; init; } = (0, "");
 }

@@ -96,6 +96,7 @@ internal static class FeatureLevel
     public const int OrderedShutdown = 5; // At a stop of the cluster, replicas wait for the node of their primary
     public const int Reprobes = 5; // What is managed again waits for its probes on all nodes
     public const int Renames = 5; // Commands and promotion scores follow a rename or a regrouping
+    public const int Addresses = 5; // `libcfg` gives the addresses that the node uses, and resolves no host name
     public const int Findings = 5; // Members report findings with codes, and the gauges that conditions ask for
     public const int DatabaseProcedures = 5; // `ocf database`, and the settings, slots and archive of each copy
 }

@@ -52,5 +52,21 @@ internal sealed partial record InventoryPart(
     internal override bool IsObservation => true;
 }
 
+/// <summary>Which IP addresses does this node use for a node? Answered at once, by this node alone.</summary>
+[Wire(44, 4), Since(FeatureLevel.Addresses)]
+internal sealed partial record GetAddresses([Max(NodeSet.Capacity - 1)] int Number) : HostedRequest
+{
+    public override ClientAccess Needs => ClientAccess.Administer;
+}
+
+/// <summary>The answer to a <see cref="GetAddresses"/>.</summary>
+/// <param name="Addresses">By network, up to the first in which the node's host name has not resolved.</param>
+[Wire(44, 5), Since(FeatureLevel.Addresses)]
+internal sealed partial record AddressesTold(
+    [Max(Configuration.ClusterConfiguration.MaxNetworks, 64)] IReadOnlyList<string> Addresses) : ClientAnswer
+{
+    internal override bool IsObservation => true;
+}
+
 /// <summary>From the host: there are changes that the watching clients have not been sent.</summary>
 internal sealed record ChangesRecorded : Event;

@@ -85,6 +85,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
     private readonly FenceRunner _power;
     private readonly NodeEvents? _events;
     private CarrierWatch _carrier;
+    private EndPoints _endPoints;
     private int _ended;
 
     public RealNode(
@@ -93,7 +94,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
         RealNodePlace place,
         NodeEvents? events = null)
     {
-        (Self, _events) = (self, events);
+        (Self, _events, _endPoints) = (self, events, place.EndPoints);
         var name = configuration.NameOf(self);
         Clock = new RealClock(place.Time);
         Pump = new NodePump(Clock, name);
@@ -355,6 +356,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
         [.. Network.Refused.Recent.Select(new StrangerText(Configuration).Of)])
     {
         Unresolved = Unresolved,
+        AddressesOf = _endPoints.AddressesOf,
         Findings =
         [
             .. Secrets.Exposed.Select(fault => SecretExposed.Of(fault)),
@@ -376,6 +378,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
     {
         var slower = next.Token > Configuration.Timing.Token ? next : Configuration.Timing;
         Network.Move(addresses, slower.TakeUp, Pump.Poller);
+        _endPoints = addresses.EndPoints;
         if (_carrier.Addresses.SequenceEqual(OwnAddresses(addresses.EndPoints))) return;
         _carrier.Dispose();
         Pump.PostCommand(new CarrierChanged(true)); // A new watch tells only of a loss.

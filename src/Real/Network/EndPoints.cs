@@ -16,6 +16,12 @@ internal sealed class EndPoints(params IReadOnlyList<IReadOnlyList<IPEndPoint?>>
     /// <exception cref="ConfigurationFault">The node could not reach some other one from there.</exception>
     public IPEndPoint[] Of(NodeId node) => [.. Networks.Select(network => OwnOf(node, network))];
 
+    /// <summary>Those of the node with that number, by network. They end before the first that is not known.</summary>
+    public string[] AddressesOf(int number) =>
+    [
+        .. Networks.Select(network => $"{network.ElementAtOrDefault(number)?.Address}").TakeWhile(each => each != ""),
+    ];
+
     private static IPEndPoint OwnOf(NodeId node, IReadOnlyList<IPEndPoint?> network)
     {
         var own = network[node.Index] ?? throw new ArgumentException("this node has no address", nameof(node));

@@ -21,6 +21,21 @@ public sealed class CorosyncToolTests
     }
 
     [Fact]
+    public void The_addresses_of_a_node_are_those_that_the_cluster_uses_whatever_the_resolver_says()
+    {
+        const string nodes = "nodes: {n1: {address: first}, n2: {address: second}}\nquorum: {two-node: true}";
+        using var cluster = new Cluster(2, nodes, start: false);
+        cluster[1].Run(@"printf '127.0.1.1 first\n10.78.0.1 first\n10.78.0.2 second\n' >> /etc/hosts");
+        cluster[2].Run(@"printf '10.78.0.1 first\n10.78.0.2 second\n' >> /etc/hosts");
+        cluster.StartNode(1);
+        cluster.StartNode(2);
+        cluster.AwaitQuorum();
+        cluster[1].Run("kept=$(grep -v second /etc/hosts); echo \"$kept\" > /etc/hosts");
+        Assert.Equal("10.78.0.1", cluster[1].Run($"{OnOcf} corosync-cfgtool -a 1").Trim());
+        Assert.Equal("10.78.0.2", cluster[1].Run($"{OnOcf} corosync-cfgtool -a 2").Trim());
+    }
+
+    [Fact]
     public void Clients_follow_a_partition_and_get_errors_from_a_killed_node()
     {
         var program = Installed.Compile("tracker.c", "-lquorum -lvotequorum -lcmap -lcfg");

@@ -24,7 +24,11 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
         Interface = typeof(IMonitoring),
         RunsOnRemoteNodes = true,
         Create = _ => new MonitoringService(isBuiltIn),
-        Messages = [WatchChanges.Wire, ChangeBatch.Wire, GetInventory.Wire, InventoryPart.Wire],
+        Messages =
+        [
+            WatchChanges.Wire, ChangeBatch.Wire, GetInventory.Wire, InventoryPart.Wire, GetAddresses.Wire,
+            AddressesTold.Wire,
+        ],
         Hears = [typeof(ChangesRecorded), typeof(CallEnded)],
         Commands = [typeof(ChangesRecorded), typeof(CallEnded)],
     };
@@ -47,6 +51,9 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
             case GetInventory request:
                 var parts = _inventory?.Read(request.Host.Stack, input.Now) ?? [new InventoryPart(null, [], [])];
                 foreach (var (i, part) in parts.Index()) effects.Answer(request.Call, part, i == parts.Count - 1);
+                break;
+            case GetAddresses request:
+                effects.Answer(request.Call, new AddressesTold(request.Host.Machine.AddressesOf(request.Number)));
                 break;
             case WatchChanges request:
                 OnWatch(request, effects);

@@ -1,4 +1,5 @@
 using System.Net;
+using Ocf.Monitoring;
 using Ocf.Nodes;
 
 namespace Ocf.Native;
@@ -11,11 +12,18 @@ internal sealed unsafe class CfgHandle(nint onShutdown) : NodeHandle
     private ulong? _watch;
     private LeaveStepTold _step = new(LeaveStep.Staying, 0);
 
-    public CfgAddress[] GetAddresses(uint id) =>
-    [
-        .. from host in ReadConfiguration().Nodes[ReadNodes().Get(id).Number].Addresses
-           select new CfgAddress(Dns.GetHostAddresses(host)[0]),
-    ];
+    /// <summary>
+    /// The kernel's DLM connects to these. A lookup here could give 127.0.1.1, another address family, or no answer, so
+    /// the node says what it uses.
+    /// </summary>
+    public CfgAddress[] GetAddresses(uint id)
+    {
+        var number = ReadNodes().Get(id).Number;
+        var found = AskAddresses(number) ?? ReadConfiguration().Nodes[number].Addresses.Select(Resolve);
+        return found.Select(each => new CfgAddress(each)).ToArray() is [_, ..] addresses
+            ? addresses
+            : throw new CsException(CsError.NotExist, $"the host name of node {id} has not resolved");
+    }
 
     public CfgNodeStatus GetStatus(uint id, int version)
     {
@@ -69,6 +77,23 @@ internal sealed unsafe class CfgHandle(nint onShutdown) : NodeHandle
             Begin(new FinishLeaveStep(watch, _step.Number, agrees ? "" : "stop it first"), _ => { });
         }
     }
+
+    /// <summary>Null for an earlier release. That ends the connection, so the request has one of its own.</summary>
+    private static IEnumerable<IPAddress>? AskAddresses(int number)
+    {
+        using var connection = new CfgHandle(0);
+        try
+        {
+            return connection.Ask<AddressesTold>(new GetAddresses(number)).Addresses.Select(IPAddress.Parse);
+        }
+        catch (CsException unknown) when (unknown.Error == CsError.NotSupported)
+        {
+            return null;
+        }
+    }
+
+    private static IPAddress Resolve(string host) =>
+        Dns.GetHostAddresses(host).OrderBy(IPAddress.IsLoopback).ThenBy(each => each.AddressFamily).First();
 
     private void OnStep(LeaveStepTold told)
     {
