@@ -77,12 +77,16 @@ internal static class ChangeCommand
         foreach (var each in commands)
         {
             var previews = new Previews($"{each}", socket, terminal, stop);
+            var risks = await RisksOfAsync(each, socket, stop);
             if (isDryRun)
             {
-                Previews.Print($"{each}", WithOptions(each, await previews.GetAsync(PreviewOf(each))), terminal);
+                var preview = WithOptions(each, await previews.GetAsync(PreviewOf(each)));
+                preview = preview with { Consequences = [.. preview.Consequences, .. risks] };
+                Previews.Print($"{each}", preview, terminal);
                 continue;
             }
 
+            Previews.Confirm($"{each}", risks, terminal);
             if (MayHarm(each.Action)) await previews.GuardAsync(PreviewOf(each));
             // No data is given up before the operator has been shown the loss.
             if (each.Action == OperatorAction.ForcePromote)
@@ -116,6 +120,27 @@ internal static class ChangeCommand
         var why = silent is [_, ..] ? $"no report from {string.Join(", ", silent)}" : "no status from this node";
         throw new CommandFailure(
             ExitCode.Indeterminate, $"{command}: accepted, but not known to be done: {why}; see 'ocf status'");
+    }
+
+    /// <summary>
+    /// Read from the status and not from a dry run, because after the upgrade of a package the node still runs the
+    /// earlier release. Without a status the command goes on, and reports the same fault.
+    /// </summary>
+    private static async Task<Consequence[]> RisksOfAsync(ClusterCommand command, string socket, CancellationToken stop)
+    {
+        if (command.Action != OperatorAction.Maintenance) return [];
+        try
+        {
+            var status = await LocalNode.StatusAsync(socket, stop);
+            var node = command.Node is { } named ? status.Spell(named) : status.Details.Node;
+            return status.Resources.Any(each => each.Agent == KernelDlm.Agent && each.MayBeOn(node))
+                ? [Consequences.OfMaintainedDlm(node)]
+                : [];
+        }
+        catch (CommandFailure)
+        {
+            return [];
+        }
     }
 
     /// <summary>A node that is locked ends, and then gives no status.</summary>

@@ -17,6 +17,7 @@ internal static class Consequences
         if (!run.Fenced.IsEmpty) yield return OfFencing(run.Fenced, cluster);
         if (((after.Leaving | (after.Locked - run.Before.Locked)) & after.Members) is { IsEmpty: false } kept)
             yield return OfKept(kept, cluster);
+        foreach (var each in OfDetachedDlm(run)) yield return each;
         var down = Lost(run, (table, index) => table.RunningOn(index));
         var demoted = Lost(run, (table, index) => table.In(index, ResourceState.Promoted)).Except(down).ToList();
         if (down.Count > 0) yield return new(Consequence.Outage, $"run {List(down)} on no node", true);
@@ -46,6 +47,7 @@ internal static class Consequences
 
         if (List(run.LeftRunning.Select(each => $"{each.Resource} on {each.Node}")) is not "" and var left)
             yield return new(Consequence.Node, $"leave {left} running", IsHarmful: false);
+        foreach (var each in OfDetachedDlm(run)) yield return each;
         if (!run.Fenced.IsEmpty) yield return OfFencing(run.Fenced, cluster);
         if (!run.After.Members.IsEmpty) yield return OfKept(run.After.Members, cluster);
         if (List(LeasedTickets(run)) is not "" and var lost) yield return OfLostTickets(lost);
@@ -78,6 +80,26 @@ internal static class Consequences
 
     public static Consequence OfAllClients() =>
         new(Consequence.Clients, "interrupt the locks, elections and groups of any clients on all nodes", true);
+
+    /// <summary>The maintenance does no harm, but the restart does for which it is usually meant.</summary>
+    public static Consequence OfMaintainedDlm(string node) => new(
+        Consequence.Outage,
+        $"block the kernel's DLM on all nodes until {node} is fenced, if Ocf stops there during the maintenance; "
+        + "to restart or upgrade Ocf, use 'systemctl restart ocf' without maintenance", true);
+
+    /// <summary><c>dlm_controld</c> ends with its connection to the node, and the kernel keeps the locks.</summary>
+    private static IEnumerable<Consequence> OfDetachedDlm(DryRun run)
+    {
+        var cluster = run.Before.Configuration;
+        var nodes = from dlm in cluster.Resources.Where(KernelDlm.IsController)
+            from step in run.LeftRunning
+            where step.Resource == dlm.Id && run.Detached.Select(cluster.NameOf).Contains(step.Node)
+            select step.Node;
+        if (List(nodes) is not "" and var names)
+            yield return new(
+                Consequence.Outage,
+                $"block the kernel's DLM until the fencing of {names}; first let the cluster manage it again", true);
+    }
 
     private static Consequence OfLostTickets(string ids) =>
         new(Consequence.Site, $"lose the ticket {ids}, so that another site may start its resources", true);
