@@ -3,7 +3,7 @@ using System.Globalization;
 
 namespace Ocf.Cli;
 
-/// <summary><c>ocf report</c>: a support archive of this node, as <c>crm_report</c> makes one.</summary>
+/// <summary><c>ocf report</c>: a support archive of this node or of all, as <c>crm_report</c> makes one.</summary>
 internal static class ReportCommand
 {
     /// <param name="run">Runs another command of this program.</param>
@@ -22,31 +22,51 @@ internal static class ReportCommand
         {
             Description = "Start of the journal, as for journalctl (default: yesterday)", HelpName = "TIME",
         };
-        var socket = LocalNode.SocketOption();
-        var command = new Command("report", "Collect a support archive of this node, without secrets")
+        var all = new Option<bool>("--all") { Description = "Also the other nodes, by SSH, with one timeline" };
+        var ssh = new Option<string?>("--ssh")
         {
-            file, config, log, since, socket,
+            Description = "The login for --all, such as 'ssh admin@{node} sudo' (default: ssh to {address})",
+            HelpName = "COMMAND",
+        };
+        var socket = LocalNode.SocketOption();
+        var command = new Command("report", "Collect a support archive of this node or of all, without secrets")
+        {
+            file, config, log, since, all, ssh, socket,
         };
         command.SetAction((parsed, stop) => ClientCommand.RunAsync(
             async () =>
             {
-                if (parsed.GetValue(log) is not null && parsed.GetValue(since) is not null)
+                var (logFile, login, path) = (parsed.GetValue(log), parsed.GetValue(ssh), parsed.GetValue(file));
+                if (logFile is not null && parsed.GetValue(since) is not null)
                     throw new CommandFailure(ExitCode.Usage, "--since applies to the journal only: omit it or --log");
+                if (login is not null && !(parsed.GetValue(all) && NamesNode(login)))
+                    throw new CommandFailure(ExitCode.Usage, "--ssh needs --all, and {node} or {address} in it");
+                var (clusterFile, start) = (parsed.GetRequiredValue(config), parsed.GetValue(since) ?? "yesterday");
                 var report = new SupportReport(run, stop);
                 await report.AddNodeAsync(parsed.GetValue(socket));
-                report.AddClusterFile(parsed.GetRequiredValue(config));
-                await report.AddLogAsync(parsed.GetValue(log), parsed.GetValue(since) ?? "yesterday");
-                Save(report, parsed.GetValue(file), terminal);
-                return ExitCode.Success;
+                report.AddClusterFile(clusterFile);
+                await report.AddLogAsync(logFile, start);
+                if (!parsed.GetValue(all))
+                    return Save(report.IsEmpty ? null : report.Files(), report.Gaps, path, terminal);
+                string[] options = logFile is null ? ["--since", start] : ["--log", Absolute(logFile)];
+                using var remote = new RemoteReports(
+                    login ?? RemoteReports.UsualLogin, ["--config", Absolute(clusterFile), .. options]);
+                var whole = new ClusterReport(report, terminal.Error);
+                await whole.GatherAsync(remote, stop);
+                return Save(whole.IsEmpty ? null : whole.Files(), whole.Gaps, path, terminal);
             },
             stop));
         return command;
     }
 
-    private static void Save(SupportReport report, string? path, Terminal terminal)
+    private static bool NamesNode(string login) => login.Contains("{node}") || login.Contains("{address}");
+
+    private static string Absolute(string path) => Path.Combine(Environment.CurrentDirectory, path);
+
+    private static int Save(IEnumerable<ReportFile>? files, List<string> gaps, string? path, Terminal terminal)
     {
-        foreach (var gap in report.Gaps) terminal.Error.WriteLine($"warning: the report lacks {gap}");
-        if (report.IsEmpty) throw new CommandFailure(ExitCode.NotConnected, "there is nothing to report");
+        foreach (var gap in gaps) terminal.Error.WriteLine($"warning: the report lacks {gap}");
+        if (files is null) throw new CommandFailure(ExitCode.NotConnected, "there is nothing to report");
         var name = string.Create(
             CultureInfo.InvariantCulture, $"ocf-report-{Environment.MachineName}-{DateTime.UtcNow:yyyyMMdd-HHmmss}");
         path ??= $"{name}.tar.gz";
@@ -55,8 +75,9 @@ internal static class ReportCommand
         {
             if (stream is FileStream created && !OperatingSystem.IsWindows())
                 File.SetUnixFileMode(created.SafeFileHandle, UnixFileMode.UserRead | UnixFileMode.UserWrite);
-            report.Write(stream, name);
+            ReportArchive.Write(stream, name, files);
         });
         terminal.Output.WriteLine(path);
+        return ExitCode.Success;
     }
 }

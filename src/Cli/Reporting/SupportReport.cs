@@ -1,5 +1,3 @@
-using System.Formats.Tar;
-using System.IO.Compression;
 using System.Runtime.InteropServices;
 using System.Text;
 using Ocf.Client;
@@ -15,16 +13,23 @@ namespace Ocf.Cli;
 /// <param name="run">Runs another command of this program.</param>
 internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<int>> run, CancellationToken stop)
 {
+    public const string Log = "node.log";
+
     private const int MaxLogBytes = 16 << 20;
     private const int MaxTraces = 50;
 
     private readonly Redactor _redactor = new();
     private readonly SortedDictionary<string, string> _files = new(StringComparer.Ordinal);
-    private bool _knowsSecrets;
 
     public List<string> Gaps { get; } = [];
 
     public bool IsEmpty => _files.Count == 0;
+
+    /// <summary>The name of the node; empty if it does not answer.</summary>
+    public string Node { get; private set; } = "";
+
+    /// <summary>The one in force, or else the one on disk, with its secrets; null if there is none.</summary>
+    public byte[]? ClusterFile { get; private set; }
 
     /// <exception cref="RequestRefusedException">The user is no administrator.</exception>
     public async Task AddNodeAsync(string? socket)
@@ -38,8 +43,9 @@ internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<i
             await AddOutputAsync("status.json", "status", "-o", "json", "--socket", path);
             await AddOutputAsync("liveness.txt", "node", "liveness", "--socket", path);
             var status = await LocalNode.StatusAsync(path, stop);
+            Node = status.Details.Node;
             var failed = status.Resources.Where(
-                each => each.Instances.Any(one => one.Node == status.Details.Node && one.Reason != ""));
+                each => each.Instances.Any(one => one.Node == Node && one.Reason != ""));
             foreach (var resource in failed.Take(MaxTraces))
                 await AddOutputAsync($"traces/{resource.Id}.txt", "resource", "trace", resource.Id, "--socket", path);
         }
@@ -72,8 +78,9 @@ internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<i
     {
         try
         {
-            if (!_knowsSecrets) throw new IOException("its secrets are unknown without the cluster file; see --config");
-            _files["node.log"] = file is null ? await ReadJournalAsync(since) : ReadTail(file);
+            if (ClusterFile is null)
+                throw new IOException("its secrets are unknown without the cluster file; see --config");
+            _files[Log] = file is null ? await ReadJournalAsync(since) : ReadTail(file);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or NotSupportedException)
         {
@@ -81,19 +88,15 @@ internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<i
         }
     }
 
-    public void Write(Stream stream, string folder)
+    public string Redact(string text) => _redactor.RedactText(text);
+
+    public List<ReportFile> Files()
     {
         _files["summary.txt"] = $"ocf {VersionAction.Version} on {Environment.MachineName}, {DateTimeOffset.UtcNow:u}\n"
             + $"{RuntimeInformation.OSDescription}, kernel {Environment.OSVersion.Version}, "
             + $"{RuntimeInformation.OSArchitecture}, {Words.Count(Environment.ProcessorCount, "processor")}\n"
             + string.Concat(Gaps.Select(gap => $"missing: {gap}\n"));
-        using var packed = new GZipStream(stream, CompressionLevel.Optimal, leaveOpen: true);
-        using var archive = new TarWriter(packed);
-        foreach (var (name, text) in _files)
-            archive.WriteEntry(new PaxTarEntry(TarEntryType.RegularFile, $"{folder}/{name}")
-            {
-                DataStream = new MemoryStream(Encoding.UTF8.GetBytes(_redactor.RedactText(text))),
-            });
+        return [.. _files.Select(each => new ReportFile(each.Key, Redact(each.Value)))];
     }
 
     private async Task AddReplicatedAsync(Cluster node, CancellationToken limit)
@@ -122,7 +125,7 @@ internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<i
     private void AddConfiguration(string name, byte[] file, string header = "")
     {
         if (_redactor.RedactClusterFile(Encoding.UTF8.GetString(file).TrimStart('\ufeff')) is { } text)
-            (_files[name], _knowsSecrets) = (header + text, true);
+            (_files[name], ClusterFile) = (header + text, ClusterFile ?? file);
         else Gaps.Add($"{name}: it is not valid YAML; see 'ocf config check'");
     }
 
@@ -136,7 +139,8 @@ internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<i
     private static async Task<string> ReadJournalAsync(string since)
     {
         using var children = new ChildRunner();
-        string[] call = ["journalctl", "--unit=ocf", "--quiet", "--utc", "--output=short-iso", $"--since={since}"];
+        string[] call =
+            ["journalctl", "--unit=ocf", "--quiet", "--utc", "--output=short-iso-precise", $"--since={since}"];
         var path = $"PATH={Environment.GetEnvironmentVariable("PATH")}";
         var result = await children.RunAsync(
             new ChildSpec("/usr/bin/env", call, [path], "", TimeSpan.FromMinutes(1), true) { MaxOutput = MaxLogBytes });

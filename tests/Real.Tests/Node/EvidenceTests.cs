@@ -52,6 +52,35 @@ public sealed class EvidenceTests : ChangingCluster
     }
 
     [Fact]
+    public async Task A_report_of_all_nodes_has_one_timeline_and_names_the_node_that_it_lacks()
+    {
+        var text = Text("a b c", "web", Network).Replace("state: web", "state: web, password: sesame-plain");
+        await StartAsync("a b", text);
+        Folder.Script("bin/ocf", $"exec {OcfProgram.Tested} \"$@\"");
+        Folder.Script("bin/journalctl", $"cat {Folder.At("journal-")}$NODE; echo \"$*\"");
+        Folder.Script("bin/ssh", $"""
+            if [ $1 = c ]; then echo 'ssh: No route to host' >&2; exit 255; fi
+            printf 'Welcome'; NODE=$1 OCF_SOCKET={Folder.Path}/$1.sock exec sh -c "$2"
+            """);
+        File.WriteAllText(Folder.At("journal-a"), "2027-01-01T10:00:01.5+0000 one\n2027-01-01T10:00:03+0000 three\n");
+        File.WriteAllText(Folder.At("journal-b"), "2027-01-01T10:00:02+00:00 two sesame-plain\n");
+        const string since = "it's $now";
+        using var run = new OcfProgram(
+            "env", new DirectoryInfo(Folder.Path), $"PATH={Folder.At("bin")}:/usr/bin:/bin", "NODE=a", "ocf", "report",
+            "all.tar.gz", "--all", "--ssh", "ssh {node}", "--since", since, "--config", "a/cluster.yaml",
+            "--socket", Socket);
+        Assert.True(await run.EndAsync(240) == 0, $"{run}");
+        Assert.Equal("warning: the report lacks node c: ssh: No route to host\n", run.Error);
+        var report = Unpack(Folder.At("all.tar.gz"));
+        Assert.All(report.Values, content => Assert.DoesNotContain("sesame", content));
+        Assert.Contains("missing: node c: ssh: No route to host", report["summary.txt"]);
+        Assert.Matches(@"(?s)^a \| \S+ one\nb \| \S+ two \(hidden\)\n.*a \| \S+ three\n", report["timeline.log"]);
+        Assert.Contains($"--since={since}\n", report["b/node.log"]);
+        Assert.Matches("\"local\": ?\"a\"", report["a/status.json"]);
+        Assert.Matches("\"local\": ?\"b\"", report["b/status.json"]);
+    }
+
+    [Fact]
     public async Task A_world_readable_password_has_a_warning_until_that_is_fixed()
     {
         var secret = Folder.At("secret");
@@ -104,13 +133,19 @@ public sealed class EvidenceTests : ChangingCluster
 
     private async Task<Dictionary<string, string>> ReportAsync()
     {
-        var (path, log, files) = (Folder.At("report.tar.gz"), Folder.At("log"), new Dictionary<string, string>());
+        var (path, log) = (Folder.At("report.tar.gz"), Folder.At("log"));
         File.WriteAllText(log, Nodes["a"].Error);
         await RunAsync("report", path, "--config", Folder.At("a/cluster.yaml"), "--log", log);
+        return Unpack(path);
+    }
+
+    private static Dictionary<string, string> Unpack(string path)
+    {
+        var files = new Dictionary<string, string>();
         Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(path));
         using var archive = new TarReader(new GZipStream(File.OpenRead(path), CompressionMode.Decompress));
         while (archive.GetNextEntry() is { } entry)
-            files[Path.GetFileName(entry.Name)] = new StreamReader(entry.DataStream ?? Stream.Null).ReadToEnd();
+            files[entry.Name.Split('/', 2)[1]] = new StreamReader(entry.DataStream ?? Stream.Null).ReadToEnd();
         return files;
     }
 }

@@ -1,0 +1,91 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Real;
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary>
+/// The reports of all nodes, each in a folder, and one timeline of their logs. Each node removes its own secrets, since
+/// only it can read its parameter files.
+/// </summary>
+/// <param name="local">It names the nodes.</param>
+internal sealed class ClusterReport(SupportReport local, TextWriter warnings)
+{
+    /// <summary>The nodes share this evenly.</summary>
+    private const int MaxLength = 192 << 20;
+
+    private const int MaxLogins = 8;
+
+    private readonly SortedDictionary<string, List<ReportFile>> _nodes = new(StringComparer.Ordinal);
+    private readonly Lock _gate = new();
+
+    public List<string> Gaps { get; } = [];
+
+    public bool IsEmpty => _nodes.Count == 0;
+
+    public async Task GatherAsync(RemoteReports remote, CancellationToken stop)
+    {
+        var cluster = ClusterFileReader.Read(local.ClusterFile, "").Value?.Cluster ?? throw new CommandFailure(
+            ExitCode.NotConnected, "--all needs the list of nodes: start this node, or name a valid --config");
+        var self = cluster.FindNode(local.Node) is { } answering
+            ? NodeSet.Of(answering)
+            : await Identity.FindAsync(cluster, null, new HostNames(null));
+        var share = Math.Min(MaxLength / cluster.AllNodes.Count, ReportArchive.MaxBytes);
+        var logins = new ParallelOptions { MaxDegreeOfParallelism = MaxLogins, CancellationToken = stop };
+        await Parallel.ForEachAsync(cluster.AllNodes.Select(each => each), logins, async (id, cancel) =>
+        {
+            var node = cluster.Nodes[id.Index];
+            try
+            {
+                var isLocal = self == NodeSet.Of(id);
+                foreach (var gap in isLocal ? local.Gaps : []) Warn(node, $"warning: the report lacks {gap}");
+                var files = isLocal ? local.Files() : await remote.FetchAsync(node, line => Warn(node, line), cancel);
+                lock (_gate) Add(node.Name, files, share);
+            }
+            catch (IOException fault)
+            {
+                lock (_gate) Gaps.Add($"node {node.Name}: {fault.Message}");
+            }
+        });
+        Gaps.Sort(StringComparer.Ordinal);
+    }
+
+    /// <summary>A log keeps its end, in a quarter of the share. Of the other files the smallest stay.</summary>
+    public void Add(string node, IEnumerable<ReportFile> files, int share)
+    {
+        var (kept, room) = (_nodes[node] = [], share);
+        var fitted = files.Select(each => each.Name == SupportReport.Log ? each with { Text = Tail(each.Text) } : each);
+        foreach (var file in fitted.OrderBy(each => each.Name != SupportReport.Log).ThenBy(each => each.Text.Length))
+            if ((room -= file.Text.Length) >= 0) kept.Add(file);
+            else Gaps.Add($"{node}/{file.Name}: it is too large; run 'ocf report' on that node");
+
+        string Tail(string log)
+        {
+            if (log.Length <= share / 4) return log;
+            Gaps.Add($"the start of {node}/{SupportReport.Log}: it is too large; run 'ocf report' on that node");
+            return log.IndexOf('\n', log.Length - share / 4) is >= 0 and var end ? log[(end + 1)..] : "";
+        }
+    }
+
+    public IEnumerable<ReportFile> Files()
+    {
+        var summary = $"ocf {VersionAction.Version} on {Environment.MachineName}, {DateTimeOffset.UtcNow:u}\n"
+            + $"nodes: {string.Join(", ", _nodes.Keys)}\ntimeline.log is ordered by the clocks of the nodes\n"
+            + string.Concat(Gaps.Select(gap => $"missing: {gap}\n"));
+        yield return new ReportFile("summary.txt", local.Redact(summary));
+        yield return new ReportFile("timeline.log", LogTimeline.Merge(
+        [
+            .. from node in _nodes from file in node.Value where file.Name == SupportReport.Log
+               select (node.Key, file.Text),
+        ]));
+        foreach (var (node, files) in _nodes)
+        foreach (var file in files)
+            yield return file with { Name = $"{node}/{file.Name}" };
+    }
+
+    private void Warn(NodeConfiguration node, string line)
+    {
+        lock (_gate) warnings.WriteLine($"{node.Name}: {line}");
+    }
+}

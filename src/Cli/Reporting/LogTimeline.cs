@@ -1,0 +1,44 @@
+using System.Globalization;
+using System.Text;
+using System.Text.RegularExpressions;
+
+namespace Ocf.Cli;
+
+/// <summary>
+/// Merges the logs of several nodes by the times of their lines. A clock may be set back, so the lines of one node
+/// keep their order whatever their times are.
+/// </summary>
+internal static partial class LogTimeline
+{
+    /// <returns>Each line behind the name of its node.</returns>
+    public static string Merge(IReadOnlyList<(string Node, string Log)> logs)
+    {
+        var width = logs.Select(each => each.Node.Length).DefaultIfEmpty().Max();
+        var readers = logs.Select(each => new StringReader(each.Log)).ToArray();
+        var next = new PriorityQueue<string, (DateTimeOffset At, int Log)>();
+        var merged = new StringBuilder();
+        for (var i = 0; i < readers.Length; i++) Advance(i, DateTimeOffset.MinValue);
+        while (next.TryDequeue(out var line, out var place))
+        {
+            merged.Append(logs[place.Log].Node.PadRight(width)).Append(" | ").Append(line).Append('\n');
+            Advance(place.Log, place.At);
+        }
+
+        return merged.ToString();
+
+        // A line without a time continues the one before it, as in a stack trace.
+        void Advance(int log, DateTimeOffset last)
+        {
+            if (readers[log].ReadLine() is { } text) next.Enqueue(text, (TimeOf(text) ?? last, log));
+        }
+    }
+
+    private static DateTimeOffset? TimeOf(string line) =>
+        DateTimeOffset.TryParse(LeadingTime().Match(line).Groups[1].ValueSpan, CultureInfo.InvariantCulture, out var at)
+            ? at
+            : null;
+
+    /// <summary>As in the journal, and in the two formats of a node's log.</summary>
+    [GeneratedRegex("""^(?:\{"time":")?(\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:?\d\d))""")]
+    private static partial Regex LeadingTime();
+}

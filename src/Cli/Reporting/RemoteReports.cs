@@ -1,0 +1,67 @@
+using Ocf.Configuration;
+using Ocf.Real;
+
+namespace Ocf.Cli;
+
+/// <summary>
+/// Runs <c>ocf report</c> on other nodes by SSH, as <c>crm_report</c> does. The cluster's own network is not used,
+/// because the node whose log is needed is often the one that has no daemon or no membership.
+/// </summary>
+/// <param name="login">The command that runs its last argument in a shell of a node.</param>
+/// <param name="options">For <c>ocf report</c> on each node.</param>
+internal sealed class RemoteReports(string login, IReadOnlyList<string> options) : IDisposable
+{
+    public const string UsualLogin = "ssh -o BatchMode=yes -o ConnectTimeout=10 {address}";
+
+    private const int MaxEncodedBytes = 24 << 20;
+    private const int MaxWarnings = 10;
+
+    // It needs no flag that a release lacks. The archive is the last line, because a shell's profile may print too.
+    private const string Script = """PATH=$PATH:/usr/local/bin; d=$(mktemp -d) && trap "rm -rf $d" EXIT HUP PIPE &&"""
+        + """ ocf report "$d/report" "$@" && base64 -w 0 "$d/report" """;
+
+    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(3);
+
+    private readonly ChildRunner _children = new();
+
+    public void Dispose() => _children.Dispose();
+
+    /// <param name="warn">Gets what the login and that node have printed as errors, if they succeed.</param>
+    /// <exception cref="IOException">There is no report.</exception>
+    public async Task<List<ReportFile>> FetchAsync(NodeConfiguration node, Action<string> warn, CancellationToken stop)
+    {
+        string[] remote = ["sh", "-c", Script, "sh", .. options];
+        var launch = Launch.Of(
+        [
+            .. login.Split(' ', StringSplitOptions.RemoveEmptyEntries)
+                .Select(word => word.Replace("{address}", node.Address).Replace("{node}", node.Name)),
+            string.Join(' ', remote.Select(word => $"'{word.Replace("'", @"'\''")}'")),
+        ]);
+        var result = await _children.RunAsync(
+            new ChildSpec(launch.Path, launch.Arguments, launch.Environment, "", Timeout, IsUrgent: false)
+            {
+                MaxOutput = MaxEncodedBytes,
+            }).WaitAsync(stop);
+        if (result.End == ChildEnd.TimedOut) throw new IOException($"no answer in {Timeout.TotalMinutes} minutes");
+        if (result is not { End: ChildEnd.Exited, Code: 0 })
+            throw new IOException(result.LastWord == "" ? $"{launch.Name} has failed" : result.LastWord);
+        foreach (var line in result.Error.Split('\n', StringSplitOptions.RemoveEmptyEntries).TakeLast(MaxWarnings))
+            warn(line);
+        return Unpack(result.Output);
+    }
+
+    private static List<ReportFile> Unpack(string output)
+    {
+        var encoded = output[(output.LastIndexOf('\n') + 1)..];
+        if (encoded.Length >= MaxEncodedBytes) throw new IOException("its archive is too large; shorten --since");
+        try
+        {
+            var files = ReportArchive.Read(new MemoryStream(Convert.FromBase64String(encoded)));
+            return files is [] ? throw new IOException("it has sent no archive") : files;
+        }
+        catch (Exception fault) when (fault is FormatException or InvalidDataException)
+        {
+            throw new IOException($"its answer is unusable: {fault.Message}", fault);
+        }
+    }
+}
