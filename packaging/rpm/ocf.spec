@@ -24,8 +24,14 @@ mkdir -p ../etc/ocf ../var/lib/ocf
 systemd-sysusers ocf.conf
 %ocf_reload
 if [ -d /run/systemd/system ] && systemctl is-active --quiet ocf.service; then
-    echo 'The node still runs the previous program. To switch without stopping its resources:'
-    echo '  ocf node maintenance && systemctl restart ocf && ocf node unmaintenance'
+    # Under maintenance the node would leave the DLM running, and block its file systems on all nodes.
+    if grep -qsx dlm_controld /proc/[0-9]*/comm; then
+        echo 'The node still runs the previous program, and the DLM. To switch, stop its resources (no maintenance):'
+        echo '  systemctl restart ocf'
+    else
+        echo 'The node still runs the previous program. To switch without stopping its resources:'
+        echo '  ocf node maintenance && systemctl restart ocf && ocf node unmaintenance'
+    fi
 fi
 
 %preun
@@ -41,6 +47,7 @@ fi
 %dir /var/lib/ocf
 /usr/bin/*
 /usr/libexec/ocf
+/usr/lib/firewalld
 /usr/lib/ocf
 /usr/lib/systemd/system/*
 /usr/lib/sysusers.d/*

@@ -12,7 +12,6 @@ public sealed class PythonTypeTests
     // Ansible has no types, and it joins module_utils to the modules only in a play.
     [InlineData("packaging/ansible/roles/ocf/library --ignore-missing-imports")]
     [InlineData("packaging/ansible/roles/ocf/module_utils --ignore-missing-imports")]
-    [InlineData("tests/Native.Tests/connection_plugins --ignore-missing-imports --allow-subclassing-any")]
     // --ignore-missing-imports does not cover yaml, for which mypy knows of stubs.
     [InlineData("packaging/ansible/roles/ocf/filter_plugins --disable-error-code import --allow-subclassing-any")]
     public void The_Python_code_passes_a_strict_type_check(string arguments) => Assert.StartsWith(

@@ -9,8 +9,8 @@ namespace Ocf.Tests;
 public sealed class FleetTests(Shell shell) : IClassFixture<Shell>
 {
     private const string Root = """
-        root=$TREE/artifacts/fleet-root
-        "$TREE/tests/Native.Tests/bare-root.sh" "$root" python3-apt,dnf,rpm,zypper,gnupg
+        root=$TREE/artifacts/ssh-root
+        "$TREE/tests/Native.Tests/bare-root.sh" "$root" python3-apt,dnf,rpm,zypper,gnupg,openssh-server,sudo
         """;
 
     private const string BothProcessors = """
@@ -28,6 +28,19 @@ public sealed class FleetTests(Shell shell) : IClassFixture<Shell>
         cd lint
         HOME=$PWD LC_ALL=C.UTF-8 ansible-lint --offline --profile production --strict *.yaml roles/ocf
         """);
+
+    [Fact, Needs(Need.Firewalld)]
+    public void Firewalld_reads_the_default_ports_from_the_packaged_services() => Assert.Equal(
+        "ocf 5415/udp 5415/tcp\nocf-arbiter 5416/tcp",
+        Run("""
+            dpkg-deb --extract packages/ocf_*-1_"$(dpkg --print-architecture)".deb firewalld
+            /usr/bin/python3 - << END
+            from firewall.core.io.service import service_reader
+            for name in "ocf", "ocf-arbiter":
+                service = service_reader(name + ".xml", "firewalld/usr/lib/firewalld/services")
+                print(service.name, *map("/".join, service.ports))
+            END
+            """));
 
     [Fact, Needs(Need.Rpm)]
     public void The_signed_rpms_pass_rpmlint_and_provide_no_library_of_another_project()

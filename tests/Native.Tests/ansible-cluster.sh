@@ -36,7 +36,10 @@ echo '== found a pair'
 new_machine n1
 rpm_machine n2
 cluster_file 1 2
+# Debian 12 has no dnf5, so only its name is tried.
+sed -i 's/=dnf$/=dnf5/' hosts
 changes 'check mode works on empty machines' 'n1 n2' site --check --diff
+sed -i 's/=dnf5$/=dnf/' hosts
 expect 'and leaves nothing there' '' "$(traces n1 n2)"
 refuses 'founded only on all its nodes' site --limit n1
 echo 'colour: blue' >> web.yaml
@@ -47,7 +50,9 @@ nsenter --target "$(cat n2/init)" --net sysctl -q net.ipv4.ip_nonlocal_bind=1
 refuses 'does not have the address 10.78.0.22' site -e "$installed"
 expect 'no host has got that file' '' "$(on n1 find /etc/ocf -name cluster.yaml)"
 cluster_file 1 2
-changes 'the pair is founded' 'n1 n2' site -e "$installed" -vvv --diff
+# Without pipelining, which is Ansible's default, modules travel as files.
+changes 'the pair is founded' 'n1 n2' site -e "$installed" -e ansible_pipelining=false -vvv --diff
+! grep -F '> FETCH ' log || fail 'the role has stored a file on the control machine'
 ! grep -F -e "$(on n1 base64 /etc/ocf/cluster.key)" -e cidr_netmask log || fail 'the log has the key or the file'
 eventually serves n1
 nginx=$(main_pid n1 nginx)
@@ -90,14 +95,19 @@ grep 'WARNING.*CLUSTER WARN' log
 on n3 ocf node unstandby
 
 echo '== reinstall a node, and upgrade from a file'
-on n2 rpm --erase --force-debian ocf
+on n2 sh -ec 'cd /etc/systemd/system; mkdir ocf-monitor.service.d
+    printf "[Unit]\nRefuseManualStop=yes\n" > ocf-monitor.service.d/test.conf; systemctl daemon-reload'
+on n2 rpm --erase --force-debian ocf || fail 'a unit that does not stop has failed the removal'
 expect 'a removal stops the node' '' "$(on n2 pgrep -x ocf)"
 expect 'and disables it' '' "$(on n2 find /etc/systemd -name ocf.service)"
 on n2 ls /etc/ocf/cluster.key /var/lib/ocf/web/n2/journal
 rpm_machine n2
 "$here/../../package" --output shared/www --revision 3 rpm
 set -- -e "$installed" -e "{\"ocf_package_files\": [\"$(echo "$folder"/shared/www/ocf-*-3.*.rpm)\"]}"
+printf '[absent]\nbaseurl=dir:///absent\nautorefresh=1\n' | on n3 tee /etc/zypp/repos.d/absent.repo > /dev/null
 changes 'n2 joins again' 'n2 n3' site "$@" --limit n2,n3
+grep 'zypper install: a repository could not be refreshed' log
+on n3 rm /etc/zypp/repos.d/absent.repo
 grep 'n3 still runs the previous program' log
 changes 'only that node is restarted' n3 upgrade "$@" --limit n2,n3
 expect 'nginx is the same process' "$nginx" "$(main_pid n1 nginx)"
@@ -120,4 +130,10 @@ on n1 sh -ec 'install -D /usr/lib/ocf/resource.d/heartbeat/Dummy /usr/lib/ocf/re
     ocf wait "owner(dlm) == n1" --timeout 180
     cd /usr/libexec/ocf; cp ocf new; mv new ocf'
 refuses 'because it runs dlm' upgrade -e "$installed"
+for each in n1 n3; do on $each sh -ec 'cp /bin/sleep /root/dlm_controld
+    systemd-run --quiet --service-type=exec /root/dlm_controld infinity'; done
+advice=$(on n1 sh -c 'dpkg --install /shared/www/ocf_*.deb'
+    on n3 sh -c 'rpm --reinstall --force-debian /shared/www/ocf-*-3.*.rpm')
+expect 'nor do the packages advise it' '2 0' \
+    "$(echo "$advice" | grep -cx '  systemctl restart ocf') $(echo "$advice" | grep -c 'ocf node maintenance')"
 echo 'ok: the role has managed the cluster'

@@ -1,16 +1,29 @@
 # shellcheck shell=sh source=machines.sh
-# machines.sh, and Ansible to manage its machines. ROOT needs python3-apt, dnf, zypper and gnupg.
+# machines.sh, and Ansible to manage its machines by SSH and sudo. ROOT needs the packages that FleetTests names.
 . "${0%/*}/machines.sh"
 cd "$folder"
 architecture=$(dpkg --print-architecture)
-export MACHINES="$folder" ANSIBLE_HOME="$folder/ansible" ANSIBLE_CONNECTION_PLUGINS="$here/connection_plugins"
+export ANSIBLE_HOME="$folder/ansible" ANSIBLE_PIPELINING=1
 export ANSIBLE_NOCOLOR=1 ANSIBLE_DISPLAY_SKIPPED_HOSTS=0 ANSIBLE_CONFIG="$folder/ansible.cfg" LC_ALL=C.UTF-8
 # By default Ansible polls its workers every millisecond, which takes the processor from the nodes.
 printf '[defaults]\ninternal_poll_interval=0.02\n' > ansible.cfg
+ssh-keygen -q -t ed25519 -N '' -f ssh-key
+echo "10.78.0.* $(cat "$root/etc/ssh/ssh_host_ed25519_key.pub")" > known_hosts
+cat > ssh_config << END
+$(for number in $(seq 9); do printf 'Host n%s\nHostName 10.78.0.%s\n' "$number" "$number"; done)
+Host *
+User admin
+IdentityFile $folder/ssh-key
+IdentitiesOnly yes
+UserKnownHostsFile $folder/known_hosts
+StrictHostKeyChecking yes
+# The default takes a third of a second of processor time for each connection.
+KexAlgorithms curve25519-sha256
+END
 cat > hosts << END
 [ocf:vars]
-ansible_connection=machine
-ansible_user=root
+ansible_ssh_common_args=-F $folder/ssh_config
+ansible_ssh_timeout=120
 ansible_python_interpreter=/usr/bin/python3
 ocf_cluster_file=$folder/web.yaml
 END
@@ -50,6 +63,9 @@ new_machine() {
     printf '[Service]\nRestrictRealtime=yes\n' > "$1/disk/etc/systemd/system/ocf.service.d/test.conf"
     power_on "$1"
     on "$1" sh -c 'hostname > /var/www/html/index.html'
+    on "$1" sh -ec 'echo "127.0.1.1 $(hostname)" >> /etc/hosts
+        useradd --create-home admin; echo "admin ALL=(ALL) NOPASSWD: ALL" > /etc/sudoers.d/admin
+        mkdir ~admin/.ssh; cat > ~admin/.ssh/authorized_keys; systemctl start ssh' < ssh-key.pub
 }
 
 # cluster_file NUMBER...

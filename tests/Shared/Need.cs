@@ -49,6 +49,7 @@ public enum Need
     Lintian,
     Debootstrap,
     Ansible,
+    Firewalld,
     Rpm,
     Arm64,
 }

@@ -1,5 +1,6 @@
 ---
-ocf_manager: "{{ ansible_pkg_mgr | default(ansible_facts.pkg_mgr) }}"
+# dnf5 has the files of dnf, and the module dnf chooses it by the same fact (from ansible-core 2.15).
+ocf_manager: "{{ ansible_pkg_mgr | default(ansible_facts.pkg_mgr) | replace('dnf5', 'dnf') }}"
 ocf_rpm_repository: |
   [ocf]
   name=Ocf
