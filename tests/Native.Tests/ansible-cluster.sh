@@ -130,8 +130,8 @@ on n1 sh -ec 'install -D /usr/lib/ocf/resource.d/heartbeat/Dummy /usr/lib/ocf/re
     ocf wait "owner(dlm) == n1" --timeout 180
     cd /usr/libexec/ocf; cp ocf new; mv new ocf'
 refuses 'because it runs dlm' upgrade -e "$installed"
-for each in n1 n3; do on $each sh -ec 'cp /bin/sleep /root/dlm_controld
-    systemd-run --quiet --service-type=exec /root/dlm_controld infinity'; done
+for each in n1 n3; do on $each sh -ec 'cp /bin/sleep /opt/dlm_controld
+    systemd-run --quiet --service-type=exec /opt/dlm_controld infinity'; done
 advice=$(on n1 sh -c 'dpkg --install /shared/www/ocf_*.deb'
     on n3 sh -c 'rpm --reinstall --force-debian /shared/www/ocf-*-3.*.rpm')
 expect 'nor do the packages advise it' '2 0' \

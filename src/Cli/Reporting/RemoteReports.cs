@@ -56,10 +56,9 @@ internal sealed class RemoteReports(string login, IReadOnlyList<string> options)
         if (encoded.Length >= MaxEncodedBytes) throw new IOException("its archive is too large; shorten --since");
         try
         {
-            var files = ReportArchive.Read(new MemoryStream(Convert.FromBase64String(encoded)));
-            return files is [] ? throw new IOException("it has sent no archive") : files;
+            return ReportArchive.Read(new MemoryStream(Convert.FromBase64String(encoded)));
         }
-        catch (Exception fault) when (fault is FormatException or InvalidDataException)
+        catch (Exception fault) when (fault is FormatException or InvalidDataException or EndOfStreamException)
         {
             throw new IOException($"its answer is unusable: {fault.Message}", fault);
         }

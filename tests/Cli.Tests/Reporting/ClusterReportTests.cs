@@ -40,7 +40,7 @@ public sealed class ClusterReportTests
     }
 
     [Theory, Slow]
-    [InlineData("true", "it has sent no archive")]
+    [InlineData("true", "its answer is unusable")]
     [InlineData("false", "false has failed")]
     [InlineData("printf %s-", "its answer is unusable")]
     [InlineData("printf bm8gZ3ppcCBhdCBhbGw=%.0s", "its answer is unusable")]
