@@ -37,11 +37,13 @@ internal sealed class RemoteReports(string login, IReadOnlyList<string> options)
                 .Select(word => word.Replace("{address}", node.Address).Replace("{node}", node.Name)),
             string.Join(' ', remote.Select(word => $"'{word.Replace("'", @"'\''")}'")),
         ]);
-        var result = await _children.RunAsync(
-            new ChildSpec(launch.Path, launch.Arguments, launch.Environment, "", Timeout, IsUrgent: false)
-            {
-                MaxOutput = MaxEncodedBytes,
-            }).WaitAsync(stop);
+        var spec = new ChildSpec(launch.Path, launch.Arguments, launch.Environment, "", Timeout, IsUrgent: false)
+        {
+            MaxOutput = MaxEncodedBytes,
+        };
+        // A child begins in the root directory, and the login may name its key by a relative path.
+        spec = Prologue.Before(spec, "cd \"$1\"; shift", Environment.CurrentDirectory);
+        var result = await _children.RunAsync(spec).WaitAsync(stop);
         if (result.End == ChildEnd.TimedOut) throw new IOException($"no answer in {Timeout.TotalMinutes} minutes");
         if (result is not { End: ChildEnd.Exited, Code: 0 })
             throw new IOException(result.LastWord == "" ? $"{launch.Name} has failed" : result.LastWord);

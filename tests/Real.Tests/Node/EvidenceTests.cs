@@ -67,7 +67,7 @@ public sealed class EvidenceTests : ChangingCluster
         const string since = "it's $now";
         using var run = new OcfProgram(
             "env", new DirectoryInfo(Folder.Path), $"PATH={Folder.At("bin")}:/usr/bin:/bin", "NODE=a", "ocf", "report",
-            "all.tar.gz", "--all", "--ssh", "ssh {node}", "--since", since, "--config", "a/cluster.yaml",
+            "all.tar.gz", "--all", "--ssh", "bin/ssh {node}", "--since", since, "--config", "a/cluster.yaml",
             "--socket", Socket);
         Assert.True(await run.EndAsync(240) == 0, $"{run}");
         Assert.Equal("warning: the report lacks node c: ssh: No route to host\n", run.Error);
