@@ -55,7 +55,7 @@ public sealed class EvidenceTests : ChangingCluster
     public async Task A_report_of_all_nodes_has_one_timeline_and_names_the_node_that_it_lacks()
     {
         var text = Text("a b c", "web", Network).Replace("state: web", "state: web, password: sesame-plain");
-        await StartAsync("a b", text);
+        await StartAsync("a b", text.Replace("freeze", "freeze, startup-fencing: false"));
         Folder.Script("bin/ocf", $"exec {OcfProgram.Tested} \"$@\"");
         Folder.Script("bin/journalctl", $"cat {Folder.At("journal-")}$NODE; echo \"$*\"");
         Folder.Script("bin/ssh", $"""
