@@ -50,6 +50,7 @@ public enum Need
     Lintian,
     Debootstrap,
     Ansible,
+    Firewalld,
     Rpm,
     Arm64,
 }
