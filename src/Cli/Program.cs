@@ -5,6 +5,7 @@ using Ocf.StandIns;
 
 if (args is [DiskServer.Argument, var disk, var lockFile, var memory])
     return DiskServer.Run(disk, lockFile, locksMemory: memory != "");
+if (args is [PriorityGuard.Argument, var node]) return PriorityGuard.Run(int.Parse(node));
 if (args is [AgentName.BuiltInArgument, .. var action]) return await new PostgreSqlAgent().RunAsync(action);
 if (args is [KeeperProcess.Argument, ..]) return Keeper.Run();
 var terminal = Terminal.OfProcess();

@@ -48,6 +48,9 @@ internal sealed class NodePump : IDisposable
     /// <summary>The sockets that this thread serves.</summary>
     public Poller Poller { get; } = new();
 
+    /// <summary>Helps this thread when it is late. Null if it has no help.</summary>
+    public PriorityGuard? Guard { get; init; }
+
     /// <summary>The bug that ended this node, if one did.</summary>
     public Exception? Fault { get; private set; }
 
@@ -112,6 +115,7 @@ internal sealed class NodePump : IDisposable
             _host?.Halt(bug.Message);
         }
 
+        Guard?.Expect(Timeout.Infinite);
         if (!_mailbox.IsStopping) Ended?.Invoke();
     }
 
@@ -121,6 +125,7 @@ internal sealed class NodePump : IDisposable
         // As an unsigned number "for ever" is the longest wait.
         var timeout = _clock.UntilNext();
         foreach (var port in _ports) timeout = unchecked((int)Math.Min((uint)timeout, (uint)port.UntilDue));
+        Guard?.Expect(timeout);
         _mailbox.Wait(timeout);
         // Also if a timer is due: a node that was held up must hear its peers before it judges their silence.
         Poller.Serve();

@@ -40,6 +40,9 @@ internal sealed record RealNodePlace(string DataDirectory, EndPoints EndPoints, 
     /// <summary>The program of <see cref="DiskProcess"/>; null if this process uses shared disks itself.</summary>
     public string? DiskProgram { get; init; }
 
+    /// <inheritdoc cref="NodePump.Guard"/>
+    public PriorityGuard? Guard { get; init; }
+
     /// <inheritdoc cref="NodeHost.Evidence"/>
     public Evidence Evidence { get; init; }
 
@@ -96,7 +99,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
         (Self, _events) = (self, events);
         var name = configuration.NameOf(self);
         Clock = new RealClock(place.Time);
-        Pump = new NodePump(Clock, name);
+        Pump = new NodePump(Clock, name) { Guard = place.Guard };
         Codec = Composition.CodecOf(configuration);
         Network = new UdpNetwork(
             self, place.EndPoints, place.Key, Codec, (from, message) => Pump.PostMessage(from, message))

@@ -41,6 +41,9 @@ internal sealed class NodeIncarnation(
     /// <summary>How the incarnation before it in this process has ended.</summary>
     public IncarnationEnd Last { get; init; }
 
+    /// <inheritdoc cref="NodePump.Guard"/>
+    public PriorityGuard? Guard { get; init; }
+
     /// <summary>After its end: the node has run, and has not just found another file to begin with.</summary>
     public bool HasStarted => _ended.Task.IsCompleted;
 
@@ -139,6 +142,7 @@ internal sealed class NodeIncarnation(
             Evidence = new RevisionFile(options.ConfigPath).Evidence,
             RefusedUpTo = Last.RefusedUpTo,
             DiskProgram = DiskProcess.Program,
+            Guard = Guard,
         };
 
     private static PeerAccess RulesOf(AccessOptions access, NodeLog log) =>

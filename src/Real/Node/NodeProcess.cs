@@ -32,6 +32,7 @@ public static class NodeProcess
 
         using var signals = new StopSignals();
         Prepare(options, early);
+        using var guard = options.Realtime ? StartGuard(early) : null;
         try
         {
             var (file, end, hasRun) = (ReadFile(options.ConfigPath), default(IncarnationEnd), false);
@@ -41,7 +42,7 @@ public static class NodeProcess
                 var settings = read(file, options.ConfigPath);
                 Report(settings.Remarks, early);
                 if (settings.Cluster is null) return NodeExitCode.BadConfiguration;
-                var incarnation = new NodeIncarnation(options, read, log, signals) { Last = end };
+                var incarnation = new NodeIncarnation(options, read, log, signals) { Last = end, Guard = guard };
                 // A member whose new address is missing must not wait for it, since its resources run on.
                 var wait = new AddressWait(early, signals.Asked)
                 {
@@ -86,6 +87,24 @@ public static class NodeProcess
         Accounts.SpareHomeLookup();
         if (options.Realtime && MemoryLock.Lock() is { } why)
             log.Notice("start", $"memory is not locked, so swapping can get this node fenced: {why}");
+    }
+
+    private static PriorityGuard? StartGuard(NodeLog log)
+    {
+        try
+        {
+            return DiskProcess.Program is { } program
+                ? PriorityGuard.Start(program, code => Warn($"has ended with exit code {code}"))
+                : null;
+        }
+        catch (IOException fault)
+        {
+            Warn($"cannot start ({fault.Message})");
+            return null;
+        }
+
+        void Warn(string what) =>
+            log.Warning("start", $"ocf-priority {what}, so until Ocf restarts an overload can get this node fenced");
     }
 
     private static IEnumerable<string> AddressesOf(NodeSettings settings) =>

@@ -9,8 +9,22 @@ namespace Ocf.Real;
 /// </summary>
 internal static partial class Scheduling
 {
+    private const int Ordinary = 0;
     private const int RoundRobin = 2;
     private const int Batch = 3;
+
+    /// <summary>With SCHED_RESET_ON_FORK, so that no agent inherits a boost. The flag also marks one.</summary>
+    private const int Boosted = RoundRobin | 0x40000000;
+
+    private static readonly int StartPolicy;
+    private static readonly int StartPriority;
+
+    // Read before a node starts, because later the main thread may be boosted.
+    static Scheduling()
+    {
+        if (OperatingSystem.IsLinux() && GetPriority(Environment.ProcessId, out StartPriority) == 0)
+            StartPolicy = GetScheduler(Environment.ProcessId);
+    }
 
     /// <summary>
     /// Raises the calling thread to the lowest realtime priority. False where the system does not allow it.
@@ -33,8 +47,25 @@ internal static partial class Scheduling
     /// </summary>
     public static void Reset()
     {
-        if (OperatingSystem.IsLinux() && GetPriority(Environment.ProcessId, out var priority) == 0)
-            _ = SetScheduler(0, GetScheduler(Environment.ProcessId), priority);
+        if (OperatingSystem.IsLinux()) _ = SetScheduler(0, StartPolicy, StartPriority);
+    }
+
+    /// <summary>
+    /// Lets the calling thread preempt those that it boosts. False without CAP_SYS_NICE, which it needs to end a boost.
+    /// </summary>
+    public static bool TryRaiseAboveNodes() =>
+        SetScheduler(0, Boosted, priority: 2) == 0 && SetScheduler(0, RoundRobin, priority: 2) == 0;
+
+    /// <summary>Gives an ordinary thread the priority of a node's thread, until <see cref="EndBoost"/>.</summary>
+    public static void Boost(int thread)
+    {
+        if (GetScheduler(thread) is Ordinary or Batch) _ = SetScheduler(thread, Boosted, priority: 1);
+    }
+
+    /// <summary>A thread that has set its own priority meanwhile keeps it.</summary>
+    public static void EndBoost(int thread)
+    {
+        if (GetScheduler(thread) == Boosted) _ = SetScheduler(thread, Ordinary, priority: 0);
     }
 
     /// <summary>

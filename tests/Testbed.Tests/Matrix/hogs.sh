@@ -2,6 +2,10 @@
 # hogs.sh [SECONDS [TOKEN]]: three real nodes run for an hour beside eight processes that never rest, two that churn a
 # quarter of the memory, and one that writes and syncs on the nodes' disk. Fails if a node loses contact with another,
 # or a view is installed. Needs root and stress-ng. OCF names another program to run.
+#
+# A priority inversion shows within minutes if other sessions keep the machine busy, this one has the lowest weight,
+# and the nodes collect garbage often:
+#     DOTNET_GCgen0size=100000 setsid -w sh -c 'echo 19 > /proc/self/autogroup && exec ./hogs.sh 900 250ms'
 set -eu
 here=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
 ocf=${OCF:-$here/../../../ocf}

@@ -1,0 +1,138 @@
+using System.Runtime.InteropServices;
+using Microsoft.Win32.SafeHandles;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// The process <c>ocf-priority</c>. It gives all threads of a node realtime priority while the node's thread is late.
+/// </summary>
+/// <remarks>
+/// A garbage collection waits until each thread that was preempted in managed code has run again, and the runtime's
+/// locks inherit no priority. So on an overloaded machine the realtime thread waits seconds for an ordinary one, and
+/// the node is fenced. No thread of the node can end this priority inversion, because a collection stops them all.
+/// </remarks>
+internal sealed partial class PriorityGuard : IDisposable
+{
+    public const string Argument = "--guard-priority";
+
+    private const string Name = "ocf-priority";
+
+    /// <summary>In milliseconds: how late the node's thread may be. Far below any token.</summary>
+    private const int Tolerance = 20;
+
+    /// <summary>
+    /// In milliseconds: how long the threads are raised, and then how long they are not. A thread with much work would
+    /// otherwise keep the node's thread waiting for a realtime slice, which is 100 ms.
+    /// </summary>
+    private const int Pulse = 5;
+
+    /// <summary>In milliseconds: a node that starts has no deadline yet, and its first one wakes nobody.</summary>
+    private const int LongestSleep = 1000;
+
+    private const long Never = long.MaxValue;
+
+    // The guard ends with the end of its input. Its output is a file that both processes map.
+    private const int Input = 0;
+    private const int Output = 1;
+
+    private readonly SafePipeHandle _input;
+    private readonly nint _deadline;
+
+    private PriorityGuard(SafePipeHandle input, nint deadline) => (_input, _deadline) = (input, deadline);
+
+    /// <summary>Starts the guard of this process.</summary>
+    /// <param name="program">The file of <c>ocf</c>.</param>
+    /// <param name="failed">Is given the exit code, if the guard crashes or is killed.</param>
+    /// <exception cref="IOException">It cannot be started.</exception>
+    public static PriorityGuard Start(string program, Action<int> failed)
+    {
+        // 1 MB (in hex) between two garbage collections keeps the process small.
+        var launch = Launch.Of([program, Argument, $"{Environment.ProcessId}"], ("DOTNET_GCgen0size", "100000"));
+        using var nothing = File.OpenHandle("/dev/null", access: FileAccess.Write, share: FileShare.ReadWrite);
+        using var shared = new SafeFileHandle(CreateMemoryFile(Name, flags: 1), ownsHandle: true); // MFD_CLOEXEC
+        if (shared.IsInvalid) throw new IOException(Marshal.GetLastPInvokeErrorMessage());
+        RandomAccess.Write(shared, BitConverter.GetBytes(Never), 0);
+        var deadline = Map(ChildProcess.NumberOf(shared));
+        var (read, written) = ChildProcess.OpenPipe();
+        int[] descriptors = [.. new SafeHandle[] { read, shared, nothing }.Select(ChildProcess.NumberOf)];
+        var id = Spawn.Detached(launch with { Name = Name }, descriptors);
+        read.Dispose();
+        if (id < 0)
+        {
+            written.Dispose();
+            throw new IOException(Marshal.GetPInvokeErrorMessage(-id));
+        }
+
+        new Thread(Collect) { Name = "priority child", IsBackground = true }.Start();
+        return new PriorityGuard(written, deadline);
+
+        void Collect()
+        {
+            if (ChildProcess.Collect(id) is ( > 0, not 0 and var status)) failed(ChildProcess.ExitCodeOf(status));
+        }
+    }
+
+    /// <summary>The guard's process. It ends at once where the system does not let it raise other threads.</summary>
+    public static int Run(int node)
+    {
+        Libc.NameThread(Name);
+        if (!Scheduling.TryRaiseAboveNodes()) return 0;
+        _ = MemoryLock.Lock();
+        var deadline = Map(Output);
+        for (var sleep = 0; Sleep(sleep);)
+        {
+            sleep = (int)Math.Clamp(Marshal.ReadInt64(deadline) - Environment.TickCount64, 0, LongestSleep);
+            if (sleep > 0) continue;
+            var threads = ThreadsOf(node);
+            threads.ForEach(Scheduling.Boost);
+            _ = Sleep(sleep = Pulse);
+            threads.ForEach(Scheduling.EndBoost);
+        }
+
+        return 0;
+    }
+
+    /// <summary>The node's thread will call this again within so long. It costs no system call.</summary>
+    /// <param name="milliseconds">-1 if it may never.</param>
+    public void Expect(int milliseconds) => Marshal.WriteInt64(
+        _deadline, milliseconds < 0 ? Never : Environment.TickCount64 + milliseconds + Tolerance);
+
+    public void Dispose() => _input.Dispose();
+
+    /// <returns>False if the node has ended.</returns>
+    private static bool Sleep(int milliseconds) =>
+        Libc.Poll([new Libc.PollEntry { Descriptor = Input, Wanted = Libc.Readable }], 1, milliseconds) <= 0;
+
+    private static List<int> ThreadsOf(int process)
+    {
+        try
+        {
+            // The /proc of another namespace has other numbers, and no thread of a stranger may be raised.
+            return [.. from folder in Directory.GetDirectories($"/proc/{process}/task")
+                       let thread = int.Parse(Path.GetFileName(folder))
+                       where SignalThread(process, thread, signal: 0) == 0
+                       select thread];
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        {
+            return [];
+        }
+    }
+
+    private static nint Map(int file)
+    {
+        const int readAndWrite = 3, shared = 1;
+        var address = Map(0, sizeof(long), readAndWrite, shared, file, 0);
+        return address != -1 ? address : throw new IOException(Marshal.GetLastPInvokeErrorMessage());
+    }
+
+    [LibraryImport("libc", EntryPoint = "memfd_create", SetLastError = true,
+        StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int CreateMemoryFile(string name, uint flags);
+
+    [LibraryImport("libc", EntryPoint = "mmap", SetLastError = true)]
+    private static partial nint Map(nint address, nuint length, int protection, int flags, int file, long offset);
+
+    [LibraryImport("libc", EntryPoint = "tgkill")]
+    private static partial int SignalThread(int process, int thread, int signal);
+}
