@@ -35,7 +35,7 @@ internal sealed class BackupSource(ChangeContext context)
     }
 
     private static int SizeOf(StatePiece piece) => StatePiece.Length + piece.Entries.Sum(each => each.CountBytes())
-        + (piece.Audit?.Records.Sum(each => each.CountBytes()) ?? 0);
+        + piece.Audit.Bytes.Length;
 
     private static int SizeOf(LogEntry entry) => StateLimits.Overhead + entry.Command.CountBytes();
 

@@ -39,7 +39,7 @@ internal sealed class Restoration(IReadOnlyList<BackupPart> backup, long date, u
 
     /// <summary>Whether its snapshot has audit records, or its entries will make some.</summary>
     public static bool HasAuditRecords(IReadOnlyList<BackupPart> backup) => backup.Any(part =>
-        part.Pieces.Any(piece => piece.Audit is not null)
+        part.Pieces.Any(piece => !piece.Audit.Bytes.IsEmpty)
         || part.Entries.Any(entry => entry is { Level: >= FeatureLevel.AuditRecords, Command.Author: not null }));
 
     public IEnumerable<Record> RecordsOf(NodeId node, ClusterConfiguration cluster)

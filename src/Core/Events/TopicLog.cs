@@ -24,7 +24,8 @@ internal sealed class TopicLog
         var head = state.Find(key)?.Data.Unpack<TopicHead>() ?? new TopicHead(0, new int[Topics.LowestPriority + 1]);
         (_state, _key, _last) = (state, key, LastOf(state, key));
         (_isRemoved, _generation) = (head.IsRemoved, head.Generation);
-        (_kept, _oldest) = ([.. head.Kept], head.Oldest?.Numbers.ToArray());
+        _kept = [.. head.Kept];
+        if (!head.Oldest.Bytes.IsEmpty) _oldest = [.. head.Oldest.Unpack<OldestEvents>().Numbers];
         Invariant.That(_kept.Length == Topics.LowestPriority + 1 && (ulong)_kept.Sum() <= _last);
     }
 
@@ -165,7 +166,7 @@ internal sealed class TopicLog
         // A user who may only read must not be able to fill the state with empty topics.
         var isNeeded = isCreated || _last > 0 || _generation > 0 || ClusterEntry.IsMeant(_key)
             || _key.StartsWith(Topics.Prefix + ClusterEntry.Prefix, StringComparison.Ordinal);
-        var oldest = _oldest is null ? null : new OldestEvents(_oldest);
+        var oldest = _oldest is null ? default : new OldestEvents(_oldest).Pack(_state.Writer);
         var head = new TopicHead(_last, _kept, _isRemoved, _generation, oldest).Pack(_state.Writer);
         if (isNeeded && head != _state.Find(_key)?.Data) PutNumber(_key, _last, head);
         return new StateResult(StateOutcome.Done, number);

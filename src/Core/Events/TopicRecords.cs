@@ -8,15 +8,15 @@ namespace Ocf.Events;
 /// <param name="Kept">By priority: how many events the topic keeps.</param>
 /// <param name="IsRemoved">The cluster publishes nothing there until a client opens the topic again.</param>
 /// <param name="Generation">How often the topic was unlinked. All generations share the numbers and the room.</param>
-/// <param name="Oldest">Null until the topic has had to choose among several priorities.</param>
+/// <param name="Oldest">Where to search for room; empty until the topic has had to choose among priorities.</param>
 [Wire, ReleasedAt(4)]
 public readonly partial record struct TopicHead(
     ulong Last, [Max(Topics.LowestPriority + 1)] IReadOnlyList<int> Kept, bool IsRemoved = false, ulong Generation = 0,
-    [Since(FeatureLevel.EvictionHints)] OldestEvents? Oldest = null);
+    [Since(FeatureLevel.EvictionHints), Max(StateLimits.Overhead)] Payload Oldest = default);
 
 /// <summary>By priority: the topic keeps no such event with a lower number.</summary>
 [Wire, Since(FeatureLevel.EvictionHints)]
-public sealed partial record OldestEvents([Max(Topics.LowestPriority + 1)] IReadOnlyList<ulong> Numbers);
+internal sealed partial record OldestEvents([Max(Topics.LowestPriority + 1)] IReadOnlyList<ulong> Numbers);
 
 /// <summary>What the replicated state keeps of an event beside its text (<see cref="EventTold"/>).</summary>
 /// <param name="Until">When its retention is over, in seconds since 1970; zero for never.</param>

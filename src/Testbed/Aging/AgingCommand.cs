@@ -16,11 +16,12 @@ internal static class AgingCommand
 
     private static readonly (string Name, Func<ServiceCluster, CancellationToken, Task<TimeSpan>> Measure)[] Kinds =
     [
-        ("a write", (cluster, stop) => RepeatAsync(() => cluster.Clients[0].State.SetAsync("key", "value", stop))),
+        ("a write", (cluster, stop) => RepeatAsync(node => cluster.Clients[node].State.SetAsync("key", "value", stop))),
         ($"a write, of {Writers} clients", WriteTogetherAsync),
-        ("a lock", (cluster, stop) => RepeatAsync(async () =>
-            await (await cluster.Clients[0].Locks.AcquireAsync("lock", cancellation: stop)).DisposeAsync())),
-        ("a status", (cluster, stop) => RepeatAsync(() => cluster.Clients[0].GetStatusAsync(stop))),
+        ("a lock", (cluster, stop) => RepeatAsync(async node =>
+            await (await cluster.Clients[node].Locks.AcquireAsync($"lock/{node}", cancellation: stop)).DisposeAsync())),
+        ("`ocf status`", (cluster, stop) => RepeatAsync(node => cluster.ShowStatusAsync(node, stop))),
+        ("its request alone", (cluster, stop) => RepeatAsync(node => cluster.Clients[node].GetStatusAsync(stop))),
         ("a scrape", ScrapeAsync),
     ];
 
@@ -83,17 +84,18 @@ internal static class AgingCommand
         double Median(IEnumerable<double> times) => times.Order().ElementAt(rounds / 2);
     }
 
-    private static async Task<TimeSpan> RepeatAsync(Func<Task> work)
+    /// <summary>On each node in turn, so that it does not matter which one coordinates.</summary>
+    private static async Task<TimeSpan> RepeatAsync(Func<int, Task> work)
     {
         var (clock, count) = (Stopwatch.StartNew(), 0);
-        for (; clock.Elapsed < Round; count++) await work();
+        for (; clock.Elapsed < Round; count++) await work(count % ServiceCluster.Members);
         return clock.Elapsed / count;
     }
 
     private static async Task<TimeSpan> WriteTogetherAsync(ServiceCluster cluster, CancellationToken stop)
     {
-        var times = await Task.WhenAll(Enumerable.Range(0, Writers).Select(client => RepeatAsync(() =>
-            cluster.Clients[client % cluster.Clients.Count].State.SetAsync($"keys/{client}", "value", stop))));
+        var times = await Task.WhenAll(Enumerable.Range(0, Writers).Select(client => RepeatAsync(_ =>
+            cluster.Clients[client % ServiceCluster.Members].State.SetAsync($"keys/{client}", "value", stop))));
         return TimeSpan.FromSeconds(1 / times.Sum(each => 1 / each.TotalSeconds));
     }
 

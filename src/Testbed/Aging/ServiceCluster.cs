@@ -8,7 +8,9 @@ namespace Ocf.Cli;
 /// <summary>Three nodes on the loopback with one service, a power switch that acts at once, and a monitor.</summary>
 internal sealed class ServiceCluster : IDisposable
 {
-    private const int Members = 3, Port = 21406, HttpPort = 21407;
+    public const int Members = 3;
+
+    private const int Port = 21406, HttpPort = 21407;
 
     private const string Agent = """
         #!/bin/sh
@@ -41,14 +43,14 @@ internal sealed class ServiceCluster : IDisposable
         Install("agents/resource.d/bench/App", Agent);
         Install("fence_bench", Switch);
         var nodes = members.Select(i => $"n{i}: {{address: {_network}.{i + 1}, port: {Port}}}");
+        // The high score outweighs the cluster's distrust of a node that it has fenced again and again.
         foreach (var i in members)
             File.WriteAllText(At($"n{i}.yaml"), $$$"""
                 name: aging
                 key-file: key
                 nodes: { {{{string.Join(", ", nodes)}}} }
-                properties: {fence-loop-window: 0s}
                 fencing: [{id: pdu, agent: fence_bench, targets: all}]
-                resources: [{id: app, agent: "ocf:bench:App", prefer: {n2: 2000, n1: 1000}}]
+                resources: [{id: app, agent: "ocf:bench:App", prefer: {n2: 900000, n1: 1000}}]
                 """);
         if (isAged) AgedState.Restore(At("n0.yaml"), members.Select(i => ($"n{i}", At($"n{i}.yaml"), At($"d{i}"))));
         Clients = [.. members.Select(i => new Cluster(At($"s{i}")))];
@@ -70,7 +72,7 @@ internal sealed class ServiceCluster : IDisposable
 
     public async Task StartAsync(CancellationToken stop)
     {
-        // The oldest node coordinates, and is to be the same one in each cluster.
+        // The oldest node coordinates, and is not to be the one that fails.
         _nodes[0].Start();
         await AgingWork.WaitAsync(
             "a node does not start", async () => (await Clients[0].GetMembershipAsync(stop)).Members.Count > 0, stop);
@@ -78,6 +80,14 @@ internal sealed class ServiceCluster : IDisposable
         await WhenServingAsync(stop);
         _monitor.Start();
         await AgingWork.WaitAsync("the monitor does not start", async () => await ScrapeAsync(stop) != "", stop);
+    }
+
+    /// <summary>Runs the command <c>ocf status</c>.</summary>
+    public async Task ShowStatusAsync(int node, CancellationToken stop)
+    {
+        string[] command = [InstalledPrograms.Node, "status", "--socket", At($"s{node}")];
+        using var status = new ServerProcess("/dev/null", command);
+        if (await status.RunAsync(stop) != 0) throw new CommandFailure(ExitCode.Unavailable, "'ocf status' has failed");
     }
 
     public Task<string> ScrapeAsync(CancellationToken stop) =>

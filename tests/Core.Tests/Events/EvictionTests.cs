@@ -17,7 +17,7 @@ public sealed class EvictionTests
     {
         int[] priorities = [.. Enumerable.Repeat(0, Topics.MaxEvents - 1), 3, 3, 3];
         var head = Kept(FeatureLevel.EvictionHints, priorities).Head;
-        Assert.Equal(head.Last, head.Oldest?.Numbers[3]);
+        Assert.Equal(head.Last, head.Oldest.Unpack<OldestEvents>().Numbers[3]);
     }
 
     private static IEnumerable<int> Mixed() =>

@@ -5,20 +5,20 @@ namespace Ocf.Groups;
 
 /// <summary>An entry that a client has set or removed. Its value is left out, because it may be a secret.</summary>
 [Wire, Since(FeatureLevel.AuditRecords)]
-public readonly partial record struct AuditedKey([Max(StateLimits.Key)] string Key, bool IsRemoved);
+internal readonly partial record struct AuditedKey([Max(StateLimits.Key)] string Key, bool IsRemoved);
 
 /// <summary>What one command of a client has changed. It becomes a text only when someone reads it.</summary>
 /// <param name="Number">Its number among the events of the audit topic.</param>
 /// <param name="IsAdministrative">The command has changed a key of the cluster.</param>
 [Wire, Since(FeatureLevel.AuditRecords)]
-public sealed partial record AuditRecord(
+internal sealed partial record AuditRecord(
     ulong Number, ulong Revision, NodeId Node, StateAuthor Author, bool IsAdministrative,
     [Max(AuditRecord.MaxKeys)] IReadOnlyList<AuditedKey> Keys)
 {
     /// <summary>So many of the longest lines fit an event.</summary>
-    internal const int MaxKeys = 24;
+    public const int MaxKeys = 24;
 
-    internal int CountBytes()
+    public int CountBytes()
     {
         var bytes = StateLimits.Overhead + Author.User.Length;
         for (var i = 0; i < Keys.Count; i++) bytes += sizeof(long) + Encoding.UTF8.GetByteCount(Keys[i].Key);
@@ -28,7 +28,14 @@ public sealed partial record AuditRecord(
 
 /// <summary>Some of the audit records in a snapshot, in the order of their numbers.</summary>
 [Wire, Since(FeatureLevel.AuditRecords)]
-public sealed partial record AuditPiece([Max(StatePiece.MaxParts)] IReadOnlyList<AuditRecord> Records);
+internal sealed partial record AuditPiece([Max(StatePiece.MaxParts)] IReadOnlyList<AuditRecord> Records)
+{
+    /// <summary>A piece that has reached so many bytes is full. Both rings take 130 pieces at most.</summary>
+    public const int Length = 2 * StatePiece.Length;
+
+    /// <summary>With the longest record at its end.</summary>
+    public const int MaxBytes = 2 * Length;
+}
 
 /// <summary>
 /// The last changes that clients have made to the replicated state. They are kept beside the entries, because an entry
@@ -42,9 +49,6 @@ internal sealed class AuditTrail
 
     /// <summary>Enough for <see cref="MaxRecords"/> changes of one key of any length.</summary>
     private const int MaxBytes = 512 << 10;
-
-    /// <summary>Both full rings take 130 pieces of a snapshot at most.</summary>
-    private const int PieceLength = 2 * StatePiece.Length;
 
     private readonly Ring _administrative = new();
     private readonly Ring _others = new();
@@ -76,7 +80,7 @@ internal sealed class AuditTrail
         foreach (var record in After(0))
         {
             piece.Add(record);
-            if ((bytes += record.CountBytes()) < PieceLength) continue;
+            if ((bytes += record.CountBytes()) < AuditPiece.Length) continue;
             yield return new AuditPiece(piece);
             (piece, bytes) = ([], 0);
         }

@@ -181,7 +181,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         foreach (var results in _resultsInOrder.Chunk(StatePiece.Length / StateLimits.Overhead / 2))
             pieces.Add(new StatePiece([], results));
         foreach (var sessions in _sessions.Snapshot()) pieces.Add(new StatePiece([], [], sessions));
-        foreach (var records in Trail.Snapshot()) pieces.Add(new StatePiece([], [], null, records));
+        foreach (var records in Trail.Snapshot()) pieces.Add(new StatePiece([], [], null, records.Pack()));
         Invariant.That(pieces.Count <= SnapshotHead.MaxPieces, pieces.Count);
         Invariant.That(pieces.Sum(piece => piece.Entries.Count) == Count, pieces.Count, Count);
         ProgramCall[] callers = [.. _callers.Where(each => each.Life > 0)];
@@ -212,7 +212,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         {
             foreach (var entry in piece.Entries) Replace(entry);
             foreach (var result in piece.Results) Keep(result);
-            foreach (var record in piece.Audit?.Records ?? []) Trail.Add(record);
+            foreach (var record in piece.Audit.Unpack<AuditPiece>().Records) Trail.Add(record);
         }
 
         Invariant.That(Digest == snapshot.Head.Digest, Digest, snapshot.Head.Digest);

@@ -29,8 +29,9 @@ internal sealed record StateSnapshot(SnapshotHead Head, IReadOnlyList<StatePiece
             digest ^= StateDigest.Of(result);
         }
 
+        if (!Pieces.All(piece => piece.Audit.Holds<AuditPiece>(_ => true))) return false;
         var trail = new AuditTrail();
-        foreach (var record in Pieces.SelectMany(piece => piece.Audit?.Records ?? []))
+        foreach (var record in Pieces.SelectMany(piece => piece.Audit.Unpack<AuditPiece>().Records))
         {
             if (record.Number <= trail.Last || record.Number >= LogPoint.Limit || record.Revision > At.Position)
                 return false;
@@ -60,12 +61,13 @@ public sealed partial record SnapshotHead(
 }
 
 /// <summary>Some of the state, in the order of the keys.</summary>
+/// <param name="Audit">Records of the audit trail, in a form that only the cluster reads.</param>
 [Wire, ReleasedAt(2, 4)]
 public sealed partial record StatePiece(
     [Max(StatePiece.MaxParts)] IReadOnlyList<StateEntry> Entries,
     [Max(StatePiece.MaxParts)] IReadOnlyList<KeptResult> Results,
     [Since(3)] SessionPiece? Sessions = null,
-    [Since(FeatureLevel.AuditRecords)] AuditPiece? Audit = null)
+    [Since(FeatureLevel.AuditRecords), Max(AuditPiece.MaxBytes)] Payload Audit = default)
 {
     /// <summary>A piece that has reached so many bytes is full.</summary>
     public const int Length = 4 << 10;
