@@ -57,16 +57,17 @@ public sealed class EvidenceTests : ChangingCluster
         var text = Text("a b c", "web", Network).Replace("state: web", "state: web, password: sesame-plain");
         await StartAsync("a b", text.Replace("freeze", "freeze, startup-fencing: false"));
         Folder.Script("bin/ocf", $"exec {OcfProgram.Tested} \"$@\"");
-        Folder.Script("bin/journalctl", $"cat {Folder.At("journal-")}$NODE; echo \"$*\"");
+        Folder.Script("bin/journalctl", $"cat {Folder.At("journal-a")}");
+        Folder.Script("b/journalctl", $"cat {Folder.At("journal-b")}; echo \"$*\"");
         Folder.Script("bin/ssh", $"""
             if [ $1 = c ]; then echo 'ssh: No route to host' >&2; exit 255; fi
-            printf 'Welcome'; NODE=$1 OCF_SOCKET={Folder.Path}/$1.sock exec sh -c "$2"
+            printf 'Welcome'; PATH={Folder.Path}/$1:$PATH OCF_SOCKET={Folder.Path}/$1.sock exec sh -c "$2"
             """);
         File.WriteAllText(Folder.At("journal-a"), "2027-01-01T10:00:01.5+0000 one\n2027-01-01T10:00:03+0000 three\n");
         File.WriteAllText(Folder.At("journal-b"), "2027-01-01T10:00:02+00:00 two sesame-plain\n");
         const string since = "it's $now";
         using var run = new OcfProgram(
-            "env", new DirectoryInfo(Folder.Path), $"PATH={Folder.At("bin")}:/usr/bin:/bin", "NODE=a", "ocf", "report",
+            "env", new DirectoryInfo(Folder.Path), $"PATH={Folder.At("bin")}:/usr/bin:/bin", "ocf", "report",
             "all.tar.gz", "--all", "--ssh", "bin/ssh {node}", "--since", since, "--config", "a/cluster.yaml",
             "--socket", Socket);
         Assert.True(await run.EndAsync(240) == 0, $"{run}");
