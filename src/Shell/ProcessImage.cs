@@ -10,6 +10,12 @@ internal static partial class ProcessImage
         ? [path]
         : [Environment.ProcessPath ?? "dotnet", Environment.GetCommandLineArgs()[0]];
 
+    /// <summary>Sets a variable for the next program. The runtime's own method changes only a copy.</summary>
+    public static void Export(string name, string value)
+    {
+        if (SetVariable(name, value, overwrite: 1) != 0) throw new OutOfMemoryException();
+    }
+
     /// <returns>An exit code, if that fails.</returns>
     public static int Replace(string[] command, Terminal terminal)
     {
@@ -33,6 +39,9 @@ internal static partial class ProcessImage
             // Only profilers use it, so the command runs all the same.
         }
     }
+
+    [LibraryImport("libc", EntryPoint = "setenv", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int SetVariable(string name, string value, int overwrite);
 
     [LibraryImport("libc", EntryPoint = "execv", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
     private static partial int Exec(string path, ReadOnlySpan<nint> arguments);

@@ -11,6 +11,8 @@ internal sealed class TestbedCommands : ITestbed
     public static async Task<int> Main(string[] args)
     {
         var terminal = Terminal.OfProcess(new TestbedCommands());
+        if (JitProfile.IsWanted(args, Environment.GetEnvironmentVariable(JitProfile.Variable), terminal))
+            return JitProfile.Restart(args, terminal);
         if (args is not ["--write-man-pages", var folder, var date]) return await CommandLine.RunAsync(args, terminal);
 
         // A step of ./package, and no command for users. Only this program has the whole command tree.
