@@ -160,8 +160,9 @@ internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<i
         var result = await children.RunAsync(
             new ChildSpec("/usr/bin/env", call, [path], "", TimeSpan.FromMinutes(1), true) { MaxOutput = MaxLogBytes });
         if (result is { End: ChildEnd.Exited, Code: 0, Output: not "" }) return result.Output;
-        var why = result.LastWord == "" ? "the journal shows this user nothing of ocf.service" : result.LastWord;
-        throw new IOException($"{why}; run as root, or name a file with --log");
+        throw new IOException(result.LastWord == ""
+            ? "the journal shows this user nothing of ocf.service; run as root, or name a file with --log"
+            : $"{result.LastWord}; check --since, or name a file with --log");
     }
 
     private static string ReadTail(string path)

@@ -53,6 +53,8 @@ internal sealed record BackupFile(byte[] ClusterFile, IReadOnlyList<BackupPart> 
     public void Write(string path)
     {
         if (Path.Exists(path) && !IsBackup(path)) throw new IOException("it exists, and is no backup");
+        if (!Directory.Exists(Path.GetDirectoryName(Path.GetFullPath(path))))
+            throw new IOException("its folder does not exist");
         using var file = new MemoryStream();
         var length = new byte[ClientFrames.HeaderLength];
         System.Buffers.Binary.BinaryPrimitives.WriteInt32BigEndian(length, ClusterFile.Length);

@@ -227,7 +227,7 @@ internal sealed class ScheduledPlan
         var awaitsProbe = isHealthy
             ? _unprobed[related] > 0 || MakesRoomForUnprobed(step)
             : _unprobed[related] > 0 && MayHaveUnprobedUser(step);
-        return !awaitsProbe && !HasStuckUser(step) && _rules.MayOrder(step);
+        return !awaitsProbe && !HasStuckUser(step) && !MayHaveArrivedUser(step) && _rules.MayOrder(step);
     }
 
     /// <summary>
@@ -251,6 +251,25 @@ internal sealed class ScheduledPlan
                     return true;
         }
 
+        return false;
+    }
+
+    /// <summary>
+    /// After a migration was given up, a dependent may run on its target. The schedule knows of no such copy until it
+    /// is probed (a-given-up-migration-is-probed-before-what-it-needs-stops).
+    /// </summary>
+    private bool MayHaveArrivedUser(in PlannedAction step)
+    {
+        var table = _situation.Table;
+        // The probe of a target waits for the stop of what has left its source.
+        if (step.Action is not (AgentAction.Stop or AgentAction.Demote) || !table.HasAny(ResourceState.Expected)
+            || table[step.Node, step.Resource].State == ResourceState.Departed) return false;
+        var own = new StopStep(step.Resource, step.Action == AgentAction.Demote);
+        foreach (var (user, _, isMandatory) in StopOrder.Of(_model.Cluster).Before(own))
+            if (isMandatory && user.Resource != step.Resource
+                && !NodesAwaiting(AgentAction.MigrateFrom, user.Resource)
+                    .Contains(table.In(user.Resource, ResourceState.Expected) & _situation.Members))
+                return true;
         return false;
     }
 
