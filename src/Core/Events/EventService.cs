@@ -135,7 +135,8 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
 
     public IReadOnlyList<EventTold> EventsOf(string topic) => _readers?.EventsOf(topic) ?? [];
 
-    IReadOnlyList<EventTold> IEvents.LastEventsOf(string topic, int count) => _readers?.EventsOf(topic, count) ?? [];
+    /// <summary>The same, but only the newest so many.</summary>
+    internal IReadOnlyList<EventTold> LastEventsOf(string topic, int count) => _readers?.EventsOf(topic, count) ?? [];
 
     public void Describe(StateText state) => state.Add("programs that wait for events", Programs);
 

@@ -1,12 +1,12 @@
 using System.Buffers.Binary;
 using Ocf.Kernel;
+using Ocf.Nodes;
 
 namespace Ocf.Real;
 
 /// <summary>
 /// Joins the short messages of one turn for each peer. A packet costs far more than its bytes: a seal, the way through
-/// the kernel, and a wake-up of its receiver. A bundle fits one packet, so it is no more likely to be lost than one
-/// message is.
+/// the kernel, and a wake-up of its receiver. A bundle fits one packet, so it needs no reassembly.
 /// </summary>
 /// <remarks>A bundle is a zero, which is the tag of no message, and then each message behind its length.</remarks>
 internal sealed class MessageBundles(MessageBundles.Sender send)
@@ -14,6 +14,9 @@ internal sealed class MessageBundles(MessageBundles.Sender send)
     private const int LengthBytes = sizeof(ushort);
 
     private readonly (byte[]? Bytes, int Length, int Count)[] _open = new (byte[]?, int, int)[NodeSet.Capacity];
+
+    // By peer: the furthest message of the link that it was sent.
+    private readonly (ulong Stream, ulong Sequence)[] _sent = new (ulong, ulong)[NodeSet.Capacity];
 
     public delegate void Sender(NodeId to, ReadOnlySpan<byte> bytes);
 
@@ -33,27 +36,35 @@ internal sealed class MessageBundles(MessageBundles.Sender send)
         return true;
     }
 
-    /// <summary>A message that is too long for a bundle leaves at once, behind those that wait.</summary>
-    public void Add(NodeId to, ReadOnlySpan<byte> message)
+    /// <summary>
+    /// Takes what the link sends for the first time. A message that is sent again goes alone: a path that loses large
+    /// packets would else never deliver it, however short it is.
+    /// </summary>
+    /// <returns>False if the caller is to send it. Those that waited have left then, so it overtakes none.</returns>
+    public bool TryAdd(NodeId to, Message message, ReadOnlySpan<byte> bytes)
     {
-        ref var open = ref _open[to.Index];
-        if (open.Length + LengthBytes + message.Length > SecureChannel.MaxPiece) Release(to);
-        if (1 + LengthBytes + message.Length > SecureChannel.MaxPiece)
-        {
-            send(to, message);
-            return;
-        }
-
-        var at = Math.Max(1, open.Length);
-        open.Bytes ??= new byte[SecureChannel.MaxPiece];
-        BinaryPrimitives.WriteUInt16LittleEndian(open.Bytes.AsSpan(at), (ushort)message.Length);
-        message.CopyTo(open.Bytes.AsSpan(at + LengthBytes));
-        (open.Length, open.Count, Peers) = (at + LengthBytes + message.Length, open.Count + 1, Peers + to);
+        var place = message is Data data ? (data.Stream, data.Sequence) : default;
+        var isNew = place.CompareTo(_sent[to.Index]) > 0;
+        if (isNew) _sent[to.Index] = place;
+        var isTaken = (isNew || message is Acknowledge) && 1 + LengthBytes + bytes.Length <= SecureChannel.MaxPiece;
+        if (!isTaken || _open[to.Index].Length + LengthBytes + bytes.Length > SecureChannel.MaxPiece) Release(to);
+        if (isTaken) Add(to, bytes);
+        return isTaken;
     }
 
     public void ReleaseAll()
     {
         foreach (var peer in Peers) Release(peer);
+    }
+
+    private void Add(NodeId to, ReadOnlySpan<byte> message)
+    {
+        ref var open = ref _open[to.Index];
+        var at = Math.Max(1, open.Length);
+        open.Bytes ??= new byte[SecureChannel.MaxPiece];
+        BinaryPrimitives.WriteUInt16LittleEndian(open.Bytes.AsSpan(at), (ushort)message.Length);
+        message.CopyTo(open.Bytes.AsSpan(at + LengthBytes));
+        (open.Length, open.Count, Peers) = (at + LengthBytes + message.Length, open.Count + 1, Peers + to);
     }
 
     private void Release(NodeId to)

@@ -203,12 +203,11 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
         _writer.Clear();
         Codec.Encode(message, _writer);
         Invariant.That(_writer.Length <= WireWriter.MaxLength);
-        var isOfLink = message is Data or Acknowledge;
-        // A goodbye must not overtake what its sender has sent before.
-        if (!isOfLink) _bundles.ReleaseAll();
         foreach (var node in to)
-            if (isOfLink && _channel.OpensBundles(node)) _bundles.Add(node, _writer.Written);
-            else _channel.Send(node, _writer.Written, (message as NetworkBeat)?.Network);
+        {
+            if (_channel.OpensBundles(node) && _bundles.TryAdd(node, message, _writer.Written)) continue;
+            _channel.Send(node, _writer.Written, (message as NetworkBeat)?.Network);
+        }
     }
 
     private void ReportClosed(NodeSocket socket)

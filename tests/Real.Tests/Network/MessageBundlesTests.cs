@@ -1,4 +1,5 @@
 using Ocf.Kernel;
+using Ocf.Nodes;
 using Ocf.Real;
 
 namespace Ocf.Tests;
@@ -20,11 +21,19 @@ public sealed class MessageBundlesTests
     public void Messages_arrive_in_order_and_share_a_packet_while_they_fit(int packets, params int[] lengths)
     {
         byte[][] messages = [.. lengths.Select((length, i) => Enumerable.Repeat((byte)(i + 1), length).ToArray())];
-        foreach (var message in messages) _bundles.Add(new NodeId(1), message);
+        foreach (var (index, message) in messages.Index()) Send(index + 1, message);
         _bundles.ReleaseAll();
         Assert.Equal(messages, _packets.SelectMany(Open));
         Assert.Equal(packets, _packets.Count);
         Assert.True(_bundles.Peers.IsEmpty);
+    }
+
+    [Fact]
+    public void What_is_sent_again_goes_alone()
+    {
+        foreach (var sequence in new byte[] { 1, 2, 1, 2, 3, 4 }) Send(sequence, [sequence]);
+        _bundles.ReleaseAll();
+        Assert.Equal([2, 1, 1, 2], _packets.Select(each => Open(each).Count));
     }
 
     [Theory]
@@ -34,6 +43,12 @@ public sealed class MessageBundlesTests
     {
         ReadOnlySpan<byte> rest = bytes;
         Assert.False(MessageBundles.TryTake(ref rest, out _));
+    }
+
+    private void Send(int sequence, byte[] bytes)
+    {
+        var data = new Data(1, 1, 1, (ulong)sequence, new Ocf.Groups.LocalStateKept());
+        if (!_bundles.TryAdd(new NodeId(1), data, bytes)) _packets.Add(bytes);
     }
 
     private static List<byte[]> Open(byte[] packet)
