@@ -16,6 +16,7 @@ internal sealed class Reconciler(LocalResources resources, AgentCalls calls)
         foreach (var resource in resources.All)
         {
             resource.NoteReported(effects);
+            if (MayRunUnseen(resource)) resources.Enter(resource, ResourceState.Unknown, effects);
             ApplyDefinition(resource, effects);
         }
 
@@ -149,6 +150,14 @@ internal sealed class Reconciler(LocalResources resources, AgentCalls calls)
         else resources.Report(resource, effects);
         return isDue;
     }
+
+    /// <summary>
+    /// An operator may have started it here by hand with the former definition, and a probe with the new one would not
+    /// find that (a-service-that-was-moved-by-hand-is-found-despite-a-change).
+    /// </summary>
+    private bool MayRunUnseen(LocalResource resource) =>
+        resource is { IsOutdated: true, IsOrphan: false, IsUnprobed: false, State: ResourceState.Stopped, CallId: 0 }
+        && LeftAloneOn(resource, resources.Care).Overlaps(resources.Configuration.AllNodes);
 
     private void Doubt(LocalResource resource, Effects effects)
     {

@@ -68,8 +68,15 @@ internal sealed class Reprobes(ManagerView view)
         return true;
     }
 
-    /// <summary>By group: whether it is managed, and not waiting for this.</summary>
-    public IReadOnlyList<bool> Limit(IReadOnlyList<bool> isManaged) => IsUnderWay
-        ? [.. view.Configuration.Groups.Select(each => isManaged[each.Index] && !_groups.Contains(each.Id))]
-        : isManaged;
+    /// <summary>
+    /// By group: whether it is managed, and not waiting for this. After the maintenance of a node all wait: its probe
+    /// may find a resource gone before the member that now runs it has been asked
+    /// (a-service-that-was-moved-by-hand-waits-for-a-late-member).
+    /// </summary>
+    public IReadOnlyList<bool> Limit(IReadOnlyList<bool> isManaged)
+    {
+        if (!IsUnderWay) return isManaged;
+        var mayAct = _decided?.Maintenance.Contains(Maintenance) ?? Maintenance.IsEmpty;
+        return [.. view.Configuration.Groups.Select(it => mayAct && isManaged[it.Index] && !_groups.Contains(it.Id))];
+    }
 }
