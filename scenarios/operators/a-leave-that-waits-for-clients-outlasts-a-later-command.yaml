@@ -23,3 +23,5 @@ expect:
     - {id: whole, that: "active(everywhere) == 3 and running(app)", after: back, within: 60s, hold: 3s}
   sometimes:
     - {id: left, that: "active(everywhere) == 2", from: 10s}
+  always:
+    - {id: once, that: "active(app) <= 1"}

@@ -25,3 +25,5 @@ expect:
     - {id: displaced, that: "owner(large) == n2 and running(lesser) and stable", after: standby, within: 10s, hold: 3s}
   sometimes:
     - {id: there-first, that: "owner(lesser) == n2", until: standby}
+  always:
+    - {id: once, that: "active(lesser) <= 1"}

@@ -21,3 +21,7 @@ steps:
 expect:
   eventually:
     - {id: arrived, that: "owner(storage) == n1 and owner(guest) == n2 and stable", after: away, within: 5s, hold: 3s}
+  always:
+    - {id: once, that: "active(guest) <= 1"}
+  sometimes:
+    - {id: in-order, that: "owner(storage) == n3 and owner(guest) == n1"}

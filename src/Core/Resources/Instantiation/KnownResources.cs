@@ -105,7 +105,10 @@ internal abstract class KnownResources
     public void Restore(Started started)
     {
         var records = _store.Restore(started).ToArray();
-        var renamed = Renames.Between([.. records.Select(each => each.ToResource())], Configuration.Resources);
+        // An orphan whose id is configured again was not in the last configuration. It must not hide that its successor
+        // has been renamed back (a-rename-undone-by-a-restart-stops-nothing-under-its-user).
+        var former = records.Where(each => each.Successor == "" || Find(each.Resource) is null);
+        var renamed = Renames.Between([.. former.Select(each => each.ToResource())], Configuration.Resources);
         var created = CreatedBeside(records.Select(each => each.Resource).Concat(renamed.Values));
         foreach (var record in records)
         {
