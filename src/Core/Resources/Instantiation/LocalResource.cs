@@ -310,7 +310,10 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         WasRunning = state == ResourceState.Unknown && (before.IsRunning() || WasRunning);
         if (before == ResourceState.Expected || state.IsRunning()) MayBeForgotten = false;
         if (state == ResourceState.Stopped && before != state) (_mayHaveRun, MayBeAlias) = (false, false);
-        _mayHaveRun |= state.IsRunning() || state == ResourceState.Expected;
+        // The agent has accepted this definition before, so a probe that fails now proves nothing, and an operator may
+        // have started it by hand (a-service-that-was-moved-by-hand-outlasts-a-failed-probe).
+        var isReprobed = (before, state, MayBeAlias) is (ResourceState.Stopped, ResourceState.Unknown, false);
+        _mayHaveRun |= state.IsRunning() || state == ResourceState.Expected || isReprobed;
         MonitorRole? role = state switch
         {
             ResourceState.Started => MonitorRole.Unpromoted,
