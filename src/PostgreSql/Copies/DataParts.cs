@@ -5,7 +5,7 @@ namespace Ocf.PostgreSql;
 /// <summary>
 /// The folders of a copy that may be on disks of their own. PostgreSQL does not notice that one is not mounted: a
 /// standby makes the folder anew, and replays into empty files. The mount point may also have stale files of its own.
-/// So the agent remembers each folder by its birth and its inode.
+/// So the agent remembers each folder by its birth, or by its inode where the file system records no birth.
 /// </summary>
 internal sealed class DataParts(ServerPaths paths)
 {
@@ -36,8 +36,13 @@ internal sealed class DataParts(ServerPaths paths)
         {
             if (folder is null) return Missing(place);
             var name = $"{Path.GetFileName(place)} ";
-            lines.Add($"{name}{Libc.BirthOf(folder)} {Libc.IdentityOf(folder)?.Inode}");
-            if (Array.Exists(known, each => each.StartsWith(name, StringComparison.Ordinal) && each != lines[^1]))
+            var before = Array.Find(known, each => each.StartsWith(name, StringComparison.Ordinal));
+            if (before is null) CopyUp(folder);
+            var birth = Libc.BirthOf(folder);
+            lines.Add($"{name}{birth} {Libc.IdentityOf(folder)?.Inode}");
+            // An overlay file system gives a folder another inode whenever it has left the cache.
+            var isSame = birth == 0 ? before == lines[^1] : before?.Split(' ')[1] == $"{birth}";
+            if (before is not null && !isSame)
                 return $"{TargetOf(place)} is not the folder that this copy has used: mount its disk, or delete "
                     + $"{ListFile} if you have moved it there whole";
         }
@@ -59,6 +64,19 @@ internal sealed class DataParts(ServerPaths paths)
                 yield return (link, Directory.Exists(link)
                     ? Directory.GetDirectories(link, own, new EnumerationOptions()).Max(StringComparer.Ordinal)
                     : null);
+    }
+
+    /// <summary>On an overlay file system the first write below a folder of the image gives it another birth.</summary>
+    private static void CopyUp(string folder)
+    {
+        try
+        {
+            Directory.SetLastWriteTimeUtc(folder, Directory.GetLastWriteTimeUtc(folder));
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        {
+            // The server cannot write there either, and reports that.
+        }
     }
 
     private static string TargetOf(string place) => new FileInfo(place).LinkTarget ?? place;

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Ocf.PostgreSql;
 
 namespace Ocf.Tests;
@@ -44,6 +45,33 @@ public sealed class DataPartsTests : IDisposable
         Directory.CreateDirectory(_root.At("space/PG_15_1"));
         Assert.Contains("is not the folder that this copy has used", _parts.FindMissing(Id));
         Assert.Null(_parts.FindMissing(Id + 1));
+    }
+
+    /// <summary>As in a container whose image has the data. Each mount numbers the folders anew.</summary>
+    [Fact, Needs(Need.Namespaces)]
+    public void An_overlay_file_system_changes_no_folder()
+    {
+        var parts = new DataParts(new ServerPaths("", _root.At("merged"), ""));
+        Run("mkdir merged merged.ocf top; mount -t tmpfs top top; mkdir top/upper top/work");
+        const string mount = "mount -t overlay -o lowerdir=data,upperdir=top/upper,workdir=top/work,xino=off o merged";
+        try
+        {
+            Run(mount);
+            Assert.Null(parts.FindMissing(Id));
+            Run($"sleep 0.1; touch merged/base/1/1259; umount merged; {mount}; mkdir merged/a merged/b");
+            Assert.Null(parts.FindMissing(Id));
+        }
+        finally
+        {
+            Run("umount merged || :; umount top");
+        }
+
+        void Run(string script)
+        {
+            using var shell = Process.Start("sh", ["-ec", $"cd \"$0\"; {script}", _root.At("")]);
+            shell.WaitForExit();
+            Assert.Equal(0, shell.ExitCode);
+        }
     }
 
     [Fact]
