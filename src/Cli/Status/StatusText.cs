@@ -28,14 +28,15 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false)
     public void Write(ClusterStatus status, DateTimeOffset now)
     {
         var rows = ResourceRow.AllOf(status);
-        WriteHealth(status);
+        var verdict = status.Judge();
+        WriteHealth(verdict);
         WriteSummary(status, rows, now);
         WriteNodes(status);
         WriteResources(rows);
         foreach (var database in status.Facts.Databases) WriteDatabase(database);
         if (status.Attributes is { } attributes) WriteAttributes(attributes);
         WriteWaits(status);
-        WriteSurvival(status.Survival);
+        WriteSurvival(status.Survival, verdict.Findings.Any(each => each.Finding.Is(ResourceJudge.Down)));
         WriteFailures(status);
         WriteDevices(status);
         WriteFencing(status);
@@ -47,9 +48,8 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false)
     }
 
     /// <summary>The warnings follow in a section of their own.</summary>
-    private void WriteHealth(ClusterStatus status)
+    private void WriteHealth(HealthVerdict verdict)
     {
-        var verdict = status.Judge();
         string[] findings = [.. verdict.Findings.Where(each => !each.IsReported).Select(each => each.Text).Distinct()];
         writer.WriteLine($"Health: {verdict.Level.Word()}");
         foreach (var finding in findings.Take(MaxFindings)) Item(finding);
@@ -162,7 +162,7 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false)
         }
     }
 
-    private void WriteSurvival(IReadOnlyList<NodeSurvival> all)
+    private void WriteSurvival(IReadOnlyList<NodeSurvival> all, bool isAnyDown)
     {
         if (all.Count == 0) return;
         writer.WriteLine();
@@ -170,7 +170,8 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false)
         foreach (var same in all.OrderByDescending(each => each.Verdict).GroupBy(each => each with { Node = "" }))
         {
             var nodes = string.Join(", ", same.Select(each => each.Node));
-            if (same.Key.Verdict == SurvivalVerdict.Survives) Item($"{nodes}: no service is lost");
+            if (same.Key.Verdict == SurvivalVerdict.Survives)
+                Item($"{nodes}: no {(isAnyDown ? "further " : "")}service is lost");
             if (same.Key.Verdict == SurvivalVerdict.Unknown) Item($"{nodes}: unknown ({same.Key.WhyUnknown})");
             foreach (var outage in same.Key.Outages)
             {

@@ -77,6 +77,10 @@ public sealed class StatusTests
     public Task Text_of_a_cluster_in_trouble() => Verify(Text(Troubled));
 
     [Fact]
+    public void A_service_that_is_down_is_not_said_to_survive() => Assert.Contains(
+        "alice, bob: no further service is lost", Text(Troubled with { Survival = Healthy.Survival }));
+
+    [Fact]
     public Task Json_of_a_cluster_in_trouble() => Verify(Bytes(stream => StatusJson.Write(Troubled, Now, stream)));
 
     [Fact]
