@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Globalization;
 using System.IO.Compression;
 using Ocf.Groups;
@@ -20,9 +21,10 @@ public sealed record ConfigurationChange(DateTimeOffset At, string By, byte[] Fi
         if (text.Split(' ') is not [_, _, var packed] || HeaderOf(text) is not var (at, by)) return null;
         var bytes = new byte[packed.Length];
         if (!Convert.TryFromBase64String(packed, bytes, out var length)) return null;
-        var file = GC.AllocateUninitializedArray<byte>(MaxFile);
-        return BrotliDecoder.TryDecompress(bytes.AsSpan(0, length), file, out var written)
-            ? new ConfigurationChange(at, by, file[..written])
+        // A new array of this size for each kept revision would cause full garbage collections, which stop the node.
+        using var file = MemoryPool<byte>.Shared.Rent(MaxFile);
+        return BrotliDecoder.TryDecompress(bytes.AsSpan(0, length), file.Memory.Span[..MaxFile], out var written)
+            ? new ConfigurationChange(at, by, file.Memory[..written].ToArray())
             : null;
     }
 

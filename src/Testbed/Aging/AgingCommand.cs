@@ -60,7 +60,8 @@ internal static class AgingCommand
         await RunAsync(
         [
             ("a failover", (cluster, token) => cluster.FailOverAsync(token)),
-            ("a restart", (cluster, token) => cluster.RestartAsync(token)),
+            ("a restart, until the node has read its store", (cluster, token) => cluster.RestartAsync(token)),
+            ("and then until it serves", (cluster, token) => cluster.RejoinAsync(token)),
         ]);
 
         // In turns, so that other work on the machine slows both alike.

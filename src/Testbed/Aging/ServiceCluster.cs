@@ -103,13 +103,22 @@ internal sealed class ServiceCluster : IDisposable
         return clock.Elapsed;
     }
 
-    /// <returns>The time from the start of the lost node until it runs the service again.</returns>
+    /// <returns>The time from the start of the lost node until it has read its store, and answers.</returns>
     public async Task<TimeSpan> RestartAsync(CancellationToken stop)
     {
         await Clients[0].Orders.SettleAsync(TimeSpan.FromMinutes(1), stop);
         File.Delete(At("fence_bench.n2"));
         var clock = Stopwatch.StartNew();
         _nodes[2].Start();
+        await AgingWork.WaitAsync(
+            "the node does not start", async () => await Clients[2].GetMembershipAsync(stop) is not null, stop);
+        return clock.Elapsed;
+    }
+
+    /// <returns>The time from then until it runs the service again.</returns>
+    public async Task<TimeSpan> RejoinAsync(CancellationToken stop)
+    {
+        var clock = Stopwatch.StartNew();
         await AgingWork.WaitAsync("the service does not return", () => Task.FromResult(RunsOn(2)), stop);
         var took = clock.Elapsed;
         await WhenServingAsync(stop);

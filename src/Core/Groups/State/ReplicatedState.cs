@@ -48,6 +48,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
     private int _level;
     private bool _mayHoldForLost;
     private bool _awaitsWitness;
+    private bool _awaitsSnapshot;
 
     public ReplicatedState(NodeId self, ClusterConfiguration configuration, IReadOnlyList<StateProcedure> procedures)
     {
@@ -275,6 +276,10 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
             case WatchesDue:
                 _readers.NotifyThoseBehind(effects);
                 break;
+            case SnapshotDue:
+                _awaitsSnapshot = false;
+                if (_log.IsLong) TakeSnapshot(effects);
+                break;
             case DecisionsWanted wanted:
                 _decisions.OnWanted(wanted);
                 break;
@@ -375,7 +380,15 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
 
         _decisions.Report(view, effects);
         _expiring.Advance(_member.Now, effects);
-        if (!_log.IsOutgrown || _machine.At.Position <= _log.Snapshot.At.Position) return;
+        if (_log.IsOutgrown) TakeSnapshot(effects);
+        if (_awaitsSnapshot || !_log.IsLong || _machine.At == _log.Snapshot.At) return;
+        _awaitsSnapshot = true;
+        effects.After(ReplicatedLog.SnapshotDelay, new SnapshotDue());
+    }
+
+    private void TakeSnapshot(Effects effects)
+    {
+        if (_machine.At.Position <= _log.Snapshot.At.Position) return;
         var removals = _readers.BeforeSnapshot(keepsRemovals: _level >= FeatureLevel.RemovalMarks, effects);
         var (head, pieces) = _machine.Snapshot();
         _log.Fold(new StateSnapshot(head with { Removals = removals }, pieces), effects);

@@ -26,6 +26,25 @@ public sealed class CatchUpTests
     }
 
     [Fact]
+    public void A_restart_applies_little_again_although_the_log_is_far_from_twice_the_state()
+    {
+        var cluster = TestClient.Formed(3);
+        var client = new TestClient(cluster, 0);
+        foreach (var count in new[] { 300, 30 })
+        {
+            for (var i = 0; i < count; i++)
+                client.Ask(new ChangeState([], [new($"{i}", new string('x', 1000))], "", TimeSpan.FromSeconds(9)));
+            cluster.Run(2 * ReplicatedLog.SnapshotDelay);
+        }
+
+        foreach (var node in cluster.Nodes) node.Crash();
+        cluster.Nodes[1].Boot();
+        // Without a quorum it has applied only its snapshot.
+        var read = new TestClient(cluster, 1).Ask(new ReadState("29", false, IsNewest: false, false, 0));
+        Assert.Equal(client.Last<StateChanged>().Result.Revision, read.Last<StateTold>().Revision);
+    }
+
+    [Fact]
     public void A_copy_is_not_current_while_it_lacks_what_was_committed_during_its_catch_up()
     {
         var node = Coordinator();

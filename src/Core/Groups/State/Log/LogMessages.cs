@@ -159,6 +159,9 @@ internal sealed record PatienceOver(ulong Number) : Alarm;
 /// <summary>More watches are to be told a state that has been replaced.</summary>
 internal sealed record WatchesDue : Alarm;
 
+/// <summary>The log has been long for <see cref="ReplicatedLog.SnapshotDelay"/>.</summary>
+internal sealed record SnapshotDue : Alarm;
+
 /// <summary>A node sends it to itself behind a <see cref="LocalRecord"/>, and so learns that this is durable.</summary>
 [Wire(10, 10), Since(2)]
 public sealed partial record LocalStateKept : Message

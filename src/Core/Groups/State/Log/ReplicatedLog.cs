@@ -14,6 +14,9 @@ internal sealed class ReplicatedLog
     /// <summary>So many bytes of the entries before the snapshot stay in memory.</summary>
     private const int MaxFolded = 1 << 20;
 
+    /// <summary>A log that <see cref="IsLong"/> costs at most one snapshot in this time.</summary>
+    public static readonly TimeSpan SnapshotDelay = TimeSpan.FromSeconds(10);
+
     private readonly List<LogEntry> _entries = [];
     private readonly List<LogEntry> _folded = [];
     private ulong _generation;
@@ -29,6 +32,12 @@ internal sealed class ReplicatedLog
 
     /// <summary>The entries have grown beyond what a snapshot would save.</summary>
     public bool IsOutgrown => _bytes > Math.Max(MinSnapshot, 2 * Snapshot.Head.Bytes);
+
+    /// <summary>
+    /// A restart applies the entries again, which costs more for each byte than loading the snapshot does. With the
+    /// rule of <see cref="IsOutgrown"/> alone, an old cluster would spend most of a restart on that.
+    /// </summary>
+    public bool IsLong => _bytes > Math.Max(MinSnapshot, Snapshot.Head.Bytes / 16);
 
     /// <summary>The entries after that position can still be given to another member.</summary>
     public ulong Oldest => _folded.Count == 0 ? Snapshot.At.Position : _folded[0].At.Position;
