@@ -113,28 +113,13 @@ internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<i
             $"{each.Key}: {(Secrets.IsSecret(each.Key, each.Value) ? Secrets.Masked : each.Value)}");
         // The keys of applications are their data.
         _files["audit.txt"] = string.Concat(
-            from text in await ReadAuditTrailAsync(node, limit)
-            from line in text.Split('\n')
+            from entry in await node.State.ListKnownAsync(StateTopic.PrefixOf(Topics.Audit), limit)
+            from line in entry.Value.Split('\n')
             where line.StartsWith("at=", StringComparison.Ordinal) || line.Contains($"key=\"{ClusterEntry.Prefix}")
             select FenceHistoryLine.Of(line) + "\n");
 
         async Task AddAsync(string name, string prefix, Func<Entry, string> show) => _files[name] = string.Concat(
             (await node.State.ListKnownAsync(prefix, limit)).Select(show).Select(all => all == "" ? "" : all + "\n"));
-    }
-
-    private static async Task<IEnumerable<string>> ReadAuditTrailAsync(Cluster node, CancellationToken limit)
-    {
-        try
-        {
-            var (parts, _) = await node.CallAsync<EventsTold>(new GetAuditTrail(), limit);
-            return parts.SelectMany(part => part.Events).Select(each => each.Text);
-        }
-        catch (RequestRefusedException refusal) when (!refusal.IsForbidden)
-        {
-            // A node of an earlier release keeps the whole trail as entries.
-            var entries = await node.State.ListKnownAsync(StateTopic.PrefixOf(Topics.Audit), limit);
-            return entries.Select(each => each.Value);
-        }
     }
 
     private void AddConfiguration(string name, byte[] file, string header = "")

@@ -27,7 +27,7 @@ internal sealed record Announcement(string Topic, string Subject, string Text)
 
     /// <summary>A line of <see cref="Topics.Nodes"/>.</summary>
     public static Announcement OfPart(ComponentContext node, string part, string name, string state) =>
-        By(node, Topics.Nodes, part, $"part={part} name={ClusterTopic.Quote(name)} state={state.ToLowerInvariant()}");
+        By(node, Topics.Nodes, part, $"part={part} name={StateTopic.Quote(name)} state={state.ToLowerInvariant()}");
 
     /// <summary>What a line is about. Its last field says how that is.</summary>
     public static string KeyOf(string line) => line[..(line.LastIndexOf('=') + 1)];

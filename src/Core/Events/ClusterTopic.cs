@@ -74,11 +74,4 @@ public sealed record ClusterTopic(
                 return topic;
         return null;
     }
-
-    /// <summary>A text as a field: on one line, without quotes within, and cut between characters.</summary>
-    internal static string Quote(string text, int most = StateLimits.Key)
-    {
-        if (text.Length > most) text = text[..(char.IsLowSurrogate(text[most]) ? most - 1 : most)] + "...";
-        return $"\"{text.Replace('"', '\'').ReplaceLineEndings(" ")}\"";
-    }
 }

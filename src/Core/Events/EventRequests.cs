@@ -148,19 +148,6 @@ public sealed partial record EventsTold(
     bool IsLeaving = false,
     [Max(OtherTopics.MaxTopics)] int Place = 0) : ClientAnswer;
 
-/// <summary>
-/// Asks for the commands and the changes by administrators in this node's copy of the audit trail. Answered at once,
-/// also without quorum, by one or more <see cref="EventsTold"/>.
-/// </summary>
-[Wire(26, 20), Since(FeatureLevel.AuditRecords)]
-internal sealed partial record GetAuditTrail : ClientRequest
-{
-    /// <summary>So many of the longest events fit an answer.</summary>
-    public const int InAnswer = 64;
-
-    public override ClientAccess Needs => ClientAccess.Administer;
-}
-
 /// <param name="Number">Each event of a topic has the next one.</param>
 /// <param name="Node">The node on which the event was published.</param>
 /// <param name="At">When, in seconds since 1970 by the clock of that node; zero if that is not known.</param>

@@ -50,7 +50,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     {
         Interface = typeof(IEvents),
         Create = node => new EventService(node),
-        Messages = [PublishEvent.Wire, UseTopic.Wire, ReadEvents.Wire, EventsTold.Wire, GetAuditTrail.Wire],
+        Messages = [PublishEvent.Wire, UseTopic.Wire, ReadEvents.Wire, EventsTold.Wire],
         Hears =
         [
             typeof(MirroredEntriesChanged), typeof(QuorumDecided), typeof(LeaveBegun), typeof(CallEnded),
@@ -61,7 +61,6 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
         Commands =
         [
             typeof(PublishEvent), typeof(UseTopic), typeof(ReadEvents), typeof(CallEnded), typeof(CommandAudited),
-            typeof(GetAuditTrail),
         ],
     };
 
@@ -94,7 +93,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
                     _common?.Add(_nodes.JudgementOf(judged.Peer));
                 break;
             case GroupSizeChanged(var group, var members) when IsOpen(Topics.Groups):
-                _common?.Add(new(Topics.Groups, "members", $"group={ClusterTopic.Quote(group)} members={members}"));
+                _common?.Add(new(Topics.Groups, "members", $"group={StateTopic.Quote(group)} members={members}"));
                 break;
             case QuorumDecided decided:
                 OnQuorumDecided(decided, effects);
@@ -116,9 +115,6 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
             case CallEnded ended:
                 _readers?.End(ended.Call);
                 break;
-            case GetAuditTrail request:
-                SendTrail(request.Call, effects);
-                break;
             case ClientRequest request:
                 OnRequest(request, effects);
                 break;
@@ -133,10 +129,9 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
         if (_readers is not null && IsCoordinator) WatchRetentions(effects);
     }
 
-    public IReadOnlyList<EventTold> EventsOf(string topic) => _readers?.EventsOf(topic) ?? [];
+    public IReadOnlyList<EventTold> EventsOf(string topic) => LastEventsOf(topic, int.MaxValue);
 
-    /// <summary>The same, but only the newest so many.</summary>
-    internal IReadOnlyList<EventTold> LastEventsOf(string topic, int count) => _readers?.EventsOf(topic, count) ?? [];
+    public IReadOnlyList<EventTold> LastEventsOf(string topic, int count) => _readers?.EventsOf(topic, count) ?? [];
 
     public void Describe(StateText state) => state.Add("programs that wait for events", Programs);
 
@@ -210,15 +205,6 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
         }
     }
 
-    private void SendTrail(ClientCall call, Effects effects)
-    {
-        var events = EventsOf(Topics.Audit)
-            .Where(each => each is not { Subject: StateChronicle.Subject, Priority: > 0 });
-        foreach (var some in events.Chunk(GetAuditTrail.InAnswer))
-            effects.Answer(call, new EventsTold(0, some, some[^1].Number), false);
-        effects.Answer(call, new EventsTold(0, [], 0));
-    }
-
     private void OnQuorumDecided(QuorumDecided decided, Effects effects)
     {
         Invariant.That(decided.View.Contains(node.Self));
@@ -241,8 +227,8 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     private void Audit(CommandAudited command, Effects effects)
     {
         var line = $"at={command.Date * 1000} node={node.Configuration.NameOf(node.Self)} "
-            + $"user={ClusterTopic.Quote(command.User)} command={ClusterTopic.Quote(command.Command)} "
-            + $"outcome={ClusterTopic.Quote(command.Outcome)}";
+            + $"user={StateTopic.Quote(command.User)} command={StateTopic.Quote(command.Command)} "
+            + $"outcome={StateTopic.Quote(command.Outcome)}";
         var priority = command.IsRestricted ? Topics.LowestPriority : 0;
         var header = new EventHeader("command", command.User, priority, command.Date);
         (_audit ??= new()).Add(header.Publishing(Topics.Audit, line), effects);

@@ -7,4 +7,7 @@ public interface IEvents : IComponent
 {
     /// <summary>What this node's copy of a topic keeps, oldest first.</summary>
     IReadOnlyList<EventTold> EventsOf(string topic);
+
+    /// <summary>The same, but only the newest so many.</summary>
+    IReadOnlyList<EventTold> LastEventsOf(string topic, int count) => [.. EventsOf(topic).TakeLast(count)];
 }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text;
 using Ocf.Groups;
 using Ocf.Kernel;
@@ -11,7 +10,7 @@ namespace Ocf.Events;
 /// </summary>
 internal static class StateChronicle
 {
-    public const string Subject = "state";
+    private const string Subject = "state";
 
     private const int MaxLines = AuditRecord.MaxKeys;
 
@@ -31,10 +30,6 @@ internal static class StateChronicle
             else Follow(state, topic.Key, prefix, count);
         }
     }
-
-    /// <summary>The text of a record of the audit trail.</summary>
-    public static string TextOf(AuditRecord record) => string.Join(
-        '\n', record.Keys.Select(each => AuditLineOf(record.Revision, each.Key, each.IsRemoved)));
 
     public static EventHeader HeaderOf(StateAuthor author, bool isAdministrative) =>
         new(Subject, author.User, isAdministrative ? 0 : Topics.LowestPriority, author.At);
@@ -69,7 +64,8 @@ internal static class StateChronicle
     private static void AuditAsText(StateEditor state, StateAuthor author)
     {
         Invariant.That(state.Caller.Life > 0);
-        string[] lines = [.. state.Changes.Select(each => AuditLineOf(state.Revision, each.Key, each.After is null))];
+        string[] lines =
+            [.. state.Changes.Select(each => new AuditedKey(each.Key, each.After is null).LineAt(state.Revision))];
         Publish(state, AuditKey, lines, HeaderOf(author, state.Changes.Any(each => ClusterEntry.IsMeant(each.Key))));
     }
 
@@ -81,8 +77,8 @@ internal static class StateChronicle
             from change in state.Changes.Take(count)
             where change.Key.StartsWith(prefix, StringComparison.Ordinal)
             where change.Before is null || change.After is not { Value: "", Holder: not null, IsExclusive: false }
-            select LineOf(change.Key, change.After is null)
-                + (change.After is { } after ? $" value={ClusterTopic.Quote(after.Value)}" : "");
+            select new AuditedKey(change.Key, change.After is null).Line
+                + (change.After is { } after ? $" value={StateTopic.Quote(after.Value)}" : "");
         Publish(state, key, [.. lines], new EventHeader(Subject, "", 0, 0));
     }
 
@@ -97,13 +93,6 @@ internal static class StateChronicle
             select $"change={number}";
         Publish(state, key, [.. lines], new EventHeader("change", "", 0, date));
     }
-
-    private static string LineOf(string key, bool isRemoved) =>
-        $"change={(isRemoved ? "removed" : "set")} key={ClusterTopic.Quote(key)}";
-
-    /// <summary>The value is left out, because it may be a secret that was removed on purpose.</summary>
-    private static string AuditLineOf(ulong revision, string key, bool isRemoved) =>
-        string.Create(CultureInfo.InvariantCulture, $"revision={revision} {LineOf(key, isRemoved)}");
 
     private static void Publish(StateEditor state, string key, string[] lines, EventHeader header)
     {

@@ -77,7 +77,7 @@ internal sealed class TopicCopy(ComponentContext context)
     private EventTold ToTold(KeptEvent kept, EventHeader header)
     {
         var (text, revision) = kept.Record is { } record
-            ? (StateChronicle.TextOf(record), record.Revision)
+            ? (record.Text, record.Revision)
             : (kept.Entry?.Value ?? "", kept.Entry?.Created ?? 0);
         var (subject, publisher, priority, at, _, node, generation, _, isBinary, reference, _) = header;
         Invariant.That(generation is not null);

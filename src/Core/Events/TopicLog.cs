@@ -22,7 +22,7 @@ internal sealed class TopicLog
     public TopicLog(StateEditor state, string key)
     {
         var head = state.Find(key)?.Data.Unpack<TopicHead>() ?? new TopicHead(0, new int[Topics.LowestPriority + 1]);
-        (_state, _key, _last) = (state, key, LastOf(state, key));
+        (_state, _key, _last) = (state, key, LastOf(state, key, head.Last));
         (_isRemoved, _generation) = (head.IsRemoved, head.Generation);
         _kept = [.. head.Kept];
         if (!head.Oldest.Bytes.IsEmpty) _oldest = [.. head.Oldest.Unpack<OldestEvents>().Numbers];
@@ -32,11 +32,8 @@ internal sealed class TopicLog
     private IEnumerable<StateEntry> Events => _state.Below(StateTopic.PrefixOf(_key));
 
     /// <summary>The number of the last event. The audit topic shares its numbers with the audit records.</summary>
-    public static ulong LastOf(StateEditor state, string key)
-    {
-        var last = state.Find(key)?.Data.Unpack<TopicHead>().Last ?? 0;
-        return key == Topics.Audit ? Math.Max(last, state.LastAudited) : last;
-    }
+    public static ulong LastOf(StateEditor state, string key) =>
+        LastOf(state, key, state.Find(key)?.Data.Unpack<TopicHead>().Last ?? 0);
 
     /// <param name="isChronicle">
     /// The event is about a change that is made already. So it is not refused, and takes no room from a weightier one.
@@ -121,6 +118,9 @@ internal sealed class TopicLog
 
         return Save(number);
     }
+
+    private static ulong LastOf(StateEditor state, string key, ulong inHead) =>
+        key == Topics.Audit ? Math.Max(inHead, state.LastAudited) : inHead;
 
     private static EventHeader HeaderOf(StateEntry entry) => entry.Data.Unpack<EventHeader>();
 

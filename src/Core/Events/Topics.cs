@@ -48,7 +48,7 @@ public static class Topics
     public const string Locks = ClusterEntry.Prefix + "locks";
 
     /// <summary>Which user has given which command or changed which entries, where and when.</summary>
-    public const string Audit = ClusterEntry.Prefix + "audit";
+    public const string Audit = AuditTrail.Topic;
 
     public static readonly TimeSpan MaxRetention = TimeSpan.FromDays(3650);
 

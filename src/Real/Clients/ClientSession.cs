@@ -84,12 +84,11 @@ internal sealed class ClientSession(
                     await port.AdmitAsync(stopping).ConfigureAwait(false);
                 // Else a client could fill the queue by asking a little on each of ever new connections.
                 if (port.IsCrowded()) await port.CatchUpAsync().WaitAsync(stopping).ConfigureAwait(false);
-                if (ask?.Request is ChangeState change) ask = ask with { Request = change with { Author = Sign() } };
-                if (ask?.Request is ChangeStateFor timed) ask = ask with { Request = timed with { Author = Sign() } };
+                if (ask?.Request is IAuthored change) ask = ask with { Request = change.SignedBy(Sign()) };
                 if (ask?.Request is ChangeConfiguration file)
-                    ask = ask with { Request = file with { Author = Sign(), By = _user?.AddTo(file.By) ?? file.By } };
+                    ask = ask with { Request = file with { By = _user?.AddTo(file.By) ?? file.By } };
                 if (ask?.Request is RunProcedure run)
-                    ask = ask with { Request = run with { Author = Sign(), By = _user?.AddTo(run.By) ?? run.By } };
+                    ask = ask with { Request = run with { By = _user?.AddTo(run.By) ?? run.By } };
                 if (!TryTake(ask)) break;
                 if (taken % ProgramCalls.MaxOpen == 0)
                     await port.CatchUpAsync().WaitAsync(stopping).ConfigureAwait(false);

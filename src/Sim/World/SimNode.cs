@@ -1,3 +1,4 @@
+using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
@@ -135,8 +136,12 @@ internal sealed class SimNode : IWorldPart, IClock
         _timers.Set(new Occurrence(this, NodeInput.Timer, IncarnationCount, component, timer, (ulong)due));
     }
 
-    public void Schedule(long delay, int code, long number, object? content = null) =>
+    public void Schedule(long delay, int code, long number, object? content = null)
+    {
+        // As the local socket of a real node does, so that simulated changes fill the audit trail.
+        if (content is IAuthored request) content = request.SignedBy(new StateAuthor("uid=0", Date));
         _world.Simulation.Schedule(delay, new Occurrence(this, code, IncarnationCount, number, content));
+    }
 
     public void Happen(in Occurrence occurrence)
     {

@@ -11,6 +11,8 @@ public sealed class AuditTrailTests
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(9);
 
+    private static readonly string Prefix = StateTopic.PrefixOf(Topics.Audit);
+
     private readonly MiniCluster _cluster = TestClient.Formed(3);
 
     [Theory, InlineData("cluster/key"), InlineData("key")]
@@ -72,13 +74,35 @@ public sealed class AuditTrailTests
     }
 
     [Fact]
-    public void A_support_report_gets_no_change_of_an_application()
+    public void A_client_lists_all_events_of_the_trail_as_entries()
     {
         Write("key");
-        Write("cluster/key");
         Command("standby n1");
-        var told = Ask(new GetAuditTrail()).Told.Cast<EventsTold>().SelectMany(part => part.Events);
-        Assert.Equal([2UL, 3UL], told.Select(each => each.Number));
+        Write("cluster/key");
+        var expected = Trail(0).Select(each => (StateTopic.KeyOf(Topics.Audit, each.Number), each.Text, each.Id));
+        Assert.Equal(3, expected.Count());
+        Assert.Equal(expected, Listed(Prefix, isPrefix: true));
+        Assert.Equal(expected.Take(1), Listed(StateTopic.KeyOf(Topics.Audit, 1), isPrefix: false));
+        Assert.Equal(expected, Listed("cluster/", isPrefix: true).Where(each => each.Key.Contains("audit#")));
+        Assert.Equal(["key"], Listed("", isPrefix: true).Select(each => each.Key));
+
+        IEnumerable<(string Key, string, ulong)> Listed(string key, bool isPrefix) =>
+            Ask(new ReadState(key, isPrefix, IsNewest: true, IsWatch: false, 0)).Last<StateTold>().Entries
+                .Select(each => (each.Key, each.Value, each.Created));
+    }
+
+    [Fact]
+    public void A_watch_of_those_entries_sees_each_change_come_and_go()
+    {
+        Write("key", times: AuditTrail.MaxRecords);
+        var watch = Ask(new ReadState(Prefix, IsPrefix: true, IsNewest: true, IsWatch: true, 0));
+        var before = watch.Last<StateTold>().Revision;
+        Write("other");
+        var told = watch.Last<StateTold>();
+        Assert.EndsWith("change=set key=\"other\"", Assert.Single(told.Entries).Value);
+        Assert.Equal(StateTopic.KeyOf(Topics.Audit, 1), Assert.Single(told.Gone).Key);
+        var resumed = Ask(new ReadState(Prefix, IsPrefix: true, IsNewest: true, IsWatch: true, before));
+        Assert.Equal(told.Entries[0], resumed.Last<StateTold>().Entries[^1]);
     }
 
     private TestClient Ask(ClientRequest request) => new TestClient(_cluster, 0).Ask(request);

@@ -44,7 +44,7 @@ internal static class Repetitions
             [
                 typeof(ReadStore), typeof(ListBranches), typeof(ListSubordinates), typeof(TestDevices),
                 typeof(TraceResource), typeof(PreviewCommand), typeof(PreviewLoss), typeof(PreviewAttribute),
-                typeof(PreviewStop), typeof(GetCib), typeof(AwaitSettled), typeof(Ocf.Events.GetAuditTrail),
+                typeof(PreviewStop), typeof(GetCib), typeof(AwaitSettled),
                 typeof(GetConfiguration), typeof(PreviewChange), typeof(Ocf.Monitoring.GetAddresses),
                 typeof(GetBackup), typeof(GetAttributes), typeof(GetConfiguredCib), typeof(Ocf.Alerts.TestAlert),
             ]),

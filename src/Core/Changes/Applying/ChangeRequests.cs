@@ -24,7 +24,7 @@ public sealed partial record ChangeConfiguration(
     bool IsDryRun = false,
     bool SkipsAgents = false,
     [Max(255)] string By = "",
-    [Since(FeatureLevel.AuditedEdits), Max(1000)] string Command = "") : ClientRequest
+    [Since(FeatureLevel.AuditedEdits), Max(1000)] string Command = "") : ClientRequest, IAuthored
 {
     /// <summary>In bytes.</summary>
     public const int MaxFile = 4 << 20;
@@ -43,6 +43,8 @@ public sealed partial record ChangeConfiguration(
         ? null
         : (Command == "" ? "config apply" : string.Concat(Command.Select(each => char.IsControl(each) ? ' ' : each)))
             + (IsForced ? " --force" : "");
+
+    ClientRequest IAuthored.SignedBy(StateAuthor author) => this with { Author = author };
 }
 
 /// <summary>What became of a change of the configuration.</summary>

@@ -39,7 +39,7 @@ internal sealed partial record ProcedureGoal(
 [Wire(40, 44), Since(FeatureLevel.Stages)]
 internal sealed partial record RunProcedure(
     ProcedureGoal Goal, TimeSpan Timeout, bool IsForced = false, bool IsDryRun = false, [Max(255)] string By = "")
-    : HostedRequest
+    : HostedRequest, IAuthored
 {
     public override ClientAccess Needs => ClientAccess.Administer;
 
@@ -49,6 +49,8 @@ internal sealed partial record RunProcedure(
     internal override string? Audited => IsDryRun
         ? null
         : string.Concat(Goal.Command.Select(each => char.IsControl(each) ? ' ' : each)) + (IsForced ? " --force" : "");
+
+    ClientRequest IAuthored.SignedBy(StateAuthor author) => this with { Author = author };
 }
 
 internal enum ProcedureState

@@ -12,6 +12,8 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     /// <summary>So many watches are told the whole state in one step. Thousands would hold up the heartbeats.</summary>
     private const int MaxToldAtOnce = 4;
 
+    private static readonly string TrailPrefix = StateTopic.PrefixOf(AuditTrail.Topic);
+
     private readonly SortedDictionary<ClientCall, Watch> _watches = [];
 
     // Watches that have yet to be told a state that was replaced. They hear of no change before that.
@@ -87,7 +89,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         Invariant.That(_recentAfter < _recent.Peek().Revision, _recentAfter, _recent.Peek().Revision);
         if (_watches.Count == 0) return;
         foreach (var (_, watch) in _watches)
-            if (Send(watch.Read, change, effects))
+            if (Send(watch.Read, CoversTrail(watch.Read) ? WithTrail(change) : change, effects))
                 watch.Told = change.Revision;
     }
 
@@ -118,6 +120,8 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     private bool CanResume(ReadState watch)
     {
         if (watch.After == 0 || watch.After > machine.At.Position) return false;
+        // The recent changes lack the audit records, which are worded only for a client that reads them.
+        if (CoversTrail(watch)) return watch.After == machine.At.Position;
         if (watch.After >= _recentAfter) return true;
         // What an entry was before the recent changes, it still is, or one of them has replaced.
         var replaced = _recent.SelectMany(change => change.Parts).Select(part => part.Before).OfType<StateEntry>();
@@ -129,9 +133,25 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     private void ReportAll(ReadState read, Effects effects)
     {
         Invariant.That(!read.IsPrefix || read.Key.Length <= StateLimits.Key, read.Key.Length);
-        var entries = machine.Select(read.Key, read.IsPrefix).Where(entry => IsMeant(read, entry.Key));
-        Send(read, machine.At.Position, isWhole: true, entries, [], effects);
+        var entries = machine.Select(read.Key, read.IsPrefix);
+        if (CoversTrail(read))
+            entries = entries.Concat(machine.Trail.After(0).Select(record => record.ToEntry()))
+                .OrderBy(entry => entry.Key, StringComparer.Ordinal);
+        Send(read, machine.At.Position, isWhole: true, entries.Where(entry => IsMeant(read, entry.Key)), [], effects);
     }
+
+    /// <summary>The last command's change, with what it has done to the audit trail.</summary>
+    private Change WithTrail(Change change) => change with
+    {
+        Parts =
+        [
+            .. change.Parts,
+            .. machine.Audited.Select(record => record.ToEntry())
+                .Select(entry => new StateChange(entry.Key, null, entry, StateChangeReason.Set)),
+            .. machine.Forgotten.Select(record => record.ToEntry())
+                .Select(entry => new StateChange(entry.Key, entry, null, StateChangeReason.Removed)),
+        ],
+    };
 
     private void ReportSince(ReadState watch, Effects effects)
     {
@@ -192,6 +212,10 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
             bytes += needed;
         }
     }
+
+    /// <summary>Clients may read the events of any topic as entries, so audit records are shown as such.</summary>
+    private static bool CoversTrail(ReadState read) =>
+        read.Key.StartsWith(TrailPrefix, StringComparison.Ordinal) || IsMeant(read, TrailPrefix);
 
     private static bool IsMeant(ReadState read, string key) => read.IsPrefix
         ? key.StartsWith(read.Key, StringComparison.Ordinal)

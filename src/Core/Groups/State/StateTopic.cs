@@ -23,4 +23,11 @@ public static class StateTopic
             key.AsSpan(key.LastIndexOf(Separator) + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             ? number
             : 0;
+
+    /// <summary>A text as a field: on one line, without quotes within, and cut between characters.</summary>
+    internal static string Quote(string text, int most = StateLimits.Key)
+    {
+        if (text.Length > most) text = text[..(char.IsLowSurrogate(text[most]) ? most - 1 : most)] + "...";
+        return $"\"{text.Replace('"', '\'').ReplaceLineEndings(" ")}\"";
+    }
 }

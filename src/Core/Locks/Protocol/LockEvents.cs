@@ -1,4 +1,5 @@
 using Ocf.Events;
+using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Nodes;
 
@@ -21,7 +22,7 @@ public sealed record LockspaceUsed(string Name, bool IsOpen) : TopicNews
     internal override string TopicName => Topics.Locks;
 
     internal override Announcement Announce(ComponentContext node) => Announcement.By(
-        node, TopicName, "lockspace", $"lockspace={ClusterTopic.Quote(Name)} change={(IsOpen ? "opened" : "closed")}");
+        node, TopicName, "lockspace", $"lockspace={StateTopic.Quote(Name)} change={(IsOpen ? "opened" : "closed")}");
 }
 
 /// <summary>A client on this node is refused a lock, because these transactions wait for each other.</summary>
@@ -30,5 +31,5 @@ public sealed record DeadlockEnded(string Cycle) : TopicNews
     internal override string TopicName => Topics.Locks;
 
     internal override Announcement Announce(ComponentContext node) =>
-        Announcement.By(node, TopicName, "deadlock", $"deadlock={ClusterTopic.Quote(Cycle)}");
+        Announcement.By(node, TopicName, "deadlock", $"deadlock={StateTopic.Quote(Cycle)}");
 }

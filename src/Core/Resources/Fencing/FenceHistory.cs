@@ -15,15 +15,12 @@ public static class FenceHistory
     {
         var (events, backlog) = (stack.Of<IEvents>(), stack.Of<IFencing>().Backlog);
         // Each status asks, and the older events are needed only to tell whether a waiting one is among them.
-        var entered = events is EventService own && !backlog.Any()
-            ? own.LastEventsOf(Topics.Fencing, Shown)
-            : events.EventsOf(Topics.Fencing);
+        var entered = events.LastEventsOf(Topics.Fencing, backlog.Any() ? Topics.MaxEvents : Shown);
         var waiting =
             from entry in backlog
             select FenceNews.Of(entry, stack.Context.Configuration) into news
             where !entered.Any(each => each.Publisher == news.Id)
             select news.Text;
-        Invariant.That(entered.Count <= Topics.MaxEvents);
         return [.. entered.Select(each => each.Text).Concat(waiting).TakeLast(Shown).SelectMany(Read)];
     }
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Ocf.Configuration;
 using Ocf.Events;
+using Ocf.Groups;
 using Ocf.Kernel;
 using Ocf.Nodes;
 
@@ -32,8 +33,8 @@ internal static class FenceNews
             $"at={entry.At} target={target} outcome={entry.Outcome.ToString().ToLowerInvariant()} "
             + $"by={NameOf(entry.Executor, configuration)} device={entry.Device} attempt={entry.Attempt} "
             + $"ms={(long)entry.Took.TotalMilliseconds} coordinator={NameOf(entry.Coordinator, configuration)} "
-            + $"text={ClusterTopic.Quote(entry.Text, FenceEntry.MaxText)} "
-            + $"why={ClusterTopic.Quote(entry.Why, FenceEntry.MaxText)}");
+            + $"text={StateTopic.Quote(entry.Text, FenceEntry.MaxText)} "
+            + $"why={StateTopic.Quote(entry.Why, FenceEntry.MaxText)}");
         Invariant.That(id.Length <= Topics.MaxName);
         return new LastingEvent(Topics.Fencing, "attempt", id, text);
     }

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text;
 using Ocf.Kernel;
 
@@ -5,7 +6,12 @@ namespace Ocf.Groups;
 
 /// <summary>An entry that a client has set or removed. Its value is left out, because it may be a secret.</summary>
 [Wire, Since(FeatureLevel.AuditRecords)]
-internal readonly partial record struct AuditedKey([Max(StateLimits.Key)] string Key, bool IsRemoved);
+internal readonly partial record struct AuditedKey([Max(StateLimits.Key)] string Key, bool IsRemoved)
+{
+    public string Line => $"change={(IsRemoved ? "removed" : "set")} key={StateTopic.Quote(Key)}";
+
+    public string LineAt(ulong revision) => string.Create(CultureInfo.InvariantCulture, $"revision={revision} {Line}");
+}
 
 /// <summary>What one command of a client has changed. It becomes a text only when someone reads it.</summary>
 /// <param name="Number">Its number among the events of the audit topic.</param>
@@ -17,6 +23,12 @@ internal sealed partial record AuditRecord(
 {
     /// <summary>So many of the longest lines fit an event.</summary>
     public const int MaxKeys = 24;
+
+    public string Text => string.Join('\n', Keys.Select(each => each.LineAt(Revision)));
+
+    /// <summary>As clients that read the state see it: like every other event of a topic.</summary>
+    public StateEntry ToEntry() =>
+        new(StateTopic.KeyOf(AuditTrail.Topic, Number), Text, Revision, Revision, null, false, []);
 
     public int CountBytes()
     {
@@ -47,6 +59,9 @@ internal sealed class AuditTrail
 {
     public const int MaxRecords = 1000;
 
+    /// <summary>The topic whose events the records are, besides the commands that it keeps as entries.</summary>
+    public const string Topic = ClusterEntry.Prefix + "audit";
+
     /// <summary>Enough for <see cref="MaxRecords"/> changes of one key of any length.</summary>
     private const int MaxBytes = 512 << 10;
 
@@ -64,14 +79,20 @@ internal sealed class AuditTrail
     public IReadOnlyList<AuditRecord> After(ulong number) =>
         [.. _administrative.After(number).Concat(_others.After(number)).OrderBy(each => each.Number)];
 
-    public void Add(AuditRecord record)
+    /// <param name="dropped">Gets the records that make room for it.</param>
+    public void Add(AuditRecord record, List<AuditRecord>? dropped = null)
     {
         Invariant.That(record.Number > Last, record.Number, Last);
         Last = record.Number;
         var ring = record.IsAdministrative ? _administrative : _others;
         ring.Add(record);
         Digest ^= StateDigest.Of(record);
-        while (ring.Count > MaxRecords || ring.Bytes > MaxBytes) Digest ^= StateDigest.Of(ring.TakeOldest());
+        while (ring.Count > MaxRecords || ring.Bytes > MaxBytes)
+        {
+            var oldest = ring.TakeOldest();
+            Digest ^= StateDigest.Of(oldest);
+            dropped?.Add(oldest);
+        }
     }
 
     public IEnumerable<AuditPiece> Snapshot()

@@ -54,6 +54,12 @@ public sealed partial record StateCommand(
 [Wire]
 public sealed partial record StateAuthor([Max(32)] string User, long At);
 
+/// <summary>A request whose changes are audited. The port that receives it names the author.</summary>
+internal interface IAuthored
+{
+    ClientRequest SignedBy(StateAuthor author);
+}
+
 /// <summary>An entry must have been changed last by that revision.</summary>
 /// <param name="Revision">Zero: there must be no such entry.</param>
 [Wire]

@@ -23,6 +23,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     private readonly Queue<KeptResult> _resultsInOrder = new();
     private readonly List<StateChange> _changes = [];
     private readonly List<AuditRecord> _audited = [];
+    private readonly List<AuditRecord> _forgotten = [];
 
     // By node. It grows, since the state may know nodes that the configuration of this node does not.
     private ProgramCall[] _callers = new ProgramCall[8];
@@ -65,6 +66,9 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
 
     /// <summary>What the last command added to the <see cref="Trail"/>.</summary>
     public IReadOnlyList<AuditRecord> Audited => _audited;
+
+    /// <summary>What it dropped from there.</summary>
+    public IReadOnlyList<AuditRecord> Forgotten => _forgotten;
 
     public IReadOnlyList<StateProcedure> Procedures => _procedures;
 
@@ -144,6 +148,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         Cluster ??= entry.Cluster;
         _changes.Clear();
         _audited.Clear();
+        _forgotten.Clear();
         if (entry.Caller is { } caller) NoteCaller(caller);
         if (recalled is { } known) return known;
         var result = new StateResult(CommandJudge.Judge(this, command, editor), At.Position);
@@ -202,6 +207,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         _resultsInOrder.Clear();
         _changes.Clear();
         _audited.Clear();
+        _forgotten.Clear();
         Trail = new AuditTrail();
         Array.Clear(_callers);
         Room.Clear();
@@ -324,7 +330,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
 
     public void Audit(AuditRecord record)
     {
-        Trail.Add(record);
+        Trail.Add(record, _forgotten);
         _audited.Add(record);
     }
 

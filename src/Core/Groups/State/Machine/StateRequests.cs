@@ -12,7 +12,7 @@ public sealed partial record ChangeState(
     [Max(StateLimits.Parts)] IReadOnlyList<StateWrite> Writes,
     [Max(StateCommand.MaxOnce)] string Once,
     TimeSpan Patience,
-    [Since(3)] SessionSequence? Session = null) : ClientRequest
+    [Since(3)] SessionSequence? Session = null) : ClientRequest, IAuthored
 {
     public static readonly TimeSpan MaxPatience = TimeSpan.FromHours(1);
 
@@ -30,6 +30,8 @@ public sealed partial record ChangeState(
             && Writes.All(write => !write.IsAdded || Writes.Count(other => other.Key == write.Key) == 1);
         return new StateCommand(Conditions, isSound ? actions : [], Once, Author, Session: Session);
     }
+
+    ClientRequest IAuthored.SignedBy(StateAuthor author) => this with { Author = author };
 }
 
 /// <summary>Gives an entry a text, bytes or an integer. Without any of them it removes the entry.</summary>

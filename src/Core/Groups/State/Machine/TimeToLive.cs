@@ -14,7 +14,7 @@ internal sealed partial record ChangeStateFor(
     TimeSpan TimeToLive,
     [Max(StateCommand.MaxOnce)] string Once,
     TimeSpan Patience,
-    SessionSequence? Session = null) : ClientRequest
+    SessionSequence? Session = null) : ClientRequest, IAuthored
 {
     /// <inheritdoc cref="ChangeState.Author"/>
     public StateAuthor? Author { get; init; }
@@ -37,6 +37,8 @@ internal sealed partial record ChangeStateFor(
     }
 
     private static bool IsLocal(string key) => key.StartsWith(StateLimits.LocalPrefix, StringComparison.Ordinal);
+
+    ClientRequest IAuthored.SignedBy(StateAuthor author) => this with { Author = author };
 }
 
 /// <summary>
