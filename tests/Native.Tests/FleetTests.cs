@@ -9,8 +9,8 @@ namespace Ocf.Tests;
 public sealed class FleetTests(Shell shell) : IClassFixture<Shell>
 {
     private const string Root = """
-        root=$TREE/artifacts/ssh-root
-        "$TREE/tests/Native.Tests/bare-root.sh" "$root" python3-apt,dnf,rpm,zypper,gnupg,openssh-server,sudo
+        root=$TREE/artifacts/fleet-root
+        "$TREE/tests/Native.Tests/bare-root.sh" "$root" python3-apt,dnf,rpm,zypper,gnupg,openssh-server,sudo,postgresql
         """;
 
     private const string BothProcessors = """
@@ -77,17 +77,13 @@ public sealed class FleetTests(Shell shell) : IClassFixture<Shell>
 
     [Fact]
     [Needs(Need.Root, Need.Namespaces, Need.NetworkTools, Need.Cgroups, Need.Debootstrap, Need.Ansible, Need.History)]
-    public async Task The_play_upgrades_a_cluster_of_0_2_0_without_stopping_a_service()
-    {
-        var release = EarlierRelease.Of(level: 3);
-        Assert.Null(await release.BuildAsync());
-        var dotnet = Path.GetFullPath($"{RuntimeEnvironment.GetRuntimeDirectory()}/../../..");
-        Assert.Contains("ok: no service has stopped", Run($"""
-            {Root}
-            mkdir upgrade
-            "$TREE/tests/Native.Tests/ansible-upgrade.sh" "$root" packages upgrade '{release.Folder}' '{dotnet}'
-            """));
-    }
+    public async Task The_play_upgrades_a_cluster_of_0_2_0_without_stopping_a_service() =>
+        Assert.Contains("ok: no service has stopped", await UpgradeAsync(level: 3, "ansible-upgrade"));
+
+    [Fact]
+    [Needs(Need.Root, Need.Namespaces, Need.NetworkTools, Need.Cgroups, Need.Debootstrap, Need.Ansible, Need.History)]
+    public async Task The_play_upgrades_a_cluster_of_0_3_0_without_stopping_a_database_under_load() =>
+        Assert.Contains("ok: the database has come through", await UpgradeAsync(level: 4, "ansible-database"));
 
     [Fact, Needs(Need.Arm64)]
     public void Arm64_gives_the_same_trace_hashes()
@@ -105,6 +101,18 @@ public sealed class FleetTests(Shell shell) : IClassFixture<Shell>
         mkdir mixed
         "$TREE/tests/Native.Tests/arm64-cluster.sh" amd64/usr/libexec/ocf arm64/usr/libexec/ocf mixed
         """);
+
+    private async Task<string> UpgradeAsync(int level, string script)
+    {
+        var release = EarlierRelease.Of(level);
+        Assert.Null(await release.BuildAsync());
+        var dotnet = Path.GetFullPath($"{RuntimeEnvironment.GetRuntimeDirectory()}/../../..");
+        return Run($"""
+            {Root}
+            mkdir {script}
+            "$TREE/tests/Native.Tests/{script}.sh" "$root" packages {script} '{release.Folder}' '{dotnet}'
+            """);
+    }
 
     private string Run(string commands) => shell.Run($"""
         if [ ! -e packages ]; then
