@@ -79,7 +79,7 @@ constraints:
 END
 for machine in n1 n2 n3; do
     old_machine $machine
-    # Each machine gets a database of its own, as from the package. The agent does not support data on an overlay.
+    # Each machine gets a database of its own, as from the package. The data is on a disk, not on the overlay.
     on $machine sh -ec 'systemctl disable --quiet --now postgresql; pg_dropcluster 15 main
         install -d -o postgres -g postgres "/shared/$0"; mount --bind "/shared/$0" /var/lib/postgresql
         pg_createcluster --locale C.UTF-8 15 main -- --no-sync > /dev/null' $machine
