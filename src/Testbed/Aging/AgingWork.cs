@@ -16,6 +16,9 @@ internal static class AgingWork
     /// <summary>As many as a node caches, and as a master remembers to be shared.</summary>
     private const int LockNames = 10_000;
 
+    /// <summary>As many groups with dynamic voting as a node remembers.</summary>
+    private const int GroupNames = 10_000;
+
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(1);
 
     /// <param name="nodes">A client of each node.</param>
@@ -45,6 +48,8 @@ internal static class AgingWork
                 await (await each.Locks.AcquireAsync($"aged/{index}/{i}", cancellation: token)).DisposeAsync();
             }
         });
+        await Parallel.ForAsync(0, GroupNames, parallel, async (i, token) =>
+            await FormGroupAsync(nodes, $"aged-{i}", token));
     }
 
     /// <summary>Waits until all nodes are members and at rest.</summary>
@@ -72,5 +77,15 @@ internal static class AgingWork
         }
 
         throw new CommandFailure(ExitCode.Unavailable, failure);
+    }
+
+    /// <summary>All nodes have a member until each has quorum, so all remember that primary.</summary>
+    private static async Task FormGroupAsync(IReadOnlyList<Cluster> nodes, string name, CancellationToken stop)
+    {
+        var options = new GroupOptions { Quorum = Client.GroupQuorum.LastView };
+        var members = await Task.WhenAll(nodes.Select(node => node.JoinAsync(name, options, stop)));
+        foreach (var member in members)
+            await member.ReadAsync(stop).FirstAsync(each => each is GroupQuorumChanged { HasQuorum: true }, stop);
+        foreach (var member in members) await member.DisposeAsync();
     }
 }
