@@ -36,7 +36,7 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false)
         foreach (var database in status.Facts.Databases) WriteDatabase(database);
         if (status.Attributes is { } attributes) WriteAttributes(attributes);
         WriteWaits(status);
-        WriteSurvival(status.Survival, verdict.Findings.Any(each => each.Finding.Is(ResourceJudge.Down)));
+        WriteSurvival(status.Survival, verdict.Level == HealthLevel.Critical);
         WriteFailures(status);
         WriteDevices(status);
         WriteFencing(status);

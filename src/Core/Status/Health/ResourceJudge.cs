@@ -20,7 +20,7 @@ internal sealed class ResourceJudge(StatusTold status, HealthFacts facts)
         "resource-unmanaged", "unmanaged", "end the maintenance, or run: ocf resource manage {group}")
     { Form = FindingForm.OfCluster };
 
-    public static readonly FindingKind Down = new("resource-down", "resource down", "run: ocf why {resource}")
+    private static readonly FindingKind Down = new("resource-down", "resource down", "run: ocf why {resource}")
     { Level = HealthLevel.Critical, Form = FindingForm.OfCluster };
 
     private static readonly FindingKind Stuck = new(
