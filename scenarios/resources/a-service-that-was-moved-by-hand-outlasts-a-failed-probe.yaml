@@ -17,5 +17,7 @@ steps:
 expect:
   eventually:
     - {id: runs-once, that: "done(repair) and active(web) == 1 and running(web)", after: repair, within: 60s, hold: 5s}
+  sometimes:
+    - {id: has-run, that: "active(web) > 0"}
   always:
     - {id: nobody-is-fenced, that: "not fenced(any)"}
