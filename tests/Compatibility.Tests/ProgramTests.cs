@@ -11,6 +11,7 @@ public sealed class ProgramTests
     [InlineData("331e2f17", "a-queue-keeps-its-order-after-a-failure.sh")]
     [InlineData("331e2f17", "a-message-is-retried-without-limit.sh")]
     [InlineData("331e2f17", "a-script-under-a-lock-keeps-its-output.sh")]
+    [InlineData("b3af31dd", "the-audit-trail-is-read-as-entries.sh")]
     public async Task A_script_works(string release, string script)
     {
         foreach (var ocf in (string[])[(await Releases.BuildAsync(release)).Program, "$OCF"])
