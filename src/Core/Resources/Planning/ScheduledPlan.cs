@@ -227,7 +227,23 @@ internal sealed class ScheduledPlan
         var awaitsProbe = isHealthy
             ? _unprobed[related] > 0 || MakesRoomForUnprobed(step)
             : _unprobed[related] > 0 && MayHaveUnprobedUser(step);
-        return !awaitsProbe && !HasStuckUser(step) && !MayHaveArrivedUser(step) && _rules.MayOrder(step);
+        return !awaitsProbe && !HasStuckUser(step) && !MayHaveArrivedUser(step) && !FollowsFailure(step)
+            && _rules.MayOrder(step);
+    }
+
+    /// <summary>
+    /// Nobody recovers what has failed on a node under maintenance, and the scheduler takes it for running. What
+    /// follows it would start without it (nothing-starts-after-what-has-failed-under-maintenance).
+    /// </summary>
+    private bool FollowsFailure(in PlannedAction step)
+    {
+        var table = _situation.Table;
+        if (step.Action != AgentAction.Start || _situation.Maintenance.IsEmpty) return false;
+        foreach (var (user, needed, isMandatory) in StopOrder.Of(_model.Cluster).Edges)
+            if (isMandatory && user == new StopStep(step.Resource) && table.RunningOn(needed.Resource).IsEmpty
+                && table.In(needed.Resource, ResourceState.Failed).Overlaps(_situation.Maintenance))
+                return true;
+        return false;
     }
 
     /// <summary>
