@@ -102,7 +102,7 @@ public sealed class AuditTrailTests
         Assert.EndsWith("change=set key=\"other\"", Assert.Single(told.Entries).Value);
         Assert.Equal(StateTopic.KeyOf(Topics.Audit, 1), Assert.Single(told.Gone).Key);
         var resumed = Ask(new ReadState(Prefix, IsPrefix: true, IsNewest: true, IsWatch: true, before));
-        Assert.Equal(told.Entries[0], resumed.Last<StateTold>().Entries[^1]);
+        Assert.Equal(told, resumed.Told[0]);
     }
 
     private TestClient Ask(ClientRequest request) => new TestClient(_cluster, 0).Ask(request);

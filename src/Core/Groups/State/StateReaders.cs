@@ -77,19 +77,20 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     {
         _applied = machine.At.Position;
         if (machine.Changes.Count == 0) return;
-        var change = new Change(machine.At.Position, [.. machine.Changes]);
+        var change = new Change(
+            machine.At.Position, [.. machine.Changes], [.. machine.Audited], [.. machine.Forgotten]);
         _recent.Enqueue(change);
         _removed.Note(change.Parts, change.Revision);
         if (_recent.Count > MaxRecent)
         {
-            (_recentAfter, var forgotten) = _recent.Dequeue();
+            (_recentAfter, var forgotten, _, _) = _recent.Dequeue();
             _removedEarlier.Note(forgotten, _recentAfter);
         }
 
         Invariant.That(_recentAfter < _recent.Peek().Revision, _recentAfter, _recent.Peek().Revision);
         if (_watches.Count == 0) return;
         foreach (var (_, watch) in _watches)
-            if (Send(watch.Read, CoversTrail(watch.Read) ? WithTrail(change) : change, effects))
+            if (Send(watch.Read, change, effects))
                 watch.Told = change.Revision;
     }
 
@@ -120,9 +121,9 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     private bool CanResume(ReadState watch)
     {
         if (watch.After == 0 || watch.After > machine.At.Position) return false;
-        // The recent changes lack the audit records, which are worded only for a client that reads them.
-        if (CoversTrail(watch)) return watch.After == machine.At.Position;
         if (watch.After >= _recentAfter) return true;
+        // Audit records leave no marks of their removal.
+        if (CoversTrail(watch)) return false;
         // What an entry was before the recent changes, it still is, or one of them has replaced.
         var replaced = _recent.SelectMany(change => change.Parts).Select(part => part.Before).OfType<StateEntry>();
         return _removedEarlier.LastUnder(watch.Key) <= watch.After
@@ -140,19 +141,6 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         Send(read, machine.At.Position, isWhole: true, entries.Where(entry => IsMeant(read, entry.Key)), [], effects);
     }
 
-    /// <summary>The last command's change, with what it has done to the audit trail.</summary>
-    private Change WithTrail(Change change) => change with
-    {
-        Parts =
-        [
-            .. change.Parts,
-            .. machine.Audited.Select(record => record.ToEntry())
-                .Select(entry => new StateChange(entry.Key, null, entry, StateChangeReason.Set)),
-            .. machine.Forgotten.Select(record => record.ToEntry())
-                .Select(entry => new StateChange(entry.Key, entry, null, StateChangeReason.Removed)),
-        ],
-    };
-
     private void ReportSince(ReadState watch, Effects effects)
     {
         Invariant.That(watch.IsWatch);
@@ -168,7 +156,8 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     private bool Send(ReadState watch, Change change, Effects effects)
     {
         Invariant.That(change.Parts.Length > 0, change.Parts.Length);
-        var parts = change.Parts.Where(part => IsMeant(watch, part.Key)).ToArray();
+        var parts = (CoversTrail(watch) ? change.WithTrail : change.Parts)
+            .Where(part => IsMeant(watch, part.Key)).ToArray();
         if (parts.Length == 0) return false;
         // An entry that the command changed twice is told as the command has left it.
         if (parts.Length > 1) parts = [.. Enumerable.Reverse(parts).DistinctBy(part => part.Key).Reverse()];
@@ -231,5 +220,18 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     }
 
     /// <param name="Parts">What the command changed, in order.</param>
-    private readonly record struct Change(ulong Revision, StateChange[] Parts);
+    /// <param name="Audited">What it added to the audit trail.</param>
+    /// <param name="Forgotten">What it dropped from there.</param>
+    private readonly record struct Change(
+        ulong Revision, StateChange[] Parts, AuditRecord[] Audited, AuditRecord[] Forgotten)
+    {
+        public StateChange[] WithTrail =>
+        [
+            .. Parts,
+            .. Audited.Select(record => record.ToEntry())
+                .Select(entry => new StateChange(entry.Key, null, entry, StateChangeReason.Set)),
+            .. Forgotten.Select(record => record.ToEntry())
+                .Select(entry => new StateChange(entry.Key, entry, null, StateChangeReason.Removed)),
+        ];
+    }
 }
