@@ -20,3 +20,5 @@ expect:
     - {id: both-run, that: "done(repair) and running(fs) and running(app)", after: repair, within: 30s, hold: 5s}
   sometimes:
     - {id: has-run, that: running(app)}
+  always:
+    - {id: nobody-is-fenced, that: "not fenced(any)"}
