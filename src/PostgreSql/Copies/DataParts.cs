@@ -5,7 +5,7 @@ namespace Ocf.PostgreSql;
 /// <summary>
 /// The folders of a copy that may be on disks of their own. PostgreSQL does not notice that one is not mounted: a
 /// standby makes the folder anew, and replays into empty files. The mount point may also have stale files of its own.
-/// So the agent remembers each folder by its birth, or by its inode where the file system records no birth.
+/// So the agent remembers each folder by its birth and its inode.
 /// </summary>
 internal sealed class DataParts(ServerPaths paths)
 {
@@ -38,11 +38,8 @@ internal sealed class DataParts(ServerPaths paths)
             var name = $"{Path.GetFileName(place)} ";
             var before = Array.Find(known, each => each.StartsWith(name, StringComparison.Ordinal));
             if (before is null) CopyUp(folder);
-            var birth = Libc.BirthOf(folder);
-            lines.Add($"{name}{birth} {Libc.IdentityOf(folder)?.Inode}");
-            // An overlay file system gives a folder another inode whenever it has left the cache.
-            var isSame = birth == 0 ? before == lines[^1] : before?.Split(' ')[1] == $"{birth}";
-            if (before is not null && !isSame)
+            lines.Add($"{name}{Libc.BirthOf(folder)} {Libc.IdentityOf(folder)?.Inode}");
+            if (before is not null && before != lines[^1] && !IsRenumbered(folder, before))
                 return $"{TargetOf(place)} is not the folder that this copy has used: mount its disk, or delete "
                     + $"{ListFile} if you have moved it there whole";
         }
@@ -65,6 +62,11 @@ internal sealed class DataParts(ServerPaths paths)
                     ? Directory.GetDirectories(link, own, new EnumerationOptions()).Max(StringComparer.Ordinal)
                     : null);
     }
+
+    /// <summary>An overlay file system gives a folder another inode whenever it has left the cache.</summary>
+    private static bool IsRenumbered(string folder, string line) =>
+        Libc.BirthOf(folder) is not 0 and var birth && line.Split(' ')[1] == $"{birth}"
+        && new DriveInfo(folder).DriveFormat.StartsWith("overlay", StringComparison.Ordinal);
 
     /// <summary>On an overlay file system the first write below a folder of the image gives it another birth.</summary>
     private static void CopyUp(string folder)
