@@ -21,6 +21,7 @@ public static class FenceHistory
             select FenceNews.Of(entry, stack.Context.Configuration) into news
             where !entered.Any(each => each.Publisher == news.Id)
             select news.Text;
+        Invariant.That(entered.Count <= Topics.MaxEvents);
         return [.. entered.Select(each => each.Text).Concat(waiting).TakeLast(Shown).SelectMany(Read)];
     }
 
