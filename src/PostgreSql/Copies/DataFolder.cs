@@ -11,9 +11,6 @@ internal sealed class DataFolder(ServerPaths paths)
 {
     public const string IdName = "ocf.id";
 
-    /// <summary>Each table, role and database that a user creates has this OID or a higher one.</summary>
-    private const int FirstUserOid = 16384;
-
     private readonly DataParts _parts = new(paths);
     private (DateTime Written, ControlFile? File) _control;
     private (ControlFile? For, WalEnd? End) _wal;
@@ -31,10 +28,10 @@ internal sealed class DataFolder(ServerPaths paths)
     public ulong Id => WalText.Hex(ServerFiles.Read(IdFile).Trim()) ^ Libc.BirthOf(IdFile);
 
     /// <summary>
-    /// As Debian's package leaves one on each node. Only after a clean stop is the control file current.
+    /// As Debian's package leaves one on each node. Only after a clean stop are the files of its catalogs current.
     /// </summary>
-    public bool IsPristine => paths.HasData && !File.Exists(IdFile) && Control.State == "shut down"
-        && Control.NumberOf("Latest checkpoint's NextOID") < FirstUserOid && HasOnlyTemplates;
+    public bool IsPristine => paths.HasData && !File.Exists(IdFile) && IsAtRest
+        && new CatalogFiles(paths, (int)Control.NumberOf("Database block size")).HaveOnlyBuiltInObjects;
 
     /// <summary>Nothing has run on it since it was stopped cleanly as a primary.</summary>
     public bool IsAtRest => Control.State == "shut down";
@@ -53,10 +50,6 @@ internal sealed class DataFolder(ServerPaths paths)
         (data, OwnedFiles.Data(paths.Data).Bytes),
         .. OwnedFiles.TablespacesOf(paths.Data).Values.Select(each => (each, OwnedFiles.Tablespace(each, paths).Bytes)),
     ];
-
-    /// <summary>What is created in single-user mode gets a low OID, and shows only by its files.</summary>
-    private bool HasOnlyTemplates => Numbered(paths.InData("base")) is [var first, _, _] databases
-        && databases.All(each => Numbered(each).Length == Numbered(first).Length);
 
     private string IdFile => paths.InData(IdName);
 
@@ -120,7 +113,4 @@ internal sealed class DataFolder(ServerPaths paths)
     private static LocalCopy Partial(string fault) => new([], CopyData.Partial, Fault: fault);
 
     private static LocalCopy Incomplete(string fault) => Partial(fault) with { IsIncomplete = true };
-
-    private static string[] Numbered(string folder) =>
-        Array.FindAll(ServerFiles.EntriesOf(folder), each => Path.GetFileName(each).All(char.IsAsciiDigit));
 }

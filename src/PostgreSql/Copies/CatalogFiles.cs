@@ -1,0 +1,70 @@
+namespace Ocf.PostgreSql;
+
+/// <summary>
+/// The system catalogs of a cleanly stopped server, read as "Database Page Layout" in PostgreSQL's manual describes.
+/// The control file's next OID does not show whether a user has created anything: the first autovacuum takes some too.
+/// </summary>
+internal sealed class CatalogFiles(ServerPaths paths, int pageSize)
+{
+    /// <summary>Each table, role and database that a user creates has this OID or a higher one.</summary>
+    private const uint FirstUserOid = 16384;
+
+    /// <summary>From here on are the tables of <c>information_schema</c>, whose rows begin with text.</summary>
+    private const uint FirstUnpinnedOid = 12000;
+
+    /// <summary>The TOAST table of <c>pg_statistic</c>, in which autovacuum numbers long values by OIDs.</summary>
+    private const uint LongStatistics = 2840;
+
+    /// <summary>A user can choose the OID of a large object, so each row here counts.</summary>
+    private const uint LargeObjects = 2995;
+
+    private const int LowerAt = 12, SpecialAt = 16, FirstItemAt = 24, RowHeaderSizeAt = 22;
+
+    /// <summary>A dropped object counts until it is vacuumed, and so does what cannot be read as a catalog.</summary>
+    public bool HaveOnlyBuiltInObjects =>
+        Numbered(paths.InData("base")) is [var first, _, _] databases
+        // What is created in single-user mode gets a low OID, and shows only by its files.
+        && databases.All(each => Numbered(each).Length == Numbered(first).Length)
+        && databases.All(each => NumberOf(each) < FirstUserOid)
+        && databases.Append(paths.InData("global")).SelectMany(Numbered).All(IsBuiltIn);
+
+    private static string[] Numbered(string folder) =>
+        Array.FindAll(ServerFiles.EntriesOf(folder), each => Path.GetFileName(each).All(char.IsAsciiDigit));
+
+    private static uint NumberOf(string path) =>
+        uint.TryParse(Path.GetFileName(path), out var number) ? number : uint.MaxValue;
+
+    private bool IsBuiltIn(string file)
+    {
+        var relation = NumberOf(file);
+        if (relation >= FirstUserOid) return false;
+        if (relation is LongStatistics or >= FirstUnpinnedOid) return true;
+        using var stream = File.OpenRead(file);
+        var page = new byte[pageSize];
+        while (stream.ReadAtLeast(page, pageSize, throwOnEndOfStream: false) == pageSize)
+        {
+            // Only an index keeps data of its own at the end of a page.
+            if (BitConverter.ToUInt16(page, SpecialAt) is var special and > 0 && special < pageSize) return true;
+            if (!HasOnlyOidsBelow(relation == LargeObjects ? 0 : FirstUserOid, page)) return false;
+        }
+
+        return true;
+    }
+
+    /// <summary>A catalog's first column is the OID of the row, or of the object that it is about.</summary>
+    private static bool HasOnlyOidsBelow(uint limit, byte[] page)
+    {
+        var end = Math.Min(BitConverter.ToUInt16(page, LowerAt), page.Length);
+        for (var at = FirstItemAt; at + sizeof(uint) <= end; at += sizeof(uint))
+        {
+            var item = BitConverter.ToInt32(page, at);
+            var (start, length) = (item & 0x7fff, item >>> 17);
+            if (length == 0) continue;
+            if (length <= RowHeaderSizeAt || start + length > page.Length) return false;
+            var header = page[start + RowHeaderSizeAt];
+            if (header + sizeof(uint) > length || BitConverter.ToUInt32(page, start + header) >= limit) return false;
+        }
+
+        return true;
+    }
+}
