@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Ocf.Real;
+using Ocf.Resources;
 using Ocf.Scenarios;
 
 namespace Ocf.Cli;
@@ -33,8 +34,13 @@ internal static class ConfiguredResource
             {
                 var (name, words) = (parsed.GetRequiredValue(agent), parsed.GetValue(settings) ?? []);
                 if (!parsed.GetValue(anyAgent))
+                {
                     name = await CheckAsync(
                         name, parsed.GetValue<bool>("--force") ? null : words, parsed.GetValue(agents), terminal);
+                    if (parsed.GetValue<bool>("--dry-run")) terminal.MayAsk = false;
+                    await ConfirmServiceAsync(parsed.GetRequiredValue(id), name, terminal);
+                }
+
                 if (parsed.GetValue(disabled)) words = [.. words, "meta", "target-role=Stopped"];
                 if (parsed.GetValue(group) is { } groupId) words = [.. words, "group", groupId];
                 return (new CreateResource(parsed.GetRequiredValue(id), name, words), parsed.GetValue(id));
@@ -79,6 +85,19 @@ internal static class ConfiguredResource
             };
             return new((new UpdateResource(parsed.GetRequiredValue(id), ["meta", .. settings]), parsed.GetValue(id)));
         });
+    }
+
+    /// <summary>
+    /// A mistyped unit would stop the group that it joins. It is not refused, because it may be meant for other nodes.
+    /// </summary>
+    private static async Task ConfirmServiceAsync(string id, string agent, Terminal terminal)
+    {
+        if (AgentName.TryParse(agent) is not { IsService: true } service) return;
+        using var bench = new AgentBench();
+        var run = await bench.RunAsync(new AgentInvocation(service, id, "validate-all", AgentBench.UsualTimeout));
+        if (!run.HasExited(AgentVerdict.NotInstalled)) return;
+        var harm = $"not start it on this node ({run}), and stop its group if no other node can";
+        Previews.Confirm($"create {id}", [new Consequence(Consequence.Outage, harm, IsHarmful: true)], terminal);
     }
 
     /// <summary>Refuses what the agent would refuse when it is to start. Returns its whole name.</summary>

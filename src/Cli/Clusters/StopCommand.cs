@@ -68,13 +68,10 @@ internal static class StopCommand
 
     private static async Task StopAsync(string socket, TimeSpan timeout, CancellationToken stop)
     {
+        using var note = new InterruptionNote($"{Name}: interrupted; the nodes go on leaving");
         try
         {
             await new Cluster(socket).Orders.StopClusterAsync(timeout, stop);
-        }
-        catch (OperationCanceledException)
-        {
-            throw new CommandFailure(ExitCode.Interrupted, $"{Name}: interrupted; the nodes go on leaving");
         }
         catch (Exception fault) when (ExitCode.Of(fault) is { } code)
         {

@@ -10,25 +10,17 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
 
     public bool ConcernsResources => difference.Outdated.Count + difference.Created.Count > 0;
 
-    /// <summary>Runs a command that changes the configuration. To be interrupted is no success.</summary>
-    public static Task<int> RunAsync(RunningCluster cluster, Func<RunningCluster, Task> command)
-    {
-        return ClientCommand.RunAsync(RunOrFailAsync, cluster.Stop);
-
-        async Task<int> RunOrFailAsync()
-        {
-            try
+    /// <summary>Runs a command that changes the configuration.</summary>
+    public static Task<int> RunAsync(RunningCluster cluster, Func<RunningCluster, Task> command) =>
+        ClientCommand.RunAsync(
+            async () =>
             {
+                using var note =
+                    new InterruptionNote("interrupted; a change that was sent goes on: see 'ocf config history'");
                 await command(cluster);
                 return ExitCode.Success;
-            }
-            catch (Exception) when (cluster.Stop.IsCancellationRequested)
-            {
-                throw new CommandFailure(
-                    ExitCode.Interrupted, "interrupted; a change that was sent goes on: see 'ocf config history'");
-            }
-        }
-    }
+            },
+            cluster.Stop);
 
     /// <summary>Returns when this node runs the revision, in a quorate view whose members agree on it.</summary>
     public async Task AwaitInForceAsync()
@@ -84,11 +76,17 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
                where finding.Is(Orphan.StopFailed) && changed.Contains(finding.Subject)
                select finding.Sentence,
         ];
+        var others = string.Concat(
+            from each in status.Resources.Except(concerned)
+            where !each.RunsOn.Any() && before?.Resources.Any(was => was.Id == each.Id && was.RunsOn.Any()) == true
+            select $"; '{each.Id}' has stopped too");
         if (failures.Length > 0)
-            throw new CommandFailure(ExitCode.NotReached, $"the change is in force, but {string.Join("; ", failures)}");
-        if (subject is not null) return status.ShortfallOf(subject);
-        return status.Resources
-            .FirstOrDefault(each => changed.Contains(each.Id) && each.Obstacle != "" && !each.RunsOn.Any())?.Obstacle;
+            throw new CommandFailure(
+                ExitCode.NotReached, $"the change is in force, but {string.Join("; ", failures)}{others}");
+        if (subject is not null) return status.ShortfallOf(subject) is { } shortfall ? shortfall + others : null;
+        return (from each in status.Resources
+                where changed.Contains(each.Id) && each.Obstacle != "" && !each.RunsOn.Any()
+                select $"'{each.Id}' does not run: {each.Obstacle}").FirstOrDefault();
     }
 
     /// <summary>A stop that had failed before is no failure of an edit that asks for neither start nor stop.</summary>

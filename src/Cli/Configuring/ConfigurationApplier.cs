@@ -127,6 +127,12 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         if (stopped.Length > 0 && (now.Cluster.Orders.Count > 0 || now.Cluster.Groups.Any(it => it.Members.Count > 1)))
             lines.Add("later members of their groups, and resources ordered after them, may stop too");
         Add("unmanaged or in maintenance, so left running as before", sent.Unmanaged);
+        Add("is a systemd unit, which ignores its parameters",
+        [
+            .. from each in ChangeRules.Redefined(now.Cluster, next.Cluster)
+               where each.Next.Parameters.Count > 0 && each.Next.Agent.StartsWith("systemd:", StringComparison.Ordinal)
+               select each.Next.Id,
+        ]);
         Add("all nodes start again, and clients lose what they hold, for", sent.Decided.RestartsFor);
         Add("to be started with this file before the change", [.. next.Cluster.Names.Except(now.Cluster.Names)]);
         foreach (var line in lines) terminal.Output.WriteLine(line);

@@ -181,13 +181,10 @@ internal static class ChangeCommand
 
     private static async Task<CommandOutcome> RunAsync(ClusterCommand asked, string socket, CancellationToken stop)
     {
+        using var note = new InterruptionNote($"{asked}: interrupted, and may be done; see 'ocf status'");
         try
         {
             return await new Cluster(socket).Orders.RunAsync(asked, stop);
-        }
-        catch (OperationCanceledException)
-        {
-            throw new CommandFailure(ExitCode.Interrupted, $"{asked}: interrupted, and may be done; see 'ocf status'");
         }
         catch (NodeUnavailableException)
         {

@@ -9,8 +9,9 @@ public sealed class DataFolderTests
     /// <summary>Only the first two add a file; the others are rows of catalogs.</summary>
     private static readonly string[] Uses =
     [
-        "create table t (i int)", "create database d", "create role r", "create schema s", "create view v as select 1",
-        "create function f() returns int return 1", "select lo_from_bytea(0, 'a')", "select lo_create(42)",
+        "create table public.t (i int)", "create database d", "create role r", "create schema s",
+        "create view public.v as select 1", "create function public.f() returns int return 1",
+        "select lo_from_bytea(0, 'a')", "select lo_create(42)",
     ];
 
     [Fact]

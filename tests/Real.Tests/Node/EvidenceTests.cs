@@ -25,6 +25,7 @@ public sealed class EvidenceTests : ChangingCluster
                     [ -e {{Folder.At("fixed")}} ] && touch {{Folder.At("up")}} ;;
             esac
             """);
+        await RunAsync("state", "set", "sesame-key", "sesame-value");
         await RunAsync("resource", "disable", "web");
         File.Delete(Folder.At("a/running-web"));
         File.Delete(Folder.At("secret"));

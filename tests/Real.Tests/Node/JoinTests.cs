@@ -22,6 +22,7 @@ public sealed class JoinTests : IDisposable
         await ExpectAsync(108, "ocf cluster destroy", b, "a");
         Assert.False(Directory.Exists(_folder.At("b")));
         await ExpectAsync(0, "node b of cluster web", b, "b");
+        await ExpectAsync(108, "is in a cluster", b, "b");
         await ExpectAsync(113, "wrong or spent", b, "c");
         await ExpectAsync(0, "node c of cluster web", c, "c");
         Assert.Equal(0, await init.EndAsync(120));
@@ -48,6 +49,9 @@ public sealed class JoinTests : IDisposable
         using var b = Start("node run --node b", "b");
         Assert.True(await join.EndAsync(180) == 0, $"{join}{invite}{a}{b}");
         Assert.Contains("two-node: true", File.ReadAllText(_folder.At("a/cluster.yaml")));
+        Assert.Equal(0, await invite.EndAsync(120));
+        await Shell.ExpectAsync(0, "true", $"wait member(b) --timeout 120 --socket {_folder.At("a/socket")}");
+        await ExpectAsync(124, "b is a member already", "node add b --node a --timeout 1", "a");
 
         await ExpectAsync(64, "not confirmed", "cluster destroy --node b", "b");
         await ExpectAsync(64, "not the data directory of a", "cluster destroy --yes --node a", "b");

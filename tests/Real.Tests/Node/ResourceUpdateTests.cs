@@ -27,6 +27,37 @@ public sealed class ResourceUpdateTests : ChangingCluster
         Assert.Equal("no difference\ndone\n", await RunAsync("resource", "update", "web", "state=new"));
     }
 
+    [Theory]
+    [InlineData("resource update web state=new", "interrupted; a change that was sent goes on")]
+    [InlineData("resource restart web", "restart web: interrupted, and may be done")]
+    public async Task An_interrupted_command_reports_that_the_cluster_goes_on(string command, string expected)
+    {
+        await StartGatedAsync("a", "web");
+        File.WriteAllText(Folder.At("hold"), "");
+        using var waiting = new OcfProgram([.. command.Split(' '), "--socket", Socket]);
+        await Polling.UntilAsync(() => Count("stopping", "web") == 1, "the stop has begun");
+        waiting.Interrupt();
+        Assert.Equal(130, await waiting.EndAsync(90));
+        Assert.Contains(expected, waiting.Error);
+        File.Delete(Folder.At("hold"));
+        await Polling.UntilAsync(() => Count("start", "web") == 2, "it has started again");
+    }
+
+    [Fact]
+    public async Task A_mistyped_service_has_a_warning_and_the_answer_names_what_has_stopped_with_it()
+    {
+        await StartGatedAsync("a", "web");
+        await RunAsync("resource", "create", "vip", "ocf:test:gated", "state=vip", "--unchecked", "--group", "site");
+        using var create = await OcfProgram.RunAsync(
+            90, "resource", "create", "www", "lsb:no-such-service", "--group", "site", "--socket", Socket);
+        Assert.Matches("warning: create www: .*no-such-service is not installed.*stop its group", create.Error);
+        Assert.Contains("'vip' has stopped too", $"{create}");
+        Assert.Equal(["web"], Running());
+        Assert.Contains(
+            "is a systemd unit, which ignores its parameters: unit",
+            await RunAsync("resource", "create", "unit", "systemd:nginx", "agent=x", "--unchecked", "--dry-run"));
+    }
+
     [Fact]
     public async Task A_mistyped_agent_needs_force_and_is_then_reported()
     {

@@ -103,12 +103,17 @@ internal sealed class Installation(ParseResult parsed, Terminal terminal)
         ? File.ReadAllBytes(Config)
         : throw new CommandFailure(ExitCode.NoSuchObject, $"this machine is in no cluster: there is no {Config}");
 
-    /// <summary>Finds what would keep this machine from becoming that node, before anything is written.</summary>
-    public async Task CheckVacantAsync(string cluster, string node, string address)
+    public void CheckInNoCluster()
     {
         if (Path.Exists(Config))
             throw new CommandFailure(
                 ExitCode.Exists, $"{Config} exists, so this machine is in a cluster; 'ocf cluster destroy' removes it");
+    }
+
+    /// <summary>Finds what would keep this machine from becoming that node, before anything is written.</summary>
+    public async Task CheckVacantAsync(string cluster, string node, string address)
+    {
+        CheckInNoCluster();
         var data = DataOf(cluster, node);
         if (Directory.Exists(data) && Directory.GetFileSystemEntries(data) is not [])
             throw new CommandFailure(ExitCode.Exists, $"{data} is not empty; move it away, or give --data");

@@ -54,8 +54,14 @@ internal static class InviteCommand
                 });
             }
 
-            if (MayExistOption.IsGiven(parsed) && await here.StatusOfAsync(now.NameOf(self)) is { } status
-                && (nodes = Array.FindAll(nodes, node => !status.HasMember(node.Name))) is [])
+            var status = await here.StatusOfAsync(now.NameOf(self));
+            var members = Array.FindAll(nodes, node => status?.HasMember(node.Name) == true);
+            if (!MayExistOption.IsGiven(parsed))
+            {
+                foreach (var member in members)
+                    terminal.Error.WriteLine($"warning: {member.Name} is a member already, and need not join");
+            }
+            else if ((nodes = [.. nodes.Except(members)]) is [])
             {
                 terminal.Output.WriteLine("no difference");
                 return;

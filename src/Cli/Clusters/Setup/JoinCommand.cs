@@ -24,6 +24,8 @@ internal static class JoinCommand
             var (host, port) = NodeWords.Split(inviter);
             if (!Scenarios.AddressText.IsHost(host))
                 throw new CommandFailure(ExitCode.Usage, $"'{host}' is neither an IP address nor a host name");
+            // A repeated command would otherwise blame its spent token, or the invitation that has ended.
+            here.CheckInNoCluster();
             using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(parsed.GetValue(timeout)));
             try
             {
