@@ -15,6 +15,9 @@ cluster:
       monitor: 1s
       clone: {promotable: true, notify: true}
       params: {promotion_score: 1000}
+      # Pacemaker breaks a tie by which node was first, so each promotion here has only one candidate.
+      prefer: {n3: -INFINITY}
+      meta: {target-role: Unpromoted}
     - {id: fs, agent: "ocf:heartbeat:Dummy", monitor: 2s, prefer: {n1: 20, n3: 5}}
     - id: app
       group:
@@ -35,7 +38,13 @@ cluster:
     - colocation: vm with share
 
 steps:
-  - {when: stable, standby: n1}
+  - {when: stable, standby: n2}
+  - {after: 0s, wait: {until: stable, for: 3s}}
+  - {after: 0s, edit: resource update disk meta target-role=Started}
+  - {after: 0s, wait: {until: stable, for: 3s}}
+  - {after: 0s, unstandby: n2}
+  - {after: 0s, wait: {until: stable, for: 3s}}
+  - {after: 0s, standby: n1}
   - {after: 0s, wait: {until: stable, for: 3s}}
   - {after: 0s, unstandby: n1}
   - {after: 0s, wait: {until: stable, for: 3s}}
