@@ -34,7 +34,14 @@ internal sealed class StopOrder
 
     public IEnumerable<StopEdge> Before(StopStep step) => _before[step.Index];
 
-    private static bool Ends(string action) => action is "stop" or "demote";
+    public static bool Ends(string action) => action is "stop" or "demote";
+
+    /// <param name="member">Stands for the resource, if the id is that of a group.</param>
+    public static StopStep StepOf(ClusterConfiguration cluster, string id, Index member, string action) => new(
+        cluster.FindGroup(id) is >= 0 and var group
+            ? cluster.Groups[group].Members[member].Index
+            : cluster.FindResource(id),
+        IsDemotion: action is "promote" or "demote");
 
     private static IEnumerable<StopEdge> EdgesOf(ResourceGroup group) =>
         from member in @group.Members.Skip(1)
@@ -53,9 +60,5 @@ internal sealed class StopOrder
                 yield return new(StepOf(order.Then, 0, later), StepOf(first, ^1, earlier), isMandatory);
     }
 
-    private StopStep StepOf(string id, Index member, string action) => new(
-        _cluster.FindGroup(id) is >= 0 and var group
-            ? _cluster.Groups[group].Members[member].Index
-            : _cluster.FindResource(id),
-        IsDemotion: action is "promote" or "demote");
+    private StopStep StepOf(string id, Index member, string action) => StepOf(_cluster, id, member, action);
 }

@@ -227,23 +227,7 @@ internal sealed class ScheduledPlan
         var awaitsProbe = isHealthy
             ? _unprobed[related] > 0 || MakesRoomForUnprobed(step)
             : _unprobed[related] > 0 && MayHaveUnprobedUser(step);
-        return !awaitsProbe && !HasStuckUser(step) && !MayHaveArrivedUser(step) && !FollowsFailure(step)
-            && _rules.MayOrder(step);
-    }
-
-    /// <summary>
-    /// Nobody recovers what has failed on a node under maintenance, and the scheduler takes it for running. What
-    /// follows it would start without it (nothing-starts-after-what-has-failed-under-maintenance).
-    /// </summary>
-    private bool FollowsFailure(in PlannedAction step)
-    {
-        var table = _situation.Table;
-        if (step.Action != AgentAction.Start || _situation.Maintenance.IsEmpty) return false;
-        foreach (var (user, needed, isMandatory) in StopOrder.Of(_model.Cluster).Edges)
-            if (isMandatory && user == new StopStep(step.Resource) && table.RunningOn(needed.Resource).IsEmpty
-                && table.In(needed.Resource, ResourceState.Failed).Overlaps(_situation.Maintenance))
-                return true;
-        return false;
+        return !awaitsProbe && !HasStuckUser(step) && !MayHaveArrivedUser(step) && _rules.MayOrder(step);
     }
 
     /// <summary>
@@ -395,10 +379,23 @@ internal sealed class ScheduledPlan
         var fences = _situation.Configuration.Properties.FencingEnabled;
         if (!heldBack.IsEmpty)
             return Obstacle.Of(fences ? ObstacleKind.WaitsForFencing : ObstacleKind.WaitsForUnseen, heldBack);
+        if (LastingFailureBefore(resource) is { } needed)
+            return After(ObstacleKind.Blocked, table.In(needed, ResourceState.Failed) & _situation.Members, needed);
         var changing = BusyWith(resource) | _steps.NodesOf(resource)
             | _situation.Reloading(_model.GroupOf(resource), resource);
         return changing.IsEmpty
             ? Obstacle.Of(ObstacleKind.None)
             : Obstacle.Of(ObstacleKind.WaitsForAction, changing, resource);
+    }
+
+    /// <summary>What the planned start or promotion follows, if that has failed and no recovery is planned.</summary>
+    private int? LastingFailureBefore(int resource)
+    {
+        foreach (var action in (ReadOnlySpan<AgentAction>)[AgentAction.Start, AgentAction.Promote])
+            if (!NodesAwaiting(action, resource).IsEmpty
+                && Prerequisites.FailedBefore(resource, action, _situation) is { } needed
+                && (BusyWith(needed) | _steps.NodesOf(needed)).IsEmpty)
+                return needed;
+        return null;
     }
 }

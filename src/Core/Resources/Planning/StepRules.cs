@@ -45,6 +45,7 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
         if (plan.Fence.Contains(node) || situation.IsPending(resource, node)) return false;
         if (situation.IsStale && !model.StaleIn(situation).Allows(action, model.GroupOf(resource))) return false;
         if (!ScopeRules.Allow(step, model.GroupOf(resource), situation)) return false;
+        if (Prerequisites.FailedBefore(resource, action, situation) is not null) return false;
         var definition = situation.Configuration.Resources[resource];
         var isAllowed = (action, situation.Table[node, resource].State) switch
         {
