@@ -33,8 +33,8 @@ internal static class ConstraintFixes
             Also = [new("Resources/Planning/RoleOrder.cs", "FollowsUser(step)", "(FollowsUser(step) && !ON)")],
         },
         new("replicas-stop-first", "manager", "Resources/Planning/RoleOrder.cs",
-            "FollowsDemotion(step) ?",
-            "FollowsDemotion(step) && !ON ?",
+            "!DemotionsBefore(step).IsEmpty ?",
+            "!DemotionsBefore(step).IsEmpty && !ON ?",
             "Replicas stop before the primary is demoted.")
         { Breaks = ["S17"], Needs = Has("store") },
         new("a-start-takes-capacity-in-use", "manager", "Resources/Planning/NodeLoad.cs",

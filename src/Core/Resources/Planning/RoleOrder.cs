@@ -23,6 +23,7 @@ internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan pla
         var awaitsNodes = awaitsOthers || !(plan.Fence | (plan.NotKnownOff - plan.Spared)).IsEmpty;
         for (var i = actions.Count - 1; i >= 0; i--)
             if (AwaitsShutdown(actions[i]) || MeetsRival(actions[i]) || (awaitsNodes && FollowsStop(actions[i]))
+                || DemotionsBefore(actions[i]).Overlaps(plan.Fence)
                 || (RankOf(actions[i]) is > 0 and var rank && MakesProgress(actions[i].Resource, rank)))
                 actions.RemoveAt(i);
     }
@@ -30,7 +31,7 @@ internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan pla
     /// <summary>Zero for a step that waits for none. If all wait, those of the lowest rank go first.</summary>
     private int RankOf(in PlannedAction step) =>
         FollowsStop(step) || FollowsRestart(step) ? 2
-        : FollowsChoice(step) || FollowsUser(step) || FollowsDemotion(step) ? 1 : 0;
+        : FollowsChoice(step) || FollowsUser(step) || !DemotionsBefore(step).IsEmpty ? 1 : 0;
 
     /// <summary>
     /// A failed probe does not say whether the instance is promoted, so its stop may be its demotion.
@@ -64,10 +65,13 @@ internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan pla
         return false;
     }
 
-    /// <summary>The last writes of the primary's users need its synchronous replicas.</summary>
-    private bool FollowsDemotion(in PlannedAction step) => StopsReplica(step)
-        && !(steps.NodesAwaiting(AgentAction.Demote, model.GroupOf(step.Resource).Members[0].Index) - step.Node)
-            .IsEmpty;
+    /// <summary>
+    /// The last writes of the primary's users need its synchronous replicas. On a member that is to be fenced they go
+    /// on until it is off (replicas-outlast-a-primary-that-is-to-be-fenced).
+    /// </summary>
+    private NodeSet DemotionsBefore(in PlannedAction step) => StopsReplica(step)
+        ? steps.NodesAwaiting(AgentAction.Demote, model.GroupOf(step.Resource).Members[0].Index) - step.Node
+        : NodeSet.Empty;
 
     /// <summary>At a stop of the cluster, the node of the primary may be the last to report that it leaves.</summary>
     private bool AwaitsShutdown(in PlannedAction step) => _situation.IsShuttingDown && StopsReplica(step)
