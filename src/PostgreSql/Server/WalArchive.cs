@@ -55,7 +55,12 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         if (!isPrimary || _timeline != local.NewestTimeline)
         {
             Range = archiver.Mode == "on" ? ArchivedRange.Parse(published) : null;
-            if (isPrimary && archiver.Mode == "on") Range = Inherit(history, archiver.SegmentSize);
+            if (isPrimary && archiver.Mode == "on")
+            {
+                Range = Inherit(history, archiver.SegmentSize);
+                TakeUnmarked(history, archiver.SegmentSize);
+            }
+
             _timeline = isPrimary ? local.NewestTimeline : 0;
         }
 
@@ -120,6 +125,22 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
 
         bool Has(string name) => queued.Contains(name)
             || (Path.Combine(paths.Wal, name) is var file && File.Exists(file) && ArchiveQueue.IsIntact(file));
+    }
+
+    /// <summary>
+    /// A checkpoint gives the archiver each old segment that has no status, as the last one of a broken stream. Past
+    /// its last record such a file differs from the archive's, which then refuses it, and so all later WAL for ever.
+    /// </summary>
+    private void TakeUnmarked(TimelineHistory history, ulong segmentSize)
+    {
+        var earlier = ServerFiles.EntriesOf(paths.Wal).Where(each => Path.GetFileName(each) is var name
+            && WalFolder.IsSegment(name) && WalText.Hex(name[..8]) < (ulong)history.End.Timeline
+            && !_queue.IsDone(name));
+        var byNeed = earlier.ToLookup(
+            each => ArchivedRange.IsOf(history, segmentSize, Path.GetFileName(each)) && ArchiveQueue.IsIntact(each),
+            each => Path.GetFileName(each));
+        _queue.Inherit(byNeed[true]);
+        _queue.MarkDone([.. byNeed[false], .. byNeed[true].Except(_queue.Ready)]);
     }
 
     /// <param name="flushed">Read before the statuses, so each segment that ends before it has one.</param>

@@ -1,0 +1,44 @@
+using Ocf.PostgreSql;
+using Ocf.Resources;
+
+namespace Ocf.Tests;
+
+[Slow, Needs(Need.Databases)]
+public sealed class WalArchiveTests
+{
+    [Fact]
+    public void A_promoted_server_gets_no_segment_of_an_earlier_timeline_for_its_archiver()
+    {
+        using var server = new TestServer(TestServer.Debians);
+        var (queue, wal) = (new ArchiveQueue(server.Paths), new WalFolder(server.Paths.Wal));
+        File.AppendAllText(server.Paths.Config, "archive_mode = on\narchive_command = 'false'\n");
+        server.Start();
+        var archived = SwitchSegment(server);
+        server.Control("stop");
+        foreach (var name in queue.Ready) File.Delete(Path.Combine(server.Paths.Wal, $"archive_status/{name}.ready"));
+        server.Run("touch", server.Paths.InData("standby.signal"));
+        server.Start();
+        server.Control("promote");
+
+        var control = ControlFile.Read(server.Paths);
+        var fork = wal.HistoryUpTo(new(2, ulong.MaxValue)).Ends[0];
+        var primary = LocalCopy.Empty with
+        {
+            Server = ServerState.Primary, NewestTimeline = 2, Position = new(2, fork.Lsn), System = control.System,
+        };
+        using var archive = new WalArchive(server.Paths);
+        archive.Advance(server.Query, primary, $"{archived} {ArchivedRange.NameOf(fork, control.SegmentSize)}");
+        server.Query("alter system set wal_keep_size = 0");
+        server.Query("select pg_reload_conf()");
+        while (server.Query("show wal_keep_size")[0][0] != "0") Thread.Sleep(50);
+        var own = SwitchSegment(server);
+        server.Query("checkpoint");
+        Assert.Equal([own], queue.Ready.Where(WalFolder.IsSegment));
+    }
+
+    private static string SwitchSegment(TestServer server)
+    {
+        server.Query("select pg_logical_emit_message(true, 'test', '')");
+        return server.Query("select pg_walfile_name(pg_switch_wal())")[0][0];
+    }
+}
