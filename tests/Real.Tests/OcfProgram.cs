@@ -64,8 +64,16 @@ internal sealed class OcfProgram : IDisposable
     public static async Task<OcfProgram> RunAsync(int seconds, params string[] arguments)
     {
         var program = new OcfProgram(arguments);
-        await program.EndAsync(seconds);
-        return program;
+        try
+        {
+            await program.EndAsync(seconds);
+            return program;
+        }
+        catch
+        {
+            program.Dispose();
+            throw;
+        }
     }
 
     /// <summary>Waits for its end; gives back its exit code.</summary>
