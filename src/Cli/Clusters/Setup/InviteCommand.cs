@@ -54,14 +54,8 @@ internal static class InviteCommand
                 });
             }
 
-            var status = await here.StatusOfAsync(now.NameOf(self));
-            var members = Array.FindAll(nodes, node => status?.HasMember(node.Name) == true);
-            if (!MayExistOption.IsGiven(parsed))
-            {
-                foreach (var member in members)
-                    terminal.Error.WriteLine($"warning: {member.Name} is a member already, and need not join");
-            }
-            else if ((nodes = [.. nodes.Except(members)]) is [])
+            nodes = ToInvite(nodes, await here.StatusOfAsync(now.NameOf(self)), parsed, terminal);
+            if (nodes is [])
             {
                 terminal.Output.WriteLine("no difference");
                 return;
@@ -78,6 +72,17 @@ internal static class InviteCommand
                 [.. nodes.Select(node => NodeName.AsIn(file.Cluster.Names, node.Name)).Distinct()],
                 here.IsService ? " --start --enable" : "", TimeSpan.FromSeconds(parsed.GetValue(timeout)));
         });
+    }
+
+    /// <summary>With <c>--may-exist</c>, those that are no members yet.</summary>
+    private static NodeConfiguration[] ToInvite(
+        NodeConfiguration[] nodes, ClusterStatus? status, ParseResult parsed, Terminal terminal)
+    {
+        var members = Array.FindAll(nodes, node => status?.HasMember(node.Name) == true);
+        if (MayExistOption.IsGiven(parsed)) return [.. nodes.Except(members)];
+        foreach (var member in members)
+            terminal.Error.WriteLine($"warning: {member.Name} is a member already, and need not join");
+        return nodes;
     }
 
     private static NodeConfiguration? NewAmong(NodeConfiguration[] nodes, string zone, ClusterConfiguration cluster)
