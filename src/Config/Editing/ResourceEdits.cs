@@ -9,8 +9,7 @@ public sealed record CreateResource(string Id, string Agent, IReadOnlyList<strin
     internal override EditFault? Change(ref YamlMapping file)
     {
         if (ResourceTree.IdsOf(file).Contains(Id))
-            return new EditFault(
-                EditFaultKind.Exists, $"there is a resource '{Id}' already; 'ocf resource update {Id}' changes it");
+            return new EditFault(EditFaultKind.Exists, $"there is a resource '{Id}' already; {RemedyIn(file)}");
         var words = new ResourceWords(new MappingBuilder().Add("id", Id).Add("agent", Agent).Mapping);
         if (words.Take(Words) is { } wrong) return EditFault.Misread(wrong);
         file = words.Group == ""
@@ -18,6 +17,12 @@ public sealed record CreateResource(string Id, string Agent, IReadOnlyList<strin
             : ResourceTree.AddTo(words.Group, file, words.Resource);
         return null;
     }
+
+    /// <summary>An update changes no agent, so it is no remedy after a mistyped one.</summary>
+    private string RemedyIn(YamlMapping file) =>
+        ResourceTree.Find(file, Id)?.TextOf("agent") is { Length: > 0 } agent && agent != Agent
+            ? $"to replace its agent {agent}, first run 'ocf resource delete {Id}'"
+            : $"'ocf resource update {Id}' changes it";
 }
 
 /// <summary>Changes settings of a resource. One that is empty goes back to its default.</summary>

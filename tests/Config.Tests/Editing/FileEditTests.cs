@@ -114,8 +114,16 @@ public sealed class FileEditTests
             (Read(changed).Cluster.Properties.DcDeadtime, Read(changed).Cluster.Properties.StartupFencing));
     }
 
+    [Fact]
+    public void A_second_creation_with_the_same_agent_is_advised_to_update()
+    {
+        Assert.Null(new CreateResource("vip", "ocf:heartbeat:IPaddr2", []).Change(File, out var fault));
+        Assert.Equal("there is a resource 'vip' already; 'ocf resource update vip' changes it", fault?.Text);
+    }
+
     [Theory]
-    [InlineData("vip", "", "there is a resource 'vip' already; 'ocf resource update vip' changes it")]
+    [InlineData("vip", "", "there is a resource 'vip' already; to replace its agent ocf:heartbeat:IPaddr2, first run "
+        + "'ocf resource delete vip'")]
     [InlineData("x", "op montior interval=5", "there is no action 'montior'. Did you mean 'monitor'?")]
     [InlineData("x", "op start interval=5", "'op start' has no 'interval'; it takes timeout and on-fail")]
     [InlineData("x", "op", "something is missing behind 'op'")]
