@@ -359,8 +359,13 @@ has_all_changes() {
 }
 
 fail_over_under_consumer() {
-    # After all these losses of power the nodes would be avoided.
-    ocf 1 property set fence-loop-window=0s > /dev/null
+    # After all these losses of power the nodes are avoided, and take no switchover. A clean leave ends that.
+    for leaver in $numbers; do
+        ocf $((leaver % 3 + 1)) node leave "n$leaver"
+        power_off "n$leaver"
+        await_health
+    done
+    choose_standby
     sql "$primary" 'alter role writer replication'
     sql "$primary" "select pg_create_logical_replication_slot('plain', 'test_decoding')"
     await_status 1 "n$standby: .*would lose the logical slot plain"
