@@ -12,7 +12,8 @@ cluster:
   resources:
     - id: disk
       agent: "ocf:heartbeat:Stateful"
-      monitor: 1s
+      # If the next monitor succeeds before the users have stopped, Pacemaker drops the demotion.
+      monitor: 10s
       clone: {promotable: true, notify: true}
       on-fail: {monitor: demote}
     - {id: fs, agent: "ocf:heartbeat:Dummy", monitor: 2s}
