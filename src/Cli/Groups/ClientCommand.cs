@@ -101,8 +101,8 @@ internal static class ClientCommand
         }
         catch (Exception fault) when (fault is RequestRefusedException or BarrierBrokenException)
         {
-            var isForbidden = fault is RequestRefusedException { IsForbidden: true };
-            throw new CommandFailure(isForbidden ? ExitCode.Forbidden : ExitCode.Unsatisfied, fault.Message);
+            // Also for a user without the right: scripts for 0.3.0 expect this code of these commands.
+            throw new CommandFailure(ExitCode.Unsatisfied, fault.Message);
         }
         catch (OutcomeUnknownException fault)
         {

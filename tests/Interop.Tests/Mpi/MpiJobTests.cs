@@ -141,6 +141,7 @@ public sealed class MpiJobTests(MpiCluster cluster) : IClassFixture<MpiCluster>
             $"group send {group} forged", $"group join {group}",
         ];
         foreach (var command in refused) Assert.Equal(113, n2.Start($"{AsUser} ocf {command}").AwaitExit());
+        Assert.Equal(77, n2.Start($"{AsUser} ocf node standby n2").AwaitExit());
 
         var listener = n2.Start($"{AsUser} ocf group cat {group}");
         listener.AwaitLine();
