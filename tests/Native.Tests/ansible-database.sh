@@ -28,7 +28,8 @@ keepers() { for each in n1 n2 n3; do on $each sh -c 'readlink "/proc/$(pgrep -x 
 # acknowledged commit.
 write() {
     until [ -e enough ]; do
-        echo "insert into writes (client) values ($1) returning id;"
+        # A child of .NET ignores SIGPIPE, so the loop would outlive the session.
+        echo "insert into writes (client) values ($1) returning id;" 2> /dev/null || break
         sleep 0.05
     done | chroot "$root" /usr/lib/postgresql/15/bin/psql -XAtq -v ON_ERROR_STOP=1 \
         'host=10.78.0.100 user=app password=secret dbname=postgres connect_timeout=120'

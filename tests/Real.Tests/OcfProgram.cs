@@ -71,6 +71,8 @@ internal sealed class OcfProgram : IDisposable
         }
         catch
         {
+            // Its children hold the pipes, for whose end Dispose waits.
+            program._process.Kill(entireProcessTree: true);
             program.Dispose();
             throw;
         }

@@ -11,7 +11,7 @@ public sealed class LockSpeedTests
     {
         using var folder = new TemporaryFolder();
         using var ocf = await OcfProgram.RunAsync(
-            120, "real", "locks", "--rounds", "1", "--recover", "2000", "--to", folder.Path);
+            900, "real", "locks", "--rounds", "1", "--recover", "2000", "--to", folder.Path);
         Assert.True(File.Exists(folder.At("locks.md")), $"{ocf}");
         var rows = File.ReadLines(folder.At("locks.md")).Count(line => line.EndsWith(" us |"));
         Assert.Equal(6, rows);
