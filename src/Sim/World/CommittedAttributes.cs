@@ -13,6 +13,7 @@ namespace Ocf.Sim;
 internal sealed class CommittedAttributes(World world)
 {
     private readonly OrderedDictionary<AttributeName, Write> _writes = [];
+    private readonly Dictionary<(NodeId, AttributeName), string?> _lastAsked = [];
 
     public void Take(AttributeName name, string? value, Commit commit) =>
         _writes[name] = new Write(value, commit, BootOf(name));
@@ -43,6 +44,7 @@ internal sealed class CommittedAttributes(World world)
     public void Ask(SimNode node, ClientRequest request, Action<ClientAnswer?> then)
     {
         var askedAt = world.Simulation.Now;
+        if (request is SetAttribute asked) _lastAsked[(node.Id, asked.Name)] = asked.Value;
         new SimCall(node, answer =>
         {
             if (request is SetAttribute set && answer is AttributeSet { Outcome: StateOutcome.Done })
@@ -51,11 +53,15 @@ internal sealed class CommittedAttributes(World world)
         }).Ask(request);
     }
 
-    /// <summary>L3: a node confirms no write by a copy that lacks what was committed before its view.</summary>
+    /// <summary>
+    /// L3: a node confirms no write by a copy that lacks what was committed before its view. A write that the node took
+    /// while this one waited may replace it (a-write-that-a-later-one-replaces-is-confirmed-with-it).
+    /// </summary>
     private void OnConfirmed(NodeId node, SetAttribute set, long askedAt)
     {
         if (set.Delay > TimeSpan.Zero || !_writes.TryGetValue(set.Name, out var last)) return;
         if (last.Commit.Time >= askedAt || ValueOf(set.Name) == set.Value) return;
+        if (ValueOf(set.Name) == _lastAsked[(node, set.Name)]) return;
         if (world.Configuration.RemoteNodes.Contains(node)) return; // It has no views.
         if (world.Truth.Beliefs.ViewOf(node)?.Id.CompareTo(last.Commit.View) <= 0) return;
         if (world.Truth.MayHaveLostState
