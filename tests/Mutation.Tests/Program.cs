@@ -34,22 +34,33 @@ internal static class Program
         }
 
         var search = new SwarmSearch(runs);
-        var lost = SwarmTable.All.Sum(table => ids.Length == 0 ? Renew(search, table) : Search(search, table, ids));
+        var lost = ids.Length == 0 ? Renew(search) : SwarmTable.All.Sum(table => Search(search, table, ids));
         return lost == 0 ? 0 : 1;
     }
 
-    private static int Renew(SwarmSearch search, SwarmTable table)
+    /// <summary>All hints are tried first, because the search for one mutant can take an hour.</summary>
+    private static int Renew(SwarmSearch search)
     {
-        var known = SwarmHunt.Mutants.Select(mutant => mutant.Id);
-        var found = new List<SwarmRow>();
-        foreach (var row in search.FindWithHints(table.Swarm, table.Wanted))
+        var hinted = SwarmTable.All
+            .Select(table => (table, search.TryHints(table.Swarm, table.Wanted).Select(Shown).ToList())).ToList();
+        foreach (var (table, found) in hinted)
+        foreach (var mutant in SwarmRow.Missing(table.Wanted, found))
+            Console.Error.WriteLine($"swarm: {mutant.Id} needs a new seed");
+
+        var lost = 0;
+        foreach (var (table, found) in hinted)
         {
-            SwarmSearch.Hints.Keep(row.Id, row.Seed, known);
-            found.Add(Shown(row));
+            foreach (var row in search.Find(table.Swarm, SwarmRow.Missing(table.Wanted, found)))
+            {
+                SwarmSearch.Hints.Keep(row.Id, row.Seed, SwarmHunt.Mutants.Select(mutant => mutant.Id));
+                found.Add(Shown(row));
+            }
+
+            table.WriteReport(found);
+            lost += CountLost(table.Wanted, found);
         }
 
-        table.WriteReport(found);
-        return CountLost(table.Wanted, found);
+        return lost;
     }
 
     private static int Search(SwarmSearch search, SwarmTable table, string[] ids)
@@ -66,8 +77,8 @@ internal static class Program
 
     private static int CountLost(IEnumerable<SwarmMutant> wanted, List<SwarmRow> found)
     {
-        var lost = wanted.Select(mutant => mutant.Id).Except(found.Select(row => row.Id)).ToList();
-        foreach (var id in lost) Console.Error.WriteLine($"swarm: {id} is not found");
+        var lost = SwarmRow.Missing(wanted, found);
+        foreach (var mutant in lost) Console.Error.WriteLine($"swarm: {mutant.Id} is not found");
         return lost.Count;
     }
 

@@ -14,18 +14,18 @@ internal sealed class SwarmSearch(int runs)
     /// <summary>Tries the hint of each mutant, and searches for those that it does not show.</summary>
     public IEnumerable<SwarmRow> FindWithHints(string swarm, IReadOnlyList<SwarmMutant> mutants)
     {
-        var open = mutants.ToList();
+        var hinted = TryHints(swarm, mutants).ToList();
+        return hinted.Concat(Find(swarm, SwarmRow.Missing(mutants, hinted)));
+    }
+
+    /// <summary>Those mutants that their hints still show.</summary>
+    public IEnumerable<SwarmRow> TryHints(string swarm, IEnumerable<SwarmMutant> mutants)
+    {
         foreach (var hinted in mutants.GroupBy(mutant => Hints.Of(mutant.Id)))
         {
             if (hinted.Key is not { } seed || seed > runs) continue;
-            foreach (var row in _hunts[0].Try(swarm, seed, hinted))
-            {
-                open.RemoveAll(mutant => mutant.Id == row.Id);
-                yield return row;
-            }
+            foreach (var row in _hunts[0].Try(swarm, seed, hinted)) yield return row;
         }
-
-        foreach (var row in Find(swarm, open)) yield return row;
     }
 
     /// <summary>Gives the first seed of each mutant as soon as it is known.</summary>

@@ -1,7 +1,11 @@
 namespace Ocf.Tests;
 
 /// <summary>A find: with this seed of its swarm the mutant fails, and the sound code holds.</summary>
-internal sealed record SwarmRow(string Id, int Seed, string BrokenBy);
+internal sealed record SwarmRow(string Id, int Seed, string BrokenBy)
+{
+    public static List<SwarmMutant> Missing(IEnumerable<SwarmMutant> wanted, IEnumerable<SwarmRow> found) =>
+        [.. wanted.ExceptBy(found.Select(row => row.Id), mutant => mutant.Id)];
+}
 
 /// <summary>Hand-made mutants that meet one swarm, and the report of the runs that each took.</summary>
 /// <param name="Name">Of the report.</param>
