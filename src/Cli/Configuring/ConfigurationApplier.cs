@@ -1,6 +1,7 @@
 using Ocf.Changes;
 using Ocf.Client;
 using Ocf.Configuration;
+using Ocf.Real;
 using Ocf.Resources;
 using Ocf.Scenarios;
 
@@ -130,7 +131,8 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         Add("is a systemd unit, which ignores its parameters",
         [
             .. from each in ChangeRules.Redefined(now.Cluster, next.Cluster)
-               where each.Next.Parameters.Count > 0 && each.Next.Agent.StartsWith("systemd:", StringComparison.Ordinal)
+               where each.Next.Parameters.Count > 0
+                   && AgentName.TryParse(each.Next.Agent) is { IsService: true, Provider: "systemd" }
                select each.Next.Id,
         ]);
         Add("all nodes start again, and clients lose what they hold, for", sent.Decided.RestartsFor);
