@@ -104,7 +104,8 @@ internal sealed class OcfProgram : IDisposable
     public void Dispose()
     {
         if (!_process.HasExited) _process.Kill();
-        _process.WaitForExit();
+        // This waits for the pipes too, which a child that lives on keeps open.
+        _process.WaitForExitAsync().Wait(Polling.Limit);
         _process.Dispose();
     }
 

@@ -7,7 +7,7 @@ namespace Ocf.Tests;
 public sealed class WalArchiveTests
 {
     [Fact]
-    public void A_promoted_server_gets_no_segment_of_an_earlier_timeline_for_its_archiver()
+    public async Task A_promoted_server_gets_no_segment_of_an_earlier_timeline_for_its_archiver()
     {
         using var server = new TestServer(TestServer.Debians);
         var (queue, wal) = (new ArchiveQueue(server.Paths), new WalFolder(server.Paths.Wal));
@@ -30,7 +30,7 @@ public sealed class WalArchiveTests
         archive.Advance(server.Query, primary, $"{archived} {ArchivedRange.NameOf(fork, control.SegmentSize)}");
         server.Query("alter system set wal_keep_size = 0");
         server.Query("select pg_reload_conf()");
-        while (server.Query("show wal_keep_size")[0][0] != "0") Thread.Sleep(50);
+        await Polling.UntilAsync(() => server.Query("show wal_keep_size")[0][0] == "0", "the server has reloaded");
         var own = SwitchSegment(server);
         server.Query("checkpoint");
         Assert.Equal([own], queue.Ready.Where(WalFolder.IsSegment));
