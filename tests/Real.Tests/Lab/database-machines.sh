@@ -81,9 +81,14 @@ ocf() (
     exec "$program" "$@"
 )
 
+# A primary commits alone before its lost standby is fenced, so that fencing can hit a machine that boots again.
+has_booted() {
+    ! has_no_power "n$1" || power_on "n$1"
+    on "$1" test -e /run/booted
+}
+
 switch_on() {
-    power_on "n$1"
-    until_done 300 on "$1" test -e /run/booted
+    until_done 300 has_booted "$1"
     ip neigh flush all
 }
 
