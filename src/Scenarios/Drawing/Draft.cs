@@ -55,6 +55,9 @@ internal sealed class Draft
 
     public bool Has(Feature feature) => _features.Contains(feature);
 
+    public bool HasResource(string id) =>
+        Cluster.ItemsOf("resources").OfType<YamlMapping>().Any(each => each.TextOf("id") == id);
+
     public string OneOf(params ReadOnlySpan<string> those) => _dice.OneOf(those);
 
     public string Get(string section, string key) => Part(Cluster, section).TextOf(key);

@@ -17,6 +17,7 @@ internal static class AbsenceFeatures
         Absence("a hang that cannot be fenced", 8, draft => draft.Members.Length > 2, AddHang, "a pair"),
         Absence("a missed command", 12, _ => true, AddMissedCommand),
         Absence("work on the network", 10, _ => true, AddNetworkWork),
+        Absence("an outdated coordinator", 4, MayLeadWithOldState, AddOutdatedCoordinator, "a pair"),
     ];
 
     private static Feature Absence(
@@ -108,6 +109,36 @@ internal static class AbsenceFeatures
         draft.AddStep($"at: 160s, kill: {{node: {DisasterFeatures.ListOf(others)}, down-for: 1s}}");
         draft.AddStep($"at: 161s, restart: {absent}");
         draft.AddStep($"when: 'at_vote({lost})', from: 161s, until: 180s, after: 0ms..5ms, unplug: {lost}");
+    }
+
+    /// <summary>Its standby runs on without quorum, and so could be promoted as soon as that returns.</summary>
+    private static bool HasFrozenDatabase(Draft draft) =>
+        draft.HasResource("db") && draft.Get("properties", "no-quorum-policy") == "freeze";
+
+    private static bool MayLeadWithOldState(Draft draft) => draft.Members.Length > 2
+        && !Devices(draft).Any(IsWatchdog) && (draft.HasResource("sited") || HasFrozenDatabase(draft));
+
+    /// <summary>
+    /// The first member cannot be fenced, and misses a revocation or the writes of a database. The others restart as it
+    /// returns, so it coordinates them before its copy of the state is current.
+    /// </summary>
+    private static void AddOutdatedCoordinator(Draft draft)
+    {
+        var (absent, next, restarted) = (draft.Members[0], draft.Members[1], draft.Members[1..]);
+        foreach (var device in Devices(draft))
+            draft.AddStep($"at: 149s, for: 25s, fail-device: {{device: {device.TextOf("id")}}}");
+        draft.AddStep($"at: 150s, for: 20s, partition: [[{absent}], {DisasterFeatures.ListOf(draft.Nodes[1..])}]");
+        if (draft.HasResource("sited")) draft.AddStep($"at: 140s, for: 17s, grant: {{ticket: site, node: {next}}}");
+        if (HasFrozenDatabase(draft))
+        {
+            restarted = restarted[1..];
+            draft.AddStep($"at: 130s, for: 10s, move: {{resource: db, to: {next}}}");
+            draft.AddStep($"at: 142s, for: 60s, ban: {{resource: db, node: {DisasterFeatures.ListOf(restarted)}}}");
+            draft.AddStep($"at: 161s, for: 40s, leave: {next}");
+        }
+
+        draft.AddStep($"at: 168s, kill: {{node: {DisasterFeatures.ListOf(restarted)}, down-for: 4s}}");
+        draft.AddStep("at: 210s, power-on: all");
     }
 
     /// <summary>

@@ -25,6 +25,9 @@ internal static class OutageFeatures
             ],
         },
         new("out of memory", 10, AddOutOfMemory) { IsLate = true, Excludes = ["failover without fencing"] },
+        DisasterFeatures.Disaster(
+            "a primary that restarts without its address", 8,
+            draft => draft.Members.Length > 1 && draft.HasResource("vip"), AddRestartOfPrimary),
         new("slow monitors of clones", 5, AddSlowMonitors) { IsLate = true },
     ];
 
@@ -73,6 +76,20 @@ internal static class OutageFeatures
         foreach (var resource in draft.Cluster.ItemsOf("resources").OfType<YamlMapping>())
             if (resource.Find("agent") is not null && resource.Find("clone") is null)
                 draft.AddStep($"at: {at}, fail-resource: {{id: {resource.TextOf("id")}, how: die, node: {node}}}");
+    }
+
+    /// <summary>
+    /// At rest, because L5 accepts most demotions until then. The node is back before it can be fenced, and its probe
+    /// ends after it has joined, so no late score keeps the role in place.
+    /// </summary>
+    private static void AddRestartOfPrimary(Draft draft)
+    {
+        foreach (var device in draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>())
+            if (device.TextOf("agent") == "sim:power-switch")
+                draft.AddStep($"at: 160s, for: 5s, fail-device: {{device: {device.TextOf("id")}}}");
+        draft.AddStep("at: 159s, for: 8s, fail-resource: {id: db, node: all, action: monitor, how: slow, takes: 1s}");
+        draft.AddStep("at: 160s, fail-resource: {id: vip, how: die}");
+        draft.AddStep("at: 160100ms, kill: {node: primary(db), down-for: 100ms..1s}");
     }
 
     /// <summary>Other actions wait behind a monitor, and the cluster may change meanwhile.</summary>
