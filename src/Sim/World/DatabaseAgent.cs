@@ -49,10 +49,12 @@ internal sealed class DatabaseAgent(World world, SimNode node, int resource, Sim
 
     /// <summary>All other copies are marked as outdated before this one accepts a write.</summary>
     /// <param name="then">Gets whether that is committed.</param>
-    public void PreparePromotion(Action<bool> then) => Run(OutdateOthers().GetEnumerator(), then);
+    public void PreparePromotion(Func<bool> isKilled, Action<bool> then) =>
+        Run(OutdateOthers().GetEnumerator(), isKilled, then);
 
     /// <summary>What the agent sets before an action exits.</summary>
-    public void Finish(AgentCall call, Action then) => Run(After(call).GetEnumerator(), _ => then());
+    public void Finish(AgentCall call, Func<bool> isKilled, Action then) =>
+        Run(After(call).GetEnumerator(), isKilled, _ => then());
 
     private IEnumerable<AttributeValue> OutdateOthers()
     {
@@ -111,7 +113,7 @@ internal sealed class DatabaseAgent(World world, SimNode node, int resource, Sim
     }
 
     /// <summary>A node keeps its own attributes until it can commit them, and reports success to the agent.</summary>
-    private void Run(IEnumerator<AttributeValue> changes, Action<bool> then)
+    private void Run(IEnumerator<AttributeValue> changes, Func<bool> isKilled, Action<bool> then)
     {
         if (!changes.MoveNext())
         {
@@ -124,8 +126,8 @@ internal sealed class DatabaseAgent(World world, SimNode node, int resource, Sim
             world.Report(node.Id, new Told("attribute", $"sets {name.Name} of {name.Owner} to {value}"));
         world.Truth.Prohibitions.Attributes.Ask(node, new SetAttribute(name, value, TimeSpan.Zero), answer =>
         {
-            if (answer is not AttributeSet set) return;
-            if (set.Outcome == StateOutcome.Done || name.Owner == NameOf(node.Id)) Run(changes, then);
+            if (answer is not AttributeSet set || isKilled()) return;
+            if (set.Outcome == StateOutcome.Done || name.Owner == NameOf(node.Id)) Run(changes, isKilled, then);
             else then(false);
         });
     }

@@ -19,6 +19,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     private const int TimedOut = 1;
     private const int Answered = 2;
     private const int Starting = 3;
+    private const int WritesOverdue = 4;
 
     /// <summary>
     /// How long after its timeout an agent that cannot be killed is given up: the real runner first asks it to end.
@@ -122,6 +123,12 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     public void Happen(in Occurrence occurrence)
     {
         if (occurrence.Content is not AgentRun run) return;
+        if (occurrence.Code == WritesOverdue)
+        {
+            if (occurrence.Incarnation == _node.IncarnationCount && !run.HasEnded) OnWritesOverdue(run);
+            return;
+        }
+
         if (occurrence.Incarnation != _node.IncarnationCount && _leftovers.Remove(run) && !_node.IsSuspended)
             TakeEffect(run);
         if (occurrence.Incarnation != _node.IncarnationCount || !_running.Remove(run)) return;
@@ -183,13 +190,29 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     private void Prepare(AgentRun run, DatabaseAgent agent)
     {
         _running.Add(run);
-        agent.PreparePromotion(isDone =>
+        LimitWrites(run);
+        agent.PreparePromotion(() => run.HasEnded, isDone =>
         {
             if (isDone) run.Unprepared = null;
             var code = _world.Simulation.Now < run.Deadline ? Ended : TimedOut;
             _world.Simulation.Schedule(
                 isDone ? 0 : RetryPause, new Occurrence(this, code, _node.IncarnationCount, 0, run));
         });
+    }
+
+    /// <summary>
+    /// A stalled disk holds back the answer to a write of an attribute, and only the timeout of the action ends that
+    /// wait (a-daemon-that-restarts-on-a-stalled-disk-gives-its-ticket-up).
+    /// </summary>
+    private void LimitWrites(AgentRun run) => _world.Simulation.Schedule(
+        Math.Max(0, run.Deadline - _world.Simulation.Now),
+        new Occurrence(this, WritesOverdue, _node.IncarnationCount, 0, run));
+
+    private void OnWritesOverdue(AgentRun run)
+    {
+        _running.Remove(run);
+        _world.Truth.Resource(run.Call.Resource).IsDisturbed = true;
+        End(run, AgentOutcome.TimedOut, 0, "timed out");
     }
 
     private void AwaitElection(AgentRun run, SimKeeper keeper)
@@ -332,7 +355,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         if (outcome == AgentOutcome.Exited) SetAttributes(resource.Index);
         if (outcome == AgentOutcome.Exited && DatabaseAgentOf(resource.Index) is { } agent)
         {
-            agent.Finish(run.Call, () => End(run, outcome, exitCode, reason));
+            agent.Finish(run.Call, () => run.HasEnded, () => End(run, outcome, exitCode, reason));
+            if (!run.HasEnded) LimitWrites(run);
             return;
         }
 
@@ -350,6 +374,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
                 var call = _node.Clients.Connect(new ScoreTold(() => End(run, outcome, exitCode, reason)));
                 var said = new SetAttribute(name, score, TimeSpan.Zero) { Call = call };
                 _node.Schedule(0, NodeInput.Command, 0, said);
+                LimitWrites(run);
                 return;
             }
         }
@@ -383,6 +408,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
 
     private void End(AgentRun run, AgentOutcome outcome, int exitCode, string reason)
     {
+        if (run.HasEnded) return;
+        run.HasEnded = true;
         var resource = _world.Configuration.Resources[run.Call.Resource];
         var isPromotable = resource.IsPromotable;
         var isProbe = run.Call.Action == AgentAction.Monitor && run.Call.Interval == TimeSpan.Zero;
@@ -428,6 +455,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         public Journey? Journey { get; init; }
 
         public long Deadline { get; init; }
+
+        public bool HasEnded { get; set; }
 
         /// <summary>Of a promotion that has yet to mark the other copies of the data as outdated.</summary>
         public DatabaseAgent? Unprepared { get; set; }
