@@ -92,8 +92,15 @@ def busy() -> None:
 
 def idle() -> None:
     """Without an open stream Debian's grpcio closes its socket in the child, and may still write to that number."""
+
+    def is_tcp(descriptor: Path) -> bool:
+        """The link to a relay is not grpcio's, and the child closes it."""
+        with socket.socket(fileno=os.dup(int(descriptor.name))) as copy:
+            return copy.family != socket.AF_UNIX
+
     cluster.state.set("idle", 1)
-    sockets = [each for each in Path("/proc/self/fd").iterdir() if each.is_socket()]
+    sockets = [each for each in Path("/proc/self/fd").iterdir() if each.is_socket() and is_tcp(each)]
+    check.assertEqual(os.environ.get("GRPC_ENABLE_FORK_SUPPORT") == "1", not sockets)
     if (child := os.fork()) == 0:
         os._exit(not (all(each.exists() for each in sockets) and cluster.state.get("idle")))
     check.assertEqual((child, 0), os.waitpid(child, 0))
