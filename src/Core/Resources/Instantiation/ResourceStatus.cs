@@ -116,6 +116,12 @@ public readonly partial record struct ResourceStatus(
     /// <summary>Nothing is under way: the state stays until an order comes or the resource fails.</summary>
     public bool IsAtRest => State != ResourceState.Unknown && !State.IsChanging();
 
+    /// <summary>
+    /// Only an agent that cannot be launched leaves the state unknown for long. Any other failure is from before this
+    /// probe (a-failed-instance-outlasts-its-user-while-another-is-probed).
+    /// </summary>
+    internal bool IsBeingProbed => State == ResourceState.Unknown && Failed?.Outcome != AgentOutcome.CouldNotRun;
+
     internal static string Shortened(string reason) => reason.Length <= MaxReason
         ? reason
         : reason[..(char.IsLowSurrogate(reason[MaxReason]) ? MaxReason - 1 : MaxReason)];

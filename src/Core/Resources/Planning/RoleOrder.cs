@@ -153,8 +153,7 @@ internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan pla
             foreach (var member in group.Members)
             foreach (var node in _situation.Members)
                 if (_situation.UnderWay(member.Index, node) is not null
-                    || (rank == 1
-                        && _situation.Table[node, member.Index] is { State: ResourceState.Unknown, Failed: null }))
+                    || (rank == 1 && _situation.Table[node, member.Index].IsBeingProbed))
                     return true;
         }
 

@@ -284,7 +284,7 @@ internal sealed class ScheduledPlan
     /// <summary>Not where a probe has failed, since that may last.</summary>
     private NodeSet ProbedOn(int resource) =>
         (_situation.Table.In(resource, ResourceState.Unknown) & _situation.Members)
-        .Those(node => _situation.Table[node, resource].Failed is null);
+        .Those(node => _situation.Table[node, resource].IsBeingProbed);
 
     /// <summary>
     /// What is to take its capacity may prove to run elsewhere (a-probe-after-a-maintenance-displaces-no-resource).
