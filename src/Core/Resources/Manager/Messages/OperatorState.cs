@@ -66,7 +66,8 @@ public sealed partial record OperatorState(
     internal (ulong Epoch, ulong Change) Number => (Epoch, Change);
 
     /// <inheritdoc cref="Message.IsPlausible"/>
-    internal bool IsPlausible => Change < long.MaxValue && Overrides.All(each => each.Group != "")
+    internal bool IsPlausible => Change < long.MaxValue && !Taken.Contains("")
+        && Overrides.All(each => each.Group != "")
         && Overrides.DistinctBy(each => each.Group).Count() == Overrides.Count;
 
     public bool IsNewerThan(OperatorState other) =>
