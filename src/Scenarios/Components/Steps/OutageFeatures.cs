@@ -34,6 +34,13 @@ internal static class OutageFeatures
     /// <summary>The first member breaks ties, and is the likeliest coordinator and primary.</summary>
     private static string DrawVictim(Draft draft) => draft.OneOf(draft.Members[0], draft.OneOf(draft.Members));
 
+    private static void FailPowerSwitches(Draft draft, string during)
+    {
+        foreach (var device in draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>())
+            if (device.TextOf("agent") == "sim:power-switch")
+                draft.AddStep($"{during}, fail-device: {{device: {device.TextOf("id")}}}");
+    }
+
     /// <summary>Early, so that the node is back while clients still work, even if it is fenced.</summary>
     private static void AddNewDisk(Draft draft)
     {
@@ -57,9 +64,7 @@ internal static class OutageFeatures
                 draft.AddStep($"at: {begin + 2}s..{begin + 8}s, for: 5s..15s, unplug: {others}");
                 break;
             case "devices":
-                foreach (var device in draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>())
-                    if (device.TextOf("agent") == "sim:power-switch")
-                        draft.AddStep($"{during}, fail-device: {{device: {device.TextOf("id")}}}");
+                FailPowerSwitches(draft, during);
                 break;
         }
 
@@ -84,9 +89,7 @@ internal static class OutageFeatures
     /// </summary>
     private static void AddRestartOfPrimary(Draft draft)
     {
-        foreach (var device in draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>())
-            if (device.TextOf("agent") == "sim:power-switch")
-                draft.AddStep($"at: 160s, for: 5s, fail-device: {{device: {device.TextOf("id")}}}");
+        FailPowerSwitches(draft, "at: 160s, for: 5s");
         draft.AddStep("at: 159s, for: 8s, fail-resource: {id: db, node: all, action: monitor, how: slow, takes: 1s}");
         draft.AddStep("at: 160s, fail-resource: {id: vip, how: die}");
         draft.AddStep("at: 160100ms, kill: {node: primary(db), down-for: 100ms..1s}");
