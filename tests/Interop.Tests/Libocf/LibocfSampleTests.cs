@@ -36,7 +36,8 @@ public sealed class LibocfSampleTests
 
         stack.Machines.Heal();
         AwaitOneView(members);
-        draft.AwaitLine("size=3 gone=0");
+        // A busy Corosync may drop a healthy node during the merge, and reports it as gone and joined in one event.
+        draft.AwaitLine(isCorosync ? "size=3 gone=" : "size=3 gone=0");
         Talk(chats, "1 2 3", "after");
         Assert.DoesNotContain("minority", chats[0].Output);
         Assert.DoesNotContain("majority", chats[2].Output);
