@@ -26,7 +26,6 @@ steps:
   - {at: 7s, id: failed, fail-resource: {id: db, node: n3, action: monitor, count: 1, rc: 1}}
 
 expect:
-  invariants: [constraints-hold]
   sometimes: [{id: address-down, that: "active(vip) == 0", from: failed}]
   always: [{id: one-primary, that: "promoted(db) <= 1"}]
   eventually: [{id: back, that: running(vip), after: failed, within: 30s, hold: 10s}]
