@@ -37,6 +37,7 @@ public sealed class EarlierRelease(string commit)
         "5b75f6fe403d1acacfd2104de464dc53bbd16c50",
         "331e2f17ea7b21df9416bce89c298470ec0b11b8",
         "b3af31dde846110e13dbf9bfd4d5d9089cc21e49",
+        "456242c0604f6cd3e68f61055e7c849a9d27895f",
     ];
 
     private static readonly string Repository = FindRepository();

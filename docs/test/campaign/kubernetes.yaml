@@ -13,7 +13,7 @@ spec:
       restartPolicy: Never
       containers:
         - name: explore
-          image: registry.example/ocf:0.4.0  # Yours: the program and the scenarios.
+          image: registry.example/ocf:0.5.0  # Yours: the program and the scenarios.
           env:
             - {name: SHARDS, value: "16"}  # As many as there are completions.
             - {name: SCENARIO, value: scenarios/hosting/five-nodes-survive-repeated-faults.yaml}

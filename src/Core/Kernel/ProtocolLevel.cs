@@ -7,7 +7,7 @@ namespace Ocf.Kernel;
 public static class ProtocolLevel
 {
     public const int Oldest = 1;
-    public const int Newest = 5;
+    public const int Newest = 6;
 }
 
 /// <summary>The protocol levels that a program speaks, both ends included.</summary>

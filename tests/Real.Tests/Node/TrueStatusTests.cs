@@ -48,7 +48,7 @@ public sealed class TrueStatusTests : ChangingCluster
         await ChangeAsync(
             () => Task.Run(() => Kill(head)), $"not member({head})", "members != all", $"not quorate({head})",
             $"dc != {head}", $"fenced({head})", $"not has_storage({head})");
-        Assert.Equal([true, false, null], [await JudgeAsync("level(dc) == 5"), await JudgeAsync("level(dc) == 4"),
+        Assert.Equal([true, false, null], [await JudgeAsync("level(dc) == 6"), await JudgeAsync("level(dc) == 5"),
             await JudgeAsync($"level({head}) == 5")]);
         Assert.Equal(["level"], LiveFacts.All.Select(each => each.Name).Except(_changed));
     }

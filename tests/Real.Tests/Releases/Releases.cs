@@ -15,6 +15,7 @@ public static class Releases
         ("5b75f6fe403d1acacfd2104de464dc53bbd16c50", 2),
         ("331e2f17ea7b21df9416bce89c298470ec0b11b8", 3),
         ("b3af31dde846110e13dbf9bfd4d5d9089cc21e49", 4),
+        ("456242c0604f6cd3e68f61055e7c849a9d27895f", 5),
     ];
 
     public static TheoryData<string> All => [.. NamesFrom(level: 0)];

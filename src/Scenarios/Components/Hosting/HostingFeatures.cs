@@ -64,7 +64,7 @@ internal static class HostingFeatures
     private static void AddUpgrade(Draft draft, string restart)
     {
         // The levels of the releases from which a cluster is upgraded one node at a time.
-        draft.Suggest("protocol-levels", $"{{from: {draft.OneOf("2", "3", "4")}, to: {ProtocolLevel.Newest}}}");
+        draft.Suggest("protocol-levels", $"{{from: {draft.OneOf("2", "3", "4", "5")}, to: {ProtocolLevel.Newest}}}");
         draft.AddStep($"at: 5s..15s, rolling: {{nodes: all, each: [{{upgrade: $node}}, {{{restart}}}]}}");
     }
 }
