@@ -99,6 +99,7 @@ internal static class CommandLine
         terminal.Command = AuditedWords.Of(parsed);
         try
         {
+            if (!asked && CompatibilityMode.Error is { } error) throw new CommandFailure(ExitCode.Usage, error);
             return await DryRunOptions.InvokeAsync(parsed, terminal, new InvocationConfiguration
             {
                 Output = terminal.Output,

@@ -12,10 +12,13 @@ public sealed class ProgramTests
     [InlineData("331e2f17", "a-message-is-retried-without-limit.sh")]
     [InlineData("331e2f17", "a-script-under-a-lock-keeps-its-output.sh")]
     [InlineData("b3af31dd", "the-audit-trail-is-read-as-entries.sh")]
-    public async Task A_script_works(string release, string script)
+    [InlineData("b3af31dd", "commands-succeed-as-in-0.3.sh", "OCF_COMPAT=0.3")]
+    [InlineData("456242c0", "a-rollback-keeps-the-maintenance.sh")]
+    [Needs(Need.ResourceAgents)]
+    public async Task A_script_works(string release, string script, string variables = "")
     {
         foreach (var ocf in (string[])[(await Releases.BuildAsync(release)).Program, "$OCF"])
-            RunBesideNode(release, ocf, $"bash -e \"$HERE/Programs/{script}\"");
+            RunBesideNode(release, ocf, $"env {variables} bash -e \"$HERE/Programs/{script}\"");
     }
 
     [Theory]

@@ -70,7 +70,7 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
                select $"'{each.Id}' does not run: it has failed on {failed.Node} ({failed.Reason})",
             .. from each in concerned
                from stuck in each.Instances
-               where stuck.State == ResourceState.StopFailed
+               where stuck.State == ResourceState.StopFailed && !CompatibilityMode.AcceptsUnreachedState
                select $"'{each.Id}' could not be stopped on {stuck.Node} ({stuck.Reason})",
             .. from finding in status.ToSnapshot().Findings
                where finding.Is(Orphan.StopFailed) && changed.Contains(finding.Subject)

@@ -88,9 +88,15 @@ internal static class ConfigCommand
     private static byte[] KeepModes(byte[] running, byte[] file, Func<string, string, string> keep, Terminal terminal)
     {
         var text = Encoding.UTF8.GetString(file);
-        var kept = keep(Encoding.UTF8.GetString(running), text);
-        foreach (var mode in Scenarios.CommandedModes.In(kept).Except(Scenarios.CommandedModes.In(text)))
-            terminal.Output.WriteLine($"{mode} stays as a command has set it");
+        var kept = CompatibilityMode.ReplacesCommandedModes
+            ? Scenarios.CommandedModes.Override(Encoding.UTF8.GetString(running), text)
+            : keep(Encoding.UTF8.GetString(running), text);
+        foreach (var (mode, isOn) in Scenarios.CommandedModes.Differences(kept, text))
+        {
+            var state = isOn ? $"on; to end it, run: {Scenarios.CommandedModes.CommandToEnd(mode)}" : "off";
+            terminal.Output.WriteLine($"{mode} stays as a command has set it, which is {state}");
+        }
+
         return kept == text ? file : Encoding.UTF8.GetBytes(kept);
     }
 

@@ -28,8 +28,10 @@ internal sealed class GuardOptions
 
     public Option[] All => [_jobTimeout, _keepJobs, _killAfter];
 
+    private static int DefaultJobSeconds => CompatibilityMode.EndsLeftoverJobsAtOnce ? 0 : UsualJobSeconds;
+
     public GuardTimes Read(ParseResult parsed) => new(
-        parsed.GetValue(_keepJobs) ? null : 1000 * (parsed.GetValue(_jobTimeout) ?? UsualJobSeconds),
+        parsed.GetValue(_keepJobs) ? null : 1000 * (parsed.GetValue(_jobTimeout) ?? DefaultJobSeconds),
         1000 * parsed.GetValue(_killAfter));
 }
 

@@ -104,7 +104,7 @@ internal static class ChangeCommand
 
         await PacemakerPresence.WarnAsync(asked, socket, terminal, stop);
         // One command may need the next, as when a group and a member of it are enabled, so only the end counts.
-        if (Array.Exists(commands, each => !IsReached(each, last)))
+        if (Array.Exists(commands, each => FallsShort(each, last)))
             throw new CommandFailure(
                 ExitCode.NotReached,
                 $"{asked}: the command stays in force, but its state is not reached; see 'ocf status'");
@@ -148,8 +148,9 @@ internal static class ChangeCommand
         || (await LocalNode.StatusAsync(socket, stop) is var status && status.Spell(node) == status.Details.Node);
 
     /// <summary>A command that does not wait has no status, and promises only that it is accepted.</summary>
-    private static bool IsReached(ClusterCommand command, ClusterStatus? after) =>
-        after is null || new CommandedState(after.ToSnapshot().Status, command.ToRequest()).IsReached;
+    private static bool FallsShort(ClusterCommand command, ClusterStatus? after) =>
+        after is not null && !CompatibilityMode.AcceptsUnreachedState
+        && !new CommandedState(after.ToSnapshot().Status, command.ToRequest()).IsReached;
 
     /// <summary>The others take nothing away, or only what they name and what needs that.</summary>
     private static bool MayHarm(OperatorAction action) => action is OperatorAction.Leave or OperatorAction.Lock
@@ -210,7 +211,7 @@ internal static class ChangeCommand
             && status.Resources.Any(each => each.IsPartOf(id) && !each.IsDisabled && !each.RunsOn.Any()))
             throw new CommandFailure(ExitCode.NotReached, $"{asked}: it does not run: {obstacle}");
         var end = !outcome.HasChanged ? "nothing to change"
-            : asked.NoWait || !IsReached(asked, outcome.Status) ? "accepted"
+            : asked.NoWait || FallsShort(asked, outcome.Status) ? "accepted"
             : "done";
         if (asked is { Action: OperatorAction.Switchover, Node: null, Resource: { } clone })
             end += (from resource in outcome.Status?.Resources ?? []

@@ -97,7 +97,8 @@ public sealed class Condition
             case TruthNode truth:
                 return truth.Holds(scope) switch { true => "true", false => "false", null => Unknown };
             case NumberNode number:
-                return number.Value(scope)?.ToString() ?? Unknown;
+                if (number.Value(scope) is { } value) return $"{value}";
+                return number.Bounds(scope) is { Least: > 0 } bounds ? $"{Unknown} ({bounds})" : Unknown;
             case NodesNode nodes:
                 if (nodes.Value(scope) is not { } known) return Unknown;
                 var names = new List<string>();

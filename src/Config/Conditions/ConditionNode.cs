@@ -1,4 +1,5 @@
 using Ocf.Kernel;
+using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
@@ -31,9 +32,15 @@ internal abstract class TruthNode : ConditionNode
 internal abstract class NumberNode : ConditionNode
 {
     public abstract int? Value(in Scope scope);
+
+    /// <summary>The range of the value, which may decide a comparison where the value itself is unknown.</summary>
+    public virtual CountBounds? Bounds(in Scope scope) => Value(scope) is { } value ? CountBounds.Of(value) : null;
 }
 
 internal abstract class NodesNode : ConditionNode
 {
     public abstract NodeSet? Value(in Scope scope);
+
+    /// <inheritdoc cref="NumberNode.Bounds"/>
+    public virtual NodeBounds? Bounds(in Scope scope) => Value(scope) is { } value ? new(value, value) : null;
 }

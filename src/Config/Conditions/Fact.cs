@@ -42,6 +42,9 @@ public sealed class Fact
         _ => $"{Least} to {Parameters.Count} arguments",
     };
 
+    /// <summary>The fact with the same name and arguments, but another answer.</summary>
+    internal Fact AnsweredBy(Func<Argument[], string, ConditionNode> make) => new(Name, Usage, Parameters, Least, make);
+
     /// <summary>A word that is true or not.</summary>
     public static Fact Of(string name, string usage, Func<IFacts, bool?> ask) =>
         new(name, usage, [], 0, (_, text) => new FactNode(ask) { Text = text });

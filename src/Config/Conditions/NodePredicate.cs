@@ -19,7 +19,7 @@ internal sealed class NodePredicate(Func<IFacts, NodeId, bool?> ask, Quantifier 
 {
     public override bool? Holds(in Scope scope)
     {
-        if (nodes.Value(scope) is not { } meant) return null;
+        if (nodes.Value(scope) is not { } meant) return HoldsWithinBounds(scope);
         var (trueOf, unknown) = (0, 0);
         foreach (var node in meant)
         {
@@ -31,6 +31,21 @@ internal sealed class NodePredicate(Func<IFacts, NodeId, bool?> ask, Quantifier 
         // What is not known of some nodes leaves the whole open only if their answers could still decide it.
         var least = IsEnough(trueOf, meant.Count);
         return least == IsEnough(trueOf + unknown, meant.Count) ? least : null;
+    }
+
+    /// <summary>It is false if it fails for a certain node, and true if it holds for all possible ones.</summary>
+    private bool? HoldsWithinBounds(in Scope scope)
+    {
+        if (quantifier != Quantifier.Each || nodes.Bounds(scope) is not { } meant) return null;
+        var holdsForAll = !meant.Certain.IsEmpty;
+        foreach (var node in meant.Possible)
+        {
+            var answer = ask(scope.Facts, node);
+            if (answer == false && meant.Certain.Contains(node)) return false;
+            holdsForAll &= answer == true;
+        }
+
+        return holdsForAll ? true : null;
     }
 
     private bool IsEnough(int trueOf, int meant) => quantifier switch

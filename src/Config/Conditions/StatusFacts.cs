@@ -30,14 +30,15 @@ internal sealed class StatusFacts(ClusterSnapshot snapshot)
         Number("deadlocks", node => _nodes.Read(LockManager.DeadlocksGauge, node)),
         Truth("fenced", _nodes.IsFenced),
         Truth("has_storage", _nodes.HasStorage),
-        Fact.OfResources("active", UsageOf("active("), (_, some) => Resources.ActiveOn(some)?.Count),
+        Count("active", some => Resources.ActiveOn(some).Count),
         Fact.OfResources("running", UsageOf("running("), (_, some) => Resources.AreRunning(some)),
-        Fact.OfResources("owner", UsageOf("owner("), (_, some) => Resources.ActiveOn(some)),
-        Fact.OfResources("promoted", UsageOf("promoted("), (_, some) => Resources.PromotedOn(some)?.Count),
-        Fact.OfResources("primary", UsageOf("primary("), (_, some) => Resources.PromotedOn(some)),
-        Fact.OfResources("failcount", UsageOf("failcount("), (_, some) => Resources.FailCount(some)),
-        Fact.OfNodeAndResources(
-            "active_on", UsageOf("active_on("), (_, node, some) => Resources.CountActiveOn(node, some)),
+        Nodes("owner", Resources.ActiveOn),
+        Count("promoted", some => Resources.PromotedOn(some).Count),
+        Nodes("primary", Resources.PromotedOn),
+        Count("failcount", Resources.FailCount),
+        Find("active_on(").AnsweredBy((given, text) => new BoundedSum(
+            node => Resources.CountActiveOn(node, given.Length > 1 ? given[1].Indices : null), given[0].Nodes)
+        { Text = text }),
         Truth("standby", _nodes.IsStandby),
         Fact.Of("stable", UsageOf("stable"), _ => _nodes.IsStable),
         Number("awaited", _nodes.ClientsAwaitedBy),
@@ -53,12 +54,20 @@ internal sealed class StatusFacts(ClusterSnapshot snapshot)
     private static Fact Truth(string name, Func<NodeId, bool?> ask) =>
         Fact.OfNode(name, UsageOf($"{name}("), (_, node) => ask(node));
 
-    private static Fact Number(string name, Func<NodeId, int?> ask) =>
-        Fact.OfNode(name, UsageOf($"{name}("), (_, node) => ask(node));
+    private static Fact Number(string name, Func<NodeId, int?> ask) => Find($"{name}(").AnsweredBy(
+        (given, text) => new BoundedSum(node => CountBounds.Of(ask(node)), given[0].Nodes) { Text = text });
+
+    private static Fact Count(string name, Func<int[], CountBounds> ask) =>
+        Find($"{name}(").AnsweredBy((given, text) => new BoundedNumber(ask(given[0].Indices)) { Text = text });
+
+    private static Fact Nodes(string name, Func<int[], NodeBounds> ask) =>
+        Find($"{name}(").AnsweredBy((given, text) => new BoundedNodes(ask(given[0].Indices)) { Text = text });
+
+    private static string UsageOf(string start) => Find(start).Usage;
 
     /// <param name="start">The name of a word, or that of a function and a parenthesis.</param>
-    private static string UsageOf(string start) =>
-        LiveFacts.All.First(each => each.Name + (each.Parameters.Count > 0 ? "(" : "") == start).Usage;
+    private static Fact Find(string start) =>
+        LiveFacts.All.First(each => each.Name + (each.Parameters.Count > 0 ? "(" : "") == start);
 
     /// <summary>As much of the configuration as its names need.</summary>
     private static ClusterConfiguration ClusterOf(StatusTold status)

@@ -42,13 +42,18 @@ internal sealed class ImpliesNode(TruthNode left, TruthNode right) : PairNode(le
 internal sealed class CompareNumbers(Comparison comparison, NumberNode left, NumberNode right) : PairNode(left, right)
 {
     public override bool? Holds(in Scope scope) =>
-        left.Value(scope) is { } one && right.Value(scope) is { } other ? comparison.Compare(one, other) : null;
+        left.Bounds(scope) is { } one && right.Bounds(scope) is { } other ? comparison.Decide(one, other) : null;
 }
 
 internal sealed class CompareNodes(bool equal, NodesNode left, NodesNode right) : PairNode(left, right)
 {
-    public override bool? Holds(in Scope scope) =>
-        left.Value(scope) is { } one && right.Value(scope) is { } other ? one == other == equal : null;
+    public override bool? Holds(in Scope scope)
+    {
+        if (left.Bounds(scope) is not { } one || right.Bounds(scope) is not { } other) return null;
+        var mayBeEqual = (one.Certain - other.Possible).IsEmpty && (other.Certain - one.Possible).IsEmpty;
+        if (!mayBeEqual) return !equal;
+        return one.Exact is null || other.Exact is null ? null : equal;
+    }
 }
 
 internal sealed class CompareTruths(bool equal, TruthNode left, TruthNode right) : PairNode(left, right)

@@ -35,6 +35,19 @@ internal static class CommandedModes
         return earlier;
     }
 
+    /// <summary>The file with the comments that make it replace the modes which commands have set.</summary>
+    public static string Override(string running, string file) => In(running).Aggregate(file, WithMark);
+
+    /// <summary>The modes that are on in only one of two files, with their state in the first.</summary>
+    public static IEnumerable<(string Mode, bool IsOn)> Differences(string file, string other) =>
+        from mode in Modes
+        let isOn = ValueOf(mode, file) == true
+        where isOn != (ValueOf(mode, other) == true)
+        select (mode, isOn);
+
+    public static string CommandToEnd(string mode) =>
+        mode == "fencing-disarmed" ? "ocf fence arm" : $"ocf property set {mode}=false";
+
     /// <summary>Without the comments of modes that are back at their defaults.</summary>
     public static string Prune(string file) =>
         In(file).Where(mode => ValueOf(mode, file) is null).Aggregate(file, WithoutMark);

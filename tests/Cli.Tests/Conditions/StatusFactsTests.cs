@@ -59,6 +59,34 @@ public sealed class StatusFactsTests
         Assert.Equal(runs, Judge("running(vip)", status with { Nodes = [.. status.Nodes.Take(2)], Resources = [vip] }));
     }
 
+    /// <summary>Two members run an instance each, and the unclean third node may run one too.</summary>
+    [Theory]
+    [InlineData("active(dns) >= 2", true)]
+    [InlineData("active(dns) <= 3", true)]
+    [InlineData("active(dns) != 1", true)]
+    [InlineData("1 >= active(dns)", false)]
+    [InlineData("active(dns) == 4", false)]
+    [InlineData("active(dns) == 2", null)]
+    [InlineData("active(dns) > 2", null)]
+    [InlineData("active_on(all, dns) > 1", true)]
+    [InlineData("active_on(carol, dns) <= 1", true)]
+    [InlineData("owner(dns) == alice", false)]
+    [InlineData("owner(dns) != [bob, carol]", true)]
+    [InlineData("owner(dns) == [alice, bob]", null)]
+    [InlineData("standby(owner(dns))", false)]
+    [InlineData("quorate(owner(dns))", null)]
+    public void The_known_facts_decide_what_they_can(string condition, bool? holds)
+    {
+        var status = StatusCommandTests.Coordinator;
+        var dns = status["vip"] with
+        {
+            Id = "dns", Group = "dns", InClone = new("dns-clone", false, false),
+            Instances = [new("alice", ResourceState.Started, 0, ""), new("bob", ResourceState.Started, 0, "")],
+        };
+        NodeSummary[] nodes = [.. status.Nodes.Take(2), status.Nodes[2] with { IsMember = false, IsUnclean = true }];
+        Assert.Equal(holds, Judge(condition, status with { Nodes = nodes, Resources = [dns] }));
+    }
+
     private static bool? Judge(string text, ClusterStatus status) =>
         new StatusFacts(status.ToSnapshot()).Judge(text).Holds;
 }

@@ -42,6 +42,8 @@ public sealed class CommandedModesTests
     {
         var set = Set(Plain, $"{mode}=true");
         Assert.Equal(set, Apply(set, CommandedModes.KeepInRollback(set, Plain)));
+        Assert.Equal([(mode, true)], CommandedModes.Differences(CommandedModes.KeepInRollback(set, Plain), Plain));
+        Assert.Equal(Plain, Apply(set, CommandedModes.Override(set, Plain)));
         Assert.Equal(Plain, Apply(Plain, CommandedModes.KeepInRollback(Plain, set)));
     }
 

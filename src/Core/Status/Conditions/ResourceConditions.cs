@@ -14,31 +14,34 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
 
     private IReadOnlyList<ResourceSummary> All => snapshot.Status.Resources;
 
-    public NodeSet? ActiveOn(int[] resources) => NodesWhere(node => Any(resources, one => IsActive(one, node)));
+    public NodeBounds ActiveOn(int[] resources) => NodesWhere(node => Any(resources, one => IsActive(one, node)));
 
-    public NodeSet? PromotedOn(int[] resources) => NodesWhere(node => Any(resources, one => IsPromoted(one, node)));
+    public NodeBounds PromotedOn(int[] resources) =>
+        NodesWhere(node => Any(resources, one => IsPromoted(one, node)));
 
     /// <summary>All are active, on the same node and on no other.</summary>
     public bool? AreRunning(int[] resources)
     {
-        if (resources.Any(each => ActiveOn([each]) is { IsEmpty: true })
-            || Nodes.Count(node => Any(resources, one => IsActive(one, node)) == true) > 1) return false;
-        return resources.All(each => ActiveOn([each]) is not null) ? true : null;
+        if (resources.Any(each => ActiveOn([each]).Possible.IsEmpty) || ActiveOn(resources).Certain.Count > 1)
+            return false;
+        return resources.All(each => ActiveOn([each]).Exact is not null) ? true : null;
     }
 
     /// <param name="resources">Null for all.</param>
-    public int? CountActiveOn(NodeId node, int[]? resources)
+    public CountBounds CountActiveOn(NodeId node, int[]? resources)
     {
         var summary = Nodes.FirstOrDefault(each => each.Number == node.Index);
         bool?[] answers = [.. (resources?.Select(each => All[each]) ?? All).Select(one => IsActive(one, summary))];
-        return answers.Contains(null) ? null : answers.Count(each => each == true);
+        return new(answers.Count(each => each == true), answers.Count(each => each != false));
     }
 
     /// <summary>On the members: the count of a node leaves with it.</summary>
-    public int? FailCount(int[] resources) =>
-        Nodes.Any(node => node.IsMember) && Nodes.All(node => node.HasReported == node.IsMember)
-            ? resources.Sum(each => All[each].Instances.Sum(one => one.FailCount))
-            : null;
+    public CountBounds FailCount(int[] resources)
+    {
+        var reported = resources.Sum(each => All[each].Instances.Sum(one => one.FailCount));
+        var isComplete = Nodes.Any(node => node.IsMember) && Nodes.All(node => node.HasReported == node.IsMember);
+        return isComplete ? CountBounds.Of(reported) : CountBounds.AtLeast(reported);
+    }
 
     private bool? IsActive(ResourceSummary resource, NodeSummary node) =>
         InstanceOf(resource, node) is { } instance ? instance.IsActive
@@ -76,12 +79,17 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
     private bool? Any(int[] resources, Func<ResourceSummary, bool?> holds) =>
         resources.Aggregate((bool?)false, (any, each) => any | holds(All[each]));
 
-    private NodeSet? NodesWhere(Func<NodeSummary, bool?> holds)
+    private NodeBounds NodesWhere(Func<NodeSummary, bool?> holds)
     {
-        var nodes = NodeSet.Empty;
+        var certain = NodeSet.Empty;
+        var possible = NodeSet.Empty;
         foreach (var node in Nodes)
-            if (holds(node) is not { } isMeant) return null;
-            else if (isMeant) nodes += new NodeId((byte)node.Number);
-        return nodes;
+        {
+            var answer = holds(node);
+            if (answer == true) certain += new NodeId((byte)node.Number);
+            if (answer != false) possible += new NodeId((byte)node.Number);
+        }
+
+        return new(certain, possible);
     }
 }

@@ -16,7 +16,8 @@ internal interface IConditionTruth
 
 /// <summary>
 /// L10: each fact, of each node and resource, is asked of a node's snapshot and of the truth. The answer must be the
-/// same, or unknown. A fact that changes between the request and the answer has two true values, and is left out.
+/// same, or unknown with the truth within its bounds.
+/// A fact that changes between the request and the answer has two true values, and is left out.
 /// </summary>
 internal sealed class ConditionComparison(IServiceTruth truth) : IChecker
 {
@@ -71,6 +72,9 @@ internal sealed class ConditionComparison(IServiceTruth truth) : IChecker
     {
         // The truth counts all failures, and a node only those since its start and the last expiry.
         ("failcount", int count) => count <= (int?)real,
+        (_, CountBounds bounds) => real is not int count || (bounds.Least <= count && count <= bounds.Most),
+        (_, NodeBounds bounds) =>
+            real is NodeSet nodes && (bounds.Certain - nodes).IsEmpty && (nodes - bounds.Possible).IsEmpty,
         // The truth sees only calls of agents and devices. A plan that waits, as between two attempts, is not over.
         ("stable", false) when isWaiting || truth is IConditionTruth { IsFencingPending: true } => true,
         _ => said.Equals(real),
@@ -119,16 +123,23 @@ internal sealed class ConditionComparison(IServiceTruth truth) : IChecker
         let text = takes.Count == 0 ? fact.Item.Name : $"{fact.Item.Name}({string.Join(", ", words)})"
         select new Question(fact.Index, fact.Item.Name, node, resource, text);
 
-    private object? Ask(Fact fact, Argument[] arguments) => fact.Make(arguments, "") switch
+    /// <summary>The value of a fact, or its bounds if only those are known.</summary>
+    private object? Ask(Fact fact, Argument[] arguments)
     {
-        TruthNode holds => holds.Holds(new Scope(truth, default)),
-        NumberNode number => number.Value(new Scope(truth, default)),
-        var nodes => ((NodesNode)nodes).Value(new Scope(truth, default)),
-    };
+        var scope = new Scope(truth, default);
+        return fact.Make(arguments, "") switch
+        {
+            TruthNode holds => holds.Holds(scope),
+            NumberNode number => (object?)number.Value(scope) ?? number.Bounds(scope),
+            NodesNode nodes => (object?)nodes.Value(scope) ?? nodes.Bounds(scope),
+            var other => throw new InvariantViolation($"{fact.Name} makes a {other.GetType().Name}"),
+        };
+    }
 
     private string Show(object? value) => value switch
     {
         NodeSet nodes => $"[{truth.Cluster.NamesOf(nodes)}]",
+        NodeBounds bounds => $"between {Show(bounds.Certain)} and {Show(bounds.Possible)}",
         bool holds => holds ? "true" : "false",
         _ => $"{value ?? "undefined"}",
     };

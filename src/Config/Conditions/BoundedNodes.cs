@@ -1,0 +1,35 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>A count that the status of a live cluster may know only in part.</summary>
+internal sealed class BoundedNumber(CountBounds bounds) : NumberNode
+{
+    public override int? Value(in Scope scope) => bounds.Exact;
+
+    public override CountBounds? Bounds(in Scope scope) => bounds;
+}
+
+/// <summary>The sum of such counts over some nodes.</summary>
+internal sealed class BoundedSum(Func<NodeId, CountBounds> ask, NodesNode nodes) : NumberNode
+{
+    public override int? Value(in Scope scope) => Bounds(scope)?.Exact;
+
+    public override CountBounds? Bounds(in Scope scope)
+    {
+        if (nodes.Bounds(scope) is not { } meant) return null;
+        var sum = default(CountBounds);
+        foreach (var node in meant.Possible)
+            sum += meant.Certain.Contains(node) ? ask(node) : ask(node) with { Least = 0 };
+        return sum;
+    }
+}
+
+/// <summary>A set of nodes that the status of a live cluster may know only in part.</summary>
+internal sealed class BoundedNodes(NodeBounds bounds) : NodesNode
+{
+    public override NodeSet? Value(in Scope scope) => bounds.Exact;
+
+    public override NodeBounds? Bounds(in Scope scope) => bounds;
+}
