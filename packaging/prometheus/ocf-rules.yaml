@@ -5,6 +5,47 @@
 groups:
   - name: ocf
     rules:
+      # These four rules cover whatever `ocf status` reports, also the findings of later releases.
+      - alert: OcfCriticalFinding
+        expr: max without (instance) (ocf_findings{level="critical"} unless on (job, instance) ocf_quorate == 0)
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: The health of {{ $labels.job }} is critical ({{ $labels.code }} {{ $labels.subject }} {{ $labels.node }}).
+          description: Run `ocf status` for the reason and the remedy.
+
+      # A finding may be absent while the cluster changes, which must not restart the wait.
+      - alert: OcfWarningFinding
+        expr: |
+          max without (instance) (
+            last_over_time(ocf_findings{level!="critical"}[2m]) unless on (job, instance) ocf_quorate == 0)
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: The cluster {{ $labels.job }} needs attention ({{ $labels.code }} {{ $labels.subject }} {{ $labels.node }}).
+          description: Run `ocf status` for the reason and the remedy.
+
+      # The health stays bad although no finding fires: the node has no quorum, or the findings keep changing.
+      - alert: OcfHealthCritical
+        expr: |
+          max without (instance) (ocf_health{state="critical"} == 1)
+          unless on (job) ALERTS{alertname="OcfCriticalFinding", alertstate="firing"}
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: A node of {{ $labels.job }} has reported critical health for five minutes.
+          description: Run `ocf status` on each node.
+
+      - alert: OcfHealthNotOk
+        expr: |
+          max without (instance, state) (ocf_health{state!="ok"} == 1)
+          unless on (job) ALERTS{alertname=~"Ocf(CriticalFinding|WarningFinding|HealthCritical)", alertstate="firing"}
+        for: 20m
+        labels: {severity: warning}
+        annotations:
+          summary: The health of {{ $labels.job }} has not been OK for twenty minutes.
+          description: Run `ocf status` on each node.
+
       - alert: OcfMonitorDown
         expr: up == 0 and (up{instance=~".*:9664"} or last_over_time(ocf_up[1w]))
         for: 2m

@@ -6,6 +6,12 @@ namespace Ocf.Real;
 /// </summary>
 internal sealed class DataDirectory : IDisposable
 {
+    // The error numbers EIO, ENOSPC, EROFS and EDQUOT, which .NET reports as the HResult.
+    private const int InputOutputError = 5;
+    private const int NoSpace = 28;
+    private const int ReadOnlyFileSystem = 30;
+    private const int QuotaExceeded = 122;
+
     private static readonly Dictionary<string, DataDirectory> Kept = [];
 
     private readonly FileStream _lock;
@@ -25,6 +31,9 @@ internal sealed class DataDirectory : IDisposable
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
+            // A disk may recover, so this must not end with the exit code after which systemd gives up.
+            if (fault is IOException { HResult: InputOutputError or NoSpace or ReadOnlyFileSystem or QuotaExceeded })
+                throw new StoreFault($"{path}: cannot be written ({fault.Message}); fix its disk, or free some space");
             throw new ConfigurationFault($"{path}: {Holder(lockFile, owner, fault) ?? fault.Message}");
         }
 

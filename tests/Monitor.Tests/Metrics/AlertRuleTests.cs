@@ -57,6 +57,10 @@ public sealed class AlertRuleTests
             s.Status.Resources[1] with { Instances = [], IsManaged = false })),
     ];
 
+    /// <summary>The alerts that follow the health, and so fire beside those of the cases.</summary>
+    private static readonly string[] General =
+        ["OcfCriticalFinding", "OcfWarningFinding", "OcfHealthCritical", "OcfHealthNotOk"];
+
     private static readonly string Rules = File.ReadAllText(Scrape.Rules);
 
     [Fact, Needs(Need.Prometheus)]
@@ -75,26 +79,60 @@ public sealed class AlertRuleTests
                 promql_expr_test = new[]
                 {
                     Expect(Begins - 1, "ALERTS", []),
-                    Expect(Ends, "max without (alertstate, severity) (max_over_time(ALERTS{alertstate='firing'}[1h]))",
-                        fired),
+                    Expect(Ends, $"max without (alertstate, severity) ({Fired("!~")})", fired),
+                    Expect(Ends, $"group({Fired("=~")})", IsUnhealthy(fault) ? [new { labels = "{}", value = 1 }] : []),
                     Expect(Minutes - 1, "ALERTS", []),
                 },
             });
         }
 
-        var file = JsonSerializer.Serialize(new { rule_files = new[] { Scrape.Rules }, tests });
-        var result = await Scrape.PromtoolAsync(file, "test", "rules", "/dev/stdin");
-        Assert.True(result.EndsWith("SUCCESS"), result);
+        await AssertPassedAsync(tests);
+    }
+
+    [Theory, Needs(Need.Prometheus)]
+    [InlineData("critical", 1, "alertname='OcfCriticalFinding',code='new',level='critical',severity='critical'")]
+    [InlineData("warning", 1, "alertname='OcfWarningFinding',code='new',level='warning',severity='warning'")]
+    [InlineData("unknown", 1, "alertname='OcfWarningFinding',code='new',level='unknown',severity='warning'")]
+    [InlineData("critical", 0, "alertname='OcfHealthCritical',state='critical',severity='critical'")]
+    [InlineData("warning", 0, "alertname='OcfHealthNotOk',severity='warning'")]
+    public Task A_finding_that_no_rule_names_fires_one_alert(string level, int quorate, string labels)
+    {
+        (string Name, string Labels, int Value)[] metrics =
+        [
+            ("ocf_findings", $"code='new',level='{level}'", 1), ("ocf_health", $"state='{level}'", 1),
+            ("ocf_quorate", "", quorate),
+        ];
+        var series = metrics.Select(
+            each => new { series = $"{each.Name}{{job='c',{Local},{each.Labels}}}", values = $"{each.Value}x40" });
+        var fired = Expect(
+            Ends, "ALERTS{alertname!='OcfQuorumLost'}",
+            [new { labels = $"ALERTS{{alertstate='firing',job='c',{labels}}}", value = 1 }]);
+        return AssertPassedAsync([new { interval = "1m", input_series = series, promql_expr_test = new[] { fired } }]);
     }
 
     [Fact]
     public void Each_rule_has_a_case_with_the_labels_that_its_text_uses() =>
-        Assert.All(Rules.Split("- alert: ").Skip(1), rule =>
+        Assert.All(Rules.Split("- alert: ").Skip(1).Where(rule => !General.Any(rule.StartsWith)), rule =>
         {
             var labels = Assert.Single(Cases, each => rule.StartsWith($"{each.Alert}\n")).Labels;
             foreach (Match used in Regex.Matches(rule, @"\$labels\.(\w+)"))
                 Assert.Contains($",{used.Groups[1]}=", $",job=,{labels}");
         });
+
+    private static async Task AssertPassedAsync(List<object> tests)
+    {
+        var file = JsonSerializer.Serialize(new { rule_files = new[] { Scrape.Rules }, tests });
+        var result = await Scrape.PromtoolAsync(file, "test", "rules", "/dev/stdin");
+        Assert.True(result.EndsWith("SUCCESS"), result);
+    }
+
+    /// <param name="match">The operator that selects the general alerts, or all others.</param>
+    private static string Fired(string match) =>
+        $"max_over_time(ALERTS{{alertstate='firing',alertname{match}'{string.Join('|', General)}'}}[1h])";
+
+    private static bool IsUnhealthy(Func<Snapshot, int, object?> fault) =>
+        fault(Samples.Snapshot(), Ends - 1) is Snapshot { Problem: not "timeout" } faulty
+        && faulty.Judge().Level != Kernel.HealthLevel.Ok;
 
     private static object Expect(int minute, string expr, object[] samples) =>
         new { eval_time = $"{minute}m", expr, exp_samples = samples };

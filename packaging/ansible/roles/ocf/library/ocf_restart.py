@@ -9,6 +9,8 @@ from ansible.module_utils.ocf_node import Node, Report, is_replaced, poll
 # Exists during a restart. By it the run after an interrupted one tells its own maintenance from an operator's.
 NOTE = "/run/ocf-upgrade.json"
 MEMBERS = ("online", "standby", "maintenance")
+# The exit code of a command that is in force, while another setting keeps the state as it was.
+NOT_REACHED = 7
 
 
 def own_state(status: Report) -> Optional[str]:
@@ -77,11 +79,17 @@ class Restart:
         self.require(obstacle, "The node was not restarted, because {}. Fix that, and run the play again.")
 
     def detach(self) -> Set[str]:
-        """Returns what ran before."""
-        if not os.path.exists(NOTE):
+        """Puts the node under maintenance, and returns what ran before.
+
+        A node that is under maintenance already is left as it is. The status does not show whether that is the node's
+        own setting or the cluster's maintenance-mode, so a command now could not be taken back correctly.
+        """
+        is_in_maintenance = own_state(self.status) == "maintenance"
+        if not (is_in_maintenance and os.path.exists(NOTE)):
             with open(NOTE, "w", encoding="utf-8") as file:
-                json.dump({"was_in_maintenance": own_state(self.status) == "maintenance"}, file)
-        self.node.run("node", "maintenance", "--timeout", str(self.seconds))
+                json.dump({"was_in_maintenance": is_in_maintenance}, file)
+        if not is_in_maintenance:
+            self.node.run("node", "maintenance", "--timeout", str(self.seconds))
         return instances(self.status)
 
     def bring_back(self, verb: str) -> None:
@@ -97,8 +105,16 @@ class Restart:
             if json.load(file)["was_in_maintenance"]:
                 self.module.warn(f"{self.status['local']} was under maintenance before the upgrade, and stays so.")
             else:
-                self.node.run("node", "unmaintenance", "--timeout", str(self.seconds))
+                self.end_maintenance()
         os.remove(NOTE)
+
+    def end_maintenance(self) -> None:
+        code, output, error = self.node.attempt("node", "unmaintenance", "--timeout", str(self.seconds))
+        # The node's own maintenance has ended also if an operator has set maintenance-mode meanwhile.
+        if code == NOT_REACHED:
+            self.module.warn(output.strip())
+        elif code != 0:
+            self.module.fail_json(msg=f"ocf node unmaintenance: {output}{error}".strip(), rc=code)
 
     def verify(self, before: Set[str]) -> None:
         self.require(
