@@ -80,6 +80,7 @@ internal sealed class AttributeTools(
         }
 
         var found = view.Attributes.Where(each => call.Has("all") ? each.Name.Scope == name.Scope : each.Name == name);
+        if (!found.Any()) store.RequireComplete();
         if (!found.Any()) throw Missing(name);
         foreach (var each in found)
             output.WriteLine($"name=\"{key}\" host=\"{each.Name.Owner}\" value=\"{each.Value}\"");
@@ -120,8 +121,9 @@ internal sealed class AttributeTools(
 
     private async Task QueryAsync(AttributesListed view, AttributeName name)
     {
-        var value = view.Attributes.Find(name) ?? await FindConfiguredAsync(name) ?? call["default"]
-            ?? throw Missing(name);
+        var value = view.Attributes.Find(name) ?? await FindConfiguredAsync(name);
+        if (value is null) store.RequireComplete();
+        value ??= call["default"] ?? throw Missing(name);
         var section = name.Scope switch
         {
             AttributeName.Transient => "status",

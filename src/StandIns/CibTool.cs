@@ -13,6 +13,7 @@ internal sealed class CibTool(ToolCall call, ICibStore store, Terminal terminal)
         if (call.Has("query"))
         {
             var found = Select(new XDocument(await store.ReadAsync()));
+            if (found.Count == 0) store.RequireComplete();
             if (found.Count == 0) throw new CommandFailure(ExitCode.NoSuchObject, "nothing in the CIB matches");
             terminal.Output.WriteLine(CibXml.Format(found is [var only] ? only : new XElement("xpath-query", found)));
             return;

@@ -11,6 +11,17 @@ internal interface ICibStore
     /// <exception cref="CommandFailure">This is a file.</exception>
     Cluster Cluster { get; }
 
+    /// <summary>The last read was answered by a node that has not received the attributes since its start.</summary>
+    bool MayLackAttributes => false;
+
+    /// <summary>Called where a query has found nothing, which only a complete store can vouch for.</summary>
+    /// <exception cref="CommandFailure">What was sought may exist.</exception>
+    void RequireComplete()
+    {
+        if (MayLackAttributes)
+            throw new CommandFailure(ExitCode.NotConnected, "the node has not received the cluster's attributes yet");
+    }
+
     /// <summary>The nodes, and the attributes of that name.</summary>
     Task<AttributesListed> ReadAttributesAsync(string name);
 

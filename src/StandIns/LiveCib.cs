@@ -8,11 +8,7 @@ using Ocf.Resources;
 namespace Ocf.StandIns;
 
 /// <summary>The running cluster, through the node on this machine.</summary>
-/// <param name="needsCurrent">
-/// Reads wait until a node that has joined a quorum has caught up. A RabbitMQ that starts and finds no peer in the
-/// attributes wipes its data and founds a second cluster.
-/// </param>
-internal sealed class LiveCib(string? socket, bool needsCurrent, CancellationToken limit) : ICibStore
+internal sealed class LiveCib(string? socket, ReadPolicy reads, CancellationToken limit) : ICibStore
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
@@ -22,6 +18,8 @@ internal sealed class LiveCib(string? socket, bool needsCurrent, CancellationTok
     private readonly AgentRequests _node = new(socket);
 
     public Cluster Cluster => field ??= new Cluster(socket);
+
+    public bool MayLackAttributes { get; private set; }
 
     public Task<AttributesListed> ReadAttributesAsync(string name) => ListAsync(name);
 
@@ -104,7 +102,8 @@ internal sealed class LiveCib(string? socket, bool needsCurrent, CancellationTok
         while (true)
         {
             var view = await _node.GetAttributesAsync(name, limit);
-            if (!view.IsCatchingUp || !needsCurrent || name == "") return view;
+            MayLackAttributes = view.IsIncomplete;
+            if (name == "" || !reads.WaitsFor(view)) return view;
             await Task.Delay(Pause, limit);
         }
     }

@@ -33,7 +33,7 @@ internal sealed class StandInProgram(Terminal terminal, Func<string, string?> va
         using var limit = new CancellationTokenSource();
         ICibStore store = variable("CIB_file") is { Length: > 0 } path
             ? new FileCib(path, _caller.Node ?? Environment.MachineName)
-            : new LiveCib(_socket, _caller.Action is "start" or "promote", limit.Token);
+            : new LiveCib(_socket, ReadPolicy.For(_caller), limit.Token);
         try
         {
             if (tool == DlmLaunch.Helper)
@@ -102,7 +102,7 @@ internal sealed class StandInProgram(Terminal terminal, Func<string, string?> va
     private async Task ReportAsync(string tool, string call)
     {
         using var limit = new CancellationTokenSource(ReportTimeout);
-        var cluster = new LiveCib(_socket, needsCurrent: false, limit.Token);
+        var cluster = new LiveCib(_socket, ReadPolicy.NoWait, limit.Token);
         var who = _caller.Resource is { } resource ? $"the agent of {resource}" : "a program";
         try
         {

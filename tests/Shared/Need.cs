@@ -8,6 +8,7 @@ public enum Need
     NetworkTools,
     Realtime,
     Cgroups,
+    Systemd,
     Fuse,
     LoopDevices,
     Ipv6,

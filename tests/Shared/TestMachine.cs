@@ -43,6 +43,7 @@ internal static class TestMachine
             top=$(findmnt -nfo TARGET -t cgroup2) && new=$top$(sed -n 's/^0:://p' /proc/self/cgroup)/ocf-probe-$$ &&
                 mkdir "$new" && rmdir "$new"
             """),
+        Need.Systemd => ("systemd", "apt-get install systemd", "[ -x /lib/systemd/systemd ]"),
         Need.Fuse => ("FUSE", "modprobe fuse, or pass /dev/fuse to the container", "[ -w /dev/fuse ]"),
         Need.LoopDevices => ("loop devices", Privileged, "device=$(losetup --find) && [ -w $device ]"),
         Need.Ipv6 => ("IPv6", "sysctl net.ipv6.conf.lo.disable_ipv6=0", "grep -w lo /proc/net/if_inet6"),

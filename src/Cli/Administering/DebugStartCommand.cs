@@ -38,7 +38,7 @@ internal static class DebugStartCommand
                 return ExitCode.Success;
             }
 
-            using var bench = new AgentBench(parsed.GetValue(agents));
+            using var bench = new AgentBench(parsed.GetValue(agents)) { Variables = file.Properties.AgentEnvironment };
             var run = await bench.RunAsync(new AgentInvocation(agent, name, "start", resource.StartTimeout)
             {
                 Parameters = resource.Parameters,

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
+using Ocf.Client;
 using Ocf.Resources;
 
 namespace Ocf.Cli;
@@ -55,11 +56,27 @@ internal static class HealthCommands
                     isEmpty = false;
                 }
 
-                if (isEmpty) terminal.Error.WriteLine($"this node remembers no failure of '{name}'");
+                if (isEmpty) await PointToOtherNodesAsync(name, cluster, terminal, stop);
                 return ExitCode.Success;
             });
         command.Add(follow);
         return command;
+    }
+
+    /// <summary>A node keeps only the output of its own agents.</summary>
+    private static async Task PointToOtherNodesAsync(
+        string name, Cluster cluster, Terminal terminal, CancellationToken stop)
+    {
+        terminal.Error.WriteLine($"this node remembers no failure of '{name}'");
+        var status = await cluster.GetStatusAsync(GetStatus.InteractiveTimeout, null, stop);
+        var failures =
+            from resource in status.Resources
+            where resource.IsPartOf(name)
+            from instance in resource.Instances
+            where instance.FailCount > 0 && instance.Node != status.Details.Node
+            select instance;
+        foreach (var failure in failures)
+            terminal.Error.WriteLine($"it has failed on {failure.Node} ({failure.Reason}); run this command there");
     }
 
     private static void Print(TraceEntry entry, TextWriter output)

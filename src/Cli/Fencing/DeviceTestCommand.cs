@@ -16,7 +16,7 @@ internal static class DeviceTestCommand
         device.CompleteDevices();
         var mode = new Option<string>("--mode")
         {
-            Description = "reach: it answers; status: this node finds a member on; dry: each request and its plug; "
+            Description = "reach: it answers; status: it finds each member on; dry: each request and its plug; "
                 + "real: it switches --node off and on",
             DefaultValueFactory = _ => "status",
         };
@@ -67,11 +67,13 @@ internal static class DeviceTestCommand
     private static async Task AskNodeAsync(Cluster cluster, string? id, Terminal terminal, CancellationToken stop)
     {
         var failed = 0;
-        await foreach (var test in cluster.Fencing.TestDevicesAsync(id, stop))
+        await foreach (var test in cluster.Fencing.TestPlugsAsync(id, stop))
         {
             // No device is named when none could be asked.
             if (test.Device == "") throw new CommandFailure(ExitCode.Unsatisfied, test.Problem);
-            var about = test.Target == "" ? "" : $" (asked for {test.Target})";
+            // A node of an earlier release asks for one plug.
+            var asked = test.Asked is [] ? test.Target : string.Join(", ", test.Asked.Order(StringComparer.Ordinal));
+            var about = asked == "" ? "" : $" (asked for {asked})";
             terminal.Output.WriteLine($"{test.Device}: {(test.Problem == "" ? "works" : test.Problem)}{about}");
             if (test.Problem != "") failed++;
         }

@@ -85,6 +85,7 @@ internal sealed partial class ClusterFileDoctor(string path, YamlMapping file, C
             yield return Warning(
                 KeyIn(Find(resource.Id), "agent"), "stop-without-demote", AgentNeeds.WhyDemote,
                 "write 'on-fail: {monitor: demote}'");
+        foreach (var finding in OfServiceTimeouts(agents)) yield return finding;
         using var devices = new FenceBench(cluster, null);
         foreach (var device in cluster.Fencing)
             if (devices.WhyNotUsable(device) is { } why)
@@ -92,6 +93,23 @@ internal sealed partial class ClusterFileDoctor(string path, YamlMapping file, C
                     KeyIn(DeviceTree.Find(file, device.Id), "agent"),
                     device.IsWatchdog ? "missing-device" : "missing-agent", why,
                     device.IsWatchdog ? "make it available on each node, or correct its path under 'params'" : remedy);
+    }
+
+    /// <summary>The checks of a CIB know only the meta-data of OCF agents.</summary>
+    private IEnumerable<Finding> OfServiceTimeouts(AgentBench agents)
+    {
+        foreach (var resource in cluster.Resources)
+        {
+            if (AgentName.TryParse(resource.Agent) is not { IsService: true } name
+                || agents.DescribeAsync(name).Result.Description is not { } service
+                || AdvisedTimeouts.UnmetForStop(resource, service) is not { } advised) continue;
+            var text = Find(resource.Id);
+            yield return Warning(
+                KeyIn(text, "stop-timeout") ?? text?.Place, "short-timeout",
+                $"stop of '{resource.Id}' may take {TimeText.Write(resource.StopTimeout)}, and {name} asks for "
+                + $"{TimeText.Write(advised)}; a slower stop gets the node fenced",
+                $"write 'stop-timeout: {TimeText.Write(advised)}'");
+        }
     }
 
     private IEnumerable<Finding> OfCib(IDoctorTools tools)

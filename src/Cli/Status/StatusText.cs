@@ -38,6 +38,7 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false)
         WriteWaits(status);
         WriteSurvival(status.Survival, verdict.Level == HealthLevel.Critical);
         WriteFailures(status);
+        WriteNotices(status.Facts.Notices);
         WriteDevices(status);
         WriteFencing(status);
         WriteLocations("Negative Location Constraints", status.Details.Bans, ban =>
@@ -193,6 +194,20 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false)
         foreach (var (resource, failure) in failures)
             Item($"{resource.Id} on {failure.Node}: {failure.Reason} ({Words.Count(failure.FailCount, "failure")})"
                 + At(failure.FailedAt));
+    }
+
+    private void WriteNotices(IReadOnlyList<Finding> notices)
+    {
+        if (notices.Count == 0) return;
+        writer.WriteLine();
+        Title("Notices");
+        foreach (var notice in notices.Take(MaxFindings))
+        {
+            Item(notice.Sentence);
+            writer.WriteLine($"      remedy: {notice.Remedy}");
+        }
+
+        if (notices.Count > MaxFindings) Item($"and {notices.Count - MaxFindings} more, which '-o json' lists");
     }
 
     private void WriteDevices(ClusterStatus status)

@@ -27,6 +27,11 @@ internal static class StatusJson
         json.WriteString("updatedAt", now.UtcDateTime);
         WriteTime(json, "changedAt", status.Details.ChangedAt);
         WriteHealth(json, status.Judge());
+        Array(json, "notices", status.Facts.Notices, notice =>
+        {
+            json.WriteString("text", notice.Sentence);
+            WriteFinding(json, notice);
+        });
         Array(json, "nodes", status.Nodes, node =>
         {
             json.WriteString("name", node.Name);
@@ -71,15 +76,19 @@ internal static class StatusJson
             json.WriteString("level", finding.Level.Word());
             json.WriteString("text", finding.Text);
             if (finding.Reason != "") json.WriteString("reason", finding.Reason);
-            var (code, _, _, node, subject, arguments, _, remedy) = finding.Finding;
-            json.WriteString("code", code);
-            if (node != "") json.WriteString("node", node);
-            if (subject != "") json.WriteString("subject", subject);
-            json.WriteStartObject("arguments");
-            foreach (var (name, value) in arguments) json.WriteString(name, value);
-            json.WriteEndObject();
-            json.WriteString("remedy", remedy);
+            WriteFinding(json, finding.Finding);
         });
+    }
+
+    private static void WriteFinding(Utf8JsonWriter json, Finding finding)
+    {
+        json.WriteString("code", finding.Code);
+        if (finding.Node != "") json.WriteString("node", finding.Node);
+        if (finding.Subject != "") json.WriteString("subject", finding.Subject);
+        json.WriteStartObject("arguments");
+        foreach (var (name, value) in finding.Arguments) json.WriteString(name, value);
+        json.WriteEndObject();
+        json.WriteString("remedy", finding.Remedy);
     }
 
     private static void WriteDatabases(Utf8JsonWriter json, IReadOnlyList<DatabaseSummary> all) =>

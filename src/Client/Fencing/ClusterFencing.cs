@@ -5,8 +5,8 @@ namespace Ocf.Client;
 
 /// <summary>What a fence device answered when it was tested.</summary>
 /// <param name="Device">Its id.</param>
-/// <param name="Target">The member for whose state it was asked; empty if it was not asked.</param>
-/// <param name="Problem">Why this node cannot rely on it; empty if it can.</param>
+/// <param name="Target">The first node for whose state it was asked; empty if it was not asked.</param>
+/// <param name="Problem">Why it cannot be relied on, for any of its nodes; empty if it can.</param>
 public sealed record DeviceTest(string Device, string Target, string Problem);
 
 /// <summary>Fences nodes, and tests the devices that do it (paper 4.4.3). For administrators.</summary>
@@ -67,12 +67,20 @@ public sealed class ClusterFencing : IClusterFencing
         OrderAsync(new FenceNode(node, by, IsOff: true, Patience, life), cancellation);
 
     /// <summary>
-    /// Has the node on this machine ask its fence devices for the state of a member. Nothing is switched.
+    /// Has the node on this machine ask its fence devices for the state of each plug. Nothing is switched.
     /// </summary>
     /// <param name="device">Its id; null for all.</param>
     /// <param name="cancellation">Ends the wait.</param>
     public async IAsyncEnumerable<DeviceTest> TestDevicesAsync(
         string? device = null, [EnumeratorCancellation] CancellationToken cancellation = default)
+    {
+        await foreach (var test in TestPlugsAsync(device, cancellation).ConfigureAwait(false))
+            yield return new DeviceTest(test.Device, test.Target, test.Problem);
+    }
+
+    /// <summary>As <see cref="TestDevicesAsync"/>, with all nodes for which each device was asked.</summary>
+    internal async IAsyncEnumerable<DeviceTested> TestPlugsAsync(
+        string? device, [EnumeratorCancellation] CancellationToken cancellation)
     {
         using var connection = await _link.ConnectAsync(cancellation).ConfigureAwait(false);
         await connection.AskAsync(new TestDevices(device ?? ""), cancellation).ConfigureAwait(false);
@@ -81,7 +89,7 @@ public sealed class ClusterFencing : IClusterFencing
             var told = await connection.ReadAsync(cancellation).ConfigureAwait(false);
             if (told is not { Answer: DeviceTested test })
                 throw new NodeUnavailableException(_link.WhyUnanswered);
-            yield return new DeviceTest(test.Device, test.Target, test.Problem);
+            yield return test;
             isLast = told.IsLast;
         }
     }

@@ -99,6 +99,7 @@ internal sealed class OptionsReader(ValueReader values)
                 properties.Take("initial-cluster-state"), "'initial-cluster-state'", false,
                 [("new", false), ("existing", true)]),
             Routers = ReadRouters(properties.Take("routers")),
+            AgentEnvironment = EnvironmentText.Read(values, properties.Take(EnvironmentText.Key)),
             SickNodeHandover = TimeOrZero("sick-node-handover"),
             PriorityFencingDelay = TimeOrZero("priority-fencing-delay"),
             FenceLoopWindow = values.Time(

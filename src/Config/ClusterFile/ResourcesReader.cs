@@ -135,6 +135,9 @@ internal sealed class ResourcesReader(
     private Resource FinishMeta(MappingReader? meta, Resource resource)
     {
         resource = ResourceOptions.Meta.Read(values, meta, resource);
+        // The agent is not known yet, so ReadPrimitive decides whether this counts.
+        if (meta?.Mapping.Find("migration-threshold") is not null)
+            resource = resource with { RestartsWithoutLimit = true };
         meta?.NotYet("allow-unhealthy-nodes", "container-attribute-target");
         meta?.Finish();
         return resource;
@@ -153,6 +156,7 @@ internal sealed class ResourcesReader(
             Process = ProcessText.Read(values, reader.Take("process"), agent),
             Utilization = UtilizationText.Read(values, reader.Take("utilization")),
         };
+        if (resource.RestartsWithoutLimit) resource = resource.WithExplicitThreshold();
         return WatchText.Read(values, reader.Take("watch"), resource);
     }
 
@@ -173,6 +177,8 @@ internal sealed class ResourcesReader(
         if (values.Scalar(node, "'agent'") is not { } agent) return "";
         var parts = agent.Value.Split(':');
         var isKnown = parts is ["ocf", _, _] or ["systemd" or "lsb" or "service", _];
+        // systemd writes a hyphen in the path of a mount unit as \x2d.
+        if (parts is ["systemd" or "service", var unit]) parts[1] = unit.Replace("\\x", "x", StringComparison.Ordinal);
         if (!isKnown || !parts.All(IsAgentName))
             values.Diagnostics.Error(
                 agent.Place,

@@ -23,6 +23,8 @@ public static class ClusterList
                let value = given?.Find(each.Name) switch
                {
                    YamlSequence list => string.Join(',', list.Items.OfType<YamlScalar>().Select(item => item.Value)),
+                   YamlMapping pairs => string.Join(
+                       ' ', pairs.Entries.Select(pair => $"{pair.Key.Value}={pairs.TextOf(pair.Key.Value)}")),
                    var other => (other as YamlScalar)?.Value,
                }
                select new PropertyValue(
@@ -52,7 +54,8 @@ public static class ClusterList
                    let key = each.Key.Value
                    // A file with errors may have a password anywhere. The token is a time.
                    let isMisplaced = Resources.ParameterName.IsPassword(key) && key != "token"
-                   let mayBeSecret = isParameter || isMisplaced || key is "params" or "exec" or "recipients"
+                   let mayBeSecret = isParameter || isMisplaced
+                       || key is "params" or "exec" or "recipients" or EnvironmentText.Key
                    select each with { Value = In(each.Value, key, mayBeSecret) },
             ],
         };

@@ -25,6 +25,14 @@ public sealed record SetProperties(IReadOnlyList<string> Words) : FileEdit
             if (word.Split('=', 2) is not [{ Length: > 0 } name, var value])
                 return EditFault.Misread(
                     $"'{word}' is no property; write NAME=VALUE, such as no-quorum-policy=freeze");
+            if (name.Split('.', 2) is [EnvironmentText.Key, var variable])
+            {
+                var before = file.Find("properties") as YamlMapping ?? new YamlMapping(default, []);
+                var after = before.Put(EnvironmentText.Key, variable, value);
+                file = file.Put("properties", after.Entries.Count > 0 ? after : null);
+                continue;
+            }
+
             file = file.Put("properties", name, value);
             if (name == "routers" && value != "" && file.Find("properties") is YamlMapping properties)
                 file = file.Put("properties", properties.Put(name, MappingBuilder.Words(value.Split(','))));

@@ -11,6 +11,10 @@ internal sealed record MayExist(FileEdit Creation) : FileEdit
 {
     internal override EditFault? Change(ref YamlMapping file)
     {
+        // A resource that an earlier release has created with the same command has the default timeouts.
+        if (Creation is CreateResource { AdvisedTimeouts.Count: > 0 } creation
+            && ResourceTree.Find(file, creation.Id) is not null
+            && new MayExist(creation with { AdvisedTimeouts = [] }).Change(ref file) is null) return null;
         var fault = Creation.Change(ref file);
         if (fault?.Kind != EditFaultKind.Exists || SettingsOf(Recreate(file)) is not { } differing) return fault;
         differing.SymmetricExceptWith(SettingsOf(file) ?? []);

@@ -6,16 +6,27 @@ namespace Ocf.Scenarios;
 /// <param name="Words">See <see cref="ResourceWords"/>.</param>
 public sealed record CreateResource(string Id, string Agent, IReadOnlyList<string> Words) : FileEdit
 {
+    /// <summary>The timeouts that the agent asks for, by the name of their option. The words overrule them.</summary>
+    internal IReadOnlyList<(string Option, TimeSpan Timeout)> AdvisedTimeouts { get; init; } = [];
+
     internal override EditFault? Change(ref YamlMapping file)
     {
         if (ResourceTree.IdsOf(file).Contains(Id))
             return new EditFault(EditFaultKind.Exists, $"there is a resource '{Id}' already; {RemedyIn(file)}");
         var words = new ResourceWords(new MappingBuilder().Add("id", Id).Add("agent", Agent).Mapping);
         if (words.Take(Words) is { } wrong) return EditFault.Misread(wrong);
-        file = words.Group == ""
-            ? ResourceTree.Add(file, words.Resource)
-            : ResourceTree.AddTo(words.Group, file, words.Resource);
+        var resource = WithAdvisedTimeouts(words.Resource);
+        file = words.Group == "" ? ResourceTree.Add(file, resource) : ResourceTree.AddTo(words.Group, file, resource);
         return null;
+    }
+
+    private YamlMapping WithAdvisedTimeouts(YamlMapping resource)
+    {
+        var migrates = (resource.Find("meta") as YamlMapping)?.FlagOf("allow-migrate") == true;
+        foreach (var (option, timeout) in AdvisedTimeouts)
+            if (resource.Find(option) is null && (migrates || option != "migrate-timeout"))
+                resource = resource.Put(option, MappingBuilder.Word(TimeText.Write(timeout)));
+        return resource;
     }
 
     /// <summary>An update changes no agent, so it is no remedy after a mistyped one.</summary>

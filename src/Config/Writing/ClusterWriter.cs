@@ -130,6 +130,7 @@ internal sealed class ClusterWriter(
             .AddTime("shutdown-lock-limit", given.ShutdownLockLimit)
             .AddUnless(!given.IsFounded, "initial-cluster-state", "existing")
             .Add("routers", given.Routers.Count > 0 ? MappingBuilder.Words(given.Routers) : null)
+            .AddUnlessEmpty(EnvironmentText.Key, ParameterText.Write(given.AgentEnvironment))
             .AddTime("sick-node-handover", given.SickNodeHandover)
             .AddTime("priority-fencing-delay", given.PriorityFencingDelay)
             .AddTime("fence-loop-window", given.FenceLoopWindow, usual.FenceLoopWindow)
@@ -210,6 +211,7 @@ internal sealed class ClusterWriter(
     private static void AddPrimitive(MappingBuilder text, Resource resource, MappingBuilder meta)
     {
         var defaults = ResourceOptions.DefaultsOf(resource.Agent);
+        if (resource.RestartsWithoutLimit) meta.Add("migration-threshold", "INFINITY");
         meta.AddOptions(ResourceOptions.Meta, resource, defaults);
         text.Add("agent", resource.Agent)
             .AddUnlessEmpty("params", ParameterText.Write(resource.Parameters))

@@ -53,6 +53,9 @@ public sealed record ClusterProperties(
     /// <summary>The command that ends <see cref="MaintenanceMode"/>, or the first of two.</summary>
     internal string EndOfMaintenance => IsFencingDisarmed ? "ocf fence arm" : "ocf property set maintenance-mode=false";
 
+    /// <summary>Further environment variables of resource agents and fence agents, such as a proxy.</summary>
+    internal IReadOnlyList<KeyValuePair<string, string>> AgentEnvironment { get; init; } = [];
+
     /// <summary>Every managed resource is kept stopped.</summary>
     public bool StopAllResources { get; init; }
 

@@ -28,7 +28,8 @@ public readonly partial record struct Setting(
     private string Name => Path[(Path.LastIndexOf('.') + 1)..];
 
     private bool IsParameter =>
-        Path.Contains(".params.", StringComparison.Ordinal) || Path.Contains(".exec.", StringComparison.Ordinal);
+        Path.Contains(".params.", StringComparison.Ordinal) || Path.Contains(".exec.", StringComparison.Ordinal)
+        || Path.Contains(".agent-environment.", StringComparison.Ordinal);
 
     /// <summary>No name gives these away: <c>trap_options</c> holds passwords, and a webhook's URL is one.</summary>
     private bool IsOfAlert =>

@@ -157,6 +157,8 @@ public sealed class SettingList
         if (properties.FenceLoopWindow != ClusterProperties.Default.FenceLoopWindow)
             Lesser("properties.fence-loop-window", Text(properties.FenceLoopWindow));
         if (properties.Routers.Count > 0) Lesser("properties.routers", string.Join(' ', properties.Routers));
+        foreach (var (name, value) in properties.AgentEnvironment)
+            Lesser($"properties.agent-environment.{name}", value);
         if (properties.BatchLimit > 0) Lesser("properties.batch-limit", Text(properties.BatchLimit));
         if (properties.MigrationLimit > 0) Lesser("properties.migration-limit", Text(properties.MigrationLimit));
         if (properties.ClientSessions != ClusterProperties.Default.ClientSessions)

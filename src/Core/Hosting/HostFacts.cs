@@ -21,6 +21,9 @@ public sealed record MachineFacts(string Version, IReadOnlyList<string> Missing,
     /// <summary>The same with codes. Each has the form of a clause.</summary>
     internal IReadOnlyList<Finding> Findings { get; init; } = [];
 
+    /// <summary>Findings of the level "ok": the status mentions them, and the health ignores them.</summary>
+    internal IReadOnlyList<Finding> Notices { get; init; } = [];
+
     /// <summary>The host names of nodes that have no address now, each with the reason.</summary>
     internal IReadOnlyList<string> Unresolved { get; init; } = [];
 

@@ -82,6 +82,12 @@ public sealed record PowerReply(long Id, PowerOutcome Outcome, string Reason) : 
     /// </summary>
     public bool IsStateless { get; init; }
 
+    /// <summary>
+    /// The only evidence for <see cref="PowerOutcome.Off"/> is exit code 2 of <c>status</c>, which agents and shells
+    /// also return for bad arguments. It confirms a cut that has just succeeded, but proves nothing by itself.
+    /// </summary>
+    internal bool IsBareExitCode { get; init; }
+
     /// <summary>To <see cref="PowerAction.Off"/>: a following <see cref="PowerAction.On"/> makes no reboot.</summary>
     public bool ForbidsOn { get; init; }
 }

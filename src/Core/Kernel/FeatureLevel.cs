@@ -102,4 +102,8 @@ internal static class FeatureLevel
     public const int AuditRecords = 5; // Commands, changes by administrators and other changes are audited apart
     public const int EvictionHints = 5; // A full topic remembers where the oldest event of each priority is
     public const int CommitNotices = 5; // A follower learns of a commit by a message that needs no answer
+
+    public const int PlugChecks = 6; // The test of a fence device has another member ask for the node's own plug
+    public const int Notices = 6; // Members report notices, which do not lower the health
+    public const int UnknownAttributes = 6; // A node tells agents that it has not received the attributes yet
 }

@@ -45,10 +45,10 @@ internal sealed class MemberExchange(ManagerView view)
                 effects.Send(input.From, AnswerFrom(wanted.Host));
                 break;
             case FindingsReport report:
-                Take(input.From, report.Findings, report.Facts with { Node = input.From });
+                Take(input.From, report.Findings, report.Facts with { Node = input.From }, report.Notices);
                 break;
             case WarningsReport report:
-                Take(input.From, [.. report.Warnings.Select(ReleasedTexts.OfSentence)], null);
+                Take(input.From, [.. report.Warnings.Select(ReleasedTexts.OfSentence)], null, []);
                 break;
         }
     }
@@ -70,17 +70,19 @@ internal sealed class MemberExchange(ManagerView view)
         var findings = new NodeFindings(host);
         return view.Current?.Level >= FeatureLevel.Findings
             ? new FindingsReport(
-                FactsOf(host.Stack, view.Current), findings.Report(view.Members, FindingsReport.MaxFindings))
+                FactsOf(host.Stack, view.Current), findings.Report(view.Members, FindingsReport.MaxFindings),
+                view.Current.Level >= FeatureLevel.Notices ? [.. findings.Notices.Take(FindingsReport.MaxNotices)] : [])
             : new WarningsReport(
                 [.. findings.Report(view.Members, WarningsReport.MaxWarnings).Select(each => each.Sentence)]);
     }
 
-    private void Take(NodeId from, IReadOnlyList<Finding> findings, MemberFacts? facts)
+    private void Take(NodeId from, IReadOnlyList<Finding> findings, MemberFacts? facts, IReadOnlyList<Finding> notices)
     {
-        _reports[from.Index] = new(++Arrivals, findings, facts);
+        _reports[from.Index] = new(++Arrivals, findings, facts, notices);
         _awaited.Nodes -= from;
     }
 
     /// <param name="Facts">Null in a view with a node of an earlier release.</param>
-    internal sealed record Report(long Arrival, IReadOnlyList<Finding> Findings, MemberFacts? Facts);
+    internal sealed record Report(
+        long Arrival, IReadOnlyList<Finding> Findings, MemberFacts? Facts, IReadOnlyList<Finding> Notices);
 }

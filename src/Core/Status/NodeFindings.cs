@@ -63,6 +63,10 @@ internal sealed class NodeFindings(HostFacts host)
     public IEnumerable<Finding> Concerns => host.Machine.Findings
         .Concat(host.Machine.Concerns.Select(text => ReleasedTexts.Other.Of(text) with { Form = FindingForm.Clause }));
 
+    /// <inheritdoc cref="MachineFacts.Notices"/>
+    public IEnumerable<Finding> Notices =>
+        host.Machine.Notices.Select(each => each.Form == FindingForm.OfCluster ? each : each with { Node = Name });
+
     /// <summary>These are attributes, which every member knows, so no member reports them to another.</summary>
     public IEnumerable<Finding> UnsupportedCalls => Named(
         from each in Stack.Components.OfType<IAttributes>().FirstOrDefault()?.All.Changes ?? []

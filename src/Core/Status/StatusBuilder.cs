@@ -65,7 +65,8 @@ public sealed class StatusBuilder
             [MemberExchange.FactsOf(Stack, _view), .. reports.Select(each => each.Facts).OfType<MemberFacts>()],
             ((Stack.Of<IFencing>() as Fencer)?.Fenced ?? NodeSet.Empty) - _members,
             [.. _cluster.Fencing.Where(each => each.LeavesPower).Select(each => each.Id)],
-            _cluster.Properties.MaintenanceMode ? _cluster.Properties.EndOfMaintenance : "");
+            _cluster.Properties.MaintenanceMode ? _cluster.Properties.EndOfMaintenance : "",
+            [.. _findings.Notices.Concat(reports.SelectMany(each => each.Notices)).DistinctBy(each => each.Sentence)]);
     }
 
     internal DatabaseSummary[] ReadDatabases() => _manager is not IPlanningManager { Picture: var picture } ? [] :

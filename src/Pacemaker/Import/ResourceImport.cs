@@ -180,6 +180,7 @@ internal sealed class ResourceImport(
             Utilization = new Attributes(ledger, definition.Utilization).TakeAmounts(),
             CloneOptions = clone,
         };
+        if (MetaOf(path).Peek("migration-threshold") is not null) resource = resource.WithExplicitThreshold();
         return operations.AddTo(resource, definition, isPromotable);
     }
 

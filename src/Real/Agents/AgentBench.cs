@@ -37,6 +37,9 @@ public sealed class AgentBench : IDisposable
     /// <summary>The name of the node that agents are told.</summary>
     public static string Node => Environment.MachineName;
 
+    /// <inheritdoc cref="AgentHost.Variables"/>
+    internal IReadOnlyList<KeyValuePair<string, string>> Variables { init => _host.Variables = value; }
+
     /// <summary>All agents that can be run here, by name. Hidden files are their libraries.</summary>
     public IReadOnlyList<AgentName> Installed()
     {

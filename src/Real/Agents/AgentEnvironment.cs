@@ -50,6 +50,15 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
         return environment;
     }
 
+    /// <summary>The environment with these variables added, or put in the place of those with the same name.</summary>
+    public static List<string> Override(
+        IEnumerable<string> environment, IReadOnlyList<KeyValuePair<string, string>> variables) =>
+    [
+        .. environment.Where(
+            line => !variables.Any(each => line.StartsWith($"{each.Key}=", StringComparison.Ordinal))),
+        .. variables.Select(each => $"{each.Key}={each.Value}"),
+    ];
+
     private IEnumerable<(string Key, string Value)> MetaOf(AgentInvocation call)
     {
         yield return ("name", call.Action);

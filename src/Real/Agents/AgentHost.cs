@@ -41,6 +41,9 @@ internal sealed class AgentHost(
     private readonly AgentEnvironment _environment = new(root, node, commands.Folder, socket, cib);
     private readonly ParameterFiles _files = new();
 
+    /// <summary>The cluster's <c>agent-environment</c>. A change applies from the next action on.</summary>
+    public IReadOnlyList<KeyValuePair<string, string>> Variables { get; set; } = [];
+
     /// <summary>Why an agent cannot be run here, in a sentence; null if it can.</summary>
     public string? WhyNotRunnable(AgentName agent) =>
         agent.IsService && File.Exists(PathOf(agent)) ? null : ProgramFile.WhyNotRunnable(PathOf(agent));
@@ -71,8 +74,8 @@ internal sealed class AgentHost(
     private void Start(AgentInvocation call, ResolvedParameters parameters, Action<AgentRun> done)
     {
         var (path, isUrgent) = (PathOf(call.Agent), call.Action is "stop" or "demote");
-        var spec = new ChildSpec(
-            path, [call.Action], _environment.For(call), "", call.EndAfter ?? call.Timeout, isUrgent);
+        var environment = AgentEnvironment.Override(_environment.For(call), Variables);
+        var spec = new ChildSpec(path, [call.Action], environment, "", call.EndAfter ?? call.Timeout, isUrgent);
         // The data directory may be mounted noexec, so a shell reads the script.
         if (call.Agent.IsService) spec = spec with { Path = "/bin/sh", Arguments = [path, call.Action] };
         if (call.Agent.IsBuiltIn) spec = spec with { Arguments = [AgentName.BuiltInArgument, call.Action] };

@@ -18,12 +18,33 @@ public sealed record AgentRun(
     internal const string ReasonPrefix = "ocf-exit-reason:";
 
     private const int MaxReason = 400;
+    private const string ErrorMark = "ERROR:";
+
+    private static readonly string[] ChatterMarks = ["INFO:", "DEBUG:"];
 
     /// <summary>The end of both outputs, as evidence. The errors come last, and so are cut last.</summary>
     internal string Tail =>
         $"{Output.TrimEnd()}\n{Error}".Trim() is var both && both.Length > TraceEntry.MaxLength
             ? both[^TraceEntry.MaxLength..]
             : both;
+
+    /// <summary>
+    /// The reason for a status. Many agents declare none, and only log an error. So after a failure this falls back to
+    /// the last line of standard error that is marked as an error, or else to the last line.
+    /// </summary>
+    internal string Explanation
+    {
+        get
+        {
+            if (Reason != "" || HasExited(AgentVerdict.Success, AgentVerdict.RunningPromoted)) return Reason;
+            var lines = Error.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+            var line = Array.FindLast(lines, each => each.Contains(ErrorMark, StringComparison.Ordinal));
+            // The logging function of the standard agents puts a time stamp before the mark.
+            if (line is not null)
+                return Shorten(line.AsSpan(line.IndexOf(ErrorMark, StringComparison.Ordinal) + ErrorMark.Length));
+            return Shorten(Array.FindLast(lines, each => !ChatterMarks.Any(each.Contains)));
+        }
+    }
 
     public bool HasExited(params ReadOnlySpan<int> codes) =>
         Outcome == AgentOutcome.Exited && codes.Contains(ExitCode);
@@ -63,7 +84,11 @@ public sealed record AgentRun(
         if (at < 0) return "";
         var line = error.AsSpan(at + ReasonPrefix.Length);
         var end = line.IndexOf('\n');
-        if (end >= 0) line = line[..end];
+        return Shorten(end >= 0 ? line[..end] : line);
+    }
+
+    private static string Shorten(ReadOnlySpan<char> line)
+    {
         line = line.Trim();
         return PlainText.Line(line[..Math.Min(line.Length, MaxReason)].ToString());
     }

@@ -29,6 +29,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
     public void Take(ClusterConfiguration next)
     {
         configuration = next;
+        host.Variables = next.Properties.AgentEnvironment;
         Processes?.KeepThoseOf(next);
     }
 
@@ -53,7 +54,9 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
     /// better found now than by the failover that needs it.
     /// </summary>
     /// <param name="doubt">Hears of what may work all the same.</param>
-    public async Task<IReadOnlyList<string>> FindWrongParametersAsync(Action<string> doubt)
+    /// <param name="described">Gets each resource with the description of its agent, for further checks.</param>
+    public async Task<IReadOnlyList<string>> FindWrongParametersAsync(
+        Action<string> doubt, Action<Resource, AgentDescription>? described = null)
     {
         var faults = new List<string>();
         foreach (var resources in configuration.Resources.GroupBy(resource => resource.Agent))
@@ -64,6 +67,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
             var firstWith = new Dictionary<(string Names, string Values), string>();
             foreach (var resource in resources)
             {
+                described?.Invoke(resource, description);
                 var subject = $"resource agent {resource.Agent}, of {resource.Id}";
                 foreach (var fault in ParameterCheck.FaultsOf(description, resource.Parameters))
                     faults.Add($"{subject}: {fault}");
@@ -167,7 +171,8 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
             var saysRole = reply.Outcome == AgentOutcome.Exited && call.Action != AgentAction.Notify;
             if (resource.IsPromotable && saysRole)
                 SawRole?.Invoke(resource, AgentVerdict.LeavesPromoted(call.Action, reply));
-            answer(component, reply with { Reason = ParameterMask.Apply(reply.Reason, resource.Parameters) });
+            var reason = ParameterMask.Apply(run.Explanation, [.. resource.Parameters, .. host.Variables]);
+            answer(component, reply with { Reason = reason });
             Processes?.OnAgentEnded(call, reply);
         }
     }

@@ -1,12 +1,167 @@
 #!/bin/sh
-# A service of systemd, or an init script (LSB), under the contract of an OCF resource agent (paper 4.4.4).
+# A systemd unit or an init script (LSB), under the contract of an OCF resource agent (paper 4.4.4).
+#
+# The exit code of systemctl is never the result. It is 0 for a program that exits at once, for an unmet condition, for
+# a failed ExecStop, and for a stop that gives up and leaves processes behind. So each action ends by reading the state
+# of the unit.
+set -f
+action=$1
 name=$OCF_RESOURCE_TYPE
 class=$OCF_RESOURCE_PROVIDER
-if [ "$class" = service ]; then
-    if [ -d /run/systemd/system ]; then class=systemd; else class=lsb; fi
-fi
+script=/etc/init.d/$name
 
-if [ "$1" = meta-data ]; then
+# How long a service must stay up before its start counts, in hundredths of a second like all times here.
+SETTLE_TIME=200
+# How long an init script may take after its start to report that the service runs.
+SCRIPT_SETTLE_TIME=1000
+# The timeout in seconds that is advised for a service without a known limit, and the margin above a known one.
+USUAL_TIMEOUT=100
+TIMEOUT_MARGIN=10
+
+fail() {
+    echo "ocf-exit-reason:$1" >&2
+    exit 1
+}
+
+not_installed() {
+    # A service that does not exist cannot run, so its stop succeeds.
+    [ "$action" = stop ] && exit 0
+    echo "ocf-exit-reason:$1" >&2
+    exit 5
+}
+
+# Sets 'now'.
+read_clock() {
+    read -r now _ < /proc/uptime
+    now=$((${now%.*} * 100 + 1${now#*.} - 100))
+}
+
+has_time_left() {
+    read_clock
+    [ $((now + 50)) -lt "$deadline" ]
+}
+
+# Pauses before another attempt. Just before the node would kill this agent it fails instead, so the reason is shown.
+pause_or_fail() {
+    has_time_left || fail "$1"
+    sleep 0.2
+}
+
+# Reads the properties of the unit. Returns 1 if systemd does not answer, as while it re-executes after an update.
+read_unit() {
+    state='' job='' start_limit='' stop_limit=''
+    properties=$(systemctl show --property=LoadState,ActiveState,SubState,Result,Job,InvocationID,ControlGroup \
+        --property=Type,RemainAfterExit,SendSIGKILL,ExecMainStatus,TimeoutStartUSec,TimeoutStopUSec,TimeoutUSec \
+        -- "$unit" 2> /dev/null) || return 1
+    IFS='
+'
+    for property in $properties; do
+        value=${property#*=}
+        case $property in
+        LoadState=*) load_state=$value ;;
+        ActiveState=*) state=$value ;;
+        SubState=*) substate=$value ;;
+        Result=*) result=$value ;;
+        Job=*) job=$value ;;
+        InvocationID=*) invocation=$value ;;
+        ControlGroup=?*) cgroup=$value ;;
+        Type=*) type=$value ;;
+        RemainAfterExit=*) remains=$value ;;
+        SendSIGKILL=*) allows_sigkill=$value ;;
+        ExecMainStatus=*) main_status=$value ;;
+        TimeoutStartUSec=*) start_limit=$value ;;
+        TimeoutStopUSec=*) stop_limit=$value ;;
+        TimeoutUSec=*) start_limit=$value stop_limit=$value ;;
+        esac
+    done
+    unset IFS
+    [ -n "$state" ]
+}
+
+await_unit() {
+    until read_unit; do
+        [ -d /run/systemd/system ] || not_installed "systemd does not run"
+        pause_or_fail "systemd does not answer"
+    done
+}
+
+# A unit with a queued job is about to change, even if it is inactive now.
+is_down() { [ -z "$job" ] && { [ "$state" = inactive ] || [ "$state" = failed ]; }; }
+
+# Runs systemctl, and sets 'complaint' to the first sentence of its error. A call whose connection broke is repeated.
+run_systemctl() {
+    until output=$(systemctl "$@" 2>&1); do
+        echo "$output" >&2
+        complaint=${output%%[.][[:space:]]*}
+        case $output in
+        *[Cc]"onnection "* | *"to connect "* | *" not connected"* | *" disconnected"*) ;;
+        *"Broken pipe"* | *"not receive a reply"* | *"Failed to activate service"*) ;;
+        *) read_unit && return 1 ;;
+        esac
+        [ "$action" = monitor ] && return 1
+        pause_or_fail "systemd does not answer"
+    done
+    complaint=
+}
+
+# systemd must not restart the unit without the cluster's knowledge, nor stop it at shutdown before the node has. The
+# drop-in is in /run, so a boot removes it.
+install_dropin() {
+    [ -w /run/systemd/system ] && [ ! -e "$dropin" ] || return 0
+    (
+        umask 022
+        mkdir -p "$folder" && {
+            printf '# Written by Ocf, and removed when it stops this unit.\n[Unit]\nBefore=ocf.service\n'
+            case $unit in *.service) printf '[Service]\nRestart=no\n' ;; esac
+        } > "$dropin.new"
+    ) && mv "$dropin.new" "$dropin" && run_systemctl daemon-reload && return 0
+    rm -f "$dropin"
+    return 1
+}
+
+remove_dropin() {
+    [ -e "$dropin" ] && rm "$dropin" || return 0
+    run_systemctl daemon-reload
+}
+
+# Whether the control group of a service has a process. The root differs between cgroup v2, hybrid and v1 systems.
+has_processes() {
+    [ -n "$cgroup" ] && [ "${unit##*.}" = service ] || return 1
+    for root in /sys/fs/cgroup /sys/fs/cgroup/unified /sys/fs/cgroup/systemd; do
+        [ -z "$(find "$root$cgroup" -name cgroup.procs -exec cat {} + 2> /dev/null)" ] || return 0
+    done
+    return 1
+}
+
+# Converts a time span of systemd, such as "1min 30s", to whole seconds. Prints nothing for "infinity".
+seconds_of() {
+    total=
+    for part in $1; do
+        number=${part%%[!0-9]*}
+        case $part in
+        *[0-9]y) factor=31557600 ;;
+        *[0-9]month) factor=2629800 ;;
+        *[0-9]w) factor=604800 ;;
+        *[0-9]d) factor=86400 ;;
+        *[0-9]h) factor=3600 ;;
+        *[0-9]min) factor=60 ;;
+        *[0-9]s) factor=1 ;;
+        *[0-9][mu]s) factor=0 ;;
+        *) return ;;
+        esac
+        total=$((${total:-0} + number * factor))
+    done
+    echo "$total"
+}
+
+# Prints the timeout that lets systemd reach that limit of the unit, and act on it.
+advise_timeout() {
+    seconds=$(seconds_of "$1")
+    if [ -n "$seconds" ]; then echo $((seconds + TIMEOUT_MARGIN)); else echo $USUAL_TIMEOUT; fi
+}
+
+print_meta_data() {
+    if [ "$class" != systemd ] || ! read_unit || [ "$load_state" != loaded ]; then start_limit='' stop_limit=''; fi
     cat << END
 <resource-agent name="$class">
   <version>1.1</version>
@@ -14,178 +169,204 @@ if [ "$1" = meta-data ]; then
   <shortdesc lang="en">A service of the system ($class)</shortdesc>
   <parameters/>
   <actions>
-    <action name="start" timeout="100s"/>
-    <action name="stop" timeout="100s"/>
-    <action name="monitor" timeout="100s" interval="60s"/>
+    <action name="start" timeout="$(advise_timeout "$start_limit")s"/>
+    <action name="stop" timeout="$(advise_timeout "$stop_limit")s"/>
+    <action name="monitor" timeout="${USUAL_TIMEOUT}s" interval="60s"/>
     <action name="meta-data" timeout="5s"/>
   </actions>
 </resource-agent>
 END
-    exit
-fi
-
-missing() {
-    # What is not there cannot run, so there is nothing to stop.
-    [ "$1" = stop ] && exit 0
-    echo "ocf-exit-reason:$2" >&2
-    exit 5
 }
 
-fail() {
-    echo "ocf-exit-reason:$1" >&2
-    exit 1
+require_unit() {
+    await_unit
+    case $load_state in
+    not-found) not_installed "systemd knows no service $name" ;;
+    masked) not_installed "$name is masked" ;;
+    esac
 }
 
-# Sets 'now', in hundredths of a second.
-tick() {
-    read -r now _ < /proc/uptime
-    now=$((${now%.*} * 100 + 1${now#*.} - 100))
+# Prints why the unit is not active. systemd forgets an inactive unit, and with it whether a condition was unmet.
+explain_end() {
+    case $state:$result in
+    *:exit-code) echo "$name has ended with exit code ${main_status:-1}" ;;
+    *:signal | *:core-dump) echo "$name was ended by signal $main_status" ;;
+    failed:*) echo "$name has failed ($result)" ;;
+    *) echo "$name has ended, or a condition of it is unmet" ;;
+    esac
 }
 
-# Waits before another try. Just before the node would kill this agent it fails instead, so that the reason is shown.
-again() {
-    tick
-    [ $((now + 50)) -lt "$deadline" ] || fail "$1"
-    sleep 0.2
-}
+start_unit() {
+    require_unit
+    # The cluster counts the failures. The unit's own start limit would refuse the start after a cleanup.
+    [ "$state" != failed ] || run_systemctl reset-failed -- "$unit"
+    rm -f "$stop_marker"
+    install_dropin || fail "cannot install $dropin"
+    if ! run_systemctl start -- "$unit"; then
+        [ "$state" = failed ] && [ "${main_status:-0}" != 0 ] || fail "$complaint"
+        fail "$(explain_end)"
+    fi
 
-# Sets 'state'; false if systemd does not answer, as while it executes itself again in a package update.
-look() {
-    state=$(systemctl is-active "$name" 2> /dev/null)
-    [ -n "$state" ]
-}
-
-# Sets 'code' to the answer of systemd. A broken connection is none: taken for a failed stop it gets the node fenced.
-ask() {
+    await_unit
+    [ "$state:$type:$remains" != inactive:oneshot:no ] || fail "$name ends at once; give it RemainAfterExit=yes"
+    started=$invocation
+    read_clock
+    settled=$((now + SETTLE_TIME))
     while :; do
-        said=$(systemctl "$@" 2>&1)
-        code=$?
-        [ $code = 0 ] && return
-        echo "$said" >&2
-        [ $code = 5 ] && return 1
-        case $said in
-        *[Cc]"onnection "* | *"to connect "* | *" not connected"* | *" disconnected"*) ;;
-        *"Broken pipe"* | *"not receive a reply"* | *"Failed to activate service"*) ;;
-        *) look && return 1 ;;
-        esac
-        [ -d /run/systemd/system ] || missing "$action" "systemd does not run"
-        [ "$action" = monitor ] && return 1
-        again "systemd does not answer"
+        case $state in active | reloading | refreshing) ;; *) fail "$(explain_end)" ;; esac
+        [ "$invocation" = "$started" ] || fail "$name has ended, and systemd has restarted it"
+        # Only a service with a running process can die.
+        [ "${unit##*.}" = service ] && [ "$substate" != exited ] || return 0
+        has_time_left && [ "$now" -lt "$settled" ] || return 0
+        sleep 0.25
+        await_unit
     done
 }
 
-# systemd must not restart the unit behind the cluster's back, nor stop it at shutdown before the node has. The drop-in
-# is in /run, so a boot removes it.
-override() {
-    [ -w /run/systemd/system ] && [ ! -e "$dropin" ] || return 0
-    (
-        umask 022
-        mkdir -p "${dropin%/*}" && {
-            printf '# Written by Ocf, and removed when it stops this unit.\n[Unit]\nBefore=ocf.service\n'
-            case $unit in *.service) printf '[Service]\nRestart=no\n' ;; esac
-        } > "$dropin.new"
-    ) && mv "$dropin.new" "$dropin" && ask daemon-reload && return 0
-    rm -f "$dropin"
-    return 1
+# A service without a process has only its ExecStop to undo what it has set up. If that has failed, a second stop would
+# succeed without doing anything, so the marker keeps the failure for as long as the unit is in the state "failed".
+check_stop_command() {
+    [ "$state" = failed ] && { [ "$1" = exited ] || [ -e "$stop_marker" ]; } || return 0
+    fail "ExecStop failed; undo it, then: systemctl reset-failed $name"
 }
 
-release() {
-    [ -e "$dropin" ] && rm "$dropin" || return 0
-    rmdir "${dropin%/*}" 2> /dev/null
-    ask daemon-reload
-}
-
-action=$1
-tick
-deadline=$((now + ${OCF_RESKEY_CRM_meta_timeout:-100000} / 10))
-
-if [ "$class" = systemd ]; then
-    command -v systemctl > /dev/null || missing "$1" "systemctl is not installed"
-    case $name in
-    *.service | *.socket | *.mount | *.automount | *.swap | *.timer | *.path | *.target) unit=$name ;;
-    *) unit=$name.service ;;
-    esac
-    dropin=/run/systemd/system/$unit.d/50-ocf.conf
-    case $1 in
-    start | stop)
-        # With the drop-in a stop would wait for the stop job of ocf.service, which waits for this agent.
-        if [ "$1" = stop ]; then release; else override || fail "cannot install $dropin"; fi
-        ask "$1" "$name" && exit 0
-        [ $code = 5 ] || fail "${said%%[.][[:space:]]*}"
-        release
-        missing "$1" "systemd knows no service $name"
-        ;;
-    monitor)
-        while :; do
-            look
-            case $state in
-            active)
-                # The cluster may have adopted it. A missing drop-in is no reason for a recovery.
-                override
-                exit 0
-                ;;
-            inactive | failed | unknown) exit 7 ;;
-            activating)
-                case $(systemctl show "$name" --property=SubState) in
-                *=auto-restart*) fail "$name has ended, and systemd is about to restart it" ;;
-                esac
-                ;;
-            "") [ -d /run/systemd/system ] || missing "$1" "systemd does not run" ;;
-            esac
-            # It may run, and must not be started elsewhere. But one that stays in a passing state serves nobody.
-            if [ -n "$state" ]; then again "$name stays $state"; else again "systemd does not answer"; fi
-        done
-        ;;
-    validate-all)
-        case $(systemctl show "$name" --property=LoadState) in
-        *=not-found) missing "$1" "systemd knows no service $name" ;;
-        esac
-        exit 0
-        ;;
-    esac
-    exit 3
-fi
-
-script=/etc/init.d/$name
-[ -x "$script" ] || missing "$1" "$script is not installed"
-
-# The distribution's functions hand the action to systemd, and pass its silence on as a failure or as "dead".
-uses_systemd() { [ -d /run/systemd/system ] && grep -qE 'lsb/init-functions|init\.d/functions' "$script"; }
-
-run_script() {
-    tries=0
-    while :; do
-        # A start that meets the end of a silence would look like a true failure, so it waits for an answer first.
-        if [ "$1" = start ] && uses_systemd; then
-            until look; do again "systemd does not answer"; done
-        fi
-        "$script" "$1"
-        code=$?
-        case $1:$code in *:0 | status:3) return $code ;; esac
-        uses_systemd || return $code
-        if look; then
-            # The silence may just have ended. A failed start is not repeated on a guess.
-            [ "$1" != start ] && [ $((tries += 1)) = 1 ] || return $code
-        else
-            again "systemd does not answer"
-        fi
+# Ends the processes that systemd has left, as with KillMode=process, because they would work beside the next instance.
+# SIGKILL follows after the unit's stop timeout or half of the remaining time, unless the unit forbids it.
+end_processes() {
+    has_processes || return 0
+    run_systemctl kill --signal=TERM -- "$unit"
+    read_clock
+    grace=$(((deadline - now) / 2))
+    seconds=$(seconds_of "$stop_limit")
+    [ -z "$seconds" ] || [ $((seconds * 100)) -ge $grace ] || grace=$((seconds * 100))
+    kill_at=$((now + grace))
+    while has_processes; do
+        pause_or_fail "processes of $name outlive its stop"
+        if [ "$allows_sigkill" = yes ] && [ "$now" -ge $kill_at ]; then run_systemctl kill --signal=KILL -- "$unit"; fi
     done
 }
 
-case $1 in
-start | stop)
-    run_script "$1" && exit 0
-    exit 1
-    ;;
-monitor)
-    run_script status
+stop_unit() {
+    await_unit
+    substate_before=$substate
+    if [ "$substate" = exited ] && [ -w "$folder" ]; then touch "$stop_marker"; fi
+    # With the drop-in a stop would wait for the stop job of ocf.service, which waits for this agent.
+    remove_dropin
+    run_systemctl stop -- "$unit"
+    await_unit
+    until is_down; do
+        [ "$state" != active ] || [ -n "$job" ] || fail "$name is still active${complaint:+: $complaint}"
+        pause_or_fail "$name stays $state"
+        await_unit
+    done
+    end_processes
+    check_stop_command "$substate_before"
+    rm -f "$stop_marker"
+    rmdir "$folder" 2> /dev/null
+    return 0
+}
+
+monitor_unit() {
+    await_unit
+    until [ "$state" = active ] || is_down; do
+        case $substate in auto-restart*) fail "$name has ended, and systemd is about to restart it" ;; esac
+        # It may run, and must not be started elsewhere. But a unit that stays in a passing state serves nobody.
+        pause_or_fail "$name stays $state"
+        await_unit
+    done
+    if [ "$state" = active ]; then
+        # The cluster may have adopted it. A missing drop-in is no reason for a recovery.
+        install_dropin
+        return 0
+    fi
+
+    ! has_processes || fail "$name is $state, but processes of it are left"
+    check_stop_command
+    [ "$state" != failed ] || echo "ocf-exit-reason:$(explain_end)" >&2
+    return 7
+}
+
+run_unit_action() {
+    command -v systemctl > /dev/null || not_installed "systemctl is not installed"
+    case $unit in @* | *@."${unit##*.}") not_installed "$name is a template; name an instance, such as web@one" ;; esac
+    folder=/run/systemd/system/$unit.d
+    dropin=$folder/50-ocf.conf
+    stop_marker=$folder/ocf-stopping
+    case $action in
+    start) start_unit ;;
+    stop) stop_unit ;;
+    monitor) monitor_unit ;;
+    validate-all) ! read_unit || require_unit ;;
+    *) return 3 ;;
+    esac
+}
+
+start_script() {
+    "$script" start || return 1
+    # A script without a status action cannot be checked.
+    grep -q status "$script" || return 0
+    read_clock
+    settled=$((now + SCRIPT_SETTLE_TIME))
+    until "$script" status; do
+        [ "$now" -lt $settled ] || fail "$name does not run after its start"
+        pause_or_fail "$name does not run after its start"
+    done
+}
+
+stop_script() {
+    "$script" stop || return 1
+    grep -q status "$script" || return 0
+    while "$script" status; do pause_or_fail "$name still runs after its stop"; done
+}
+
+monitor_script() {
+    "$script" status
     # 1 and 2: it is dead, and has left a file behind. 3: it was stopped.
     case $? in
-    0) exit 0 ;;
-    1 | 2 | 3) exit 7 ;;
-    *) exit 1 ;;
+    0) return 0 ;;
+    1 | 2 | 3) return 7 ;;
+    *) return 1 ;;
     esac
-    ;;
-validate-all) exit 0 ;;
+}
+
+run_script_action() {
+    [ -x "$script" ] || not_installed "$script is not installed"
+    case $action in
+    start) start_script ;;
+    stop) stop_script ;;
+    monitor) monitor_script ;;
+    validate-all) return 0 ;;
+    *) return 3 ;;
+    esac
+}
+
+# The distribution's functions pass the actions of such a script to systemctl, so it is treated as that unit.
+is_redirected_to_systemd() {
+    [ -d /run/systemd/system ] && grep -qsE 'lsb/init-functions|init\.d/functions' "$script" &&
+        ! grep -q SYSTEMCTL_SKIP_REDIRECT "$script" || return 1
+    if [ "$action" = meta-data ]; then read_unit || return 1; else await_unit; fi
+    [ "$load_state" != not-found ]
+}
+
+cgroup='' type='' remains='' main_status='' result=''
+read_clock
+deadline=$((now + ${OCF_RESKEY_CRM_meta_timeout:-100000} / 10))
+if [ "$class" = service ]; then
+    if [ -d /run/systemd/system ]; then class=systemd; else class=lsb; fi
+fi
+
+case $class:$name in
+lsb:*) unit=${name%.sh}.service ;;
+*.service | *.socket | *.mount | *.automount | *.swap | *.timer | *.path | *.target) unit=$name ;;
+*.slice | *.scope | *.device) unit=$name ;;
+*) unit=$name.service ;;
 esac
-exit 3
+if [ "$class" = lsb ] && is_redirected_to_systemd; then class=systemd; fi
+
+if [ "$action" = meta-data ]; then
+    print_meta_data
+elif [ "$class" = systemd ]; then
+    run_unit_action
+else
+    run_script_action
+fi

@@ -18,15 +18,13 @@ internal sealed class FenceRunner(
     NodeId self, ClusterConfiguration configuration, ChildRunner children, FenceRunner.Answer answer)
     : IPowerSwitch, IDisposable
 {
-    private const int StatusOff = 2;
-
     /// <summary>The parameter of a watchdog that names its file.</summary>
     private const string WatchdogFile = "device";
 
     /// <summary>The parameter of a poison pill that names the disk or file that all nodes share.</summary>
     private const string SharedDisk = "disk";
 
-    private static readonly string[] Environment =
+    private static readonly string[] UsualEnvironment =
         ["PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "HOME=/root", "LC_ALL=C.UTF-8"];
 
     public const string DefaultFolder = "/usr/sbin";
@@ -49,6 +47,10 @@ internal sealed class FenceRunner(
     public SharedDisks? Disks { get; init; }
 
     public FenceMetaData MetaData { get; init; } = new(children);
+
+    private IReadOnlyList<KeyValuePair<string, string>> Variables => configuration.Properties.AgentEnvironment;
+
+    private List<string> Environment => AgentEnvironment.Override(UsualEnvironment, Variables);
 
     /// <summary>A watchdog goes on, and waits for the next incarnation of the node.</summary>
     public void Dispose()
@@ -146,13 +148,16 @@ internal sealed class FenceRunner(
             }
 
             var child = spec with { Input = agent.InputFor(step.Action, node) };
-            children.Run(child, result => answer(component, Reply(call, step, parameters.Redact(result)) with
+            children.Run(child, result => answer(component, Reply(step, parameters.Redact(result))));
+        }
+
+        PowerReply Reply(FenceStep step, ChildResult result) =>
+            FenceResults.ToReply(call, step, result, Variables) with
             {
                 At = DateTimeOffset.UtcNow.ToUnixTimeMilliseconds(),
                 IsStateless = step.IsStateless,
                 ForbidsOn = step.ForbidsOn,
-            }));
-        }
+            };
     }
 
     private Task<FenceAbilities> DescribeAsync(string agent, bool isUrgent)
@@ -162,24 +167,6 @@ internal sealed class FenceRunner(
         MetaData.Get(new ChildSpec(path, [], Environment, "", TimeSpan.MaxValue, isUrgent), described.SetResult);
         return described.Task;
     }
-
-    private static PowerReply Reply(
-        PowerCall call, FenceStep step, ChildResult result) => (call.Action, result.End, result.Code) switch
-    {
-        (PowerAction.Off, ChildEnd.Exited, 0) => new PowerReply(call.Id, PowerOutcome.Off, ""),
-        (_, ChildEnd.Exited, 0) => new PowerReply(call.Id, PowerOutcome.On, ""),
-        (PowerAction.Status or PowerAction.Check, ChildEnd.Exited, StatusOff) when !step.IsStateless =>
-            new PowerReply(call.Id, PowerOutcome.Off, ""),
-        (_, ChildEnd.TimedOut, _) =>
-            new PowerReply(call.Id, PowerOutcome.Unknown, "the device did not answer in time"),
-        (_, ChildEnd.Signalled, _) =>
-            new PowerReply(call.Id, PowerOutcome.Unknown, $"the fence agent was ended by signal {result.Code}"),
-        (_, ChildEnd.NotStarted, _) => new PowerReply(call.Id, PowerOutcome.Failed, result.LastWord),
-        _ => new PowerReply(
-            call.Id, PowerOutcome.Failed,
-            result.LastWord is "" ? $"exit code {result.Code}"
-                : $"exit code {result.Code}: {ParameterMask.Apply(result.LastWord, call.Device.Parameters)}"),
-    };
 
     private static string FileOf(FencingDevice device) =>
         ParameterOf(device, WatchdogFile) ?? HardwareWatchdog.UsualPath;

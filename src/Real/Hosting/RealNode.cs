@@ -124,7 +124,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
             Folder = place.FenceAgentFolder, Disks = _sharedDisks,
         };
         _commands = new AgentCommands(Path.Combine(place.DataDirectory, "agents"), name);
-        var agents = new AgentHost(place.AgentRoot, name, _commands, _children, place.Socket);
+        var agents = CreateAgentHost(configuration, place);
         Parameters = new ParameterValidator(agents);
         ReplacedAgents = new ReplacedAgents(agents, _power);
         _agents = new AgentRunner(configuration, agents, Pump.PostReply)
@@ -235,6 +235,8 @@ internal sealed class RealNode : IClusterFile, IDisposable
     /// <summary>An agent may work with them all the same, as an operator who has forced them expects.</summary>
     private IReadOnlyList<string> WrongParameters { get; set; } = [];
 
+    private IReadOnlyList<Finding> ShortTimeouts { get; set; } = [];
+
     /// <summary>Finds out whether this node can run programs at all, and which ones it lacks.</summary>
     /// <exception cref="ConfigurationFault">
     /// It can run none. Such a node could neither start a resource nor stop one, so it must not become a member.
@@ -256,8 +258,12 @@ internal sealed class RealNode : IClusterFile, IDisposable
     public async Task<IReadOnlyList<string>> CheckParametersAsync(Action<string> doubt)
     {
         var before = Missing;
-        var faults = await _agents.FindWrongParametersAsync(doubt).ConfigureAwait(false);
+        var timeouts = new List<Finding?>();
+        var faults = await _agents.FindWrongParametersAsync(
+                doubt, (resource, agent) => timeouts.Add(MachineNotices.OfStopTimeout(resource, agent)))
+            .ConfigureAwait(false);
         if (!ReferenceEquals(before, Missing)) return []; // Another configuration has come meanwhile.
+        ShortTimeouts = [.. timeouts.OfType<Finding>()];
         return WrongParameters = faults;
     }
 
@@ -268,7 +274,9 @@ internal sealed class RealNode : IClusterFile, IDisposable
     public void Take(ClusterConfiguration next, NodeAddresses? addresses)
     {
         _agents.Take(next);
-        (Missing, WrongParameters) = (FindMissing(next), []);
+        Missing = FindMissing(next);
+        WrongParameters = [];
+        ShortTimeouts = [];
         Pump.PostCall(() =>
         {
             if (addresses is not null) Move(addresses, next.Timing);
@@ -326,6 +334,12 @@ internal sealed class RealNode : IClusterFile, IDisposable
         _disk.Dispose();
     }
 
+    private AgentHost CreateAgentHost(ClusterConfiguration configuration, RealNodePlace place) =>
+        new(place.AgentRoot, configuration.NameOf(Self), _commands, _children, place.Socket)
+        {
+            Variables = configuration.Properties.AgentEnvironment,
+        };
+
     private NodeHost CreateHost(RealNodePlace place)
     {
         var history = new ChangeHistory(Stack.Context, () => DateTimeOffset.UtcNow.ToUnixTimeMilliseconds())
@@ -366,6 +380,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
             .. WrongParameters.Select(fault => ParametersWrong.Of(fault)),
             .. KeyFault is { } why ? [KeyFileUnusable.Of(why)] : Array.Empty<Finding>(),
         ],
+        Notices = [.. MachineNotices.OfPriority(Pump.IsRealtime), .. ShortTimeouts],
         LastChange = LastChange(Configuration.Agreed),
     };
 

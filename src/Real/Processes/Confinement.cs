@@ -7,16 +7,16 @@ internal static class Confinement
 {
     // Each step is tried before the program runs, so that its failure is not taken for an answer of the program.
     private const string Script = """
-        group=$1 limits=$2 user=$3; shift 3
-        try() { said=$("$@" 2>&1) || { echo "$0: $said" >&2; exit 1; }; }
-        [ -z "$group" ] || echo $$ > "$group/cgroup.procs" || exit 1
-        [ -z "$limits" ] || try prlimit --pid $$ $limits
-        [ -n "$user" ] || exec "$@"
-        try id -g -- "$user"
-        gid=$said
-        try setpriv --reuid "$user" --regid "$gid" --init-groups true
-        HOME=$(getent passwd -- "$user" | cut -d : -f 6)
-        exec setpriv --reuid "$user" --regid "$gid" --init-groups /bin/sh -c 'exec "$@"' "$0" "$@"
+        ocf_group=$1 ocf_limits=$2 ocf_user=$3; shift 3
+        try() { ocf_said=$("$@" 2>&1) || { echo "$0: $ocf_said" >&2; exit 1; }; }
+        [ -z "$ocf_group" ] || echo $$ > "$ocf_group/cgroup.procs" || exit 1
+        [ -z "$ocf_limits" ] || try prlimit --pid $$ $ocf_limits
+        [ -n "$ocf_user" ] || exec "$@"
+        try id -g -- "$ocf_user"
+        ocf_gid=$ocf_said
+        try setpriv --reuid "$ocf_user" --regid "$ocf_gid" --init-groups true
+        HOME=$(getent passwd -- "$ocf_user" | cut -d : -f 6)
+        exec setpriv --reuid "$ocf_user" --regid "$ocf_gid" --init-groups /bin/sh -c 'exec "$@"' "$0" "$@"
         """;
 
     /// <param name="group">Null to stay in the control group of the node.</param>

@@ -6,7 +6,7 @@ namespace Ocf.Real;
 
 /// <summary>
 /// Removes the values of parameters from an agent's message. The message becomes part of the status, whose readers,
-/// such as the monitor, may not read the configuration.
+/// such as the monitor, may not read the configuration. Values that they may see, such as paths, stay.
 /// </summary>
 internal static class ParameterMask
 {
@@ -34,7 +34,8 @@ internal static class ParameterMask
 
     private static IEnumerable<Value> ValuesOf(string name, string value)
     {
-        if (value is "true" or "false" || name.StartsWith("pcmk_", StringComparison.Ordinal)) yield break;
+        if (value is "true" or "false" || name.StartsWith("pcmk_", StringComparison.Ordinal)
+            || Secrets.IsHarmless(name, value)) yield break;
         // As the message has them, which is without control characters.
         value = PlainText.Clean(value).Replace('\t', ' ');
         foreach (var line in value.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))

@@ -161,6 +161,10 @@ internal sealed class PowerDevice : IWorldPart
             : fault == DeviceFaultKind.Error ? new PowerReply(id, PowerOutcome.Failed, "the device reports an error")
             : session.Step.Refusal is { } refusal ? new PowerReply(id, PowerOutcome.Failed, refusal)
             : new PowerReply(id, fault != DeviceFaultKind.Lie && IsFed(seen) ? PowerOutcome.On : PowerOutcome.Off, "");
+        // MODEL: on every second node an agent with an error exits with 2, which also means "off".
+        if (fault == DeviceFaultKind.Error && !LeavesPower && session.Requester.Id.Index % 2 == 0
+            && session.Call.Device is { IsHeuristic: false, IsPoisonPill: false } && !session.Step.IsStateless)
+            reply = new PowerReply(id, PowerOutcome.Off, "") { IsBareExitCode = true };
         if (session.Call.Device.IsHeuristic && reply.Outcome == PowerOutcome.Off)
             reply = reply with { Outcome = PowerOutcome.On };
         if (session.Call.Device.IsPoisonPill) reply = reply with { Reader = _pills.ReaderFor(session, fault) };

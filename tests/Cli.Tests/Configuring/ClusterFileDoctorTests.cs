@@ -24,7 +24,8 @@ public sealed class ClusterFileDoctorTests
     [Fact]
     public void Each_mistake_has_its_line_in_the_cluster_file() => Assert.Equal(
         "3 single-link, 5 left-switched-off, 6 missing-agent, 8 missing-agent, 9 used-twice, "
-        + "9 missing-agent, 10 no-monitor, 11 banned-everywhere, 13 colocation-against-order",
+        + "9 missing-agent, 10 short-timeout, 10 no-monitor, 11 short-timeout, 11 banned-everywhere, "
+        + "13 colocation-against-order",
         string.Join(", ", ClusterFileDoctor.Examine("cluster.yaml", File).Select(each => $"{each.Line} {each.Kind}")));
 
     [Theory]

@@ -31,7 +31,7 @@ public sealed class Section4_4_2_ResourceMonitoring
         cluster.Agents.Kill(home, 0);
         cluster.Run(12).AssertAllRun();
         var executor = cluster[home.Index].Stack?.Executor;
-        Assert.Equal((1, "monitor exited with 7"), (executor?.FailCountOf(0), executor?.ReasonOf(0)));
+        Assert.Equal((1, "monitor exited with 7 (not running)"), (executor?.FailCountOf(0), executor?.ReasonOf(0)));
     }
 
     [Fact]

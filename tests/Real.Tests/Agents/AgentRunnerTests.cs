@@ -129,11 +129,16 @@ public sealed class AgentRunnerTests : IDisposable
     {
         var file = _folder.At("runs");
         _folder.Script("commands/sbin/systemctl", $$"""
-            [ "${2:-ocf-test}" = ocf-test ] || exit 5
-            case $1 in
-            start) touch {{file}} ;;
-            stop) rm -f {{file}} ;;
-            is-active) [ -e {{file}} ] && echo active || { echo inactive; exit 3; } ;;
+            for unit; do :; done
+            case $1:$unit in
+            start:ocf-test.service) touch {{file}} ;;
+            stop:ocf-test.service) rm -f {{file}} ;;
+            show:ocf-test.service)
+                echo SubState=exited
+                [ -e {{file}} ] && echo ActiveState=active || echo ActiveState=inactive ;;
+            show:*) printf '%s\n' LoadState=not-found ActiveState=inactive ;;
+            daemon-reload:*) ;;
+            *) exit 5 ;;
             esac
             """);
         var codes = new List<int>();
@@ -153,7 +158,7 @@ public sealed class AgentRunnerTests : IDisposable
     [InlineData("auto-restart-queued")]
     public async Task A_service_that_systemd_restarts_has_failed(string state)
     {
-        _folder.Script("commands/sbin/systemctl", $"[ $1 = show ] && echo SubState={state} || echo activating");
+        _folder.Script("commands/sbin/systemctl", $"echo ActiveState=activating; echo SubState={state}");
         Assert.Equal((AgentOutcome.Exited, 1), await CodeOf("systemd:ocf-test", AgentAction.Monitor));
     }
 
@@ -166,7 +171,7 @@ public sealed class AgentRunnerTests : IDisposable
         var seen = _folder.At("seen");
         _folder.Script(
             "commands/sbin/systemctl",
-            $"[ $1 = is-active ] || exit 0; [ -e {seen} ] && echo {last} || echo {passing}; touch {seen}");
+            $"[ -e {seen} ] && echo ActiveState={last} || echo ActiveState={passing}; touch {seen}");
         Assert.Equal((AgentOutcome.Exited, code), await CodeOf("systemd:ocf-test", AgentAction.Monitor));
     }
 
@@ -176,7 +181,7 @@ public sealed class AgentRunnerTests : IDisposable
     [InlineData("deactivating")]
     public async Task A_unit_that_stays_in_a_passing_state_has_failed(string state)
     {
-        _folder.Script("commands/sbin/systemctl", $"echo {state}");
+        _folder.Script("commands/sbin/systemctl", $"echo ActiveState={state}");
         var reply = await Run("systemd:ocf-test", AgentAction.Monitor, interval: 10, timeout: 1000);
         Assert.True(reply is { Outcome: AgentOutcome.TimedOut } or { ExitCode: 1 }, $"{reply}");
     }
@@ -202,6 +207,38 @@ public sealed class AgentRunnerTests : IDisposable
         {
             File.Delete(script);
         }
+    }
+
+    [Theory]
+    [InlineData(AgentAction.Start, 3, "does not run after its start")]
+    [InlineData(AgentAction.Stop, 0, "still runs after its stop")]
+    [Needs(Need.Root)]
+    public async Task The_status_of_an_init_script_decides_its_start_and_stop(
+        AgentAction action, int status, string reason)
+    {
+        var name = $"ocf-test-{action}-{Environment.ProcessId}";
+        Executable.Write($"/etc/init.d/{name}", $"#!/bin/sh\n[ $1 = status ] && exit {status}; exit 0");
+        try
+        {
+            var reply = await Run($"lsb:{name}", action, timeout: 2000);
+            Assert.True(reply.Outcome == AgentOutcome.TimedOut || reply.Reason.EndsWith(reason), $"{reply}");
+        }
+        finally
+        {
+            File.Delete($"/etc/init.d/{name}");
+        }
+    }
+
+    [Theory]
+    [InlineData("echo 'the folder is not empty' >&2; exit 5", "the folder is not empty")]
+    [InlineData("printf 'Jan 4 ERROR: no disk\\nINFO: cleaning up\\n' >&2; exit 1", "no disk")]
+    [InlineData("printf 'ocf-exit-reason:no login\\nERROR: giving up\\n' >&2; exit 1", "no login")]
+    [InlineData("echo 'INFO: not running' >&2; exit 7", "")]
+    [InlineData("echo 'a warning' >&2; exit 0", "")]
+    public async Task An_agent_that_declares_no_reason_is_quoted_from_its_errors(string body, string reason)
+    {
+        Install("failing", body);
+        Assert.Equal(reason, (await Run("ocf:test:failing", AgentAction.Start)).Reason);
     }
 
     [Fact]

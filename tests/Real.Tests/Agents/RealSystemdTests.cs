@@ -2,13 +2,12 @@ namespace Ocf.Tests;
 
 /// <summary>No answer of systemd is no verdict, and a passing state is not health.</summary>
 [ReleaseOnly]
-[Needs(Need.Root, Need.Namespaces, Need.Cgroups)]
+[Needs(Need.Root, Need.Namespaces, Need.Cgroups, Need.Systemd)]
 public sealed class RealSystemdTests
 {
     [Fact]
     public async Task An_action_outlasts_a_silent_systemd_and_fails_at_its_timeout()
     {
-        Assert.True(File.Exists("/lib/systemd/systemd"), "install systemd");
         using var trial = new OcfProgram(Beside.Me("real-systemd.sh"), new DirectoryInfo("/"), []);
         await trial.EndAsync(600);
         Assert.Equal(

@@ -100,10 +100,14 @@ public sealed class StandInTests : IDisposable
         await ExpectAsync("attrd_updater --private --lifetime reboot --name a --update b", 0);
         await ExpectAsync("attrd_updater -n a -QA", 0, "name=\"a\" host=\"n1\" value=\"b\"");
         await ExpectAsync("attrd_updater -n a -D -d 5s", 0);
-        await ExpectAsync("attrd_updater -n a -Q", 105);
+        // The node has never had the cluster's attributes, so it cannot say that one does not exist.
+        await ExpectAsync("attrd_updater -n a -Q", 102);
+        await ExpectAsync("crm_attribute -N n1 -n site -G -q", 0, "east");
+        await ExpectAsync("crm_attribute -n primary -G", 102);
+        await ExpectAsync("crm_attribute -n primary -G -d none", 102);
         await ExpectAsync("crm_master -N n2 -v -1", 113);
         await ExpectAsync("cibadmin -C -o constraints -X BAN", 113);
-        await ExpectAsync("cibadmin -Q --xpath //node_state[@expected='down']", 105);
+        await ExpectAsync("cibadmin -Q --xpath //node_state[@expected='down']", 102);
         await ExpectAsync("crmadmin -S n2", 102);
         await ExpectAsync("crm_attribute -t status -N n1 -n terminate -v 1", 113); // No device reaches it.
         await ExpectAsync("attrd_updater -n a/b -v c", 64);

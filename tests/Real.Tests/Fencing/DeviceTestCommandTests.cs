@@ -17,6 +17,8 @@ public sealed class DeviceTestCommandTests : ChangingCluster
             cd {{Folder.Path}}
             while IFS== read -r key value; do case $key in action) action=$value ;; plug) plug=$value ;; esac; done
             [ ! -e broken ] || { echo no route to the switch >&2; exit 1; }
+            [ "$plug" != typo ] || { echo no such outlet >&2; exit 1; }
+            [ ! -e remote ] || [ -n "$https_proxy" ] || { echo no proxy >&2; exit 1; }
             case $action in
                 off) echo "off $plug" >> switched; touch $plug.off; [ ! -e $plug.pid ] || kill -9 $(cat $plug.pid) ;;
                 on) echo "on $plug" >> switched; rm -f $plug.off ;;
@@ -26,12 +28,37 @@ public sealed class DeviceTestCommandTests : ChangingCluster
             """);
     }
 
+    /// <summary>As reported in ClusterLabs/fence-agents#584, where the device's own monitor action passed.</summary>
+    [Theory]
+    [InlineData("a:1", "a")]
+    [InlineData("c:3", "c")]
+    public async Task A_wrong_plug_is_found_by_the_test_and_by_the_health(string entry, string node)
+    {
+        await StartAsync("a b c", _text.Replace(entry, $"{node}:typo"));
+        var problem = $"for {node}: exit code 1: no such outlet";
+        await ExpectAsync(113, $"pdu: {problem} (asked for a, b, c)", "test", "--socket", Socket);
+        await UntilStatusSaysAsync($"b cannot rely on the fence device pdu: {problem}");
+    }
+
+    /// <summary>As reported in ClusterLabs/fence-agents#528: the agent worked in a shell, but not for a node.</summary>
+    [Fact]
+    public async Task An_agent_gets_the_proxy_of_the_configuration()
+    {
+        File.WriteAllText(Folder.At("remote"), "");
+        await StartAsync("a b c", _text);
+        await ExpectAsync(113, "no proxy", "test", "--socket", Socket);
+        var changed = await RunAsync("property", "set", "agent-environment.https_proxy=http://me:sesame@proxy.invalid");
+        Assert.DoesNotContain("sesame", changed);
+        await ExpectAsync(0, "pdu: works", "test", "--socket", Socket);
+        await ExpectAsync(0, "the plug is on", ["test", "--mode", "dry", .. Running]);
+    }
+
     [Fact]
     public async Task A_running_cluster_shows_whether_a_plug_feeds_its_node()
     {
         await StartAsync("a b c", _text);
         await UntilStartedAsync("web");
-        await ExpectAsync(0, "pdu: works (asked for b)", "test", "--socket", Socket);
+        await ExpectAsync(0, "pdu: works (asked for a, b, c)", "test", "--socket", Socket);
         string[] real = ["test", "pdu", "--mode", "real", "--node", "c", .. Running];
         await ExpectAsync(113, "run 'ocf node standby c' first", real);
         await File.WriteAllTextAsync(Folder.At("3.off"), "");

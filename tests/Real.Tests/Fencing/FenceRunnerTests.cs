@@ -32,6 +32,21 @@ public sealed class FenceRunnerTests : IDisposable
     public async Task Exit_codes_mean_what_the_standard_says(PowerAction action, int code, PowerOutcome outcome) =>
         Assert.Equal(outcome, (await Ask(action, $"cat > /dev/null; exit {code}")).Outcome);
 
+    [Theory]
+    [InlineData(PowerAction.Check, "echo 'Status: OFF'; echo 'WARNING: old option' >&2", PowerOutcome.Off, false)]
+    [InlineData(PowerAction.Check, ":", PowerOutcome.Off, true)]
+    [InlineData(PowerAction.Check, "echo 'no such plug' >&2", PowerOutcome.Failed, false)]
+    [InlineData(PowerAction.Status, "echo 'plug 3 is off' >&2", PowerOutcome.Off, true)]
+    [InlineData(PowerAction.Status, "echo 'ERROR: Failed: Cannot open file' >&2", PowerOutcome.Failed, false)]
+    [InlineData(PowerAction.Status, "echo 'Usage: fence_test ...'", PowerOutcome.Failed, false)]
+    [InlineData(PowerAction.Status, "if", PowerOutcome.Failed, false)]
+    public async Task Exit_code_2_is_judged_with_what_the_agent_prints(
+        PowerAction action, string prints, PowerOutcome outcome, bool isBare)
+    {
+        var reply = await Ask(action, $"cat > /dev/null; {prints}; exit 2");
+        Assert.Equal((outcome, isBare), (reply.Outcome, reply.IsBareExitCode));
+    }
+
     [Fact]
     public async Task The_agent_reads_its_action_options_and_plug()
     {

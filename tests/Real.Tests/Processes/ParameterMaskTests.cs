@@ -5,7 +5,8 @@ namespace Ocf.Tests;
 public sealed class ParameterMaskTests
 {
     [Theory]
-    [InlineData("device", "/dev/sdb1", "Couldn't find [/dev/sdb1]", "Couldn't find [$device]")]
+    [InlineData("device", "/dev/sdb1", "Couldn't find [/dev/sdb1]", "Couldn't find [/dev/sdb1]")]
+    [InlineData("keyfile", "/etc/sesame", "Couldn't find [/etc/sesame]", "Couldn't find [(a secret)]")]
     [InlineData("volume", "data", "no database in data", "no database in $volume")]
     [InlineData("retries", "1", "exit code 1", "exit code 1")]
     [InlineData("password", "sesame", "mysql -psesame", "mysql -p(a secret)")]

@@ -36,12 +36,16 @@ internal sealed partial record GetAttributes([Max(AttributeName.Longest)] string
 /// <param name="Level">The protocol level of its view; zero without one.</param>
 /// <param name="IsCatchingUp">The node has quorum, and may still lack changes from before its view.</param>
 /// <param name="Generation">See <see cref="ClusterGeneration.Number"/>. It changes only when the node restarts.</param>
+/// <param name="IsIncomplete">
+/// The node has not had the current attributes since its start, so one that is not listed may exist.
+/// </param>
 [Wire(16, 3), Since(3)]
 internal sealed partial record AttributesListed(
     [Max(AttributeName.Longest)] string Node, bool IsQuorate, int Level, bool IsCatchingUp,
     [Max(NodeSet.Capacity)] IReadOnlyList<AttributeOwner> Nodes,
     [Max(AttributesListed.MaxAttributes)] IReadOnlyList<ListedAttribute> Attributes,
-    [Since(FeatureLevel.Databases)] ulong Generation = 0) : ClientAnswer
+    [Since(FeatureLevel.Databases)] ulong Generation = 0,
+    [Since(FeatureLevel.UnknownAttributes)] bool IsIncomplete = false) : ClientAnswer
 {
     /// <summary>So many of the longest values fit a frame.</summary>
     public const int MaxAttributes = 24;

@@ -185,7 +185,9 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         var level = _view?.Level ?? 0;
         var isBehind = (_isCatchingUp && _currentIn != _view?.Id) || !IsOwnCopyGood;
         var hasState = _hasVotes && level >= FeatureLevel.ReplicatedState;
-        var head = new AttributesListed(_self, _hasVotes, level, hasState && isBehind, nodes, [], _generation);
+        var isIncomplete = !_wasCurrent && (_view is null || level >= FeatureLevel.ReplicatedState);
+        var head = new AttributesListed(
+            _self, _hasVotes, level, hasState && isBehind, nodes, [], _generation, isIncomplete);
         var parts = Visible(_knownBoot == _boot ? members : members - self)
             .Where(each => get.Name is null || each.Name.Name == get.Name)
             .Chunk(AttributesListed.MaxAttributes).DefaultIfEmpty([]).ToList();

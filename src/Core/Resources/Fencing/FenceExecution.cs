@@ -71,10 +71,10 @@ internal sealed class FenceExecution(
         {
             case PowerOutcome.Off when call.Running.Guards.Count > 0:
                 return OnGuardPassed(now, call.Running, off, effects);
-            case PowerOutcome.Off when call.IsPrecheck:
+            case PowerOutcome.Off when call.IsPrecheck && !reply.IsBareExitCode:
                 call.Running.ToAsk.Remove(call.Device);
                 return OnOff(now, call.Running, off.View, effects);
-            case PowerOutcome.On or PowerOutcome.Failed when call.IsPrecheck:
+            case not PowerOutcome.Unknown when call.IsPrecheck:
                 return OnStillOpen(now, call, off, effects);
             case PowerOutcome.Off when call.Running.ChecksEachAlone && call.Running.ToAsk.Contains(call.Device)
                 && !reply.IsStateless:

@@ -10,11 +10,15 @@ namespace Ocf.Resources;
 /// the peer may have taken over, and no third node would know. So "the peer is off" ends with the boot
 /// (a-rebooted-node-of-a-pair-does-not-trust-an-old-fencing), until all devices of a level report it again.
 /// </summary>
+/// <remarks>
+/// An agent that rejects its arguments may exit with 2, which also means "off". So a bare exit code counts only if the
+/// device then reports this node as on, which shows that the agent works.
+/// </remarks>
 internal sealed class StaleProof(OffKnowledge off)
 {
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(10);
 
-    private readonly List<(long Call, string Device)> _open = [];
+    private readonly List<PowerCall> _open = [];
     private readonly List<string> _confirming = [];
     private readonly List<string> _denying = [];
 
@@ -59,25 +63,43 @@ internal sealed class StaleProof(OffKnowledge off)
         if (_isRefuted || Fact is not { Node: var peer } || off.IsOver(peer)) return;
         _confirming.Clear();
         foreach (var device in LevelsOf(peer).SelectMany(level => level.Switches).DistinctBy(each => each.Id))
-        {
-            _open.Add((++_lastCall, device.Id));
-            effects.Ask(new PowerCall(_lastCall, device, peer, PowerAction.Check, device.Timeout));
-        }
+            Ask(device, peer, effects);
     }
 
-    public bool IsAnsweredBy(PowerReply reply) => _open.Exists(each => each.Call == reply.Id);
+    public bool IsAnsweredBy(PowerReply reply) => _open.Exists(each => each.Id == reply.Id);
 
     /// <returns>The fact, if it counts again.</returns>
     public OffFact? OnReply(PowerReply reply, Effects effects)
     {
-        var asked = _open.Find(each => each.Call == reply.Id);
-        _open.Remove(asked);
+        var call = _open.Single(each => each.Id == reply.Id);
+        _open.Remove(call);
         if (_isRefuted || Fact is not { } fact) return null;
-        if (reply is { Outcome: PowerOutcome.Off, IsStateless: false }) _confirming.Add(asked.Device);
+        var device = call.Device;
+        var isAboutPeer = call.Target != off.Self;
+        switch (reply)
+        {
+            case { Outcome: PowerOutcome.On } when isAboutPeer:
+                _denying.Add(device.Id);
+                break;
+            case { Outcome: PowerOutcome.Off, IsBareExitCode: true } when isAboutPeer:
+                if (device.Targets.Contains(off.Self)) Ask(device, off.Self, effects);
+                break;
+            case { Outcome: PowerOutcome.Off, IsStateless: false } when isAboutPeer:
+            case { Outcome: PowerOutcome.On, IsStateless: false }:
+                _confirming.Add(device.Id);
+                break;
+        }
+
         if (LevelsOf(fact.Node).Any(level => level.Switches.All(each => _confirming.Contains(each.Id)))) return fact;
-        if (reply.Outcome == PowerOutcome.On) _denying.Add(asked.Device);
         if (_open.Count == 0) effects.After(RetryInterval, new PeerCheckDue());
         return null;
+    }
+
+    private void Ask(FencingDevice device, NodeId target, Effects effects)
+    {
+        var call = new PowerCall(++_lastCall, device, target, PowerAction.Check, device.Timeout);
+        _open.Add(call);
+        effects.Ask(call);
     }
 
     /// <summary>

@@ -10,8 +10,6 @@ namespace Ocf.Resources;
 /// </summary>
 public static class AgentVerdict
 {
-    /// <summary>Follows the action in the reason of a call for which the node could start no process.</summary>
-
     public const int Success = 0;
     public const int InvalidHere = 2;
     public const int NoPermission = 4;
@@ -90,9 +88,24 @@ public static class AgentVerdict
             AgentOutcome.CouldNotRun => "could not be run by the node",
             _ => "exited with " + reply.ExitCode.ToString(CultureInfo.InvariantCulture),
         };
+        if (reply is { Outcome: AgentOutcome.Exited, Reason: "" } && MeaningOf(reply.ExitCode) is { } meaning)
+            how += $" ({meaning})";
         var name = action.Word();
         return ResourceStatus.Shortened(reply.Reason == "" ? $"{name} {how}" : $"{name} {how}: {reply.Reason}");
     }
+
+    /// <summary>Null for the generic error, and for a code that the RA API does not define.</summary>
+    private static string? MeaningOf(int exitCode) => exitCode switch
+    {
+        InvalidHere => "invalid parameter",
+        Unimplemented => "not implemented",
+        NoPermission => "insufficient privileges",
+        NotInstalled => "not installed",
+        NotConfigured => "not configured",
+        NotRunning => "not running",
+        FailedPromoted => "failed while promoted",
+        _ => null,
+    };
 
     /// <summary>
     /// What a failure still demands once the action has succeeded. A demotion that outlasted a stop would hit the next

@@ -16,6 +16,15 @@ public static class ParameterName
     /// <summary>The name that the agent knows.</summary>
     public static string ForAgent(string name) => IsFromFile(name) ? name[..^FileSuffix.Length] : name;
 
+    /// <summary>Whether a POSIX shell accepts the name for a variable.</summary>
+    internal static bool IsShellVariable(ReadOnlySpan<char> name)
+    {
+        foreach (var each in name)
+            if (!char.IsAsciiLetterOrDigit(each) && each != '_')
+                return false;
+        return name is [not (>= '0' and <= '9'), ..];
+    }
+
     /// <inheritdoc cref="Secrets.IsSuspect"/>
     public static bool MayBeSecret(string name) => Secrets.IsSuspect(name);
 

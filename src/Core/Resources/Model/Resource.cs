@@ -71,4 +71,23 @@ public sealed record Resource(
 
     /// <summary>Its agent is Ocf's own for PostgreSQL, whose copies elect their primary.</summary>
     internal bool IsDatabase => Agent == ResourceOptions.DatabaseAgent;
+
+    /// <summary>It is a systemd unit or an init script.</summary>
+    internal bool IsSystemService => Agent != "" && !Agent.StartsWith("ocf:", StringComparison.Ordinal);
+
+    /// <summary>
+    /// It is a system service whose <c>migration-threshold</c> is explicitly unlimited. Released nodes hash that like
+    /// an absent one, so <see cref="MigrationThreshold"/> is zero in both cases.
+    /// </summary>
+    internal bool RestartsWithoutLimit { get; init; }
+
+    /// <summary>
+    /// It leaves a node after <see cref="RepeatedFailures.Limit"/> failures there, if it can run on another one.
+    /// </summary>
+    internal bool LeavesAfterRepeatedFailures =>
+        IsSystemService && MigrationThreshold == 0 && !RestartsWithoutLimit && CloneOptions is null;
+
+    /// <summary>Records that the configuration names a <c>migration-threshold</c> for it.</summary>
+    internal Resource WithExplicitThreshold() =>
+        this with { RestartsWithoutLimit = IsSystemService && MigrationThreshold == 0 };
 }

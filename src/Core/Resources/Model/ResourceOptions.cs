@@ -75,7 +75,8 @@ internal static class ResourceOptions
         .Add(
             "migration-threshold", new LimitType(), it => it.MigrationThreshold,
             (it, value) => it with { MigrationThreshold = value },
-            "At this fail count on a node the resource may not run there. 0 and INFINITY set no limit.",
+            "At this fail count on a node the resource may not run there. 0 and INFINITY set no limit. Without "
+            + "the key, a system service leaves a node after three failures, if it can run on another one.",
             OptionTraits.AlwaysListed)
         .Add(
             "failure-timeout", Duration, it => it.FailureTimeout, (it, value) => it with { FailureTimeout = value },

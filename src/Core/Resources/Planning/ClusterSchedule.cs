@@ -18,9 +18,10 @@ internal sealed class ClusterSchedule
     private readonly Transition _transition;
     private readonly NodeSet[] _active;
 
-    private ClusterSchedule(PlanningInput input, List<int> grounded)
+    private ClusterSchedule(PlanningInput input, List<int> grounded, List<Wish> waived)
     {
-        (Input, _initial) = (input, new InitialState(input, grounded));
+        Input = input;
+        _initial = new InitialState(input, grounded, waived);
         new Preferences(State).Apply();
         new TicketRules(State).Apply();
         new Placement(State).PlaceAll();
@@ -49,11 +50,35 @@ internal sealed class ClusterSchedule
 
     private ILookup<int, Wish> Wishes => field ??= Input.Wishes.ToLookup(each => each.Group);
 
+    /// <summary>
+    /// A service leaves a node on which it keeps failing only if that stops neither it nor a related resource, because
+    /// a service that restarts often is better than none (a-unit-that-keeps-dying-stays-if-it-has-no-other-node).
+    /// </summary>
     public static ClusterSchedule Of(PlanningInput input)
+    {
+        var avoiding = Compute(input, waived: []);
+        var avoidances = input.Wishes.FindAll(static each => each.Reason.Kind == ReasonKind.RepeatedFailures);
+        if (avoidances.Count == 0) return avoiding;
+
+        var staying = Compute(input, waived: avoidances);
+        var related = input.Model.Related;
+        int[] harmed =
+        [
+            .. from resource in Enumerable.Range(0, related.Length)
+               where avoiding.ActiveOn(resource).Count < staying.ActiveOn(resource).Count
+               select related[resource],
+        ];
+        var harmful = avoidances.FindAll(
+            each => harmed.Contains(related[input.Model.Groups[each.Group].Members[0].Index]));
+        if (harmful.Count == 0) return avoiding;
+        return harmful.Count == avoidances.Count ? staying : Compute(input, waived: harmful);
+    }
+
+    private static ClusterSchedule Compute(PlanningInput input, List<Wish> waived)
     {
         for (List<int> grounded = [];;)
         {
-            var schedule = new ClusterSchedule(input, grounded);
+            var schedule = new ClusterSchedule(input, grounded, waived);
             if (MigrationDeadlock.Find(input, schedule.Steps) is not { } stuck) return schedule;
             Invariant.That(!grounded.Contains(stuck.Index));
             grounded.Add(stuck.Index);

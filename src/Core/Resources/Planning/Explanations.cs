@@ -105,6 +105,8 @@ internal sealed class Explanations(ClusterSchedule schedule, ResourceTable table
             { FailCount: 1 } status => $"is banned after a failure of {ban.Subject} ({status.Reason})",
             var status => $"is banned after {status.FailCount} failures of {ban.Subject} ({status.Reason})",
         },
+        ReasonKind.RepeatedFailures =>
+            $"is avoided, because {ban.Subject} keeps failing there ({StatusOf(ban, node).Reason})",
         ReasonKind.Invalid => $"is ruled out, because the parameters of {ban.Subject} are invalid",
         ReasonKind.Health => $"has {ban.Subject}",
         ReasonKind.StaleState => "waits for the replicated state",

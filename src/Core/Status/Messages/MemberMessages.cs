@@ -24,9 +24,12 @@ internal sealed partial record WarningsReport(
 /// <summary>The answer to <see cref="WarningsWanted"/>.</summary>
 [Wire(7, 13), Since(FeatureLevel.Findings)]
 internal sealed partial record FindingsReport(
-    MemberFacts Facts, [Max(FindingsReport.MaxFindings)] IReadOnlyList<Finding> Findings) : Message
+    MemberFacts Facts, [Max(FindingsReport.MaxFindings)] IReadOnlyList<Finding> Findings,
+    [Since(FeatureLevel.Notices), Max(FindingsReport.MaxNotices)] IReadOnlyList<Finding> Notices) : Message
 {
     public const int MaxFindings = 100;
+
+    public const int MaxNotices = 10;
 
     public override Channel Channel => Channel.Reliable;
 }

@@ -30,6 +30,7 @@ internal sealed partial record GetDatabases : HostedRequest;
 /// <param name="Fenced">The absent nodes that are known to be off, and did not leave by themselves.</param>
 /// <param name="StorageDevices">The fence devices that cut a node off its storage, or off the network with it.</param>
 /// <param name="EndOfMaintenance">The command that ends the maintenance of the whole cluster; else empty.</param>
+/// <param name="Notices">Findings of all members that do not lower the health.</param>
 [Wire(7, 17), Since(FeatureLevel.MemberWarnings)]
 internal sealed partial record HealthFacts(
     bool IsFencingDisabled,
@@ -42,14 +43,15 @@ internal sealed partial record HealthFacts(
     [Since(FeatureLevel.Findings), Max(NodeSet.Capacity)] IReadOnlyList<MemberFacts> Members,
     [Since(FeatureLevel.Findings)] NodeSet Fenced,
     [Since(FeatureLevel.Findings), Max(HealthFacts.MaxItems, WireBounds.Id)] IReadOnlyList<string> StorageDevices,
-    [Since(FeatureLevel.Findings), Max(100)] string EndOfMaintenance) : ClientAnswer
+    [Since(FeatureLevel.Findings), Max(100)] string EndOfMaintenance,
+    [Since(FeatureLevel.Notices), Max(HealthFacts.MaxFindings)] IReadOnlyList<Finding> Notices) : ClientAnswer
 {
     // So many of the longest items fit a frame.
     private const int MaxItems = 400;
     private const int MaxFindings = 30;
 
     /// <summary>What is known of a node that runs an earlier release.</summary>
-    public static HealthFacts None { get; } = new(false, [], [], [], [], [], [], [], NodeSet.Empty, [], "");
+    public static HealthFacts None { get; } = new(false, [], [], [], [], [], [], [], NodeSet.Empty, [], "", []);
 
     /// <summary>False for the answer of an earlier release, which has only sentences.</summary>
     public bool HasFindings => Members.Count > 0;
@@ -66,6 +68,7 @@ internal sealed partial record HealthFacts(
         Findings = [.. parts.SelectMany(part => part.Findings)],
         Members = [.. parts.SelectMany(part => part.Members)],
         StorageDevices = [.. parts.SelectMany(part => part.StorageDevices)],
+        Notices = [.. parts.SelectMany(part => part.Notices)],
     };
 
     public IReadOnlyList<HealthFacts> Split() =>
@@ -81,6 +84,7 @@ internal sealed partial record HealthFacts(
         .. Databases.Select(one => None with { Databases = [one] }),
         .. Findings.Chunk(MaxFindings).Select(some => None with { Findings = some }),
         .. StorageDevices.Chunk(MaxItems).Select(some => None with { StorageDevices = some }),
+        .. Notices.Chunk(MaxFindings).Select(some => None with { Notices = some }),
     ];
 }
 

@@ -26,6 +26,13 @@ internal static class ResourceFeatures
         new("node attributes", 8, AddAttributes),
         new("node health", 20, AddHealth),
         new("a watched resource", 12, AddWatched),
+        new("a unit that keeps dying", 12, draft =>
+        {
+            draft.Add("resources", "id: unit, agent: 'systemd:unit', monitor: 1s");
+            foreach (var second in (int[])[5, 10, 15, 20])
+                draft.AddStep($"at: {second}s, fail-resource: {{id: unit, how: die}}");
+        }),
+        Feature.Property("agent-environment", 20, "{TZ: UTC}"),
         new("on-fail", 12, AddOnFail),
         new("rare resource options", 20, AddRareOptions),
         new("a node without the software", 20, draft =>

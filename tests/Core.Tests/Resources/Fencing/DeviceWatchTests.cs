@@ -22,9 +22,10 @@ public sealed class DeviceWatchTests
                 return PowerOutcome.On;
             };
         cluster.BootAll().RunSeconds(30);
-        Assert.Equal([1, 1, 1], checks);
-        cluster.RunSeconds(3 * 60);
+        // One check has a question for each of the two other members.
         Assert.Equal([2, 2, 2], checks);
+        cluster.RunSeconds(3 * 60);
+        Assert.Equal([4, 4, 4], checks);
         Assert.All(cluster.Nodes, node => Assert.NotNull(Assert.Single(HealthOf(node)).AnsweredAt));
     }
 
@@ -96,8 +97,60 @@ public sealed class DeviceWatchTests
         cluster.Nodes[0].Raise(new TestDevices("none") { Call = new ClientCall(1, 2) });
         cluster.RunSeconds(1);
         var answers = cluster.Nodes[0].Answers.ToDictionary(each => each.Call.Number, each => each.Answer);
-        Assert.Equal(new DeviceTested("switch", "n1", ""), answers[1]);
+        Assert.Equal(new DeviceTested("switch", "n1", "", ["n1", "n0"]), answers[1]);
         Assert.Equal(new DeviceTested("none", "", "there is no such fence device"), answers[2]);
+    }
+
+    /// <summary>With nine nodes one check covers only half of the plugs.</summary>
+    [Theory]
+    [InlineData(3)]
+    [InlineData(9)]
+    public void A_wrong_plug_is_found_by_the_first_checks_and_stays_known_until_it_is_corrected(int nodes)
+    {
+        var cluster = new MiniCluster(nodes);
+        foreach (var node in cluster.Nodes)
+            node.Switch = call => call.Target.Index == 2 ? PowerOutcome.Failed : PowerOutcome.On;
+        cluster.BootAll().RunSeconds(30);
+        for (var minute = 0; minute <= 2 * nodes; minute++)
+        {
+            Assert.Contains("n1: for n2: Failed", Assert.Single(HealthOf(cluster.Nodes[0])).Problem);
+            cluster.RunSeconds(60);
+        }
+
+        foreach (var node in cluster.Nodes) node.Switch = _ => PowerOutcome.On;
+        cluster.RunSeconds(60 * nodes);
+        Assert.Equal("", Assert.Single(HealthOf(cluster.Nodes[0])).Problem);
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    [InlineData(2)]
+    public void A_test_covers_every_plug_and_has_a_peer_ask_for_the_own_one(int wrong)
+    {
+        var cluster = new MiniCluster(3).BootAll();
+        cluster.RunSeconds(3);
+        foreach (var node in cluster.Nodes)
+            node.Switch = call => call.Target.Index == wrong || call.Target == node.Id
+                ? PowerOutcome.Failed
+                : PowerOutcome.On;
+        cluster.Nodes[0].Raise(new TestDevices("") { Call = new ClientCall(1, 1) });
+        cluster.RunSeconds(1);
+        Assert.Equal(
+            new DeviceTested("switch", "n1", $"for n{wrong}: Failed", ["n1", "n2", "n0"]),
+            Assert.Single(cluster.Nodes[0].Answers).Answer);
+    }
+
+    [Fact]
+    public void A_test_is_answered_if_the_peer_that_checks_the_own_plug_is_lost()
+    {
+        var cluster = new MiniCluster(3).BootAll();
+        cluster.RunSeconds(3);
+        cluster.Nodes[1].PowerOff();
+        cluster.Nodes[0].Raise(new TestDevices("") { Call = new ClientCall(1, 1) });
+        cluster.RunSeconds(20);
+        var answer = Assert.IsType<DeviceTested>(Assert.Single(cluster.Nodes[0].Answers).Answer);
+        Assert.Contains("repeat the test", answer.Problem);
     }
 
     [Fact]

@@ -24,12 +24,31 @@ public sealed partial record TestDevices([Max(WireBounds.Id)] string Device) : C
 }
 
 /// <summary>One answer for each device.</summary>
-/// <param name="Target">The member for whose state the device was asked; empty if it was not asked.</param>
-/// <param name="Problem">Empty if the device works.</param>
-[Wire(17, 17), Since(2)]
+/// <param name="Target">The first node for whose state the device was asked; empty if it was not asked.</param>
+/// <param name="Problem">Empty if the device works for all nodes for which it was asked.</param>
+/// <param name="Asked">All of those nodes.</param>
+[Wire(17, 17), Since(2), ReleasedAt(5)]
 public sealed partial record DeviceTested(
-    [Max(WireBounds.Id)] string Device, [Max(255)] string Target, [Max(FenceEntry.MaxText)] string Problem)
-    : ClientAnswer;
+    [Max(WireBounds.Id)] string Device, [Max(255)] string Target, [Max(FenceEntry.MaxText)] string Problem,
+    [Since(FeatureLevel.PlugChecks), Max(NodeSet.Capacity, 255)] IReadOnlyList<string> Asked) : ClientAnswer;
+
+/// <summary>
+/// A member that tests a fence device has another member ask for its plug. A management board may be out of reach for
+/// the node that it belongs to, and only another node would ever use that plug.
+/// </summary>
+[Wire(17, 1), Since(FeatureLevel.PlugChecks)]
+internal sealed partial record PlugCheckRequest(long Id, [Max(WireBounds.Id)] string Device) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+}
+
+/// <summary>The answer to a <see cref="PlugCheckRequest"/>.</summary>
+/// <param name="Problem">Empty if the device reports the plug as on.</param>
+[Wire(17, 2), Since(FeatureLevel.PlugChecks)]
+internal sealed partial record PlugCheckResponse(long Id, [Max(FenceEntry.MaxText)] string Problem) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+}
 
 /// <summary>Time to ask the devices whose turn it is.</summary>
 public sealed record DevicesDue(ViewId View, int Round) : Alarm;

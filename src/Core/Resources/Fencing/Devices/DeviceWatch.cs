@@ -6,11 +6,11 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Watches the fence devices before they are needed (paper 4.4.3). A device is asked for the state of a member, which
-/// is on. So a device that says "off" would cut another node than it was told to, and that is found before it does.
+/// Watches the fence devices before they are needed (paper 4.4.3). A device is asked for the state of each
+/// member, which is on. So a plug that the device does not know, or reports as off, is found before a fencing needs it.
 /// </summary>
 /// <remarks>
-/// A node asks all devices when it joins. Later the members take turns, so that a device has one question in an
+/// A node asks all devices when it joins. Later the members take turns, so that a device has one check in an
 /// interval whatever the size of the cluster, and in time each member knows that it reaches each device. A device
 /// of remote nodes alone is checked by the coordinator, to which they are attached, and which keeps the result.
 /// </remarks>
@@ -26,7 +26,12 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
     /// <summary>A view that has just formed has more urgent work for the devices.</summary>
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(10);
 
-    private readonly SortedDictionary<long, Question> _open = [];
+    // By the id of the call that each waits for.
+    private readonly SortedDictionary<long, PlugCheck> _open = [];
+
+    // The tests that wait for another member to check this node's plug, by the id of that request.
+    private readonly SortedDictionary<long, PlugCheck> _delegated = [];
+    private readonly PlugRotation _rotation = new(self);
     private DeviceTable _table = new(configuration);
     private long _lastCall;
     private View? _view;
@@ -36,7 +41,8 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
     {
         Interface = typeof(IFenceDevices),
         Create = node => new DeviceWatch(node.Self, node.Configuration),
-        Messages = [DeviceSeen.Wire, TestDevices.Wire, DeviceTested.Wire],
+        Messages =
+            [DeviceSeen.Wire, TestDevices.Wire, DeviceTested.Wire, PlugCheckRequest.Wire, PlugCheckResponse.Wire],
         Hears = [typeof(ViewInstalled), typeof(Reconfigured)],
         Raises = [typeof(DeviceDoubted), typeof(DeviceCheckEnded)],
         Commands = [typeof(TestDevices)],
@@ -52,6 +58,8 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         where why is not null
         select WeakLevel.Of(why));
 
+    private NodeSet Present => _view is null ? NodeSet.Empty : _view.Nodes | _view.Remotes;
+
     public void Step(in Input input, Effects effects)
     {
         switch (input.Event)
@@ -61,13 +69,22 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
                 _view = installed.View;
                 Invariant.That(_view.Contains(self));
                 effects.After(Settling, new DevicesDue(_view.Id, 0));
+                foreach (var id in _delegated.Keys.ToArray())
+                    OnResponse(new(id, "the members have changed meanwhile; repeat the test"), effects);
                 break;
             case DevicesDue due when due.View == _view?.Id:
                 AskInTurn(due.Round, effects);
                 effects.After(Interval, due with { Round = due.Round + 1 });
                 break;
-            case PowerReply reply when _open.Remove(reply.Id, out var question):
-                OnReply(input.Now, question, reply, effects);
+            case PowerReply reply when _open.Remove(reply.Id, out var check):
+                check.Add(reply);
+                if (!TryAskNext(check, effects)) OnChecked(input.Now, check, effects);
+                break;
+            case PlugCheckRequest request:
+                OnRequest(input.From, request, effects);
+                break;
+            case PlugCheckResponse response:
+                OnResponse(response, effects);
                 break;
             case DeviceSeen seen:
                 _table.Note(input.Now, input.From, seen.Device, seen.Problem, effects);
@@ -86,97 +103,130 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         }
     }
 
-    private static string SaysOff(string node) => $"it says that {node} is off,";
-
     /// <summary>A check between a node's loss of power and the next view has rightly found it off.</summary>
     private void WithdrawForLost(View next, Effects effects)
     {
         if (_view is null) return;
         foreach (var node in (_view.Nodes | _view.Remotes) & configuration.AllNodes)
             if (!(next.Nodes | next.Remotes).Contains(node) || next.LastLifeOf(node) != _view.LastLifeOf(node))
-                _table.Withdraw(SaysOff(configuration.NameOf(node)), effects);
+                _table.Withdraw(PlugCheck.SaysOff(configuration.NameOf(node)), effects);
     }
 
     private void AskInTurn(int round, Effects effects)
     {
         Invariant.That(_view is not null && _view.Contains(self));
-        var (members, rank) = (_view.Members.Count, (_view.Nodes & NodeSet.FirstNodes(self.Index)).Count);
-        foreach (var device in configuration.Fencing)
+        var members = _view.Members.Count;
+        var rank = (_view.Nodes & NodeSet.FirstNodes(self.Index)).Count;
+        foreach (var device in configuration.Fencing.Where(each => each.IsShared))
         {
-            var isDue = TargetsOf(device).Overlaps(_view.Remotes)
-                ? _view.Coordinator == self
-                : !_hasAskedAll || (round + device.Index) % members == rank;
-            if (device.IsShared && isDue) Ask(device, round / members, null, effects);
+            // A management board may be out of reach for the node that it belongs to.
+            var targets = (device.Targets & Present) - self;
+            var isDue = targets.Overlaps(_view.Nodes)
+                ? !_hasAskedAll || (round + device.Index) % members == rank
+                : _view.Coordinator == self;
+            if (isDue) TryAskNext(new PlugCheck(device, _rotation.Choose(device, targets), _view), effects);
         }
 
         _hasAskedAll = true;
     }
 
-    /// <summary>A management board may be out of reach for the node that it belongs to.</summary>
-    private NodeSet TargetsOf(FencingDevice device) => _view is null ? NodeSet.Empty
-        : (device.Targets & _view.Nodes) - self is { IsEmpty: false } peers ? peers
-        : device.Targets & _view.Remotes;
-
-    /// <param name="turn">Which of its targets it is asked about.</param>
-    private bool Ask(FencingDevice device, int turn, ClientCall? call, Effects effects)
+    /// <returns>False if the check has no further plug.</returns>
+    private bool TryAskNext(PlugCheck check, Effects effects)
     {
-        Invariant.That(device.IsShared && turn >= 0);
-        var targets = TargetsOf(device);
-        if (targets.IsEmpty) return false;
-        turn %= targets.Count;
-        foreach (var target in targets)
-        {
-            if (turn-- > 0) continue;
-            _open.Add(++_lastCall, new Question(device, target, _view?.IncarnationOf(target) ?? 0, call));
-            effects.Ask(new PowerCall(_lastCall, device, target, PowerAction.Check, device.Timeout));
-            break;
-        }
-
+        if (check.NextTarget is not { } target) return false;
+        Invariant.That(check.Device.IsShared && target != self && check.Device.Targets.Contains(target));
+        // A change may have removed the device or the plug since the check began.
+        if (!configuration.Fencing.Any(each => each.Id == check.Device.Id && each.Targets.Contains(target)))
+            return false;
+        _open.Add(++_lastCall, check);
+        effects.Ask(new PowerCall(_lastCall, check.Device, target, PowerAction.Check, check.Device.Timeout));
         return true;
     }
 
-    private void OnReply(Instant now, Question question, PowerReply reply, Effects effects)
+    private void OnChecked(Instant now, PlugCheck check, Effects effects)
     {
-        var (device, target, incarnation, call) = question;
-        Invariant.That(target != self && device.Targets.Contains(target));
-        var name = configuration.NameOf(target);
-        var isMember = _view is not null && (_view.Nodes | _view.Remotes).Contains(target);
-        var problem = reply.Outcome switch
+        var problems = check.FindProblems(Present, configuration);
+        if (check.Requester is var (requester, id))
         {
-            PowerOutcome.On when device.IsPoisonPill && reply.Reader < incarnation =>
-                $"{name} has not registered on this disk; make 'disk' name the same one on all nodes",
-            PowerOutcome.On => "",
-            // A member may have yet to get its storage back.
-            PowerOutcome.Off when !isMember || device.LeavesPower => "",
-            PowerOutcome.Off => $"{SaysOff(name)} which is a member, so it may fence another node instead",
-            _ => reply.Reason == "" ? "no reason given" : reply.Reason,
-        };
-        _table.Note(now, self, device.Id, problem, effects);
-        if (_view?.Level >= FeatureLevel.DeviceChecks
-            && (call is not null || !configuration.RemoteNodes.Contains(target)))
-            effects.Send(_view.Nodes - self, new DeviceSeen(device.Id, problem));
-        if (call is { } asked)
-            effects.Answer(asked, new DeviceTested(device.Id, name, problem), isLast: !_open.Values.Any(IsOf(asked)));
+            if (_view?.Level >= FeatureLevel.PlugChecks)
+                effects.Send(requester, new PlugCheckResponse(id, PlugCheck.Describe(problems, 1, configuration)));
+            return;
+        }
+
+        // The plug of an absent node is reported to the client, but no periodic check would ever end its warning.
+        var lasting = check.Client is null ? problems : problems.FindAll(each => Present.Contains(each.Target));
+        _rotation.NoteResult(check.Device, lasting);
+        var problem = PlugCheck.Describe(lasting, check.Asked.Count(), configuration);
+        _table.Note(now, self, check.Device.Id, problem, effects);
+        var isOfRemoteNodes = check.Asked.All(configuration.RemoteNodes.Contains);
+        if (_view?.Level >= FeatureLevel.DeviceChecks && (check.Client is not null || !isOfRemoteNodes))
+            effects.Send(_view.Nodes - self, new DeviceSeen(check.Device.Id, problem));
+        if (check.Client is not null && !TryDelegate(check, effects)) AnswerTest(check, null, effects);
     }
 
+    /// <summary>Tests every plug of each device that can fence a node which is up.</summary>
     private void OnTest(TestDevices test, Effects effects)
     {
         var isAsked = false;
         foreach (var device in configuration.Fencing)
-            if (device.IsShared && (test.Device == "" || test.Device == device.Id))
-                isAsked |= Ask(device, 0, test.Call, effects);
-        Invariant.That(!isAsked || _open.Count > 0);
+        {
+            if (_view is null || !device.IsShared || (test.Device != "" && test.Device != device.Id)) continue;
+            var others = device.Targets - self;
+            NodeId[] targets = others.Overlaps(Present)
+                ? [.. others.Select(each => each).OrderBy(each => !Present.Contains(each))]
+                : [];
+            var check = new PlugCheck(device, targets, _view) { Client = test.Call };
+            isAsked |= TryAskNext(check, effects) || TryDelegate(check, effects);
+        }
+
         if (isAsked) return;
         var why = configuration.Fencing.All(device => device.Id != test.Device) && test.Device != ""
             ? "there is no such fence device"
             : !configuration.Fencing.Any(device => device.IsShared) ? "the cluster has no fence device to ask"
             : "a node tests only devices that fence another member which is up; try it on another node";
-        effects.Answer(test.Call, new DeviceTested(test.Device, "", why));
+        effects.Answer(test.Call, new DeviceTested(test.Device, "", why, []));
     }
 
-    private static Func<Question, bool> IsOf(ClientCall call) => question => question.Call == call;
+    /// <summary>Has another member check this node's plug. Returns false if that is needless or impossible.</summary>
+    private bool TryDelegate(PlugCheck test, Effects effects)
+    {
+        if (_view is not { Level: >= FeatureLevel.PlugChecks, Members.Count: > 1 }
+            || !test.Device.Targets.Contains(self) || test.HasTimedOut) return false;
+        _delegated.Add(++_lastCall, test);
+        effects.Send((_view.Nodes - self).Lowest, new PlugCheckRequest(_lastCall, test.Device.Id));
+        return true;
+    }
+
+    private void OnRequest(NodeId from, PlugCheckRequest request, Effects effects)
+    {
+        // Without a view that has the level, the requester is about to install another one, which ends its test.
+        if (_view is not { Level: >= FeatureLevel.PlugChecks } || from == self) return;
+        var device = configuration.Fencing.FirstOrDefault(
+            each => each.Id == request.Device && each.IsShared && each.Targets.Contains(from));
+        if (device is null)
+            effects.Send(from, new PlugCheckResponse(request.Id, "the configuration is changing; repeat the test"));
+        else
+            TryAskNext(new PlugCheck(device, [from], _view) { Requester = (from, request.Id) }, effects);
+    }
+
+    private void OnResponse(PlugCheckResponse response, Effects effects)
+    {
+        if (_delegated.Remove(response.Id, out var test)) AnswerTest(test, response.Problem, effects);
+    }
+
+    /// <param name="ownProblem">The result for this node's plug; null if that was not checked.</param>
+    private void AnswerTest(PlugCheck test, string? ownProblem, Effects effects)
+    {
+        Invariant.That(test.Client is not null);
+        var asked = test.Asked.ToList();
+        var problems = test.FindProblems(Present, configuration);
+        if (ownProblem is not null) asked.Add(self);
+        if (ownProblem is not (null or "")) problems.Add(new(self, ownProblem));
+        string[] names = [.. asked.Select(configuration.NameOf)];
+        var problem = PlugCheck.Describe(problems, asked.Count, configuration);
+        var isLast = !_open.Values.Concat(_delegated.Values).Any(each => each.Client == test.Client);
+        effects.Answer(test.Client.Value, new DeviceTested(test.Device.Id, names[0], problem, names), isLast);
+    }
 
     private sealed record RecheckDue : Alarm;
-
-    private readonly record struct Question(FencingDevice Device, NodeId Target, ulong Incarnation, ClientCall? Call);
 }

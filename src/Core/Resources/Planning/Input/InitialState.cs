@@ -10,10 +10,10 @@ internal sealed class InitialState
     private readonly ResourceTree _tree;
     private readonly Node[] _nodes;
 
-    public InitialState(PlanningInput input, List<int> grounded)
+    public InitialState(PlanningInput input, List<int> grounded, List<Wish> waived)
     {
         var model = input.Model;
-        State = new ClusterState(input.Configuration(grounded))
+        State = new ClusterState(input.Configuration(grounded, waived))
         {
             Has = _ => false,
             PromotionScoreOf = (instance, node) => input[instance.Definition.Index, model.IdOf(node)].PromotionScore,

@@ -75,12 +75,13 @@ internal sealed class PlanningInput
 
     /// <summary>The resources and constraints that are in force, without the state of any node.</summary>
     /// <param name="grounded">Groups that must not migrate after all.</param>
-    public SchedulerInput Configuration(List<int>? grounded = null)
+    /// <param name="waived">Wishes that are not to count.</param>
+    public SchedulerInput Configuration(List<int>? grounded = null, List<Wish>? waived = null)
     {
         var configured = _cluster.IsStale ? StalePolicy.Restrict(Model.Input) : Model.Input;
         var locations = configured.Locations.ToList();
         foreach (var wish in Wishes)
-            foreach (var node in wish.Nodes)
+            foreach (var node in waived?.Contains(wish) == true ? NodeSet.Empty : wish.Nodes)
                 locations.Add(Model.LocationOf(wish, node));
         var definitions = Array.ConvertAll(Model.Groups, each => Define(each, grounded?.Contains(each.Index) == true));
         return configured with

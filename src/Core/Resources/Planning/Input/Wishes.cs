@@ -73,6 +73,12 @@ internal readonly struct Wishes(SchedulerModel model, Situation situation, Losse
             var (member, spared) = i < critical ? (-1, blocked) : (index, NodeSet.Empty);
             var before = situation is { IsStale: false, FailedBefore: { } bans } ? bans[index] : NodeSet.Empty;
             Ban(group, (table.BannedOn(index) | before) - spared, ReasonKind.Failures, id, member);
+            if (group.Members[i].LeavesAfterRepeatedFailures)
+            {
+                var failing = table.FailedOn(index, RepeatedFailures.Limit);
+                Ban(group, failing - spared, ReasonKind.RepeatedFailures, id, member);
+            }
+
             Ban(group, HeldByRivals(index) - spared, ReasonKind.Rival, id, member);
             if (group.CloneOptions is null && table.InvalidSays(index).Overlaps(members))
                 Ban(group, members, ReasonKind.Invalid, id, member);

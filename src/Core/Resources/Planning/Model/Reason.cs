@@ -26,6 +26,7 @@ internal enum ReasonKind : byte
     InstanceLimit,
     Ticket,
     Failures,
+    RepeatedFailures,
     Invalid,
     Health,
     Rule,

@@ -79,11 +79,14 @@ public sealed class ResourceTable
     }
 
     /// <summary>The nodes that count failures of the resource.</summary>
-    public NodeSet FailedOn(int resource)
+    public NodeSet FailedOn(int resource) => FailedOn(resource, times: 1);
+
+    /// <summary>The nodes that count at least so many failures of the resource.</summary>
+    internal NodeSet FailedOn(int resource, int times)
     {
         var nodes = NodeSet.Empty;
         for (var i = 0; i < _byNode.Length; i++)
-            if (_byNode[i] is { } statuses && statuses[resource].FailCount > 0)
+            if (_byNode[i] is { } statuses && statuses[resource].FailCount >= times)
                 nodes += new NodeId((byte)i);
         return nodes;
     }

@@ -1,0 +1,85 @@
+using System.CommandLine;
+using Ocf.Real;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary>
+/// <c>ocf resource create</c>. It asks the agent on this machine to check the parameters and to advise the timeouts.
+/// </summary>
+internal sealed class CreateResourceCommand(Argument<string[]> settings, Terminal terminal)
+{
+    private readonly Argument<string> _id = new("ID") { Description = "The name of the new resource" };
+    private readonly Argument<string> _agent = AgentArguments.Agent();
+    private readonly Option<string?> _agentRoot = AgentArguments.Root();
+
+    private readonly Option<bool> _unchecked = new("--unchecked")
+    {
+        Description = "Do not ask the agent of this machine whether the parameters are right",
+    };
+
+    private readonly Option<string?> _group = new("--group")
+    {
+        Description = "Make it the last member of this group, which may be new",
+        HelpName = "ID",
+    };
+
+    private readonly Option<bool> _disabled = new("--disabled")
+    {
+        Description = "Do not start it until 'ocf resource enable'",
+    };
+
+    public Command Create() => EditCommand
+        .Create(
+            "create", "Add a resource to the cluster, and start it", [_id, _agent, settings], terminal, ReadAsync,
+            _unchecked)
+        .With(_agentRoot, _unchecked, _group, _disabled, new MayExistOption());
+
+    private async ValueTask<(FileEdit Edit, string? Subject)> ReadAsync(ParseResult parsed)
+    {
+        var id = parsed.GetRequiredValue(_id);
+        var words = parsed.GetValue(settings) ?? [];
+        var isUnchecked = parsed.GetValue(_unchecked);
+        var checksParameters = !isUnchecked && !parsed.GetValue<bool>("--force");
+        using var bench = new AgentBench(parsed.GetValue(_agentRoot));
+        var described = await DescribeAsync(bench, parsed.GetRequiredValue(_agent), checksParameters, isUnchecked);
+        var agent = described?.Agent.ToString() ?? parsed.GetRequiredValue(_agent);
+        if (checksParameters && described is { Agent.IsService: false })
+        {
+            var parameters = AgentArguments.Read([.. words.TakeWhile(each => each.Contains('='))]);
+            AgentArguments.Check(described, parameters, terminal);
+        }
+
+        if (parsed.GetValue<bool>("--dry-run")) terminal.MayAsk = false;
+        if (!isUnchecked) await ConfirmServiceAsync(bench, id, agent);
+        if (parsed.GetValue(_disabled)) words = [.. words, "meta", "target-role=Stopped"];
+        if (parsed.GetValue(_group) is { } group) words = [.. words, "group", group];
+        var timeouts = described is { Description: { } description }
+            ? AdvisedTimeouts.ForNewResource(described.Agent, description)
+            : [];
+        return (new CreateResource(id, agent, words) { AdvisedTimeouts = [.. timeouts] }, id);
+    }
+
+    /// <summary>
+    /// A mistyped unit would stop the group that it joins. It is not refused, because it may be meant for other nodes.
+    /// </summary>
+    private async Task ConfirmServiceAsync(AgentBench bench, string id, string agent)
+    {
+        if (AgentName.TryParse(agent) is not { IsService: true } service) return;
+        var run = await bench.RunAsync(new AgentInvocation(service, id, "validate-all", AgentBench.UsualTimeout));
+        if (!run.HasExited(AgentVerdict.NotInstalled)) return;
+        var harm = $"not start it on this node ({run}), and stop its group if no other node can";
+        Previews.Confirm($"create {id}", [new Consequence(Consequence.Outage, harm, IsHarmful: true)], terminal);
+    }
+
+    /// <summary>Asks the agent of this machine for its meta-data. Null if it is missing and not needed.</summary>
+    private static async Task<DescribedAgent?> DescribeAsync(
+        AgentBench bench, string agent, bool checksParameters, bool isUnchecked)
+    {
+        var whole = AgentName.TryParse(agent);
+        if (checksParameters || (whole is null && !isUnchecked))
+            return await AgentArguments.DescribeAsync(bench, agent);
+        return whole is null || bench.WhyNotRunnable(whole) is not null ? null : await bench.DescribeAsync(whole);
+    }
+}

@@ -1,0 +1,86 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>What a check has found wrong with the plug of one node.</summary>
+internal readonly record struct PlugProblem(NodeId Target, string Text)
+{
+    /// <summary>The device calls a running node off, which is also true of a node that has just lost power.</summary>
+    public bool IsReportedOff { get; init; }
+}
+
+/// <summary>
+/// One check of a fence device: it is asked for the state of several plugs, one after another, because many devices
+/// accept only one session at a time.
+/// </summary>
+/// <param name="view">The view in which the check has begun.</param>
+internal sealed class PlugCheck(FencingDevice device, IReadOnlyList<NodeId> targets, View view)
+{
+    private readonly List<PowerReply> _replies = [];
+
+    public FencingDevice Device => device;
+
+    /// <summary>The client that has asked for a test; null for a periodic check.</summary>
+    public ClientCall? Client { get; init; }
+
+    /// <summary>The member that has asked for its own plug, and the id of its request.</summary>
+    public (NodeId Node, long Id)? Requester { get; init; }
+
+    /// <summary>The nodes for which the device has been asked.</summary>
+    public IEnumerable<NodeId> Asked => targets.Take(_replies.Count);
+
+    /// <summary>A device that does not answer would take its whole timeout for each further plug.</summary>
+    public bool HasTimedOut => _replies is [.., { Outcome: PowerOutcome.Unknown }];
+
+    /// <summary>Null when the check has ended.</summary>
+    public NodeId? NextTarget => HasTimedOut || _replies.Count == targets.Count ? null : targets[_replies.Count];
+
+    public static string SaysOff(string node) => $"it says that {node} is off,";
+
+    public void Add(PowerReply reply) => _replies.Add(reply);
+
+    /// <param name="present">The members and remote nodes of the current view.</param>
+    public List<PlugProblem> FindProblems(NodeSet present, ClusterConfiguration configuration) =>
+    [
+        .. from answer in Asked.Zip(_replies, (target, reply) => (target, reply))
+           let text = Judge(answer.target, answer.reply, present, configuration.NameOf(answer.target))
+           where text != ""
+           select new PlugProblem(answer.target, text) { IsReportedOff = answer.reply.Outcome == PowerOutcome.Off },
+    ];
+
+    /// <summary>One text for all problems; empty for none. It names the plugs unless all have failed alike.</summary>
+    /// <param name="asked">The number of plugs that were checked.</param>
+    public static string Describe(IReadOnlyList<PlugProblem> problems, int asked, ClusterConfiguration configuration)
+    {
+        // A text that begins with "off" is withdrawn when that node is lost, so the other problems come first.
+        var texts =
+            from problem in problems
+            orderby problem.IsReportedOff
+            group problem by problem.Text into same
+            let names = string.Join(", ", same.Select(each => configuration.NameOf(each.Target)))
+            select same.Count() == asked || same.First().IsReportedOff ? same.Key : $"for {names}: {same.Key}";
+        return Shorten(string.Join("; ", texts));
+    }
+
+    /// <summary>The limit of a message counts bytes, and a character takes up to three.</summary>
+    private static string Shorten(string text)
+    {
+        const int longest = FenceEntry.MaxText / 3;
+        if (text.Length <= longest) return text;
+        return text[..(char.IsLowSurrogate(text[longest]) ? longest - 1 : longest)];
+    }
+
+    private string Judge(NodeId target, PowerReply reply, NodeSet present, string name) => reply.Outcome switch
+    {
+        PowerOutcome.On when device.IsPoisonPill && reply.Reader < view.IncarnationOf(target) =>
+            $"{name} has not registered on this disk; make 'disk' name the same one on all nodes",
+        PowerOutcome.On => "",
+        // A member may have yet to get its storage back.
+        PowerOutcome.Off when !present.Contains(target) || device.LeavesPower => "",
+        PowerOutcome.Off => $"{SaysOff(name)} which is a member, so it may fence another node instead",
+        _ => reply.Reason == "" ? "no reason given" : reply.Reason,
+    };
+}

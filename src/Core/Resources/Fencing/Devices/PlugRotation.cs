@@ -1,0 +1,32 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Chooses the plugs for the periodic checks of one node. A check is short, so that it rarely delays a fencing on a
+/// device with one session. Each node begins with the nodes after itself, so the first checks of all members together
+/// cover every plug.
+/// </summary>
+internal sealed class PlugRotation(NodeId self)
+{
+    /// <summary>The most plugs in one check, besides those that have failed the last one.</summary>
+    public const int PlugsPerCheck = 4;
+
+    // Both by the id of the device.
+    private readonly SortedDictionary<string, NodeId> _lastAsked = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, NodeSet> _failed = new(StringComparer.Ordinal);
+
+    /// <summary>A plug that has failed is checked each time, or the next good plug would end the warning.</summary>
+    public NodeId[] Choose(FencingDevice device, NodeSet targets)
+    {
+        var last = _lastAsked.GetValueOrDefault(device.Id, self);
+        NodeId[] next =
+            [.. targets.Select(each => each).OrderBy(each => each.Index <= last.Index).Take(PlugsPerCheck)];
+        if (next.Length > 0) _lastAsked[device.Id] = next[^1];
+        return [.. (_failed.GetValueOrDefault(device.Id) & targets).Select(each => each).Union(next)];
+    }
+
+    public void NoteResult(FencingDevice device, IEnumerable<PlugProblem> problems) =>
+        _failed[device.Id] = problems.Aggregate(NodeSet.Empty, (nodes, each) => nodes + each.Target);
+}

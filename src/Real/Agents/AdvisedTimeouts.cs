@@ -1,0 +1,32 @@
+using Ocf.Resources;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// The timeouts that an agent asks for in its meta-data. For a systemd unit these follow from the unit's own limits.
+/// </summary>
+internal static class AdvisedTimeouts
+{
+    /// <summary>As with pcs. A unit's limit applies to each step of a stop, so a short one needs room.</summary>
+    private static readonly TimeSpan OfNewService = TimeSpan.FromSeconds(100);
+
+    /// <summary>The options that a new resource needs raised above their defaults, with their values.</summary>
+    public static IEnumerable<(string Option, TimeSpan Timeout)> ForNewResource(AgentName name, AgentDescription agent)
+    {
+        var defaults = ResourceOptions.DefaultsOf(name.ToString());
+        foreach (var option in ResourceOptions.Operations.Options)
+        {
+            if (option.Type is not DurationType type || type.TimeoutOf.Max(agent.TimeoutOf) is not { } advised)
+                continue;
+            if (name.IsService && advised < OfNewService) advised = OfNewService;
+            if (advised > (TimeSpan)option.Get(defaults)) yield return (option.Name, advised);
+        }
+    }
+
+    /// <summary>The timeout that the agent asks for a stop, if the resource allows less; else null.</summary>
+    public static TimeSpan? UnmetForStop(Resource resource, AgentDescription agent)
+    {
+        TimeSpan?[] advised = [agent.TimeoutOf("stop"), resource.IsPromotable ? agent.TimeoutOf("demote") : null];
+        return advised.Max() is { } longest && longest > resource.StopTimeout ? longest : null;
+    }
+}

@@ -1,0 +1,52 @@
+using System.Text.RegularExpressions;
+using Ocf.Hosting;
+using Ocf.Resources;
+
+namespace Ocf.Real;
+
+/// <summary>Interprets how a fence agent has ended (FenceAgentAPI).</summary>
+internal static partial class FenceResults
+{
+    private const int StatusOff = 2;
+
+    /// <param name="variables">The environment of the agent, whose values its message must not show.</param>
+    public static PowerReply ToReply(
+        PowerCall call, FenceStep step, ChildResult result, IReadOnlyList<KeyValuePair<string, string>> variables)
+    {
+        switch (result.End)
+        {
+            case ChildEnd.TimedOut:
+                return new(call.Id, PowerOutcome.Unknown, "the device did not answer in time");
+            case ChildEnd.Signalled:
+                return new(call.Id, PowerOutcome.Unknown, $"the fence agent was ended by signal {result.Code}");
+            case ChildEnd.NotStarted:
+                return new(call.Id, PowerOutcome.Failed, result.LastWord);
+        }
+
+        if (result.Code == 0)
+            return new(call.Id, call.Action == PowerAction.Off ? PowerOutcome.Off : PowerOutcome.On, "");
+        if (result.Code == StatusOff && call.Action is PowerAction.Status or PowerAction.Check && !step.IsStateless)
+        {
+            if (StatusLine().IsMatch(result.Output)) return new(call.Id, PowerOutcome.Off, "");
+            if (!HasComplained(call, result)) return new(call.Id, PowerOutcome.Off, "") { IsBareExitCode = true };
+        }
+
+        var message = ParameterMask.Apply(result.LastWord, [.. call.Device.Parameters, .. variables]);
+        return new(call.Id, PowerOutcome.Failed, $"exit code {result.Code}{(message == "" ? "" : $": {message}")}");
+    }
+
+    /// <summary>
+    /// The API defines no output, so an agent may log to standard error while it reports "off". That must not fail a
+    /// fencing or an unfencing. A check of a power switch can afford to be strict, because nothing waits for it.
+    /// </summary>
+    private static bool HasComplained(PowerCall call, ChildResult result) =>
+        ErrorWord().IsMatch($"{result.Output}\n{result.Error}")
+        || (call is { Action: PowerAction.Check, Device.LeavesPower: false } && result.Error.Trim() != "");
+
+    /// <summary>What all agents of the fence-agents project print for a plug that is off.</summary>
+    [GeneratedRegex(@"^Status: OFF\s*$", RegexOptions.Multiline | RegexOptions.IgnoreCase)]
+    private static partial Regex StatusLine();
+
+    [GeneratedRegex(@"\b(error|failed|usage)\b", RegexOptions.IgnoreCase)]
+    private static partial Regex ErrorWord();
+}
