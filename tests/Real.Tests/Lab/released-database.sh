@@ -26,6 +26,17 @@ toggle_births() {
     done
 }
 
+# From 0.4.0 on the agent remembers the birth and the inode of the folder "base", and unpacking changes both.
+renew_folder_identities() {
+    for file in "$folder"/n?"$data.ocf/parts"; do
+        [ -e "$file" ] || continue
+        base=${file%.ocf/parts}/base
+        birth=$(LC_ALL=C stat -c %.9W "$base")
+        nanoseconds=$((1${birth#*.} - 1000000000))
+        sed -i "s/^base .*/base $(((${birth%.*} << 32) + nanoseconds)) $(stat -c %i "$base")/" "$file"
+    done
+}
+
 # The database has had a switchover, and its last rows are only in the WAL when all machines lose power.
 record() {
     install_postgresql
@@ -47,6 +58,7 @@ resume() {
     tar -xf "$archive" -C "$folder"
     data=/$(cd "$folder/n1" && echo var/lib/postgresql/*/main)
     toggle_births
+    renew_folder_identities
     # A new copy has new files, so a second link to an old one shows it, whatever the agent logs.
     for each in $numbers; do ln "$folder/n$each$data/base/1/1259" "$folder/original-$each"; done
     switch_all_on

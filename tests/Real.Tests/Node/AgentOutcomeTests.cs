@@ -44,7 +44,7 @@ public sealed class AgentOutcomeTests : ChangingCluster
         string[] create = ["resource", "create", "--agents", Folder.At("a/ocf"), "--may-exist"];
         await RunAsync([.. create, "db", "ocf:test:probe", "state=db", "op", "start", "timeout=30s"]);
         Assert.Equal(
-            "id: db\nagent: \"ocf:test:probe\"\nparams: {state: db}\nstart-timeout: 30s\nstop-timeout: 90s\n",
+            "id: db\nagent: \"ocf:test:probe\"\nparams:\n  state: db\nstart-timeout: 30s\nstop-timeout: 90s\n",
             await RunAsync("resource", "config", "db"));
         // The same command of an earlier release has left the default timeouts.
         Assert.StartsWith("no difference", await RunAsync([.. create, "web", "ocf:test:probe", "state=web"]));
@@ -58,10 +58,12 @@ public sealed class AgentOutcomeTests : ChangingCluster
     public async Task The_first_probe_after_a_restart_gets_the_attributes_that_exist()
     {
         var answers = Folder.At("answers");
-        Install($"[ $1 != monitor ] || crm_attribute --name primary --query --quiet >> {answers} 2>&1");
+        Install($"""
+            [ $1 != start ] || crm_attribute --name primary --update a
+            [ $1 != monitor ] || crm_attribute --name primary --query --quiet >> {answers} 2>&1
+            """);
         var text = Text("a", "web", Network + 2).Replace(":still", ":probe");
         await StartAsync("a", text);
-        await Shell.OutputAsync($"OCF_SOCKET={Socket} {Folder.At("a/data/agents/sbin/crm_attribute")} -n primary -v a");
         await RunAsync("node", "maintenance");
         Nodes["a"].Kill();
         await Nodes["a"].EndAsync(90);

@@ -117,9 +117,9 @@ public sealed class SurvivalTests
     public void A_device_is_not_blamed_for_finding_a_dying_node_off()
     {
         var trial = Settle($"nodes: [n1, n2, n3, n4, n5], {Pdu}, {App}");
-        trial["n2"].PowerOff("fails");
+        trial["n4"].PowerOff("fails");
         var tested = Assert.IsType<DeviceTested>(Assert.Single(trial.Call(trial["n1"], new TestDevices(""))));
-        Assert.Contains("n2 is off", tested.Problem);
+        Assert.Contains("n4 is off", tested.Problem);
         trial.Run(TimeSpan.FromSeconds(8));
         Assert.Equal("", trial["n3"].Stack?.Of<IFenceDevices>().Health[0].Problem);
         AssertComesTrue(trial, "");
