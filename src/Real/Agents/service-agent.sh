@@ -49,14 +49,17 @@ pause_or_fail() {
 
 # Reads the properties of the unit. Returns 1 if systemd does not answer, as while it re-executes after an update.
 read_unit() {
-    state='' job='' start_limit='' stop_limit=''
+    state='' job='' start_limit='' stop_limit='' stop_commands=0
     properties=$(systemctl show --property=LoadState,ActiveState,SubState,Result,Job,InvocationID,ControlGroup \
         --property=Type,RemainAfterExit,SendSIGKILL,ExecMainStatus,TimeoutStartUSec,TimeoutStopUSec,TimeoutUSec \
+        --property=ExecStop,ExecStopPost,CollectMode,ConditionResult,ConsistsOf,Wants,Requires,Triggers,TriggeredBy \
         -- "$unit" 2> /dev/null) || return 1
     IFS='
 '
     for property in $properties; do
         value=${property#*=}
+        # In a list of units, systemctl quotes each name that has a backslash.
+        case $value in *'"'*) value=$(printf '%s' "$value" | sed 's/"//g; s/\\\\/\\/g') ;; esac
         case $property in
         LoadState=*) load_state=$value ;;
         ActiveState=*) state=$value ;;
@@ -72,6 +75,14 @@ read_unit() {
         TimeoutStartUSec=*) start_limit=$value ;;
         TimeoutStopUSec=*) stop_limit=$value ;;
         TimeoutUSec=*) start_limit=$value stop_limit=$value ;;
+        ExecStop=?* | ExecStopPost=?*) stop_commands=$((stop_commands + 1)) ;;
+        CollectMode=*) collect_mode=$value ;;
+        ConditionResult=*) condition_met=$value ;;
+        ConsistsOf=*) consists_of=$value ;;
+        Wants=*) wants=$value ;;
+        Requires=*) requires=$value ;;
+        Triggers=*) triggers=$value ;;
+        TriggeredBy=*) triggered_by=$value ;;
         esac
     done
     unset IFS
@@ -104,24 +115,67 @@ run_systemctl() {
     complaint=
 }
 
-# systemd must not restart the unit without the cluster's knowledge, nor stop it at shutdown before the node has. The
-# drop-in is in /run, so a boot removes it.
-install_dropin() {
-    [ -w /run/systemd/system ] && [ ! -e "$dropin" ] || return 0
+# write_dropin FILE LINE...: the drop-ins are in /run, so a boot removes them.
+write_dropin() {
+    file=$1
+    shift
+    [ -w /run/systemd/system ] && [ ! -e "$file" ] || return 0
     (
         umask 022
-        mkdir -p "$folder" && {
-            printf '# Written by Ocf, and removed when it stops this unit.\n[Unit]\nBefore=ocf.service\n'
-            case $unit in *.service) printf '[Service]\nRestart=no\n' ;; esac
-        } > "$dropin.new"
-    ) && mv "$dropin.new" "$dropin" && run_systemctl daemon-reload && return 0
-    rm -f "$dropin"
+        mkdir -p "$folder" &&
+            printf '%s\n' '# Written by Ocf, and removed when it stops this unit.' "$@" > "$file.new"
+    ) && mv "$file.new" "$file" && run_systemctl daemon-reload && return 0
+    rm -f "$file"
     return 1
 }
 
-remove_dropin() {
-    [ -e "$dropin" ] && rm "$dropin" || return 0
-    run_systemctl daemon-reload
+# remove_dropins FILE...
+remove_dropins() {
+    removed=
+    for file; do
+        [ -e "$file" ] && rm "$file" && removed=$file
+    done
+    [ -z "$removed" ] || run_systemctl daemon-reload
+}
+
+# systemd must not restart the unit without the cluster's knowledge, nor stop it at shutdown before the node has.
+install_dropin() {
+    case $unit in
+    *.service) write_dropin "$dropin" '[Unit]' Before=ocf.service '[Service]' Restart=no ;;
+    *) write_dropin "$dropin" '[Unit]' Before=ocf.service ;;
+    esac
+}
+
+# Prints the units that end with this one: those with PartOf, and the service that holds a socket open.
+list_parts() {
+    case $unit in
+    *.socket) printf '%s\n' "$consists_of $triggers" ;;
+    *) printf '%s\n' "$consists_of" ;;
+    esac
+}
+
+# A target or a oneshot service, such as Debian's postgresql.service, may only stand for others, which do the work.
+# Prints the parts that it starts.
+list_workers() {
+    [ "${unit##*.}" = target ] || [ "$type" = oneshot ] || return 0
+    for part in $consists_of; do
+        case " $wants $requires " in *" $part "*) printf '%s\n' "$part" ;; esac
+    done
+}
+
+switch_to_unit() {
+    visited="$visited $unit"
+    unit=$1 name=$1 cgroup='' type=''
+    await_unit
+}
+
+# for_each_unit UNITS FUNCTION: runs the function on each unit, in a subshell that has the properties of that unit.
+# Units that are being visited already are skipped, because units can be parts of each other.
+for_each_unit() {
+    for other in $1; do
+        case " $visited $unit " in *" $other "*) continue ;; esac
+        (switch_to_unit "$other" && "$2") || exit
+    done
 }
 
 # Whether the control group of a service has a process. The root differs between cgroup v2, hybrid and v1 systems.
@@ -154,14 +208,26 @@ seconds_of() {
     echo "$total"
 }
 
-# Prints the timeout that lets systemd reach that limit of the unit, and act on it.
+# Prints the timeout that lets systemd take that many seconds, and act afterwards.
 advise_timeout() {
-    seconds=$(seconds_of "$1")
-    if [ -n "$seconds" ]; then echo $((seconds + TIMEOUT_MARGIN)); else echo $USUAL_TIMEOUT; fi
+    if [ -n "$1" ]; then echo $(($1 + TIMEOUT_MARGIN)); else echo $USUAL_TIMEOUT; fi
+}
+
+# Prints how long systemd lets the stop of the unit take, with its slowest part; nothing if it has no limit. The limit
+# applies to each stop command, and once more between SIGTERM and SIGKILL.
+print_stop_seconds() {
+    own=$(seconds_of "$stop_limit")
+    parts=$(for_each_unit "$(list_parts)" print_stop_seconds | sort -n | tail -n 1)
+    [ -z "$own$parts" ] || echo $((${own:-0} * (stop_commands + 1) + ${parts:-0}))
 }
 
 print_meta_data() {
-    if [ "$class" != systemd ] || ! read_unit || [ "$load_state" != loaded ]; then start_limit='' stop_limit=''; fi
+    start_seconds='' stop_seconds=''
+    if [ "$class" = systemd ] && read_unit && [ "$load_state" = loaded ]; then
+        start_seconds=$(seconds_of "$start_limit")
+        stop_seconds=$(print_stop_seconds)
+    fi
+
     cat << END
 <resource-agent name="$class">
   <version>1.1</version>
@@ -169,8 +235,8 @@ print_meta_data() {
   <shortdesc lang="en">A service of the system ($class)</shortdesc>
   <parameters/>
   <actions>
-    <action name="start" timeout="$(advise_timeout "$start_limit")s"/>
-    <action name="stop" timeout="$(advise_timeout "$stop_limit")s"/>
+    <action name="start" timeout="$(advise_timeout "$start_seconds")s"/>
+    <action name="stop" timeout="$(advise_timeout "$stop_seconds")s"/>
     <action name="monitor" timeout="${USUAL_TIMEOUT}s" interval="60s"/>
     <action name="meta-data" timeout="5s"/>
   </actions>
@@ -178,8 +244,16 @@ print_meta_data() {
 END
 }
 
+# A node that stopped its own unit would do so again after each start, and no command could reach it.
+refuse_own_unit() {
+    if [ "$unit" = ocf.service ] || { [ -n "$cgroup" ] && sed 's,$,/,' /proc/self/cgroup | grep -qF ":$cgroup/"; }; then
+        not_installed "$name runs the cluster node itself"
+    fi
+}
+
 require_unit() {
     await_unit
+    refuse_own_unit
     case $load_state in
     not-found) not_installed "systemd knows no service $name" ;;
     masked) not_installed "$name is masked" ;;
@@ -196,12 +270,64 @@ explain_end() {
     esac
 }
 
+# A worker that is inactive without having failed may be a oneshot service, or have an unmet condition.
+check_worker_runs() {
+    is_down || return 0
+    [ "$state" != failed ] || fail "$(explain_end)"
+    if [ "${unit##*.}" = service ] && [ "$type" != oneshot ] && [ "$condition_met" = yes ]; then
+        fail "$name has ended"
+    fi
+}
+
+check_worker_is_down() { is_down || fail "its part $name is $state"; }
+
+await_job() {
+    while [ -n "$job" ]; do
+        pause_or_fail "$name stays $state"
+        await_unit
+    done
+}
+
+reset_failure() { [ "$state" != failed ] || run_systemctl reset-failed -- "$unit"; }
+
+# A socket, timer or path would start the service again after its stop. The next start on this node restores them.
+stop_trigger() {
+    is_down && return 0
+    if [ -w /run/systemd/system ]; then
+        [ -d "$folder" ] || mkdir -m 755 "$folder"
+        printf '%s\n' "$unit" >> "$stopped_triggers"
+    fi
+
+    stop_and_await
+}
+
+restore_triggers() {
+    [ -e "$stopped_triggers" ] || return 0
+    while read -r trigger; do
+        run_systemctl start -- "$trigger"
+    done < "$stopped_triggers"
+    rm -f "$stopped_triggers"
+}
+
+# A trigger that is a resource itself has not failed while it waits for the next start of its service.
+is_waiting_for_service() {
+    [ "$state" = inactive ] && [ -e "$dropin" ] || return 1
+    for service in $triggers; do
+        grep -qsxF -- "$unit" "/run/systemd/system/$service.d/${stopped_triggers##*/}" && return 0
+    done
+    return 1
+}
+
 start_unit() {
     require_unit
     # The cluster counts the failures. The unit's own start limit would refuse the start after a cleanup.
-    [ "$state" != failed ] || run_systemctl reset-failed -- "$unit"
+    reset_failure
+    workers=$(list_workers)
+    for_each_unit "$workers" reset_failure
     rm -f "$stop_marker"
+    remove_dropins "$keep_failure_dropin"
     install_dropin || fail "cannot install $dropin"
+    restore_triggers
     if ! run_systemctl start -- "$unit"; then
         [ "$state" = failed ] && [ "${main_status:-0}" != 0 ] || fail "$complaint"
         fail "$(explain_end)"
@@ -210,13 +336,15 @@ start_unit() {
     await_unit
     [ "$state:$type:$remains" != inactive:oneshot:no ] || fail "$name ends at once; give it RemainAfterExit=yes"
     started=$invocation
+    for_each_unit "$workers" await_job
     read_clock
     settled=$((now + SETTLE_TIME))
     while :; do
         case $state in active | reloading | refreshing) ;; *) fail "$(explain_end)" ;; esac
         [ "$invocation" = "$started" ] || fail "$name has ended, and systemd has restarted it"
+        for_each_unit "$workers" check_worker_runs
         # Only a service with a running process can die.
-        [ "${unit##*.}" = service ] && [ "$substate" != exited ] || return 0
+        [ -n "$workers" ] || { [ "${unit##*.}" = service ] && [ "$substate" != exited ]; } || return 0
         has_time_left && [ "$now" -lt "$settled" ] || return 0
         sleep 0.25
         await_unit
@@ -246,12 +374,9 @@ end_processes() {
     done
 }
 
-stop_unit() {
-    await_unit
-    substate_before=$substate
-    if [ "$substate" = exited ] && [ -w "$folder" ]; then touch "$stop_marker"; fi
-    # With the drop-in a stop would wait for the stop job of ocf.service, which waits for this agent.
-    remove_dropin
+# Stops the unit and its parts. systemctl does not wait for the parts.
+stop_and_await() {
+    parts=$(list_parts)
     run_systemctl stop -- "$unit"
     await_unit
     until is_down; do
@@ -260,14 +385,36 @@ stop_unit() {
         await_unit
     done
     end_processes
+    for_each_unit "$parts" stop_and_await
+    return 0
+}
+
+stop_unit() {
+    await_unit
+    refuse_own_unit
+    substate_before=$substate
+    if [ "$substate" = exited ] && [ -w "$folder" ]; then touch "$stop_marker"; fi
+    # systemd would forget this unit at once, and with it that its ExecStop has failed.
+    if [ "$substate:$collect_mode" = exited:inactive-or-failed ]; then
+        write_dropin "$keep_failure_dropin" '[Unit]' CollectMode=inactive
+    fi
+
+    # With the drop-in a stop would wait for the stop job of ocf.service, which waits for this agent.
+    remove_dropins "$dropin" "$former_dropin"
+    for_each_unit "$triggered_by" stop_trigger
+    stop_and_await
+    await_unit
+    is_down || fail "$name was started again during its stop"
     check_stop_command "$substate_before"
     rm -f "$stop_marker"
+    remove_dropins "$keep_failure_dropin"
     rmdir "$folder" 2> /dev/null
     return 0
 }
 
 monitor_unit() {
     await_unit
+    refuse_own_unit
     until [ "$state" = active ] || is_down; do
         case $substate in auto-restart*) fail "$name has ended, and systemd is about to restart it" ;; esac
         # It may run, and must not be started elsewhere. But a unit that stays in a passing state serves nobody.
@@ -277,10 +424,13 @@ monitor_unit() {
     if [ "$state" = active ]; then
         # The cluster may have adopted it. A missing drop-in is no reason for a recovery.
         install_dropin
+        for_each_unit "$(list_workers)" check_worker_runs
         return 0
     fi
 
+    ! is_waiting_for_service || return 0
     ! has_processes || fail "$name is $state, but processes of it are left"
+    for_each_unit "$(list_workers)" check_worker_is_down
     check_stop_command
     [ "$state" != failed ] || echo "ocf-exit-reason:$(explain_end)" >&2
     return 7
@@ -290,7 +440,11 @@ run_unit_action() {
     command -v systemctl > /dev/null || not_installed "systemctl is not installed"
     case $unit in @* | *@."${unit##*.}") not_installed "$name is a template; name an instance, such as web@one" ;; esac
     folder=/run/systemd/system/$unit.d
-    dropin=$folder/50-ocf.conf
+    # The last drop-in by name wins, and 'systemctl edit' writes override.conf. Releases up to 0.4.0 wrote the former.
+    dropin=$folder/zz-ocf.conf
+    former_dropin=$folder/50-ocf.conf
+    keep_failure_dropin=$folder/zz-ocf-stopping.conf
+    stopped_triggers=$folder/ocf-stopped-triggers
     stop_marker=$folder/ocf-stopping
     case $action in
     start) start_unit ;;
@@ -348,7 +502,8 @@ is_redirected_to_systemd() {
     [ "$load_state" != not-found ]
 }
 
-cgroup='' type='' remains='' main_status='' result=''
+cgroup='' type='' remains='' main_status='' result='' collect_mode='' condition_met='' visited=''
+consists_of='' wants='' requires='' triggers='' triggered_by=''
 read_clock
 deadline=$((now + ${OCF_RESKEY_CRM_meta_timeout:-100000} / 10))
 if [ "$class" = service ]; then

@@ -11,6 +11,9 @@ public sealed class SystemdFailoverTests
     [Fact]
     public Task A_unit_that_keeps_dying_or_cannot_run_moves_and_leaves_no_process() => RunAsync("dying");
 
+    [Fact]
+    public Task The_parts_and_the_socket_of_a_unit_end_with_it() => RunAsync("parts");
+
     [Fact, ReleaseOnly]
     public Task A_unit_that_does_not_stop_starts_elsewhere_only_after_fencing() => RunAsync("fencing");
 

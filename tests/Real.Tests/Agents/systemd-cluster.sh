@@ -254,9 +254,59 @@ trial_timeouts() {
     eventually ocf b status -o oneline
 
     inside a "$program" resource create slow systemd:slow --socket "$PWD/a/socket"
-    ocf b config show | grep 'stop-timeout: 310s' || fail "$(ocf b config show)"
+    ocf b config show | grep 'stop-timeout: 610s' || fail "$(ocf b config show)"
     ocf b resource move slow --timeout 180
     holds 'running(slow) and failcount(slow) == 0'
+    nothing_is_fenced
+}
+
+# What systemd starts and stops along with a unit belongs to the resource.
+trial_parts() {
+    local slow=('ExecStart=/bin/sleep infinity' 'ExecStop=/bin/sleep 5')
+    unit 'a b' app.target 'Wants=worker@a\x2db.service'
+    unit 'a b' worker@.service PartOf=app.target '[Service]' "${slow[@]}"
+    resource app app.target
+    unit 'a b' db.service Wants=server.service '[Service]' Type=oneshot RemainAfterExit=yes ExecStart=/bin/true
+    unit 'a b' server.service PartOf=db.service '[Service]' "${slow[@]}"
+    resource db db
+    unit 'a b' echo.socket '[Socket]' ListenStream=127.0.0.1:7777
+    service 'a b' echo 'ExecStop=/bin/sleep 3' "ExecStart=/usr/bin/python3 -c 'import socket; s = socket.socket(fileno=3); \
+[s.accept()[0].close() for _ in iter(int, 1)]'"
+    echo "  - {id: served, prefer: {a: 10}, group: [{id: socket, agent: 'systemd:echo.socket', monitor: 1s}," \
+        "{id: echo, agent: 'systemd:echo', monitor: 1s}]}" >> cluster.yaml
+    service 'a b' edited 'ExecStart=/bin/sleep infinity'
+    unit 'a b' edited.service.d/override.conf '[Service]' Restart=always
+    resource edited edited
+    unit 'a b' forgotten.service CollectMode=inactive-or-failed '[Service]' Type=oneshot RemainAfterExit=yes \
+        ExecStart=/bin/true ExecStop=/bin/false
+    resource forgotten forgotten 'on-fail: {stop: block}'
+    resource itself ocf
+    start_cluster
+    holds 'owner(app) == a and owner(db) == a and owner(served) == a and owner(edited) == a and owner(forgotten) == a'
+    eventually shows b 'ocf runs the cluster node itself'
+
+    ocf b resource move app b
+    if has_process a 'worker@*.service'; then fail 'the part of the target is left on a'; fi
+    has_process b 'worker@*.service' || fail 'the part of the target does not run on b'
+    ocf b resource move db b
+    if has_process a server.service; then fail 'the part of the oneshot service is left on a'; fi
+    inside b kill -9 "$(main_pid b server)"
+    holds 'failcount(db) == 1 and running(db) and stable'
+    has_process b server.service || fail 'the part that died was not started again'
+
+    inside a bash -c 'while :; do (: < /dev/tcp/127.0.0.1/7777); sleep 0.05; done' 2> /dev/null &
+    ocf b resource restart echo
+    is_active a echo.socket || fail 'the socket was not restored'
+    ocf b resource move served b
+    if has_process a echo.service; then fail 'a client has started the service again on a'; fi
+    holds 'failcount(served) == 0'
+
+    inside a kill -9 "$(main_pid a edited)"
+    holds 'failcount(edited) == 1'
+
+    if ocf b resource move forgotten b > moved 2>&1; then fail 'a failed ExecStop counts as a stop'; fi
+    grep 'the stop of forgotten on a has failed' moved || fail "$(cat moved)"
+    if is_active b forgotten; then fail 'it was started beside its failed stop'; fi
     nothing_is_fenced
 }
 
@@ -268,6 +318,7 @@ trial_full_disk() {
     cat /dev/zero > a/data/filler 2> /dev/null || :
     power_on a b
     # By default systemd gives up after five starts.
+    # shellcheck disable=SC2329
     has_restarted_often() { [ "$(inside a systemctl show ocf --value --property=NRestarts)" -gt 6 ]; }
     eventually has_restarted_often
     rm a/data/filler

@@ -35,7 +35,11 @@ internal static class MoveCheck
             return $"it runs on {cluster.NameOf(held.Lowest)}, which is in maintenance";
         var bans = Explanations.Of(atRest).BansOn(group, isAway ? cluster.AllNodes - node : NodeSet.Of(node));
         if (string.Join("; ", bans) is not "" and var why) return why;
+        if (group.Members.FirstOrDefault(member => !StuckOn(member).IsEmpty) is { } stuck && group.CloneOptions is null)
+            return $"the stop of {stuck.Id} on {cluster.NameOf(StuckOn(stuck).Lowest)} has failed; see 'ocf why {id}'";
         var place = isAway ? "another node" : cluster.NameOf(node);
         return $"it cannot {(group.IsPromotable && !isAway ? "be promoted" : "start")} on {place}; see 'ocf why {id}'";
+
+        NodeSet StuckOn(Resource member) => atRest.Table.In(member.Index, ResourceState.StopFailed);
     }
 }
