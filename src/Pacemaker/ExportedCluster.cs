@@ -16,7 +16,7 @@ internal static class ExportedCluster
         var options = SettingList.Of(cluster).All
             .Where(each => each.Path.StartsWith("properties.", StringComparison.Ordinal))
             .Select(each => (Name: each.Path.Split('.')[1], each.Value))
-            .Where(each => each.Name is not ("fencing-enabled" or "resource-stickiness"))
+            .Where(each => each.Name is not ("fencing-enabled" or "resource-stickiness" or "agent-environment"))
             .Select(each => each.Name == "fencing-timeout" ? ("stonith-timeout", each.Value) : each);
         var whole = input with
         {

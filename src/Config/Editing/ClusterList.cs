@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
@@ -24,13 +25,19 @@ public static class ClusterList
                {
                    YamlSequence list => string.Join(',', list.Items.OfType<YamlScalar>().Select(item => item.Value)),
                    YamlMapping pairs => string.Join(
-                       ' ', pairs.Entries.Select(pair => $"{pair.Key.Value}={pairs.TextOf(pair.Key.Value)}")),
+                       ' ', pairs.Entries.Select(pair => Describe(pair.Key.Value, pairs))),
                    var other => (other as YamlScalar)?.Value,
                }
                select new PropertyValue(
                    each.Name, value ?? $"{each.Value.GetProperty("default")}".ToLowerInvariant(), value is not null,
                    each.Value.GetProperty("description").GetString() ?? ""),
         ];
+
+        static string Describe(string name, YamlMapping pairs)
+        {
+            var value = pairs.TextOf(name) ?? "";
+            return $"{name}={(Secrets.IsSecret(name, value) ? Secrets.Masked : value)}";
+        }
     }
 
     /// <summary>The same keys and values as JSON; empty if the text is no YAML mapping.</summary>
@@ -38,9 +45,12 @@ public static class ClusterList
 
     /// <summary>The file with other values under <c>params</c>, without comments; null if it is no mapping.</summary>
     /// <param name="replace">Gets the name and the value of each parameter.</param>
-    public static string? WithParameters(string text, Func<string, string, string> replace)
+    public static string? WithParameters(string text, Func<string, string, string> replace) =>
+        Read(text) is { } file ? YamlWriter.Write(WithParameters(file, replace)) : null;
+
+    internal static YamlMapping WithParameters(YamlMapping file, Func<string, string, string> replace)
     {
-        return Read(text) is { } file ? YamlWriter.Write(InMapping(Settings(file), isParameter: false)) : null;
+        return InMapping(Settings(file), isParameter: false);
 
         // Whether an anchored value is a secret shows only where it is used.
         static YamlMapping Settings(YamlMapping root) =>

@@ -13,8 +13,7 @@ namespace Ocf.Pacemaker;
 internal sealed class ClusterExport
 {
     private const string OwnProperties =
-        "agent-environment.* client-sessions fence-loop-window fencing-disarmed initial-cluster-state routers "
-        + "sick-node-handover";
+        "client-sessions fence-loop-window fencing-disarmed initial-cluster-state routers sick-node-handover";
 
     private readonly List<string> _warnings = [];
 

@@ -53,6 +53,15 @@ public sealed class ExportCommandTests : IDisposable
         await Verify(remarks + back);
     }
 
+    [Fact, Needs(Need.Pacemaker)]
+    public async Task The_environment_of_agents_is_named_as_lost_and_its_values_are_not_written()
+    {
+        var (_, remarks) = await RoundTripAsync(
+            Head + "properties: {fencing-enabled: false, agent-environment: {PGPASSWORD: sesame}}");
+        Assert.Contains("PGPASSWORD", remarks);
+        Assert.DoesNotContain("sesame", remarks + await File.ReadAllTextAsync($"{_folder}/cib"));
+    }
+
     [Fact]
     public void The_cib_of_a_running_node_keeps_the_action_of_each_device()
     {

@@ -49,6 +49,7 @@ public sealed class DeviceTestCommandTests : ChangingCluster
         await ExpectAsync(113, "no proxy", "test", "--socket", Socket);
         var changed = await RunAsync("property", "set", "agent-environment.https_proxy=http://me:sesame@proxy.invalid");
         Assert.DoesNotContain("sesame", changed);
+        Assert.Contains("https_proxy=(a secret)", await RunAsync("property", "list"));
         await ExpectAsync(0, "pdu: works", "test", "--socket", Socket);
         await ExpectAsync(0, "the plug is on", ["test", "--mode", "dry", .. Running]);
     }
