@@ -21,8 +21,8 @@ public sealed class CounterTests
             for: 30s
             chaos: {mean-gap: 2s, mix: [kill, power-off, pause, blackout, lossy-link, slow-disk]}
         expect:
-          eventually:
-            - {id: all-agree, that: "value(n1) > 20 and value(n1) == value(n2) and value(n2) == value(n3)", within: 4m}
+          recovers:
+            - {id: all-agree, that: "value(n1) > 20 and value(n1) == value(n2) and value(n2) == value(n3)", within: 2m}
         """;
 
     [Fact]

@@ -18,6 +18,9 @@ public sealed record LabResult(
     IReadOnlyList<string> Replaced,
     TimeSpan Took)
 {
+    /// <summary>The evidence that the run lacks.</summary>
+    internal IReadOnlyList<Remark> Remarks { get; init; } = [];
+
     /// <summary>
     /// What one run says. A <c>sometimes</c> that it did not see speaks of other seeds, not of this run.
     /// </summary>

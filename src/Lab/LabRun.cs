@@ -82,13 +82,17 @@ public sealed class LabRun
         foreach (var workload in _clients) workload.Begin();
         loop.Run(IsOver, _lab.Check, Judge);
         var values = _meters.Finish();
+        var forLimits = _meters.ValuesForLimits(values);
         // A trigger that never fires is left to other seeds in the simulator. Here this run is the only one.
         if (loop.Now >= _scenario.Limit && (_steps.Blocked ?? _steps.NotBegun) is { } step)
             _invariants.NoteUnfinished(step);
         var isCutShort = loop.Now >= _scenario.Limit && !_steps.AreUnderWay && AreClientsDone;
         return new LabResult(
-            _seed, _judge.Finish(loop.Now), LimitJudge.Judge(_scenario, _seed, values),
-            _invariants.Results(isCutShort), _scenario.Expect.Named, values, _story, Replaced(), loop.Now);
+            _seed, _judge.Finish(loop.Now), LimitJudge.Judge(_scenario, _seed, forLimits),
+            _invariants.Results(isCutShort), _scenario.Expect.Named, values, _story, Replaced(), loop.Now)
+        {
+            Remarks = _judge.Remarks(forLimits),
+        };
     }
 
     private void Judge()

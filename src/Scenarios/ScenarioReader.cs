@@ -20,10 +20,15 @@ public static class ScenarioReader
     public static ReadResult<Scenario> Read(string text, string fileName, Testbed? testbed = null) =>
         FileReader.Read(text, fileName, (root, values) => ReadFile(root, values, testbed));
 
-    private static Scenario? ReadFile(YamlNode root, ValueReader values, Testbed? testbed) =>
-        root is YamlMapping file && ClusterDraw.Read(values, file.Find("cluster")) is { } draw
+    private static Scenario? ReadFile(YamlNode root, ValueReader values, Testbed? testbed)
+    {
+        if (root is not YamlMapping file) return ReadPlain(root, values, testbed);
+        var cluster = file.Find("cluster");
+        if (cluster is YamlScalar { IsNull: false } path) return NamedCluster.Read(path, values, testbed);
+        return ClusterDraw.Read(values, cluster) is { } draw
             ? new GeneratedScenario(file, draw, values.Source, testbed).Read(values)
             : ReadPlain(root, values, testbed);
+    }
 
     /// <summary>Reads a file that says what the cluster is.</summary>
     internal static Scenario? ReadPlain(YamlNode root, ValueReader values, Testbed? testbed)

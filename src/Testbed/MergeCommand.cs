@@ -17,13 +17,14 @@ internal static class MergeCommand
         };
         var results = new Option<string?>("--results")
         {
-            Description = "Leave explore.json in this folder, and the pages of an exhaustive rehearsal",
+            Description = "Leave explore.json, JUnit and CSV in this folder, and the pages of an exhaustive rehearsal",
             HelpName = "DIR",
         };
+        var strict = RunOutput.StrictOption();
         var format = FormatOption.Create("text", "json");
         var command = new Command("merge", "Put the results of all shards of a search together")
         {
-            names, results, format,
+            names, strict, results, format,
         };
         command.SetAction((parsed, stop) =>
         {
@@ -31,6 +32,8 @@ internal static class MergeCommand
             var folder = parsed.GetValue(results);
             if (CampaignFile.FormatOf(paths[0]) == FaultMatrix.FormatName)
             {
+                if (parsed.GetValue(strict))
+                    throw new CommandFailure(ExitCode.Usage, $"a rehearsal has no remarks: leave out {strict.Name}");
                 var parts = Collect(
                     paths, path => CampaignFile.Read(path, FaultMatrix.FormatName, MatrixOutput.Read),
                     MatrixOutput.ShardOf, MatrixOutput.FindDifference);
@@ -40,6 +43,7 @@ internal static class MergeCommand
             }
 
             var report = Sum(Collect(paths, CampaignFile.Read, each => each.Shard, FindDifference));
+            report = report with { IsStrict = parsed.GetValue(strict) };
             if (folder is not null) terminal.Error.WriteLine($"wrote {CampaignFile.Write(folder, report)}");
             ExploreCommand.Write(report, parsed.GetValue(format), terminal);
             return Task.FromResult(report.ExitCode);

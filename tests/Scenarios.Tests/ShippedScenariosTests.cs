@@ -25,7 +25,7 @@ public sealed class ShippedScenariosTests
         Assert.InRange(scenario.Summary.Length, 40, 200);
         Assert.True(scenario.Seeds.Count >= 50);
         Assert.Contains(scenario.Expect.Claims, claim => claim.Kind == ClaimKind.Sometimes);
-        Assert.Contains(scenario.Expect.Claims, claim => claim.Kind == ClaimKind.Eventually);
+        Assert.Contains(scenario.Expect.Claims, claim => claim.Kind is ClaimKind.Eventually or ClaimKind.Recovers);
         Assert.Contains(scenario.Expect.Claims, claim => claim.Kind is ClaimKind.Always or ClaimKind.Never);
         Assert.Equal(StandardTestbed.Testbed.Promises, scenario.Expect.Promises);
     }

@@ -15,5 +15,5 @@ steps:
   - {at: 20s, id: split, partition: [[n1, n2], [n3, n4]]}
 
 expect:
-  eventually:
+  recovers:
     - {id: storage-wins, that: "quorate(n3) and fenced(n1) and fenced(n2)", after: split, within: 30s}

@@ -50,18 +50,28 @@ public static class ClusterFileReader
         return new AccessOptions(read?.Value ?? "", use?.Value ?? "", administer?.Value ?? "");
     }
 
+    /// <summary>
+    /// Reads the keys that are about the file and the machine, not about the cluster. A scenario accepts them too, so
+    /// that it can contain a cluster file unchanged.
+    /// </summary>
+    internal static (string KeyFile, string FormerKeyFile, AccessOptions Access) ReadLocalKeys(
+        ValueReader values, MappingReader file, bool isKeyNeeded)
+    {
+        values.Number(file.Take("ocf"), "'ocf' (the version of the format)", 1, 1, 1);
+        var keyFile = values.Scalar(isKeyNeeded ? file.Require("key-file") : file.Take("key-file"), "'key-file'");
+        var former = values.Scalar(file.Take("former-key-file"), "'former-key-file'");
+        foreach (var key in file.Mapping.Entries.Select(each => each.Key.Value).Where(IsExtension)) file.Ignore(key);
+        return (keyFile?.Value ?? "", former?.Value ?? "", ReadAccess(values, file.Take("access")));
+    }
+
     private static ClusterFile? ReadFile(YamlNode root, ValueReader values)
     {
         if (values.Mapping(root, "the file") is not { } file) return null;
-        values.Number(file.Take("ocf"), "'ocf' (the version of the format)", 1, 1, 1);
-        var keyFile = values.Scalar(file.Require("key-file"), "'key-file'");
-        var former = values.Scalar(file.Take("former-key-file"), "'former-key-file'");
+        var local = ReadLocalKeys(values, file, isKeyNeeded: true);
         file.Require("name");
-        foreach (var key in file.Mapping.Entries.Select(each => each.Key.Value).Where(IsExtension)) file.Ignore(key);
-        var access = ReadAccess(values, file.Take("access"));
         var parts = new ClusterReader(values, []).Read(file, "", addressesNeeded: true);
         return parts is null
             ? null
-            : new ClusterFile(parts.Configuration, keyFile?.Value ?? "", former?.Value ?? "", access);
+            : new ClusterFile(parts.Configuration, local.KeyFile, local.FormerKeyFile, local.Access);
     }
 }

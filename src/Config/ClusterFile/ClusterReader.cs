@@ -28,6 +28,7 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
     /// </summary>
     public ClusterParts? Read(MappingReader cluster, string defaultName, bool addressesNeeded)
     {
+        if (!addressesNeeded) ClusterFileReader.ReadLocalKeys(values, cluster, isKeyNeeded: false);
         var name = ReadName(cluster.Take("name")) ?? defaultName;
         var revision = values.Number(cluster.Take("revision"), "'revision'", 0, 0, 1_000_000_000);
         var networks = NetworksText.ReadNames(values, cluster.Take("networks"));

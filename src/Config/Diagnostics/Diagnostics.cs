@@ -18,6 +18,16 @@ internal sealed class Diagnostics(SourceText source)
 
     public void Warning(Place place, string code, string message) => Add(place, Severity.Warning, code, message);
 
+    /// <summary>Adds what was found in a file that this one names.</summary>
+    public void Include(IEnumerable<Diagnostic> others)
+    {
+        foreach (var other in others)
+        {
+            if (other.Severity == Severity.Error) ErrorCount++;
+            _all.Add(other);
+        }
+    }
+
     /// <summary>A search of thousands of ids is wasted on a diagnostic that will not be kept.</summary>
     public string Suggest(string id, IEnumerable<string> ids) => _all.Count < MaxKept ? Suggestion.For(id, ids) : "";
 

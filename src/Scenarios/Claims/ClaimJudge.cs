@@ -7,6 +7,7 @@ namespace Ocf.Scenarios;
 public sealed class ClaimJudge
 {
     private readonly ClaimTracker[] _trackers;
+    private readonly HashSet<int> _stepsThatRan = [];
 
     public ClaimJudge(Scenario scenario)
     {
@@ -86,6 +87,7 @@ public sealed class ClaimJudge
     /// </summary>
     public void StepRan(int step, TimeSpan virtualNow)
     {
+        _stepsThatRan.Add(step);
         foreach (var tracker in _trackers) tracker.StepRan(step, virtualNow);
     }
 
@@ -103,9 +105,36 @@ public sealed class ClaimJudge
         return results;
     }
 
+    /// <summary>The evidence that the run lacks, once it is over.</summary>
+    /// <param name="values">The values by which its limits are judged.</param>
+    internal IReadOnlyList<Remark> Remarks(IReadOnlyDictionary<string, IReadOnlyList<long>> values) =>
+    [
+        .. RemarksOnSteps(),
+        .. _trackers.Select(tracker => tracker.Remark).OfType<Remark>(),
+        .. from limit in Scenario.Expect.Limits.DistinctBy(limit => limit.Metric)
+           where values.GetValueOrDefault(limit.Metric, []).Count == 0
+           select new Remark(
+               RemarkKind.MetricWithoutValue, limit.Metric, limit.Line,
+               $"{limit.Metric} has no value, so its limit was not judged"),
+    ];
+
+    private IEnumerable<Remark> RemarksOnSteps()
+    {
+        // The swarm draws its steps, and many of them wait for a condition that only some runs reach.
+        if (Scenario.Features.Count > 0) yield break;
+        foreach (var step in Scenario.Steps.Where(step => !_stepsThatRan.Contains(step.Index)))
+        {
+            var name = step.Id == "" ? $"{step.Index + 1}" : $"'{step.Id}'";
+            var subject = step.Id == "" ? $"step {name}" : step.Id;
+            yield return new Remark(
+                RemarkKind.StepNeverRan, subject, step.Line, $"step {name} ({step.Verb.Kind.Name}) never ran");
+        }
+    }
+
     private ClaimTracker Track(Claim claim) => claim.Kind switch
     {
         ClaimKind.Eventually => new EventuallyTracker(Scenario, claim),
+        ClaimKind.Recovers => new RecoveryTracker(Scenario, claim),
         ClaimKind.History => new HistoryTracker(Scenario, claim, this),
         _ => new WindowTracker(Scenario, claim),
     };

@@ -11,6 +11,9 @@ internal abstract class ClaimTracker(Scenario scenario, Claim claim)
 
     public abstract TimeSpan? NextDeadline { get; }
 
+    /// <summary>Why the verdict rests on less evidence than it suggests; null if it does not.</summary>
+    public virtual Remark? Remark => null;
+
     protected Claim Claim => claim;
 
     public abstract void Observe(TimeSpan now, IFacts facts);
@@ -29,6 +32,13 @@ internal abstract class ClaimTracker(Scenario scenario, Claim claim)
 
     protected ClaimResult Undecided(TimeSpan at, string explanation) =>
         new(claim, Verdict.Undecided, null, at, explanation, false);
+
+    /// <summary>Rounds a time down as far as a reader follows it.</summary>
+    protected static string InMilliseconds(TimeSpan span) =>
+        TimeText.Write(new TimeSpan(span.Ticks / TimeSpan.TicksPerMillisecond * TimeSpan.TicksPerMillisecond));
+
+    /// <summary>The event from which the claim's time counts.</summary>
+    protected string NameOfStart() => claim.After < 0 ? "the start" : NameOf(claim.After);
 
     protected string NameOf(int step)
     {

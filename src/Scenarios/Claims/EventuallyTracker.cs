@@ -7,6 +7,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimTracker(scenario, claim)
 {
+    private readonly DelayedEffectWatch _delayedEffect = new(claim);
     private TimeSpan? _openSince = claim.After < 0 ? TimeSpan.Zero : null;
     private TimeSpan? _trueSince;
     private TimeSpan _metAt;
@@ -15,6 +16,9 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
     private ulong? _lastDigest;
     private bool _isUnknown;
     private string _unknown = "";
+
+    // Whether the condition was not true in some observation since _openSince.
+    private bool _wasAffected;
 
     // The last time since _openSince that the condition became false before its hold was over.
     private (TimeSpan At, TimeSpan Lasted, string Values)? _break;
@@ -30,10 +34,20 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
         }
     }
 
+    public override Remark? Remark => _delayedEffect.FalseSince is { } since
+        ? new Remark(
+            RemarkKind.HeldBeforeFault, Claim.Id, Claim.Line,
+            $"claim '{Claim.Id}' held only before {NameOfStart()} took effect: it was false from "
+            + $"{InMilliseconds(since)} on, and not true again in time; use 'recovers' in place of 'eventually'")
+        : null;
+
     public override void StepRan(int step, TimeSpan now)
     {
+        _delayedEffect.StepRan();
         if (step != Claim.After || _openSince is not null) return;
-        (_openSince, _break) = (now, null);
+        _openSince = now;
+        _break = null;
+        _wasAffected = false;
 
         // Between two promises the condition was not looked at, so what was true then may have been false since.
         _trueSince = null;
@@ -45,6 +59,7 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
 
     public override void Observe(TimeSpan now, IFacts facts)
     {
+        _delayedEffect.Observe(now, facts);
         if (_openSince is not { } since) return;
         var deadline = since + Claim.Within;
         if (_trueSince is { } trueSince && Fulfilled(trueSince, since, now)) return;
@@ -54,6 +69,7 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
         {
             if (_trueSince is { } from && from < now) _break = (now, now - from, Claim.That.Explain(facts));
             _trueSince = null;
+            _wasAffected = true;
             if (now >= deadline) Miss(deadline, Claim.That.Explain(facts));
             else if (Claim.That.Digest(facts) is var digest && digest != _lastDigest)
                 (_last, _lastDigest) = (Claim.That.Explain(facts), digest);
@@ -71,12 +87,12 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
         if (_openSince is not { } since)
         {
             return _met
-                ? Held(_metAt, $"true {TimeText.Write(InMilliseconds(_metAt))} after the start")
+                ? Held(_metAt, $"true {InMilliseconds(_metAt)} after the start")
                 : Undecided(now, $"{NameOf(Claim.After)}, after which it is due, never ran");
         }
 
         if (_trueSince is { } trueSince && Fulfilled(trueSince, since, now))
-            return Held(_metAt, $"true {TimeText.Write(InMilliseconds(_metAt))} after the start");
+            return Held(_metAt, $"true {InMilliseconds(_metAt)} after the start");
         var deadline = since + Claim.Within;
         if (_trueSince is null && now >= deadline)
         {
@@ -87,7 +103,7 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
         return Undecided(
             now,
             _trueSince is null
-                ? $"the run ended {TimeText.Write(InMilliseconds(deadline - now))} before its deadline; {_last}"
+                ? $"the run ended {InMilliseconds(deadline - now)} before its deadline; {_last}"
                 : $"the run ended before it had been true for {TimeText.Write(Claim.Hold)}");
     }
 
@@ -99,6 +115,7 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
         _met = true;
         _metAt = from;
         _openSince = null;
+        if (!_wasAffected && Claim.After >= 0) _delayedEffect.Begin(deadline: since + Claim.Within);
         return true;
     }
 
@@ -111,21 +128,16 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
             return;
         }
 
-        var start = Claim.After < 0 ? "the start" : NameOf(Claim.After);
-        var missed = $"not true {TimeText.Write(Claim.Within)} after {start}: {values}";
+        var missed = $"not true {TimeText.Write(Claim.Within)} after {NameOfStart()}: {values}";
         if (_break is not var (at, lasted, then))
         {
             Fail(deadline, FailureKind.Liveness, missed);
             return;
         }
 
-        var broken = $"true for only {TimeText.Write(InMilliseconds(lasted))} of {TimeText.Write(Claim.Hold)}: {then}";
+        var broken = $"true for only {InMilliseconds(lasted)} of {TimeText.Write(Claim.Hold)}: {then}";
         Fail(at, FailureKind.Liveness, at < deadline ? $"{broken}; still {missed}" : broken);
     }
-
-    /// <summary>As far as a reader follows it.</summary>
-    private static TimeSpan InMilliseconds(TimeSpan span) =>
-        new(span.Ticks / TimeSpan.TicksPerMillisecond * TimeSpan.TicksPerMillisecond);
 
     private static TimeSpan Later(TimeSpan left, TimeSpan right) => left > right ? left : right;
 }

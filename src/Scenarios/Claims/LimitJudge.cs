@@ -1,7 +1,8 @@
 namespace Ocf.Scenarios;
 
 /// <summary>How one bound of a limit came out.</summary>
-/// <param name="Actual">The statistic's value; null if the metric was never measured.</param>
+/// <param name="Actual">The statistic's value; null if the metric was never measured. It is
+/// <see cref="long.MaxValue"/> for an outage that had not ended when its run did.</param>
 /// <param name="WorstSeed">The seed of the value that is furthest from what the bound demands; null if the metric was
 /// never measured.</param>
 public sealed record LimitResult(
@@ -37,6 +38,8 @@ public sealed class LimitJudge(Scenario scenario)
                 return sorted[^1];
             case Statistic.Min:
                 return sorted[0];
+            case Statistic.Mean when sorted[^1] == OpenOutage.Duration:
+                return OpenOutage.Duration;
             case Statistic.Mean:
                 Int128 sum = 0;
                 foreach (var value in sorted) sum += value;
@@ -81,7 +84,9 @@ public sealed class LimitJudge(Scenario scenario)
         var verdict = bound.Comparison.Compare(actual, bound.Value) ? Verdict.Held : Verdict.Failed;
         var worst = IsUpper(bound) ? measured.SeedOfGreatest : measured.SeedOfLeast;
         var over = sorted.Length == 1 ? "one value" : $"{sorted.Length} values";
-        var said = $"{bound.Text}: {Show(metric, actual)} over {over}";
+        var said = actual == OpenOutage.Duration
+            ? $"{bound.Text}: {OpenOutage.Description}"
+            : $"{bound.Text}: {Show(metric, actual)} over {over}";
         if (verdict == Verdict.Failed) said += $", worst with seed {worst}";
         return new LimitResult(limit, bound, verdict, actual, worst, said);
     }

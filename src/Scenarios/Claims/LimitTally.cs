@@ -16,6 +16,7 @@ public sealed record LimitTally(
     /// <summary>Negative, zero or positive, as the statistic is below, at or above the bound's value.</summary>
     private int Side => Bound.Statistic switch
     {
+        Statistic.Mean when Sum >= OpenOutage.Duration => 1,
         Statistic.Mean => decimal.Truncate(Sum / Count).CompareTo(Bound.Value),
         Statistic.Min => SideOf(1),
         Statistic.Max => SideOf(Count),

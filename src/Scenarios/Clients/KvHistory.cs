@@ -14,6 +14,8 @@ internal sealed class KvHistory(IClientStage stage, string workload, bool keepsL
 
     public IReadOnlyList<long> Latencies => _latencies;
 
+    bool IClientTimes.IsOutageOpen => _outSince >= 0;
+
     public void Invoked(KvRequest request) => Add(request, EntryType.Invoke, Given(request), "");
 
     public void Ended(KvRequest request, EntryType type, string error = "")

@@ -17,6 +17,7 @@ internal sealed class ExpectationsReader(
         ReadClaims(expect.Take("always"), "always", ClaimKind.Always);
         ReadClaims(expect.Take("never"), "never", ClaimKind.Never);
         ReadClaims(expect.Take("eventually"), "eventually", ClaimKind.Eventually);
+        ReadClaims(expect.Take("recovers"), "recovers", ClaimKind.Recovers);
         ReadClaims(expect.Take("sometimes"), "sometimes", ClaimKind.Sometimes);
         ReadHistories(expect.Take("history"));
         var limits = new LimitsReader(context, testbed).Read(expect.Take("limits"));
@@ -68,8 +69,12 @@ internal sealed class ExpectationsReader(
         var line = reader.Mapping.Place.Line;
         var id = ReadId(reader, $"{key}-{line}");
         var that = ConditionBinder.Read(context.Values, reader.Require("that"), "'that'", context.Names);
-        var claim = kind == ClaimKind.Eventually ? ReadTimed(reader, id, that, line) : ReadWindowed(
-            reader, kind, id, that, line);
+        var claim = kind switch
+        {
+            ClaimKind.Eventually => ReadTimed(reader, id, that, line),
+            ClaimKind.Recovers => ReadRecovery(reader, id, that, line),
+            _ => ReadWindowed(reader, kind, id, that, line),
+        };
         reader.Finish();
         return claim;
     }
@@ -86,13 +91,7 @@ internal sealed class ExpectationsReader(
     private Claim? ReadTimed(MappingReader reader, string id, Condition? that, int line)
     {
         var after = reader.Take("after") is { } node ? context.Step(node, "'after'") : -1;
-        var withinNode = reader.Take("within");
-        if (withinNode is null)
-            context.Error(
-                reader.Mapping.Place,
-                Codes.MissingKey,
-                $"claim '{id}' of 'eventually' lacks 'within': by when it must be true");
-        var within = context.Values.Time(withinNode, "'within'", TimeSpan.Zero);
+        var within = ReadWithin(reader, id, "eventually");
         var hold = context.Values.Time(reader.Take("hold"), "'hold'", TimeSpan.Zero, zeroAllowed: true);
         foreach (var key in (ReadOnlySpan<string>)["from", "until", "during", "outside"])
             if (reader.Take(key) is { } window)
@@ -103,6 +102,36 @@ internal sealed class ExpectationsReader(
         if (that is null) return null;
         WarnIfTooEarly(reader.Mapping.Place, id, that, after);
         return new Claim(ClaimKind.Eventually, id, that, Window.Whole, after, within, hold, line);
+    }
+
+    private Claim? ReadRecovery(MappingReader reader, string id, Condition? that, int line)
+    {
+        var after = reader.Take("after") is { } node ? context.Step(node, "'after'") : -1;
+        var within = ReadWithin(reader, id, "recovers");
+        var window = Window.Whole with { Until = ReadEdge(reader.Take("until"), "'until'") };
+        foreach (var key in (ReadOnlySpan<string>)["hold", "from", "during", "outside"])
+            if (reader.Take(key) is { } other)
+                context.Error(
+                    other.Place,
+                    Codes.Contradiction,
+                    $"'{key}' does not belong to 'recovers', which has 'after', 'within' and 'until'");
+        if (window.Until is { Step: < 0 } until && until.Time <= within)
+            context.Error(
+                reader.Mapping.Place, Codes.Contradiction, $"the window of claim '{id}' ends before its deadline");
+        return that is null
+            ? null
+            : new Claim(ClaimKind.Recovers, id, that, window, after, within, TimeSpan.Zero, line);
+    }
+
+    private TimeSpan ReadWithin(MappingReader reader, string id, string kind)
+    {
+        var node = reader.Take("within");
+        if (node is null)
+            context.Error(
+                reader.Mapping.Place,
+                Codes.MissingKey,
+                $"claim '{id}' of '{kind}' lacks 'within': by when it must be true");
+        return context.Values.Time(node, "'within'", TimeSpan.Zero);
     }
 
     /// <summary>What a healthy cluster fulfils at once is fulfilled before a swarm has drawn its first fault.</summary>

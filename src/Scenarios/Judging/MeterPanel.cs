@@ -27,4 +27,16 @@ public sealed class MeterPanel
                 values.Add(name, measured);
         return values;
     }
+
+    /// <summary>The values by which limits are judged: those that were measured, and the outages that last.</summary>
+    /// <param name="measured">What <see cref="Finish"/> has returned.</param>
+    internal IReadOnlyDictionary<string, IReadOnlyList<long>> ValuesForLimits(
+        IReadOnlyDictionary<string, IReadOnlyList<long>> measured)
+    {
+        var values = new Dictionary<string, IReadOnlyList<long>>(measured, StringComparer.Ordinal);
+        foreach (var (name, meter) in _meters)
+            if (meter.FinishForLimits() is { } withOpenOutages)
+                values[name] = withOpenOutages;
+        return values;
+    }
 }

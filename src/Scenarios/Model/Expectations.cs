@@ -30,13 +30,16 @@ public enum ClaimKind
 
     /// <summary>By what the clients of a workload saw, at the end of the run.</summary>
     History,
+
+    /// <summary>In every observation from the deadline on: it recovers in time, and stays up.</summary>
+    Recovers,
 }
 
 /// <summary>One claim of a scenario.</summary>
 /// <param name="Id">Its id, or one made from its kind and line; unique in the scenario.</param>
-/// <param name="After">For <see cref="ClaimKind.Eventually"/>: index of the step that starts the clock, -1 for the
-/// start.</param>
-/// <param name="Within">For <see cref="ClaimKind.Eventually"/>: how long after that it must have become true.</param>
+/// <param name="After">For <see cref="ClaimKind.Eventually"/> and <see cref="ClaimKind.Recovers"/>: index of the step
+/// that starts the clock, -1 for the start.</param>
+/// <param name="Within">For the same kinds: how long after that it must have become true.</param>
 /// <param name="Hold">For <see cref="ClaimKind.Eventually"/>: how long it must then stay true.</param>
 public sealed record Claim(
     ClaimKind Kind,
@@ -50,6 +53,9 @@ public sealed record Claim(
 {
     /// <summary>For <see cref="ClaimKind.History"/>: index of the workload whose history is judged.</summary>
     public int Workload { get; init; } = -1;
+
+    /// <summary>Whether <see cref="After"/> and <see cref="Within"/> apply.</summary>
+    internal bool HasDeadline => Kind is ClaimKind.Eventually or ClaimKind.Recovers;
 }
 
 /// <summary>The part of a run in which a claim is looked at.</summary>

@@ -41,8 +41,14 @@ public sealed record Scenario(
     /// <summary>Null if the file says what the cluster is; else <see cref="Cluster"/> is the smallest of all.</summary>
     public ClusterDraw? Drawn { get; init; }
 
-    /// <summary>The file as it was read. A copy of this record that was changed is something else than it.</summary>
+    /// <summary>
+    /// The file as it was read, with the cluster in place of the path of a cluster file. A copy of this record that
+    /// was changed is something else than it.
+    /// </summary>
     public string Text { get; init; } = "";
+
+    /// <summary>The file's own text, and the cluster file that it names; null if it contains its cluster.</summary>
+    internal (string Text, string ClusterFile)? Naming { get; init; }
 
     /// <summary>The newest protocol level of a node before its upgrade and after it, if the file names them.</summary>
     internal LevelRange? ProtocolLevels { get; init; }

@@ -17,21 +17,7 @@ public static class ClusterFileSchema
           "required": ["name", "key-file", "nodes"],
           "additionalProperties": false,
           "patternProperties": {"^x-": {"description": "Ignored: a place for values with anchors."}},
-          "properties": {
-            "ocf": {"const": 1, "description": "The version of the format. A file without it has version 1."},
-            "key-file": {"type": "string", "description": "The file with the key that the nodes share."},
-            "former-key-file": {"type": "string", "description": "The file with the key that is being replaced."},
-            "access": {
-              "type": "object",
-              "additionalProperties": false,
-              "description": "The Unix groups whose users may connect to the node.",
-              "properties": {
-                "read": {"type": "string", "description": "May see the cluster."},
-                "use": {"type": "string", "description": "May also use the state, groups, elections and locks."},
-                "administer": {"type": "string", "description": "May do everything, as root may."}
-              }
-            }
-          }
+          "properties": {}
         }
         """;
 

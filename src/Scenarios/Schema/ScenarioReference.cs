@@ -24,7 +24,7 @@ public static class ScenarioReference
         steps:
           - {at: 30s, id: cut, crash: {node: owner(vip), down-for: 1m}}
         expect:
-          eventually: [{that: running(vip), after: cut, within: 30s}]
+          recovers: [{that: running(vip), after: cut, within: 30s}]
         ```
 
         `ocf sim validate FILE` says what is wrong with a file, where, and what would be right, `ocf sim fmt FILE` lays

@@ -16,12 +16,23 @@ public sealed record Metric(string Name, MetricUnit Unit, string Meaning, Func<I
         string name, MetricUnit unit, string meaning, Func<ITruth, IReadOnlyList<long>?> measure) =>
         new(name, unit, meaning, truth => new LastCheck(truth, measure));
 
-    internal sealed class LastCheck(ITruth truth, Func<ITruth, IReadOnlyList<long>?> measure) : IMeter
+    /// <summary>The durations of outages, which can be read off the truth when the run is over.</summary>
+    /// <param name="measureForLimits">The same values, with <see cref="OpenOutage.Duration"/> where one lasts.</param>
+    internal static Metric OfOutages(
+        string name, string meaning, Func<ITruth, IReadOnlyList<long>?> measure,
+        Func<ITruth, IReadOnlyList<long>?> measureForLimits) =>
+        new(name, MetricUnit.Microseconds, meaning, truth => new LastCheck(truth, measure, measureForLimits));
+
+    internal sealed class LastCheck(
+        ITruth truth, Func<ITruth, IReadOnlyList<long>?> measure,
+        Func<ITruth, IReadOnlyList<long>?>? measureForLimits = null) : IMeter
     {
         public void Look()
         {
         }
 
         public IReadOnlyList<long>? Finish() => measure(truth);
+
+        IReadOnlyList<long>? IMeter.FinishForLimits() => measureForLimits?.Invoke(truth);
     }
 }

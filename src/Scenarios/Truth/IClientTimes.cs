@@ -8,4 +8,7 @@ public interface IClientTimes
 
     /// <summary>How long clients got no answer, each time; a stretch that lasts is counted until now.</summary>
     IReadOnlyList<long> Outages();
+
+    /// <summary>Whether the last of the <see cref="Outages"/> still lasts.</summary>
+    internal bool IsOutageOpen => false;
 }

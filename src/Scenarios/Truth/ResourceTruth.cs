@@ -108,6 +108,9 @@ public sealed class ResourceTruth(int nodes)
     /// <summary>How long it has been active nowhere, all in all, since it first was.</summary>
     public long Unavailable(long now) => _unavailable + (_lostAt >= 0 ? now - _lostAt : 0);
 
+    /// <summary>Whether it has been active, and is active nowhere now.</summary>
+    internal bool IsUnavailable => _lostAt >= 0;
+
     /// <summary>Whether an action failed in this incarnation of the node, which may keep it off there.</summary>
     public bool HasFailedIn(NodeId node, int life) => _failedIn[node.Index] == life;
 

@@ -30,11 +30,12 @@ internal sealed class ExpectationsWriter(Scenario scenario)
                 .Add("check", "linearizable")
                 .Mapping;
         var text = new MappingBuilder().Add("id", claim.Id).Add("that", MappingBuilder.Quote(claim.That.Text));
-        if (claim.Kind == ClaimKind.Eventually)
+        if (claim.HasDeadline)
             return text
                 .AddUnless(claim.After < 0, "after", IdOf(claim.After))
                 .Add("within", TimeText.Write(claim.Within))
                 .AddTime("hold", claim.Hold)
+                .Add("until", Edge(claim.Window.Until))
                 .Mapping;
         var window = claim.Window;
         return text

@@ -41,6 +41,12 @@ public sealed record RunResult(
     /// <summary>True if more was done than <see cref="Deeds"/> keeps.</summary>
     public bool DeedsAreCut { get; init; }
 
+    /// <summary>The <see cref="Metrics"/>, with <see cref="OpenOutage.Duration"/> for each outage that lasts.</summary>
+    internal IReadOnlyDictionary<string, IReadOnlyList<long>> ValuesForLimits { get; init; } = Metrics;
+
+    /// <summary>The evidence that the run lacks.</summary>
+    internal IReadOnlyList<Remark> Remarks { get; init; } = [];
+
     /// <summary>One for each failure of liveness, and one for the end of an undecided run.</summary>
     internal IReadOnlyList<Standstill> Standstills { get; init; } = [];
 

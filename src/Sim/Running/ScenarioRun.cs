@@ -106,12 +106,14 @@ internal sealed class ScenarioRun
         if (now >= _limit && _steps.Blocked is { } step) _invariants.NoteUnfinished(step);
         var isCutShort = now >= _limit && !_steps.AreUnderWay && _workloads.AreOver && _commands.AreOver;
         var invariants = _invariants.Results(isCutShort);
-        var (claims, meters, fencing) = _ending ?? End(now);
+        var ending = _ending ?? End(now);
         var result = new RunResult(
-            seed, [.. claims.Where(each => Applies(each, invariants))], invariants, now,
-            _world.Simulation.Events, _world.Steps, _world.Trace.Hash, _world.Trace.Checkpoints, meters, fencing,
-            _world.Chronicle.Events, bug, Recording)
+            seed, [.. ending.Claims.Where(each => Applies(each, invariants))], invariants, now,
+            _world.Simulation.Events, _world.Steps, _world.Trace.Hash, _world.Trace.Checkpoints, ending.Meters,
+            ending.Fencing, _world.Chronicle.Events, bug, Recording)
         {
+            ValuesForLimits = ending.ValuesForLimits,
+            Remarks = ending.Remarks,
             CrashStates = _world.CrashStates,
             Coverage = _world.Watcher.Coverage,
             Histories = _workloads.Histories,
@@ -243,8 +245,13 @@ internal sealed class ScenarioRun
         return true;
     }
 
-    private Ending End(TimeSpan now) =>
-        new([.. _judge.Finish(now)], _meters.Finish(), [.. _world.Truth.Fencing.Entries]);
+    private Ending End(TimeSpan now)
+    {
+        var claims = _judge.Finish(now);
+        var measured = _meters.Finish();
+        var forLimits = _scenario.Expect.Limits.Count == 0 ? measured : _meters.ValuesForLimits(measured);
+        return new Ending(claims, measured, forLimits, _judge.Remarks(forLimits), [.. _world.Truth.Fencing.Entries]);
+    }
 
     private void NoteStandstill(int claims)
     {
@@ -295,5 +302,6 @@ internal sealed class ScenarioRun
     /// <summary>What the result has of the scenario alone, without its <see cref="Epilogue"/>.</summary>
     private sealed record Ending(
         IReadOnlyList<ClaimResult> Claims, IReadOnlyDictionary<string, IReadOnlyList<long>> Meters,
+        IReadOnlyDictionary<string, IReadOnlyList<long>> ValuesForLimits, IReadOnlyList<Remark> Remarks,
         IReadOnlyList<FencingEntry> Fencing);
 }

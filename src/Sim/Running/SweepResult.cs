@@ -65,7 +65,7 @@ public sealed class SweepResult(Scenario scenario)
         _isOpen |= run.Verdict == Verdict.Undecided;
         if (run.Verdict != Verdict.Held && _failures.Count < FailuresKept) _failures.Add(run);
         TraceHash = StableHash.Mix(TraceHash, run.TraceHash);
-        _limits.Add(run.Seed, run.Metrics);
+        _limits.Add(run.Seed, run.ValuesForLimits);
         foreach (var claim in run.Claims)
             if (claim.Seen)
                 _seen.Add(claim.Claim.Id);

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.IO.Hashing;
+using System.Text;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
@@ -23,7 +24,7 @@ internal sealed class Campaign(SearchOptions search, Shard shard, int jobs, bool
     public Tally Run(
         Scenario scenario, IEnumerable<ulong> seeds, TimeSpan? enough, ProgressLine progress, CancellationToken stop)
     {
-        var digest = SimulatedRun.Hash(XxHash3.HashToUInt64(File.ReadAllBytes(scenario.FileName)));
+        var digest = SimulatedRun.Hash(XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(scenario.Text)));
         var tally = new Tally(scenario.FileName, scenario.Name, digest, scenario.Outcome);
         var strategy = search.For(scenario);
         var words = search.IsRandom ? "" : $"{search}";
@@ -54,7 +55,7 @@ internal sealed class Campaign(SearchOptions search, Shard shard, int jobs, bool
                 if (found.Runs > 1) progress.Advance($"{scenario.Name}, run {found.Runs} of seed {seed}", 0);
                 found.AddLimits(
                     from limit in scenario.Expect.Limits
-                    let values = run.Metrics.GetValueOrDefault(limit.Metric, [])
+                    let values = run.ValuesForLimits.GetValueOrDefault(limit.Metric, [])
                     from bound in limit.Bounds
                     select (LimitTally.Of(limit.Metric, bound, seed, values), values.Count > 0 ? repeat : ""));
                 return run;

@@ -9,14 +9,21 @@ internal static class CampaignFile
 {
     private const string Whole = "explore.json";
 
-    public static string PathOf(string folder, Shard shard) =>
-        Path.Combine(folder, shard == Shard.Whole ? Whole : $"explore-{shard.Index}-of-{shard.Count}.json");
+    /// <summary>The name of each file of a shard says which shard it is, so that all can share a folder.</summary>
+    public static string PathOf(string folder, Shard shard, string name = Whole)
+    {
+        var part = shard == Shard.Whole ? "" : $"-{shard.Index}-of-{shard.Count}";
+        return Path.Combine(folder, $"{Path.GetFileNameWithoutExtension(name)}{part}{Path.GetExtension(name)}");
+    }
 
     public static string Write(string folder, CampaignReport report)
     {
         var path = PathOf(folder, report.Shard);
         // A program that collects the shards must never meet half of one.
         WholeFile.Write(path, stream => CampaignJson.Write(report, stream));
+        WholeFile.Write(
+            PathOf(folder, report.Shard, JUnitDocument.FileName), stream => CampaignTables.WriteJUnit(report, stream));
+        WholeFile.Write(PathOf(folder, report.Shard, "claims.csv"), stream => CampaignTables.WriteCsv(report, stream));
         return path;
     }
 
@@ -105,6 +112,7 @@ internal static class CampaignFile
 
         if (json.TryGetProperty("limits", out var limits))
             tally.AddLimits(limits.EnumerateArray().Select(limit => (ReadLimit(limit), Text(limit, "repeat"))));
+        tally.Remarks.Add(json);
         tally.Groups.Add(json);
         return tally;
     }

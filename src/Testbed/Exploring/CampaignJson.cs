@@ -24,6 +24,9 @@ internal static class CampaignJson
         json.WriteEndObject();
     }
 
+    public static string VerdictOf(LimitTally limit) =>
+        limit.Count == 0 ? "unseen" : limit.IsBroken ? "failed" : "held";
+
     private static void Write(Utf8JsonWriter json, Tally tally)
     {
         json.WriteStartObject();
@@ -49,6 +52,7 @@ internal static class CampaignJson
         json.WriteStartArray("limits");
         foreach (var (limit, repeat) in tally.Limits) Write(json, limit, repeat);
         json.WriteEndArray();
+        RemarkTally.Write(tally.ReportedRemarks, json);
         tally.Groups.Write(json);
         json.WriteEndObject();
     }
@@ -58,7 +62,7 @@ internal static class CampaignJson
         json.WriteStartObject();
         json.WriteString("metric", limit.Metric);
         json.WriteString("that", limit.Bound.Text);
-        json.WriteString("verdict", limit.Count == 0 ? "unseen" : limit.IsBroken ? "failed" : "held");
+        json.WriteString("verdict", VerdictOf(limit));
         json.WriteString("statistic", limit.Bound.Statistic.ToString().ToLowerInvariant());
         json.WriteNumber("percentile", limit.Bound.Percentile);
         json.WriteString("comparison", limit.Bound.Comparison.ToString().ToLowerInvariant());

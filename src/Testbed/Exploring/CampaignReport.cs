@@ -8,6 +8,9 @@ namespace Ocf.Cli;
 internal sealed record CampaignReport(
     string Seeds, Shard Shard, string Search, TimeSpan WallTime, IReadOnlyList<Tally> Scenarios)
 {
+    /// <summary>Whether a remark fails its scenario.</summary>
+    public bool IsStrict { get; init; }
+
     /// <summary>The gravest of what the scenarios came to.</summary>
     public int ExitCode
     {
@@ -20,11 +23,14 @@ internal sealed record CampaignReport(
         }
     }
 
-    private static int CodeOf(Tally tally) => tally.Outcome switch
+    public bool RemarksFail(Tally tally) =>
+        IsStrict && tally.Outcome == Outcome.Pass && tally.ReportedRemarks.Count > 0;
+
+    public int CodeOf(Tally tally) => tally.Outcome switch
     {
         Outcome.Unknown => Cli.ExitCode.Success,
         Outcome.Fail => tally.Failed + tally.BrokenLimits > 0 ? Cli.ExitCode.Success : Cli.ExitCode.ClaimFailed,
-        _ when tally.Failed + tally.BrokenLimits > 0 => Cli.ExitCode.ClaimFailed,
+        _ when tally.Failed + tally.BrokenLimits > 0 || RemarksFail(tally) => Cli.ExitCode.ClaimFailed,
         _ => tally.Undecided > 0 ? Cli.ExitCode.Undecided : Cli.ExitCode.Success,
     };
 }

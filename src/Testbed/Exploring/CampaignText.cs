@@ -15,7 +15,9 @@ internal static class CampaignText
         var failed = report.Scenarios.Sum(tally => tally.Failed + tally.Bugs);
         var broken = report.Scenarios.Sum(tally => tally.BrokenLimits);
         var limits = broken == 0 ? "" : $", {Words.Count(broken, "limit")} broken";
-        writer.WriteLine($"{Words.Count(runs, "run")}, {Words.Number(failed)} failed{limits}");
+        var failing = report.Scenarios.Where(report.RemarksFail).Sum(tally => tally.ReportedRemarks.Count);
+        var remarks = failing == 0 ? "" : $", {Words.Count(failing, "remark")} not accepted";
+        writer.WriteLine($"{Words.Count(runs, "run")}, {Words.Number(failed)} failed{limits}{remarks}");
     }
 
     private static void Write(Tally tally, CampaignReport report, Terminal terminal)
@@ -38,6 +40,7 @@ internal static class CampaignText
         foreach (var claim in idle[false]) Write(claim, terminal);
         JudgementText.WriteNotExercised(idle[true].Select(claim => claim.Id), writer);
         foreach (var (limit, repeat) in tally.Limits) Write(limit, repeat, terminal);
+        JudgementText.WriteRemarks(tally.ReportedRemarks, report.RemarksFail(tally), terminal);
         foreach (var line in tally.Groups.Lines()) writer.WriteLine($"  {line}");
         if (tally.Outcome == Outcome.Unknown) writer.WriteLine("  an exploration: nothing is judged");
     }
@@ -63,6 +66,7 @@ internal static class CampaignText
             ? "never measured"
             : $"of {Words.Count(limit.Count, "value")} {Words.Number(limit.Below)} below, "
                 + $"{Words.Number(limit.Above)} above";
+        if (limit.Worst == OpenOutage.Duration) found += $"; the worst is {OpenOutage.Description}";
         terminal.Output.WriteLine($"  {mark}  {"limit",-10}  {limit.Metric,-20}  {limit.Bound.Text}: {found}");
         if (limit.IsBroken) terminal.Output.WriteLine($"          worst with seed {limit.WorstSeed}: {repeat}");
     }

@@ -10,15 +10,16 @@ internal static class CampaignTraces
 
     public static void Write(string folder, CampaignReport report)
     {
-        foreach (var tally in report.Scenarios)
+        var names = ResultNames.Of(report.Scenarios.Select(tally => tally.Name));
+        foreach (var (tally, name) in report.Scenarios.Zip(names))
             foreach (var claim in tally.Claims)
-                claim.Replace(failure => Written(folder, tally, failure));
+                claim.Replace(failure => Written(folder, name, failure));
     }
 
-    private static FoundFailure Written(string folder, Tally tally, FoundFailure failure)
+    private static FoundFailure Written(string folder, string name, FoundFailure failure)
     {
         if (failure.Trace is not { } trace) return failure;
-        var file = Path.Combine(Folder, $"{tally.Name}-seed-{failure.Seed}-run-{failure.Run}.trace");
+        var file = Path.Combine(Folder, $"{name}-seed-{failure.Seed}-run-{failure.Run}.trace");
         TraceFiles.Write(Path.Combine(folder, file), trace);
         return failure with { Trace = null, TraceFile = file };
     }

@@ -23,18 +23,20 @@ internal static class ExploreCommand
         var seeds = SeedOptions.Many();
         var shard = Shard.Option();
         var jobs = NumberOption.Jobs();
+        var strict = RunOutput.StrictOption();
         var results = new Option<string?>("--results")
         {
-            Description = "Leave explore.json (of a shard: explore-I-of-N.json) and a trace of each failure shown here",
+            Description = "Leave explore.json (a shard: explore-I-of-N.json), JUnit, CSV and traces of failures here",
             HelpName = "DIR",
         };
         var format = FormatOption.Create("text", "json");
         var command = new Command("explore", "Search many runs of scenarios for one that breaks a claim")
         {
-            files, minutes, runs, seed, seeds, shard, jobs, results, format,
+            files, minutes, runs, seed, seeds, shard, jobs, strict, results, format,
         };
         var search = SearchOptions.AddTo(command);
         RefuseTwo(command, minutes, runs, seed, seeds);
+        RefuseStrictShard(command, strict, shard);
         command.SetAction((parsed, stop) =>
         {
             var scenarios = ScenarioFiles.Load(parsed.GetValue(files) ?? [], terminal);
@@ -46,6 +48,7 @@ internal static class ExploreCommand
             var usual = parsed.GetValue(runs) ?? (enough is null ? UsualRuns : MostSeeds);
             var asked = parsed.GetValue(seed) ?? parsed.GetValue(seeds) ?? First(campaign.Search.SeedsFor(usual));
             var report = Run(campaign, scenarios, asked, enough, terminal, stop);
+            report = report with { IsStrict = parsed.GetValue(strict) };
             if (folder is not null)
             {
                 CampaignTraces.Write(folder, report);
@@ -108,6 +111,14 @@ internal static class ExploreCommand
     private static Option<int?> Runs() => NumberOption.Optional(
         "--runs", "N", $"Take the seeds 1..N of each scenario; coyote: seeds for N runs (default: {UsualRuns})",
         most: MostSeeds);
+
+    /// <summary>Another shard may have the evidence that this one lacks.</summary>
+    private static void RefuseStrictShard(Command command, Option strict, Option shard) =>
+        command.Validators.Add(result =>
+        {
+            if (result.GetResult(strict) is { Implicit: false } && result.GetResult(shard) is { Implicit: false })
+                result.AddError($"{strict.Name} judges a whole search: give it to 'ocf sim merge', not to a shard");
+        });
 
     private static void RefuseTwo(Command command, params Option[] options) => command.Validators.Add(result =>
     {

@@ -19,6 +19,10 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
 
     public ExcusedRuns Excused { get; } = new();
 
+    public RemarkTally Remarks { get; } = new();
+
+    public IReadOnlyList<ReportedRemark> ReportedRemarks => Remarks.Reported(Runs);
+
     public int BrokenLimits => Limits.Count(limit => limit.Counts.IsBroken);
 
     public long Seeds { get; private set; }
@@ -60,6 +64,7 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
         VirtualTime += run.VirtualTime;
         Hash = unchecked(Hash + StableHash.Mix(StableHash.Mix(seed, (ulong)index), run.TraceHash));
         Groups.Add(run);
+        Remarks.Add(seed, run.Verdict, run.Remarks);
         var outcome = SimulatedRun.Claims(run);
         Excused.Add(outcome.Select(claim => claim.Invariant));
         if (run.Bug != "") Bugs++;
@@ -112,6 +117,7 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
         AddLimits(other.Limits);
         Groups.Add(other.Groups);
         Excused.Add(other.Excused);
+        Remarks.Add(other.Remarks);
     }
 
     /// <param name="limits">In the order of the scenario file.</param>

@@ -34,33 +34,43 @@ internal static class LabCommand
             Description = "Leave reports below this folder: JUnit, SARIF, JSON, Markdown, events, metrics",
             HelpName = "DIR",
         };
+        var strict = RunOutput.StrictOption();
         var stack = LabStacks.Option();
         var command = new Command("run", "Build a lab for each scenario, run it there, and judge its claims")
         {
-            files, seed, logs, results, stack,
+            files, seed, logs, results, strict, stack,
         };
-        command.SetAction(parsed => RunAsync(
-            parsed.GetValue(files) ?? [], parsed.GetValue(seed), parsed.GetValue(logs), parsed.GetValue(results),
-            LabStacks.Of(parsed.GetValue(stack)), terminal));
+        command.SetAction(parsed =>
+        {
+            var reporting = new List<string>();
+            if (parsed.GetValue(results) is { } folder) reporting.AddRange("--results", Path.GetFullPath(folder));
+            if (parsed.GetValue(strict)) reporting.Add(RunOutput.Strict);
+            return RunAsync(
+                parsed.GetValue(files) ?? [], parsed.GetValue(seed), parsed.GetValue(logs), reporting,
+                LabStacks.Of(parsed.GetValue(stack)), terminal);
+        });
         return command;
     }
 
+    /// <param name="reporting">The options that are passed on to each lab.</param>
     private static async Task<int> RunAsync(
-        string[] files, ulong? seed, string? logs, string? results, LabStack stack, Terminal terminal)
+        string[] files, ulong? seed, string? logs, IReadOnlyList<string> reporting, LabStack stack, Terminal terminal)
     {
-        string[] wanted = results is null ? [] : ["--results", Path.GetFullPath(results)];
         var scenarios = ScenarioFiles.Load(files, terminal);
         LabStacks.Require([.. scenarios.Select(each => each.For(SeedOf(each)))], stack, compares: false, terminal);
         foreach (var scenario in scenarios)
             if (EarlierRelease.Of(scenario) is { } release && await release.BuildAsync() is { } lacking)
                 throw new CommandFailure(ExitCode.Unavailable, lacking);
         var worst = ExitCode.Success;
-        foreach (var scenario in scenarios)
+        foreach (var (scenario, name) in scenarios.Zip(ResultNames.Of(scenarios.Select(each => each.Name))))
         {
             var path = Path.GetFullPath(scenario.FileName);
-            var kept = logs is null ? null : Path.Combine(logs, scenario.Name);
+            var kept = logs is null ? null : Path.Combine(logs, name);
             var code = await LabLauncher.RunAsync(
-                ["real", "inside", .. wanted, "--stack", stack.Word(), path, scenario.FileName, $"{SeedOf(scenario)}"],
+                [
+                    "real", "inside", .. reporting, "--result-name", name, "--stack", stack.Word(), path,
+                    scenario.FileName, $"{SeedOf(scenario)}",
+                ],
                 kept);
             if (code == ExitCode.Interrupted) return code;
             worst = worst is ExitCode.Success || code is not (ExitCode.Success or ExitCode.Undecided) ? code : worst;
@@ -78,10 +88,12 @@ internal static class LabCommand
         var seed = new Argument<ulong>("SEED");
         var folder = new Argument<string>("FOLDER");
         var results = new Option<string?>("--results");
+        var resultName = new Option<string?>("--result-name");
+        var strict = RunOutput.StrictOption();
         var stack = LabStacks.Option();
         var command = new Command("inside", "The lab itself, within its namespaces")
         {
-            file, shown, seed, folder, results, stack,
+            file, shown, seed, folder, results, resultName, strict, stack,
         };
         command.Hidden = true;
         command.SetAction(parsed =>
@@ -98,7 +110,10 @@ internal static class LabCommand
                 var line = StoryLine.Of(told, scenario.Cluster);
                 if (progress) terminal.Error.WriteLine($"{Words.Moment(line.At),11}  {line.Node}  {line.Text}");
             }, Real.LogFormat.Text, chosen);
-            var report = new RunReport(started, result.Took, [LabReport.Of(scenario, result, chosen)]);
+            var name = parsed.GetValue(resultName) ?? scenario.Name;
+            var report = new RunReport(
+                started, result.Took, [LabReport.Of(scenario, result, chosen) with { ResultName = name }]);
+            if (parsed.GetValue(strict)) report = report.Strictly();
             if (parsed.GetValue(results) is { } target)
             {
                 report = LastRun.Beside(report, target, terminal.Error);

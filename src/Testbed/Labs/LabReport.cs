@@ -12,6 +12,8 @@ internal static class LabReport
             + (stack == LabStack.Ocf ? "" : $" --stack {stack.Word()}");
         var metrics = new MetricTable(scenario.Testbed);
         metrics.Add(result.Seed, result.Values);
+        var remarks = new RemarkTally();
+        remarks.Add(result.Seed, result.Verdict, result.Remarks);
         return new ScenarioReport(
             ScenarioReport.Real,
             scenario.FileName,
@@ -33,6 +35,8 @@ internal static class LabReport
             Testbed = scenario.Testbed,
             ShownSeed = result.Seed,
             Metrics = metrics,
+            Outcome = scenario.Outcome,
+            Remarks = remarks.Reported(runs: 1),
         };
     }
 

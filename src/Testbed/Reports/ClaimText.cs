@@ -7,7 +7,9 @@ internal static class ClaimText
 {
     public static string Of(Claim claim)
     {
-        if (claim.Kind != ClaimKind.Eventually) return claim.That.Text;
+        if (!claim.HasDeadline) return claim.That.Text;
+        if (claim.Kind == ClaimKind.Recovers)
+            return $"{claim.That.Text} within {Words.Exact(claim.Within)}, and from then on";
         var hold = claim.Hold > TimeSpan.Zero ? $", for {Words.Exact(claim.Hold)}" : "";
         return $"{claim.That.Text} within {Words.Exact(claim.Within)}{hold}";
     }

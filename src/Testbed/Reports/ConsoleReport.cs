@@ -27,9 +27,10 @@ internal sealed class ConsoleReport(Terminal terminal)
         if (scenario.Story.Count > 0) WriteStory(scenario);
         _out.WriteLine($"Claims, {SeedsInWords(scenario.Seeds)}");
         var idle = scenario.Claims.ToLookup(claim => claim.Judgements.Overall == Judgement.NotExercised);
-        foreach (var claim in idle[false]) WriteClaim(claim, explain: true);
+        foreach (var claim in idle[false]) WriteClaim(claim, explain: true, IsPremature(claim, scenario));
         JudgementText.WriteNotExercised(idle[true].Select(claim => claim.Id), _out);
         foreach (var limit in scenario.Limits) WriteLimit(limit);
+        JudgementText.WriteRemarks(scenario.Remarks, scenario.RemarksFail, terminal);
         _out.WriteLine();
         foreach (var line in Totals(scenario)) _out.WriteLine(line);
         if (scenario.Excused.Line is { } share) _out.WriteLine(share);
@@ -54,6 +55,7 @@ internal sealed class ConsoleReport(Terminal terminal)
         foreach (var limit in scenario.Limits)
             if (limit.Verdict != Verdict.Held && limit.Actual is not null)
                 WriteLimit(limit);
+        JudgementText.WriteRemarks(scenario.Remarks, scenario.RemarksFail, terminal);
         if (scenario.Verdict != RunVerdict.Passed)
             foreach (var line in Totals(scenario))
                 _out.WriteLine($"        {line}");
@@ -73,11 +75,13 @@ internal sealed class ConsoleReport(Terminal terminal)
     }
 
     /// <param name="explain">False where it is meant to fail, and others wait for their line.</param>
-    private void WriteClaim(ClaimReport claim, bool explain)
+    /// <param name="isPremature">A remark says that the claim held only before its fault took effect.</param>
+    private void WriteClaim(ClaimReport claim, bool explain, bool isPremature = false)
     {
         var mark = claim.IsUnseen ? Unseen : Mark(claim.Verdict);
         var head = JudgementText.Head(mark, claim.Kind, claim.Judgements, claim.Verdict == Verdict.Undecided);
-        _out.WriteLine($"  {head}  {claim.Id,-20}  {claim.Text}{JudgementText.Share(claim.Judgements)}".TrimEnd());
+        var proviso = isPremature ? " (only before its fault took effect)" : JudgementText.Share(claim.Judgements);
+        _out.WriteLine($"  {head}  {claim.Id,-20}  {claim.Text}{proviso}".TrimEnd());
         foreach (var line in JudgementText.Exemptions(claim.Judgements)) _out.WriteLine($"          {line}");
         foreach (var run in claim.Failures.Take(FailuresShown))
         {
@@ -91,6 +95,10 @@ internal sealed class ConsoleReport(Terminal terminal)
         var more = claim.FailureCount - Math.Min(FailuresShown, claim.Failures.Count);
         if (more > 0) _out.WriteLine($"          and in {Words.Count(more, "more run")}");
     }
+
+    private static bool IsPremature(ClaimReport claim, ScenarioReport scenario) => claim.Verdict == Verdict.Held
+        && scenario.Remarks.Any(
+            each => each.Remark.Kind == RemarkKind.HeldBeforeFault && each.Remark.Subject == claim.Id);
 
     private void WriteLimit(LimitResult limit)
     {

@@ -1,5 +1,3 @@
-using System.Globalization;
-using System.Xml;
 using Ocf.Scenarios;
 
 namespace Ocf.Cli;
@@ -10,103 +8,71 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class JUnitReport
 {
-    public static void Write(RunReport report, Stream stream)
+    public static void Write(RunReport report, Stream stream) => JUnitDocument.Write(
+        report.Scenarios.Select(scenario => Suite(scenario, report.StartedAt)), report.WallTime, stream);
+
+    /// <summary>Why an invariant that no run has judged is skipped.</summary>
+    public static string WhyVacuous(JudgementCounts judgements) => judgements.Exemptions.Count == 0
+        ? "not exercised"
+        : $"not judged: {string.Join(", ", judgements.Exemptions.Keys)}";
+
+    public static JUnitCase Case(ReportedRemark remark, bool fails) => new(
+        $"{remark.KindName} {remark.Remark.Subject}", fails ? JUnitResult.Failure : JUnitResult.Skipped, "remark",
+        remark.Text);
+
+    private static JUnitSuite Suite(ScenarioReport scenario, DateTimeOffset startedAt)
     {
-        using var xml = XmlWriter.Create(stream, XmlOutput.Settings);
-        xml.WriteStartElement("testsuites");
-        xml.WriteAttributeString("time", Seconds(report.WallTime));
-        foreach (var scenario in report.Scenarios) WriteSuite(xml, report, scenario);
-        xml.WriteEndElement();
+        var suite = new JUnitSuite(scenario.Name, scenario.FileName, scenario.WallTime, [.. Cases(scenario)])
+        {
+            StartedAt = startedAt,
+            Properties = [.. Properties(scenario)],
+        };
+        return suite.AgreeingWith(scenario.Verdict == RunVerdict.Passed, scenario.Note);
     }
 
-    private static void WriteSuite(XmlWriter xml, RunReport report, ScenarioReport scenario)
+    private static IEnumerable<(string, string)> Properties(ScenarioReport scenario)
     {
-        var cases = Cases(scenario).ToArray();
-        xml.WriteStartElement("testsuite");
-        xml.WriteAttributeString("name", scenario.Name);
-        xml.WriteAttributeString("tests", Number(cases.Length));
-        xml.WriteAttributeString("failures", Number(cases.Count(one => one.Verdict == Verdict.Failed)));
-        xml.WriteAttributeString("errors", Number(cases.Count(one => one.Verdict == Verdict.Undecided)));
-        xml.WriteAttributeString("skipped", Number(cases.Count(one => one.Skipped is not null)));
-        xml.WriteAttributeString("time", Seconds(scenario.WallTime));
-        xml.WriteAttributeString("timestamp", report.StartedAt.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss"));
-        xml.WriteStartElement("properties");
-        Property(xml, "seeds", scenario.Seeds.ToString());
+        yield return ("seeds", scenario.Seeds.ToString());
         if (scenario.World == ScenarioReport.Simulated)
         {
-            Property(xml, "virtual-seconds", Seconds(scenario.VirtualTime));
-            Property(xml, "trace-hash", scenario.TraceHash);
+            yield return ("virtual-seconds", JUnitDocument.Seconds(scenario.VirtualTime));
+            yield return ("trace-hash", scenario.TraceHash);
         }
 
-        Property(xml, "repeat", scenario.Repeat);
-        xml.WriteEndElement();
-        foreach (var one in cases) WriteCase(xml, scenario, one);
-        xml.WriteEndElement();
+        yield return ("repeat", scenario.Repeat);
     }
 
-    private static void WriteCase(XmlWriter xml, ScenarioReport scenario, TestCase one)
+    private static IEnumerable<JUnitCase> Cases(ScenarioReport scenario)
     {
-        xml.WriteStartElement("testcase");
-        xml.WriteAttributeString("classname", scenario.Name);
-        xml.WriteAttributeString("name", one.Name);
-        xml.WriteAttributeString("file", scenario.FileName);
-        xml.WriteAttributeString("time", "0");
-        if (one.Verdict != Verdict.Held)
-        {
-            xml.WriteStartElement(one.Verdict == Verdict.Failed ? "failure" : "error");
-            xml.WriteAttributeString("type", one.Type);
-            xml.WriteAttributeString("message", one.Message);
-            xml.WriteString(one.Details);
-            xml.WriteEndElement();
-        }
-        else if (one.Skipped is { } why)
-        {
-            xml.WriteStartElement("skipped");
-            xml.WriteAttributeString("message", why);
-            xml.WriteEndElement();
-        }
-
-        xml.WriteEndElement();
-    }
-
-    private static IEnumerable<TestCase> Cases(ScenarioReport scenario)
-    {
-        foreach (var claim in scenario.Claims.Where(claim => !claim.IsUnseen))
-        {
-            var runs = string.Join("\n", claim.Failures.Select(Told));
-            var type = claim.Failures.FirstOrDefault()?.Kind?.ToString().ToLowerInvariant() ?? claim.Kind;
-            var exemptions = string.Join(", ", claim.Judgements.Exemptions.Keys);
-            var skipped = !claim.IsVacuous ? null : exemptions == "" ? "not exercised" : $"not judged: {exemptions}";
-            yield return new TestCase(claim.Id, claim.Verdict, type, claim.Text, runs, skipped);
-        }
-
+        foreach (var claim in scenario.Claims.Where(claim => !claim.IsUnseen)) yield return Case(claim);
         foreach (var limit in scenario.Limits.Where(limit => limit.Actual is not null))
-            yield return new TestCase(
-                $"limit {limit.Limit.Metric}", limit.Verdict, "limit", limit.Explanation, scenario.Repeat);
+            yield return new JUnitCase(
+                $"limit {limit.Limit.Metric}", ResultOf(limit.Verdict), "limit", limit.Explanation, scenario.Repeat);
+        foreach (var remark in scenario.Remarks) yield return Case(remark, scenario.RemarksFail);
         if (scenario.World != ScenarioReport.Simulated) yield break;
-        yield return new TestCase(
+        yield return new JUnitCase(
             "same seed, same trace",
-            scenario.Verdict == RunVerdict.Nondeterministic ? Verdict.Failed : Verdict.Held,
+            scenario.Verdict == RunVerdict.Nondeterministic ? JUnitResult.Failure : JUnitResult.Passed,
             "nondeterministic",
             scenario.Note,
             scenario.Repeat);
     }
 
-    private static string Told(FailedRun run) =>
-        $"{run.Headline}\n{string.Concat(run.Details.Select(line => $"  {line}\n"))}{run.Repeat}";
-
-    private static void Property(XmlWriter xml, string name, string value)
+    private static JUnitCase Case(ClaimReport claim)
     {
-        xml.WriteStartElement("property");
-        xml.WriteAttributeString("name", name);
-        xml.WriteAttributeString("value", value);
-        xml.WriteEndElement();
+        if (claim.IsVacuous) return new JUnitCase(claim.Id, JUnitResult.Skipped, Message: WhyVacuous(claim.Judgements));
+        var type = claim.Failures.FirstOrDefault()?.Kind?.ToString().ToLowerInvariant() ?? claim.Kind;
+        var runs = string.Join("\n", claim.Failures.Select(Describe));
+        return new JUnitCase(claim.Id, ResultOf(claim.Verdict), type, claim.Text, runs);
     }
 
-    private static string Number(long number) => number.ToString(CultureInfo.InvariantCulture);
+    private static JUnitResult ResultOf(Verdict verdict) => verdict switch
+    {
+        Verdict.Held => JUnitResult.Passed,
+        Verdict.Failed => JUnitResult.Failure,
+        _ => JUnitResult.Error,
+    };
 
-    private static string Seconds(TimeSpan span) => span.TotalSeconds.ToString("F3", CultureInfo.InvariantCulture);
-
-    private sealed record TestCase(
-        string Name, Verdict Verdict, string Type, string Message, string Details, string? Skipped = null);
+    private static string Describe(FailedRun run) =>
+        $"{run.Headline}\n{string.Concat(run.Details.Select(line => $"  {line}\n"))}{run.Repeat}";
 }

@@ -54,6 +54,7 @@ internal static class JsonReport
         }
 
         json.WriteEndArray();
+        RemarkTally.Write(scenario.Remarks, json);
         scenario.Groups.Write(json);
         if (scenario.Coverage is { } coverage) CoverageTable.Write(coverage, json);
         json.WriteEndObject();

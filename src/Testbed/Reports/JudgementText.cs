@@ -22,6 +22,13 @@ internal static class JudgementText
             ? $"exemption {each.Key}"
             : $"exemption {each.Key} in {Words.Count(each.Value.Runs, "run")}, first with seed {each.Value.FirstSeed}";
 
+    /// <param name="areFailures">True under <c>--strict</c>.</param>
+    public static void WriteRemarks(IEnumerable<ReportedRemark> remarks, bool areFailures, Terminal terminal)
+    {
+        var head = areFailures ? $"{terminal.Bad("FAILED")}  {"remark",-10}" : $"{"remark",-18}";
+        foreach (var remark in remarks) terminal.Output.WriteLine($"  {head}  {remark.Text}");
+    }
+
     public static void WriteNotExercised(IEnumerable<string> ids, TextWriter writer)
     {
         if (string.Join(", ", ids) is { Length: > 0 } all) writer.WriteLine($"  {"not exercised",-18}  {all}");

@@ -33,6 +33,7 @@ internal static class MarkdownReport
         foreach (var scenario in report.Scenarios)
         {
             if (scenario.Note != "") page.AppendLine().AppendLine($"{scenario.Name}: {scenario.Note}");
+            foreach (var remark in scenario.Remarks) page.AppendLine().AppendLine($"{scenario.Name}, {remark.Text}");
             foreach (var claim in scenario.Claims.Where(claim => claim.Verdict != Verdict.Held && !claim.IsUnseen))
                 AppendFailure(page, scenario, claim);
         }

@@ -1,7 +1,7 @@
 using System.Globalization;
-using System.Text;
 using CsvHelper;
 using Ocf.Scenarios;
+using static Ocf.Cli.CsvTable;
 
 namespace Ocf.Cli;
 
@@ -10,14 +10,10 @@ internal static class MetricsCsv
 {
     private static readonly string[] Header = ["seed", "metric", "index", "value"];
 
-    public static void Write(MetricTable table, Stream stream)
-    {
-        using var writer = new StreamWriter(stream, new UTF8Encoding(false), leaveOpen: true);
-        using var csv = CsvWriter.Create(writer, new CsvWriterOptions { NewLine = "\n" }, leaveOpen: true);
-        csv.WriteHeader(Header);
-        foreach (var each in table.Values)
-            csv.WriteRecord([Text(each.Seed), each.Metric, Text(each.Index), Value(each, table)]);
-    }
+    public static void Write(MetricTable table, Stream stream) => CsvTable.Write(
+        Header,
+        table.Values.Select(each => (string[])[Cell(each.Seed), each.Metric, Cell(each.Index), Value(each, table)]),
+        stream);
 
     /// <summary>What was written: the values of the metrics that the testbed has.</summary>
     /// <exception cref="FormatException">It is no such file.</exception>
@@ -44,9 +40,6 @@ internal static class MetricsCsv
     private static string Value(MetricValue each, MetricTable table)
     {
         var unit = table.Metrics.FirstOrDefault(metric => metric.Name == each.Metric)?.Unit;
-        return unit == MetricUnit.Microseconds ? Text(each.Value / 1_000_000m, "F6") : Text(each.Value);
+        return unit == MetricUnit.Microseconds ? Cell(each.Value / 1_000_000m, "F6") : Cell(each.Value);
     }
-
-    private static string Text<T>(T value, string? format = null)
-        where T : IFormattable => value.ToString(format, CultureInfo.InvariantCulture);
 }

@@ -15,6 +15,7 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
     private readonly OrderedDictionary<(string Kind, string Id), ClaimSum> _claims = [];
     private readonly XxHash3 _hash = new();
     private readonly ExcusedRuns _excused = new();
+    private readonly RemarkTally _remarks = new();
     private SeedOutcome? _first;
     private SeedOutcome? _firstFailed;
     private TimeSpan _virtualTime;
@@ -28,6 +29,7 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
         if (run.Claims.Any(claim => claim.Verdict == Verdict.Failed)) _firstFailed ??= run;
         _runs++;
         _excused.Add(run.Claims.Select(claim => claim.Invariant));
+        _remarks.Add(run.Seed, run.Verdict, run.Remarks);
         _virtualTime += run.VirtualTime;
         _events += run.Events;
         if (_bug == "" && run.Bug != "") _bug = $"seed {run.Seed}: {run.Bug}: {command.RepeatSeed(run.Seed)}";
@@ -69,6 +71,8 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
             ShownSeed = (_firstFailed ?? _first)?.Seed ?? 0,
             Testbed = scenario.Testbed,
             Excused = _excused,
+            Remarks = _remarks.Reported(_runs),
+            Outcome = scenario.Outcome,
             Histories = (_firstFailed ?? _first)?.Histories ?? [],
         };
     }

@@ -5,6 +5,13 @@ namespace Ocf.Cli;
 /// <summary>The options of every command that runs scenarios, and what they do.</summary>
 internal static class RunOutput
 {
+    public const string Strict = "--strict";
+
+    public static Option<bool> StrictOption() => new(Strict)
+    {
+        Description = "Fail on every remark, such as a step that never ran or a limit without a value",
+    };
+
     public static Option<string?> ResultsOption() => new("--results")
     {
         Description = "Leave reports below this folder: timeline, JUnit, SARIF, JSON, Markdown, events, metrics, plots",

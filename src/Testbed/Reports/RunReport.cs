@@ -18,6 +18,9 @@ internal sealed record RunReport(DateTimeOffset StartedAt, TimeSpan WallTime, IR
         RunVerdict.Undecided => Cli.ExitCode.Undecided,
         _ => Cli.ExitCode.Success,
     };
+
+    /// <summary>The report under <c>--strict</c>, in which a remark fails its scenario.</summary>
+    public RunReport Strictly() => this with { Scenarios = [.. Scenarios.Select(scenario => scenario.Strictly())] };
 }
 
 /// <summary>What a scenario came to over all its seeds, gravest last.</summary>
@@ -88,6 +91,29 @@ internal sealed record ScenarioReport(
 
     /// <summary>Of each workload, what its clients saw in the first run that failed, else in the first.</summary>
     public IReadOnlyList<WorkloadHistory> Histories { get; init; } = [];
+
+    /// <summary>The name of its folder in the results; see <see cref="ResultNames"/>.</summary>
+    public string ResultName { get; init; } = Name;
+
+    /// <summary>What the scenario is meant to end with.</summary>
+    public Outcome Outcome { get; init; }
+
+    /// <summary>The evidence that the runs lack.</summary>
+    public IReadOnlyList<ReportedRemark> Remarks { get; init; } = [];
+
+    /// <summary>Whether the <see cref="Remarks"/> count as failures.</summary>
+    public bool RemarksFail { get; init; }
+
+    public ScenarioReport Strictly()
+    {
+        if (Remarks.Count == 0 || Outcome != Outcome.Pass) return this;
+        return this with
+        {
+            Verdict = Verdict > RunVerdict.Failed ? Verdict : RunVerdict.Failed,
+            RemarksFail = true,
+            Repeat = $"{Repeat} {RunOutput.Strict}",
+        };
+    }
 }
 
 /// <summary>One claim over all seeds: of the scenario, or one of those that hold always.</summary>

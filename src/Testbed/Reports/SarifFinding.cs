@@ -33,6 +33,16 @@ internal sealed record SarifFinding(
                 limit.Explanation,
                 null,
                 scenario.Repeat);
+        foreach (var remark in scenario.Remarks.Where(_ => scenario.RemarksFail))
+            yield return new SarifFinding(
+                $"OCF/{remark.KindName}/{remark.Remark.Subject}",
+                $"remark: {remark.KindName}",
+                "The runs lack evidence that the scenario suggests, and --strict does not accept that.",
+                Math.Max(1, remark.Remark.Line),
+                Verdict.Failed,
+                remark.Remark.Text,
+                null,
+                scenario.Repeat);
         var isSound = scenario.Verdict is not (RunVerdict.Nondeterministic or RunVerdict.Bug);
         yield return new SarifFinding(
             "OCF/sound",

@@ -16,6 +16,10 @@ internal sealed record SeedOutcome(
 {
     /// <summary>Of each workload: what its clients saw.</summary>
     public IReadOnlyList<WorkloadHistory> Histories { get; init; } = [];
+
+    public Verdict Verdict { get; init; }
+
+    public IReadOnlyList<Remark> Remarks { get; init; } = [];
 }
 
 /// <summary>One claim, or one of the standard invariants, in one run.</summary>

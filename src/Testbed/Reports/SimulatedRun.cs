@@ -16,6 +16,8 @@ internal static class SimulatedRun
         run.Bug)
     {
         Histories = run.Histories,
+        Verdict = run.Verdict,
+        Remarks = run.Remarks,
     };
 
     public static IReadOnlyList<ClaimOutcome> Claims(RunResult run) =>

@@ -13,7 +13,7 @@ internal static class LastRun
             .. report.Scenarios.Select(scenario => scenario with
             {
                 LastMetrics = Read(
-                    Path.Combine(folder, scenario.Name, "latest", "metrics.csv"), scenario.Testbed, warnings),
+                    Path.Combine(folder, scenario.ResultName, "latest", "metrics.csv"), scenario.Testbed, warnings),
             }),
         ],
     };

@@ -10,10 +10,13 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class ResultsFolder
 {
+    /// <summary>Every run writes it, so whoever creates it has the folder.</summary>
+    private const string FirstFile = "results.json";
+
     private static readonly ResultFile[] OfBothWorlds =
     [
-        new("results.json", (results, stream) => JsonReport.Write(results.Run, stream)),
-        new("junit.xml", (results, stream) => JUnitReport.Write(results.Run, stream)),
+        new(FirstFile, (results, stream) => JsonReport.Write(results.Run, stream)),
+        new(JUnitDocument.FileName, (results, stream) => JUnitReport.Write(results.Run, stream)),
         new("results.sarif", (results, stream) => SarifReport.Write(results.Run, stream)),
         new("summary.md", (results, stream) => MarkdownReport.Write(results.Run, stream)),
         new("metrics.csv", (results, stream) => MetricsCsv.Write(results.Report.Metrics, stream)),
@@ -56,17 +59,35 @@ internal static class ResultsFolder
 
     private static void Write(string folder, ScenarioResults results, bool hasFonts)
     {
-        var home = Path.Combine(folder, results.Report.Name);
+        var home = Path.Combine(folder, results.Report.ResultName);
         var seeds = results.Report.Seeds.ToString().Replace("..", "-");
         var name = $"{results.Run.StartedAt.UtcDateTime:yyyyMMdd'T'HHmmss'Z'}-{seeds}";
         if (name.Length > 100) name = name[..100];
-        var place = Path.Combine(home, name);
-        Directory.CreateDirectory(place);
+        var place = CreateUnusedFolder(Path.Combine(home, name));
         foreach (var file in results.Report.World == ScenarioReport.Simulated ? Simulated : Real)
             if (hasFonts || !file.NeedsFonts)
                 file.WriteTo(place, results);
         WriteHistories(place, results.Report.Histories);
-        Point(Path.Combine(home, "latest"), name);
+        Point(Path.Combine(home, "latest"), Path.GetFileName(place));
+    }
+
+    /// <summary>Two commands may start in the same second, and neither may overwrite the other's results.</summary>
+    private static string CreateUnusedFolder(string wanted)
+    {
+        for (var count = 1; ; count++)
+        {
+            var place = count == 1 ? wanted : $"{wanted}~{count}";
+            var claim = Path.Combine(Directory.CreateDirectory(place).FullName, FirstFile);
+            try
+            {
+                File.Open(claim, FileMode.CreateNew).Dispose();
+                return place;
+            }
+            catch (IOException) when (File.Exists(claim))
+            {
+                // Another run has this folder.
+            }
+        }
     }
 
     private static void WriteHistories(string place, IReadOnlyList<WorkloadHistory> histories)

@@ -32,9 +32,12 @@ internal static class ScenarioFiles
     {
         var scenarios = new List<Scenario>();
         var bad = 0;
-        foreach (var path in Find(names))
+        var results = Find(names).Select(path => (Path: Path.GetFullPath(path), Result: Read(path))).ToList();
+        // A cluster file may lie in the folder of the scenarios that name it.
+        var clusterFiles = results.Select(each => each.Result.Value?.Naming?.ClusterFile).OfType<string>()
+            .Select(Path.GetFullPath).ToHashSet();
+        foreach (var (_, result) in results.Where(each => !clusterFiles.Contains(each.Path)))
         {
-            var result = Read(path);
             InputFiles.Show(result.Diagnostics, terminal);
             if (result.Value is null) bad++;
             else scenarios.Add(result.Value);

@@ -26,9 +26,10 @@ internal static class FormatCommand
     {
         // All are read before one is written: a mistake in the last leaves the first alone.
         var changes = new List<(string Path, string Text)>();
-        foreach (var scenario in ScenarioFiles.Load(paths, terminal))
+        var scenarios = ScenarioFiles.Load(paths, terminal);
+        foreach (var scenario in scenarios)
         {
-            var text = ScenarioLayout.Format(scenario.Text)
+            var text = ScenarioLayout.Format(scenario.Naming?.Text ?? scenario.Text)
                 ?? throw new CommandFailure(
                     ExitCode.Usage,
                     $"{scenario.FileName}: it cannot be laid out without changing what it says; nothing was written");
@@ -42,7 +43,7 @@ internal static class FormatCommand
         }
 
         var others = check ? "not" : "changed";
-        terminal.Output.WriteLine($"{paths.Count - changes.Count} as they should be, {changes.Count} {others}");
+        terminal.Output.WriteLine($"{scenarios.Count - changes.Count} as they should be, {changes.Count} {others}");
         return check && changes.Count > 0 ? ExitCode.ClaimFailed : ExitCode.Success;
     }
 

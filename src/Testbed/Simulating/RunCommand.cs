@@ -23,12 +23,13 @@ internal static class RunCommand
         {
             Description = "Let a run go on after a broken claim, and print the measured times, such as the outage",
         };
+        var strict = RunOutput.StrictOption();
         var record = TraceFiles.RecordOption();
         var results = RunOutput.ResultsOption();
         var format = FormatOption.Create("text", "json");
         var command = new Command("run", "Run scenarios in the simulator")
         {
-            files, seed, seeds, jobs, coverage, keepGoing, record, results, format,
+            files, seed, seeds, jobs, coverage, keepGoing, strict, record, results, format,
         };
         SeedOptions.RefuseBoth(command, seed, seeds);
         command.SetAction((parsed, stop) =>
@@ -42,6 +43,7 @@ internal static class RunCommand
             if (trace is not null && how.KeepsGoing)
                 throw new CommandFailure(ExitCode.Usage, $"a trace ends with the first failure: leave out {KeepGoing}");
             var report = Run(scenarios, asked, how, terminal, stop);
+            if (parsed.GetValue(strict)) report = report.Strictly();
             if (folder is not null)
             {
                 report = LastRun.Beside(report, folder, terminal.Error);
@@ -73,8 +75,8 @@ internal static class RunCommand
         var reports = new List<ScenarioReport>();
         using (var progress = new ProgressLine(terminal, total))
         {
-            foreach (var scenario in scenarios)
-                reports.Add(how.Run(scenario, asked ?? scenario.Seeds, progress, stop));
+            foreach (var (scenario, name) in scenarios.Zip(ResultNames.Of(scenarios.Select(each => each.Name))))
+                reports.Add(how.Run(scenario, asked ?? scenario.Seeds, progress, stop) with { ResultName = name });
         }
 
         return new RunReport(startedAt, clock.Elapsed, reports);

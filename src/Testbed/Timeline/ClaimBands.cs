@@ -82,6 +82,13 @@ internal static class ClaimBands
                 .Select(deed => (deed.From, Math.Min(run.End, deed.From + claim.Within.Ticks)));
         }
 
+        if (claim.Kind == ClaimKind.Recovers)
+        {
+            var start = claim.After < 0 ? 0 : RunsOf(claim.After, run).FirstOrDefault()?.From ?? run.End;
+            var end = Edge(claim.Window.Until, run.End, run);
+            return start < end ? [(start, end)] : [];
+        }
+
         if (claim.Window.During >= 0)
             return RunsOf(claim.Window.During, run).Select(deed => (deed.From, deed.Until < 0 ? run.End : deed.Until));
         var from = Edge(claim.Window.From, 0, run);

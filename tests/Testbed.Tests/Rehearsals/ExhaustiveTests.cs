@@ -116,6 +116,10 @@ public sealed class ExhaustiveTests : IDisposable
         var replay = await ProgramRun.Of("sim", "run", named.Groups[2].Value);
         Assert.Equal(ExitCode.ClaimFailed, replay.ExitCode);
         Assert.Matches($"FAILED .* {named.Groups[1]} ", replay.Output);
+        var rows = await File.ReadAllLinesAsync(Path.Combine(_folder, "matrix.csv"));
+        var junit = await File.ReadAllTextAsync(Path.Combine(_folder, "junit.xml"));
+        Assert.Contains("<failure type=\"unsafe\"", junit);
+        Assert.Equal(Regex.Count(junit, "<failure type=\"unsafe\""), rows.Count(row => row.Contains(",unsafe,")));
     }
 
     [Fact, Slow]

@@ -11,4 +11,7 @@ internal sealed class FailoverMeter(ITruth truth) : IMeter
 
     public IReadOnlyList<long> Finish() =>
         [.. _watch.Failovers.Select(span => span.Ticks / TimeSpan.TicksPerMicrosecond)];
+
+    IReadOnlyList<long> IMeter.FinishForLimits() =>
+        [.. Finish(), .. Enumerable.Repeat(OpenOutage.Duration, _watch.CountUnfinished(truth))];
 }

@@ -19,6 +19,7 @@ public sealed class FailoverWatch(int nodes, int resources)
     private readonly Loss?[] _recoveries = new Loss?[nodes];
     private readonly bool[] _ran = new bool[resources];
     private readonly List<TimeSpan> _failovers = [];
+    private NodeSet _lost;
 
     public IReadOnlyList<TimeSpan> Failovers => _failovers;
 
@@ -30,6 +31,7 @@ public sealed class FailoverWatch(int nodes, int resources)
     public void Observe(TimeSpan now, IFacts facts, Func<NodeId, TimeSpan?> troubledSince)
     {
         var lost = FindLost(facts);
+        _lost = lost;
         foreach (var node in facts.Nodes)
         {
             Follow(facts, node, lost, troubledSince(node));
@@ -45,6 +47,22 @@ public sealed class FailoverWatch(int nodes, int resources)
 
         // A power cut takes the resources of a node at the same instant: what ran before it is what ran last time.
         for (var i = 0; i < _ran.Length; i++) _ran[i] = !facts.ActiveOn(i).IsEmpty;
+    }
+
+    /// <summary>
+    /// The failovers that are under way: a quorate side has lost a node, and a resource that ran before does not run
+    /// on any other node yet.
+    /// </summary>
+    internal int CountUnfinished(IFacts facts)
+    {
+        var count = 0;
+        foreach (var node in facts.Nodes)
+        {
+            var loss = _recoveries[node.Index] ?? (_lost.Contains(node) ? _losses[node.Index] : null);
+            if (loss is not null && !AllRun(facts, loss, _lost)) count++;
+        }
+
+        return count;
     }
 
     /// <summary>Nodes that a quorate node has had in its view and has there no longer.</summary>

@@ -59,12 +59,12 @@ public static class ResourcesTestbed
         "confirmed off and every resource that ran when the fault came runs again",
         static truth => new FailoverMeter(truth));
 
-    public static Metric UnavailableSeconds { get; } = Metric.AtEnd(
+    public static Metric UnavailableSeconds { get; } = Metric.OfOutages(
         "unavailable_seconds",
-        MetricUnit.Microseconds,
         "how long, in a whole run, a resource that had been active was active nowhere",
-        static truth => [.. Enumerable.Range(0, truth.ResourceCount).Select(
-            resource => truth.Resource(resource).Unavailable(truth.Now) / TimeSpan.TicksPerMicrosecond)]);
+        static truth => OfEachResource(truth, resource => Unavailability(resource, truth)),
+        static truth => OfEachResource(
+            truth, resource => resource.IsUnavailable ? OpenOutage.Duration : Unavailability(resource, truth)));
 
     public static TestbedSlice Slice { get; } = new("resources")
     {
@@ -75,4 +75,10 @@ public static class ResourcesTestbed
         Facts = ResourceFacts.All,
         Probes = [.. AgentProbes.All, .. ManagerProbes.All],
     };
+
+    private static long[] OfEachResource(ITruth truth, Func<ResourceTruth, long> measure) =>
+        [.. Enumerable.Range(0, truth.ResourceCount).Select(truth.Resource).Select(measure)];
+
+    private static long Unavailability(ResourceTruth resource, ITruth truth) =>
+        resource.Unavailable(truth.Now) / TimeSpan.TicksPerMicrosecond;
 }

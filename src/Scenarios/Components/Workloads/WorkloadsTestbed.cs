@@ -3,12 +3,12 @@ namespace Ocf.Scenarios;
 /// <summary>What the clients of a workload went through.</summary>
 public static class WorkloadsTestbed
 {
-    public static Metric ClientUnavailableSeconds { get; } = Metric.AtEnd(
+    public static Metric ClientUnavailableSeconds { get; } = Metric.OfOutages(
         "client_unavailable_seconds",
-        MetricUnit.Microseconds,
         "how long no client of a workload got an answer: from the first operation that got none until the next that " +
         "did, once for each such stretch after the first answer",
-        static truth => Each(truth, clients => clients.Outages()));
+        static truth => Each(truth, clients => clients.Outages()),
+        static truth => Each(truth, OutagesForLimits));
 
     public static Metric ClientLatency { get; } = Metric.AtEnd(
         "client_latency",
@@ -22,6 +22,9 @@ public static class WorkloadsTestbed
         Metrics = [ClientUnavailableSeconds, ClientLatency],
         Workloads = [WorkloadKind.KvRegister],
     };
+
+    private static IReadOnlyList<long> OutagesForLimits(IClientTimes clients) =>
+        clients.IsOutageOpen ? [.. clients.Outages().SkipLast(1), OpenOutage.Duration] : clients.Outages();
 
     private static long[]? Each(ITruth truth, Func<IClientTimes, IReadOnlyList<long>> times) =>
         truth.Clients.Count == 0 ? null : [.. truth.Clients.SelectMany(clients => times(clients))];

@@ -18,7 +18,7 @@ internal sealed class ReportOptions(Terminal terminal)
 
     private readonly Option<string?> _folder = new("--results")
     {
-        Description = "Leave the report here as a page, with a scenario and a timeline for each fault",
+        Description = "Leave the report here as a page, JUnit and CSV, with a scenario and a timeline for each fault",
         HelpName = "DIR",
     };
 

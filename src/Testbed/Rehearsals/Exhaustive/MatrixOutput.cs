@@ -13,7 +13,14 @@ internal sealed record MatrixOutput(string? Format, string? Folder, int Timeline
         var report = new MatrixReport(matrix);
         if (Folder is not null)
         {
-            WholeFile.Write(CampaignFile.PathOf(Folder, ShardOf(matrix)), report.WriteJson);
+            var shard = ShardOf(matrix);
+            WholeFile.Write(CampaignFile.PathOf(Folder, shard), report.WriteJson);
+            WholeFile.Write(
+                CampaignFile.PathOf(Folder, shard, JUnitDocument.FileName),
+                stream => MatrixTables.WriteJUnit(report, stream));
+            WholeFile.Write(
+                CampaignFile.PathOf(Folder, shard, MatrixTables.CsvFile),
+                stream => MatrixTables.WriteCsv(report, stream));
             if (matrix.Shard is null) new MatrixFolder(Folder, report).Save(Timelines, Jobs, terminal, stop);
         }
 

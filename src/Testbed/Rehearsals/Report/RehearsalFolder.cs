@@ -1,6 +1,6 @@
 namespace Ocf.Cli;
 
-/// <summary>What <c>--results</c> gets: the page, scenarios, and every event of the worst runs.</summary>
+/// <summary>What <c>--results</c> gets: the page, JUnit, CSV, scenarios, and every event of the worst runs.</summary>
 internal sealed class RehearsalFolder(string folder, RehearsalReport report, RehearsalRunner runner)
 {
     public const string Page = "index.html";
@@ -36,6 +36,10 @@ internal sealed class RehearsalFolder(string folder, RehearsalReport report, Reh
             "writing the timelines of the worst rows", [.. ranked.Take(timelines)],
             each => SaveTimeline(each.Row.Name, each.Worst.Cell.Record(each.Worst.Seed))));
         TextFile.Save(Path.Combine(folder, Page), page => new RehearsalPage(report, charts, _files, page).Write());
+        WholeFile.Write(
+            Path.Combine(folder, JUnitDocument.FileName), stream => RehearsalTables.WriteJUnit(report, stream));
+        WholeFile.Write(
+            Path.Combine(folder, RehearsalTables.CsvFile), stream => RehearsalTables.WriteCsv(report, stream));
     }
 
     private static TimelineRun Record((string Name, string Text) file)

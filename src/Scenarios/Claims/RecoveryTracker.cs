@@ -1,0 +1,72 @@
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Follows a <c>recovers</c> claim: the condition must be true at the deadline, and from then on until the claim's
+/// window or the run ends. What happens before the deadline does not count, so the claim cannot be fulfilled before its
+/// fault has taken effect. Each run of the <c>after</c> step sets a new deadline.
+/// </summary>
+internal sealed class RecoveryTracker(Scenario scenario, Claim claim) : ClaimTracker(scenario, claim)
+{
+    private TimeSpan? _deadline = claim.After < 0 ? claim.Within : null;
+    private bool _hasReachedDeadline;
+    private bool _isClosed;
+    private TimeSpan _lastObserved;
+    private string? _unknown;
+
+    public override bool IsDecided =>
+        Failure is not null || _isClosed || (_hasReachedDeadline && Claim.Window.Until is null);
+
+    public override TimeSpan? NextDeadline
+    {
+        get
+        {
+            if (Failure is not null || _isClosed) return null;
+            if (_deadline is not { } deadline || _hasReachedDeadline) return ClosingTime;
+            return ClosingTime < deadline ? ClosingTime : deadline;
+        }
+    }
+
+    private TimeSpan? ClosingTime => Claim.Window.Until is { Step: < 0 } until ? until.Time : null;
+
+    public override void StepRan(int step, TimeSpan now)
+    {
+        if (_deadline is not null && step == Claim.Window.Until?.Step) _isClosed = true;
+        if (_isClosed || step != Claim.After) return;
+        _deadline = now + Claim.Within;
+        _hasReachedDeadline = false;
+    }
+
+    public override void StepDone(int step, TimeSpan now)
+    {
+    }
+
+    public override void Observe(TimeSpan now, IFacts facts)
+    {
+        if (now >= ClosingTime) _isClosed = true;
+        if (_isClosed || _deadline is not { } deadline || now < deadline) return;
+        var holds = Claim.That.Judge(facts);
+        if (holds is null) _unknown = Claim.That.Explain(facts);
+        if (holds == false) Fail(now, FailureKind.Liveness, $"{HowItFailed()}: {Claim.That.Explain(facts)}");
+        _hasReachedDeadline = true;
+        _lastObserved = now;
+    }
+
+    public override ClaimResult Finish(TimeSpan now)
+    {
+        if (_deadline is not { } deadline) return Undecided(now, $"{NameOfStart()}, after which it is due, never ran");
+        if (!_hasReachedDeadline)
+        {
+            var ended = _isClosed ? "its window closed" : "the run ended";
+            return Undecided(now, $"{ended} before its deadline at {InMilliseconds(deadline)}");
+        }
+
+        if (_unknown is not null) return Undecided(now, $"not known in this world: {_unknown}");
+        return Held(deadline, $"true from {InMilliseconds(deadline)} to {InMilliseconds(_lastObserved)}");
+    }
+
+    private string HowItFailed()
+    {
+        var due = $"{TimeText.Write(Claim.Within)} after {NameOfStart()}";
+        return _hasReachedDeadline ? $"true {due}, but it did not stay so" : $"not true {due}";
+    }
+}

@@ -1,0 +1,83 @@
+using Ocf.Scenarios;
+using static Ocf.Cli.CsvTable;
+
+namespace Ocf.Cli;
+
+/// <summary>A search as JUnit and as CSV, with an entry for each claim, limit and remark of a scenario.</summary>
+internal static class CampaignTables
+{
+    private static readonly string[] Header =
+        ["scenario", "file", "kind", "id", "result", "runs", "failed_runs", "undecided_runs", "seed"];
+
+    public static void WriteJUnit(CampaignReport report, Stream stream) =>
+        JUnitDocument.Write(report.Scenarios.Select(tally => Suite(tally, report)), report.WallTime, stream);
+
+    public static void WriteCsv(CampaignReport report, Stream stream) =>
+        CsvTable.Write(Header, report.Scenarios.SelectMany(Rows), stream);
+
+    private static JUnitSuite Suite(Tally tally, CampaignReport report)
+    {
+        JUnitCase[] cases =
+        [
+            .. tally.Claims.Select(Case),
+            .. tally.Limits.Where(limit => limit.Counts.Count > 0).Select(limit => Case(limit.Counts, limit.Repeat)),
+            .. tally.ReportedRemarks.Select(remark => JUnitReport.Case(remark, report.RemarksFail(tally))),
+        ];
+        var suite = new JUnitSuite(tally.Name, tally.File, report.WallTime / report.Scenarios.Count, cases)
+        {
+            Properties = [("seeds", report.Seeds), ("search", report.Search), ("runs", Cell(tally.Runs))],
+        };
+        return suite.AgreeingWith(
+            tally.Bugs == 0 && report.CodeOf(tally) == ExitCode.Success,
+            "no claim failed, although this scenario is meant to show that one does");
+    }
+
+    private static JUnitCase Case(ClaimTally claim)
+    {
+        var runs = claim.Failures.Select(
+            run => $"seed {run.Seed} at {Cell(run.AtSeconds, "F3")} s: {run.Explanation}\n{run.Repeat}");
+        var type = claim.Failures.FirstOrDefault() is { Kind: not "" } first ? first.Kind : claim.Kind;
+        return ResultOf(claim) switch
+        {
+            "failed" => new JUnitCase(claim.Id, JUnitResult.Failure, type, claim.Text, string.Join("\n", runs)),
+            "undecided" => new JUnitCase(
+                claim.Id, JUnitResult.Error, type, claim.Text, $"open in {Words.Count(claim.Undecided, "run")}"),
+            "unseen" => new JUnitCase(claim.Id, JUnitResult.Skipped, Message: "true in no run"),
+            "not-judged" => new JUnitCase(
+                claim.Id, JUnitResult.Skipped, Message: JUnitReport.WhyVacuous(claim.Judgements)),
+            _ => new JUnitCase(claim.Id, JUnitResult.Passed),
+        };
+    }
+
+    private static JUnitCase Case(LimitTally limit, string repeat) => new(
+        $"limit {limit.Metric}", limit.IsBroken ? JUnitResult.Failure : JUnitResult.Passed, "limit",
+        $"{limit.Bound.Text}: worst with seed {limit.WorstSeed}", repeat);
+
+    private static IEnumerable<string[]> Rows(Tally tally)
+    {
+        string[] Row(string kind, string id, string result, string failed, string undecided, ulong? seed) =>
+        [
+            tally.Name, tally.File, kind, id, result, Cell(tally.Runs), failed, undecided,
+            seed is { } known ? Cell(known) : "",
+        ];
+
+        foreach (var claim in tally.Claims)
+            yield return Row(
+                claim.Kind, claim.Id, ResultOf(claim), Cell(claim.Failed), Cell(claim.Undecided),
+                claim.Failures.FirstOrDefault()?.Seed);
+        foreach (var (limit, _) in tally.Limits)
+            yield return Row(
+                "limit", $"{limit.Metric} {limit.Bound.Text}", CampaignJson.VerdictOf(limit), "", "",
+                limit.Count > 0 ? limit.WorstSeed : null);
+        foreach (var remark in tally.ReportedRemarks)
+            yield return Row("remark", remark.Remark.Subject, remark.KindName, "", "", remark.FirstSeed);
+    }
+
+    private static string ResultOf(ClaimTally claim)
+    {
+        if (claim.Failed > 0) return "failed";
+        if (claim.Kind == ClaimReport.Sometimes) return claim.Seen > 0 ? "held" : "unseen";
+        if (claim.Undecided > 0) return "undecided";
+        return claim.Judgements is { Runs: > 0, Judged: 0 } ? "not-judged" : "held";
+    }
+}

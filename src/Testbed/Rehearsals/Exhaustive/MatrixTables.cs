@@ -1,0 +1,56 @@
+using static Ocf.Cli.CsvTable;
+
+namespace Ocf.Cli;
+
+/// <summary>An exhaustive rehearsal as JUnit and as CSV, with an entry for each cell of the matrix.</summary>
+internal static class MatrixTables
+{
+    public const string CsvFile = "matrix.csv";
+
+    private static readonly string[] Header =
+        ["first_fault", "second_fault", "result", "runs", "failed_runs", "excused_runs", "worst_seconds", "scenario"];
+
+    /// <summary>A suite is a first fault, and a case is a second fault.</summary>
+    public static void WriteJUnit(MatrixReport report, Stream stream)
+    {
+        var suites = CellsWithRuns(report).GroupBy(cell => cell.First).Select(row => new JUnitSuite(
+            $"{report.Matrix.Cluster}.{row.Key}", "", TimeSpan.Zero, [.. row.Select(Case)]));
+        JUnitDocument.Write(suites, TimeSpan.FromSeconds((double)report.Matrix.WallSeconds), stream);
+    }
+
+    public static void WriteCsv(MatrixReport report, Stream stream) =>
+        CsvTable.Write(Header, CellsWithRuns(report).Select(cell => Row(cell, report)), stream);
+
+    private static IEnumerable<MatrixCell> CellsWithRuns(MatrixReport report) =>
+        report.Matrix.Cells.Where(cell => cell.Runs > 0 || !cell.Exhausted);
+
+    private static JUnitCase Case(MatrixCell cell)
+    {
+        var name = cell.Second is null ? "alone" : $"then {cell.Second}";
+        var outcome = OutcomeOf(cell);
+        var result = outcome switch
+        {
+            "unsafe" or "broken" => JUnitResult.Failure,
+            "undecided" => JUnitResult.Error,
+            _ => JUnitResult.Passed,
+        };
+        if (cell.Worst is not { } worst || (result == JUnitResult.Error && worst.Undecided is null))
+            return new JUnitCase(name, result, outcome, "the search ended before the last sequence of this cell");
+        return new JUnitCase(name, result, outcome, MatrixReport.ResultOf(worst), MatrixReport.Story(worst));
+    }
+
+    private static string[] Row(MatrixCell cell, MatrixReport report) =>
+    [
+        cell.First, cell.Second ?? "", OutcomeOf(cell), Cell(cell.Runs), Cell(cell.FailedRuns), Cell(cell.ExcusedRuns),
+        Cell(cell.WorstDowntimeSeconds, "F3"), cell.Worst is null ? "" : report.IdOf(cell),
+    ];
+
+    private static string OutcomeOf(MatrixCell cell) => MatrixReport.SignOf(cell).Style switch
+    {
+        "open" => "undecided",
+        "command" => "needs-command",
+        "repair" => "needs-repair",
+        "none" or "time" or "long" => "recovers",
+        var failure => failure,
+    };
+}

@@ -1,0 +1,59 @@
+using static Ocf.Cli.CsvTable;
+
+namespace Ocf.Cli;
+
+/// <summary>A rehearsal as JUnit and as CSV, with an entry for each service and fault.</summary>
+internal static class RehearsalTables
+{
+    public const string CsvFile = "rehearsal.csv";
+
+    private static readonly string[] Header =
+        ["service", "fault", "result", "accepted", "runs", "runs_down", "median_seconds", "worst_seconds", "seed"];
+
+    /// <summary>A suite is a service. The random faults have a suite of their own.</summary>
+    public static void WriteJUnit(RehearsalReport report, Stream stream)
+    {
+        var name = report.Rehearsal.Name;
+        var suites = report.Rows
+            .Select(rows => new JUnitSuite(
+                $"{name}.{rows.Key.Id}", "", TimeSpan.Zero, [.. rows.Select(row => Case(row, report))]))
+            .Append(new JUnitSuite($"{name}.{RehearsalSwarm.Name}", "", TimeSpan.Zero, [.. RandomCases(report)]));
+        JUnitDocument.Write(suites, TimeSpan.Zero, stream);
+    }
+
+    public static void WriteCsv(RehearsalReport report, Stream stream) =>
+        CsvTable.Write(Header, report.Rehearsal.Rows.Select(row => Row(row, report)), stream);
+
+    private static JUnitCase Case(RehearsalRow row, RehearsalReport report)
+    {
+        if (row.IsGood) return new JUnitCase(row.Fault.Name, JUnitResult.Passed);
+        return new JUnitCase(
+            row.Fault.Name, report.Fails(row) ? JUnitResult.Failure : JUnitResult.Skipped, OutcomeOf(row),
+            $"{row.Title}: {report.ResultOf(row)}", row.Why);
+    }
+
+    private static IEnumerable<JUnitCase> RandomCases(RehearsalReport report)
+    {
+        var failures = report.Rehearsal.Swarm.Failures;
+        if (failures.Count == 0) yield return new JUnitCase(RehearsalSwarm.Name, JUnitResult.Passed);
+        foreach (var failure in failures)
+            yield return new JUnitCase(
+                failure.Name, report.IsAccepted(failure) ? JUnitResult.Skipped : JUnitResult.Failure,
+                RehearsalSwarm.Name, $"{failure.What} ({failure.Share})", failure.Remedy);
+    }
+
+    private static string[] Row(RehearsalRow row, RehearsalReport report)
+    {
+        // A service that never came back has no downtime that could be measured.
+        var hasDowntime = row.Lost < row.Runs;
+        return
+        [
+            row.Service.Id, row.Fault.Name, OutcomeOf(row), report.IsAccepted(row) ? "true" : "false", Cell(row.Runs),
+            Cell(row.Lost), hasDowntime ? JUnitDocument.Seconds(row.Median) : "",
+            hasDowntime && row.Lost == 0 ? JUnitDocument.Seconds(row.Worst) : "",
+            row.Shown is { } worst ? Cell(worst.Seed) : "",
+        ];
+    }
+
+    private static string OutcomeOf(RehearsalRow row) => FailureLine.Of(row).FirstOrDefault()?.Outcome ?? "recovers";
+}

@@ -1,0 +1,121 @@
+using System.Globalization;
+using System.Xml;
+
+namespace Ocf.Cli;
+
+internal enum JUnitResult
+{
+    Passed,
+
+    /// <summary>It was not judged, or its result does not fail the command.</summary>
+    Skipped,
+    Failure,
+
+    /// <summary>It has no verdict, and the command does not succeed for that reason.</summary>
+    Error,
+}
+
+/// <param name="Type">The kind of a failure or an error.</param>
+/// <param name="Details">What is shown below the message of a failure or an error.</param>
+internal sealed record JUnitCase(
+    string Name, JUnitResult Result, string Type = "", string Message = "", string Details = "")
+{
+    public bool IsRed => Result is JUnitResult.Failure or JUnitResult.Error;
+}
+
+/// <param name="File">The file that the cases are about; empty if there is none.</param>
+internal sealed record JUnitSuite(string Name, string File, TimeSpan Time, IReadOnlyList<JUnitCase> Cases)
+{
+    public DateTimeOffset? StartedAt { get; init; }
+
+    public IReadOnlyList<(string Name, string Value)> Properties { get; init; } = [];
+
+    /// <summary>
+    /// Makes the suite red exactly if its command fails, because a build server judges by the file and not by the exit
+    /// code. A scenario that is meant to fail passes with failed claims, and fails without any.
+    /// </summary>
+    /// <param name="why">The message for a suite that fails although none of its cases does.</param>
+    public JUnitSuite AgreeingWith(bool passes, string why)
+    {
+        if (passes) return this with { Cases = [.. Cases.Select(Excused)] };
+        if (Cases.Any(each => each.IsRed)) return this;
+        return this with { Cases = [.. Cases, new JUnitCase("outcome", JUnitResult.Failure, "outcome", why)] };
+    }
+
+    private static JUnitCase Excused(JUnitCase one) => one.Result switch
+    {
+        JUnitResult.Failure => one with { Result = JUnitResult.Skipped, Message = $"may fail: {one.Message}" },
+        JUnitResult.Error => one with { Result = JUnitResult.Skipped, Message = $"not judged: {one.Message}" },
+        _ => one,
+    };
+}
+
+/// <summary>Writes test suites in the XML format of JUnit, which build servers read.</summary>
+internal static class JUnitDocument
+{
+    public const string FileName = "junit.xml";
+
+    public static void Write(IEnumerable<JUnitSuite> suites, TimeSpan time, Stream stream)
+    {
+        using var xml = XmlWriter.Create(stream, XmlOutput.Settings);
+        xml.WriteStartElement("testsuites");
+        xml.WriteAttributeString("time", Seconds(time));
+        foreach (var suite in suites) WriteSuite(xml, suite);
+        xml.WriteEndElement();
+    }
+
+    public static string Seconds(TimeSpan span) => span.TotalSeconds.ToString("F3", CultureInfo.InvariantCulture);
+
+    private static void WriteSuite(XmlWriter xml, JUnitSuite suite)
+    {
+        xml.WriteStartElement("testsuite");
+        xml.WriteAttributeString("name", suite.Name);
+        xml.WriteAttributeString("tests", Number(suite.Cases.Count));
+        xml.WriteAttributeString("failures", Count(suite, JUnitResult.Failure));
+        xml.WriteAttributeString("errors", Count(suite, JUnitResult.Error));
+        xml.WriteAttributeString("skipped", Count(suite, JUnitResult.Skipped));
+        xml.WriteAttributeString("time", Seconds(suite.Time));
+        if (suite.StartedAt is { } start)
+            xml.WriteAttributeString("timestamp", start.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss"));
+        xml.WriteStartElement("properties");
+        foreach (var (name, value) in suite.Properties)
+        {
+            xml.WriteStartElement("property");
+            xml.WriteAttributeString("name", name);
+            xml.WriteAttributeString("value", Legal(value));
+            xml.WriteEndElement();
+        }
+
+        xml.WriteEndElement();
+        foreach (var one in suite.Cases) WriteCase(xml, suite, one);
+        xml.WriteEndElement();
+    }
+
+    private static void WriteCase(XmlWriter xml, JUnitSuite suite, JUnitCase one)
+    {
+        xml.WriteStartElement("testcase");
+        xml.WriteAttributeString("classname", suite.Name);
+        xml.WriteAttributeString("name", Legal(one.Name));
+        if (suite.File != "") xml.WriteAttributeString("file", Legal(suite.File));
+        xml.WriteAttributeString("time", "0");
+        if (one.Result != JUnitResult.Passed)
+        {
+            xml.WriteStartElement(one.Result.ToString().ToLowerInvariant());
+            if (one.IsRed) xml.WriteAttributeString("type", one.Type);
+            xml.WriteAttributeString("message", Legal(one.Message));
+            if (one.IsRed) xml.WriteString(Legal(one.Details));
+            xml.WriteEndElement();
+        }
+
+        xml.WriteEndElement();
+    }
+
+    /// <summary>XML cannot hold most control characters, which a path or an agent's output may have.</summary>
+    private static string Legal(string text) =>
+        string.Concat(text.Select(each => XmlConvert.IsXmlChar(each) || char.IsSurrogate(each) ? each : ' '));
+
+    private static string Count(JUnitSuite suite, JUnitResult result) =>
+        Number(suite.Cases.Count(one => one.Result == result));
+
+    private static string Number(long number) => number.ToString(CultureInfo.InvariantCulture);
+}

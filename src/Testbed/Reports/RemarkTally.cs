@@ -1,0 +1,103 @@
+using System.Text.Json;
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary>A remark as a report shows it.</summary>
+/// <param name="Remark">In the words of the run with the first seed.</param>
+/// <param name="Runs">The number of runs that it is true of.</param>
+internal sealed record ReportedRemark(Remark Remark, long Runs, ulong FirstSeed)
+{
+    public string Text => Remark.Kind == RemarkKind.HeldBeforeFault
+        ? $"line {Remark.Line}: {Remark.Text} (in {Words.Count(Runs, "run")}, first with seed {FirstSeed})"
+        : $"line {Remark.Line}: {Remark.Text}";
+
+    /// <summary>The kind as JSON, JUnit and CSV name it.</summary>
+    public string KindName => NameOf(Remark.Kind);
+
+    public static string NameOf(RemarkKind kind) => JsonNamingPolicy.KebabCaseLower.ConvertName(kind.ToString());
+
+    public void Write(Utf8JsonWriter json)
+    {
+        json.WriteStartObject();
+        json.WriteString("kind", KindName);
+        json.WriteString("subject", Remark.Subject);
+        json.WriteNumber("line", Remark.Line);
+        json.WriteString("text", Remark.Text);
+        json.WriteNumber("runs", Runs);
+        json.WriteNumber("firstSeed", FirstSeed);
+        json.WriteEndObject();
+    }
+
+    /// <exception cref="InvalidOperationException">The element has a kind or a value of another type.</exception>
+    public static ReportedRemark Read(JsonElement json)
+    {
+        var kind = Enum.GetValues<RemarkKind>().Single(each => NameOf(each) == json.GetProperty("kind").GetString());
+        var remark = new Remark(
+            kind, json.GetProperty("subject").ToString(), json.GetProperty("line").GetInt32(),
+            json.GetProperty("text").ToString());
+        return new ReportedRemark(
+            remark, json.GetProperty("runs").GetInt64(), json.GetProperty("firstSeed").GetUInt64());
+    }
+}
+
+/// <summary>Adds up the remarks of the runs of one scenario, in any order.</summary>
+internal sealed class RemarkTally
+{
+    private const string Key = "remarks";
+
+    private readonly Dictionary<(RemarkKind Kind, string Subject), ReportedRemark> _remarks = [];
+
+    /// <summary>A failed run ends early, so it says nothing about the steps and values that it lacks.</summary>
+    public void Add(ulong seed, Verdict verdict, IEnumerable<Remark> remarks)
+    {
+        if (verdict == Verdict.Failed) return;
+        foreach (var remark in remarks) Add(new ReportedRemark(remark, 1, seed));
+    }
+
+    public void Add(RemarkTally other)
+    {
+        foreach (var remark in other._remarks.Values) Add(remark);
+    }
+
+    /// <summary>Adds what <see cref="Write"/> put into a scenario.</summary>
+    public void Add(JsonElement scenario)
+    {
+        if (!scenario.TryGetProperty(Key, out var remarks)) return;
+        foreach (var remark in remarks.EnumerateArray()) Add(ReportedRemark.Read(remark));
+    }
+
+    /// <summary>
+    /// The remarks that a report shows, in the order of the file. One run in which a step ran or a metric had a value
+    /// is evidence enough, but a claim is about every run.
+    /// </summary>
+    /// <param name="runs">The number of all runs.</param>
+    public IReadOnlyList<ReportedRemark> Reported(long runs) =>
+    [
+        .. from each in _remarks.Values
+           where each.Remark.Kind == RemarkKind.HeldBeforeFault || each.Runs == runs
+           orderby each.Remark.Line, each.Remark.Kind, each.Remark.Subject
+           select each,
+    ];
+
+    /// <summary>Writes nothing if there are none.</summary>
+    public static void Write(IReadOnlyList<ReportedRemark> remarks, Utf8JsonWriter json)
+    {
+        if (remarks.Count == 0) return;
+        json.WriteStartArray(Key);
+        foreach (var remark in remarks) remark.Write(json);
+        json.WriteEndArray();
+    }
+
+    private void Add(ReportedRemark added)
+    {
+        var key = (added.Remark.Kind, added.Remark.Subject);
+        if (_remarks.TryGetValue(key, out var known))
+        {
+            var first = known.FirstSeed <= added.FirstSeed ? known : added;
+            added = first with { Runs = known.Runs + added.Runs };
+        }
+
+        _remarks[key] = added;
+    }
+}
