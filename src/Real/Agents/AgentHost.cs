@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Resources;
 
@@ -41,8 +42,20 @@ internal sealed class AgentHost(
     private readonly AgentEnvironment _environment = new(root, node, commands.Folder, socket, cib);
     private readonly ParameterFiles _files = new();
 
+    // A unit that is a resource has its own state in the cluster, so it does not count as a part of another unit.
+    private string _serviceResources = "";
+
     /// <summary>The cluster's <c>agent-environment</c>. A change applies from the next action on.</summary>
     public IReadOnlyList<KeyValuePair<string, string>> Variables { get; set; } = [];
+
+    /// <summary>Takes from the cluster's configuration what agents get beside their own parameters.</summary>
+    public void Take(ClusterConfiguration cluster)
+    {
+        Variables = cluster.Properties.AgentEnvironment;
+        var services = cluster.Resources.Select(each => AgentName.TryParse(each.Agent)).OfType<AgentName>()
+            .Where(agent => agent.IsService);
+        _serviceResources = string.Join(' ', services.Select(agent => agent.Type).Distinct());
+    }
 
     /// <summary>Why an agent cannot be run here, in a sentence; null if it can.</summary>
     public string? WhyNotRunnable(AgentName agent) =>
@@ -75,6 +88,7 @@ internal sealed class AgentHost(
     {
         var (path, isUrgent) = (PathOf(call.Agent), call.Action is "stop" or "demote");
         var environment = AgentEnvironment.Override(_environment.For(call), Variables);
+        if (call.Agent.IsService) environment.Add($"OCF_SERVICE_RESOURCES={_serviceResources}");
         var spec = new ChildSpec(path, [call.Action], environment, "", call.EndAfter ?? call.Timeout, isUrgent);
         // The data directory may be mounted noexec, so a shell reads the script.
         if (call.Agent.IsService) spec = spec with { Path = "/bin/sh", Arguments = [path, call.Action] };

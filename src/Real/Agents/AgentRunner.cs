@@ -29,7 +29,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
     public void Take(ClusterConfiguration next)
     {
         configuration = next;
-        host.Variables = next.Properties.AgentEnvironment;
+        host.Take(next);
         Processes?.KeepThoseOf(next);
     }
 

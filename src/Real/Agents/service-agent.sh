@@ -52,7 +52,8 @@ read_unit() {
     state='' job='' start_limit='' stop_limit='' stop_commands=0
     properties=$(systemctl show --property=LoadState,ActiveState,SubState,Result,Job,InvocationID,ControlGroup \
         --property=Type,RemainAfterExit,SendSIGKILL,ExecMainStatus,TimeoutStartUSec,TimeoutStopUSec,TimeoutUSec \
-        --property=ExecStop,ExecStopPost,CollectMode,ConditionResult,ConsistsOf,Wants,Requires,Triggers,TriggeredBy \
+        --property=ExecStop,ExecStopPost,CollectMode,ConditionResult \
+        --property=ConsistsOf,PartOf,Wants,Requires,Triggers,TriggeredBy \
         -- "$unit" 2> /dev/null) || return 1
     IFS='
 '
@@ -79,6 +80,7 @@ read_unit() {
         CollectMode=*) collect_mode=$value ;;
         ConditionResult=*) condition_met=$value ;;
         ConsistsOf=*) consists_of=$value ;;
+        PartOf=*) part_of=$value ;;
         Wants=*) wants=$value ;;
         Requires=*) requires=$value ;;
         Triggers=*) triggers=$value ;;
@@ -146,12 +148,19 @@ install_dropin() {
     esac
 }
 
-# Prints the units that end with this one: those with PartOf, and the service that holds a socket open.
+# Whether that unit is a resource of the cluster, which then has its own state and its own agent.
+is_resource() {
+    case " $OCF_SERVICE_RESOURCES " in *" $1 "* | *" ${1%.service} "*) return 0 ;; esac
+    return 1
+}
+
+# Prints the units that end with this one: those with PartOf, which systemd stops, and what this one has triggered.
 list_parts() {
-    case $unit in
-    *.socket) printf '%s\n' "$consists_of $triggers" ;;
-    *) printf '%s\n' "$consists_of" ;;
-    esac
+    printf '%s\n' "$consists_of"
+    case $unit in *.socket | *.timer | *.path) ;; *) return 0 ;; esac
+    for part in $triggers; do
+        is_resource "$part" || printf '%s\n' "$part"
+    done
 }
 
 # A target or a oneshot service, such as Debian's postgresql.service, may only stand for others, which do the work.
@@ -159,7 +168,7 @@ list_parts() {
 list_workers() {
     [ "${unit##*.}" = target ] || [ "$type" = oneshot ] || return 0
     for part in $consists_of; do
-        case " $wants $requires " in *" $part "*) printf '%s\n' "$part" ;; esac
+        case " $wants $requires " in *" $part "*) is_resource "$part" || printf '%s\n' "$part" ;; esac
     done
 }
 
@@ -176,6 +185,7 @@ for_each_unit() {
         case " $visited $unit " in *" $other "*) continue ;; esac
         (switch_to_unit "$other" && "$2") || exit
     done
+    return 0
 }
 
 # Whether the control group of a service has a process. The root differs between cgroup v2, hybrid and v1 systems.
@@ -213,18 +223,37 @@ advise_timeout() {
     if [ -n "$1" ]; then echo $(($1 + TIMEOUT_MARGIN)); else echo $USUAL_TIMEOUT; fi
 }
 
-# Prints how long systemd lets the stop of the unit take, with its slowest part; nothing if it has no limit. The limit
-# applies to each stop command, and once more between SIGTERM and SIGKILL.
+# Prints the sum of the numbers in its input, or nothing if there are none.
+add_up() {
+    sum=
+    while read -r number; do
+        [ -z "$number" ] || sum=$((${sum:-0} + number))
+    done
+    echo "$sum"
+}
+
+# Prints how long systemd lets the start of the unit take; nothing if it has no limit. Its workers may be ordered, and
+# then start one after the other.
+print_start_seconds() {
+    {
+        seconds_of "$start_limit"
+        for_each_unit "$(list_workers)" print_start_seconds
+    } | add_up
+}
+
+# The same for the stop. Its limit applies to each stop command, and once more between SIGTERM and SIGKILL.
 print_stop_seconds() {
-    own=$(seconds_of "$stop_limit")
-    parts=$(for_each_unit "$(list_parts)" print_stop_seconds | sort -n | tail -n 1)
-    [ -z "$own$parts" ] || echo $((${own:-0} * (stop_commands + 1) + ${parts:-0}))
+    seconds=$(seconds_of "$stop_limit")
+    {
+        [ -z "$seconds" ] || echo $((seconds * (stop_commands + 1)))
+        for_each_unit "$(list_parts)" print_stop_seconds
+    } | add_up
 }
 
 print_meta_data() {
     start_seconds='' stop_seconds=''
     if [ "$class" = systemd ] && read_unit && [ "$load_state" = loaded ]; then
-        start_seconds=$(seconds_of "$start_limit")
+        start_seconds=$(print_start_seconds)
         stop_seconds=$(print_stop_seconds)
     fi
 
@@ -272,23 +301,42 @@ explain_end() {
 
 # A worker that is inactive without having failed may be a oneshot service, or have an unmet condition.
 check_worker_runs() {
-    is_down || return 0
-    [ "$state" != failed ] || fail "$(explain_end)"
-    if [ "${unit##*.}" = service ] && [ "$type" != oneshot ] && [ "$condition_met" = yes ]; then
+    case $substate in auto-restart*) fail "$name has ended, and systemd is about to restart it" ;; esac
+    if ! is_down; then
+        for_each_unit "$(list_workers)" check_worker_runs
+    elif [ "$state" = failed ]; then
+        fail "$(explain_end)"
+    elif [ "${unit##*.}" = service ] && [ "$type" != oneshot ] && [ "$condition_met" = yes ]; then
         fail "$name has ended"
     fi
 }
 
-check_worker_is_down() { is_down || fail "its part $name is $state"; }
+# A worker may also be a part of another unit, and run for that one.
+check_worker_is_down() {
+    if is_down; then
+        for_each_unit "$(list_workers)" check_worker_is_down
+        return 0
+    fi
+
+    for owner in $part_of; do
+        systemctl --quiet is-active -- "$owner" && return 0
+    done
+    fail "its part $name is $state"
+}
 
 await_job() {
     while [ -n "$job" ]; do
         pause_or_fail "$name stays $state"
         await_unit
     done
+    for_each_unit "$(list_workers)" await_job
 }
 
-reset_failure() { [ "$state" != failed ] || run_systemctl reset-failed -- "$unit"; }
+reset_failures() {
+    [ "$state" != failed ] || run_systemctl reset-failed -- "$unit"
+    for_each_unit "$(list_workers)" reset_failures
+    return 0
+}
 
 # A socket, timer or path would start the service again after its stop. The next start on this node restores them.
 stop_trigger() {
@@ -313,6 +361,7 @@ restore_triggers() {
 is_waiting_for_service() {
     [ "$state" = inactive ] && [ -e "$dropin" ] || return 1
     for service in $triggers; do
+        is_resource "$service" || continue
         grep -qsxF -- "$unit" "/run/systemd/system/$service.d/${stopped_triggers##*/}" && return 0
     done
     return 1
@@ -321,9 +370,8 @@ is_waiting_for_service() {
 start_unit() {
     require_unit
     # The cluster counts the failures. The unit's own start limit would refuse the start after a cleanup.
-    reset_failure
+    reset_failures
     workers=$(list_workers)
-    for_each_unit "$workers" reset_failure
     rm -f "$stop_marker"
     remove_dropins "$keep_failure_dropin"
     install_dropin || fail "cannot install $dropin"
@@ -503,7 +551,7 @@ is_redirected_to_systemd() {
 }
 
 cgroup='' type='' remains='' main_status='' result='' collect_mode='' condition_met='' visited=''
-consists_of='' wants='' requires='' triggers='' triggered_by=''
+consists_of='' part_of='' wants='' requires='' triggers='' triggered_by=''
 read_clock
 deadline=$((now + ${OCF_RESKEY_CRM_meta_timeout:-100000} / 10))
 if [ "$class" = service ]; then

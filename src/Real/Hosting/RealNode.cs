@@ -334,11 +334,12 @@ internal sealed class RealNode : IClusterFile, IDisposable
         _disk.Dispose();
     }
 
-    private AgentHost CreateAgentHost(ClusterConfiguration configuration, RealNodePlace place) =>
-        new(place.AgentRoot, configuration.NameOf(Self), _commands, _children, place.Socket)
-        {
-            Variables = configuration.Properties.AgentEnvironment,
-        };
+    private AgentHost CreateAgentHost(ClusterConfiguration configuration, RealNodePlace place)
+    {
+        var host = new AgentHost(place.AgentRoot, configuration.NameOf(Self), _commands, _children, place.Socket);
+        host.Take(configuration);
+        return host;
+    }
 
     private NodeHost CreateHost(RealNodePlace place)
     {

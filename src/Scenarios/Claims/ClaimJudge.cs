@@ -9,6 +9,9 @@ public sealed class ClaimJudge
     private readonly ClaimTracker[] _trackers;
     private readonly HashSet<int> _stepsThatRan = [];
 
+    // By the index of each step that has decided on a fault: whether one of its faults has hit a node.
+    private readonly Dictionary<int, bool> _hasHit = [];
+
     public ClaimJudge(Scenario scenario)
     {
         Scenario = scenario;
@@ -105,6 +108,14 @@ public sealed class ClaimJudge
         return results;
     }
 
+    /// <summary>A step has chosen what its verb acts on.</summary>
+    internal void NoteDecision(Decision decision)
+    {
+        if (decision.Verb.Kind.Role != VerbRole.Fault) return;
+        var step = decision.Step.Index;
+        _hasHit[step] = _hasHit.GetValueOrDefault(step) || !decision.HitsNobody;
+    }
+
     /// <summary>The evidence that the run lacks, once it is over.</summary>
     /// <param name="values">The values by which its limits are judged.</param>
     internal IReadOnlyList<Remark> Remarks(IReadOnlyDictionary<string, IReadOnlyList<long>> values) =>
@@ -122,12 +133,14 @@ public sealed class ClaimJudge
     {
         // The swarm draws its steps, and many of them wait for a condition that only some runs reach.
         if (Scenario.Features.Count > 0) yield break;
-        foreach (var step in Scenario.Steps.Where(step => !_stepsThatRan.Contains(step.Index)))
+        foreach (var step in Scenario.Steps)
         {
+            if (_stepsThatRan.Contains(step.Index) && _hasHit.GetValueOrDefault(step.Index, true)) continue;
             var name = step.Id == "" ? $"{step.Index + 1}" : $"'{step.Id}'";
             var subject = step.Id == "" ? $"step {name}" : step.Id;
+            var what = _stepsThatRan.Contains(step.Index) ? "hit no node" : "never ran";
             yield return new Remark(
-                RemarkKind.StepNeverRan, subject, step.Line, $"step {name} ({step.Verb.Kind.Name}) never ran");
+                RemarkKind.StepNeverRan, subject, step.Line, $"step {name} ({step.Verb.Kind.Name}) {what}");
         }
     }
 

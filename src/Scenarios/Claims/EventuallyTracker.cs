@@ -43,7 +43,7 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
 
     public override void StepRan(int step, TimeSpan now)
     {
-        _delayedEffect.StepRan();
+        _delayedEffect.StepRan(now);
         if (step != Claim.After || _openSince is not null) return;
         _openSince = now;
         _break = null;
@@ -115,7 +115,7 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
         _met = true;
         _metAt = from;
         _openSince = null;
-        if (!_wasAffected && Claim.After >= 0) _delayedEffect.Begin(deadline: since + Claim.Within);
+        if (!_wasAffected && Claim.After >= 0) _delayedEffect.Begin(since);
         return true;
     }
 

@@ -9,5 +9,5 @@ internal static class OpenOutage
     /// <summary>The value by which a limit judges it.</summary>
     public const long Duration = long.MaxValue;
 
-    public const string Description = "an outage that had not ended when the run did";
+    public const string Description = "an outage that the cluster did not end within the run";
 }

@@ -3,6 +3,7 @@ namespace Ocf.Scenarios;
 /// <summary>The ways in which a run can pass with less evidence than its scenario suggests.</summary>
 internal enum RemarkKind
 {
+    /// <summary>A step did not run, or its fault hit no node.</summary>
     StepNeverRan,
     MetricWithoutValue,
 

@@ -126,12 +126,14 @@ internal sealed class StepDriver
         _stage.IsRecoveryPending = null; // This step may mean to leave the cluster down.
         _stage.Changed();
         _judge.StepRan(state.Step.Index, _stage.Now);
-        StepRun.Begin(_stage, state.Step, state.Dice, node, () =>
+        StepRun.Begin(_stage, state.Step, state.Dice, node, OnDone, _judge.NoteDecision);
+
+        void OnDone()
         {
             LastDeed = _stage.Now;
             state.Open--;
             if (state is { IsLast: true, Open: 0 }) Finish(state);
-        });
+        }
     }
 
     private void ArmThoseThatFollow(StepState state)

@@ -16,17 +16,23 @@ internal sealed class StepRun(IStage stage, Step step, Dice dice, NodeId loopNod
 
     public SpanDistribution? Lasts => lasts;
 
+    /// <summary>Is told of each decision of the step, beside the stage.</summary>
+    private Action<Decision>? Decided { get; init; }
+
     /// <summary>Carries out what a step says.</summary>
     /// <param name="done">To be called when that has come to its end.</param>
-    public static void Begin(IStage stage, Step step, Dice dice, NodeId loopNode, Action done) =>
-        Begin(stage, step.Verb, step.For, step, dice, loopNode, done);
+    /// <param name="decided">Is told of each decision of the step.</param>
+    public static void Begin(
+        IStage stage, Step step, Dice dice, NodeId loopNode, Action done, Action<Decision>? decided = null) =>
+        new StepRun(stage, step, dice, loopNode, step.For) { Decided = decided }.Begin(step.Verb, done);
 
     /// <summary>Another verb, as a part of this one.</summary>
     public void Do(Verb verb, SpanDistribution? lasts, Action done) =>
-        Begin(stage, verb, lasts, step, dice, default, done);
+        new StepRun(stage, step, dice, default, lasts) { Decided = Decided }.Begin(verb, done);
 
     /// <summary>Another verb in the place of this one, on another cluster.</summary>
-    public void DoOn(IStage other, Verb verb, Action done) => Begin(other, verb, lasts, step, dice, default, done);
+    public void DoOn(IStage other, Verb verb, Action done) =>
+        new StepRun(other, step, dice, default, lasts) { Decided = Decided }.Begin(verb, done);
 
     /// <summary>Makes the verb concrete, and has the stage note it.</summary>
     public Decision Decide(Verb verb)
@@ -36,6 +42,7 @@ internal sealed class StepRun(IStage stage, Step step, Dice dice, NodeId loopNod
         TimeSpan? span = lasts is null ? null : dice.DrawTime(lasts);
         var decision = new Decision(verb, deeds, span, step, choose.HitsNobody);
         stage.Decided(decision);
+        Decided?.Invoke(decision);
         return decision;
     }
 
@@ -77,11 +84,10 @@ internal sealed class StepRun(IStage stage, Step step, Dice dice, NodeId loopNod
         return undo;
     }
 
-    private static void Begin(
-        IStage stage, Verb verb, SpanDistribution? lasts, Step step, Dice dice, NodeId loopNode, Action done)
+    private void Begin(Verb verb, Action done)
     {
         stage.Changed();
         done = stage.Begins(verb, step, done);
-        verb.Run(new StepRun(stage, step, dice, loopNode, lasts), done);
+        verb.Run(this, done);
     }
 }

@@ -16,8 +16,9 @@ public static class SimulatedCluster
         ["delay", "method", "pcmk_off_action", "pcmk_reboot_action", "pcmk_status_action"];
 
     /// <summary>
-    /// The mapping <c>cluster</c> of a scenario file. Parameters of agents and commands of heuristics stay behind,
-    /// because among them are passwords. Only those that change the course of a fencing or an election are kept.
+    /// The mapping <c>cluster</c> of a scenario file. Parameters and variables of agents, alerts, and commands of
+    /// heuristics stay behind, because among them are passwords. Only the parameters that change the course of a
+    /// fencing or an election are kept.
     /// </summary>
     /// <param name="devices">Null if all fence devices take the usual time.</param>
     public static string Write(ClusterConfiguration cluster, DeviceModels? devices = null) =>
@@ -28,6 +29,8 @@ public static class SimulatedCluster
         var plain = Map(cluster, WithoutParameters) with
         {
             Fencing = [.. cluster.Fencing.Select(WithoutSecrets)],
+            Properties = cluster.Properties with { AgentEnvironment = [] },
+            Alerts = [],
             Quorum = cluster.Quorum with
             {
                 Device = WithoutCommands(cluster.Quorum.Device),

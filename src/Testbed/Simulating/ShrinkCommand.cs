@@ -76,6 +76,8 @@ internal static class ShrinkCommand
             terminal.Error.WriteLine(
                 $"ocf: seed {seed} of {scenario.FileName} breaks nothing, so there is nothing to shrink; "
                 + $"'{CommandText.Program} sim {(search.IsRandom ? "run" : "explore")}' tells which seeds fail");
+            if (scenario.Expect.Limits.Count > 0)
+                terminal.Error.WriteLine("ocf: a limit is about all seeds, and cannot be shrunk; state it as a claim");
             return ExitCode.Undecided;
         }
 

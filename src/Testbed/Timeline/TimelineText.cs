@@ -29,7 +29,10 @@ internal static class TimelineText
     {
         if (run.Broken is { } broken)
             return $"FAILED: {broken.Id} at {Words.Moment(broken.At)}";
-        return IsHeld(run) ? "every claim held" : "undecided";
+        if (!IsHeld(run)) return "undecided";
+        return run.Scenario.Expect.Limits.Count == 0
+            ? "every claim held"
+            : "every claim held; only 'sim run' and 'sim explore' judge the limits";
     }
 
     private static bool IsHeld(TimelineRun run) => run.Result.Verdict == Scenarios.Verdict.Held;

@@ -57,7 +57,7 @@ public sealed class ExportCommandTests : IDisposable
     public async Task The_environment_of_agents_is_named_as_lost_and_its_values_are_not_written()
     {
         var (_, remarks) = await RoundTripAsync(
-            Head + "properties: {fencing-enabled: false, agent-environment: {PGPASSWORD: sesame}}");
+            Head + "properties:\n  fencing-enabled: false\n  agent-environment: {PGPASSWORD: sesame}");
         Assert.Contains("PGPASSWORD", remarks);
         Assert.DoesNotContain("sesame", remarks + await File.ReadAllTextAsync($"{_folder}/cib"));
     }

@@ -266,9 +266,17 @@ trial_parts() {
     unit 'a b' app.target 'Wants=worker@a\x2db.service'
     unit 'a b' worker@.service PartOf=app.target '[Service]' "${slow[@]}"
     resource app app.target
-    unit 'a b' db.service Wants=server.service '[Service]' Type=oneshot RemainAfterExit=yes ExecStart=/bin/true
-    unit 'a b' server.service PartOf=db.service '[Service]' "${slow[@]}"
+    unit 'a b' db.service Wants=servers.target '[Service]' Type=oneshot RemainAfterExit=yes ExecStart=/bin/true
+    unit 'a b' servers.target PartOf=db.service Wants=server.service
+    unit 'a b' server.service PartOf=servers.target '[Service]' "${slow[@]}"
     resource db db
+    unit 'a b' job.timer '[Timer]' OnActiveSec=1 AccuracySec=100ms
+    service 'a b' job Type=oneshot 'ExecStart=/bin/sleep infinity'
+    resource timer job.timer
+    unit 'a b' idle.target 'Wants=alone.service worker@a\x2db.service'
+    unit 'a b' worker@.service.d/idle.conf PartOf=idle.target
+    unit 'a b' alone.service PartOf=idle.target '[Service]' 'ExecStart=/bin/sleep infinity'
+    resource alone alone
     unit 'a b' echo.socket '[Socket]' ListenStream=127.0.0.1:7777
     service 'a b' echo 'ExecStop=/bin/sleep 3' "ExecStart=/usr/bin/python3 -c 'import socket; s = socket.socket(fileno=3); \
 [s.accept()[0].close() for _ in iter(int, 1)]'"
@@ -285,6 +293,16 @@ trial_parts() {
     holds 'owner(app) == a and owner(db) == a and owner(served) == a and owner(edited) == a and owner(forgotten) == a'
     eventually shows b 'ocf runs the cluster node itself'
 
+    # The parts of this target run for other resources, and its probe must leave them alone.
+    holds 'running(alone) and stable'
+    inside a "$program" resource create idle systemd:idle.target --disabled --socket "$PWD/a/socket"
+    holds 'stable and failcount(idle) == 0 and failcount(alone) == 0 and failcount(app) == 0'
+    ocf b config show | grep 'stop-timeout: 280s' || fail "the parts are not added up: $(ocf b config show)"
+
+    eventually has_process a job.service
+    ocf b resource move timer b
+    if has_process a job.service; then fail 'the job of the timer is left on a'; fi
+
     ocf b resource move app b
     if has_process a 'worker@*.service'; then fail 'the part of the target is left on a'; fi
     has_process b 'worker@*.service' || fail 'the part of the target does not run on b'
@@ -300,6 +318,9 @@ trial_parts() {
     ocf b resource move served b
     if has_process a echo.service; then fail 'a client has started the service again on a'; fi
     holds 'failcount(served) == 0'
+    ocf b resource disable echo
+    inside b "$program" resource delete echo --socket "$PWD/b/socket"
+    eventually is_active b echo.socket
 
     inside a kill -9 "$(main_pid a edited)"
     holds 'failcount(edited) == 1'

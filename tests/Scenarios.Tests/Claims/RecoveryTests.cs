@@ -98,12 +98,12 @@ public sealed class RecoveryTests
     }
 
     [Fact]
-    public void What_a_later_step_does_after_the_deadline_gets_no_remark()
+    public void What_a_later_step_does_gets_no_remark()
     {
         var judge = Begin(Eventually);
         Observe(judge, (10, true));
-        judge.StepRan(LaterStep, At(50));
-        Observe(judge, (50, false));
+        judge.StepRan(LaterStep, At(25));
+        Observe(judge, (25, false), (50, false));
         Assert.False(HasRemark(judge));
     }
 

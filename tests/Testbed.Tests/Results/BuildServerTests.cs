@@ -61,13 +61,15 @@ public sealed class BuildServerTests : IDisposable
     }
 
     [Fact, Slow]
-    public async Task A_rehearsal_has_a_case_and_a_row_for_each_service_and_fault()
+    public async Task A_rehearsal_has_a_case_and_a_row_for_each_service_and_fault_and_no_password()
     {
         var cluster = new StringReader("""
             name: a
             key-file: k
             nodes: {n1: {address: 10.0.0.1}, n2: {address: 10.0.0.2}, n3: {address: 10.0.0.3}}
             fencing: [{id: watchdog, agent: fence_watchdog, timeout: 12s}]
+            properties: {agent-environment: {API_TOKEN: sesame}}
+            alerts: [{id: mail, path: /bin/true, params: {smtp_password: sesame}}]
             resources: [{id: tape, avoid: {n2: INFINITY, n3: INFINITY}, agent: "ocf:heartbeat:Dummy"}]
             """);
         File.WriteAllText(_folder.At("accepted"), "tape standby down\n");
@@ -77,6 +79,8 @@ public sealed class BuildServerTests : IDisposable
         Assert.Equal(ExitCode.ClaimFailed, run.ExitCode);
         Assert.Contains("power", _folder.CasesWith("failure", "junit.xml"));
         Assert.Equal(["standby"], _folder.CasesWith("skipped", "junit.xml"));
+        Assert.All(
+            Directory.GetFiles(_folder.Results), file => Assert.DoesNotContain("sesame", File.ReadAllText(file)));
         var rows = File.ReadAllText(_folder.At("results/rehearsal.csv"));
         Assert.Contains("\ntape,power,down,false,1,1,,,1\n", rows);
         Assert.Matches(@"\ntape,death,recovers,false,1,0,[\d.]+,[\d.]+,1\n", rows);

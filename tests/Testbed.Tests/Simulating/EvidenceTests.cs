@@ -49,7 +49,7 @@ public sealed class EvidenceTests : IDisposable
         var file = _folder.Write(PowerLoss, $"limits: [{{metric: {metric}, {statistic}: < 24h}}]", PinnedCluster);
         var run = await ProgramRun.Of("sim", command, file, "--seeds", "1..2");
         Assert.Equal(ExitCode.ClaimFailed, run.ExitCode);
-        Assert.Matches($"FAILED +limit +{metric} .*an outage that had not ended", run.Output);
+        Assert.Matches($"FAILED +limit +{metric} .*an outage that the cluster did not end", run.Output);
     }
 
     [Fact]
@@ -68,7 +68,7 @@ public sealed class EvidenceTests : IDisposable
             "{at: 10s, power-off: [n2, n3]}", "limits: [{metric: client_unavailable_seconds, max: < 24h}]",
             more: "limit: 1m\nworkload: [{id: w, kind: state-register, until: 40s}]");
         var run = await ProgramRun.Of("sim", "run", file);
-        Assert.Matches("FAILED +limit +client_unavailable_seconds.*an outage that had not ended", $"{run}");
+        Assert.Matches("FAILED +limit +client_unavailable_seconds.*an outage that the cluster did not end", $"{run}");
     }
 
     [Fact]
@@ -82,6 +82,7 @@ public sealed class EvidenceTests : IDisposable
 
     [Theory]
     [InlineData(NeverTriggered, "invariants: [no-split-brain]", "step-never-ran plug", "line 5: step 'plug'")]
+    [InlineData("{at: 0s, id: x, power-off: owner(app)}", "invariants: [none]", "step-never-ran x", "hit no node")]
     [InlineData(
         "{at: 5s, standby: n2}", "limits: [{metric: failover_seconds, max: < 1s}]",
         "metric-without-value failover_seconds", "line 6: failover_seconds has no value")]
