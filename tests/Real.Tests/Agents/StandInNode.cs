@@ -46,7 +46,8 @@ internal sealed class StandInNode : IDisposable
             {
                 Assert.False(_node.HasExited, _node.Error);
                 await Task.Delay(200);
-                return await RunAsync("crm_resource -r db -W") is (0, var output)
+                return _node.Error.Contains("n1 coordinates")
+                    && await RunAsync("crm_resource -r db -W") is (0, var output)
                     && output.Contains("Promoted") == hasQuorum;
             },
             "the node is ready");

@@ -42,7 +42,8 @@ public sealed class WatchedServiceTests : IDisposable
         await OcfAsync("resource", "report", "app", "failed", "no memory", "--evidence", "at Main");
         await StartedAsync(4);
         Assert.Matches(
-            @"^.*FAILED its process has ended\n.*FAILED monitor exited with 1 \(depth 10\)\n    page 7 is damaged\n"
+            @"^.*FAILED its process has ended\n"
+            + @".*FAILED monitor exited with 1: page 7 is damaged \(depth 10\)\n    page 7 is damaged\n"
             + @".*FAILED reported: no memory\n    at Main\n$",
             await OcfAsync("resource", "trace", "app"));
         await Assert.ThrowsAsync<RequestRefusedException>(() => Health.Of("other").BeatAsync(Stop));

@@ -185,7 +185,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         var level = _view?.Level ?? 0;
         var isBehind = (_isCatchingUp && _currentIn != _view?.Id) || !IsOwnCopyGood;
         var hasState = _hasVotes && level >= FeatureLevel.ReplicatedState;
-        var isIncomplete = !_wasCurrent && (_view is null || level >= FeatureLevel.ReplicatedState);
+        // Only a view with quorum shows that the cluster is at a level without attributes. A new node begins there too.
+        var isIncomplete = !_wasCurrent && (hasState || !_hasVotes);
         var head = new AttributesListed(
             _self, _hasVotes, level, hasState && isBehind, nodes, [], _generation, isIncomplete);
         var parts = Visible(_knownBoot == _boot ? members : members - self)
