@@ -20,9 +20,10 @@ public sealed class CounterTests
           - at: 10s
             for: 30s
             chaos: {mean-gap: 2s, mix: [kill, power-off, pause, blackout, lossy-link, slow-disk]}
+          - {at: 60s, power-on: all} # A fenced node stays off until then.
         expect:
           recovers:
-            - {id: all-agree, that: "value(n1) > 20 and value(n1) == value(n2) and value(n2) == value(n3)", within: 2m}
+            - {id: all-agree, that: "value(n1) > 20 and value(n1) == value(n2) and value(n2) == value(n3)", within: 90s}
         """;
 
     [Fact]
