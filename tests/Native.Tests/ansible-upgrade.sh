@@ -46,13 +46,13 @@ on n1 ocf node unmaintenance n3
 expect 'all nodes run the new program' "$new $new $new" "$(versions)"
 on n1 ocf wait 'level(n1) > 3 and stable' --timeout 300
 changes 'a second upgrade changes nothing' '' upgrade
+changes 'the role takes the cluster over as it is' '' site -e '{"ocf_package_files": []}'
 
 on n1 ocf property set maintenance-mode=true
 on n1 sh -ec 'cp /usr/libexec/ocf/ocf /usr/libexec/ocf/new; mv /usr/libexec/ocf/new /usr/libexec/ocf/ocf'
 changes 'a replaced program is restarted under maintenance-mode' n1 upgrade
 on n1 ocf property set maintenance-mode=false
 expect 'and no node stays under maintenance after the mode' 'online online online' "$(states)"
-changes 'the role takes the cluster over as it is' '' site -e '{"ocf_package_files": []}'
 touch upgraded
 wait $client
 expect "n1 has answered all $(wc -l < answers) requests" n1 "$(sort -u answers)"
