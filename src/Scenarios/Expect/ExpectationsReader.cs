@@ -93,12 +93,9 @@ internal sealed class ExpectationsReader(
         var after = reader.Take("after") is { } node ? context.Step(node, "'after'") : -1;
         var within = ReadWithin(reader, id, "eventually");
         var hold = context.Values.Time(reader.Take("hold"), "'hold'", TimeSpan.Zero, zeroAllowed: true);
-        foreach (var key in (ReadOnlySpan<string>)["from", "until", "during", "outside"])
-            if (reader.Take(key) is { } window)
-                context.Error(
-                    window.Place,
-                    Codes.Contradiction,
-                    $"'{key}' belongs to always, never and sometimes; 'eventually' has 'after' and 'within'");
+        RefuseKeys(
+            reader, ["from", "until", "during", "outside"],
+            "belongs to always, never and sometimes; 'eventually' has 'after' and 'within'");
         if (that is null) return null;
         WarnIfTooEarly(reader.Mapping.Place, id, that, after);
         return new Claim(ClaimKind.Eventually, id, that, Window.Whole, after, within, hold, line);
@@ -109,18 +106,23 @@ internal sealed class ExpectationsReader(
         var after = reader.Take("after") is { } node ? context.Step(node, "'after'") : -1;
         var within = ReadWithin(reader, id, "recovers");
         var window = Window.Whole with { Until = ReadEdge(reader.Take("until"), "'until'") };
-        foreach (var key in (ReadOnlySpan<string>)["hold", "from", "during", "outside"])
-            if (reader.Take(key) is { } other)
-                context.Error(
-                    other.Place,
-                    Codes.Contradiction,
-                    $"'{key}' does not belong to 'recovers', which has 'after', 'within' and 'until'");
+        RefuseKeys(
+            reader, ["hold", "from", "during", "outside"],
+            "does not belong to 'recovers', which has 'after', 'within' and 'until'");
         if (window.Until is { Step: < 0 } until && until.Time <= within)
             context.Error(
                 reader.Mapping.Place, Codes.Contradiction, $"the window of claim '{id}' ends before its deadline");
         return that is null
             ? null
             : new Claim(ClaimKind.Recovers, id, that, window, after, within, TimeSpan.Zero, line);
+    }
+
+    /// <param name="why">The rest of a sentence that begins with the key.</param>
+    private void RefuseKeys(MappingReader reader, ReadOnlySpan<string> keys, string why)
+    {
+        foreach (var key in keys)
+            if (reader.Take(key) is { } value)
+                context.Error(value.Place, Codes.Contradiction, $"'{key}' {why}");
     }
 
     private TimeSpan ReadWithin(MappingReader reader, string id, string kind)
@@ -153,12 +155,9 @@ internal sealed class ExpectationsReader(
             ReadEdge(reader.Take("until"), "'until'"),
             reader.Take("during") is { } during ? context.Step(during, "'during'") : -1,
             reader.Take("outside") is { } outside ? context.Step(outside, "'outside'") : -1);
-        foreach (var key in (ReadOnlySpan<string>)["after", "within", "hold"])
-            if (reader.Take(key) is { } timed)
-                context.Error(
-                    timed.Place,
-                    Codes.Contradiction,
-                    $"'{key}' belongs to 'eventually'; here it is from, until, during or outside");
+        RefuseKeys(
+            reader, ["after", "within", "hold"],
+            "belongs to 'eventually'; here it is from, until, during or outside");
         if (window is { From: { Step: < 0 } from, Until: { Step: < 0 } until } && from.Time >= until.Time)
             context.Error(
                 reader.Mapping.Place, Codes.Contradiction, $"the window of claim '{id}' ends before it begins");

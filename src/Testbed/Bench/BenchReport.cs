@@ -1,5 +1,4 @@
-using System.Globalization;
-using CsvHelper;
+using static Ocf.Cli.CsvTable;
 
 namespace Ocf.Cli;
 
@@ -23,30 +22,24 @@ internal static class BenchReport
                 $"{Words.Span(row.VirtualTime),12}  {Words.Span(row.WallTime),9}{RunsOf(row)}");
     }
 
-    public static void WriteCsv(IEnumerable<BenchRow> rows, TextWriter writer)
-    {
-        using var csv = CsvWriter.Create(writer, new CsvWriterOptions { NewLine = "\n" }, leaveOpen: true);
-        csv.WriteHeader(Header);
-        foreach (var row in rows)
-            csv.WriteRecord(
-            [
-                Text(row.Nodes),
-                row.Workload,
-                Text(row.Events),
-                Text(row.VirtualTime.TotalSeconds, "F3"),
-                Text(row.WallTime.TotalSeconds, "F3"),
-                Text(row.EventsPerSecond),
-                Text(row.VirtualSecondsPerSecond),
-                Bytes(row),
-                Text(row.Runs),
-                Text(row.RunsPerSecond, "F1"),
-            ]);
-    }
+    public static void WriteCsv(IEnumerable<BenchRow> rows, TextWriter writer) =>
+        CsvTable.Write(Header, rows.Select(CellsOf), writer);
+
+    private static string[] CellsOf(BenchRow row) =>
+    [
+        Cell(row.Nodes),
+        row.Workload,
+        Cell(row.Events),
+        Cell(row.VirtualTime.TotalSeconds, "F3"),
+        Cell(row.WallTime.TotalSeconds, "F3"),
+        Cell(row.EventsPerSecond),
+        Cell(row.VirtualSecondsPerSecond),
+        Bytes(row),
+        Cell(row.Runs),
+        Cell(row.RunsPerSecond, "F1"),
+    ];
 
     private static string RunsOf(BenchRow row) => row.Runs == 0 ? "" : $"{Words.Number((long)row.RunsPerSecond),8}";
 
-    private static string Bytes(BenchRow row) => Text(row.BytesPerEvent, "F1");
-
-    private static string Text<T>(T value, string? format = null)
-        where T : IFormattable => value.ToString(format, CultureInfo.InvariantCulture);
+    private static string Bytes(BenchRow row) => Cell(row.BytesPerEvent, "F1");
 }

@@ -1,5 +1,3 @@
-using System.Globalization;
-using CsvHelper;
 using Ocf.Scenarios;
 
 namespace Ocf.Cli;
@@ -36,17 +34,11 @@ internal static class FailoverReport
         WriteRow("all", "", failovers.Select(each => each.Total), writer);
     }
 
-    public static void WriteCsv(IEnumerable<Failover> failovers, TextWriter writer)
-    {
-        using var csv = CsvWriter.Create(writer, new CsvWriterOptions { NewLine = "\n" }, leaveOpen: true);
-        csv.WriteHeader([.. Failover.Phases.Select(phase => $"{phase.Name}_ms"), "total_ms"]);
-        foreach (var failover in failovers)
-            csv.WriteRecord(
-            [
-                .. Failover.Phases.Select((_, phase) => Milliseconds(failover.Took(phase))),
-                Milliseconds(failover.Total),
-            ]);
-    }
+    public static void WriteCsv(IEnumerable<Failover> failovers, TextWriter writer) => CsvTable.Write(
+        [.. Failover.Phases.Select(phase => $"{phase.Name}_ms"), "total_ms"], failovers.Select(CellsOf), writer);
+
+    private static string[] CellsOf(Failover failover) =>
+        [.. Failover.Phases.Select((_, phase) => Milliseconds(failover.Took(phase))), Milliseconds(failover.Total)];
 
     private static void WriteRow(string name, string end, IEnumerable<TimeSpan> spans, TextWriter writer)
     {
@@ -55,6 +47,5 @@ internal static class FailoverReport
         writer.WriteLine($"| {name} | {end} | {Cell(50)} | {Cell(99)} | {Cell(100)} |");
     }
 
-    private static string Milliseconds(TimeSpan span) =>
-        span.TotalMilliseconds.ToString("F0", CultureInfo.InvariantCulture);
+    private static string Milliseconds(TimeSpan span) => CsvTable.Cell(span.TotalMilliseconds, "F0");
 }

@@ -1,5 +1,4 @@
-using System.Globalization;
-using CsvHelper;
+using static Ocf.Cli.CsvTable;
 
 namespace Ocf.Cli;
 
@@ -25,32 +24,26 @@ internal static class GrayReport
         writer.WriteLine($"{rows.Count(row => row.Holds)} of {Words.Count(rows.Count, "cell")} hold");
     }
 
-    public static void WriteCsv(IEnumerable<GrayRow> rows, TextWriter writer)
-    {
-        using var csv = CsvWriter.Create(writer, new CsvWriterOptions { NewLine = "\n" }, leaveOpen: true);
-        csv.WriteHeader(Header);
-        foreach (var row in rows)
-            csv.WriteRecord(
-            [
-                row.Cell.Way.Name,
-                row.Cell.Role,
-                Text(row.Cell.Nodes),
-                Text(row.Runs.Count),
-                Seconds(row.Failover(50)),
-                Seconds(row.Failover(99)),
-                Seconds(row.Failover(100)),
-                Seconds(row.Quiet),
-                Seconds(row.Bound),
-                Text(row.MostViews),
-                Text(row.HealthyFenced),
-                row.Broken,
-                row.Holds ? "yes" : "no",
-                Text(row.WorstSeed),
-            ]);
-    }
+    public static void WriteCsv(IEnumerable<GrayRow> rows, TextWriter writer) =>
+        CsvTable.Write(Header, rows.Select(CellsOf), writer);
 
-    private static string Seconds(TimeSpan span) => Text(span.TotalSeconds, "F3");
+    private static string[] CellsOf(GrayRow row) =>
+    [
+        row.Cell.Way.Name,
+        row.Cell.Role,
+        Cell(row.Cell.Nodes),
+        Cell(row.Runs.Count),
+        Seconds(row.Failover(50)),
+        Seconds(row.Failover(99)),
+        Seconds(row.Failover(100)),
+        Seconds(row.Quiet),
+        Seconds(row.Bound),
+        Cell(row.MostViews),
+        Cell(row.HealthyFenced),
+        row.Broken,
+        row.Holds ? "yes" : "no",
+        Cell(row.WorstSeed),
+    ];
 
-    private static string Text<T>(T value, string? format = null)
-        where T : IFormattable => value.ToString(format, CultureInfo.InvariantCulture);
+    private static string Seconds(TimeSpan span) => Cell(span.TotalSeconds, "F3");
 }

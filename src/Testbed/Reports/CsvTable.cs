@@ -10,6 +10,11 @@ internal static class CsvTable
     public static void Write(string[] header, IEnumerable<string[]> rows, Stream stream)
     {
         using var writer = new StreamWriter(stream, new UTF8Encoding(false), leaveOpen: true);
+        Write(header, rows, writer);
+    }
+
+    public static void Write(string[] header, IEnumerable<string[]> rows, TextWriter writer)
+    {
         using var csv = CsvWriter.Create(writer, new CsvWriterOptions { NewLine = "\n" }, leaveOpen: true);
         csv.WriteHeader(header);
         foreach (var row in rows) csv.WriteRecord(row);
