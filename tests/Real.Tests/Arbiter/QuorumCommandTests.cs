@@ -9,7 +9,7 @@ public sealed class QuorumCommandTests : ChangingCluster
     [Fact]
     public async Task Rules_are_added_and_removed_while_the_service_runs()
     {
-        var text = Text("a b", "web", network: 120)
+        var text = Text("a b", "web")
             .Replace("properties: {no-quorum-policy: freeze}", "timing: {token: 10s}");
         await StartAsync("a b", text + "quorum: {two-node: true}\n");
         Assert.Equal("needs-fencing needs-fencing", await LossesAsync());

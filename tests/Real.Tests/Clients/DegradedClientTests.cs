@@ -27,7 +27,7 @@ public sealed class DegradedClientTests : ChangingCluster
     public async Task The_others_hear_every_message()
     {
         // A busy test machine must not change the view, which would part the two that are healthy.
-        var text = Text("a b c", "web", network: 170) + "timing: {token: 10s}\n";
+        var text = Text("a b c", "web") + "timing: {token: 10s}\n";
         if (IsMeasured) (Lab, text) = (new NodeNamespaces(), NodeNamespaces.Readdress(text));
         await StartAsync("a b c", text);
         using OcfProgram killed = Member("a"), stopped = Member("b");

@@ -10,7 +10,7 @@ public sealed class FullStateTests : ChangingCluster
     [Fact]
     public async Task The_status_warns_and_the_cluster_is_administered_as_before()
     {
-        await StartAsync("a", Text("a", "web", network: 236));
+        await StartAsync("a", Text("a", "web"));
         var cluster = new Cluster(Socket);
         for (var (length, i) = (StateLimits.Value, 0); length > 0; i++)
         {
@@ -24,7 +24,7 @@ public sealed class FullStateTests : ChangingCluster
         Assert.Matches("^CLUSTER WARN: .*replicated state 100% full", await RunAsync("status", "-o", "oneline"));
         Assert.Contains("a finds the replicated state 100% full", await RunAsync("status"));
         Assert.Matches("\"percent.used\": ?100", await RunAsync("status", "-o", "json"));
-        await File.WriteAllTextAsync(Folder.At("next"), Text("a", "web mail", network: 236));
+        await File.WriteAllTextAsync(Folder.At("next"), Text("a", "web mail"));
         Assert.EndsWith("is in force\n", await RunAsync("config", "apply", Folder.At("next")));
         await UntilStartedAsync("mail");
         using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(1));

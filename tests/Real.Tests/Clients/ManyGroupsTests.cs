@@ -18,7 +18,7 @@ public sealed class ManyGroupsTests(ITestOutputHelper output) : ChangingCluster
     [Fact]
     public async Task Ten_thousand_idle_groups_of_a_dotnet_program_cost_little()
     {
-        await StartAsync("a b", Text("a b", "web", network: 190) + "timing: {token: 10s}\n");
+        await StartAsync("a b", Text("a b", "web") + "timing: {token: 10s}\n");
         var cluster = new Cluster(Socket);
         await (await JoinAsync(cluster, 0)).DisposeAsync();
         var before = (A: MemoryOf("a"), B: MemoryOf("b"));
@@ -36,7 +36,7 @@ public sealed class ManyGroupsTests(ITestOutputHelper output) : ChangingCluster
     [Fact]
     public async Task A_thousand_members_join_at_once_see_each_other_and_hear_a_message()
     {
-        await StartAsync("a b", Text("a b", "web", network: 192) + "timing: {token: 10s}\n");
+        await StartAsync("a b", Text("a b", "web") + "timing: {token: 10s}\n");
         var (cluster, time) = (new Cluster(Socket), Stopwatch.StartNew());
         var members = await Task.WhenAll(Enumerable.Range(0, Members).Select(_ => cluster.JoinAsync("g")));
         var lists = await Task.WhenAll(members.Select(member => member.ReadAsync().OfType<GroupMembers>()

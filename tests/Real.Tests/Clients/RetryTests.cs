@@ -8,7 +8,7 @@ public sealed class RetryTests : ChangingCluster
     [Fact]
     public async Task A_node_is_killed_with_changes_in_flight_and_returns_after_1100_others()
     {
-        var text = await StartAsync("a b c", network: 237);
+        var text = await StartAsync("a b c");
         var other = new Cluster(Folder.At("b.sock")).State;
         using var relay = new LossyRelay(Socket);
         var client = new Cluster(new ClusterOptions { Socket = relay.Path, RequestTimeout = 3 * Polling.Limit });
@@ -37,7 +37,7 @@ public sealed class RetryTests : ChangingCluster
     [InlineData(true)]
     public async Task The_outcome_is_unknown_with_an_expired_session_or_an_earlier_release(bool isEarlierRelease)
     {
-        await StartAsync("a", network: 234, sessions: 1);
+        await StartAsync("a", sessions: 1);
         using var relay = new LossyRelay(Socket) { IsEarlierRelease = isEarlierRelease };
         var state = new Cluster(relay.Path).State;
         var added = state.AddAsync("counter");
@@ -55,7 +55,7 @@ public sealed class RetryTests : ChangingCluster
     [Fact]
     public async Task A_retried_command_whose_key_is_forgotten_does_not_undo_later_ones()
     {
-        await StartAsync("a", network: 235);
+        await StartAsync("a");
         using var relay = new LossyRelay(Socket);
         var standby = new Cluster(relay.Path).Orders.StandbyAsync();
         await relay.UntilLostAsync(1);
@@ -67,9 +67,9 @@ public sealed class RetryTests : ChangingCluster
         Assert.False(await orders.UnstandbyAsync());
     }
 
-    private async Task<string> StartAsync(string nodes, int network, int sessions = 16_384)
+    private async Task<string> StartAsync(string nodes, int sessions = 16_384)
     {
-        var text = Text(nodes, "web", network).Replace("freeze", $"freeze, client-sessions: {sessions}");
+        var text = Text(nodes, "web").Replace("freeze", $"freeze, client-sessions: {sessions}");
         await StartAsync(nodes, text);
         return text;
     }

@@ -11,7 +11,7 @@ public sealed class StragglerTests : ChangingCluster
     [Fact]
     public async Task The_others_pass_when_a_straggler_is_off_and_not_if_its_fencing_is_refused()
     {
-        var text = Text("a b c", "web", network: 150);
+        var text = Text("a b c", "web");
         await StartAsync("a b c", text.Replace("fence_test}", "fence_test, targets: [a, b]}"));
         var agent = Folder.Script("fence/next", $"""
             case $(cat) in

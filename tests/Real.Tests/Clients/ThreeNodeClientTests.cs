@@ -11,7 +11,7 @@ public sealed class ThreeNodeClientTests : ChangingCluster
     [Fact]
     public async Task The_programs_of_the_manual_do_what_it_says()
     {
-        await StartAsync(network: 174);
+        await StartAsync();
         await RunOnAllAsync("A group", said => said.All(lines => lines.Contains("3 at work")));
         // The client that joins first hears the others.
         await RunOnAllAsync("An ordered stream", said => said.Any(lines => lines is ["ready", "ready", "ready"]));
@@ -27,7 +27,7 @@ public sealed class ThreeNodeClientTests : ChangingCluster
     [Fact]
     public async Task Clients_learn_that_their_node_leaves_and_that_their_group_has_lost_its_quorum()
     {
-        await StartAsync(network: 178);
+        await StartAsync();
         using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(2));
         var (a, c, stop) = (new Cluster(Folder.At("a.sock")), new Cluster(Folder.At("c.sock")), limit.Token);
         var rules = new GroupOptions { Quorum = GroupQuorum.Majority, IsPrimaryOnly = true };
@@ -50,8 +50,8 @@ public sealed class ThreeNodeClientTests : ChangingCluster
     }
 
     /// <summary>A busy test machine must not change the view.</summary>
-    private Task StartAsync(int network) =>
-        StartAsync("a b c", Text("a b c", "web", network) + "timing: {token: 10s}\n");
+    private Task StartAsync() =>
+        StartAsync("a b c", Text("a b c", "web") + "timing: {token: 10s}\n");
 
     /// <summary>Runs a part of the manual's client on each node, until the lines that they print are right.</summary>
     private async Task RunOnAllAsync(string part, Func<string[][], bool> isRight)

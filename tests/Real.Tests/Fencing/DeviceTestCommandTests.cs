@@ -6,13 +6,13 @@ namespace Ocf.Tests;
 [Slow]
 public sealed class DeviceTestCommandTests : ChangingCluster
 {
-    private readonly string _text = Text("a b c", "web", network: 110).Replace(
+    private string ClusterText => Text("a b c", "web").Replace(
         "agent: fence_test}]",
         "agent: fence_plugs, params: {password: secret, pcmk_host_map: \"a:1;b:2;c:3\"}}]\ntiming: {token: 10s}");
 
     public DeviceTestCommandTests()
     {
-        File.WriteAllText(Folder.At("cluster.yaml"), _text);
+        File.WriteAllText(Folder.At("cluster.yaml"), ClusterText);
         Folder.Script("fence/fence_plugs", $$"""
             cd {{Folder.Path}}
             while IFS== read -r key value; do case $key in action) action=$value ;; plug) plug=$value ;; esac; done
@@ -34,7 +34,7 @@ public sealed class DeviceTestCommandTests : ChangingCluster
     [InlineData("c:3", "c")]
     public async Task A_wrong_plug_is_found_by_the_test_and_by_the_health(string entry, string node)
     {
-        await StartAsync("a b c", _text.Replace(entry, $"{node}:typo"));
+        await StartAsync("a b c", ClusterText.Replace(entry, $"{node}:typo"));
         var problem = $"for {node}: exit code 1: no such outlet";
         await ExpectAsync(113, $"pdu: {problem} (asked for a, b, c)", "test", "--socket", Socket);
         await UntilStatusSaysAsync($"b cannot rely on the fence device pdu: {problem}");
@@ -45,7 +45,7 @@ public sealed class DeviceTestCommandTests : ChangingCluster
     public async Task An_agent_gets_the_proxy_of_the_configuration()
     {
         File.WriteAllText(Folder.At("remote"), "");
-        await StartAsync("a b c", _text);
+        await StartAsync("a b c", ClusterText);
         await ExpectAsync(113, "no proxy", "test", "--socket", Socket);
         var changed = await RunAsync("property", "set", "agent-environment.https_proxy=http://me:sesame@proxy.invalid");
         Assert.DoesNotContain("sesame", changed);
@@ -57,7 +57,7 @@ public sealed class DeviceTestCommandTests : ChangingCluster
     [Fact]
     public async Task A_running_cluster_shows_whether_a_plug_feeds_its_node()
     {
-        await StartAsync("a b c", _text);
+        await StartAsync("a b c", ClusterText);
         await UntilStartedAsync("web");
         await ExpectAsync(0, "pdu: works (asked for a, b, c)", "test", "--socket", Socket);
         string[] real = ["test", "pdu", "--mode", "real", "--node", "c", .. Running];

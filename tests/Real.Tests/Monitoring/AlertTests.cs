@@ -6,7 +6,7 @@ public sealed class AlertTests : ChangingCluster
     [Fact]
     public async Task An_applied_alert_is_sent_by_one_of_two_monitors_even_when_the_node_dies()
     {
-        var text = Text("a", "web", network: 146);
+        var text = Text("a", "web");
         await StartAsync("a", text);
         Folder.Script("alert", "echo $CRM_alert_node_sequence $CRM_alert_task $CRM_alert_desc >> $CRM_alert_recipient");
         text += $"alerts: [{{id: log, path: {Folder.At("alert")}, recipients: [{Folder.At("sent")}]}}]\n";

@@ -8,8 +8,6 @@ namespace Ocf.Tests;
 public sealed class AdministratorTests : ChangingCluster
 {
     /// <summary>Another one than that of the tests that run at the same time.</summary>
-    private const int Network = 70;
-
     /// <summary>All commands of the pages that need a cluster, in their order.</summary>
     [Fact]
     [Needs(Need.ResourceAgents)]
@@ -213,7 +211,7 @@ public sealed class AdministratorTests : ChangingCluster
             </resource-agent>
             END
             """);
-        var text = Text("alice", "web", Network).Replace("prefer: {a: 100}, ", "");
+        var text = Text("alice", "web").Replace("prefer: {a: 100}, ", "");
         await StartAsync("alice", text.Replace(":still", ":live"));
         var said = await RunAsync("resource", "update", "web", "level=7");
         Assert.Contains("reloads while it runs: web\n", said);
@@ -248,7 +246,7 @@ public sealed class AdministratorTests : ChangingCluster
                 Folder.Script(
                     $"{node}/ocf/resource.d/heartbeat/{agent}",
                     $"OCF_RESKEY_state=$OCF_RESOURCE_INSTANCE exec {Folder.At(node)}/ocf/resource.d/test/still $1");
-        await base.StartAsync(nodes, Text(nodes, "web", Network).Replace("prefer: {a: 100}, ", ""));
+        await base.StartAsync(nodes, Text(nodes, "web").Replace("prefer: {a: 100}, ", ""));
     }
 
     private Task<string> TryAsync(params string[] command) => RunAsync([.. command, "--dry-run"]);

@@ -6,13 +6,11 @@ namespace Ocf.Tests;
 [Slow]
 public sealed class AgentOutcomeTests : ChangingCluster
 {
-    private const int Network = 141;
-
     [Fact]
     public async Task An_agent_gets_every_parameter_and_the_configured_environment()
     {
         Install($"[ $1 != start ] || env > {Folder.At("environment")}");
-        var text = Text("a", "web", Network).Replace(":still", ":probe")
+        var text = Text("a", "web").Replace(":still", ":probe")
             .Replace("state: web", "state: web, data-dir: '/srv/a b $HOME'")
             .Replace("freeze}", "freeze, agent-environment: {TZ: Asia/Tokyo, LC_ALL: C, user: me}}");
         await StartAsync("a", text);
@@ -34,7 +32,7 @@ public sealed class AgentOutcomeTests : ChangingCluster
                 <action name="start" timeout="180"/><action name="stop" timeout="90s"/>
                 <action name="monitor" timeout="5s"/></actions></resource-agent>'; exit; }
             """);
-        await StartAsync("a", Text("a", "web", Network + 1).Replace(":still", ":probe"));
+        await StartAsync("a", Text("a", "web").Replace(":still", ":probe"));
         await UntilStatusSaysAsync("web may take 20 s to stop, and ocf:test:probe asks for 90 s");
         var status = JsonNode.Parse(await RunAsync("status", "-o", "json"))!;
         Assert.Equal("stop-timeout-short", (string?)Assert.Single(status["notices"]!.AsArray())!["code"]);
@@ -62,7 +60,7 @@ public sealed class AgentOutcomeTests : ChangingCluster
             [ $1 != start ] || crm_attribute --name primary --update a
             [ $1 != monitor ] || crm_attribute --name primary --query --quiet >> {answers} 2>&1
             """);
-        var text = Text("a", "web", Network + 2).Replace(":still", ":probe");
+        var text = Text("a", "web").Replace(":still", ":probe");
         await StartAsync("a", text);
         await RunAsync("node", "maintenance");
         Nodes["a"].Kill();
@@ -78,7 +76,7 @@ public sealed class AgentOutcomeTests : ChangingCluster
     [Fact, Needs(Need.Root)]
     public async Task A_node_that_is_refused_realtime_priority_says_so()
     {
-        File.WriteAllText(Folder.At("cluster.yaml"), Text("a", "web", Network + 3).Replace("../key", "key"));
+        File.WriteAllText(Folder.At("cluster.yaml"), Text("a", "web").Replace("../key", "key"));
         (await OcfProgram.RunAsync(90, "node", "keygen", Folder.At("key"))).Dispose();
         Nodes["a"] = new OcfProgram(
             "prlimit", new DirectoryInfo(Folder.Path), "--rtprio=0", "setpriv", "--bounding-set=-sys_nice",

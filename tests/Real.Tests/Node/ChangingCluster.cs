@@ -7,6 +7,13 @@ namespace Ocf.Tests;
 /// <summary>Real nodes on this machine, whose configuration is changed while they run.</summary>
 public abstract class ChangingCluster : IDisposable
 {
+    private const int AddressesPerTest = 14;
+    private const int TestsPerSubnet = 16;
+
+    private static int _testCount;
+
+    private readonly int _testNumber = Interlocked.Increment(ref _testCount);
+
     private protected TemporaryFolder Folder { get; } = new();
 
     private protected Dictionary<string, OcfProgram> Nodes { get; } = [];
@@ -28,12 +35,10 @@ public abstract class ChangingCluster : IDisposable
     /// A cluster file. Where a resource runs does not depend on which node was first, and no resource stops because a
     /// busy test machine held all nodes up for a second.
     /// </summary>
-    /// <param name="network">The second byte of the first address. Test classes run in parallel: share none.</param>
-    private protected static string Text(string nodes, string resources, int network)
+    /// <param name="firstAddress">Which of the addresses of this test the first node has.</param>
+    private protected string Text(string nodes, string resources, int firstAddress = 0)
     {
-        var id = Environment.ProcessId;
-        var addresses = nodes.Split(' ').Select((node, i) =>
-            $"  {node}: {{address: 127.{network + i}.{id / 250 % 250}.{id % 250 + 1}}}\n");
+        var addresses = nodes.Split(' ').Select((node, i) => $"  {node}: {{address: {Address(firstAddress + i)}}}\n");
         var agents = resources.Split(' ').Select(resource =>
             $"  - {{id: {resource}, agent: \"ocf:test:still\", prefer: {{a: 100}}, params: {{state: {resource}}}}}\n");
         return "name: changing\nkey-file: ../key\nfencing: [{id: pdu, agent: fence_test}]\n"
@@ -162,5 +167,16 @@ public abstract class ChangingCluster : IDisposable
 
         var logs = string.Join('\n', Nodes.Values);
         throw new Xunit.Sdk.XunitException($"the status never says '{text}'\n{seen}\n{logs}");
+    }
+
+    /// <summary>
+    /// Tests run in parallel, and all nodes use the same port. So each test has loopback addresses of its own, and each
+    /// test process its own range from 127.140 on. Tests with fixed addresses stay below that.
+    /// </summary>
+    private string Address(int index)
+    {
+        Assert.InRange(index, 0, AddressesPerTest - 1);
+        var host = _testNumber % TestsPerSubnet * AddressesPerTest + index + 1;
+        return $"127.{140 + Environment.ProcessId % 100}.{_testNumber / TestsPerSubnet}.{host}";
     }
 }

@@ -6,12 +6,10 @@ namespace Ocf.Tests;
 /// <summary>What a program learns of the other nodes of a real cluster.</summary>
 public sealed class ClusterStatusTests : ChangingCluster
 {
-    private const int Network = 140;
-
     [Fact]
     public async Task Programs_on_all_nodes_see_where_a_resource_has_moved()
     {
-        await StartAsync("a b", Text("a b", "web", Network));
+        await StartAsync("a b", Text("a b", "web"));
         await new Cluster(Socket).Orders.MoveAsync("web", "b");
         foreach (var node in Nodes.Keys)
         {
@@ -24,7 +22,7 @@ public sealed class ClusterStatusTests : ChangingCluster
     [Fact]
     public async Task A_client_previews_bans_and_explains_as_the_command_line_does()
     {
-        await StartAsync("a b", Text("a b", "web", Network));
+        await StartAsync("a b", Text("a b", "web"));
         var cluster = new Cluster(Folder.At("b.sock"));
         await cluster.Orders.SettleAsync(TimeSpan.FromMinutes(2));
         var ban = new ClusterCommand(OperatorAction.Ban, "web", "a") { Lifetime = TimeSpan.FromHours(1) };
@@ -41,7 +39,7 @@ public sealed class ClusterStatusTests : ChangingCluster
     [Fact]
     public async Task A_restart_fails_if_the_resource_does_not_come_back()
     {
-        await StartAsync("a", Text("a", "web", Network));
+        await StartAsync("a", Text("a", "web"));
         var agent = Folder.At("a/ocf/resource.d/test/still");
         await File.WriteAllTextAsync(agent, (await File.ReadAllTextAsync(agent)).Replace("start) ", "start) exit 1; "));
         using var restart = await OcfProgram.RunAsync(90, "resource", "restart", "web", "--socket", Socket);
@@ -52,7 +50,7 @@ public sealed class ClusterStatusTests : ChangingCluster
     [Fact]
     public async Task A_client_and_the_status_say_why_a_peer_counts_as_dead()
     {
-        await StartAsync("a b", Text("a b", "web", Network));
+        await StartAsync("a b", Text("a b", "web"));
         await UntilStatusSaysAsync("microseconds to b and back: ");
         await RunAsync("node", "attribute", "rack", "7", "--node", "b");
         Assert.Contains("  * Node: b:\n    * rack\t: 7\n", await RunAsync("status", "--attributes"));

@@ -146,7 +146,7 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         await using var heard = await c.JoinAsync("counting", cancellation: stop);
         await heard.ReadAsync(stop).FirstAsync(stop);
         await using var said = await a.JoinAsync("counting", cancellation: stop);
-        var next = Text("a b c", "db web", network: 64).Replace("  a: {", "  a: {votes: 2, ")
+        var next = Text("a b c", "db web", firstAddress: 4).Replace("  a: {", "  a: {votes: 2, ")
             .Replace("id: pdu", "id: other").Replace("token: 5s", "token: 6s");
         await File.WriteAllTextAsync(Folder.At("next"), next + "access: {read: root, use: no-such-group}\n", stop);
         File.Delete(Folder.At("b.sock")); // As a cleaner of temporary files does.
@@ -277,8 +277,8 @@ public sealed class ConfigurationChangeTests : ChangingCluster
     }
 
     /// <summary>No test here loses a node, so the token is long enough for a machine that stalls.</summary>
-    private static new string Text(string nodes, string resources, int network = 60) =>
-        "timing: {token: 5s}\n" + ChangingCluster.Text(nodes, resources, network);
+    private new string Text(string nodes, string resources, int firstAddress = 0) =>
+        "timing: {token: 5s}\n" + base.Text(nodes, resources, firstAddress);
 
     private async Task ComeAndGoAsync(CancellationToken stop)
     {

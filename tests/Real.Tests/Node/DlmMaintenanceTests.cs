@@ -4,15 +4,13 @@ namespace Ocf.Tests;
 [Slow]
 public sealed class DlmMaintenanceTests : ChangingCluster
 {
-    private const int Network = 252;
-
     [Fact]
     public async Task Maintenance_warns_on_a_node_with_the_DLM_and_so_does_a_leave_under_it()
     {
         Folder.Script("a/ocf/resource.d/pacemaker/controld", "exit 0");
         Folder.Script("b/ocf/resource.d/pacemaker/controld", "[ $1 != monitor ] || exit 7");
         await StartAsync(
-            "a b", Text("a b", "web", Network) + "  - {id: dlm, agent: 'ocf:pacemaker:controld', prefer: {a: 100}}\n");
+            "a b", Text("a b", "web") + "  - {id: dlm, agent: 'ocf:pacemaker:controld', prefer: {a: 100}}\n");
         await UntilStatusSaysAsync("(ocf:pacemaker:controld):\t Started a");
         Assert.DoesNotContain("DLM", await RunAsync("node", "maintenance", "b", "--dry-run"));
         Assert.DoesNotContain("DLM", await RunAsync("node", "leave", "a", "--dry-run"));

@@ -7,13 +7,11 @@ namespace Ocf.Tests;
 [Slow]
 public sealed class EvidenceTests : ChangingCluster
 {
-    private const int Network = 247;
-
     [Fact]
     public async Task A_failure_leaves_evidence_and_advice_but_no_secret()
     {
         File.WriteAllText(Folder.At("secret"), "sesame-file\n");
-        var text = Text("a", "web", Network).Replace(
+        var text = Text("a", "web").Replace(
             "state: web",
             $"state: web, pin@file: {Folder.At("secret")}, password: sesame-plain, url: \"db://u:sesame-url@h\"");
         await StartAsync("a", text + "# sesame-comment\n");
@@ -55,7 +53,7 @@ public sealed class EvidenceTests : ChangingCluster
     [Fact]
     public async Task A_report_of_all_nodes_has_one_timeline_and_names_the_node_that_it_lacks()
     {
-        var text = Text("a b c", "web", Network).Replace("state: web", "state: web, password: sesame-plain");
+        var text = Text("a b c", "web").Replace("state: web", "state: web, password: sesame-plain");
         await StartAsync("a b", text.Replace("freeze", "freeze, startup-fencing: false"));
         Folder.Script("bin/ocf", $"exec {OcfProgram.Tested} \"$@\"");
         Folder.Script("bin/journalctl", $"cat {Folder.At("journal-a")}");
@@ -89,7 +87,7 @@ public sealed class EvidenceTests : ChangingCluster
         File.WriteAllText(secret, "sesame\n");
         File.SetUnixFileMode(secret, UnixFileMode.UserRead | UnixFileMode.OtherRead);
         await StartAsync(
-            "a", Text("a", "web", Network).Replace("fence_test", $"fence_test, params: {{password@file: {secret}}}"));
+            "a", Text("a", "web").Replace("fence_test", $"fence_test, params: {{password@file: {secret}}}"));
         await UntilStatusSaysAsync($"is world-readable and has the 'password' of pdu: chmod o-r {secret}");
         File.SetUnixFileMode(secret, UnixFileMode.UserRead);
         await Polling.UntilAsync(async () => !(await RunAsync("status")).Contains("chmod"), "the warning ends");
@@ -100,7 +98,7 @@ public sealed class EvidenceTests : ChangingCluster
     [InlineData("pin@file: /pin, pin: 1", "'pin' and 'pin@file' are the same parameter")]
     public async Task A_wrong_parameter_file_is_refused(string parameters, string expected)
     {
-        File.WriteAllText(Folder.At("next"), Text("a", "web", Network).Replace("state: web", parameters));
+        File.WriteAllText(Folder.At("next"), Text("a", "web").Replace("state: web", parameters));
         using var check = await OcfProgram.RunAsync(90, "config", "check", Folder.At("next"));
         Assert.Contains(expected, check.Error);
     }

@@ -13,7 +13,7 @@ public sealed class LeavingNodeTests : ChangingCluster
     {
         using var folder = new TemporaryFolder();
         DocumentedProgram.Compile(DocumentedProgram.ProgramOf("docs/develop/leave.md", 0), folder);
-        await StartAsync("a b", Text("a b", "web", network: 186) + "timing: {token: 2s}\n");
+        await StartAsync("a b", Text("a b", "web") + "timing: {token: 2s}\n");
         var backup = folder.At("backup.running");
         await File.WriteAllTextAsync(backup, "");
         using OcfProgram onA = Run("a"), onB = Run("b");
@@ -40,7 +40,7 @@ public sealed class LeavingNodeTests : ChangingCluster
     [Fact]
     public async Task A_signal_under_maintenance_detaches_and_a_cluster_stop_ends_all_nodes()
     {
-        var text = Text("a b c", "web", network: 186) + "timing: {token: 2s}\n";
+        var text = Text("a b c", "web") + "timing: {token: 2s}\n";
         await StartAsync("a b c", text);
         await RunAsync("node", "maintenance", "a");
         using var first = Nodes["a"];
@@ -71,7 +71,7 @@ public sealed class LeavingNodeTests : ChangingCluster
     [Fact]
     public async Task A_client_vetoes_the_leave_of_another_node_and_is_told_when_that_node_is_locked_out()
     {
-        var text = Text("a b c", "web", network: 186) + "timing: {token: 2s}\n";
+        var text = Text("a b c", "web") + "timing: {token: 2s}\n";
         await StartAsync("a b c", text);
         var (cluster, steps) = (new Cluster(Socket), new ConcurrentQueue<string>());
         var watching = WatchAsync();
@@ -111,7 +111,7 @@ public sealed class LeavingNodeTests : ChangingCluster
     [Fact]
     public async Task A_forced_order_with_a_second_ends_the_wait_for_a_client_that_hangs()
     {
-        await StartAsync("a", Text("a", "web", network: 186) + "timing: {token: 2s}\n");
+        await StartAsync("a", Text("a", "web") + "timing: {token: 2s}\n");
         await using var hanging = new Cluster(Socket).WatchLeaveAsync("backup").GetAsyncEnumerator();
         await hanging.MoveNextAsync();
         using var first = new OcfProgram("node", "leave", "--force", "--timeout", "240", "--socket", Socket);

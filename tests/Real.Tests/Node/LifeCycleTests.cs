@@ -7,13 +7,12 @@ namespace Ocf.Tests;
 [Slow, ReleaseOnly]
 public sealed class LifeCycleTests : ChangingCluster
 {
-    private const int Network = 222;
     private const string Timing = "timing: {token: 5s}\n";
 
     [Fact]
     public async Task Neither_a_file_nor_a_rollback_arms_fencing()
     {
-        var text = Text("a", "web", Network);
+        var text = Text("a", "web");
         await StartAsync("a", text);
         await RunAsync("fence", "disarm");
         await File.WriteAllTextAsync(Folder.At("next"), text);
@@ -30,7 +29,7 @@ public sealed class LifeCycleTests : ChangingCluster
     [Fact]
     public async Task A_node_that_may_start_alone_keeps_the_key_and_is_told_of_its_removal()
     {
-        var text = Text("a b", "web", Network) + Timing + "quorum: {two-node: true, wait-for-all: false}\n";
+        var text = Text("a b", "web") + Timing + "quorum: {two-node: true, wait-for-all: false}\n";
         await StartAsync("a b", text);
         await LeaveAsync("b");
         await Shell.ExpectAsync(113, "it would fence the others", $"cluster rotate-key --force --socket {Socket}");
@@ -46,12 +45,12 @@ public sealed class LifeCycleTests : ChangingCluster
     [Fact]
     public async Task A_stopped_cluster_is_renumbered()
     {
-        await StartAsync("a b", Text("a b", "web", Network) + Timing);
-        foreach (var (revision, network) in new[] { (1, Network + 2), (2, Network) })
+        await StartAsync("a b", Text("a b", "web") + Timing);
+        foreach (var (revision, firstAddress) in new[] { (1, 2), (2, 0) })
         {
             (await OcfProgram.RunAsync(90, "cluster", "stop", "--all", "--socket", Socket)).Dispose();
             foreach (var node in Nodes.Values) Assert.Equal(0, await node.EndAsync(90));
-            var next = $"{Text("a b", "web", network)}{Timing}revision: {revision}\n";
+            var next = $"{Text("a b", "web", firstAddress)}{Timing}revision: {revision}\n";
             await StartNodeAsync("a", next);
             await StartNodeAsync("b", next);
             await UntilMembersAsync("a b");

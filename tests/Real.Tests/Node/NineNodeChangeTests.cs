@@ -58,8 +58,8 @@ public sealed class NineNodeChangeTests : ChangingCluster
     }
 
     /// <summary>All nine have resources, and the default policy stops these where quorum is lost.</summary>
-    private static string TextOf(string nodes) => Resources.Aggregate(
-        NodeNamespaces.Readdress(Text(nodes, string.Join(' ', Resources.Select(resource => resource.Id)), network: 0))
+    private string TextOf(string nodes) => Resources.Aggregate(
+        NodeNamespaces.Readdress(Text(nodes, string.Join(' ', Resources.Select(resource => resource.Id))))
             .Replace("properties: {no-quorum-policy: freeze}\n", ""),
         (text, resource) => text.Replace(
             $"{{a: 100}}, params: {{state: {resource.Id}}}",

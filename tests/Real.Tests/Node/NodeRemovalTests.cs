@@ -10,22 +10,20 @@ namespace Ocf.Tests;
 [Slow]
 public sealed class NodeRemovalTests : ChangingCluster
 {
-    private const int Network = 200;
-
     [Fact]
     public async Task A_lost_node_is_removed_only_when_it_is_confirmed_off_and_an_added_one_is_fenced_by_its_name()
     {
-        await StartAsync("a b c", Text("a b c", "web", Network));
+        await StartAsync("a b c", Text("a b c", "web"));
         Folder.Script("fence/fence_test", $"cat >> {Folder.At("asked")}\nexit 1");
         Nodes["c"].Dispose();
         Nodes.Remove("c");
         await UntilMembersAsync("a b");
-        await File.WriteAllTextAsync(Folder.At("next"), Text("a b", "web", Network));
+        await File.WriteAllTextAsync(Folder.At("next"), Text("a b", "web"));
         Assert.Contains("nothing was changed", await FailToApplyAsync("--force"));
         await RunAsync("fence", "confirm", "c");
         Assert.EndsWith("change 1 is in force\n", await RunAsync("config", "apply", "--force", Folder.At("next")));
 
-        var next = Text("a b d", "web", Network).Replace("  d: {", "  d: {number: 3, ")
+        var next = Text("a b d", "web").Replace("  d: {", "  d: {number: 3, ")
             .Replace("freeze", "freeze, dc-deadtime: 1s");
         await File.WriteAllTextAsync(Folder.At("next"), next);
         Assert.Contains("the new node 'd' has not answered", await FailToApplyAsync("--timeout", "10"));
@@ -40,8 +38,8 @@ public sealed class NodeRemovalTests : ChangingCluster
     public async Task A_pair_grows_to_three_nodes_and_shrinks_again_while_a_client_holds_a_lock()
     {
         const string timing = "timing: {token: 5s}\n";
-        var pair = Text("a b", "web", Network) + timing + "quorum: {two-node: true}\n";
-        var three = Text("a b c", "web", Network) + timing;
+        var pair = Text("a b", "web") + timing + "quorum: {two-node: true}\n";
+        var three = Text("a b c", "web") + timing;
         await StartAsync("a b", pair);
         await using var held = await new Cluster(Folder.At("b.sock")).Locks.AcquireAsync("database");
         await StartNodeAsync("c", three);
@@ -88,8 +86,8 @@ public sealed class NodeRemovalTests : ChangingCluster
         await Polling.UntilAsync(() => File.ReadAllText(Folder.At("b/cluster.yaml")) == Pair("web mine"), "b follows");
         Assert.EndsWith("change 102 is in force\n", await ApplyAsync("web mine more"));
 
-        static string Pair(string resources) =>
-            Text("a b", resources, Network) + "timing: {token: 5s}\nquorum: {two-node: true}\n";
+        string Pair(string resources) =>
+            Text("a b", resources) + "timing: {token: 5s}\nquorum: {two-node: true}\n";
 
         async Task KillAsync(string node)
         {
@@ -111,14 +109,14 @@ public sealed class NodeRemovalTests : ChangingCluster
     [Fact]
     public async Task A_removal_that_restarts_the_nodes_waits_until_the_node_has_left()
     {
-        await StartAsync("a b c", Text("a b c", "web", Network));
-        var next = Text("a b", "web", Network) + "components: {liveness: adaptive}\n";
+        await StartAsync("a b c", Text("a b c", "web"));
+        var next = Text("a b", "web") + "components: {liveness: adaptive}\n";
         var change = new ConfigurationChange(DateTimeOffset.UtcNow, "test", Encoding.UTF8.GetBytes(next));
         await new Cluster(Socket).State.SetAsync(ConfigurationChanges.KeyOf(1), change.ToString());
         await Polling.UntilAsync(() => Nodes["a"].ToString().Contains("waits until these nodes"), "a waits", 60);
         Assert.Contains("starts again with it", Nodes["a"].ToString());
         await File.WriteAllTextAsync(
-            Folder.At("next"), Text("a b c", "web", Network).Replace("  c: {", "  c: {votes: 3, "));
+            Folder.At("next"), Text("a b c", "web").Replace("  c: {", "  c: {votes: 3, "));
         Assert.Contains(
             "refused: some nodes could have quorum by change 1", await RunAsync("config", "diff", Folder.At("next")));
         await Task.Delay(TimingOptions.Default.Token * 2);

@@ -6,7 +6,7 @@ namespace Ocf.Tests;
 [Slow]
 public sealed class RecoveryTests : ChangingCluster
 {
-    private static readonly string Three = Text("a b c", "web spare", 251) + "timing: {token: 5s}\n";
+    private string Three => Text("a b c", "web spare") + "timing: {token: 5s}\n";
 
     private (ulong View, ulong Lock, ulong Lead) _tokens;
 

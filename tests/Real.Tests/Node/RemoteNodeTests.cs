@@ -5,12 +5,10 @@ namespace Ocf.Tests;
 public sealed class RemoteNodeTests : ChangingCluster
 {
     /// <summary>Another one than that of the tests that run at the same time.</summary>
-    private const int Network = 160;
-
     [Fact]
     public async Task A_remote_node_takes_up_a_new_configuration_and_runs_the_instances_of_a_clone()
     {
-        var text = Text("a edge", "web", Network).Replace("edge: {", "edge: {remote: true, ");
+        var text = Text("a edge", "web").Replace("edge: {", "edge: {remote: true, ");
         (await OcfProgram.RunAsync(90, "node", "keygen", Folder.At("key"))).Dispose();
         Folder.Script("fence/fence_test", "exit 0");
         await StartNodeAsync("a", text);

@@ -9,8 +9,6 @@ namespace Ocf.Tests;
 [Slow]
 public sealed class ResourceUpdateTests : ChangingCluster
 {
-    private const int Network = 210;
-
     [Fact]
     public async Task A_killed_update_is_carried_out()
     {
@@ -61,7 +59,7 @@ public sealed class ResourceUpdateTests : ChangingCluster
     [Fact]
     public async Task A_mistyped_agent_needs_force_and_is_then_reported()
     {
-        var text = Text("a", "web", Network);
+        var text = Text("a", "web");
         await StartAsync("a", text);
         File.WriteAllText(Folder.At("next"), text.Replace("fence_test", "fence_tset"));
         await FailsAsync(113, "on 'a', fence agent fence_tset, of device pdu", $"config apply {Folder.At("next")}");
@@ -83,7 +81,7 @@ public sealed class ResourceUpdateTests : ChangingCluster
             [ "$1" != stop ] || flock -n {Folder.At("busy")} sleep 1 || touch {Folder.At("overlap")}
             exec {Folder.At("a")}/ocf/resource.d/test/still "$1"
             """);
-        var text = Text("a", "disk web", Network).Replace(":still", ":mount")
+        var text = Text("a", "disk web").Replace(":still", ":mount")
             + "constraints: [{order: disk then web}]\n";
         await StartAsync("a", text);
         await Polling.UntilAsync(() => Running().Length == 2, "both run");
@@ -223,7 +221,7 @@ public sealed class ResourceUpdateTests : ChangingCluster
                 esac
                 exec {Folder.At(node)}/ocf/resource.d/test/still "$1"
                 """);
-        var text = Text(nodes, resources, Network).Replace(":still", ":gated")
+        var text = Text(nodes, resources).Replace(":still", ":gated")
             .Replace("properties: {", "timing: {token: 10s}\nproperties: {node-action-limit: 8, ");
         await StartAsync(nodes, text);
         return text;

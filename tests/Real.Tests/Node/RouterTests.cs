@@ -10,7 +10,7 @@ public sealed class RouterTests : ChangingCluster
     [Fact]
     public async Task A_router_that_is_added_is_judged_beside_the_nodes_and_is_no_member()
     {
-        var text = Text("a", "web", network: 231);
+        var text = Text("a", "web");
         await StartAsync("a", text);
         await File.WriteAllTextAsync(Folder.At("next"), text.Replace("freeze}", "freeze, routers: [gateway]}"));
         Assert.Contains("'gateway' is no IP address", await FailToApplyAsync());

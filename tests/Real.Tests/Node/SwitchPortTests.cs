@@ -43,7 +43,7 @@ public sealed class SwitchPortTests : ChangingCluster
     private async Task<NodeNamespaces> StartAsync(string token)
     {
         Lab = new NodeNamespaces();
-        var text = NodeNamespaces.Readdress(Text("a b c", "web", network: 0));
+        var text = NodeNamespaces.Readdress(Text("a b c", "web"));
         await StartAsync("a b c", text + $"timing: {{token: {token}}}\n");
         return Lab;
     }

@@ -17,7 +17,7 @@ public sealed class TrueStatusTests : ChangingCluster
     public async Task Each_fact_is_false_and_then_true_on_every_member()
     {
         Lab = new NodeNamespaces();
-        var text = NodeNamespaces.Readdress(Text("a b c", "web", network: 0))
+        var text = NodeNamespaces.Readdress(Text("a b c", "web"))
             .Replace("fence_test", "fence_test, cuts: storage")
             + "  - {id: db, agent: \"ocf:test:role\", clone: {promotable: true}, monitor: 1s}\n" + Slowly;
         foreach (var node in "abc") Folder.Script($"{node}/ocf/resource.d/test/role", $$"""
@@ -56,7 +56,7 @@ public sealed class TrueStatusTests : ChangingCluster
     [Fact]
     public async Task A_command_fails_if_its_state_is_not_reached()
     {
-        await StartAsync("a", Text("a", "web db", network: 241).Replace("params", "on-fail: {stop: block}, params"));
+        await StartAsync("a", Text("a", "web db").Replace("params", "on-fail: {stop: block}, params"));
         await UntilStartedAsync("web", "db");
         await File.WriteAllTextAsync(Folder.At("a/running-web.stuck"), "");
         Assert.StartsWith("disable web: accepted, but", await FallShortAsync("resource", "disable", "web"));
@@ -70,7 +70,7 @@ public sealed class TrueStatusTests : ChangingCluster
     [Fact]
     public async Task An_earlier_failed_stop_fails_only_the_edits_that_need_a_stop()
     {
-        await StartAsync("a", Text("a", "web", network: 241).Replace("params", "on-fail: {stop: block}, params"));
+        await StartAsync("a", Text("a", "web").Replace("params", "on-fail: {stop: block}, params"));
         await File.WriteAllTextAsync(Folder.At("a/running-web.stuck"), "");
         await FallShortAsync("resource", "ban", "web", "a");
         Assert.Contains("done, but", await RunAsync("resource", "meta", "web", "migration-threshold=3"));
@@ -81,7 +81,7 @@ public sealed class TrueStatusTests : ChangingCluster
     [Fact]
     public async Task A_cluster_stop_says_what_blocks_it_and_which_node_detaches()
     {
-        var text = Text("a b", "web db", network: 242).Replace("params", "on-fail: {stop: block}, params");
+        var text = Text("a b", "web db").Replace("params", "on-fail: {stop: block}, params");
         await StartAsync("a b", text + Slowly + Pair);
         await UntilStartedAsync("web", "db");
         await RunAsync("resource", "move", "db", "b");
@@ -98,7 +98,7 @@ public sealed class TrueStatusTests : ChangingCluster
     [Fact]
     public async Task A_lock_fails_while_a_detached_node_runs_a_resource()
     {
-        await StartAsync("a b", Text("a b", "web", network: 242) + Slowly + Pair);
+        await StartAsync("a b", Text("a b", "web") + Slowly + Pair);
         await RunAsync("resource", "move", "web", "b");
         await RunAsync("resource", "unmanage", "web");
         (await OcfProgram.RunAsync(90, "node", "leave", "b", "--socket", Socket)).Dispose();
@@ -109,7 +109,7 @@ public sealed class TrueStatusTests : ChangingCluster
     [Fact]
     public async Task A_dry_run_names_the_restart_of_what_was_changed_and_renamed_while_unmanaged()
     {
-        await StartAsync("a", Text("a", "web", network: 241));
+        await StartAsync("a", Text("a", "web"));
         await RunAsync("resource", "unmanage", "web");
         await RunAsync("resource", "update", "web", "version=2");
         await RunAsync("resource", "rename", "web", "www");
@@ -119,7 +119,7 @@ public sealed class TrueStatusTests : ChangingCluster
     [Fact]
     public async Task A_key_that_would_fail_the_next_start_is_a_finding()
     {
-        await StartAsync("a b", Text("a b", "web", network: 242) + Slowly + Pair);
+        await StartAsync("a b", Text("a b", "web") + Slowly + Pair);
         File.Move(Folder.At("key"), Folder.At("kept"));
         await UntilStatusSaysAsync("b: the next start of Ocf would fail: ");
         Assert.Contains("\"code\": \"key-file-unusable\"", await RunAsync("status", "-o", "json"));
@@ -132,7 +132,7 @@ public sealed class TrueStatusTests : ChangingCluster
     [Fact]
     public async Task The_survivor_of_a_disarmed_pair_follows_the_status()
     {
-        await StartAsync("a b", Text("a b", "web", network: 244) + Slowly + Pair);
+        await StartAsync("a b", Text("a b", "web") + Slowly + Pair);
         await UntilStartedAsync("web");
         await RunAsync("fence", "disarm");
         Kill("a");
