@@ -428,7 +428,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
         _sessions.Lose("this node has fallen too far behind the others", _level, effects);
         _readers.OnReplaced(_log.Snapshot.Head, effects);
         _expiring.OnReplaced(_member.Now);
-        StateNews.ReportAll(_machine, _catchUp.WasCurrent, effects);
+        StateNews.ReportAll(_machine, _catchUp.WasCurrent, effects, isReplaced: true);
         _catchUp.OnReplaced();
         effects.Raise(new StateApplied(_machine.At, _machine.Digest, IsFetched: true));
     }

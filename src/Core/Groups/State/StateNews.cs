@@ -47,14 +47,18 @@ internal sealed class StateNews(StateMachine machine)
         if (_audited.Count > 0) Mirror([], [], effects);
     }
 
-    public static void ReportAll(StateMachine machine, bool isCurrent, Effects effects)
+    /// <param name="isReplaced">
+    /// A snapshot has replaced the state. The copies of the former one are void even if the new one has no mirrored
+    /// entry, as when this node's history was given up.
+    /// </param>
+    public static void ReportAll(StateMachine machine, bool isCurrent, Effects effects, bool isReplaced = false)
     {
         var (entries, mirrored) = (new List<ClusterEntry>(), new List<StateEntry>());
         foreach (var entry in machine.Select("", isPrefix: true))
             if (IsMirrored(machine, entry.Key)) mirrored.Add(entry);
             else if (ClusterEntry.IsMeant(entry.Key)) entries.Add(new(entry.Key, entry.Value, entry.Changed));
         effects.Raise(new ClusterEntriesChanged(entries, IsWhole: true, isCurrent));
-        if (mirrored.Count > 0 || machine.Trail.Last > 0)
+        if (isReplaced || mirrored.Count > 0 || machine.Trail.Last > 0)
             effects.Raise(new MirroredEntriesChanged(mirrored, [], IsWhole: true) { Audited = machine.Trail.After(0) });
     }
 
