@@ -1,4 +1,4 @@
-# Two nodes on a shared disk. SCSI reservations fence them from it.
+# Two nodes on a shared disk. SCSI reservations fence them from it, and a switch from their clients.
 # docs/start/architectures.md says what it survives.
 name: pair-storage
 key-file: cluster.key
@@ -12,6 +12,15 @@ fencing:
     params: {devices: /dev/mapper/data, pcmk_host_argument: key, pcmk_host_map: "n1:a1;n2:b2"}
     # In a split n2 waits, so that the two do not fence each other.
     delay: {n2: 10s}
+  # A reservation does not take the address from a node, so its port to the clients is shut too.
+  - id: port
+    agent: fence_ifmib
+    resources: [vip]
+    params: {ip: 10.0.1.8, community: private, pcmk_host_map: "n1:1;n2:2"}
+  # A node without a network could still take the disk from its peer, so it must reach the router first.
+  - {id: ping, agent: fence_heuristics_ping, params: {ping_targets: 10.0.0.254}}
+fencing-topology:
+  all: [[ping, lun, port]]
 resources:
   - id: storage
     group:
@@ -19,7 +28,7 @@ resources:
       - {id: fs, agent: "ocf:heartbeat:Filesystem", params: {device: /dev/data/db, directory: /var/lib/mysql, fstype: xfs}}
     meta: {resource-stickiness: 100}
   - {id: app, agent: "ocf:heartbeat:mysql", start-timeout: 120s, stop-timeout: 120s, meta: {resource-stickiness: 100}}
-  - {id: vip, agent: "ocf:heartbeat:IPaddr2", params: {ip: 10.0.0.100, cidr_netmask: 24}, meta: {resource-stickiness: 100}}
+  - {id: vip, agent: "ocf:heartbeat:IPaddr2", params: {ip: 10.0.2.100, cidr_netmask: 24}, meta: {resource-stickiness: 100}}
 constraints:
   - colocation: app with storage
   - order: storage then app

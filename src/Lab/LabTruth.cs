@@ -56,6 +56,13 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
 
     public ExemptionLog Exemptions { get; } = new();
 
+    public ServiceAvailability Availability { get; } = new();
+
+    public NodeSet Connected =>
+        (Nodes - lab.Network.Cables.Unplugged).Those(node => HasPower(node) && lab.Network.Cables.HasRoute(node));
+
+    public NodeSet Hanging => Nodes.Those(node => lab.Nodes[node.Index].IsPaused);
+
     public NodeSet Booting { get; set; }
 
     public NodeSet Nodes => lab.Cluster.AllNodes;
@@ -289,6 +296,8 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
         {
             if (resource.Id != entry.Resource) continue;
             if (entry is { Action: "stop" or "demote", Outcome: "0" }) _promotions[resource.Index].Stopped(node, Now);
+            if (entry is { Action: "stop", Outcome: "begins" }) _resources[resource.Index].EndBegins(node);
+            if (entry is { Action: "demote", Outcome: "begins" }) _promotions[resource.Index].EndBegins(node);
             if (entry is { Action: "migrate_from", Outcome: "0" })
                 lab.Report(node, new ResourceChanged(resource.Index, ResourceChange.Arrive));
             // Debian's Dummy has nothing to move: it is stopped at one end, and started at the other.

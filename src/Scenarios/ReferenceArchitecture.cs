@@ -15,7 +15,7 @@ internal sealed class ReferenceArchitecture
     private const string Mix =
         "crash, power-off, fast-reboot, blackout, kill, pause, partition, flap, lossy-link, slow-disk, resource-die, "
         + "agent-fail, restart, leave, standby, move, ban, disable, cleanup, maintenance, maintenance-mode, "
-        + "set-parameter, fence";
+        + "set-parameter, fence, slow-cpu, agent-hang";
 
     private static readonly ReferenceArchitecture[] All =
     [
@@ -44,12 +44,15 @@ internal sealed class ReferenceArchitecture
     {
         var draft = new Draft(file.With("cluster", _written), choices, []);
         if (!draft.ChoosesFaults) return draft;
-        var switches = _cluster.Fencing.Any(each => each.IsPoisonPill || !each.IsWatchdog) ? ", switch-error" : "";
+        var switches = _cluster.Fencing.Any(each => each.IsShared) ? ", switch-error, switch-hang" : "";
         var witness = _cluster.Quorum.Witness is null ? "" : ", witness-down, witness-cut";
         draft.SuggestToChaos("mix", $"[{Mix}{switches}{witness}]");
-        draft.SuggestToChaos("then", new Dice(choices, "architecture", "end").OneOf("heal-all", "heal-core"));
+        var end = new Dice(choices, "architecture", "end").OneOf("heal-all", "heal-core");
+        draft.SuggestToChaos("then", end);
         foreach (var clone in _cluster.Resources.Where(each => each.IsPromotable))
             draft.AddStep($"at: 5s..{Scenarios.Draft.End}, switchover: {{resource: {clone.Id}, to: random}}");
+        if (end == "heal-all" && draft.NamesInvariant(ServicesTestbed.ServedDuringFaults.Word))
+            new LastingFaults(_cluster, new Dice(choices, "architecture", "lasting")).AddOneTo(draft);
         return draft;
     }
 }

@@ -27,7 +27,7 @@ public sealed class ShippedScenariosTests
         Assert.Contains(scenario.Expect.Claims, claim => claim.Kind == ClaimKind.Sometimes);
         Assert.Contains(scenario.Expect.Claims, claim => claim.Kind is ClaimKind.Eventually or ClaimKind.Recovers);
         Assert.Contains(scenario.Expect.Claims, claim => claim.Kind is ClaimKind.Always or ClaimKind.Never);
-        Assert.Equal(StandardTestbed.Testbed.Promises, scenario.Expect.Promises);
+        Assert.Empty(StandardTestbed.Testbed.Promises.Except(scenario.Expect.Promises));
     }
 
     [Fact]

@@ -49,6 +49,12 @@ public sealed partial class DoctorTests
             """ },
         { "opt-in-without-node", "options", "symmetric-cluster=false" },
         { "no-fencing", "options", "»stonith-enabled=false" },
+        { "no-startup-fencing", "options", "»startup-fencing=false" },
+        { "fence-loop", "corosync", "quorum {\ntwo_node: 1\n»wait_for_all: 0\n}\n" },
+        { "asynchronous-replication", "resources", """
+            »<primitive id="B" class="ocf" type="pgsql">
+            <instance_attributes id="i"><nvpair id="n" name="rep_mode" value="async"/></instance_attributes></primitive>
+            """ },
         { "quorum-ignored", "options", "»no-quorum-policy=ignore" },
         { "left-switched-off", "options", "»maintenance-mode=true" },
         { "misspelt-option", "options", "stonith-enabld=false" },
@@ -161,7 +167,10 @@ public sealed partial class DoctorTests
         var kinds = Directory.EnumerateFiles(folder, "*.cs", SearchOption.AllDirectories)
             .SelectMany(file => Kind().Matches(File.ReadAllText(file))).Select(match => match.Groups[1].Value).ToList();
         Assert.True(kinds.Count >= 30);
-        Assert.Equal(["fence-race"], kinds.Except(Mistakes.Select(row => row.Data.Item1)));
+        Assert.Equal(["fence-race", "survives-fencing"], kinds.Except(Mistakes.Select(row => row.Data.Item1)).Order());
+        var address = Write("resources", $"""<primitive id="B" class="ocf" type="IPaddr2">{Monitor}</primitive>""").Cib;
+        Assert.Empty(Examine(address, ""));
+        Assert.Equal("survives-fencing", Assert.Single(Examine(address.Replace("ipmilan", "scsi"), "")).Kind);
         var two = Write("", "").Cib.Replace("""<node id="3" uname="n3"/>""", "");
         Assert.Equal("fence-race", Assert.Single(Examine(two, "")).Kind);
     }

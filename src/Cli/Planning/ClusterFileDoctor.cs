@@ -46,7 +46,11 @@ internal sealed partial class ClusterFileDoctor(string path, YamlMapping file, C
         {
             var doctor = new ClusterFileDoctor(path, file, valid.Cluster);
             var ofAgents = tools is null ? doctor.OfAgents() : [];
-            findings = [.. findings, .. doctor.OfNodes(), .. ofAgents, .. doctor.OfCib(tools ?? new InstalledAgents())];
+            findings =
+            [
+                .. findings, .. doctor.OfNodes(), .. doctor.OfUnsafeSettings(), .. ofAgents,
+                .. doctor.OfCib(tools ?? new InstalledAgents()),
+            ];
         }
 
         return [.. findings.Distinct().OrderBy(each => (each.Line, each.Column))];
@@ -70,6 +74,13 @@ internal sealed partial class ClusterFileDoctor(string path, YamlMapping file, C
                 KeyIn(file, "fencing"), "fence-race", "after a cut link both nodes may fence each other at once",
                 $"let one node wait, as with 'delay: {{{cluster.NameOf(members.Lowest)}: 5s}}' on the devices");
     }
+
+    private IEnumerable<Finding> OfUnsafeSettings() =>
+        from setting in UnsafeSetting.In(cluster)
+        where setting.Kind != UnsafeSetting.QuorumIgnored
+        let resource = setting.Resource is { } id ? Find(id) : null
+        let place = KeyIn(resource?.Find("params") ?? file.Find(setting.Section), setting.Key) ?? resource?.Place
+        select Warning(place ?? KeyIn(file, setting.Section), setting.Kind, setting.Problem, setting.Remedy);
 
     private IEnumerable<Finding> OfAgents()
     {

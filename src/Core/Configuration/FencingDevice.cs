@@ -68,11 +68,26 @@ public sealed record FencingDevice(
     /// <summary>Whether the setting with that path belongs to this device.</summary>
     public bool Owns(string path) => path.StartsWith($"fencing.{Id}.", StringComparison.Ordinal);
 
-    /// <summary>Whether the resource does no harm on a node that this device has fenced.</summary>
+    /// <summary>
+    /// Whether the cluster recovers the resource from a node that this device has fenced. That follows from what the
+    /// configuration declares; <see cref="Stops"/> says whether it is true.
+    /// </summary>
     public bool Covers(Resource resource) => (Resources.Count == 0 || Resources.Contains(resource.Id)) && Cuts switch
     {
         FencingScope.Network => resource.Requires != Requirement.Fencing,
         FencingScope.Storage => resource.Requires == Requirement.Unfencing,
         _ => true,
     };
+
+    /// <summary>
+    /// Whether the resource really ends on a node that this device has fenced. An address needs no storage. A
+    /// reservation protects a shared disk, on which a database with its own copy is not, unless the device lists it.
+    /// </summary>
+    internal bool Stops(Resource resource)
+    {
+        if (!Covers(resource)) return false;
+        if (Cuts != FencingScope.Storage) return true;
+        var isOnOtherDisk = resource.HasLocalData && FencingScopes.UsesReservations(Agent) && Resources.Count == 0;
+        return !resource.IsAddress && !isOnOtherDisk;
+    }
 }

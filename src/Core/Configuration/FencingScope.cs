@@ -38,4 +38,6 @@ public static class FencingScopes
         StorageAgents.Contains(agent) ? FencingScope.Storage
         : agent is "sim:network" or "fence_ifmib" ? FencingScope.Network
         : FencingScope.Power;
+
+    internal static bool UsesReservations(string agent) => agent is "fence_scsi" or "fence_mpath";
 }

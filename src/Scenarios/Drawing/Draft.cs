@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
@@ -53,7 +54,20 @@ internal sealed class Draft
 
     public bool IsPair => Part(Cluster, "quorum").FlagOf("two-node") == true;
 
+    /// <summary>Whether a fence device cuts the storage of a node, and leaves it running.</summary>
+    public bool CutsStorage =>
+        FenceAgents.Any(agent => agent == "sim:unfencing" || FencingScopes.Of(agent) == FencingScope.Storage);
+
+    /// <summary>Whether a fence device cuts only a shared disk, and so stops no copy of a database.</summary>
+    public bool UsesReservations => FenceAgents.Any(FencingScopes.UsesReservations);
+
+    private IEnumerable<string> FenceAgents =>
+        Cluster.ItemsOf("fencing").OfType<YamlMapping>().Select(device => device.TextOf("agent"));
+
     public bool Has(Feature feature) => _features.Contains(feature);
+
+    public bool NamesInvariant(string word) =>
+        Part(File, "expect").ItemsOf("invariants").OfType<YamlScalar>().Any(each => each.Value == word);
 
     public bool HasResource(string id) =>
         Cluster.ItemsOf("resources").OfType<YamlMapping>().Any(each => each.TextOf("id") == id);

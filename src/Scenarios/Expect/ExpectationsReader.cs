@@ -4,6 +4,9 @@ namespace Ocf.Scenarios;
 internal sealed class ExpectationsReader(
     ReadContext context, Testbed testbed, IReadOnlyList<Workload> workloads, IReadOnlyList<Step> steps)
 {
+    /// <summary>Stands for the invariants of a scenario that names none.</summary>
+    public const string DefaultWord = "default";
+
     private static readonly string[] Later = ["virtual-synchrony", "total-order", "config-agreement"];
 
     private readonly List<Claim> _claims = [];
@@ -12,8 +15,8 @@ internal sealed class ExpectationsReader(
     {
         if (context.Values.Mapping(node, "'expect'") is not { } expect)
             return new Expectations(testbed.Promises, [], []);
-        var invariantsNode = expect.Take("invariants");
-        var invariants = ReadInvariants(invariantsNode);
+        var (invariants, named) = ReadInvariants(expect.Take("invariants"));
+        var unexcused = ReadUnexcused(expect.Take("no-exemptions"), invariants);
         ReadClaims(expect.Take("always"), "always", ClaimKind.Always);
         ReadClaims(expect.Take("never"), "never", ClaimKind.Never);
         ReadClaims(expect.Take("eventually"), "eventually", ClaimKind.Eventually);
@@ -27,23 +30,44 @@ internal sealed class ExpectationsReader(
                 expect.Mapping.Place, Codes.MissingKey, "'expect' claims nothing; give it always, never or eventually");
         return new Expectations(invariants, [.. _claims.OrderBy(claim => claim.Line)], limits)
         {
-            Named = invariantsNode is null ? [] : invariants,
+            Named = named,
+            Unexcused = unexcused,
         };
     }
 
-    private IReadOnlyList<Promise> ReadInvariants(YamlNode? node)
+    private (IReadOnlyList<Promise> Judged, IReadOnlyList<Promise> Named) ReadInvariants(YamlNode? node)
     {
-        if (node is null) return testbed.Promises;
-        (string, Promise?)[] known = [.. testbed.Promises.Select(each => (each.Word, each)), ("none", null)];
+        if (node is null) return (testbed.Promises, []);
+        (string, Promise?)[] known =
+            [.. testbed.AllPromises.Select(each => (each.Word, each)), ("none", null), (DefaultWord, null)];
         var named = new List<Promise>();
+        var hasDefaults = false;
         foreach (var item in context.Values.List(node, "'invariants'"))
         {
             if (context.Values.IsLater(item, "an invariant", Later))
                 continue;
+            hasDefaults |= item is YamlScalar { Value: DefaultWord };
             if (context.Values.Word(item, "'invariants'", null, known) is { } invariant) named.Add(invariant);
         }
 
-        return [.. testbed.Promises.Where(named.Contains)];
+        var judged = testbed.AllPromises.Where(each => named.Contains(each) || (hasDefaults && !each.IsOnRequest));
+        return ([.. judged], [.. testbed.AllPromises.Where(named.Contains)]);
+    }
+
+    private IReadOnlyList<Promise> ReadUnexcused(YamlNode? node, IReadOnlyList<Promise> judged)
+    {
+        (string, Promise?)[] known = [.. testbed.AllPromises.Select(each => (each.Word, each))];
+        var named = new List<Promise>();
+        foreach (var item in context.Values.List(node, "'no-exemptions'"))
+        {
+            if (context.Values.Word(item, "'no-exemptions'", null, known) is not { } invariant) continue;
+            if (!judged.Contains(invariant))
+                context.Error(
+                    item.Place, Codes.Contradiction, $"'{invariant.Word}' is not judged; add it to 'invariants'");
+            named.Add(invariant);
+        }
+
+        return [.. testbed.AllPromises.Where(named.Contains)];
     }
 
     private void ReadClaims(YamlNode? node, string key, ClaimKind kind)

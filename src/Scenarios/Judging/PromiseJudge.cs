@@ -39,7 +39,9 @@ public sealed class PromiseJudge
         _expect = expect;
         _report = tell;
         _exemptions = truth.Exemptions;
-        foreach (var invariant in testbed.Promises)
+        _exemptions.Unexcused = [.. expect.Unexcused.Select(invariant => invariant.Id)];
+        var watched = testbed.AllPromises.Where(each => !each.IsOnRequest || expect.Promises.Contains(each));
+        foreach (var invariant in watched)
             if (invariant.Begin(truth) is { } checker)
                 _checkers.Add((invariant, checker, expect.Promises.Contains(invariant)));
     }
@@ -67,6 +69,7 @@ public sealed class PromiseJudge
     public void Look(Aspect changed)
     {
         _exemptions.Check(_truth, changed);
+        _truth.Availability.Observe(_truth, changed);
         for (var i = _excuses.Count - 1; i >= 0 && !_exemptions.Copies.IsDamaged; i--)
             if (_excuses[i].Since < _exemptions.Settling.WholeHorizon
                 && _excuses[i].Excuse.IsRepaired?.Invoke(_truth) == true)
@@ -126,9 +129,12 @@ public sealed class PromiseJudge
     }
 
     /// <summary>Whether L1 is judged, and demands something that has not come about.</summary>
-    internal bool LacksService()
+    internal bool LacksService() => Lacks(ResourcesTestbed.Converges);
+
+    /// <summary>Whether that invariant is judged, and demands something that has not come about.</summary>
+    internal bool Lacks(Promise invariant)
     {
-        var (invariant, checker, isOn) = _checkers.Find(each => each.Invariant == ResourcesTestbed.Converges);
+        var (_, checker, isOn) = _checkers.Find(each => each.Invariant == invariant);
         if (!isOn) return false;
         (_exemptions.IsProvisional, _exemptions.Judging) = (true, invariant.Id);
         var missing = checker.Missing();
@@ -155,6 +161,9 @@ public sealed class PromiseJudge
     /// <summary>A fault that no cluster can detect may have left a false status.</summary>
     internal bool MayBeDeceived =>
         _excusedBy.Count > 0 || _excuses.Exists(each => each.Excuse.When?.Invoke(_truth) != false);
+
+    internal bool HasBroken(Promise invariant) =>
+        _violations.GetValueOrDefault(invariant.Id) is { IsBeyondBudget: false };
 
     internal bool IsJudged(Promise invariant) => _expect.Promises.Contains(invariant);
 
@@ -220,22 +229,28 @@ public sealed class PromiseJudge
         return missing;
     }
 
-    private string? ExcuseOf(Promise invariant) => _expect.Named.Contains(invariant)
-        ? null
-        : _excuses.Where(each => each.Excuse.Excuses(invariant))
-            .Where(each => each.Excuse.When?.Invoke(_truth) != false)
-            .Select(each => each.Excuse.Name).FirstOrDefault();
+    private string? ExcuseOf(Promise invariant) =>
+        _expect.Named.Contains(invariant) || _expect.Unexcused.Contains(invariant) ? null : FindExcuse(invariant);
+
+    private string? FindExcuse(Promise invariant) => _excuses.Where(each => each.Excuse.Excuses(invariant))
+        .Where(each => each.Excuse.When?.Invoke(_truth) != false)
+        .Select(each => each.Excuse.Name).FirstOrDefault();
 
     private void Record(Promise invariant, string offence)
     {
         if (_violations.ContainsKey(invariant.Id)) return;
         if (ExcuseOf(invariant) is { } excuse) _excusedBy.Add(invariant.Id, excuse);
         var isBeyond = _excusedBy.ContainsKey(invariant.Id);
-        _exemptions.Copies.IsDamaged |= isBeyond;
+        var refusedExcuse = _expect.Unexcused.Contains(invariant) ? FindExcuse(invariant) : null;
+        _exemptions.Copies.IsDamaged |= isBeyond || refusedExcuse is not null;
         AnyFailed |= !isBeyond;
         if (!isBeyond && invariant.Kind == FailureKind.Liveness) LivenessFailures++;
-        _violations.Add(invariant.Id, new Violation(invariant.Kind, new TimeSpan(_truth.Now), offence, isBeyond));
-        var budget = isBeyond ? ", which no cluster could keep under these faults" : "";
-        _report($"{invariant.Id} is broken{budget}: {offence}");
+        var refused = refusedExcuse ?? _exemptions.RefusedTo(invariant.Id);
+        _violations[invariant.Id] =
+            new Violation(invariant.Kind, new TimeSpan(_truth.Now), offence, isBeyond) { RefusedExemption = refused };
+        var remark = isBeyond ? ", which no cluster could keep under these faults"
+            : refused is not null ? $", which the exemption {refused} would excuse"
+            : "";
+        _report($"{invariant.Id} is broken{remark}: {offence}");
     }
 }

@@ -27,4 +27,8 @@ public sealed record PromiseResult(Promise Promise, Violation? Violation, bool I
 /// <summary>An invariant that was broken: when, and what broke it.</summary>
 /// <param name="IsBeyondBudget">A fault of the run had made it impossible to keep (<see cref="Excuse"/>), so this
 /// is no failure.</param>
-public sealed record Violation(FailureKind Kind, TimeSpan At, string Explanation, bool IsBeyondBudget = false);
+public sealed record Violation(FailureKind Kind, TimeSpan At, string Explanation, bool IsBeyondBudget = false)
+{
+    /// <summary>The name of the exemption that covers it, if the scenario allows this invariant none.</summary>
+    internal string? RefusedExemption { get; init; }
+}

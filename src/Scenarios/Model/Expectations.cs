@@ -3,7 +3,7 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// What a scenario claims: the standing invariants, its own claims, and bounds on numbers over all seeds.
 /// </summary>
-/// <param name="Promises">Those that are judged; all, unless the scenario names some, or <c>none</c>.</param>
+/// <param name="Promises">Those that are judged: the default ones, unless the scenario lists some.</param>
 public sealed record Expectations(
     IReadOnlyList<Promise> Promises, IReadOnlyList<Claim> Claims, IReadOnlyList<Limit> Limits)
 {
@@ -11,6 +11,9 @@ public sealed record Expectations(
     /// Those that the scenario names: they are demanded even under a fault that no cluster can keep them under.
     /// </summary>
     public IReadOnlyList<Promise> Named { get; init; } = [];
+
+    /// <summary>Those to which no exemption applies (<c>no-exemptions</c>).</summary>
+    internal IReadOnlyList<Promise> Unexcused { get; init; } = [];
 }
 
 /// <summary>When and how a claim must hold.</summary>

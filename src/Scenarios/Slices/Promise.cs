@@ -18,5 +18,8 @@ public sealed record Promise(
     /// <summary>All that its checker may ask <see cref="ITruth.Exemptions"/> for.</summary>
     public IReadOnlyList<Exemption> Exemptions { get; init; } = [];
 
+    /// <summary>It is judged only in a scenario that names it.</summary>
+    internal bool IsOnRequest { get; init; }
+
     public override string ToString() => Id;
 }

@@ -25,9 +25,10 @@ public sealed class Testbed
         Components = [.. slices.Select(slice => slice.Component).OfType<ComponentKind>()];
         Facts = [.. slices.SelectMany(slice => slice.Facts)];
         Metrics = [.. slices.SelectMany(slice => slice.Metrics)];
-        Promises = [.. slices.SelectMany(slice => slice.Promises).OrderBy(invariant => invariant.Kind)
+        AllPromises = [.. slices.SelectMany(slice => slice.Promises).OrderBy(invariant => invariant.Kind)
             .ThenBy(invariant => invariant.Id.Count(char.IsAsciiDigit) > 1)
             .ThenBy(invariant => invariant.Id, StringComparer.Ordinal)];
+        Promises = [.. AllPromises.Where(invariant => !invariant.IsOnRequest)];
         Story = [.. slices.SelectMany(slice => slice.Story)];
         Probes = [.. slices.SelectMany(slice => slice.Probes)];
         Observed = slices.SelectMany(slice => slice.Observes).Distinct().ToFrozenDictionary(type => type, ProbesOf);
@@ -45,7 +46,7 @@ public sealed class Testbed
         Names.FindTwice("fact", Facts.Select(fact => $"{fact.Name}/{fact.Parameters.Count > 0}"));
         Names.FindTwice("workload", Workloads.Select(workload => workload.Name));
         Names.FindTwice("metric", Metrics.Select(metric => metric.Name));
-        Names.FindTwice("promise", Promises.SelectMany(invariant => new[] { invariant.Id, invariant.Word }));
+        Names.FindTwice("promise", AllPromises.SelectMany(invariant => new[] { invariant.Id, invariant.Word }));
         Verbs = new VerbList([.. verbs.Kinds, .. slices.SelectMany(slice => slice.Verbs)]);
     }
 
@@ -60,8 +61,11 @@ public sealed class Testbed
 
     public IReadOnlyList<Metric> Metrics { get; }
 
-    /// <summary>Those of safety first, then by their ids.</summary>
+    /// <summary>The default invariants of a scenario: those of safety first, then by their ids.</summary>
     public IReadOnlyList<Promise> Promises { get; }
+
+    /// <summary>The same with those that are judged only on request.</summary>
+    internal IReadOnlyList<Promise> AllPromises { get; }
 
     public IReadOnlyList<Telling> Story { get; }
 
@@ -101,7 +105,7 @@ public sealed class Testbed
             if (!Excuses[i].Fault(fault)) continue;
             if (Excuses[i] is { Where: null, When: not null, IsRepaired: null }) continue;
             if (Excuses[i].Where is { } where && (cluster is null || !where(cluster))) continue;
-            foreach (var invariant in Promises)
+            foreach (var invariant in AllPromises)
                 if (Excuses[i].Excuses(invariant) && excused?.Contains(invariant) != true)
                     (excused ??= []).Add(invariant);
         }

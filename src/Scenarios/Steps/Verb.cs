@@ -17,6 +17,9 @@ public abstract record Verb
     /// <summary>What it takes of a world. One that cannot do all of it refuses the scenario before the run.</summary>
     internal abstract IReadOnlyList<Act> Needs { get; }
 
+    /// <summary>What the concrete verb takes from the cluster.</summary>
+    internal virtual FailureDomain Domain => new(FailureDomainKind.Unknown);
+
     /// <summary>The verbs that it carries out: itself, unless it leads others.</summary>
     internal virtual IEnumerable<Verb> Parts(ClusterConfiguration cluster) => [this];
 

@@ -4,6 +4,10 @@ namespace Ocf.Scenarios;
 public sealed class ExemptionLog
 {
     private readonly List<(string? Invariant, Exemption Exemption)> _granted = [];
+    private readonly Dictionary<string, string> _refused = [];
+
+    /// <summary>The ids of the invariants to which the scenario allows no exemption.</summary>
+    internal IReadOnlyList<string> Unexcused { get; set; } = [];
 
     /// <summary>The name of an exemption that a test has taken out.</summary>
     internal string? Denied { get; set; }
@@ -39,6 +43,12 @@ public sealed class ExemptionLog
     /// <param name="invariant">Null for each one that declares the exemption.</param>
     internal bool GrantTo(string? invariant, Exemption exemption)
     {
+        if (invariant is not null && Unexcused.Contains(invariant))
+        {
+            _refused[invariant] = exemption.Name;
+            return false;
+        }
+
         if (!Allows(exemption)) return false;
         if (!IsProvisional && !_granted.Contains((invariant, exemption))) _granted.Add((invariant, exemption));
         return true;
@@ -56,7 +66,11 @@ public sealed class ExemptionLog
 
     /// <summary>Whether it would be granted.</summary>
     internal bool Allows(Exemption exemption) => !DeniesAll && exemption.Name != Denied
+        && !(Judging is not null && Unexcused.Contains(Judging))
         && !(exemption.AwaitsOperator && ServedByOperator is not null && Judging == ServedByOperator);
+
+    /// <summary>The last exemption that the invariant would have got, if it were not <see cref="Unexcused"/>.</summary>
+    internal string? RefusedTo(string invariant) => _refused.GetValueOrDefault(invariant);
 
     internal IEnumerable<string> GrantedTo(string invariant, IReadOnlyList<Exemption> declared) =>
         from each in _granted

@@ -30,6 +30,18 @@ internal interface IServiceTruth : IExactTruth
     /// <summary>Of the move or ban that was given with that date.</summary>
     (bool MayBeOver, bool IsOver) LifetimeOf(int group, long until);
 
+    /// <summary>All that the steps of the scenario have done so far, in order.</summary>
+    IReadOnlyList<InjectedFault> InjectedFaults { get; }
+
+    /// <summary>Whether a fault of that fence device is in force for a request of one node about another.</summary>
+    bool FailsRequest(int device, NodeId requester, NodeId target);
+
+    /// <summary>The nodes whose daemon knows that no fence device keeps it from its storage.</summary>
+    NodeSet SureOfStorage { get; }
+
+    /// <summary>The nodes whose daemon takes long for each input.</summary>
+    NodeSet Starved { get; }
+
     /// <summary>When a fault or command last began, ended or made an agent fail.</summary>
     long LastFaultAt { get; }
 

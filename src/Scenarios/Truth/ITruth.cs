@@ -23,6 +23,15 @@ public interface ITruth : IFacts
     /// <summary>The same log throughout a run. A world that keeps none grants every exemption uncounted.</summary>
     ExemptionLog Exemptions => new();
 
+    /// <summary>The same record throughout a run.</summary>
+    internal ServiceAvailability Availability => new();
+
+    /// <summary>The machines that answer clients on the network: they run, and have their cable and route.</summary>
+    internal NodeSet Connected => Nodes.Those(HasPower);
+
+    /// <summary>The nodes that are paused or suspended. They serve no client, but keep what they hold.</summary>
+    internal NodeSet Hanging => NodeSet.Empty;
+
     /// <summary>The nodes whose daemon is about to start without a further step.</summary>
     NodeSet Booting => NodeSet.Empty;
 

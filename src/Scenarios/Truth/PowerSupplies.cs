@@ -1,3 +1,4 @@
+using System.Globalization;
 using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Resources;
@@ -12,9 +13,17 @@ public static class PowerSupplies
         cluster.LevelsOf(node).Any(level => level.Cuts == FencingScope.Power
             && level.Switches.All(device => device.Cuts != FencingScope.Power || hasCut(device)));
 
-    /// <summary>A resource does no harm on a machine with power when a level has cut all its paths.</summary>
+    /// <summary>
+    /// A resource does no harm on a machine with power when a level has cut all its paths. Only the devices count that
+    /// really stop it, whatever the configuration declares.
+    /// </summary>
     public static bool IsPathCut(
         ClusterConfiguration cluster, NodeId node, Resource resource, Predicate<FencingDevice> hasCut) =>
-        cluster.LevelsOf(node).Select(level => level.PathsOf(resource))
+        cluster.LevelsOf(node).Select(level => level.PathsOf(resource).Where(device => device.Stops(resource)).ToList())
             .Any(paths => paths.Count > 0 && paths.All(device => hasCut(device)));
+
+    /// <summary>The agent sleeps so long before it switches a node off. That counts against its timeout.</summary>
+    internal static TimeSpan AgentDelay(FencingDevice device) => TimeSpan.FromSeconds(ushort.TryParse(
+        device.Parameters.FirstOrDefault(each => each.Key == "delay").Value?.TrimEnd('s'),
+        CultureInfo.InvariantCulture, out var seconds) ? (long)seconds : 0);
 }

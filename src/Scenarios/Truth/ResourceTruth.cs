@@ -29,6 +29,7 @@ public sealed class ResourceTruth(int nodes)
     private long _unavailable;
     private NodeSet _mayRunOn;
     private NodeSet _withoutStorage;
+    private NodeSet _ending;
     private bool _hasMigrated;
 
     // From a start until the same node stops it: another that starts it meanwhile takes it over.
@@ -39,6 +40,9 @@ public sealed class ResourceTruth(int nodes)
 
     /// <summary>Where it runs and can do something, good or bad.</summary>
     public NodeSet ActiveOn { get; private set; }
+
+    /// <summary>Where it is of use to a client: it is active, and its stop or demotion has not begun.</summary>
+    internal NodeSet ServingOn => ActiveOn - _ending;
 
     /// <summary>
     /// The nodes that began to start it, and since then neither stopped it, nor looked and found it stopped, nor lost
@@ -143,9 +147,22 @@ public sealed class ResourceTruth(int nodes)
         if (!_withoutStorage.Contains(node)) _starting.Add(new BegunStart(node, MayRunOn - Unordered - node));
         StartedOn += node;
         _mayRunOn += node;
+        _ending -= node;
     }
 
     public void StopBegins(NodeId node) => Stopping |= ActiveOn & NodeSet.Of(node);
+
+    /// <summary>Its stop begins, or the demotion that ends this role. A live migration is neither.</summary>
+    internal void EndBegins(NodeId node) => _ending |= PresentOn & NodeSet.Of(node);
+
+    /// <summary>A monitor has found it running, so a stop that has failed did not end it.</summary>
+    /// <returns>False if no stop had begun there.</returns>
+    internal bool CancelEnd(NodeId node)
+    {
+        var wasEnding = _ending.Contains(node);
+        _ending -= node;
+        return wasEnding;
+    }
 
     /// <summary>It may become active on the target at any moment, and is so on one of the two until then.</summary>
     public void MoveBegins(NodeId source, NodeId target)
@@ -203,6 +220,7 @@ public sealed class ResourceTruth(int nodes)
     public void Lost(NodeId node, long now)
     {
         PresentOn -= node;
+        _ending -= node;
         Deactivate(node, now);
     }
 

@@ -89,9 +89,11 @@ internal sealed class Settling
         IsAgentBroken = truth is IExactTruth exact && exact.IsAnyAgentBroken();
         var nodes = truth.Cluster.AllNodes - truth.RemovedNodes;
         var up = nodes.Those(truth.IsUp);
-        var isCalm = !IsAgentBroken && !commands.IsAnyUnmanaged && IsCalm(truth, up, nodes - up);
+        var working = up - FindFencedOutsiders(truth, up);
+        var isCalm = !commands.IsAnyUnmanaged && !HasDisturbingDevice(truth) && IsCalm(truth, working, nodes - working);
+        var isWhole = isCalm && working == nodes && !IsAgentBroken && truth.AreSwitchesHealthy;
         _calmSince = isCalm ? _calmSince ?? Now : null;
-        _wholeSince = isCalm && up == nodes ? _wholeSince ?? Now : null;
+        _wholeSince = isWhole ? _wholeSince ?? Now : null;
     }
 
     /// <summary>
@@ -105,15 +107,37 @@ internal sealed class Settling
         return _monitors.Count == 0 ? now : _monitors[0].Began;
     }
 
+    /// <summary>
+    /// The nodes that run although the quorate ones have fenced them, and that a lasting fault keeps out. They disturb
+    /// the others no more than a node that is off.
+    /// </summary>
+    private static NodeSet FindFencedOutsiders(ITruth truth, NodeSet up)
+    {
+        var quorate = (up - truth.Hanging).Those(truth.Quorate);
+        if (truth is not IServiceTruth exact || quorate == up || (quorate - truth.RemoteNodes).IsEmpty)
+            return NodeSet.Empty;
+        var fenced = (up - quorate) & exact.KnownOffOn((quorate - truth.RemoteNodes).Lowest);
+        return fenced.Those(node =>
+            truth.Hanging.Contains(node) || quorate.Those(other => truth.AreCutForGood(node, other)) == quorate);
+    }
+
+    /// <summary>
+    /// A faulty power switch matters only to a fencing. A node also depends on its watchdog and on its storage device
+    /// while nothing else happens.
+    /// </summary>
+    private static bool HasDisturbingDevice(ITruth truth) => !truth.AreSwitchesHealthy && truth.Cluster.Fencing.Any(
+        device => (device.IsWatchdog || device.LeavesPower) && !truth.IsDeviceHealthy(device.Index));
+
     /// <summary>The running nodes are healthy and in one view with quorum, and wait for no absent one.</summary>
     private static bool IsCalm(ITruth truth, NodeSet up, NodeSet absent)
     {
         var (exact, properties) = (truth as IExactTruth, truth.Cluster.Properties);
-        if ((up - truth.RemoteNodes).IsEmpty || properties.MaintenanceMode || !truth.AreSwitchesHealthy) return false;
+        if ((up - truth.RemoteNodes).IsEmpty || properties.MaintenanceMode) return false;
         foreach (var node in up)
         {
             if (!truth.Quorate(node) || !truth.IsWell(node) || !truth.HasStorage(node)) return false;
-            if (exact is not null && (exact.WellSince(node) is null || exact.IsLetGo(node))) return false;
+            if (exact is not null && ((exact.WellSince(node) ?? exact.FaultlessSince(node)) is null
+                || exact.IsLetGo(node))) return false;
             foreach (var other in up - node)
                 if (!truth.AreInContact(node, other))
                     return false;
@@ -125,10 +149,11 @@ internal sealed class Settling
         foreach (var node in absent)
             if (exact?.IsLetGo(node) == true
                     ? properties.ShutdownLock || exact.Detached.Contains(node)
-                    : properties.FencingEnabled && !truth.Fenced(node))
+                    : properties.FencingEnabled && !truth.Fenced(node) && !truth.IsUp(node))
                 return false;
-        // A node with a watchdog is off long before the others may rely on that, and moves wait until then.
-        foreach (var node in absent)
+        // A node with a watchdog is off long before the others may rely on that, and moves wait until then. A member
+        // whose stop has failed may wait for a faulty device.
+        foreach (var node in up | absent)
             if ((truth as IServiceTruth)?.FencingDecidedAt(node) is not null) return false;
         return truth.HaveOneView(up - truth.RemoteNodes, truth.RemoteNodes);
     }

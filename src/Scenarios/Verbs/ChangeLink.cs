@@ -45,6 +45,8 @@ public sealed record ChangeLink(LinkRule Rule) : DirectVerb
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
+    internal override FailureDomain Domain => FailureDomain.Network;
+
     internal override IReadOnlyList<Act> Needs => [NeedsOf(Rule.Change)];
 
     public override bool IsEndedBy(Verb later) => later is Heal { IsFull: true };

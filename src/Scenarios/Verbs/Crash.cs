@@ -43,6 +43,8 @@ public sealed record Crash(NodeSelector Nodes, SpanDistribution? DownFor, bool L
 
     public override Lasting Lasts => Lasting.UntilBoot;
 
+    internal override FailureDomain Domain => FailureDomain.Of(Nodes);
+
     internal override IReadOnlyList<Act> Needs => [Act.SwitchPower];
 
     internal override YamlNode Write(StepWriter steps) => steps.Node(Nodes)

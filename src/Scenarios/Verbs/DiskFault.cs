@@ -11,6 +11,9 @@ namespace Ocf.Scenarios;
 /// <see cref="DiskFaultKind.NoSpace"/>.</param>
 public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistribution Takes) : DirectVerb
 {
+    /// <summary>A disk that is slower than this counts as a failure of its node.</summary>
+    private static readonly TimeSpan LongestTolerableSync = TimeSpan.FromSeconds(5);
+
     private static readonly (string Word, DiskFaultKind Value)[] Kinds =
     [
         ("slow", DiskFaultKind.Slow), ("stall", DiskFaultKind.Stall), ("ok", DiskFaultKind.None),
@@ -110,6 +113,14 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
 
     /// <summary>The node starts again on another disk, which lacks what it has promised.</summary>
     internal bool ChangesDisk => Changes(How);
+
+    internal override FailureDomain Domain => How switch
+    {
+        DiskFaultKind.None => FailureDomain.None,
+        DiskFaultKind.Slow when Takes.High <= LongestTolerableSync => FailureDomain.None with { SyncTime = Takes.High },
+        DiskFaultKind.Slow or DiskFaultKind.Stall => FailureDomain.Of(Nodes),
+        _ => base.Domain,
+    };
 
     internal override IReadOnlyList<Act> Needs => How switch
     {

@@ -29,6 +29,8 @@ public sealed record Drop(NodeSelector From, NodeSelector To, bool BothWays) : D
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
+    internal override FailureDomain Domain => FailureDomain.Network;
+
     internal override IReadOnlyList<Act> Needs => [Act.CutLinks];
 
     public override bool IsEndedBy(Verb later) => later is Heal { IsFull: true };

@@ -92,6 +92,13 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
 
     public override Lasting Lasts => Count is null ? Lasting.UntilEnded : Lasting.AtOnce;
 
+    internal override FailureDomain Domain => How switch
+    {
+        DeviceFaultKind.BoardDead => FailureDomain.None,
+        DeviceFaultKind.Error or DeviceFaultKind.Hang => FailureDomain.OfSharedPart(From),
+        _ => base.Domain,
+    };
+
     internal override IReadOnlyList<Act> Needs =>
         [How is DeviceFaultKind.Partial or DeviceFaultKind.NoMetaData ? Act.BreakAgentProcess : Act.BreakSwitch];
 

@@ -41,6 +41,8 @@ public sealed record FailNetwork(string Network, NodeSelector Nodes, Probability
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
+    internal override FailureDomain Domain => FailureDomain.Network;
+
     internal override IReadOnlyList<Act> Needs => [Act.CutLinks];
 
     public override bool IsEndedBy(Verb later) => later is Heal { IsFull: true };

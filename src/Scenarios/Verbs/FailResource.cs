@@ -108,6 +108,11 @@ public sealed record FailResource(
     public override Lasting Lasts =>
         Count is null && IsOfAgent(How) ? Lasting.UntilEnded : Lasting.AtOnce;
 
+    internal override FailureDomain Domain =>
+        How is ResourceFaultKind.Fail or ResourceFaultKind.Hang or ResourceFaultKind.Die
+            ? FailureDomain.Of(Nodes)
+            : base.Domain;
+
     internal override IReadOnlyList<Act> Needs => How switch
     {
         ResourceFaultKind.Die => [Act.EndResource],

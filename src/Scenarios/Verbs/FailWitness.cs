@@ -67,6 +67,11 @@ internal sealed record FailWitness(WitnessFault Fault) : DirectVerb
 
     public override Lasting Lasts => Fault.How == WitnessFaultKind.Wipe ? Lasting.AtOnce : Lasting.UntilEnded;
 
+    internal override FailureDomain Domain =>
+        Fault.How is WitnessFaultKind.Down or WitnessFaultKind.Hang or WitnessFaultKind.Cut
+            ? FailureDomain.OfSharedPart(From)
+            : base.Domain;
+
     internal override IReadOnlyList<Act> Needs => [Act.BreakWitness];
 
     internal override YamlNode Write(StepWriter steps) => new MappingBuilder()

@@ -21,6 +21,8 @@ public sealed record Heal(NodeSelector Nodes) : DirectVerb
     /// <summary>It is about all nodes, as far as the scenario says.</summary>
     internal bool IsFull => Nodes.Choices.Any(choice => choice.Kind == ChoiceKind.All);
 
+    internal override FailureDomain Domain => FailureDomain.None;
+
     internal override IReadOnlyList<Act> Needs => [Act.CutLinks];
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);

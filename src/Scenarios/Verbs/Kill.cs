@@ -35,6 +35,8 @@ public sealed record Kill(NodeSelector Nodes, SpanDistribution? DownFor, KilledP
 
     public override Lasting Lasts => Lasting.UntilBoot;
 
+    internal override FailureDomain Domain => FailureDomain.Of(Nodes);
+
     internal override IReadOnlyList<Act> Needs =>
         [Process == KilledProcess.Agent ? Act.KillAgent : Act.KillProcess];
 

@@ -63,6 +63,8 @@ public sealed record Partition(PartitionShape Shape, IReadOnlyList<NodeSet> Grou
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
+    internal override FailureDomain Domain => FailureDomain.Network;
+
     internal override IReadOnlyList<Act> Needs => [Act.CutLinks];
 
     public override bool IsEndedBy(Verb later) => later is Partition or Heal { IsFull: true };

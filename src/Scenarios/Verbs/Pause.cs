@@ -29,6 +29,8 @@ public sealed record Pause(NodeSelector Nodes) : DirectVerb
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
+    internal override FailureDomain Domain => FailureDomain.Of(Nodes);
+
     internal override IReadOnlyList<Act> Needs => [Act.PauseProcess];
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);

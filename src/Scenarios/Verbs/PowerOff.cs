@@ -6,7 +6,9 @@ public sealed record PowerOff(NodeSelector Nodes) : DirectVerb
     internal static VerbKind Word { get; } = new(
         "power-off", VerbFamily.Machines,
         """
-        description: The machine loses its power and stays off until power-on, or for the time of for.
+        description: >-
+          The machine loses its power and stays off until power-on, or for the time of for. A fence device with
+          action reboot switches it on too.
         $ref: "#/definitions/nodes"
         examples:
           - n1
@@ -26,6 +28,8 @@ public sealed record PowerOff(NodeSelector Nodes) : DirectVerb
     public override VerbKind Kind => Word;
 
     public override Lasting Lasts => Lasting.UntilBoot;
+
+    internal override FailureDomain Domain => FailureDomain.Of(Nodes);
 
     internal override IReadOnlyList<Act> Needs => [Act.SwitchPower];
 

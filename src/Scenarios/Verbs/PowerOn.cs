@@ -21,6 +21,8 @@ public sealed record PowerOn(NodeSelector Nodes) : DirectVerb
 
     public override VerbKind Kind => Word;
 
+    internal override FailureDomain Domain => FailureDomain.None;
+
     internal override IReadOnlyList<Act> Needs => [Act.SwitchPower];
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);

@@ -45,6 +45,8 @@ public sealed record Slow(NodeSelector Nodes, SpanDistribution Takes) : DirectVe
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
+    internal override FailureDomain Domain => FailureDomain.Of(Nodes);
+
     internal override IReadOnlyList<Act> Needs => [Act.SlowMachine];
 
     internal override YamlNode Write(StepWriter steps) => steps.Node(Nodes).AddSpan("takes", Takes).Mapping;

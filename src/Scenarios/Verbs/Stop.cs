@@ -25,6 +25,8 @@ public sealed record Stop : Verb
 
     public override VerbKind Kind => Word;
 
+    internal override FailureDomain Domain => FailureDomain.None;
+
     internal override IReadOnlyList<Act> Needs => [];
 
     internal override YamlNode Write(StepWriter steps) => new MappingBuilder().Mapping;

@@ -31,6 +31,8 @@ public sealed record Suspend(NodeSelector Nodes) : DirectVerb
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
+    internal override FailureDomain Domain => FailureDomain.Of(Nodes);
+
     internal override IReadOnlyList<Act> Needs => [Act.SuspendMachine];
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);

@@ -25,6 +25,8 @@ public sealed record Unplug(NodeSelector Nodes) : DirectVerb
 
     public override Lasting Lasts => Lasting.UntilEnded;
 
+    internal override FailureDomain Domain => FailureDomain.Of(Nodes);
+
     internal override IReadOnlyList<Act> Needs => [Act.CutLinks];
 
     public override bool IsEndedBy(Verb later) => later is Heal { IsFull: true };

@@ -34,6 +34,8 @@ public sealed record Wait(Condition Until, TimeSpan For, TimeSpan? Within) : Ver
 
     public override VerbKind Kind => Word;
 
+    internal override FailureDomain Domain => FailureDomain.None;
+
     internal override IReadOnlyList<Act> Needs => [];
 
     internal override YamlNode Write(StepWriter steps)

@@ -7,9 +7,10 @@ internal sealed class ExpectationsWriter(Scenario scenario)
     {
         var text = new MappingBuilder();
         var isEmpty = expect is { Claims.Count: 0, Limits.Count: 0 };
-        if (isEmpty || expect.Named.Count > 0 || expect.Promises.Count < scenario.Testbed.Promises.Count)
-            text.Add("invariants", MappingBuilder.Words(
-                expect.Promises.Select(invariant => invariant.Word).DefaultIfEmpty("none")));
+        if (isEmpty || expect.Named.Count > 0 || !expect.Promises.SequenceEqual(scenario.Testbed.Promises))
+            text.Add("invariants", MappingBuilder.Words(WordsOfInvariants(expect)));
+        if (expect.Unexcused.Count > 0)
+            text.Add("no-exemptions", MappingBuilder.Words(expect.Unexcused.Select(invariant => invariant.Word)));
         foreach (var kind in expect.Claims.Select(claim => claim.Kind).Distinct())
         {
             var claims = expect.Claims.Where(claim => claim.Kind == kind).Select(Write);
@@ -19,6 +20,16 @@ internal sealed class ExpectationsWriter(Scenario scenario)
         if (expect.Limits.Count > 0)
             text.Add("limits", new YamlSequence(default, [.. expect.Limits.Select(Write)]));
         return text.Mapping;
+    }
+
+    /// <summary>An invariant that is named loses some of its exemptions, so the default ones stay unnamed.</summary>
+    private IEnumerable<string> WordsOfInvariants(Expectations expect)
+    {
+        var defaults = scenario.Testbed.Promises;
+        if (!defaults.All(expect.Promises.Contains) || defaults.All(expect.Named.Contains))
+            return expect.Promises.Select(invariant => invariant.Word).DefaultIfEmpty("none");
+        return expect.Promises.Where(invariant => invariant.IsOnRequest || expect.Named.Contains(invariant))
+            .Select(invariant => invariant.Word).Prepend(ExpectationsReader.DefaultWord);
     }
 
     private YamlMapping Write(Claim claim)

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Ocf.Configuration;
 using Ocf.Resources;
 
@@ -18,7 +17,7 @@ public static class SimulatedCluster
     /// <summary>
     /// The mapping <c>cluster</c> of a scenario file. Parameters and variables of agents, alerts, and commands of
     /// heuristics stay behind, because among them are passwords. Only the parameters that change the course of a
-    /// fencing or an election are kept.
+    /// fencing or an election are kept, with asynchronous replication and the type of a cluster file system.
     /// </summary>
     /// <param name="devices">Null if all fence devices take the usual time.</param>
     public static string Write(ClusterConfiguration cluster, DeviceModels? devices = null) =>
@@ -64,11 +63,6 @@ public static class SimulatedCluster
     internal static FenceAbilities Describe(FencingDevice device) =>
         device.Agent == UnfencingAgent ? FenceAbilities.Unknown with { Unfences = true } : FenceAbilities.Unknown;
 
-    /// <summary>The agent sleeps so long before it switches a node off. That counts against its timeout.</summary>
-    internal static TimeSpan AgentDelay(FencingDevice device) => TimeSpan.FromSeconds(ushort.TryParse(
-        device.Parameters.FirstOrDefault(each => each.Key == "delay").Value?.TrimEnd('s'),
-        CultureInfo.InvariantCulture, out var seconds) ? (long)seconds : 0);
-
     private static FencingDevice WithoutSecrets(FencingDevice device) =>
         device with { Parameters = [.. device.Parameters.Where(each => ModelledParameters.Contains(each.Key))] };
 
@@ -88,6 +82,7 @@ public static class SimulatedCluster
 
     private static IEnumerable<KeyValuePair<string, string>> ModelledOf(Resource resource) =>
         resource.Parameters.Where(each => resource.IsDatabase
-            && each.Key is DatabaseSettings.ModeKey or DatabaseSettings.MaxLagKey or DatabaseSettings.NodesKey
-                or DatabaseSettings.NeverSyncKey);
+            ? each.Key is DatabaseSettings.ModeKey or DatabaseSettings.MaxLagKey or DatabaseSettings.NodesKey
+                or DatabaseSettings.NeverSyncKey
+            : KernelLocks.IsClusterFileSystem(each) || each is { Key: "rep_mode", Value: "async" });
 }

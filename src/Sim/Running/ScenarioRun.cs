@@ -71,7 +71,8 @@ internal sealed class ScenarioRun
         _stage = new SimStage(
             _world, _facts, _script, _deeds, _invariants.Excuse, _invariants.Fail, () => _isStopped = true)
         {
-            LacksService = _invariants.LacksService,
+            Lacks = _invariants.Lacks,
+            HasBroken = _invariants.HasBroken,
         };
         _steps = new StepDriver(scenario.Steps, _stage, _judge);
         _commands = new CommandClients(_stage, scenario.Workloads);

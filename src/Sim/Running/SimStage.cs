@@ -24,8 +24,11 @@ internal sealed class SimStage(
 
     public Func<bool>? IsRecoveryPending { get; set; }
 
-    /// <summary>Whether L1 would demand more of the cluster, if no step were left.</summary>
-    public Func<bool> LacksService { get; init; } = () => false;
+    /// <summary>Whether that invariant would demand more of the cluster, if no step were left.</summary>
+    public Func<Promise, bool> Lacks { get; init; } = _ => false;
+
+    /// <summary>Whether that invariant has failed so far.</summary>
+    public Func<Promise, bool> HasBroken { get; init; } = _ => false;
 
     public void After(TimeSpan delay, Action then) => script.After(delay.Ticks, then);
 
@@ -43,6 +46,8 @@ internal sealed class SimStage(
         if (!decision.HitsNobody) world.Watcher.Coverage.CountFault(decision.Verb);
         foreach (var deed in decision.Deeds) deeds.Add(new Deed(Now, deed, decision.For, decision.Step));
         if (!decision.HitsNobody) world.Truth.FaultChanged();
+        foreach (var deed in decision.HitsNobody ? [] : decision.Deeds)
+            world.InjectedFaults.Add(new InjectedFault(Now.Ticks, deed.Domain));
         if (decision is { HitsNobody: false, Verb.Kind.Role: VerbRole.Fault })
             world.Options.Reordering?.Window?.OnFault(Now.Ticks);
         excuse(decision.Verb);

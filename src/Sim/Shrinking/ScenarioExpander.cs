@@ -29,9 +29,12 @@ internal static class ScenarioExpander
             Outcome = Outcome.Pass,
             Seeds = new SeedSet([new SeedRange(seed, 1)]),
             Expect = new Expectations(
-                [.. scenario.Testbed.Promises.Where(invariant => invariant == failure.Promise)],
+                [.. scenario.Testbed.AllPromises.Where(invariant => invariant == failure.Promise)],
                 failure.Claim is { } claim ? [claim] : [],
-                []),
+                [])
+            {
+                Unexcused = [.. scenario.Expect.Unexcused.Where(invariant => invariant == failure.Promise)],
+            },
         };
     }
 

@@ -32,6 +32,9 @@ internal sealed class Beliefs(World world)
     /// <summary>The nodes that have announced a detach, and have not reattached.</summary>
     public NodeSet Detached { get; private set; }
 
+    /// <inheritdoc cref="IServiceTruth.SureOfStorage"/>
+    public NodeSet SureOfStorage { get; private set; }
+
     /// <summary>The highest epoch in the log of any node.</summary>
     public ulong LastEpoch { get; private set; }
 
@@ -81,6 +84,9 @@ internal sealed class Beliefs(World world)
             case QuorumDecided decided:
                 OnQuorumDecided(node, decided);
                 break;
+            case StorageChanged storage:
+                SureOfStorage = storage.Access == StorageAccess.Open ? SureOfStorage + node : SureOfStorage - node;
+                break;
             case FencingChanged changed:
                 var members = _views[node.Index]?.Nodes ?? NodeSet.Empty;
                 world.Watcher.KnownOff(_knownOff[node.Index], changed.KnownOff, members);
@@ -94,6 +100,7 @@ internal sealed class Beliefs(World world)
     /// <summary>Its daemon began or ended: what it believed is gone.</summary>
     public void Forget(NodeId node)
     {
+        SureOfStorage -= node;
         _views[node.Index] = null;
         _quorate[node.Index] = false;
         _knownOff[node.Index] = NodeSet.Empty;

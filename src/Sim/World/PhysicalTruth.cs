@@ -230,7 +230,13 @@ internal sealed class PhysicalTruth
         Touch(call.Resource);
         var isUnannounced = _words[call.Resource]?.Expects(node, call) == false;
         NewlyBegun.Add(Prohibitions.Describe(node, call) with { IsUnannounced = isUnannounced });
-        if (call.Action == AgentAction.Demote) return;
+        if (call.Action == AgentAction.Stop) _resources[call.Resource].EndBegins(node);
+        if (call.Action == AgentAction.Demote)
+        {
+            _promotions[call.Resource].EndBegins(node);
+            return;
+        }
+
         if (call.Action == AgentAction.Promote) Demotions.OnPromotionBegins(NewlyBegun[^1]);
         if (stops) _resources[call.Resource].StopBegins(node);
         else (call.Action == AgentAction.Start ? _resources : _promotions)[call.Resource].StartBegins(node);
@@ -241,6 +247,7 @@ internal sealed class PhysicalTruth
         if (IsWork(call)) _world.Exemptions.Settling.OnActionEnds(node, call.Resource, _world.Simulation.Now);
         else _world.Exemptions.Settling.OnMonitorEnds(node, call.Resource, _world.Simulation.Now);
         if (call.Action.ChangesInstance()) _words[call.Resource]?.Ends(node);
+        if (call.Action == AgentAction.Monitor && _resources[call.Resource].CancelEnd(node)) Touch(call.Resource);
     }
 
     public void Started(int resource, NodeId node)

@@ -64,6 +64,10 @@ internal sealed class PowerDevice : IWorldPart
     public bool HasBrokenDriver(NodeId node) =>
         _faults.Exists(fault => fault is { How: DeviceFaultKind.DriverError, Remaining: null } && fault.Concerns(node));
 
+    /// <summary>A board that has its power from its machine works for as long as that has power.</summary>
+    public bool Fails(NodeId requester, NodeId target) => _faults.Exists(fault => fault.Concerns(requester)
+        && (fault.How != DeviceFaultKind.BoardDead || !_world.Nodes[target.Index].HasPower));
+
     /// <summary>Uses a fault of that kind once; null if the node meets none.</summary>
     public DeviceFault? Take(NodeId node, DeviceFaultKind how)
     {
@@ -190,7 +194,7 @@ internal sealed class PowerDevice : IWorldPart
                 (session.Call.Action == PowerAction.Off ? Model?.OffTakes : Model?.StatusTakes) ?? AnswerTravels),
         };
         var sleeps = session.Delay
-            + (session.Call.Action == PowerAction.Off ? SimulatedCluster.AgentDelay(session.Call.Device).Ticks : 0);
+            + (session.Call.Action == PowerAction.Off ? PowerSupplies.AgentDelay(session.Call.Device).Ticks : 0);
         session.SentAt = _world.Simulation.Now + sleeps;
         _world.Simulation.Schedule(sleeps + duration, new Occurrence(this, Completed, 0, 0, session));
     }

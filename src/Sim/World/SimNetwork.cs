@@ -109,7 +109,7 @@ internal sealed class SimNetwork
         var bad = BadLinks(node);
         var running = NodeSet.Of(node);
         foreach (var other in _world.Configuration.AllNodes)
-            if (_world.Nodes[other.Index].IsHealthy)
+            if (_world.Nodes[other.Index].IsHealthy && (IsHealthy(node, other) || bad.Contains(other)))
                 running += other;
         if (!MostVotes.Have(running - bad, _world.Configuration)) return false;
         foreach (var other in bad)
@@ -136,14 +136,28 @@ internal sealed class SimNetwork
         _world.Truth.ConnectionsChanged();
     }
 
-    /// <summary>The running nodes to which a node has a link with a fault.</summary>
+    /// <summary>The running nodes to which a node has a link with a fault that may be its own.</summary>
     private NodeSet BadLinks(NodeId node)
     {
         var bad = NodeSet.Empty;
         foreach (var other in _world.Configuration.AllNodes)
             if (other != node && _world.Nodes[other.Index].IsHealthy && !IsHealthy(node, other))
                 bad += other;
-        return bad;
+        return bad.IsEmpty || _unplugged.Contains(node) ? bad : bad.Those(other => !IsIsolated(other));
+    }
+
+    /// <summary>Whether the node is plainly to blame for its cut links: it is unplugged, or alone in a split.</summary>
+    private bool IsIsolated(NodeId node)
+    {
+        if (_unplugged.Contains(node)) return true;
+        // By a rule or a witness a single node may win against the others.
+        if (_world.Configuration.Quorum is { HasRules: true } or { Witness: not null }) return false;
+        var others = (_world.Configuration.MemberNodes - node).Those(other => _world.Nodes[other.Index].IsHealthy);
+        if (others.Count < 2 || !MostVotes.Have(others, _world.Configuration)) return false;
+        foreach (var other in others)
+            if (!AreCutForGood(node, other) || !(others - other).Those(peer => !IsHealthy(other, peer)).IsEmpty)
+                return false;
+        return true;
     }
 
     /// <summary>

@@ -116,6 +116,9 @@ internal sealed class SimNode : IWorldPart, IClock
 
     public bool IsHampered => StandsStill || Clock.IsFrozen || _inbox.Takes is not null;
 
+    /// <summary>Its processor is so slow that the node can notice that by its own timers.</summary>
+    public bool IsStarved => _inbox.Takes?.High >= Program.File.Timing.Token / 10;
+
     /// <summary>
     /// The last incarnation of the daemon ended by leaving the cluster, and it has not started since.
     /// </summary>

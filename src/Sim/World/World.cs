@@ -82,6 +82,11 @@ internal sealed class World : IHostObserver
 
     public ExemptionLog Exemptions { get; } = new();
 
+    public ServiceAvailability Availability { get; } = new();
+
+    /// <inheritdoc cref="IServiceTruth.InjectedFaults"/>
+    public List<InjectedFault> InjectedFaults { get; } = [];
+
     public PhysicalTruth Truth { get; }
 
     public Watcher Watcher { get; }

@@ -22,6 +22,13 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public ExemptionLog Exemptions => world.Exemptions;
 
+    public ServiceAvailability Availability => world.Availability;
+
+    public NodeSet Connected => (Nodes - Unplugged).Those(node =>
+        world.Nodes[node.Index] is { HasPower: true, IsSuspended: false } && world.Network.Cables.HasRoute(node));
+
+    public NodeSet Hanging => Nodes.Those(node => world.Nodes[node.Index].StandsStill);
+
     public NodeSet Booting => Nodes.Those(node => world.Nodes[node.Index].IsBooting);
 
     public bool HasWorkloads { get; init; }
@@ -286,6 +293,15 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     public bool HasProhibitions => world.Truth.Prohibitions.AreInUse;
 
     public NodeSet BannedFromPromotion(int resource) => world.Truth.Prohibitions.BannedFromPromotion(resource);
+
+    public IReadOnlyList<InjectedFault> InjectedFaults => world.InjectedFaults;
+
+    public bool FailsRequest(int device, NodeId requester, NodeId target) =>
+        world.Power[device].Fails(requester, target);
+
+    public NodeSet SureOfStorage => world.Truth.Beliefs.SureOfStorage;
+
+    public NodeSet Starved => Nodes.Those(node => world.Nodes[node.Index].IsStarved);
 
     public long LastFaultAt => world.Truth.LastFaultAt;
 

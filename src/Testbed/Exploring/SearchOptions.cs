@@ -156,7 +156,7 @@ internal sealed record SearchOptions(
         };
     }
 
-    private static Option<TimeSpan?> Time(string name, string description) => new(name)
+    public static Option<TimeSpan?> Time(string name, string description) => new(name)
     {
         Description = description,
         HelpName = "TIME",

@@ -43,7 +43,7 @@ internal sealed class AcceptedFailures(IReadOnlyList<Acceptance> all)
 
     private static string? MistakeIn(string[] words, string[] services, string[] faults) => words switch
     {
-        [['S', >= '0' and <= '9', ..], RehearsalSwarm.Name, FailureLine.Unsafe] => null,
+        [['S' or 'L', >= '0' and <= '9', ..], RehearsalSwarm.Name, FailureLine.Unsafe] => null,
         [var service, var fault, var outcome] => Unknown(service, services, "service")
             ?? Unknown(fault, faults, "fault") ?? Unknown(outcome, FailureLine.Outcomes, "outcome"),
         _ => $"a line is SERVICE FAULT OUTCOME, such as '{services[0]} power down'; '-o failures' prints such lines",

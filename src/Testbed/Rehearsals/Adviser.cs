@@ -38,7 +38,7 @@ internal sealed class Adviser(
     public List<Advice> Advise() =>
     [
         .. ForIdle([.. rows.Where(row => row.Shown is null)]),
-        .. rows.Where(row => row.Shown is not null && (!row.IsGood || row.Worst > LeastGain))
+        .. rows.Where(row => row.Shown is not null && (row.HasTrouble || row.Worst > LeastGain))
             .GroupBy(row => (row.Fault.Name, row.Shown?.Cause, row.Shown?.Broken is null))
             .SelectMany(same => Advise([.. same])),
     ];
@@ -110,7 +110,7 @@ internal sealed class Adviser(
         }
 
         foreach (var advice in SafeAtLeast(open)) yield return advice;
-        foreach (var row in open.Where(each => !each.IsGood)) yield return AdviceOf(row, null, null, rejected);
+        foreach (var row in open.Where(each => each.HasTrouble)) yield return AdviceOf(row, null, null, rejected);
     }
 
     /// <summary>A remedy is made for all rows of a fault. If only some gain, the part for those may do.</summary>
@@ -146,15 +146,16 @@ internal sealed class Adviser(
     [
         .. from each in Trial(open, changed, seeds, phase)
            let gain = each.Before.Worst - each.After.Worst
-           where each.After.IsGood && (!each.Before.IsGood || (gain >= LeastGain && 3 * gain >= each.Before.Worst))
+           let isWorthIt = (gain >= LeastGain && 3 * gain >= each.Before.Worst)
+               || (each.Before.IsTooSlow && !each.After.IsTooSlow)
+           where each.After.IsGood && (!each.Before.IsGood || isWorthIt)
            select each,
     ];
 
     private List<(RehearsalRow Before, RehearsalRow After)> Trial(
         List<RehearsalRow> open, RehearsedCluster changed, SeedSet seeds, string phase) =>
     [
-        .. from fault in RehearsedFault.For(changed.Given)
-           where fault.Name == open[0].Fault.Name
+        .. from fault in open[0].Fault.RepeatIn(changed.Given)
            from after in runner.Run(changed, fault, seeds, phase)
            join before in open on after.Name equals before.Name
            select (before, after),

@@ -12,21 +12,21 @@ internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster c
 
     private IEnumerable<string> OfServices()
     {
-        yield return "A service is up while its agents have it started on a node that clients can reach. "
-            + "Crash recovery and the reconnection of clients come on top.";
+        yield return "A service is up while its agents have it started on a node that clients can reach, with all "
+            + "that it needs and its address. Crash recovery and the reconnection of clients come on top.";
         yield return "A downtime sums all outages of a run, including a move back to a node that has rebooted.";
         yield return "A service outlives the cluster process of its node, until that is fenced. "
             + "A stop that fails returns an error; one that hangs adds its 'stop-timeout'.";
         if (Services(each => each is { IsReplicated: true, NeedsPrimary: false }) is [_, ..] clones)
             yield return $"{clones}: up while any one instance is. A quorum among the instances is not modelled.";
-        if (Services(each => each.Members.Select(RehearsalModels.TypeOf).Any(type => type is "podman" or "docker"))
+        if (Services(each => each.Members.Any(member => member.AgentType is "podman" or "docker"))
             is [_, ..] containers)
             yield return $"{containers}: only the containers are rehearsed, not a start or a promotion inside them.";
-        if (Services(each => each.NeedsPrimary && !each.Members.First().IsDatabase) is [_, ..] primaries)
+        if (Services(each => each.NeedsPrimary && !HasModelOfData(each.Members.First())) is [_, ..] primaries)
             yield return $"{primaries}: up while an instance is promoted. Every replica is in sync and may take over, "
                 + "and a former primary returns without an operator. The real agent may refuse both.";
         foreach (var each in given.Colocations.Where(each => each.Score is > 0 and < Score.Infinity))
-            if (each.PrimaryRole == Resources.Scheduling.Role.Promoted)
+            if (each.PrimaryRole == Resources.Scheduling.Role.Promoted && !IsAddress(each.Dependent))
                 yield return $"{each.Dependent}: up even while {each.Primary} has no primary. Clients need both.";
         if (Services(each => each.UsesDlm) is [_, ..] locking)
             yield return $"{locking}: blocked on all nodes from the loss of one until its fencing is confirmed, "
@@ -35,9 +35,9 @@ internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster c
         if (KernelDlm.ObjectionTo(given) is { } objection)
             yield return $"The DLM is rehearsed as running, but would not start on Ocf: {objection}.";
         var unmanaged = given.Groups.Where(each => !each.IsLookedAfter || given.Properties.MaintenanceMode);
-        if (Rehearsal.List(unmanaged.Select(RehearsedService.IdOf)) is [_, ..] ids)
+        if (Rehearsal.List(unmanaged.Select(ClientService.IdOf)) is [_, ..] ids)
             yield return $"{ids}: rehearsed as managed. While unmanaged or in maintenance, nothing is recovered.";
-        var stopped = given.Groups.Select(RehearsedService.IdOf).Except(cluster.Services.Select(each => each.Id));
+        var stopped = given.Groups.Select(ClientService.IdOf).Except(cluster.Services.Select(each => each.Id));
         if (Rehearsal.List(stopped) is [_, ..] disabled) yield return $"{disabled}: disabled, and not rehearsed.";
         foreach (var group in given.Groups.Where(each => each is { Started: true, StartedMembers: > 0 }))
             if (group.Members.Skip(group.StartedMembers).Select(each => each.Id).ToList() is [var first, ..] idle)
@@ -81,7 +81,9 @@ internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster c
         if (Devices(each => each.IsCloud() || each.IsManager()) is [_, ..] clouds)
             yield return $"{clouds}: the API always answers, also for a machine that is lost.";
         if (Devices(each => each.Cuts == FencingScope.Storage) is [_, ..] paths)
-            yield return $"{paths}: a node without its storage counts as harmless, but may still hold an IP address.";
+            yield return $"{paths}: all but addresses and replicated databases count as ended with the storage.";
+        if (Devices(each => each is { Cuts: FencingScope.Network, Resources: [] }) is [_, ..] ports)
+            yield return $"{ports}: the storage of a node is taken to be behind the port that is shut.";
         if (Devices(each => each.IsKdump) is [_, ..] dumps)
             yield return $"{dumps}: confirms only a kernel panic, after a guessed 10 to 20 s. "
                 + "Any other loss of a node costs its whole timeout.";
@@ -90,7 +92,7 @@ internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster c
                 yield return $"{device.Id}: the survivors {(device.IsPoisonPill ? "write a poison pill and " : "")}"
                     + $"wait {Words.Exact(device.Timeout)} for the watchdog of a lost node, which always fires. "
                     + "A node that boots and rejoins ends that wait, so a slower boot means more downtime.";
-            else if (SimulatedCluster.AgentDelay(device) is { Ticks: > 0 } delay)
+            else if (PowerSupplies.AgentDelay(device) is { Ticks: > 0 } delay)
                 yield return $"{device.Id}: the agent sleeps for its 'delay' of {Words.Exact(delay)} before it fences.";
         if (given.Fencing.Any(DeviceKinds.NeedsNetwork))
             yield return "An unplugged node cannot use a networked fence device. In a split both sides can.";
@@ -98,7 +100,7 @@ internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster c
             yield return $"Only the first {RehearsedFault.MostDevices} fence devices are made to fail.";
         if (given.Quorum.TwoNode && given.Properties.PriorityFencingDelay + PairLead.Of(cluster.Cluster) == default
             && given.Fencing.Any(each => each is { LeavesPower: false, IsWatchdog: false, IsKdump: false })
-            && given.Fencing.All(each => each.LongestDelay + SimulatedCluster.AgentDelay(each) == TimeSpan.Zero))
+            && given.Fencing.All(each => each.LongestDelay + PowerSupplies.AgentDelay(each) == TimeSpan.Zero))
             yield return "No delay decides the fence race after a split. Real devices may switch off both nodes, "
                 + "even where one survives here.";
         else if (given.Quorum.TwoNode && cluster.Given.Fencing.Any(OutlastsDelays))
@@ -108,9 +110,15 @@ internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster c
 
     private bool OutlastsDelays(FencingDevice device) =>
         device is { LeavesPower: false, IsWatchdog: false, IsKdump: false }
-        && cluster.OffTakes(device) - SimulatedCluster.AgentDelay(device) > given.Properties.PriorityFencingDelay
+        && cluster.OffTakes(device) - PowerSupplies.AgentDelay(device) > given.Properties.PriorityFencingDelay
         + PairLead.Of(cluster.Cluster)
-        + given.Fencing.Max(each => each.LongestDelay + SimulatedCluster.AgentDelay(each));
+        + given.Fencing.Max(each => each.LongestDelay + PowerSupplies.AgentDelay(each));
+
+    private static bool HasModelOfData(Resource resource) =>
+        resource.IsDatabase || resource.Parameters.Any(UnsafeSetting.IsAsynchronous);
+
+    private bool IsAddress(string id) =>
+        given.FindGroupWith(id) is >= 0 and var group && given.Groups[group].Members.All(member => member.IsAddress);
 
     private string Services(Func<RehearsedService, bool> fits) =>
         Rehearsal.List(cluster.Services.Where(fits).Select(each => each.Id));

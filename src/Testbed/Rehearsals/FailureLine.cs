@@ -9,8 +9,9 @@ internal sealed record FailureLine(string Subject, string Fault, string Outcome)
     public const string SometimesDown = "sometimes-down";
     public const string Unsafe = "unsafe";
     public const string NeverRan = "never-ran";
+    public const string TooSlow = "too-slow";
 
-    public static readonly string[] Outcomes = [Down, SometimesDown, Unsafe, NeverRan];
+    public static readonly string[] Outcomes = [Down, SometimesDown, Unsafe, NeverRan, TooSlow];
 
     /// <summary>A row that is both unsafe and down has two, so that accepting one does not hide the other.</summary>
     public static IEnumerable<FailureLine> Of(RehearsalRow row)
@@ -19,6 +20,7 @@ internal sealed record FailureLine(string Subject, string Fault, string Outcome)
         if (row.Shown is null) yield return new(service, AnyFault, NeverRan);
         if (row.Shown?.Broken is not null) yield return new(service, fault, Unsafe);
         if (row.Lost > 0) yield return new(service, fault, row.Lost == row.Runs ? Down : SometimesDown);
+        if (row.IsTooSlow) yield return new(service, fault, TooSlow);
     }
 
     public bool Covers(FailureLine found) => Subject == found.Subject && (Fault == AnyFault || Fault == found.Fault)

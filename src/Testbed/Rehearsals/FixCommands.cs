@@ -26,6 +26,17 @@ internal sealed class FixCommands(PacemakerOrigin origin)
             case Fix.EnableFencing:
                 _script.Property("stonith-enabled", "true");
                 break;
+            case Fix.StartupFencing:
+                _script.Property("startup-fencing", "true");
+                break;
+            case Fix.SynchronousReplication(var id) when origin.PrimitiveOf(id) is { } primitive:
+                _script.Add(
+                    $"pcs resource update {IdOf(primitive)} rep_mode=sync",
+                    $"crm resource param {IdOf(primitive)} set rep_mode sync");
+                break;
+            case Fix.FenceByPower:
+                _script.Add($"# replace the storage devices by a power switch, such as fence_apc_snmp");
+                break;
             case Fix.AddPowerSwitch:
                 AddPowerSwitch();
                 break;

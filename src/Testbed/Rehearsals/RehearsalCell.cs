@@ -34,8 +34,11 @@ internal sealed class RehearsalCell(
         cluster.Cluster.Properties is not { NoQuorumPolicy: NoQuorumPolicy.Ignore, FencingEnabled: false };
 
     /// <summary>The cell as a scenario file that claims the recovery of one service.</summary>
-    public string Write(RehearsedService service, SeedSet seeds)
+    /// <param name="limit">The downtime that the row has exceeded; null if it has not.</param>
+    public string Write(RehearsedService service, SeedSet seeds, TimeSpan? limit = null)
     {
+        // The next round of a fence loop may come long after the service is back.
+        var hold = cluster.Cluster.Quorum is { TwoNode: true, Waits: false } ? Timeout : Hold;
         var name = $"{service.Id}-{fault.Name}";
         var title = fault.Title[..Math.Min(fault.Title.Length, LongestTitle)];
         var (from, until) = (TimeText.Write(cluster.AtRest), TimeText.Write(cluster.AtRest + Window));
@@ -46,7 +49,6 @@ internal sealed class RehearsalCell(
                 (i == 0 ? $"at: {from}..{until}, id: fault, " : "after: 0s, ") + verb),
             .. fault.After.SelectMany(Fill),
         ];
-        var homes = $"{(service.NeedsPrimary ? "primary" : "owner")}({service.Lasts.First().Id})";
         return $"""
             ocf: 1
             name: {name[..Math.Min(name.Length, LongestName)]}
@@ -59,21 +61,22 @@ internal sealed class RehearsalCell(
             steps:
             {RehearsedFault.InitialSteps(cluster.Given)}{string.Concat(steps.Select(step => $"  - {{{step}}}\n"))}
             expect:
+              {Hazards.Expectation}
               sometimes:
                 - id: ran
                   that: "{service.IsUp}"
                   until: fault
               eventually:
                 - id: back
-                  that: "{service.IsUp} and not hampered({homes})"
+                  that: "{service.IsUp}"
                   after: fault
                   within: {TimeText.Write(Timeout + cluster.AtRest)}
-                  hold: {TimeText.Write(Hold)}
-
+                  hold: {TimeText.Write(hold)}
+            {DowntimeLimit.Write(limit)}
             """;
     }
 
-    /// <summary>Without claims, because the meter judges all services at once.</summary>
+    /// <summary>Without claims, because the observer judges all services at once.</summary>
     public Scenario Read()
     {
         var scenario = RehearsedCluster.Read(Write(services[0], SeedSet.One));
@@ -81,42 +84,44 @@ internal sealed class RehearsalCell(
     }
 
     public TimelineRun Record(ulong seed) =>
-        TimelineRun.Make(Read(), seed, OptionsOf(new DowntimeMeter(services)), withChanges: false);
+        TimelineRun.Make(Read(), seed, OptionsOf(new RunObserver(services)), withChanges: false);
 
     /// <returns>For each service: where it ran before the fault, and what became of it.</returns>
     public Outage[] Run(Scenario scenario, ulong seed)
     {
-        var (meter, offenders) = (new DowntimeMeter(services), new Offenders());
-        var run = ScenarioRunner.Run(scenario, seed, offenders.Watch(OptionsOf(meter)) with { KeepsLastStatus = true });
+        var (observer, offenders) = (new RunObserver(services), new Offenders());
+        var options = offenders.Watch(OptionsOf(observer)) with { KeepsLastStatus = true };
+        var run = ScenarioRunner.Run(scenario, seed, options);
         if (run.Bug != "") throw new InvariantViolation($"{fault.Title}, seed {seed}: {run.Bug}");
         var at = run.Deeds.FirstOrDefault(deed => deed.Step.Id == "fault")?.At ?? TimeSpan.Zero;
         var broken = run.Promises.Where(each => each.Verdict == Verdict.Failed).ToList();
-        var remaining = fault.Name is "stop" or "standby" ? meter.Reachable - node : meter.Reachable;
+        var remaining = fault.Name is "stop" or "standby" ? observer.Reachable - node : observer.Reachable;
         var wasFenced = run.Fencing.Any(entry => entry.Kind == FencingKind.Asked);
         // After a failed stop the target is still a member.
         var isInVain = wasFenced && fault.Name == "stop"
             && !run.Fencing.Any(each => each.Time > at.Ticks && each.Kind is FencingKind.Cut or FencingKind.Restored);
-        var cause = meter.Quorate.IsEmpty && meter.IsUnpluggedQuorate ? OutageCause.LostRace
-            : meter.Reachable.IsEmpty ? OutageCause.NoNode
-            : meter.Quorate.IsEmpty && NeedsQuorum ? OutageCause.NoQuorum
-            : !meter.Unconfirmed.IsEmpty && cluster.Cluster.Properties.FencingEnabled ? OutageCause.Unfenced
+        var cause = observer.Quorate.IsEmpty && observer.IsUnpluggedQuorate ? OutageCause.LostRace
+            : observer.Reachable.IsEmpty ? OutageCause.NoNode
+            : observer.Quorate.IsEmpty && NeedsQuorum ? OutageCause.NoQuorum
+            : !observer.Unconfirmed.IsEmpty && cluster.Cluster.Properties.FencingEnabled ? OutageCause.Unfenced
             : isInVain ? OutageCause.Unfenced
             : OutageCause.NotStarted;
-        var boots = run.Fencing.Where(each => each.Kind == FencingKind.Restored && meter.Quorate.Contains(each.Target))
+        var boots = run.Fencing
+            .Where(each => each.Kind == FencingKind.Restored && observer.Quorate.Contains(each.Target))
             .Select(each => each.Time + ShortestBoot.Ticks).ToList();
         return
         [
             .. from service in services
-               let spans = cluster.Backdate(meter.OutagesSince(service, at), run.Fencing)
+               let spans = observer.OutagesSince(service, at)
                let end = spans.Length == 0 ? 0 : spans[^1].Until
-               select new Outage(this, service, seed, meter.NodesBefore(service, at), at, spans)
+               select new Outage(this, service, seed, observer.NodesBefore(service, at), at, spans)
                {
                    Cause = run.VirtualTime >= scenario.Limit && spans.Length > 2 ? OutageCause.Recurs
                        : end != run.VirtualTime.Ticks ? OutageCause.None
                        : remaining.IsEmpty || new Bans(cluster.Cluster).Allowed(service).Overlaps(remaining) ? cause
                        : OutageCause.Confined,
                    Remaining = remaining,
-                   Obstacle = end == run.VirtualTime.Ticks ? run.Standstills[^1].ObstacleOf(service.Id) : null,
+                   Obstacle = end == run.VirtualTime.Ticks ? ObstacleOf(service, run.Standstills[^1]) : null,
                    BrokenInRun = broken.FirstOrDefault(),
                    Broken = broken.Find(each => offenders.Blames(service, each.Promise)),
                    WasFenced = wasFenced,
@@ -125,7 +130,11 @@ internal sealed class RehearsalCell(
         ];
     }
 
-    private RunOptions OptionsOf(DowntimeMeter meter) => meter.Options(cluster.AtRest + Window, Hold, Timeout);
+    /// <summary>A service that runs may still lack its address.</summary>
+    private static string? ObstacleOf(RehearsedService service, Standstill end) => end.ObstacleOf(service.Id)
+        ?? service.Addresses.Select(address => end.ObstacleOf(address.Id)).FirstOrDefault(each => each is not null);
+
+    private RunOptions OptionsOf(RunObserver observer) => observer.Options(cluster.AtRest + Window, Hold, Timeout);
 
     private TimeSpan LongestOf(Func<RehearsedService, TimeSpan> wait) =>
         fault.IsDeath ? services.Select(wait).Where(each => each <= LongestWait).DefaultIfEmpty().Max() : default;

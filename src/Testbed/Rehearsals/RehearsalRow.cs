@@ -5,8 +5,10 @@ using Ocf.Scenarios;
 namespace Ocf.Cli;
 
 /// <summary>What all runs of one fault did to one service.</summary>
+/// <param name="limit">The longest downtime that the user accepts; null for any.</param>
 internal sealed class RehearsalRow(
-    RehearsedCluster cluster, RehearsedService service, RehearsedFault fault, IReadOnlyList<Outage> outages)
+    RehearsedCluster cluster, RehearsedService service, RehearsedFault fault, IReadOnlyList<Outage> outages,
+    TimeSpan? limit = null)
 {
     private readonly long[] _downtimes =
         [.. outages.Where(one => !one.IsLost).Select(one => one.Downtime.Ticks).Order()];
@@ -34,20 +36,28 @@ internal sealed class RehearsalRow(
 
     public bool IsGood => Shown is { IsLost: false, Broken: null };
 
+    /// <summary>It always came back safely, but later than the limit allows.</summary>
+    public bool IsTooSlow => IsGood && Worst > limit;
+
+    public TimeSpan? ExceededLimit => IsTooSlow ? limit : null;
+
+    /// <summary>It fails the rehearsal, unless the user accepts that.</summary>
+    public bool HasTrouble => !IsGood || IsTooSlow;
+
     public TimeSpan Median => At(50);
 
     public TimeSpan Worst => At(100);
 
-    /// <summary>What stands in the place of the downtimes; empty if the service always came back safely.</summary>
+    /// <summary>What stands in the place of the downtimes; empty if the row does not fail.</summary>
     public string Trouble => Shown switch
     {
         null => "it never ran",
         { Broken: not null } => "unsafe" + Share(outages.Count(each => each.Broken is not null)),
         { IsLost: true } => "until repaired" + Share(Lost),
-        _ => "",
+        _ => IsTooSlow ? $"{Rehearsal.Time(Worst)} (over the limit)" : "",
     };
 
-    public string Result => IsGood ? Rehearsal.Time(Worst) : Trouble;
+    public string Result => HasTrouble ? Trouble : Rehearsal.Time(Worst);
 
     /// <summary>That of the least reliable time in the downtime.</summary>
     public TimeBasis Basis => fault.AwaitsBoot || outages.Any(each => each.AwaitedBoot)
@@ -64,7 +74,8 @@ internal sealed class RehearsalRow(
     {
         null when Allowed.IsEmpty => "Its constraints allow it on no node.",
         null => "It does not run even without a fault; 'ocf simulate' shows its placement.",
-        { Broken: { } broken } => Explain(broken.Promise, cluster),
+        { Broken: { } broken } => Explain(broken, cluster, service),
+        _ when IsTooSlow => $"It comes back, but not within the limit of {Words.Exact(limit ?? default)}.",
         { Cause: OutageCause.Confined } =>
             $"Its constraints allow it only on {Rehearsal.List(Allowed.Select(cluster.Cluster.NameOf))}.",
         { Cause: OutageCause.NoNode } when fault.Name == "split" => "The nodes fence each other at the same time.",
@@ -83,19 +94,22 @@ internal sealed class RehearsalRow(
 
     private NodeSet Allowed => new Bans(cluster.Cluster).Allowed(service);
 
-    public static string Explain(Promise broken, RehearsedCluster cluster) =>
+    /// <param name="service">Null if the violation may be that of any service.</param>
+    public static string Explain(PromiseResult broken, RehearsedCluster cluster, RehearsedService? service = null) =>
+        $"{Describe(broken.Promise)} {Hazards.FindCause(broken, cluster.Given, service)}".TrimEnd();
+
+    private static string Describe(Promise broken) =>
         broken.Id switch
         {
-            "S1" or "S2" when !cluster.Cluster.Properties.FencingEnabled =>
-                "Fencing is off, so a second copy starts while the first may still run. That can destroy data.",
             "S1" => "A resource runs on two nodes at once. That can destroy data.",
             "S2" => "A second copy starts while the first may still run. That can destroy data.",
             "S3" => "Two partitions have quorum at once, so each may run the services.",
             "S6" => "The nodes keep conflicting cluster states, so a confirmed change, such as a ban, a standby "
                 + "or a configuration edit, can be lost.",
-            "S14" => "A stale replica is promoted, so acknowledged writes are lost.",
+            "S14" => "A replica is promoted that lacks acknowledged writes, so these are lost.",
             "S15" => "A resource starts although it is banned, disabled or without its ticket.",
             "S16" => "Two sites hold a ticket at once, so both may run its resources.",
+            "L6" => "A node is fenced again and again without a new fault.",
             _ => $"The guarantee '{broken.Word}' is violated ({broken.Sentence}).",
         };
 

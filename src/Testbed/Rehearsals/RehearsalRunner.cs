@@ -16,6 +16,9 @@ internal sealed class RehearsalRunner(Terminal terminal, SeedSet seeds, int reso
 
     public SeedSet Seeds => seeds;
 
+    /// <summary>The longest downtime that the user accepts; null for any.</summary>
+    public TimeSpan? MaxDowntime { get; init; }
+
     public int Runs => _runs;
 
     /// <summary>One row for each service that runs where the fault can strike.</summary>
@@ -38,7 +41,7 @@ internal sealed class RehearsalRunner(Terminal terminal, SeedSet seeds, int reso
         [
             .. from fault in faults
                from all in Outage.Accounted(outages[fault]).GroupBy(each => each.Service)
-               select new RehearsalRow(cluster, all.Key, fault, [.. all]),
+               select new RehearsalRow(cluster, all.Key, fault, [.. all], MaxDowntime),
         ];
     }
 

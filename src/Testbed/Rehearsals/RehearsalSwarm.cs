@@ -57,6 +57,7 @@ internal sealed class RehearsalSwarm(RehearsedCluster cluster, SeedSet seeds, Ti
           - {at: {{{After(70)}}}, id: repaired, every: 30s, times: {{{_repairs}}}, power-on: all}
 
         expect:
+          {{{Hazards.Expectation}}}
           sometimes:
             - that: stable
         {{{(cluster.Running.Count == 0 ? "" : "  eventually:\n")}}}{{{string.Concat(cluster.Running.Select(Claim))}}}
@@ -80,7 +81,8 @@ internal sealed class RehearsalSwarm(RehearsedCluster cluster, SeedSet seeds, Ti
         if (Failure.FirstOf(run) is not { } failure) return;
         var service = cluster.Running.FirstOrDefault(each => IdOf(each) == failure.Id);
         var what = service is not null ? $"{service.Id} stays down"
-            : failure.Promise is { } broken ? RehearsalRow.Explain(broken, cluster).TrimEnd('.')
+            : run.Promises.FirstOrDefault(each => each.Promise == failure.Promise) is { } broken
+                ? RehearsalRow.Explain(broken, cluster).TrimEnd('.')
             : failure.Explanation;
         if (Failures.Find(each => each.What == what) is not { } known)
             Failures.Add(known = new SwarmFailure($"{Name}-{failure.Id.ToLowerInvariant()}", what, service)

@@ -31,14 +31,13 @@ internal sealed class RehearsedCluster
                 - that: stable
             """);
         Services = RehearsedService.In(Cluster);
-        foreach (var service in Services) service.UsesDlm = KernelLocks.Block(service, given);
-        var meter = new DowntimeMeter(Services);
-        ScenarioRunner.Run(Baseline, 1, meter.Options(TimeSpan.Zero, Hold, Timeout));
-        _homes = [.. Services.Select(service => meter.NodesBefore(service, TimeSpan.MaxValue))];
+        var observer = new RunObserver(Services);
+        ScenarioRunner.Run(Baseline, 1, observer.Options(TimeSpan.Zero, Hold, Timeout));
+        _homes = [.. Services.Select(service => observer.NodesBefore(service, TimeSpan.MaxValue))];
         Running = [.. Services.Where(service => !HomeOf(service).IsEmpty)];
         // Other seeds draw up to twice the times, and a watchdog is armed only by its first lease.
         var slowest = Cluster.Resources.Max(each => Baseline.Agents.Of(each.Agent).Of(AgentAction.Start).High);
-        AtRest = TimeSpan.FromSeconds(5 + (long)(2 * meter.LastActivity + slowest + Hold).TotalSeconds);
+        AtRest = TimeSpan.FromSeconds(5 + (long)(2 * observer.LastActivity + slowest + Hold).TotalSeconds);
     }
 
     /// <summary>With the parameters and the real names of the agents.</summary>
@@ -88,11 +87,11 @@ internal sealed class RehearsedCluster
         return assumed.Running.Count > plain.Running.Count ? assumed : plain;
     }
 
-    /// <summary>Reads a scenario without the liveness invariants, which judge Ocf and not the file.</summary>
+    /// <summary>Reads a scenario with only the invariants that judge the file, and not Ocf.</summary>
     public static Scenario Read(string text)
     {
         var scenario = ReadWhole(text);
-        var safety = scenario.Expect.Promises.Where(invariant => invariant.Kind == FailureKind.Safety);
+        var safety = scenario.Expect.Promises.Where(Hazards.IsUnsafe);
         return scenario with { Expect = scenario.Expect with { Promises = [.. safety] } };
     }
 
@@ -121,24 +120,7 @@ internal sealed class RehearsedCluster
     public NodeSet HomeOf(RehearsedService service) => _homes[service.Index];
 
     public TimeSpan OffTakes(FencingDevice device) =>
-        Baseline.Devices[device.Index].OffTakes.High + SimulatedCluster.AgentDelay(device);
-
-    /// <summary>A simulated switch cuts the power as its action ends. A real one cuts, then verifies.</summary>
-    public (long From, long Until)[] Backdate((long From, long Until)[] spans, IReadOnlyList<FencingEntry> fencing)
-    {
-        for (var i = 0; i < spans.Length; i++)
-        {
-            var cut = fencing.FirstOrDefault(each => each.Kind == FencingKind.Cut && each.Time == spans[i].From);
-            if (cut is null) continue;
-            var asked = fencing.Last(each =>
-                (each.Kind, each.By, each.Target) == (FencingKind.Asked, cut.By, cut.Target) && each.Time <= cut.Time);
-            var delay = Cluster.Fencing.Where(each => each.Targets.Contains(cut.Target))
-                .Max(SimulatedCluster.AgentDelay);
-            spans[i].From = Math.Clamp(asked.Time + delay.Ticks, i == 0 ? 0 : spans[i - 1].Until, cut.Time);
-        }
-
-        return spans;
-    }
+        Baseline.Devices[device.Index].OffTakes.High + PowerSupplies.AgentDelay(device);
 
     private TimeSpan OverLevels(Func<FencingDevice, TimeSpan> takes) => new(Cluster.AllNodes.Select(node => Cluster
         .LevelsOf(node).Sum(level => level.Guards.Select(takes).DefaultIfEmpty().Max().Ticks

@@ -96,6 +96,49 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
 
     private IEnumerable<Remedy> Safety()
     {
+        Remedy[] ofSettings = [.. SafeSettings()];
+        Remedy[] together = ofSettings.Length < 2 ? [] : [ofSettings.Aggregate((first, next) => first.And(next))];
+        return [.. ofSettings, .. together, .. SafeQuorum(), .. Both(ofSettings, SafeQuorum())];
+    }
+
+    private IEnumerable<Remedy> SafeSettings()
+    {
+        if (_cluster.Properties is { FencingEnabled: true, StartupFencing: false })
+            yield return new(
+                "remove 'startup-fencing: false'", [new Fix.StartupFencing()],
+                cluster => cluster with { Properties = cluster.Properties with { StartupFencing = true } });
+        if (FencingGap.In(_cluster).Any())
+            yield return new(
+                "fence by power, as with 'fence_apc_snmp', in the place of the storage devices",
+                [new Fix.FenceByPower()], cluster => WithDevices(cluster, ByPower));
+        var asynchronous = OfMembers(
+            rehearsed.Services, "synchronous replication, unless it can afford the loss",
+            (_, each) => each.HasLocalData && each.Parameters.Any(UnsafeSetting.IsAsynchronous), Synchronous,
+            id => new Fix.SynchronousReplication(id));
+        foreach (var remedy in asynchronous) yield return remedy;
+
+        static FencingDevice ByPower(FencingDevice device) => device.Cuts != FencingScope.Storage ? device
+            : device with { Agent = "fence_apc_snmp", Cuts = FencingScope.Power, Resources = [], Parameters = [] };
+
+        static Resource Synchronous(Resource database) => database with
+        {
+            Parameters =
+            [
+                .. database.Parameters.Where(each => each.Key != DatabaseSettings.MaxLagKey)
+                    .Select(each => UnsafeSetting.IsAsynchronous(each) ? new(each.Key, "sync") : each),
+            ],
+        };
+    }
+
+    private static ClusterConfiguration WithDevices(
+        ClusterConfiguration cluster, Func<FencingDevice, FencingDevice> change) => cluster with
+    {
+        Fencing = [.. cluster.Fencing.Select(change)],
+        Topology = [.. cluster.Topology.Select(at => new FencingLevel(at.Target, [.. at.Devices.Select(change)]))],
+    };
+
+    private IEnumerable<Remedy> SafeQuorum()
+    {
         if (_cluster.Quorum is not { TwoNode: true, Waits: false }) return Fencing();
         var wait = new Remedy(
             "write 'wait-for-all: true' under 'quorum'", [new Fix.WaitForAll()],

@@ -12,7 +12,7 @@ internal static class ClaimHelp
         "eventually" => "The claim must come true in time in every run.",
         "recovers" => "The claim must be true by its deadline and stay true, in every run.",
         "sometimes" => "The claim must come true in one run at least: else the scenario tests less than it says.",
-        _ => testbed.Promises.FirstOrDefault(invariant => invariant.Id == claim.Id)?.Help
+        _ => testbed.AllPromises.FirstOrDefault(invariant => invariant.Id == claim.Id)?.Help
             ?? "An invariant that holds in every run of every scenario.",
     };
 }

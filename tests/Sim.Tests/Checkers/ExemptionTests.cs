@@ -18,10 +18,10 @@ public sealed class ExemptionTests
     public static TheoryData<string> Names => [.. ExemptionRuns.All.Keys];
 
     private static IEnumerable<IGrouping<Exemption, string>> Declared => Testbed.Excuses
-        .SelectMany(excuse => Testbed.Promises.Where(invariant => excuse.Excuses(invariant))
+        .SelectMany(excuse => Testbed.AllPromises.Where(invariant => excuse.Excuses(invariant))
             .Select(invariant => (new Exemption(excuse.Name, excuse.Lie), invariant.Id)))
         .Concat(
-            Testbed.Promises.SelectMany(invariant => invariant.Exemptions, (invariant, each) => (each, invariant.Id)))
+            Testbed.AllPromises.SelectMany(one => one.Exemptions, (invariant, each) => (each, invariant.Id)))
         .GroupBy(each => each.Item1, each => each.Id);
 
     [Theory]
@@ -56,7 +56,7 @@ public sealed class ExemptionTests
         var rows = Declared.Select(each =>
             $"| `{each.Key.Name}` | {Invariants(each)} | {each.Key.Reason}"
             + $"{(each.Key.AwaitsOperator ? " *Awaits an operator.*" : "")} |\n");
-        var invariants = Testbed.Promises.Select(each => $"| {each.Id} | `{each.Word}` | {each.Sentence} |\n");
+        var invariants = Testbed.AllPromises.Select(each => $"| {each.Id} | `{each.Word}` | {each.Sentence} |\n");
         AssertEndsWithTable("docs/internals/exemptions.md", ExemptionsHead, rows);
         AssertEndsWithTable("docs/test/verdicts.md", InvariantsHead, invariants);
         Assert.Equal(
@@ -71,7 +71,7 @@ public sealed class ExemptionTests
     }
 
     private static string Invariants(IEnumerable<string> ids) =>
-        Testbed.Promises.Select(each => each.Id).Except(ids).ToList() is [var other]
+        Testbed.AllPromises.Select(each => each.Id).Except(ids).ToList() is [var other]
             ? $"all but {other}"
-            : string.Join(", ", Testbed.Promises.Select(each => each.Id).Intersect(ids));
+            : string.Join(", ", Testbed.AllPromises.Select(each => each.Id).Intersect(ids));
 }

@@ -100,7 +100,8 @@ public sealed class OddClusterTests : IDisposable
         var cluster = RehearsedCluster.Of(
             pair with { Quorum = QuorumOptions.Exactly(twoNode: true, waitForAll: false) }, new(new(), new(), []));
         Assert.True(cluster.With(new Remedies(cluster).ForRandomFaults(null).First())?.Cluster.Quorum.Waits);
-        Assert.Contains("can be lost", RehearsalRow.Explain(new("S6", "", default, "", "", _ => null), cluster));
+        var agreement = Scenarios.StateTestbed.StateAgreement;
+        Assert.Contains("can be lost", RehearsalRow.Explain(new(agreement, null), cluster));
     }
 
     [Fact]

@@ -35,7 +35,8 @@ public sealed class EvidenceTests : IDisposable
         var file = _folder.Write(
             Partition,
             $"recovers: {Recovered}, eventually: {Recovered.Replace("id: c", "id: e")}, "
-            + "limits: [{metric: failover_seconds, max: < 20s}, {metric: unavailable_seconds, max: < 20s}]");
+            + "limits: [{metric: failover_seconds, max: < 20s}, {metric: unavailable_seconds, max: < 20s}, "
+            + "{metric: downtime_seconds, max: < 20s}]");
         var run = await ProgramRun.Of("sim", "run", file, "--strict", "--seeds", "1..5");
         Assert.True(run.ExitCode == ExitCode.Success, $"{run}");
     }
@@ -43,6 +44,7 @@ public sealed class EvidenceTests : IDisposable
     [Theory]
     [InlineData("run", "failover_seconds", "max"), InlineData("run", "unavailable_seconds", "p50")]
     [InlineData("run", "unavailable_seconds", "mean"), InlineData("run", "unavailable_seconds", "min")]
+    [InlineData("run", "downtime_seconds", "max"), InlineData("explore", "downtime_seconds", "p50")]
     [InlineData("explore", "failover_seconds", "p99"), InlineData("explore", "unavailable_seconds", "mean")]
     public async Task An_outage_that_never_ends_exceeds_every_limit(string command, string metric, string statistic)
     {

@@ -72,6 +72,16 @@ public sealed record Resource(
     /// <summary>Its agent is Ocf's own for PostgreSQL, whose copies elect their primary.</summary>
     internal bool IsDatabase => Agent == ResourceOptions.DatabaseAgent;
 
+    /// <summary>The last part of the agent's name, without the suffix that tells a rehearsal's models apart.</summary>
+    internal string AgentType => Agent.Split('@')[0].Split(':')[^1];
+
+    /// <summary>It puts an IP address on an interface of its node.</summary>
+    internal bool IsAddress => IsAddressType(AgentType);
+
+    /// <summary>Each instance has its own copy of the data, which is not on the shared storage.</summary>
+    internal bool HasLocalData =>
+        IsDatabase || (IsPromotable && AgentType is "pgsql" or "pgsqlms" or "mysql" or "mariadb" or "redis" or "drbd");
+
     /// <summary>It is a systemd unit or an init script.</summary>
     internal bool IsSystemService => Agent != "" && !Agent.StartsWith("ocf:", StringComparison.Ordinal);
 
@@ -86,6 +96,8 @@ public sealed record Resource(
     /// </summary>
     internal bool LeavesAfterRepeatedFailures =>
         IsSystemService && MigrationThreshold == 0 && !RestartsWithoutLimit && CloneOptions is null;
+
+    internal static bool IsAddressType(string type) => type is "IPaddr" or "IPaddr2" or "IPv6addr";
 
     /// <summary>Records that the configuration names a <c>migration-threshold</c> for it.</summary>
     internal Resource WithExplicitThreshold() =>

@@ -23,6 +23,9 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
 
     // By asker and target: the last incarnation of the target in the view of the asker, when it asked last.
     private readonly ulong[,] _askedFor = new ulong[truth.Cluster.Nodes.Count, truth.Cluster.Nodes.Count];
+
+    // By asker and target: the defect of the asker, if its last request must not win against that healthy target.
+    private readonly string?[,] _defects = new string?[truth.Cluster.Nodes.Count, truth.Cluster.Nodes.Count];
     private readonly StopCauses _causes = new(truth);
     private long _seen;
 
@@ -61,6 +64,7 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
         var by = truth.Cluster.NameOf(entry.By);
         var target = truth.Cluster.NameOf(entry.Target);
         Refresh(entry.By);
+        _defects[entry.By.Index, entry.Target.Index] = null;
         ref var askedFor = ref _askedFor[entry.By.Index, entry.Target.Index];
         var incarnation = truth.ViewOf(entry.By)?.LastLifeOf(entry.Target) ?? 0;
         if (incarnation > askedFor) _repeated[entry.By.Index] -= entry.Target;
@@ -78,6 +82,7 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
             return $"{by} fences {target}, although {truth.Cluster.NameOf(_lossy.Target)} at the other end of the "
                 + "lossy link is fenced already";
         var decidedAt = DecidedAt(entry);
+        if (ShouldHaveLost(entry, decidedAt)) _defects[entry.By.Index, entry.Target.Index] = DescribeDefect(entry.By);
         if (!HadLasted(truth.WellSince(entry.Target), decidedAt))
             return !HadLasted(truth.FaultlessSince(entry.Target), decidedAt)
                 || truth.Exemptions.Grant(ThriftExemptions.DegradedMember)
@@ -103,6 +108,18 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
         var devices = truth.Cluster.Fencing.Count(each => !each.IsHeuristic && each.Targets.Contains(entry.Target));
         return requests <= devices ? at : truth.Now;
     }
+
+    /// <summary>Whether the target has had no fault for long, and nothing has kept it from fencing first.</summary>
+    private bool ShouldHaveLost(FencingEntry entry, long decidedAt) =>
+        truth is IServiceTruth exact && HadLasted(truth.FaultlessSince(entry.Target), decidedAt)
+        && (!truth.Cluster.Quorum.TwoNode || truth.Quorate(entry.Target))
+        && !truth.Cluster.Fencing.Any(device => exact.FailsRequest(device.Index, entry.Target, entry.By));
+
+    /// <summary>A fault that the node can notice, so that it must let a healthy peer win; null for none.</summary>
+    private string? DescribeDefect(NodeId node) => truth is not IServiceTruth exact ? null
+        : exact.Unplugged.Contains(node) ? "no carrier"
+        : exact.Starved.Contains(node) ? "a slow processor"
+        : null;
 
     /// <summary>Only a member that was degraded while the view formed can have kept a healthy node out of it.</summary>
     private bool MayBeKeptOut(FencingEntry entry, long decidedAt)
@@ -139,6 +156,9 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
         var mutual = isStillCut && _cutBy[by] == entry.Target;
         _cutIncarnations[target] = truth.LifeOf(entry.Target);
         _cutBy[target] = entry.By;
+        if (_defects[by, target] is { } defect)
+            return $"{truth.Cluster.NameOf(entry.By)}, which has {defect}, fences the healthy "
+                + truth.Cluster.NameOf(entry.Target);
         return mutual ? $"{truth.Cluster.NamesOf(NodeSet.Of(entry.By) + entry.Target)} cut each other off" : null;
     }
 

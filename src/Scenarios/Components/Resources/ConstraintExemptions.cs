@@ -15,8 +15,9 @@ internal static class ConstraintExemptions
 
     public static Exemption LeftAlone { get; } = new(
         "left-alone",
-        "The other resource of a constraint is unmanaged, under maintenance, frozen or blocked, so it cannot be "
-        + "stopped first. A failed stop excuses only what a lease ends, or what is on another node.");
+        "The other resource of a constraint is unmanaged, under maintenance, blocked, or frozen by a ticket that is "
+        + "missing, so it cannot be stopped first. A failed stop excuses only what a lease ends, or what is on "
+        + "another node.");
 
     public static Exemption OutOfReach { get; } = new(
         "out-of-reach",

@@ -15,9 +15,10 @@ internal sealed class KeptConstraints(IServiceTruth truth) : IChecker
     private readonly UnseenChanges _unseen = new(truth);
 
     private readonly List<(ClusterConfiguration File, long ReplacedAt)> _former = [];
+    private readonly Dictionary<string, long> _ticketMissedAt = [];
     private ClusterConfiguration _newest = truth.Cluster;
 
-    public Aspect Judges => Aspect.Resources;
+    public Aspect Judges => Aspect.Resources | Aspect.Raised;
 
     public bool IsExercised { get; private set; }
 
@@ -30,6 +31,7 @@ internal sealed class KeptConstraints(IServiceTruth truth) : IChecker
         _newest = truth.Cluster;
         if (_former is [var oldest, ..] && !truth.Exemptions.Settling.IsRecent(oldest.ReplacedAt)) _former.RemoveAt(0);
         _unseen.Check();
+        NoteMissingTickets();
         foreach (var begun in truth.NewlyBegun)
         {
             var own = new InRole(begun.Resource, begun.Action is AgentAction.Promote or AgentAction.Demote);
@@ -153,10 +155,22 @@ internal sealed class KeptConstraints(IServiceTruth truth) : IChecker
         var isEnd = begun.Action is AgentAction.Stop or AgentAction.Demote;
         var mayGoOn = !isEnd || node != begun.Node || other.IsPromoted || _newest.ArbitratedTickets.Count > 0;
         return truth.IsLeftAlone(group.Index, node) || Files.Any(file => file.Properties.MaintenanceMode)
-            || _newest.Tickets.Any(each => each.LossPolicy == "freeze" && group.Has(each.Resource))
-            || (hasFailed && mayGoOn)
+            || IsFrozen(group) || (hasFailed && mayGoOn)
                 ? LeftAlone
                 : null;
+    }
+
+    /// <summary>Whether a ticket with <c>loss-policy: freeze</c> is missing, or was so for a recent plan.</summary>
+    private bool IsFrozen(ResourceGroup group) => _newest.Tickets.Any(each =>
+        each.LossPolicy == "freeze" && group.Has(each.Resource)
+        && _ticketMissedAt.TryGetValue(each.Ticket, out var at) && truth.Exemptions.Settling.IsRecent(at));
+
+    private void NoteMissingTickets()
+    {
+        foreach (var ticket in _newest.Tickets.Where(each => each.LossPolicy == "freeze"))
+            foreach (var node in truth.Cluster.MemberNodes.Those(truth.IsUp))
+                if (new AttributeRules(_newest, truth.AttributesOn(node), null).Lacks(ticket) != false)
+                    _ticketMissedAt[ticket.Ticket] = truth.Now;
     }
 
     private IEnumerable<T> Demanded<T>(Func<FileDemands, IEnumerable<T>> select)

@@ -89,6 +89,7 @@ internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<l
             : placers.HasFlag(PlacedBy.OtherResources) ? TiedGroups.Of(group, truth.Cluster)
             : [];
         if (others.Any(each => each.Index != group.Index && HasHadToMove(each))) return true;
+        if (others.Any(IsWaiting) && HasAnythingChanged()) return true;
         var places = others.Aggregate(NodeSet.Of(node), (all, each) => all | causes.Of(each).Places);
         foreach (var place in places & _inDoubt.Nodes)
             if (truth.Exempts(_lostQuorumBy[place.Index]))
@@ -97,6 +98,16 @@ internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<l
         _weighed++;
         return truth.Exemptions.Grant(SharedExemptions.WeighedPlacement);
     }
+
+    /// <summary>
+    /// After a change, what it is tied to may move to a node on which it can run too
+    /// (a-disk-moves-so-that-its-waiting-user-can-run).
+    /// </summary>
+    private bool IsWaiting(ResourceGroup group) => group.StartedMembers > 0 && truth.IsWanted(group.Index)
+        && truth.Resource(group.Members[group.StartedMembers - 1].Index) is { PresentOn.IsEmpty: true } known
+        && !known.Intervals.Any(each => truth.Exemptions.Settling.IsRecent(each.Until));
+
+    private bool HasAnythingChanged() => causes.IsStirred || truth.Exemptions.Settling.IsRecent(causes.ChangedAt);
 
     private bool HasHadToMove(ResourceGroup group) => causes.MayHaveMoved(group)
         || !causes.Of(group).Places.Those(node => causes.HasReason(group, node)).IsEmpty;

@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Resources;
 using Ocf.Resources.Scheduling;
@@ -11,6 +12,14 @@ internal sealed class RecoveryDoubts(
     ITruth truth, NodeSet core, AttributeRules rules, RunnableNodes runnable, NodeSet mayHoldLock)
 {
     private readonly ConfiguredRecovery _recovery = new(truth);
+
+    /// <summary>All that <see cref="About"/> may return.</summary>
+    public static IReadOnlyList<Exemption> Exemptions { get; } =
+    [
+        FencingUnavailable, PillNotRegistered, DetachedNode, FencingDisabled, SurplusCopy, StateNotCurrent, FailedStop,
+        AwaitsCleanup, UnnoticedDeath, FrozenByTicket, DivergedHistories, BrokenAgent, ShutdownLock, CommandInDoubt,
+        WaitsInPlace, UnevaluatedRule,
+    ];
 
     private NodeId Member => (core - truth.RemoteNodes).Lowest;
 
@@ -118,9 +127,26 @@ internal sealed class RecoveryDoubts(
     {
         var due = DueForFencing();
         return !Fenceable(_ => NodeSet.Empty).Contains(due) || truth.Cluster.Fencing.Any(device =>
-            (!truth.IsDeviceHealthy(device.Index) && (device.LeavesPower || device.Targets.Overlaps(due)))
-            || (device.IsHeuristic && device.Targets.Overlaps(due) && truth is IServiceTruth exact
-                && exact.Unplugged.Contains(core - truth.RemoteNodes)));
+            CannotFence(device, due & device.Targets) || (device.LeavesPower && CannotUnfence(device)));
+    }
+
+    private bool CannotFence(FencingDevice device, NodeSet targets)
+    {
+        if (targets.IsEmpty) return false;
+        if (truth is not IServiceTruth exact) return !truth.IsDeviceHealthy(device.Index);
+        var members = core - truth.RemoteNodes;
+        if (device.IsHeuristic && exact.Unplugged.Contains(members)) return true;
+        // A node resets itself by its watchdog or poison pill, so a fault on its own side counts too.
+        return !targets.Those(target => !(device.IsWatchdog ? members + target : members)
+            .Those(requester => exact.FailsRequest(device.Index, requester, target)).IsEmpty).IsEmpty;
+    }
+
+    /// <summary>A node of the core runs nothing until the device has given it its storage, or confirmed that.</summary>
+    private bool CannotUnfence(FencingDevice device)
+    {
+        if (truth is not IServiceTruth exact) return !truth.IsDeviceHealthy(device.Index);
+        var waiting = (core & device.Targets) - exact.SureOfStorage.Those(truth.HasStorage);
+        return !waiting.Those(node => exact.FailsRequest(device.Index, node, node)).IsEmpty;
     }
 
     private bool LacksRegistration() => truth is IExactTruth exact

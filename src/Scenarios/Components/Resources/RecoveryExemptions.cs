@@ -28,8 +28,8 @@ internal static class RecoveryExemptions
 
     public static Exemption FencingUnavailable { get; } = new(
         "fencing-unavailable",
-        "A node that must be fenced or unfenced first cannot be: its device is missing, broken or only kdump, or a "
-        + "heuristic forbids it to each member. L3 and L7 wait for any unfenced node.")
+        "A node that must be fenced or unfenced first cannot be: its device is missing, only kdump, or fails the "
+        + "requests of a member, or a heuristic forbids it to each member. L3 and L7 wait for any unfenced node.")
     { AwaitsOperator = true };
 
     public static Exemption PillNotRegistered { get; } = new(

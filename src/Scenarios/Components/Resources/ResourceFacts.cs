@@ -9,6 +9,8 @@ internal static class ResourceFacts
     [
         .. LiveFacts.Resources,
         Fact.OfResources(
+            "served", "served(app): its clients are served, by the measure of downtime_seconds", IsServed),
+        Fact.OfResources(
             "previous_owner", "previous_owner(vip): the node that ran it before", PreviousOwners),
         Fact.OfResources(
             "takeover", "takeover(vip): it is being recovered from a node that did not stop it", IsTakenOver),
@@ -32,6 +34,15 @@ internal static class ResourceFacts
 
         int? Count(IFacts facts, int[] resources) =>
             (facts as IServiceTruth)?.Database(resources[0]) is { } database ? count(database) : null;
+    }
+
+    /// <summary>A member of a group stands for the whole group.</summary>
+    private static bool? IsServed(IFacts facts, int[] resources)
+    {
+        if (facts is not ITruth truth) return null;
+        var cluster = truth.Cluster;
+        return resources.Select(each => cluster.Groups[cluster.FindGroupWith(cluster.Resources[each].Id)])
+            .All(group => truth.Availability.IsServed(ClientService.IdOf(group)));
     }
 
     private static NodeSet? PreviousOwners(IFacts facts, int[] resources)

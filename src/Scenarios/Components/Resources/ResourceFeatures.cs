@@ -8,6 +8,10 @@ internal static class ResourceFeatures
     private const string Dummy = "agent: 'ocf:heartbeat:Dummy'";
     private const string Stateful = "agent: 'ocf:heartbeat:Stateful'";
 
+    /// <summary>Reservations would leave a primary with its own copy running, which S1 rightly reports.</summary>
+    private static readonly string[] NotWithPostgreSql =
+        ["an upgrade", "an upgrade by clean restarts", "storage fencing"];
+
     public static IReadOnlyList<Feature> All { get; } =
     [
         Feature.Trait("resource groups", cluster => cluster.Groups.Any(each => each.Members.Count > 1)),
@@ -64,28 +68,31 @@ internal static class ResourceFeatures
         new("permanent promotion scores", 16, draft => draft.Add(
             "resources", "id: paf, agent: 'ocf:heartbeat:pgsqlms', monitor: 3s, clone: {promotable: true}"))
         {
-            Excludes = ["an upgrade", "an upgrade by clean restarts"],
+            Fits = draft => !draft.UsesReservations,
+            Excludes = NotWithPostgreSql,
         },
         new("promotion bans", 10, AddPromotionBans) { Fits = draft => PromotableClones(draft).Length > 0 },
         new("a primary that serves until its stop", 10, AddLingeringPrimary),
         new("a database that heals itself", 6, AddPostgreSql)
         {
-            Excludes = ["an upgrade", "an upgrade by clean restarts"],
+            Fits = draft => !draft.UsesReservations,
+            Excludes = NotWithPostgreSql,
         },
         new("switchovers", 2, AddSwitchovers) { Fits = draft => Switchable(draft).Length > 0 },
         new("a forced promotion", 4, AddForcedPromotion)
         {
             Fits = draft => draft.Members.Length > 1 && Switchable(draft).Contains("pg"),
+            Excludes = ["storage fencing"],
         },
         new("procedures of a database", 2, AddDatabaseProcedures)
         {
             Fits = draft => Switchable(draft).Contains("pg"),
-            Excludes = ["an upgrade", "an upgrade by clean restarts"],
+            Excludes = NotWithPostgreSql,
         },
         new("faults of a database", 2, AddDatabaseFaults)
         {
             Fits = draft => Switchable(draft).Contains("pg"),
-            Excludes = ["an upgrade", "an upgrade by clean restarts"],
+            Excludes = NotWithPostgreSql,
         },
     ];
 
@@ -149,15 +156,22 @@ internal static class ResourceFeatures
     {
         // Without replication all instances have the same promotion score, so that any other score decides.
         var mode = draft.OneOf("sync", "sync", "async", "none");
+
+        // A copy on a local disk would stay primary behind a device that cuts only the shared storage.
+        var agent = draft.UsesReservations ? "ocf:pacemaker:Stateful" : "ocf:heartbeat:pgsql";
         draft.Add(
             "resources",
-            $"id: db, agent: 'ocf:heartbeat:pgsql', params: {{rep_mode: {mode}}}, "
+            $"id: db, agent: '{agent}', params: {{rep_mode: {mode}}}, "
             + $"monitor: 3s, clone: {{promotable: true, notify: {draft.OneOf("true", "false")}}}");
         if (draft.OneOf("alone", "address") == "alone") return;
-        draft.Add("resources", "id: vip, agent: 'ocf:heartbeat:IPaddr2'");
+        draft.Add("resources", $"id: vip, {AddressAgent(draft)}");
         draft.Add("constraints", "colocation: vip with promoted db");
         draft.Add("constraints", "order: promote db then start vip");
     }
+
+    /// <summary>A real address would run twice behind a device that cuts only the storage.</summary>
+    private static string AddressAgent(Draft draft) =>
+        draft.CutsStorage ? Dummy : "agent: 'ocf:heartbeat:IPaddr2'";
 
     private static void AddPostgreSql(Draft draft)
     {
@@ -171,7 +185,7 @@ internal static class ResourceFeatures
             "for: 2s..10s, ban: {resource: pg, node: primary(pg)}", "switchover: {resource: pg, to: random}"));
         draft.AddStep("at: 10s..40s, chance: 25%, force-promote: {resource: pg, to: random}");
         if (draft.OneOf("alone", "address") == "alone") return;
-        draft.Add("resources", "id: pg-vip, agent: 'ocf:heartbeat:IPaddr2'");
+        draft.Add("resources", $"id: pg-vip, {AddressAgent(draft)}");
         draft.Add("constraints", "colocation: pg-vip with promoted pg");
     }
 

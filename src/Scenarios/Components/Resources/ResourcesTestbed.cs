@@ -66,18 +66,36 @@ public static class ResourcesTestbed
         static truth => OfEachResource(
             truth, resource => resource.IsUnavailable ? OpenOutage.Duration : Unavailability(resource, truth)));
 
+    /// <summary>See <see cref="ServiceAvailability"/>.</summary>
+    internal static Metric DowntimeSeconds { get; } = Metric.OfOutages(
+        "downtime_seconds",
+        "how long, in a whole run, the clients of a service were not served; a service that an operator has disabled "
+        + "is not down",
+        static truth => [.. truth.Availability.Services.Select(service => Downtime(service, truth))],
+        static truth =>
+        [
+            .. truth.Availability.Services.Select(service =>
+                service.IsWanted(truth) && !truth.Availability.IsServed(service.Id)
+                    ? OpenOutage.Duration
+                    : Downtime(service, truth)),
+        ]);
+
     public static TestbedSlice Slice { get; } = new("resources")
     {
         Features = [.. ResourceFeatures.All, .. ConstraintFeatures.All],
         Promises = [Exclusive, Constraints, Converges],
         Observes = [typeof(AttributesChanged),  typeof(LeftCluster)],
-        Metrics = [FailoverSeconds, UnavailableSeconds],
+        Metrics = [FailoverSeconds, UnavailableSeconds, DowntimeSeconds],
         Facts = ResourceFacts.All,
         Probes = [.. AgentProbes.All, .. ManagerProbes.All],
     };
 
     private static long[] OfEachResource(ITruth truth, Func<ResourceTruth, long> measure) =>
         [.. Enumerable.Range(0, truth.ResourceCount).Select(truth.Resource).Select(measure)];
+
+    private static long Downtime(ClientService service, ITruth truth) =>
+        truth.Availability.OutagesSince(service.Id, 0).Sum(each => each.Until - each.From)
+        / TimeSpan.TicksPerMicrosecond;
 
     private static long Unavailability(ResourceTruth resource, ITruth truth) =>
         resource.Unavailable(truth.Now) / TimeSpan.TicksPerMicrosecond;

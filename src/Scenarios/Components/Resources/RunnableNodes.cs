@@ -34,6 +34,9 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet core, AttributeRules r
         return nodes;
     }
 
+    /// <summary>The nodes that would take it, whatever else runs or does not run.</summary>
+    public NodeSet Admitting(ResourceGroup group) => core.Those(node => Admits(node, group));
+
     /// <param name="nodes">Those on which it can run.</param>
     public NodeSet ForPromotion(ResourceGroup group, NodeSet nodes)
     {

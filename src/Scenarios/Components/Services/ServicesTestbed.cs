@@ -73,8 +73,22 @@ internal static class ServicesTestbed
         WhyUnknown = "no report shows the health that a node would have given at each moment",
     };
 
+    internal static Promise ServedDuringFaults { get; } = new(
+        "L11",
+        "served-during-faults",
+        FailureKind.Liveness,
+        "during a fault that the architecture survives, clients are served again within a bound",
+        "A service stayed down although the nodes without a fault could have run it. Look at which node has quorum, "
+        + "at who was fenced, and at what is tried again and again.",
+        static truth => truth is IServiceTruth exact ? new ServedDuringFaults(exact) : null)
+    {
+        IsOnRequest = true,
+        Exemptions = RecoveryDoubts.Exemptions,
+        WhyUnknown = "no report shows which nodes a fault has struck",
+    };
+
     public static TestbedSlice Slice { get; } = new("services")
     {
-        Promises = [NoLostWrite, NoForbiddenStart, NoNeedlessDemotion, NoFenceLoop, NoFalseOk],
+        Promises = [NoLostWrite, NoForbiddenStart, NoNeedlessDemotion, NoFenceLoop, NoFalseOk, ServedDuringFaults],
     };
 }

@@ -57,17 +57,18 @@ internal static class RehearseCommand
                     ExitCode.Usage, $"{paths[0]} has no resources that are to run, so there is nothing to rehearse");
             var accepted = output.ReadAccepted(parsed, source.Cluster);
             var known = ReadTimes(parsed.GetValue(times), parsed.GetValue(deviceTimes), source, terminal);
+            var limit = output.MaxDowntime(parsed);
             if (exhaustive.IsChosen(parsed))
             {
                 var matrix = exhaustive.Search(
                     parsed, input, known, parsed.GetValue(seeds) ?? SeedSet.One, parsed.GetValue(minutes),
-                    terminal, stop);
+                    terminal, stop).WithLimit(limit);
                 return Task.FromResult(output.ForMatrix(parsed, exhaustive.Jobs(parsed)).Write(matrix, terminal, stop));
             }
 
-            var count = Math.Clamp(UsualRuns * UsualResources / source.Cluster.Resources.Count, FewestRuns, UsualRuns);
-            var asked = parsed.GetValue(seeds) ?? new SeedSet([new SeedRange(1, (ulong)count)]);
-            var runner = new RehearsalRunner(terminal, asked, source.Cluster.Resources.Count, stop);
+            var resources = source.Cluster.Resources.Count;
+            var asked = parsed.GetValue(seeds) ?? UsualSeeds(resources);
+            var runner = new RehearsalRunner(terminal, asked, resources, stop) { MaxDowntime = limit };
             var rehearsal = Rehearsal.Of(input, known, runner, parsed.GetValue(minutes));
             var report = new RehearsalReport(rehearsal, accepted);
             output.Write(parsed, report, runner, stop);
@@ -75,6 +76,9 @@ internal static class RehearseCommand
         });
         return command;
     }
+
+    private static SeedSet UsualSeeds(int resources) =>
+        new([new SeedRange(1, (ulong)Math.Clamp(UsualRuns * UsualResources / resources, FewestRuns, UsualRuns))]);
 
     private static KnownTimes ReadTimes(string? agents, string? devices, ImportedCluster source, Terminal terminal) =>
         new(

@@ -16,6 +16,9 @@ internal sealed class ReportOptions(Terminal terminal)
         HelpName = "FILE",
     };
 
+    private readonly Option<TimeSpan?> _maxDowntime = SearchOptions.Time(
+        "--max-downtime", "Fail if a fault leaves the clients of a service unserved for longer, such as 30s");
+
     private readonly Option<string?> _folder = new("--results")
     {
         Description = "Leave the report here as a page, JUnit and CSV, with a scenario and a timeline for each fault",
@@ -29,7 +32,7 @@ internal sealed class ReportOptions(Terminal terminal)
 
     public void AddTo(Command command)
     {
-        foreach (var option in (Option[])[_accept, _folder, _timelines, _format]) command.Add(option);
+        foreach (var option in (Option[])[_accept, _maxDowntime, _folder, _timelines, _format]) command.Add(option);
         command.Validators.Add(result =>
         {
             if (result.GetResult(_timelines) is not null && result.GetResult(_folder) is null)
@@ -37,14 +40,16 @@ internal sealed class ReportOptions(Terminal terminal)
         });
     }
 
-    /// <summary>A matrix fails only by a broken invariant, so it has no failures to accept.</summary>
+    /// <summary>A matrix has cells, and no rows that a file could accept.</summary>
     public void RefuseForMatrix(CommandResult result, bool isShard)
     {
         if (result.GetResult(_accept) is not null || result.GetResult(_format)?.Tokens is [{ Value: "failures" }])
-            result.AddError("--exhaustive has no --accept and no '-o failures': only a broken invariant fails it");
+            result.AddError("--exhaustive has no --accept and no '-o failures'; a plain rehearsal has them");
         if (isShard && result.GetResult(_timelines) is not null)
             result.AddError("a shard writes no timelines; 'ocf sim merge --results DIR' does");
     }
+
+    public TimeSpan? MaxDowntime(ParseResult parsed) => parsed.GetValue(_maxDowntime);
 
     public MatrixOutput ForMatrix(ParseResult parsed, int jobs) =>
         new(parsed.GetValue(_format), parsed.GetValue(_folder), parsed.GetValue(_timelines) ?? UsualTimelines, jobs);

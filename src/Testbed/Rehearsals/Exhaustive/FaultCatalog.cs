@@ -59,6 +59,11 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
         {
             Lasting = [$"{RehearsedFault.HangIn(_cluster)}: {name}"], Applies = facts => facts.IsUp(node),
         };
+        foreach (var fault in OfParts(node, name)) yield return fault;
+    }
+
+    private IEnumerable<SearchedFault> OfParts(NodeId node, string name)
+    {
         // A single node has no link to unplug, and its clients would still reach it.
         string[] route = _nodes.Length == 1 ? [$"lose-route: {name}"] : [];
         yield return new($"network-{name}", $"{name} loses the network")
@@ -69,6 +74,16 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
                 .. route,
             ],
             Removes = ("network", node),
+        };
+        if (_nodes.Length > 1 && _cluster.Fencing.Any(DeviceKinds.NeedsNetwork))
+            yield return new($"cable-{name}", $"the cluster cable of {name} is pulled")
+            {
+                Lasting = [$"unplug: {name}", .. CutOff(name)], Removes = ("cable", node),
+            };
+        yield return new($"processor-{name}", $"the processor of {name} is slow")
+        {
+            Lasting = [$"slow: {{node: {name}, takes: {FaultSizes.SlowProcessor}}}"],
+            Applies = facts => facts.IsUp(node),
         };
         if (new RuleAttributes(_cluster).PlacedByConnectivity().Any())
             yield return new($"route-{name}", $"{name} loses the route to its clients")
@@ -137,6 +152,10 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
     private IEnumerable<SearchedFault> OfSharedParts() =>
     [
         new("blackout", "all nodes lose power for 10 s") { Passing = ["for: 10s, power-off: all"] },
+        new("slow-disks", "all disks are slow")
+        {
+            Lasting = [$"disk: {{node: all, how: slow, takes: {FaultSizes.SlowDisk}}}"],
+        },
         .. _cluster.Fencing.Where(each => each.IsPoisonPill).Select(pill =>
             new SearchedFault($"disk-of-{pill.Id}", $"the disk of {pill.Id} is lost")
             {
@@ -175,6 +194,22 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
             {
                 Passing = [.. service.Victims.Select(each => Fail(each, node, "how: die"))],
                 Applies = runs,
+            };
+            yield return new($"start-{name}", $"{title} dies and fails to start")
+            {
+                Lasting = [.. service.Victims.Select(each => Fail(each, node, "action: start"))],
+                Passing = [.. service.Victims.Select(each => Fail(each, node, "how: die"))],
+                Applies = runs,
+            };
+            yield return new($"agent-{name}", $"the agent of {title} hangs")
+            {
+                Lasting =
+                [
+                    .. from each in service.Victims
+                       from action in (string[])["monitor", "stop"]
+                       select Fail(each, node, $"action: {action}, how: hang"),
+                ],
+                Applies = runs, Latency = service.Victims.Max(each => service.MonitorOf(each) + each.MonitorTimeout),
             };
             if (_nodes.Length == 1) continue;
             yield return new($"stop-{name}", $"{title} cannot be stopped")

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Ocf.Scenarios;
 
 namespace Ocf.Cli;
 
@@ -17,7 +18,12 @@ internal enum OperatorNeed
     Command,
 }
 
-internal sealed record BrokenInvariant(string Invariant, bool IsSafety, string Explanation);
+/// <param name="IsSafety">It makes the run unsafe. A fence loop does that too.</param>
+internal sealed record BrokenInvariant(string Invariant, bool IsSafety, string Explanation)
+{
+    /// <summary>The setting that causes it, as a sentence; null if none is known to.</summary>
+    public string? Cause { get; init; }
+}
 
 /// <summary>What one sequence of faults came to.</summary>
 internal sealed record SequenceOutcome
@@ -112,6 +118,8 @@ internal sealed record ScenarioFrame(string Limit, string Cluster, string Initia
         steps:
         {InitialSteps}{string.Concat(steps.Select(step => $"  - {{{step}}}\n"))}
         expect:
+          invariants: [default, {ServicesTestbed.ServedDuringFaults.Word}]
+          {Hazards.Expectation}
           sometimes:
             - that: stable
 
@@ -139,7 +147,10 @@ internal sealed record FaultMatrix
 
     public required decimal WallSeconds { get; init; }
 
-    public bool Passed => Cells.All(each => each.FailedRuns == 0);
+    /// <summary>The longest downtime that the user accepts; null for any.</summary>
+    public decimal? MaxDowntimeSeconds { get; init; }
+
+    public bool Passed => Cells.All(each => each.FailedRuns == 0 && !ExceedsLimit(each));
 
     public bool Exhausted => Shard is null && Cells.All(each => each.Exhausted);
 
@@ -164,6 +175,13 @@ internal sealed record FaultMatrix
     public int ExitCode => !Passed ? Cli.ExitCode.ClaimFailed
         : Cells.Any(each => !each.Exhausted || each.Worst?.Undecided is not null) ? Cli.ExitCode.Undecided
         : Cli.ExitCode.Success;
+
+    public FaultMatrix WithLimit(TimeSpan? maxDowntime) =>
+        this with { MaxDowntimeSeconds = maxDowntime is { } limit ? JsonText.Seconds(limit) : null };
+
+    /// <summary>A service that is down until the repair exceeds every limit.</summary>
+    public bool ExceedsLimit(MatrixCell cell) => MaxDowntimeSeconds is { } limit
+        && (cell.Operator != OperatorNeed.None || cell.WorstDowntimeSeconds > limit);
 }
 
 [JsonSourceGenerationOptions(

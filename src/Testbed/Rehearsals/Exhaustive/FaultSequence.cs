@@ -20,7 +20,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
 
     private static readonly TimeSpan Glance = TimeSpan.FromSeconds(1);
 
-    private readonly DowntimeMeter _meter = new(space.Cluster.Services);
+    private readonly RunObserver _observer = new(space.Cluster.Services);
     private readonly Moments _moments = new(space.IsFull);
     private readonly List<(SearchedFault Fault, string When)> _struck = [];
     private readonly List<LoggedStep> _steps = [];
@@ -50,9 +50,12 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
 
     private World World => _world ?? throw new InvariantViolation("the run has not begun");
 
+    /// <summary>Each fault is tried once by itself for longer than any timer runs.</summary>
+    private bool IsLastingFaultAlone => _repairs == 0 && _next is null && _struck.Count == 1;
+
     /// <summary>Without those that an operator has stopped, or that need one of these.</summary>
     private IEnumerable<RehearsedService> Wanted => space.Cluster.Running.Where(service =>
-        !_struck.Exists(each => each.Fault.Disables is { } disabled && service.Needs.Contains(disabled)));
+        !_struck.Exists(each => each.Fault.Disables is { } disabled && service.DependsOn(disabled)));
 
     /// <returns>Null if a fault has found no target, so that a shorter sequence is the same.</returns>
     public SequenceOutcome? Play(ulong seed)
@@ -65,8 +68,8 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
             scenario with { Steps = [.. scenario.Steps, step] }, seed,
             new RunOptions { StopAtFailure = false, Listener = Observe });
         if (_next is not null && run.Verdict != Verdict.Failed) return null;
-        if (_repairs == 0) _lost.UnionWith(Wanted.Where(service => !_meter.IsUp(service)));
-        var downtimes = Wanted.Except(_lost).Select(service => (service, Time: Downtime(service, run))).ToList();
+        if (_repairs == 0) _lost.UnionWith(Wanted.Where(service => !_observer.IsUp(service)));
+        var downtimes = Wanted.Except(_lost).Select(service => (service, Time: Downtime(service))).ToList();
         var (worst, downtime) = downtimes.DefaultIfEmpty().MaxBy(each => each.Time);
         return new SequenceOutcome
         {
@@ -84,13 +87,17 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
             LongestDown = downtime > TimeSpan.Zero ? worst.Id : null,
         };
 
-        static BrokenInvariant Broken(Failure failure) =>
-            new(failure.Id, failure.Kind == FailureKind.Safety, failure.Explanation);
+        BrokenInvariant Broken(Failure failure) =>
+            run.Promises.FirstOrDefault(each => each.Promise == failure.Promise) is { } result
+                ? new(failure.Id, Hazards.IsUnsafe(result.Promise), failure.Explanation)
+                {
+                    Cause = Hazards.FindCause(result, space.Cluster.Given),
+                }
+                : new(failure.Id, failure.Kind == FailureKind.Safety, failure.Explanation);
     }
 
-    private TimeSpan Downtime(RehearsedService service, RunResult run) => _steps is [var first, ..]
-        ? new(space.Cluster.Backdate(_meter.OutagesSince(service, first.At), run.Fencing)
-            .Sum(each => each.Until - each.From))
+    private TimeSpan Downtime(RehearsedService service) => _steps is [var first, ..]
+        ? new(_observer.OutagesSince(service, first.At).Sum(each => each.Until - each.From))
         : TimeSpan.Zero;
 
     private void Begin(StepRun run, Action done)
@@ -102,7 +109,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
     private void Observe(World world, Aspect changed)
     {
         _world = world;
-        _meter.Observe(world, changed);
+        _observer.Observe(world, changed);
         if (_run is null) return;
         if ((changed & (Aspect.Machines | Aspect.Resources | Aspect.Views)) != 0) _lastChange = Stage.Now;
         if ((changed & Aspect.Machines) != 0 && !_keptOff.Those(Stage.Facts.HasPower).IsEmpty)
@@ -162,7 +169,9 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
 
     private void AwaitCalm() => Stage.After(Glance, () =>
     {
-        if (_isStriking || !IsCalm() || OnCalm()) AwaitCalm();
+        // A fence loop never ends, and nothing that follows it says more about the configuration.
+        if (Stage is SimStage stage && stage.HasBroken(ServicesTestbed.NoFenceLoop)) Stage.Stop();
+        else if (_isStriking || !IsCalm() || OnCalm()) AwaitCalm();
         else _done();
     });
 
@@ -172,17 +181,23 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
     private bool IsCalm()
     {
         var (now, waits) = (Stage.Now, space.Waits);
+        if (_repairs == 0 && Lacks(ServicesTestbed.ServedDuringFaults)) return false;
         if (now - _lastNews >= waits.Busy) return true;
         if (World.Nodes.Any(node => node.IsBooting || (node.IsHealthy && node.Agents.IsMoving))) return false;
-        var isPending = !(_repairs > 0 ? Undone() : Wanted).All(_meter.IsUp)
+        var isPending = !(_repairs > 0 ? Undone() : Wanted).All(_observer.IsUp)
             || space.Cluster.Cluster.Resources.Any(each => !World.Truth.Resource(each.Index).Unnoticed.IsEmpty);
         // Only the longest wait shows that a command is needed: a call of a device that hung may outlast the repair.
         if (isPending && _repairs > 0 && _steps.TrueForAll(each => each.Undo is null)
             && Stage.Cluster.AllNodes.Those(Stage.Facts.IsUp) == Stage.Cluster.AllNodes) return false;
-        var wait = !_meter.Unconfirmed.IsEmpty ? waits.Unfenced : isPending ? waits.Down : waits.Up;
+        var wait = IsLastingFaultAlone ? waits.AllTimers
+            : !_observer.Unconfirmed.IsEmpty ? waits.Unfenced
+            : isPending || _observer.MayFenceLater ? waits.Down
+            : waits.Up;
         if (_repairs == 0) wait += _struck.Select(each => each.Fault.Latency).DefaultIfEmpty().Max();
         return now >= waits.Start && (now - _lastChange >= wait || now - _lastNews >= wait + waits.Down);
     }
+
+    private bool Lacks(Promise invariant) => Stage is SimStage stage && stage.Lacks(invariant);
 
     private IEnumerable<RehearsedService> Undone() =>
         _steps.Exists(each => each.Undo is not null) ? Wanted : space.Cluster.Running;
@@ -200,11 +215,11 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
         }
 
         // A repair would hide that the cluster could go on without it. So the faults stay, and L1 judges.
-        if (_repairs == 0 && !Wanted.All(_meter.IsUp) && Stage is SimStage stage && stage.LacksService()) return false;
-        if (_repairs == 0) _lost.UnionWith(Wanted.Where(service => !_meter.IsUp(service)));
+        if (_repairs == 0 && !Wanted.All(_observer.IsUp) && Lacks(ResourcesTestbed.Converges)) return false;
+        if (_repairs == 0) _lost.UnionWith(Wanted.Where(service => !_observer.IsUp(service)));
         if (TryRepair()) return true;
-        _needsCommand = !space.Cluster.Running.All(_meter.IsUp);
-        if (_needsCommand) _lost.UnionWith(Wanted.Where(service => !_meter.IsUp(service)));
+        _needsCommand = !space.Cluster.Running.All(_observer.IsUp);
+        if (_needsCommand) _lost.UnionWith(Wanted.Where(service => !_observer.IsUp(service)));
         return false;
     }
 

@@ -52,6 +52,7 @@ internal sealed record MatrixOutput(string? Format, string? Folder, int Timeline
     public static string? FindDifference(FaultMatrix first, FaultMatrix other) =>
         other.Seeds != first.Seeds ? $"seeds {other.Seeds}, and the others {first.Seeds}"
         : other.Depth != first.Depth ? $"--faults {other.Depth}, and the others {first.Depth}"
+        : other.MaxDowntimeSeconds != first.MaxDowntimeSeconds ? "another --max-downtime than in the other shards"
         : other.Scenario != first.Scenario ? "another cluster than in the other shards, or other times"
         : !other.AssumedEqual.SequenceEqual(first.AssumedEqual) || !other.Faults.SequenceEqual(first.Faults)
             ? "other faults or reductions than in the other shards"

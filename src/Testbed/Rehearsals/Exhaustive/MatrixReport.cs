@@ -43,15 +43,24 @@ internal sealed class MatrixReport(FaultMatrix matrix)
     public IEnumerable<(MatrixCell Cell, string Text)> Failures =>
         from each in Ranked
         from broken in each.Worst.Broken
-        group (each.Cell, each.Worst, broken) by (broken.IsSafety, broken.Invariant) into same
+        group (each.Cell, each.Worst, broken) by (broken.IsSafety, broken.Invariant, broken.Cause) into same
         orderby same.Key.IsSafety descending
         let first = same.MinBy(each => each.Worst.Faults.Count)
         select (first.Cell, $"{same.Key.Invariant} fails in {Words.Count(same.Count(), "cell")}. "
-            + $"{Story(first.Worst)}: {first.broken.Explanation}.");
+            + $"{Story(first.Worst)}: {first.broken.Explanation}. {same.Key.Cause}".TrimEnd());
+
+    /// <summary>The cells that exceed <c>--max-downtime</c>, those with one fault first.</summary>
+    public IEnumerable<(MatrixCell Cell, string Text)> OverLimit =>
+        from each in Ranked
+        where matrix.ExceedsLimit(each.Cell)
+        orderby each.Cell.Second is not null
+        select (each.Cell, $"{Story(each.Worst)}: {ResultOf(each.Worst)}.");
 
     public string Verdict =>
         matrix.Cells.Any(each => each.Safe == false) ? "Some of these faults can destroy data in this cluster."
-        : !matrix.Passed ? "No sequence that was tried is unsafe, but in some the cluster does not react as it should."
+        : matrix.Cells.Any(each => each.FailedRuns > 0)
+            ? "No sequence that was tried is unsafe, but in some the cluster does not react as it should."
+        : !matrix.Passed ? $"The downtime exceeds the limit in {Words.Count(OverLimit.Count(), "cell")}."
         : matrix.ExitCode != ExitCode.Success
             ? "No sequence that was tried breaks an invariant, but not all have a verdict."
         : matrix.Shard is not null ? "No sequence of this shard breaks an invariant."
@@ -74,7 +83,7 @@ internal sealed class MatrixReport(FaultMatrix matrix)
             var cells = matrix.Cells.ToLookup(each => SignOf(each).Style);
             var survived = cells["none"].Concat(cells["time"]).Concat(cells["long"]).ToList();
             var longest = survived.Select(each => each.WorstDowntimeSeconds).DefaultIfEmpty().Max();
-            if (!matrix.Passed)
+            if (matrix.Cells.Any(each => each.FailedRuns > 0))
                 yield return $"cells that fail: {Count("unsafe")} unsafe, {Count("broken")} in liveness";
             yield return $"{Words.Count(survived.Count, "cell")} without an operator, down for at most "
                 + $"{Time(longest)}; {Count("repair")} down until repaired; "
@@ -95,6 +104,8 @@ internal sealed class MatrixReport(FaultMatrix matrix)
             string Count(string style) => Words.Number(cells[style].Count());
         }
     }
+
+    private decimal Limit => matrix.MaxDowntimeSeconds ?? 0;
 
     public static string Time(decimal seconds) => Rehearsal.Time(TimeSpan.FromSeconds((double)seconds));
 
@@ -129,7 +140,8 @@ internal sealed class MatrixReport(FaultMatrix matrix)
 
     public static string ResultOf(SequenceOutcome run) => run switch
     {
-        { Broken: [var broken, ..] } => $"{broken.Invariant} fails: {broken.Explanation}",
+        { Broken: [var broken, ..] } =>
+            $"{broken.Invariant} fails: {broken.Explanation}. {broken.Cause}".TrimEnd(' ', '.'),
         { Undecided: { } why } => $"no verdict: {why}",
         { Operator: OperatorNeed.Command } => "after the repair the cluster needs an operator's command",
         { Operator: OperatorNeed.Repair } => $"down until repaired: {Rehearsal.List(run.DownUntilRepaired)}",
@@ -138,7 +150,8 @@ internal sealed class MatrixReport(FaultMatrix matrix)
     };
 
     public string ScenarioOf(MatrixCell cell, SequenceOutcome run) => matrix.Scenario.Write(
-        IdOf(cell), $"# {$"{Story(run)}: {ResultOf(run)}.".ReplaceLineEndings(" ")}\n", run.Seed, run.Steps);
+        IdOf(cell), $"# {$"{Story(run)}: {ResultOf(run)}.".ReplaceLineEndings(" ")}\n", run.Seed, run.Steps)
+        + DowntimeLimit.Write(matrix.ExceedsLimit(cell) ? TimeSpan.FromSeconds((double)Limit) : null);
 
     public void WriteJson(Stream stream)
     {

@@ -14,7 +14,8 @@ internal static class MatrixTables
     public static void WriteJUnit(MatrixReport report, Stream stream)
     {
         var suites = CellsWithRuns(report).GroupBy(cell => cell.First).Select(row => new JUnitSuite(
-            $"{report.Matrix.Cluster}.{row.Key}", "", TimeSpan.Zero, [.. row.Select(Case)]));
+            $"{report.Matrix.Cluster}.{row.Key}", "", TimeSpan.Zero,
+            [.. row.Select(cell => Case(cell, report))]));
         JUnitDocument.Write(suites, TimeSpan.FromSeconds((double)report.Matrix.WallSeconds), stream);
     }
 
@@ -24,13 +25,13 @@ internal static class MatrixTables
     private static IEnumerable<MatrixCell> CellsWithRuns(MatrixReport report) =>
         report.Matrix.Cells.Where(cell => cell.Runs > 0 || !cell.Exhausted);
 
-    private static JUnitCase Case(MatrixCell cell)
+    private static JUnitCase Case(MatrixCell cell, MatrixReport report)
     {
         var name = cell.Second is null ? "alone" : $"then {cell.Second}";
-        var outcome = OutcomeOf(cell);
+        var outcome = OutcomeOf(cell, report);
         var result = outcome switch
         {
-            "unsafe" or "broken" => JUnitResult.Failure,
+            "unsafe" or "broken" or FailureLine.TooSlow => JUnitResult.Failure,
             "undecided" => JUnitResult.Error,
             _ => JUnitResult.Passed,
         };
@@ -41,12 +42,13 @@ internal static class MatrixTables
 
     private static string[] Row(MatrixCell cell, MatrixReport report) =>
     [
-        cell.First, cell.Second ?? "", OutcomeOf(cell), Cell(cell.Runs), Cell(cell.FailedRuns), Cell(cell.ExcusedRuns),
-        Cell(cell.WorstDowntimeSeconds, "F3"), cell.Worst is null ? "" : report.IdOf(cell),
+        cell.First, cell.Second ?? "", OutcomeOf(cell, report), Cell(cell.Runs), Cell(cell.FailedRuns),
+        Cell(cell.ExcusedRuns), Cell(cell.WorstDowntimeSeconds, "F3"), cell.Worst is null ? "" : report.IdOf(cell),
     ];
 
-    private static string OutcomeOf(MatrixCell cell) => MatrixReport.SignOf(cell).Style switch
+    private static string OutcomeOf(MatrixCell cell, MatrixReport report) => MatrixReport.SignOf(cell).Style switch
     {
+        not ("unsafe" or "broken") when report.Matrix.ExceedsLimit(cell) => FailureLine.TooSlow,
         "open" => "undecided",
         "command" => "needs-command",
         "repair" => "needs-repair",

@@ -3,6 +3,8 @@ namespace Ocf.Cli;
 /// <summary>An exhaustive rehearsal in a terminal: one sign for each cell.</summary>
 internal sealed class MatrixText(MatrixReport report, Terminal terminal)
 {
+    private const int MostListed = 10;
+
     private readonly FaultMatrix _matrix = report.Matrix;
     private readonly TextWriter _output = terminal.Output;
     private readonly int _digits = $"{report.Matrix.Faults.Count}".Length;
@@ -16,10 +18,10 @@ internal sealed class MatrixText(MatrixReport report, Terminal terminal)
         if (report.Weakness is { } weakness) verdict += $"\n{weakness}";
         _output.WriteLine($"{verdict}\n{_matrix.Cluster}: {report.Size}\n{Rehearsal.Caveat}");
         if (_matrix.Shard is null) WriteTable();
-        WriteList("Broken invariants", report.Failures.Select(each =>
-            folder is null || _matrix.Shard is not null
-                ? each.Text
-                : $"{each.Text}\n  {MatrixFolder.Repeat(folder, report.IdOf(each.Cell))}"));
+        WriteList("Broken invariants", report.Failures.Select(each => WithReplay(each.Cell, each.Text, folder)));
+        WriteList(
+            "The worst cells over the limit",
+            report.OverLimit.Take(MostListed).Select(each => WithReplay(each.Cell, each.Text, folder)));
         WriteList("Assumed equal", _matrix.AssumedEqual);
         WriteList("Assumptions", _matrix.Assumptions);
         _output.WriteLine($"\n{string.Join('\n', report.Totals)}");
@@ -32,6 +34,11 @@ internal sealed class MatrixText(MatrixReport report, Terminal terminal)
             _ => $"The shard is in {CampaignFile.PathOf(folder, MatrixOutput.ShardOf(_matrix))}",
         });
     }
+
+    private string WithReplay(MatrixCell cell, string text, string? folder) =>
+        folder is null || _matrix.Shard is not null
+            ? text
+            : $"{text}\n  {MatrixFolder.Repeat(folder, report.IdOf(cell))}";
 
     private void WriteTable()
     {

@@ -7,11 +7,14 @@ namespace Ocf.Cli;
 /// No fault comes earlier: by then tickets are granted, and each fence device has been checked.
 /// </param>
 /// <param name="Up">While all services run.</param>
-/// <param name="Down">While one is down, or its death has not been noticed.</param>
+/// <param name="Down">While one is down, its death has not been noticed, or two partitions have quorum.</param>
 /// <param name="Unfenced">While a lost node is not fenced.</param>
 /// <param name="Busy">While an agent is at work.</param>
 internal sealed record CalmWaits(TimeSpan Start, TimeSpan Up, TimeSpan Down, TimeSpan Unfenced, TimeSpan Busy)
 {
+    /// <summary>After a single fault. It outlasts the timeouts of fencing, witnesses and agents together.</summary>
+    public TimeSpan AllTimers => Busy;
+
     /// <summary>Longer monitor intervals and failure timeouts are not waited for.</summary>
     private static readonly TimeSpan Longest = TimeSpan.FromHours(1);
 
@@ -53,7 +56,7 @@ internal sealed class SearchSpace
         Faults = new FaultCatalog(cluster).All();
         Waits = CalmWaits.Of(cluster, isFull);
         Frame = new ScenarioFrame(
-            TimeText.Write(TimeSpan.FromMinutes(Math.Ceiling((depth + 4) * Waits.Busy.TotalMinutes))),
+            TimeText.Write(TimeSpan.FromMinutes(Math.Ceiling((depth + 6) * Waits.Busy.TotalMinutes))),
             cluster.Models.Text.TrimEnd(), RehearsedFault.InitialSteps(cluster.Given));
         var (lasting, passing) = (Faults.SelectMany(each => each.Lasting), Faults.SelectMany(each => each.Passing));
         var steps = lasting.Select(each => $"for: 1s, {each}").Concat(passing)

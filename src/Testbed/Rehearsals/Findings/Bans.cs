@@ -47,7 +47,7 @@ internal sealed class Bans(ClusterConfiguration cluster)
     public ClusterConfiguration Raise(RehearsedService service, NodeSet nodes, int least)
     {
         var indices = nodes.Select(node => (int)node.Index);
-        return SimulatedCluster.Map(cluster, group => RehearsedService.IdOf(group) != service.Id ? group : group with
+        return SimulatedCluster.Map(cluster, group => ClientService.IdOf(group) != service.Id ? group : group with
         {
             Scores = [.. group.Scores.Select((score, i) => indices.Contains(i) ? Math.Max(least, score) : score)],
         });

@@ -8,6 +8,13 @@ internal abstract record Fix
 {
     public sealed record EnableFencing : Fix;
 
+    public sealed record StartupFencing : Fix;
+
+    public sealed record SynchronousReplication(string Resource) : Fix;
+
+    /// <summary>A power switch in the place of the devices that cut only the storage.</summary>
+    public sealed record FenceByPower : Fix;
+
     public sealed record AddPowerSwitch : Fix;
 
     public sealed record AddWatchdogs(TimeSpan Timeout) : Fix;

@@ -14,9 +14,9 @@ internal sealed class Offenders
 
     public RunOptions Watch(RunOptions options) => options with { Observer = options.Observer + Observe };
 
-    public bool Blames(RehearsedService service, Promise broken) => broken.Id == "S14"
-        ? service.Members.Any(member => member.IsDatabase)
-        : service.Members.Any(member => _offences.Contains((broken.Id, member.Index)));
+    public bool Blames(RehearsedService service, Promise broken) => broken == ServicesTestbed.NoLostWrite
+        ? service.Members.Any(member => member.HasLocalData)
+        : service.Members.Concat(service.Addresses).Any(member => _offences.Contains((broken.Id, member.Index)));
 
     private static (Exclusive, FenceFirst) CheckersOf(WorldFacts facts) => (new(facts), new(facts));
 
@@ -25,8 +25,16 @@ internal sealed class Offenders
         var (exclusive, fenceFirst) = _checkers ??= CheckersOf(new WorldFacts(world, _ => false));
         foreach (var resource in world.Truth.Touched)
         {
-            if (exclusive.Check(resource) is not null) _offences.Add(("S1", resource));
-            if (fenceFirst.Check(resource) is not null) _offences.Add(("S2", resource));
+            Check(ResourcesTestbed.Exclusive, exclusive.Check, resource);
+            Check(FencingTestbed.FenceFirst, fenceFirst.Check, resource);
+        }
+
+        // The log must know the invariant, or it would grant the exemptions that a rehearsal refuses.
+        void Check(Promise invariant, Func<int, string?> findOffence, int resource)
+        {
+            world.Exemptions.Judging = invariant.Id;
+            if (findOffence(resource) is not null) _offences.Add((invariant.Id, resource));
+            world.Exemptions.Judging = null;
         }
     }
 }

@@ -71,8 +71,6 @@ internal sealed class RehearsalModels
     /// <summary>The parts <c>cluster</c> and <c>agents</c> of a scenario.</summary>
     public string Text { get; }
 
-    public static string TypeOf(Resource resource) => resource.Agent.Split('@')[0].Split(':')[^1];
-
     /// <param name="agents">As <see cref="Text"/> names them.</param>
     public IEnumerable<TimeSource> SourcesOf(IEnumerable<string> agents) =>
         agents.Select(agent => _sources.GetValueOrDefault(agent)).OfType<TimeSource>().Distinct();
@@ -115,7 +113,7 @@ internal sealed class RehearsalModels
     private void Time(FencingDevice device)
     {
         var seconds = !_guesses ? 2 : device.IsCloud() ? 90 : device.IsManager() || device.IsBoard() ? 10 : 2;
-        var left = device.Timeout - SimulatedCluster.AgentDelay(device);
+        var left = device.Timeout - PowerSupplies.AgentDelay(device);
         var (model, basis) = Find(_known.Devices.All, device.Agent) is { } own ? (own, TimeBasis.Measured)
             : Find(DeviceModels.Measured.All, device.Agent) is { } lab ? (lab, TimeBasis.Lab)
             : (new DeviceModel(UpTo(seconds, left > TimeSpan.Zero ? left : device.Timeout)), TimeBasis.Guessed);
@@ -124,7 +122,7 @@ internal sealed class RehearsalModels
     }
 
     private AgentModel Guess(Resource resource) =>
-        _guesses && Array.Find(Guesses, each => each.Types.Contains(TypeOf(resource))) is { Start: > 0 } guess
+        _guesses && Array.Find(Guesses, each => each.Types.Contains(resource.AgentType)) is { Start: > 0 } guess
             ? AgentModel.Usual with
             {
                 Start = UpTo(guess.Start, resource.StartTimeout),

@@ -44,6 +44,13 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
 
     private Func<RehearsedService, bool> Concerns { get; init; } = _ => true;
 
+    /// <summary>Only a cluster with a <see cref="FencingGap"/> has it.</summary>
+    private bool ShowsGap { get; init; }
+
+    /// <summary>The same fault in a changed cluster; none if it cannot happen there.</summary>
+    public IEnumerable<RehearsedFault> RepeatIn(ClusterConfiguration changed) =>
+        ShowsGap ? [this] : For(changed).Where(each => each.Name == Name);
+
     /// <summary>What can happen in this cluster.</summary>
     public static IEnumerable<RehearsedFault> For(ClusterConfiguration cluster)
     {
@@ -120,7 +127,25 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
             .. cluster.Fencing.Where(device => device.IsPoisonPill).Select(pill =>
                 new RehearsedFault($"disk-of-{pill.Id}", $"the disk of {pill.Id} is lost", Break([pill], "error")[0])),
             .. cluster.Fencing.Where(DeviceKinds.IsSupply).Take(MostDevices).Select(each => FailureOf(each, cluster)),
+            .. FencingGap.In(cluster).Select(gap => gap.Level).Distinct().SelectMany(level => Fallback(level, cluster)),
         ];
+    }
+
+    /// <summary>A level that leaves a resource running shows only when the levels before it have failed.</summary>
+    private static IEnumerable<RehearsedFault> Fallback(FencingLevel level, ClusterConfiguration cluster)
+    {
+        var earlier = cluster.AllNodes.Select(cluster.LevelsOf)
+            .SelectMany(levels => levels.Any(each => each.Id == level.Id)
+                ? levels.TakeWhile(each => each.Id != level.Id)
+                : [])
+            .SelectMany(each => each.Switches).DistinctBy(device => device.Id).ToList();
+        if (earlier.Count == 0) yield break;
+        var device = level.Switches[0];
+        yield return new(
+            $"process-with-{device.Id}", $"its cluster process dies, and only {level.Id} can fence", $"kill: {Home}")
+        {
+            Before = Break(earlier, "error"), Nodes = device.Targets, ShowsGap = true,
+        };
     }
 
     /// <summary>A device that reboots must not revive the dead machine, so the cut recurs before a boot ends.</summary>

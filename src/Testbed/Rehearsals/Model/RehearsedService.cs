@@ -1,54 +1,54 @@
 using Ocf.Configuration;
 using Ocf.Resources;
 using Ocf.Resources.Scheduling;
+using Ocf.Scenarios;
 
 namespace Ocf.Cli;
 
-/// <summary>What has one table in a report: a resource, a group, a clone, or all replicas of a bundle.</summary>
+/// <summary>A service as a rehearsal strikes it. It has one table in the report.</summary>
 /// <param name="index">Its place among the services.</param>
-internal sealed class RehearsedService(int index, IReadOnlyList<ResourceGroup> groups)
+internal sealed class RehearsedService(int index, ClientService service)
 {
     public int Index => index;
 
-    public IReadOnlyList<ResourceGroup> Groups => groups;
+    public IReadOnlyList<ResourceGroup> Groups { get; } = [.. service.Replicas.Select(each => each.Own.Group)];
 
-    public string Id => IdOf(groups[0]);
+    public string Id => service.Id;
 
-    public IEnumerable<Resource> Members => groups.SelectMany(group => group.Members.Take(group.StartedMembers));
+    public IEnumerable<Resource> Members => Groups.SelectMany(group => group.Members.Take(group.StartedMembers));
+
+    /// <summary>The addresses that are placed with it, and are no members of it.</summary>
+    public IEnumerable<Resource> Addresses => service.Addresses.SelectMany(address => address.Members);
 
     /// <summary>The last enabled member of each replica.</summary>
-    public IEnumerable<Resource> Lasts => groups.Select(group => group.Members[group.StartedMembers - 1]);
+    public IEnumerable<Resource> Lasts => Groups.Select(group => group.Members[group.StartedMembers - 1]);
 
     /// <summary>The member of each replica that dies: one without a monitor, or else the last.</summary>
-    public IEnumerable<Resource> Victims => groups.Select(group => group.Members[VictimIndex]);
+    public IEnumerable<Resource> Victims => Groups.Select(group => group.Members[VictimIndex]);
 
-    public int VictimIndex { get; set; } = Enumerable.Range(0, groups[0].StartedMembers).LastOrDefault(
-        i => !groups[0].Members[i].IsWatched && !IsHelper(groups[0].Members[i]), groups[0].StartedMembers - 1);
+    public int VictimIndex { get; set; } = VictimIn(service.Replicas[0].Own.Group);
 
-    public bool NeedsPrimary { get; } = groups[0] is { IsPromotable: true, StaysUnpromoted: false };
+    public bool NeedsPrimary => service.NeedsPrimary;
 
-    public bool IsReplicated => groups.Count > 1 || groups[0].CloneOptions is { Max: > 1 };
+    public bool IsReplicated => Groups.Count > 1 || First.CloneOptions is { Max: > 1 };
 
     /// <summary>The service itself, and all that it is placed with or ordered after.</summary>
     public IReadOnlyList<RehearsedService> Needs { get; private set; } = [];
 
-    /// <summary>The kernel's lock manager grants nothing between the loss of a node and its fencing.</summary>
-    public bool UsesDlm { get; set; }
+    /// <inheritdoc cref="ClientService.UsesDlm"/>
+    public bool UsesDlm => service.UsesDlm;
 
     /// <summary>As a condition of a scenario.</summary>
-    public string IsUp => NeedsPrimary ? $"promoted({Id}) >= 1"
-        : !IsReplicated && groups[0].Members.All(each => each.Started && !IsHelper(each)) ? $"running({Id})"
-        : $"({string.Join(" or ", Lasts.Select(last => $"active({last.Id}) >= 1"))})";
+    public string IsUp => $"served({Lasts.First().Id})";
 
-    public static string IdOf(ResourceGroup group) => group.Instance?.Owner.Id ?? group.Id;
+    private ResourceGroup First => Groups[0];
 
     /// <summary>Its vendor forbids a monitor, because a recovery would restart the SAP instance behind it.</summary>
-    public static bool IsHelper(Resource resource) => RehearsalModels.TypeOf(resource) == "SAPStartSrv";
+    public static bool IsHelper(Resource resource) => resource.AgentType == "SAPStartSrv";
 
     public static IReadOnlyList<RehearsedService> In(ClusterConfiguration cluster)
     {
-        var services = cluster.Groups.Where(group => group is { Started: true, StartedMembers: > 0 }).GroupBy(IdOf)
-            .Select((same, i) => new RehearsedService(i, [.. same])).ToList();
+        var services = ServiceCatalog.Of(cluster).All.Select((each, i) => new RehearsedService(i, each)).ToList();
         var byId = services.ToDictionary(service => service.Id);
         var needs = cluster.Colocations.Where(each => each.Score > 0).Select(each => (each.Dependent, each.Primary))
             .Concat(from order in cluster.Orders
@@ -65,12 +65,19 @@ internal sealed class RehearsedService(int index, IReadOnlyList<ResourceGroup> g
 
         return services;
 
-        RehearsedService? Find(string id) =>
-            byId.GetValueOrDefault(cluster.FindGroupWith(id) is >= 0 and var group ? IdOf(cluster.Groups[group]) : id);
+        RehearsedService? Find(string id) => byId.GetValueOrDefault(
+            cluster.FindGroupWith(id) is >= 0 and var group ? ClientService.IdOf(cluster.Groups[group]) : id);
     }
 
+    /// <summary>Whether its clients lose it when that service stops. That may be its address.</summary>
+    public bool DependsOn(RehearsedService other) =>
+        Needs.Contains(other) || Addresses.Any(address => other.Has(address.Id));
+
+    /// <summary>Whether the id is that of one of its parts or addresses.</summary>
+    public bool Uses(string id) => Has(id) || Addresses.Any(address => address.Id == id);
+
     /// <summary>Whether the id is its own, or that of a part.</summary>
-    public bool Has(string id) => id == Id || groups.Any(group => group.Has(id));
+    public bool Has(string id) => id == Id || Groups.Any(group => group.Has(id));
 
     /// <summary>The shortest interval that watches the resource in its serving role; zero for none.</summary>
     public TimeSpan MonitorOf(Resource member) => member.Watch.Monitors
@@ -78,4 +85,7 @@ internal sealed class RehearsedService(int index, IReadOnlyList<ResourceGroup> g
             || each.Role == (NeedsPrimary ? MonitorRole.Promoted : MonitorRole.Unpromoted))
         .Select(each => each.Interval).Append(member.Monitor).Where(each => each > TimeSpan.Zero)
         .DefaultIfEmpty().Min();
+
+    private static int VictimIn(ResourceGroup group) => Enumerable.Range(0, group.StartedMembers)
+        .LastOrDefault(i => !group.Members[i].IsWatched && !IsHelper(group.Members[i]), group.StartedMembers - 1);
 }

@@ -54,7 +54,7 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
         if (!resource.IsPromotable || resource.IsDatabase || !_read.Contains(name)) yield break;
         var asked = Admitting(name).Select(each => Number(each, 0)).Where(each => each > 1).Distinct()
             .OrderDescending().ToList();
-        var (promoted, replica) = (RehearsalModels.TypeOf(resource), asked) switch
+        var (promoted, replica) = (resource.AgentType, asked) switch
         {
             ("SAPHana" or "SAPHanaController", _) => (150L, 100L),
             ("pgsql", _) => (1000, 100),
@@ -88,7 +88,7 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
         var hosts = (Parameter("host_list") ?? "router").Split(' ', StringSplitOptions.RemoveEmptyEntries).Length;
         var dampen = TimeSpan.FromSeconds(Math.Clamp(Number(Parameter("dampen")?.TrimEnd('s'), 5), 0, 3600));
         var hana = $"hana_{Parameter("SID")?.ToLowerInvariant()}";
-        return RehearsalModels.TypeOf(resource) switch
+        return resource.AgentType switch
         {
             "ping" or "pingd" or "healthLNET" =>
                 [new(Parameter("name") ?? "pingd", $"{hosts * multiplier}") { Unreachable = "0", Dampen = dampen }],

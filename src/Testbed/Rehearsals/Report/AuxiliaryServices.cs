@@ -28,5 +28,5 @@ internal static class AuxiliaryServices
     }
 
     private static bool ConsistsOf(RehearsedService service, string[] types) =>
-        service.Members.All(member => types.Contains(RehearsalModels.TypeOf(member)));
+        service.Members.All(member => types.Contains(member.AgentType));
 }

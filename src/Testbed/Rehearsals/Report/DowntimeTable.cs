@@ -40,7 +40,7 @@ internal sealed class DowntimeTable(RehearsalReport report, IReadOnlyList<Rehear
     {
         if (report.Rows[service].FirstOrDefault(each => each.Fault.Name == fault.Name) is not { } row)
             return "<td class=\"quiet\">does not apply";
-        var (style, text) = !row.IsGood ? (report.Fails(row) ? "bad" : "accepted", report.ResultOf(row))
+        var (style, text) = row.HasTrouble ? (report.Fails(row) ? "bad" : "accepted", report.ResultOf(row))
             : row.Worst == TimeSpan.Zero ? ("quiet", "none")
             : (row.Worst < Long ? "time" : "time long", (row.Basis == TimeBasis.Guessed ? "≈ " : "") + row.Result);
         var owner = report.Fails(row) && _whose.GetValueOrDefault(row) is { } whose

@@ -22,7 +22,7 @@ internal sealed class RehearsalFolder(string folder, RehearsalReport report, Reh
         ranked = [.. ranked.DistinctBy(each => (each.Worst.Cell, each.Worst.Seed)).Take(timelines).Union(ranked)];
         var scenarios = Math.Max(timelines, MostWritten / _rehearsal.Source.Cluster.Resources.Count);
         foreach (var (row, worst) in ranked.Take(scenarios))
-            SaveScenario(row.Name, worst.Cell.Write(row.Service, _rehearsal.Seeds));
+            SaveScenario(row.Name, worst.Cell.Write(row.Service, _rehearsal.Seeds, row.ExceededLimit));
         SaveScenario(RehearsalSwarm.Name, swarm.Text);
         // A run of the swarm is several times as long as another, and shrinking must not outlast the rehearsal.
         var runs = Math.Max(LeastShrinkRuns, _rehearsal.Runs / 8 / Math.Max(1, swarm.Failures.Count));

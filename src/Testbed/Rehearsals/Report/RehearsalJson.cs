@@ -33,7 +33,7 @@ internal static class RehearsalJson
             json.WriteString("service", row.Service.Id);
             json.WriteString("fault", row.Fault.Name);
             Figures(json, row);
-            if (!row.IsGood) json.WriteBoolean("accepted", report.IsAccepted(row));
+            if (row.HasTrouble) json.WriteBoolean("accepted", report.IsAccepted(row));
             if (row.Shown?.Broken is { } broken) json.WriteString("broken", broken.Promise.Id);
             json.WriteNumber("worstSeed", row.Shown?.Seed ?? rehearsal.Seeds.All().First());
             if (advice.TryGetValue(row, out var given)) Write(json, given);

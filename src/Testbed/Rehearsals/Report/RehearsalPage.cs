@@ -102,7 +102,7 @@ internal sealed class RehearsalPage(
     private void Write(RehearsalRow row)
     {
         var style = report.Fails(row) ? "bad" : "quiet";
-        var figures = !row.IsGood ? $"<strong class=\"{style}\">{report.ResultOf(row)}</strong>" : $"""
+        var figures = row.HasTrouble ? $"<strong class=\"{style}\">{report.ResultOf(row)}</strong>" : $"""
             <span>{Rehearsal.Time(row.Median)}</span><span>{Rehearsal.Time(row.Worst)}</span>
             <span class="bar"><i style="width:{BandChart.Percent(row.Worst / _longest)}"></i>
             <i style="width:{BandChart.Percent(row.Median / _longest)}"></i></span>
@@ -113,7 +113,7 @@ internal sealed class RehearsalPage(
         // A browser opens the details around the target of a link, but not the target itself.
         page.WriteLine($"""
             <details class="row"><summary><span>{Text(row.Title)}</span>{figures}</summary><div id="{Text(row.Name)}">
-            {charts.GetValueOrDefault(row)}<p class="note">{(row.IsGood ? "" : Text(row.Why))} {run}
+            {charts.GetValueOrDefault(row)}<p class="note">{(!row.HasTrouble ? "" : Text(row.Why))} {run}
             {Links(row.Name)} {Accepting(FailureLine.Of(row))}</p></div></details>
             """);
     }

@@ -55,6 +55,7 @@ internal sealed class RehearsalReport
         : Passes ? $"Every service comes back, apart from {Words.Count(Failures.Count, "accepted failure")}."
         : Accepted.All.Count > 0 ? $"Not accepted: {Rehearsal.List(Unaccepted.Select(each => $"'{each}'"))}."
         : Failures.Any(each => each.Outcome == FailureLine.Unsafe) ? "Some faults can destroy data in this cluster."
+        : Failures.All(each => each.Outcome == FailureLine.TooSlow) ? "Some faults cost more downtime than the limit."
         : Rehearsal.Rows.All(row => row.IsGood) ? "This cluster recovers from each fault, but not from several at once."
         : "This cluster does not recover from every fault.";
 
@@ -74,7 +75,7 @@ internal sealed class RehearsalReport
 
     public bool Fails(RehearsalRow row) => !FailureLine.Of(row).All(Accepted.Covers);
 
-    public bool IsAccepted(RehearsalRow row) => !row.IsGood && !Fails(row);
+    public bool IsAccepted(RehearsalRow row) => row.HasTrouble && !Fails(row);
 
     public bool IsAccepted(SwarmFailure failure) => failure.Lines.All(Accepted.Covers);
 

@@ -26,7 +26,7 @@ internal static class RehearsalTables
 
     private static JUnitCase Case(RehearsalRow row, RehearsalReport report)
     {
-        if (row.IsGood) return new JUnitCase(row.Fault.Name, JUnitResult.Passed);
+        if (!row.HasTrouble) return new JUnitCase(row.Fault.Name, JUnitResult.Passed);
         return new JUnitCase(
             row.Fault.Name, report.Fails(row) ? JUnitResult.Failure : JUnitResult.Skipped, OutcomeOf(row),
             $"{row.Title}: {report.ResultOf(row)}", row.Why);

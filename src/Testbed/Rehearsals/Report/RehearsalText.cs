@@ -55,7 +55,7 @@ internal sealed class RehearsalText(RehearsalReport report, Terminal terminal)
     }
 
     private string Figures(RehearsalRow row) => report.Fails(row) ? terminal.Bad(row.Trouble)
-        : row.IsGood ? Columns(Rehearsal.Time(row.Median), Rehearsal.Time(row.Worst), Rehearsal.Word(row.Basis))
+        : !row.HasTrouble ? Columns(Rehearsal.Time(row.Median), Rehearsal.Time(row.Worst), Rehearsal.Word(row.Basis))
         : terminal.Dim(report.ResultOf(row));
 
     private string Columns(string median, string worst, string basis) =>

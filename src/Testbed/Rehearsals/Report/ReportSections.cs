@@ -30,7 +30,7 @@ internal sealed class ReportSections(RehearsalReport report)
     public ReportSection[] Findings =>
     [
         SectionOf("What to fix", report.Fails),
-        SectionOf("What to make faster", row => row.IsGood),
+        SectionOf("What to make faster", row => row.IsGood && !report.Fails(row)),
         new("What 'ocf doctor' finds", [.. _rehearsal.Doctor.Select(ItemOf)]),
         new("What is accepted", [.. report.Accepted.All.Except(report.Unused).Select(ItemOf)]),
         new("What is accepted, but did not occur", [.. report.Unused.Select(ItemOf)]),

@@ -25,6 +25,7 @@ internal sealed record LiveClaim(
     private const string TwoNode = "quorum.two_node=1 ";
 
     private const string Halves = "start_corosync; split oak yew; quorum ash 2; quorum oak 2";
+    private const string OnlyAsh = "nodes=ash count=1; ";
     private const string WithSbd = "start_corosync; start_sbd; start_pacemaker; ";
     private const string Status = "start; on ash crm_mon --one-shot --inactive";
     private const string Files = "start; on ash find /run";
@@ -66,6 +67,11 @@ internal sealed record LiveClaim(
             TwoNode, "start; race", BothCall, AshCalls),
         new(["fence-race"], Racers, TwoNode + "[|quorum.auto_tie_breaker=1]", "start; race", BothCall, AshCalls),
         new(["fence-race"], Racers + "\nproperty no-quorum-policy=[ignore|stop]", "", "start; race", BothCall, @"\A\z"),
+        new(["fence-loop"], Racers, TwoNode + "quorum.wait_for_all=[0|1]", OnlyAsh + "start_corosync; quorum ash 1",
+            Quorum, "Quorate: +No"),
+        new(["no-startup-fencing"], Racers + "\nproperty startup-fencing=[false|true]",
+            TwoNode + "quorum.wait_for_all=0", OnlyAsh + "start; cat calls; on ash crm_mon -1r",
+            @"\A(?!.*ash calls).*" + Runs, "ash calls"),
         new(["unfenced-node"], Trio + Pdu + "ash,elm[|,oak]", "", "start; fence oak", "oak stays", "oak is fenced"),
         new(["unfenced-node"], Trio + Pdu + "ash,elm pcmk_host_check=[static-list|none]", "", "start; fence oak",
             "oak stays", "oak is fenced"),

@@ -59,6 +59,9 @@ public sealed class PacemakerClaimTests
             .Select(found => found.Groups[1].Value).ToList();
         var tested = PacemakerClaim.OfDoctor.Concat(PacemakerClaim.OfRehearsal).Select(each => each.Says)
             .Concat(LiveClaim.All.SelectMany(each => each.Says)).ToList();
+
+        // These say what a SCSI reservation and a database do. They claim nothing about Pacemaker or Corosync.
+        claims.RemoveAll(claim => claim is "survives-fencing" or "asynchronous-replication");
         Assert.DoesNotContain(claims, claim => !tested.Exists(claim.StartsWith));
         Assert.DoesNotContain(tested, says => !claims.Exists(claim => claim.StartsWith(says)));
     }

@@ -20,6 +20,11 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         "fencing-level-too-weak", "cannot be fenced by one of its levels: {why}",
         "add a device to that level, or change the resource's 'requires'");
 
+    private static readonly FindingKind UnfencedResource = new(
+        "resource-survives-fencing", "{resource} may run twice, because a node that {level} has fenced keeps it",
+        "fence by power, or add a device that cuts the network of {resource} to that level")
+    { Form = FindingForm.Shared };
+
     /// <summary>How often each device is asked.</summary>
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
 
@@ -56,7 +61,9 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         from level in configuration.LevelsOf(self)
         let why = AgentScopes.WhyTooLittle(configuration, level)
         where why is not null
-        select WeakLevel.Of(why));
+        select WeakLevel.Of(why)).Concat(
+        from gap in FencingGap.In(configuration)
+        select UnfencedResource.About(gap.Resource.Id, gap.Level.Id));
 
     private NodeSet Present => _view is null ? NodeSet.Empty : _view.Nodes | _view.Remotes;
 

@@ -1,0 +1,33 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
+# Cause: the stop of the later member hangs, so the earlier one is still started on the fenced node. That node counts it as
+# active, although it has no storage. In other runs the members call the cluster stable while that stop is under way.
+# Remedy: ask for the resource on another node.
+ocf: 1
+name: a-fenced-node-whose-stop-hangs-calls-its-resource-active
+summary: A node is fenced from its storage while a stop hangs there. After it has rejoined, ocf query counts a second instance, or calls the cluster stable.
+tags: [true-conditions, fencing]
+seeds: 1..50
+limit: 5m
+outcome: fail
+
+cluster:
+  nodes: [n1, n2, n3]
+  fencing:
+    - {id: lun, agent: fence_scsi}
+  resources:
+    - id: storage
+      group:
+        - {id: vg, agent: "ocf:heartbeat:LVM-activate"}
+        - {id: fs, agent: "ocf:heartbeat:Filesystem"}
+
+steps:
+  - {at: 0s, for: 94s, fail-resource: {id: fs, action: stop, how: hang}}
+  - {at: 40s, id: hang, for: 44s, suspend: n1}
+
+expect:
+  always:
+    - {id: runs-once, that: "active(fs) <= 1"}
+  recovers:
+    - {id: served, that: "served(storage)", after: hang, within: 30s}
+  sometimes:
+    - {id: fenced, that: "fenced(n1)"}

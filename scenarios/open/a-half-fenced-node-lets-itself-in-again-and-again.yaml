@@ -1,0 +1,33 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
+# Cause: one device of the level cuts the node, and the other one is silent, so the fencing is never confirmed and is
+# repeated. The node has stopped its resources, waits 30 s for a quorum, and then gives itself its storage back.
+# Remedy: repair the device or the network. The node runs nothing meanwhile, and keeps its power.
+ocf: 1
+name: a-half-fenced-node-lets-itself-in-again-and-again
+summary: The switch of a level with reservations does not answer, and a node is split off. It loses and regains its storage in a loop.
+tags: [no-fence-loop, fencing]
+seeds: 1..50
+limit: 10m
+outcome: fail
+
+cluster:
+  nodes: [n1, n2, n3]
+  fencing:
+    - {id: lun, agent: fence_scsi}
+    - {id: port, agent: fence_ifmib, resources: [vip]}
+  fencing-topology: {all: [[lun, port]]}
+  resources:
+    - {id: vip, agent: "ocf:heartbeat:IPaddr2", prefer: {n1: 100}}
+
+steps:
+  - {at: 15s, for: 5m, fail-device: {device: port, how: hang}}
+  - {at: 20s, id: split, for: 5m, partition: [[n2], [n1, n3]]}
+
+expect:
+  no-exemptions: [no-fence-loop]
+  always:
+    - {id: runs-once, that: "active(vip) <= 1"}
+  recovers:
+    - {id: served, that: "served(vip)", after: split, within: 7m}
+  sometimes:
+    - {id: asked, that: "fence_attempts(n2) > 0"}

@@ -1,0 +1,82 @@
+using Ocf.Configuration;
+using Ocf.Resources;
+
+namespace Ocf.Cli;
+
+/// <summary>
+/// A setting under which a cluster that works as designed can run a resource twice, lose a write, or fence in a loop.
+/// The doctor warns of it, and a rehearsal names it as the cause.
+/// </summary>
+/// <param name="Kind">The name of the doctor's check.</param>
+/// <param name="Section">The key of the cluster file under which it stands.</param>
+/// <param name="Key">The key within that section, or within the <c>params</c> of <see cref="Resource"/>.</param>
+/// <param name="Breaks">The ids of the invariants that it can break.</param>
+internal sealed record UnsafeSetting(
+    string Kind, string Section, string? Key, string Problem, string Remedy, string[] Breaks)
+{
+    /// <summary>The doctor has this warning from its checks of a CIB.</summary>
+    public const string QuorumIgnored = "quorum-ignored";
+
+    private static readonly string[] DoubleRun = ["S1", "S2", "S14", "S16"];
+
+    /// <summary>The one resource that it endangers; null for all.</summary>
+    public string? Resource { get; private init; }
+
+    /// <summary>The exemption by which the simulator excuses Ocf for it; null if there is none.</summary>
+    public string? Exemption { get; private init; }
+
+    public static IEnumerable<UnsafeSetting> In(ClusterConfiguration cluster) =>
+        cluster.AllNodes.Count < 2 ? [] : [.. OfNodes(cluster), .. OfResources(cluster)];
+
+    private static IEnumerable<UnsafeSetting> OfNodes(ClusterConfiguration cluster)
+    {
+        if (!cluster.Properties.FencingEnabled)
+        {
+            yield return new(
+                "no-fencing", "properties", "fencing-enabled",
+                "with 'fencing-enabled: false' a second copy starts while the first may still run",
+                "add a fence device, and remove 'fencing-enabled'", DoubleRun);
+            yield break;
+        }
+
+        if (!cluster.Properties.StartupFencing)
+            yield return new(
+                "no-startup-fencing", "properties", "startup-fencing",
+                "with 'startup-fencing: false' a node that is not seen after a boot counts as off, although it may "
+                + "run the resources", "remove 'startup-fencing'", DoubleRun) { Exemption = "unseen-node" };
+        if (cluster.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore)
+            yield return new(
+                QuorumIgnored, "properties", "no-quorum-policy",
+                "with 'no-quorum-policy: ignore' a node without quorum goes on running resources",
+                "remove 'no-quorum-policy'", DoubleRun);
+        if (cluster.Quorum is { TwoNode: true, Waits: false })
+            yield return new(
+                "fence-loop", "quorum", "wait-for-all",
+                "with 'wait-for-all: false' a fenced node that boots during a split has quorum, and fences its peer",
+                "remove 'wait-for-all', or replace 'two-node' by an arbiter", ["L6", "S6", "S14"]);
+    }
+
+    private static IEnumerable<UnsafeSetting> OfResources(ClusterConfiguration cluster)
+    {
+        foreach (var (resource, level) in FencingGap.In(cluster))
+            yield return new(
+                "survives-fencing", "resources", null,
+                $"a node that '{level.Id}' has fenced keeps "
+                + (resource.IsAddress ? $"the address '{resource.Id}'" : $"its own primary of '{resource.Id}'")
+                + ", which needs no shared storage",
+                $"fence by power, or let a network device of that level list '{resource.Id}' under 'resources'",
+                [.. DoubleRun, "L11"]) { Resource = resource.Id };
+        foreach (var resource in cluster.Resources.Where(each => each.HasLocalData))
+        foreach (var (key, _) in resource.Parameters.Where(IsAsynchronous))
+            yield return new(
+                "asynchronous-replication", "resources", key,
+                $"with '{key}: async' a failover of '{resource.Id}' loses writes that were acknowledged",
+                $"write '{key}: sync', unless the application can afford that loss", ["S14"])
+            {
+                Resource = resource.Id, Exemption = "asynchronous-lag",
+            };
+    }
+
+    public static bool IsAsynchronous(KeyValuePair<string, string> parameter) =>
+        parameter is { Key: DatabaseSettings.ModeKey or "rep_mode", Value: "async" };
+}

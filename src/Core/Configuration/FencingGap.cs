@@ -1,0 +1,36 @@
+using Ocf.Resources;
+
+namespace Ocf.Configuration;
+
+/// <summary>
+/// A resource that goes on running on a node which one of its levels has fenced. The cluster starts it elsewhere all
+/// the same, so it then runs twice.
+/// </summary>
+internal sealed record FencingGap(Resource Resource, FencingLevel Level)
+{
+    /// <summary>One for each resource, with the first level that leaves it running.</summary>
+    public static IEnumerable<FencingGap> In(ClusterConfiguration cluster)
+    {
+        if (!cluster.Properties.FencingEnabled || cluster.AllNodes.Count < 2) return [];
+        var storageLevels = cluster.AllNodes.Select(cluster.LevelsOf).SelectMany(levels => levels)
+            .Where(level => level.Switches.Any(device => device.Cuts == FencingScope.Storage))
+            .DistinctBy(level => level.Id).ToList();
+        if (storageLevels.Count == 0) return [];
+        return from resource in cluster.Resources
+               where resource.IsAddress || resource.HasLocalData
+               where resource.MaxActive < CountAllowedNodes(cluster, resource) || resource.IsPromotable
+               let level = storageLevels.Find(each => OnlySeemsToStop(each, resource))
+               where level is not null
+               select new FencingGap(resource, level);
+    }
+
+    /// <summary>An address that is banned from all nodes but one starts nowhere else.</summary>
+    private static int CountAllowedNodes(ClusterConfiguration cluster, Resource resource)
+    {
+        var scores = cluster.Groups[cluster.FindGroupWith(resource.Id)].Scores;
+        return cluster.AllNodes.Those(node => scores.ElementAtOrDefault(node.Index) > Score.MinusInfinity).Count;
+    }
+
+    private static bool OnlySeemsToStop(FencingLevel level, Resource resource) =>
+        level.Switches.Any(device => device.Covers(resource)) && !level.Switches.Any(device => device.Stops(resource));
+}

@@ -1,0 +1,18 @@
+namespace Ocf.Pacemaker;
+
+/// <summary>A node of a pair that has quorum without seeing its peer fences that peer after each boot.</summary>
+internal static class FenceLoop
+{
+    public static Check Check { get; } = new("fence-loop", Find);
+
+    private static IEnumerable<Finding> Find(ClusterFiles files)
+    {
+        if (files.Corosync is not { } corosync || corosync.Section("quorum") is not { } quorum) yield break;
+        if (quorum["two_node"] != "1" || quorum["wait_for_all"] != "0") yield break;
+        if (quorum["auto_tie_breaker"] == "1" || !files.IsOn("stonith-enabled", true)) yield break;
+        yield return corosync.Warning(
+            quorum.Lines["wait_for_all"],
+            "a fenced node that starts the cluster during a split has quorum, and fences its peer",
+            "remove wait_for_all, or replace two_node by a quorum device");
+    }
+}

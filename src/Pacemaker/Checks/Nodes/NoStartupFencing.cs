@@ -1,0 +1,16 @@
+namespace Ocf.Pacemaker;
+
+/// <summary>Without startup fencing a node that has not been seen is taken for off, whatever it runs.</summary>
+internal static class NoStartupFencing
+{
+    public static Check Check { get; } = new("no-startup-fencing", Find);
+
+    private static IEnumerable<Finding> Find(ClusterFiles files)
+    {
+        if (!files.IsOn("stonith-enabled", true) || files.IsOn("startup-fencing", true)) yield break;
+        yield return Finding.Warning(
+            files.Option("startup-fencing") ?? files.Whole,
+            "a node that is not seen after a boot counts as off, although it may run the resources",
+            "set startup-fencing=true");
+    }
+}

@@ -1,0 +1,105 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Decides whether the architecture claims to survive the faults since the cluster was last whole. It claims that for
+/// faults of nodes without which the others have quorum, and for one fault of the network that leaves a quorum. Slow
+/// disks may come on top of either.
+/// </summary>
+internal sealed class ClaimedFaults(IServiceTruth truth)
+{
+    /// <summary>For so many tokens a cluster must have been whole, so that it is ready for a fault.</summary>
+    private const int WholeTokens = 3;
+
+    private readonly List<InjectedFault> _losses = [];
+    private long? _wholeSince;
+    private long _lastWhole = -1;
+    private int _seen;
+
+    /// <summary>When the last of the faults came.</summary>
+    public long LastAt => _losses.Count == 0 ? 0 : _losses[^1].At;
+
+    /// <summary>The longest time that a fault has let a disk take for one write.</summary>
+    public TimeSpan SyncTime { get; private set; }
+
+    /// <summary>To be called about once a second.</summary>
+    public void Update()
+    {
+        for (; _seen < truth.InjectedFaults.Count; _seen++)
+        {
+            var fault = truth.InjectedFaults[_seen];
+            if (fault.Domain.SyncTime > SyncTime) SyncTime = fault.Domain.SyncTime;
+            if (fault.Domain.Kind == FailureDomainKind.None) continue;
+            _losses.Add(fault);
+            _wholeSince = null;
+        }
+
+        _wholeSince = IsWhole() ? _wholeSince ?? truth.Now : null;
+        if (!(truth.Now - _wholeSince >= WholeTokens * truth.Cluster.Timing.Token.Ticks)) return;
+        _lastWhole = truth.Now;
+        _losses.Clear();
+    }
+
+    /// <summary>
+    /// The sets of nodes of which one must go on with the services; none if the architecture does not claim that.
+    /// </summary>
+    public IReadOnlyList<NodeSet> FindSurvivors()
+    {
+        var isJudged = _lastWhole >= 0 && _losses.Count > 0 && truth.Exemptions.Commands.ChangedAt <= _lastWhole
+            && truth.Cluster.Properties is { FencingEnabled: true, MaintenanceMode: false };
+        if (!isJudged) return [];
+        var nodes = truth.Nodes - truth.RemovedNodes;
+        if (_losses is [{ Domain.Kind: FailureDomainKind.Network }])
+            return [.. FindSides(nodes - truth.RemoteNodes).Where(HaveQuorum)];
+        if (_losses.Exists(each => each.Domain.Kind != FailureDomainKind.Nodes)) return [];
+        var survivors = _losses.Aggregate(nodes, (left, each) => left - each.Domain.Nodes);
+        return HaveQuorum(survivors) ? [survivors] : [];
+    }
+
+    /// <summary>For each member, a group around it that has no fault on its links.</summary>
+    private IEnumerable<NodeSet> FindSides(NodeSet members) => members.Select(first =>
+    {
+        var side = NodeSet.Of(first);
+        foreach (var node in members - first)
+            if (side.Those(other => truth.AreInContact(node, other)) == side)
+                side += node;
+        return side;
+    }).Distinct();
+
+    private bool HaveQuorum(NodeSet nodes) => nodes - truth.RemoteNodes is { IsEmpty: false } members
+        && default(QuorumForecast).WouldWin(truth.Cluster, members);
+
+    private bool IsWhole()
+    {
+        var nodes = truth.Nodes - truth.RemovedNodes;
+        if (!truth.Availability.Responsive.Contains(nodes)) return false;
+        foreach (var node in nodes)
+            if (!IsReady(node, nodes))
+                return false;
+        return !truth.IsAnyAgentBroken() && !truth.Exemptions.Commands.IsAnyUnmanaged
+            && truth.HaveOneView(nodes - truth.RemoteNodes, truth.RemoteNodes)
+            && truth.Availability.Services.All(IsRedundant);
+    }
+
+    private bool IsReady(NodeId node, NodeSet nodes)
+    {
+        if (truth.FaultlessSince(node) is null || !truth.Quorate(node) || !truth.HasStorage(node)) return false;
+        if (truth.IsInMaintenance(node) || truth.FencingDecidedAt(node) is not null) return false;
+        if (truth.Cluster.Quorum.Witness is not null && !truth.Witness.Serves(node)) return false;
+        foreach (var device in truth.Cluster.Fencing)
+            if (truth.FailsRequest(device.Index, node, nodes.Lowest))
+                return false;
+        return true;
+    }
+
+    /// <summary>A database can fail over only once its standbys have caught up.</summary>
+    private bool IsRedundant(ClientService service)
+    {
+        if (truth.Availability.HistoryOf(service.Id).DownSince is not null) return false;
+        var resource = service.Replicas[0].Own.Group.Members[0].Index;
+        return truth.Database(resource) is not { } database
+            || database.Streaming.Contains(truth.ActiveOn(resource) - truth.PromotedOn(resource));
+    }
+}

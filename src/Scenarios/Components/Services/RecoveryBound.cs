@@ -1,0 +1,50 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>How long a configuration lets a recovery take, for L11.</summary>
+internal static class RecoveryBound
+{
+    /// <summary>More writes than a failover waits for one after another, with the election of a primary.</summary>
+    private const int SequentialWrites = 60;
+
+    /// <summary>The sum of what may come one after another: detection, fencing, and the actions of agents.</summary>
+    /// <param name="syncTime">How long a write to a disk may take.</param>
+    public static TimeSpan Of(ClientService service, IServiceTruth truth, TimeSpan syncTime)
+    {
+        var cluster = truth.Cluster;
+        var resources = service.Parts.SelectMany(part => TiedGroups.Of(part.Group, cluster).Append(part.Group))
+            .DistinctBy(group => group.Index).SelectMany(group => group.Members).ToList();
+        var actions = resources.Sum(each => ActionsOf(each, truth).Ticks);
+        var nodes = truth.Configurations.Max(OfNodes);
+        return nodes + resources.Max(MonitorsOf) + new TimeSpan(actions) + SequentialWrites * syncTime;
+    }
+
+    /// <summary>The longest time until a lost node is noticed, outvoted and fenced.</summary>
+    public static TimeSpan OfNodes(ClusterConfiguration cluster)
+    {
+        var detection = Settling.Memory * (cluster.Timing.Token + cluster.Timing.Consensus)
+            + (cluster.Quorum.Witness?.Timeout ?? TimeSpan.Zero) + cluster.Properties.SickNodeHandover;
+        var delays = cluster.Properties.PriorityFencingDelay + PairLead.Of(cluster);
+        var levels = cluster.AllNodes.Select(node => cluster.LevelsOf(node).Sum(level =>
+            (level.AttemptTimeout + level.Devices.Max(device => device.LongestDelay)).Ticks));
+        return detection + delays + new TimeSpan(levels.Max());
+    }
+
+    private static TimeSpan MonitorsOf(Resource resource) => Math.Max(1, resource.Watch.Failures)
+        * resource.Watch.Monitors.Select(each => each.Interval).Append(resource.Monitor).Max();
+
+    /// <summary>A healthy agent gets twice its usual times, and a faulty one its timeouts too.</summary>
+    private static TimeSpan ActionsOf(Resource resource, IServiceTruth truth)
+    {
+        var model = truth.Agents.Of(resource.Agent);
+        AgentAction[] actions =
+            [AgentAction.Monitor, AgentAction.Demote, AgentAction.Stop, AgentAction.Start, AgentAction.Promote];
+        var usual = new TimeSpan(2 * actions.Sum(action => model.Of(action).High.Ticks));
+        return truth.IsAgentBroken(resource.Index)
+            ? usual + resource.MonitorTimeout + resource.StopTimeout + resource.StartTimeout + resource.StopTimeout
+            : usual;
+    }
+}

@@ -1,0 +1,121 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// L11: during a fault that the architecture claims to survive (<see cref="ClaimedFaults"/>), the clients of a service
+/// are served again within its <see cref="RecoveryBound"/>. L1 judges only after the last fault, and takes the nodes as
+/// they are then. Here a node that the cluster itself has fenced or shut out still counts as a survivor.
+/// </summary>
+internal sealed class ServedDuringFaults(IServiceTruth truth) : IPeriodicChecker
+{
+    private readonly ClaimedFaults _faults = new(truth);
+    private bool _hasFailed;
+    private bool _hasJudged;
+
+    // By service: when its constraints last kept it from the survivors during an outage.
+    private readonly Dictionary<string, long> _confinedAt = [];
+
+    public Aspect Judges => Aspect.None;
+
+    /// <summary>An outage that the constraints explain was not judged, so the invariant has not been shown.</summary>
+    public bool IsExercised => _hasJudged && _confinedAt.Count == 0;
+
+    public string? Look() => null;
+
+    public string? Poll()
+    {
+        _faults.Update();
+        var sides = _faults.FindSurvivors();
+        if (_hasFailed || sides.Count == 0) return null;
+        _hasJudged = true;
+        foreach (var (service, downSince) in FindOutages())
+        {
+            if (!IsAdmitted(service, sides)) _confinedAt[service.Id] = truth.Now;
+            var dueSince = Math.Max(Math.Max(downSince, _faults.LastAt), _confinedAt.GetValueOrDefault(service.Id));
+            var waited = new TimeSpan(truth.Now - dueSince);
+            var bound = RecoveryBound.Of(service, truth, _faults.SyncTime);
+            if (waited <= bound || !IsDemanded(service, Union(sides))) continue;
+            _hasFailed = true;
+            return $"{service.Id} has served no client for {(truth.Now - downSince) / TimeSpan.TicksPerSecond} s, "
+                + $"although {truth.Cluster.NamesOf(Union(sides))} could have run it within "
+                + $"{(long)bound.TotalSeconds} s of the fault";
+        }
+
+        return null;
+    }
+
+    /// <summary>Keeps the run going until the service is back, or <see cref="Poll"/> has reported it.</summary>
+    public string? Missing()
+    {
+        _faults.Update();
+        var sides = _faults.FindSurvivors();
+        if (_hasFailed || sides.Count == 0) return null;
+        return FindOutages().Where(each => IsAdmitted(each.Service, sides) && IsDemanded(each.Service, Union(sides)))
+            .Select(each => $"{each.Service.Id} serves no client").FirstOrDefault();
+    }
+
+    public string? Overdue(TimeSpan waited) => null;
+
+    private static NodeSet Union(IReadOnlyList<NodeSet> sides) => sides.Aggregate((all, side) => all | side);
+
+    private IEnumerable<(ClientService Service, long Since)> FindOutages() =>
+        from service in truth.Availability.Services
+        let since = truth.Availability.HistoryOf(service.Id).DownSince
+        where since is not null
+        select (service, since.Value);
+
+    private AttributeRules RulesOn(NodeSet survivors)
+    {
+        var viewer = (survivors - truth.RemoteNodes).Lowest;
+        return new AttributeRules(truth.Cluster, truth.AttributesOn(viewer), truth.DateOn(viewer));
+    }
+
+    /// <param name="sides">Any of them may win, so the constraints must admit the service on each.</param>
+    private bool IsAdmitted(ClientService service, IReadOnlyList<NodeSet> sides) => sides.All(side =>
+    {
+        var runnable = new RunnableNodes(truth, side, RulesOn(side));
+        return service.Parts.All(part => !runnable.Admitting(part.Group).IsEmpty);
+    });
+
+    /// <summary>Whether the survivors could take the next step towards serving it, and no exemption applies.</summary>
+    private bool IsDemanded(ClientService service, NodeSet survivors)
+    {
+        var rules = RulesOn(survivors);
+        var runnable = new RunnableNodes(truth, survivors, rules);
+        var doubts = new RecoveryDoubts(truth, survivors, rules, runnable, NodeSet.Empty);
+        var absent = service.Parts.Where(part => !truth.Availability.NodesOf(part).Overlaps(survivors)).ToList();
+        return absent.Count == 0
+            ? IsBeyondDoubt(service.Parts[0], survivors, doubts)
+            : absent.Exists(part => IsBeyondDoubt(part, NodesFor(part, runnable), doubts));
+    }
+
+    /// <summary>Where the part could take its role now. What it needs is judged by itself.</summary>
+    private NodeSet NodesFor(RunningPart part, RunnableNodes runnable)
+    {
+        var nodes = runnable.For(part.Group);
+        var last = part.Group.Members[part.MemberCount - 1];
+        var running = nodes & truth.ActiveOn(last.Index);
+        if (part.Role == Role.Started || running.IsEmpty) return nodes;
+        if (part.Role == Role.Unpromoted) return nodes - truth.PromotedOn(last.Index);
+        var needsStandby = last.IsDatabase && DatabaseSettings.Of(last).Mode == ReplicationMode.Strict;
+        return needsStandby && running.Count < 2 ? NodeSet.Empty : runnable.ForPromotion(part.Group, nodes);
+    }
+
+    private bool IsBeyondDoubt(RunningPart part, NodeSet nodes, RecoveryDoubts doubts)
+    {
+        var needed = new List<Exemption>();
+        foreach (var (why, doubtful) in doubts.About(part.Group, nodes, part.Role))
+        {
+            // A faulty agent is among the claimed faults, unless its start is retried on the same node without end.
+            var isClaimed = why == RecoveryExemptions.BrokenAgent && truth.Cluster.Properties.StartFailureIsFatal;
+            if (isClaimed || !nodes.Overlaps(doubtful) || !truth.Exemptions.Allows(why)) continue;
+            nodes -= doubtful;
+            needed.Add(why);
+        }
+
+        return !nodes.IsEmpty || !needed.TrueForAll(truth.Exemptions.Grant);
+    }
+}

@@ -1,0 +1,67 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// The last fault of a run of a <see cref="ReferenceArchitecture"/>. It strikes once the cluster has recovered from the
+/// random faults, and outlasts every timer of the configuration, so that L11 judges it.
+/// </summary>
+internal sealed class LastingFaults(ClusterConfiguration cluster, Dice dice)
+{
+    /// <summary>By then the last repair after the random faults is over.</summary>
+    private const string Begins = "at: 3m";
+
+    private static readonly TimeSpan Margin = TimeSpan.FromMinutes(1);
+
+    private readonly string _node = cluster.NameOf(NodeChooser.Draw(cluster.AllNodes, 1, dice).Lowest);
+    private readonly string _resource = cluster.Resources[(int)dice.Below(cluster.Resources.Count)].Id;
+
+    /// <summary>The window for fence loops is left out: it changes nothing by itself when it ends.</summary>
+    private string Lasts => "for: " + TimeText.Write(
+        RecoveryBound.OfNodes(cluster) + cluster.Resources.Max(each => each.StartTimeout + each.StopTimeout) + Margin);
+
+    private string Victim => $"id: {_resource}, node: "
+        + (cluster.Resources[cluster.FindResource(_resource)].IsPromotable ? "primary" : "owner") + $"({_resource})";
+
+    public void AddOneTo(Draft draft)
+    {
+        var kinds = Kinds().ToList();
+        foreach (var step in kinds[(int)dice.Below(kinds.Count)]) draft.AddStep($"{Begins}, {step}");
+    }
+
+    private IEnumerable<string[]> Kinds()
+    {
+        string[] witness =
+            cluster.Quorum.Witness is null ? [] : [$"{Lasts}, fail-witness: {{how: cut, from: {_node}}}"];
+        yield return [$"{Lasts}, power-off: {_node}"];
+        yield return [$"kill: {_node}"];
+        yield return [$"{Lasts}, pause: {_node}"];
+        yield return [$"{Lasts}, unplug: {_node}", .. witness];
+        yield return [$"{Lasts}, partition: halves"];
+        yield return [$"{Lasts}, slow: {{node: {_node}, takes: {FaultSizes.SlowProcessor}}}"];
+        yield return
+        [
+            $"{Lasts}, disk: {{node: all, how: slow, takes: {FaultSizes.SlowDisk}}}", $"{Lasts}, power-off: {_node}",
+        ];
+        yield return [$"{Lasts}, fail-resource: {{{Victim}, action: start}}", $"fail-resource: {{{Victim}, how: die}}"];
+        var action = dice.OneOf("start", "stop", "monitor");
+        yield return
+        [
+            $"{Lasts}, fail-resource: {{{Victim}, action: {action}, how: hang}}",
+            $"fail-resource: {{{Victim}, how: die}}",
+        ];
+        foreach (var device in cluster.Fencing.Where(each => each.IsShared).Take(1))
+            yield return [$"{Lasts}, fail-device: {{device: {device.Id}, how: hang}}", $"{Lasts}, pause: {_node}"];
+    }
+}
+
+/// <summary>How bad the gray faults of the reference runs and of the exhaustive search are.</summary>
+internal static class FaultSizes
+{
+    /// <summary>For each input, as on a machine that swaps.</summary>
+    public const string SlowProcessor = "100ms..400ms";
+
+    /// <summary>For each sync, as on a storage system that rebuilds.</summary>
+    public const string SlowDisk = "2s..3s";
+}

@@ -1,0 +1,41 @@
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Scenarios;
+
+/// <summary>What clients use as one thing: a resource, a group, a clone, or all replicas of a bundle.</summary>
+/// <param name="addresses">The addresses that are placed with it, by which its clients reach it.</param>
+internal sealed class ClientService(
+    string id, IReadOnlyList<ServiceReplica> replicas, IReadOnlyList<RunningPart> addresses)
+{
+    private bool? _usesDlm;
+
+    public string Id => id;
+
+    public IReadOnlyList<ServiceReplica> Replicas => replicas;
+
+    public IReadOnlyList<RunningPart> Addresses => addresses;
+
+    public bool NeedsPrimary => replicas[0].Own.Role == Role.Promoted;
+
+    /// <summary>Its own groups, all that they need, and its addresses.</summary>
+    public IReadOnlyList<RunningPart> Parts { get; } =
+    [
+        .. replicas.SelectMany(replica => replica.Needs.SelectMany(need => need.AnyOf).Prepend(replica.Own))
+            .Concat(addresses).DistinctBy(part => (part.Group.Index, part.MemberCount, part.Role)),
+    ];
+
+    /// <summary>The kernel's lock manager grants nothing between the loss of a node and its fencing.</summary>
+    public bool UsesDlm => _usesDlm ??= KernelLocks.AreUsedBy([.. Parts.SelectMany(part => part.Members)]);
+
+    public static string IdOf(ResourceGroup group) => group.Instance?.Owner.Id ?? group.Id;
+
+    /// <summary>False while an operator has disabled it, an address, or something that it cannot do without.</summary>
+    public bool IsWanted(ITruth truth)
+    {
+        return addresses.All(IsEnabled) && replicas.Any(
+            replica => IsEnabled(replica.Own) && replica.Needs.All(need => need.AnyOf.Any(IsEnabled)));
+
+        bool IsEnabled(RunningPart part) => truth.IsWanted(part.Group.Index);
+    }
+}

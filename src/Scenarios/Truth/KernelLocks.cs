@@ -1,0 +1,49 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// MODEL: the kernel's DLM grants nothing without quorum, or between the loss of one of its nodes and the confirmed
+/// fencing. A node that does not run the DLM holds no locks, so its loss blocks nothing.
+/// </summary>
+internal sealed class KernelLocks(ITruth truth)
+{
+    private readonly Resource[] _controllers = [.. truth.Cluster.Resources.Where(IsController)];
+    private readonly NodeSet[] _fenced = new NodeSet[NodeSet.Capacity];
+    private NodeSet _joined;
+
+    public static bool IsClusterFileSystem(KeyValuePair<string, string> parameter) =>
+        parameter is { Key: "fstype", Value: "gfs2" or "ocfs2" };
+
+    /// <summary>A local file system on shared LVM needs the DLM only to activate its volume.</summary>
+    public static bool AreUsedBy(IReadOnlyList<Resource> resources)
+    {
+        var fileSystems = resources.Where(each => each.AgentType == "Filesystem").ToList();
+        return fileSystems.Count == 0
+            ? resources.Any(IsController)
+            : fileSystems.Exists(each => each.Parameters.Any(IsClusterFileSystem));
+    }
+
+    /// <summary>Only a healthy node can leave. If no resource runs the DLM, all members are taken to.</summary>
+    public void Observe()
+    {
+        _joined = _controllers is []
+            ? truth.Cluster.MemberNodes
+            : _joined.Those(node => !IsResponsive(node) || !truth.Quorate(node));
+        foreach (var each in _controllers) _joined |= truth.ActiveOn(each.Index);
+    }
+
+    /// <summary>A node that has been fenced holds no locks until it is a member again.</summary>
+    public bool AreGrantedOn(NodeId node)
+    {
+        var lost = _joined.Those(other => !IsResponsive(other) || (other != node && truth.AreCutForGood(node, other)));
+        var knownOff = truth is IServiceTruth exact ? exact.KnownOffOn(node) : lost.Those(truth.Fenced);
+        _fenced[node.Index] = (_fenced[node.Index] | knownOff) & lost;
+        return _fenced[node.Index] == lost && truth.Quorate(node);
+    }
+
+    private static bool IsController(Resource resource) => resource.AgentType == "controld";
+
+    private bool IsResponsive(NodeId node) => truth.IsUp(node) && !truth.Hanging.Contains(node);
+}

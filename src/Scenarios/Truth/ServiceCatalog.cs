@@ -1,0 +1,127 @@
+using System.Runtime.CompilerServices;
+using Ocf.Configuration;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Scenarios;
+
+/// <summary>The services of a configuration. Their needs follow from the mandatory colocations and orders.</summary>
+internal sealed class ServiceCatalog
+{
+    /// <summary>Only the nearest needs count, because a long chain of orders would cost quadratic time.</summary>
+    private const int MostNeeds = 64;
+
+    private static readonly ConditionalWeakTable<ClusterConfiguration, ServiceCatalog> Known = [];
+
+    private readonly ILookup<string, RunningPart> _partsByName;
+    private readonly ILookup<int, (Role DependentRole, ServiceNeed Need)> _needsByGroup;
+    private readonly ILookup<string, (Role PrimaryRole, RunningPart Address)> _addressesByService;
+    private readonly ILookup<int, ClientService> _usersByResource;
+
+    private ServiceCatalog(ClusterConfiguration cluster)
+    {
+        _partsByName = cluster.Groups.SelectMany(NamesOf).ToLookup(each => each.Name, each => each.Part);
+        _needsByGroup = cluster.Colocations.SelectMany(NeedsOf).Concat(cluster.Orders.SelectMany(NeedsOf))
+            .ToLookup(each => each.Group, each => (each.DependentRole, each.Need));
+        _addressesByService = cluster.Colocations.SelectMany(AddressesOf)
+            .ToLookup(each => each.Service, each => (each.PrimaryRole, each.Address));
+        All = [.. cluster.Groups.Where(IsEnabled).GroupBy(ClientService.IdOf).Select(ServiceOf)];
+        _usersByResource = All
+            .SelectMany(service => service.Parts.SelectMany(part => part.Members).Select(each => each.Index).Distinct()
+                .Select(resource => (Resource: resource, Service: service)))
+            .ToLookup(each => each.Resource, each => each.Service);
+    }
+
+    /// <summary>Without those that the configuration disables.</summary>
+    public IReadOnlyList<ClientService> All { get; }
+
+    public static ServiceCatalog Of(ClusterConfiguration cluster) =>
+        Known.GetValue(cluster, static each => new ServiceCatalog(each));
+
+    /// <summary>The services that have the resource among their parts.</summary>
+    public IEnumerable<ClientService> UsersOf(int resource) => _usersByResource[resource];
+
+    private static bool IsEnabled(ResourceGroup group) => group is { Started: true, StartedMembers: > 0 };
+
+    /// <summary>A constraint that names a member of a group needs the members before it too.</summary>
+    private static IEnumerable<(string Name, RunningPart Part)> NamesOf(ResourceGroup group)
+    {
+        var whole = new RunningPart(group, Math.Max(1, group.StartedMembers), Role.Started);
+        yield return (group.Id, whole);
+        if (group.Instance is { Owner.Id: var owner }) yield return (owner, whole);
+        foreach (var (place, member) in group.Members.Index().Where(each => each.Item.Id != group.Id))
+            yield return (member.Id, whole with { MemberCount = place + 1 });
+    }
+
+    private static Role RoleAfter(string action) => action == "promote" ? Role.Promoted : Role.Started;
+
+    private IEnumerable<(int Group, Role DependentRole, ServiceNeed Need)> NeedsOf(ColocationConstraint colocation)
+    {
+        // An address is useless without the primary, even if it only prefers that node.
+        var isMandatory = colocation.Score >= Score.Infinity;
+        var followsPrimary = colocation is { Score: > 0, PrimaryRole: Role.Promoted };
+        var need = NeedOf([colocation.Primary], colocation.PrimaryRole, isLocal: colocation.NodeAttribute is null);
+        return from part in _partsByName[colocation.Dependent]
+               where isMandatory || (followsPrimary && IsAddress(part))
+               select (part.Group.Index, colocation.DependentRole, need);
+    }
+
+    /// <summary>Without symmetry the later resource goes on when the first one ends, so it does not need it.</summary>
+    private IEnumerable<(int Group, Role DependentRole, ServiceNeed Need)> NeedsOf(OrderConstraint order)
+    {
+        if (order is not
+            {
+                Kind: OrderKind.Mandatory, Symmetrical: true, FirstAction: "start" or "promote",
+                ThenAction: "start" or "promote",
+            }) return [];
+        var need = NeedOf(order.Firsts, RoleAfter(order.FirstAction), isLocal: false);
+        return _partsByName[order.Then].Select(part => (part.Group.Index, RoleAfter(order.ThenAction), need));
+    }
+
+    private ServiceNeed NeedOf(IEnumerable<string> names, Role role, bool isLocal) => new(
+        [
+            .. from name in names
+               from part in _partsByName[name]
+               select part with { Role = role is Role.Promoted or Role.Unpromoted ? role : Role.Started },
+        ], isLocal);
+
+    private IEnumerable<(string Service, Role PrimaryRole, RunningPart Address)> AddressesOf(
+        ColocationConstraint colocation) =>
+        from address in _partsByName[colocation.Dependent]
+        where IsAddress(address) && IsEnabled(address.Group) && colocation.NodeAttribute is null
+        where colocation.Score >= Score.Infinity || colocation is { Score: > 0, PrimaryRole: Role.Promoted }
+        from primary in _partsByName[colocation.Primary].Take(1)
+        select (ClientService.IdOf(primary.Group), colocation.PrimaryRole, address);
+
+    private static bool IsAddress(RunningPart part) => part.Group.Members.All(member => member.IsAddress);
+
+    private ClientService ServiceOf(IGrouping<string, ResourceGroup> groups)
+    {
+        var role = groups.First() is { IsPromotable: true, StaysUnpromoted: false } ? Role.Promoted : Role.Started;
+        var replicas = groups.Select(group => ReplicaOf(new RunningPart(group, group.StartedMembers, role)));
+        // The address of a standby is a service of its own.
+        var addresses = _addressesByService[groups.Key]
+            .Where(each => role != Role.Promoted || each.PrimaryRole == Role.Promoted);
+        return new ClientService(groups.Key, [.. replicas], [.. addresses.Select(each => each.Address)]);
+    }
+
+    /// <summary>Follows the needs breadth first. Constraints may form a cycle, so each is taken once.</summary>
+    private ServiceReplica ReplicaOf(RunningPart own)
+    {
+        List<ServiceNeed> needs = [new([own], IsLocal: true)];
+        var seen = new HashSet<ServiceNeed>();
+        for (var i = 0; i < needs.Count && needs.Count <= MostNeeds; i++)
+        {
+            // Of several alternatives none is needed, so neither is what it needs.
+            if (needs[i].AnyOf is not [var part]) continue;
+            foreach (var (dependentRole, need) in _needsByGroup[part.Group.Index])
+            {
+                var applies = dependentRole is not (Role.Promoted or Role.Unpromoted) || dependentRole == part.Role;
+                if (!applies || need.AnyOf.Count == 0 || !seen.Add(need)) continue;
+                needs.Add(need with { IsLocal = need.IsLocal && needs[i].IsLocal });
+            }
+        }
+
+        return new ServiceReplica(own, needs[1..]);
+    }
+}

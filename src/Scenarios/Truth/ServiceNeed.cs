@@ -1,0 +1,18 @@
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Scenarios;
+
+/// <summary>The first members of a group, which must all run on one node in a role.</summary>
+internal readonly record struct RunningPart(ResourceGroup Group, int MemberCount, Role Role)
+{
+    public IEnumerable<Resource> Members => Group.Members.Take(MemberCount);
+}
+
+/// <summary>Something without which a service is of no use to its clients.</summary>
+/// <param name="AnyOf">One of them is enough, as with the replicas of a bundle.</param>
+/// <param name="IsLocal">It must run on the node that serves. Otherwise any node will do.</param>
+internal sealed record ServiceNeed(IReadOnlyList<RunningPart> AnyOf, bool IsLocal);
+
+/// <summary>One group of a service, with all that it needs directly or indirectly.</summary>
+internal sealed record ServiceReplica(RunningPart Own, IReadOnlyList<ServiceNeed> Needs);

@@ -1,0 +1,39 @@
+using Ocf.Configuration;
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary>
+/// What a rehearsal reports as unsafe whatever exemption covers it: a double run, a lost write and a fence loop. An
+/// exemption says that Ocf works as designed, which does not make the configuration safe.
+/// </summary>
+internal static class Hazards
+{
+    private static readonly Promise[] Invariants =
+    [
+        ResourcesTestbed.Exclusive, FencingTestbed.FenceFirst, ServicesTestbed.NoLostWrite, TicketsTestbed.OneSite,
+        ServicesTestbed.NoFenceLoop,
+    ];
+
+    /// <summary>The line of <c>expect</c> by which a scenario judges them so.</summary>
+    public static string Expectation { get; } =
+        $"no-exemptions: [{string.Join(", ", Invariants.Select(invariant => invariant.Word))}]";
+
+    public static bool IsUnsafe(Promise broken) => broken.Kind == FailureKind.Safety || Invariants.Contains(broken);
+
+    /// <summary>Names the setting that causes a violation, in sentences; null if none is known to.</summary>
+    /// <param name="service">Null for any.</param>
+    public static string? FindCause(PromiseResult broken, ClusterConfiguration given, RehearsedService? service = null)
+    {
+        var exemption = broken.Violation?.RefusedExemption;
+        var settings = UnsafeSetting.In(given).Where(each => each.Breaks.Contains(broken.Promise.Id))
+            .Where(each => each.Resource is null || service?.Uses(each.Resource) != false).ToList();
+        var excused = settings.FindAll(each => exemption is not null && each.Exemption == exemption);
+        var problems = (excused.Count > 0 ? excused : settings).DistinctBy(each => each.Kind)
+            .Select(each => each.Problem).ToList();
+        if (problems.Count > 0) return $"The cause is the configuration: {string.Join("; and ", problems)}.";
+        if (exemption == Switchovers.WithoutStop.Name)
+            return "The cause is the agent: with 'primary-until-stopped' a demoted instance serves until its stop.";
+        return exemption is null ? null : $"Ocf works as designed here; see the exemption '{exemption}'.";
+    }
+}

@@ -1,0 +1,73 @@
+using Ocf.Kernel;
+using Ocf.Scenarios;
+using Ocf.Sim;
+
+namespace Ocf.Cli;
+
+/// <summary>Shows a rehearsal the state of one run, and ends the run when the cluster is at rest.</summary>
+internal sealed class RunObserver(IReadOnlyList<RehearsedService> services)
+{
+    private World? _world;
+    private long _lastActivity;
+
+    /// <summary>When a resource or a machine last changed.</summary>
+    public TimeSpan LastActivity => new(_lastActivity);
+
+    /// <summary>The reachable nodes that have quorum.</summary>
+    public NodeSet Quorate => Reachable.Those(World.Truth.Beliefs.IsQuorate);
+
+    /// <summary>The nodes that those have lost, and do not know to be fenced.</summary>
+    public NodeSet Unconfirmed => Quorate.Select(node => World.Truth.Beliefs.ViewOf(node) is { } view
+            ? World.Configuration.AllNodes - view.Nodes - view.Remotes - World.Truth.Beliefs.KnownOffOn(node)
+            : NodeSet.Empty)
+        .Aggregate(NodeSet.Empty, (all, each) => all | each);
+
+    public bool IsUnpluggedQuorate => !World.Network.Cables.Unplugged.Those(World.Truth.Beliefs.IsQuorate).IsEmpty;
+
+    public NodeSet Reachable => World.Availability.Responsive;
+
+    /// <summary>
+    /// Whether two partitions have quorum. One may then fence the other when a timer ends, however quiet both are until
+    /// then.
+    /// </summary>
+    public bool MayFenceLater
+    {
+        get
+        {
+            var beliefs = World.Truth.Beliefs;
+            var running = World.Configuration.MemberNodes.Those(node => World.Nodes[node.Index].IsHealthy);
+            var quorate = running.Those(beliefs.IsQuorate);
+            return quorate.Select(node => beliefs.ViewOf(node)?.Nodes).Distinct().Count() > 1;
+        }
+    }
+
+    private World World => _world ?? throw new InvariantViolation("the run has not begun");
+
+    /// <param name="earliest">The fault has happened by then.</param>
+    /// <param name="hold">So long nothing must change while all services are up.</param>
+    /// <param name="timeout">The same while one is down, or a fencing may yet come.</param>
+    public RunOptions Options(TimeSpan earliest, TimeSpan hold, TimeSpan timeout) => new()
+    {
+        StopAtFailure = false,
+        Observer = Observe,
+        IsGivenUp = () => World.Simulation.Now - Math.Max(earliest.Ticks, _lastActivity) is var quiet
+            && quiet >= hold.Ticks
+            && !World.Nodes.Any(node => node.IsBooting || (node.IsHealthy && node.Agents.IsMoving))
+            && (quiet >= timeout.Ticks || (services.All(IsUp) && !MayFenceLater)),
+    };
+
+    public bool IsUp(RehearsedService service) => World.Availability.IsServed(service.Id);
+
+    public NodeSet NodesBefore(RehearsedService service, TimeSpan time) =>
+        World.Availability.HistoryOf(service.Id).NodesBefore(time.Ticks);
+
+    /// <summary>The spans from then on in which no node has served it.</summary>
+    public (long From, long Until)[] OutagesSince(RehearsedService service, TimeSpan time) =>
+        World.Availability.OutagesSince(service.Id, time.Ticks);
+
+    public void Observe(World world, Aspect changed)
+    {
+        _world = world;
+        if ((changed & (Aspect.Resources | Aspect.Machines)) != 0) _lastActivity = world.Simulation.Now;
+    }
+}
