@@ -27,3 +27,6 @@ expect:
   eventually:
     - {id: failover, that: "running(web) and fenced(any)", after: crash, within: 2m}
     - {id: back, that: "members == all and agreed(members)", after: crash, within: 2m, hold: 3s}
+    - {id: served, that: "served(web) and fenced(any)", after: crash, within: 2m}
+  limits:
+    - {metric: downtime_seconds, min: "> 100ms", max: "< 2m"}
