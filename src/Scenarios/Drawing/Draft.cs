@@ -64,6 +64,11 @@ internal sealed class Draft
     private IEnumerable<string> FenceAgents =>
         Cluster.ItemsOf("fencing").OfType<YamlMapping>().Select(device => device.TextOf("agent"));
 
+    /// <summary>
+    /// That agent, unless reservations would leave its primary running on a local disk. Then one without data.
+    /// </summary>
+    public string ReplicaAgent(string agent) => UsesReservations ? "ocf:pacemaker:Stateful" : agent;
+
     public bool Has(Feature feature) => _features.Contains(feature);
 
     public bool NamesInvariant(string word) =>

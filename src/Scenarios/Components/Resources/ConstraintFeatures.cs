@@ -3,6 +3,7 @@ namespace Ocf.Scenarios;
 /// <summary>Resources of the one swarm that depend on each other, and what happens to them on ordinary days.</summary>
 internal static class ConstraintFeatures
 {
+    private const string Drbd = "ocf:linbit:drbd";
     private const string Service = "agent: 'ocf:heartbeat:anything', monitor: 3s";
 
     private static readonly string[] Upgrades = ["an upgrade", "an upgrade by clean restarts"];
@@ -28,7 +29,7 @@ internal static class ConstraintFeatures
         {
             draft.Add(
                 "resources",
-                "id: rogue, agent: 'ocf:linbit:drbd', params: {drbd_resource: r1}, monitor: 1s, "
+                $"id: rogue, agent: '{draft.ReplicaAgent(Drbd)}', params: {{drbd_resource: r1}}, monitor: 1s, "
                 + "clone: {promotable: true}");
 
             // Of two primaries with equal scores, the first node would keep the role. And L5 accepts most demotions
@@ -58,7 +59,7 @@ internal static class ConstraintFeatures
     {
         draft.Add(
             "resources",
-            "id: disk, agent: 'ocf:linbit:drbd', params: {drbd_resource: r0}, monitor: 2s, "
+            $"id: disk, agent: '{draft.ReplicaAgent(Drbd)}', params: {{drbd_resource: r0}}, monitor: 2s, "
             + $"clone: {{promotable: true, notify: {draft.OneOf("true", "false")}}}");
         draft.Add(
             "resources",

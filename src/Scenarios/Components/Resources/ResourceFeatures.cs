@@ -156,9 +156,7 @@ internal static class ResourceFeatures
     {
         // Without replication all instances have the same promotion score, so that any other score decides.
         var mode = draft.OneOf("sync", "sync", "async", "none");
-
-        // A copy on a local disk would stay primary behind a device that cuts only the shared storage.
-        var agent = draft.UsesReservations ? "ocf:pacemaker:Stateful" : "ocf:heartbeat:pgsql";
+        var agent = draft.ReplicaAgent("ocf:heartbeat:pgsql");
         draft.Add(
             "resources",
             $"id: db, agent: '{agent}', params: {{rep_mode: {mode}}}, "

@@ -19,8 +19,7 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet core, AttributeRules r
         var isWanted = truth.IsWanted(group.Index) || _exact?.IsWantedInDoubt(group.Index) == true;
         if (!isWanted || group.StartedMembers == 0 || truth.Cluster.Properties.StopAllResources) return NodeSet.Empty;
         if (IsHeldByMaintenance(group)) return NodeSet.Empty;
-        var inScope = ZoneVotes.Admitted(group, core, isQuorate: true, truth.Cluster);
-        var nodes = Colocated(group, Role.Started, inScope.Those(node => Admits(node, group)));
+        var nodes = Colocated(group, Role.Started, Admitting(group));
         foreach (var order in Placers.OrdersBefore(group, truth.Cluster))
         {
             if (order.Kind != OrderKind.Mandatory) continue;
@@ -35,7 +34,8 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet core, AttributeRules r
     }
 
     /// <summary>The nodes that would take it, whatever else runs or does not run.</summary>
-    public NodeSet Admitting(ResourceGroup group) => core.Those(node => Admits(node, group));
+    public NodeSet Admitting(ResourceGroup group) =>
+        ZoneVotes.Admitted(group, core, isQuorate: true, truth.Cluster).Those(node => Admits(node, group));
 
     /// <param name="nodes">Those on which it can run.</param>
     public NodeSet ForPromotion(ResourceGroup group, NodeSet nodes)

@@ -40,8 +40,8 @@ internal sealed class ServedDuringFaults(IServiceTruth truth) : IPeriodicChecker
             if (waited <= bound || !IsDemanded(service, Union(sides))) continue;
             _hasFailed = true;
             return $"{service.Id} has served no client for {(truth.Now - downSince) / TimeSpan.TicksPerSecond} s, "
-                + $"although {truth.Cluster.NamesOf(Union(sides))} could have run it within "
-                + $"{(long)bound.TotalSeconds} s of the fault";
+                + $"although {truth.Cluster.NamesOf(Union(sides))} could run it "
+                + $"(the bound is {(long)bound.TotalSeconds} s)";
         }
 
         return null;
