@@ -140,7 +140,7 @@ internal sealed class LabActs(LabCluster lab) : IActs
     public Action BreakDatabase(NodeSet nodes, int resource, DatabaseFault fault) =>
         throw Impossible(Act.BreakDatabase);
 
-    public void OrderDatabase(int resource, DatabaseTask? task) => throw Impossible(Act.OrderDatabase);
+    public void OrderDatabase(int resource, DatabaseGoal? goal) => throw Impossible(Act.OrderDatabase);
 
     public void Suspend(NodeId node) => throw Impossible(Act.SuspendMachine);
 

@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using Ocf.Client;
 using Ocf.Real;
+using Ocf.Resources;
 
 namespace Ocf.PostgreSql;
 
@@ -50,10 +51,11 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
             throw Refusal($"'{options.User}' cannot read {file}: correct 'sslrootcert'");
         if (options.Stanza != "" && !File.Exists(_programs.LaunchOf("pgbackrest").Path))
             throw Refusal("pgBackRest is not installed: install it, or remove 'pgbackrest'");
+        CheckOverriddenSettings([.. ConfigurationText.Parse(options.Settings)]);
         // The trial takes a second, and each change of any parameter asks for it.
         var (tried, text) = (paths.InHome("tried"), string.Join('\n', [options.Settings, .. options.Rules]));
         if (text == "" || ServerFiles.Peek(tried) == text) return;
-        if (new SettingsTrial(paths).Run(options.Settings, options.Rules) is { } fault) throw Refusal(fault);
+        if (new SettingsTrial(paths).Run(TrialOfChange()) is { } fault) throw Refusal(fault);
         if (Directory.Exists(paths.Home)) ServerFiles.Keep(tried, text);
     }
 
@@ -63,12 +65,44 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
             throw Refusal($"the resource {paths.Owner} runs in {paths.Data}: set another 'pgdata' and 'port'");
         ServerFiles.CreateFolders(paths, context.Options.User, UnlinkedWal is { } wal ? [wal] : []);
         ServerFiles.Keep(paths.InHome("PG_VERSION"), $"{Version}\n");
+        if (paths.Owner == "" && paths.HasData)
+        {
+            paths.RememberConfig();
+            if (!File.Exists(paths.InData("standby.signal"))) new OriginNote(paths).Write(CopyOrigin.AdoptedPrimary);
+        }
+
         DurableFile.Replace(paths.OwnerFile, Encoding.UTF8.GetBytes(context.Resource + "\n"));
         // Debian would start the server at the next boot.
         if (Path.Combine(paths.ConfigFolder, "start.conf") is var start && File.Exists(start))
             ServerFiles.Edit(start, text => Automatic().Replace(text, "manual"));
         new Postmaster(paths).Stop(context.CleanStop);
         if (UnlinkedWal is { } folder && !IsUnfinished) LinkWal(folder);
+    }
+
+    /// <summary>
+    /// A node without data gets the certificates with its first copy, so they cannot be judged there.
+    /// </summary>
+    private TrialSetup TrialOfChange()
+    {
+        var setup = new TrialSetup(context.Options.Settings, context.Options.Rules);
+        if (!IsUsed || IsUnfinished) return setup with { LacksCertificates = true };
+        var own = new OperatorSettings(paths, () => new ServerOptions(each => each.Default ?? ""));
+        own.Check();
+        return setup with
+        {
+            NodeConfig = own.Error == "" ? paths.Config : null, LacksCertificates = own.Error != "",
+            Files = OwnedFiles.OthersIn(paths.Data),
+        };
+    }
+
+    /// <summary>A trial has no standbys, and has files for the rules of its own.</summary>
+    private void CheckOverriddenSettings(List<Assignment> settings)
+    {
+        var standbys = context.Nodes.Length - 1;
+        if (settings.ValueOf("max_wal_senders") is { } senders && ServerOptions.NumberOf(senders) < standbys)
+            throw Refusal($"'settings': with max_wal_senders = {senders} a standby cannot stream: set {2 * standbys}");
+        if (settings.ValueOf("hba_file") is ['/', ..] rules && IsUsed && !File.Exists(rules))
+            throw Refusal($"'settings': {rules} is missing: create it, or correct hba_file");
     }
 
     /// <summary>Parameters that lead to other data would leave the database without a primary.</summary>
@@ -91,10 +125,38 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
             throw Refusal($"{paths.Data} has recovery.signal: let PostgreSQL finish that recovery first");
         var settings = new OperatorSettings(paths, () => new ServerOptions(each => each.Default ?? ""));
         if (settings.IsSaved) settings.Check();
-        // The package of a second version takes the next port, which an upgrade replaces.
-        if (context.Parameter("port") is null && File.Exists(paths.Config) && !new CarriedFiles(paths).AreWaiting
+        if (paths.Owner == "" && IsUsed)
+        {
+            CheckConfigurationExists();
+            CheckWalLevelStays();
+        }
+
+        // The package of a second version takes the next port. An upgrade replaces that, also on a node that was away.
+        var awaitsUpgrade = new CarriedFiles(paths).AreWaiting || (context.Options.Version is not null && !IsUsed);
+        if (context.Parameter("port") is null && File.Exists(paths.Config) && !awaitsUpgrade
             && _programs.ReadSetting("port", settings.Usable) is var port && port != context.Options.Port)
             throw Refusal($"{paths.Config} has the port {port}: set the parameter 'port', which all copies then use");
+    }
+
+    /// <summary>With default settings and no rules the database would run, and refuse its clients.</summary>
+    private void CheckConfigurationExists()
+    {
+        if (!File.Exists(paths.Config))
+            throw Refusal($"{paths.Data} has a database, and no postgresql.conf is found for it: set 'config'");
+        if (_programs.ReadSetting("hba_file", paths.Config) is var rules && !File.Exists(rules))
+            throw Refusal($"{rules} is missing: create it, or set hba_file in {paths.Config}");
+    }
+
+    /// <summary>
+    /// The agent does not repeat the server's command line, and a logical slot would block the start.
+    /// </summary>
+    private void CheckWalLevelStays()
+    {
+        if (!ServerFiles.Peek(paths.InData("postmaster.opts")).Contains("wal_level=logical")
+            || ConfigurationText.Parse(context.Options.Settings).Any(line => line.Sets("wal_level"))
+            || _programs.ReadSetting("wal_level", paths.Config) == "logical")
+            return;
+        throw Refusal("only the server's command line has wal_level=logical: add it to 'settings'");
     }
 
     /// <summary>An unused database has one segment, which is copied before it is deleted.</summary>

@@ -25,6 +25,7 @@ internal sealed class Keeper : IDisposable
     private readonly ManagedCopy _copy;
     private readonly Upkeep _upkeep;
     private readonly Reachability _reachability;
+    private readonly ElectionProgress _election = new();
     private ReplicationLogin? _login;
     private string _loggedFault = "";
     private bool _isSettled;
@@ -37,7 +38,8 @@ internal sealed class Keeper : IDisposable
         _cluster = new ClusterLink(cluster, _resource, Wake);
         _server = new ManagedServer(paths, self, () => _goal.Context);
         _copy = new ManagedCopy(paths, _server, self, Wake);
-        (_upkeep, _reachability) = (new Upkeep(paths, _server, _cluster, self), new Reachability(self));
+        _upkeep = new Upkeep(paths, _server, _cluster, self, Wake);
+        _reachability = new Reachability(self);
     }
 
     /// <summary>Returns only if the instance has failed.</summary>
@@ -121,9 +123,11 @@ internal sealed class Keeper : IDisposable
             context.Settings, _self, context.NodesWhere(_ => true),
             context.NodesWhere(name => members.Any(each => each.Name == name)), state, local, details, attempt, age)
         {
-            NeverSync = context.NodesWhere(context.Settings.IsNeverSync),
+            NeverSync = context.NodesWhere(context.Settings.IsNeverSync), PromotionTimeout = _goal.PromotionTimeout,
+            Date = (DateTime.UtcNow - DateTime.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond,
         };
-        var (isPublished, step) = (Publish(input), CopyRules.Decide(input));
+        var isPublished = Publish(input);
+        var step = CopyRules.Decide(_election.AddTo(input));
         if (isPublished) _goal.Published = _reloads;
         // After the report, because the log may be on the disk that hangs.
         if (isPublished || state is null) Log(local.Fault);
@@ -151,7 +155,8 @@ internal sealed class Keeper : IDisposable
     private void TakeIn(DatabaseState state)
     {
         var record = state.Record;
-        _copy.Procedures.Follow(record.Procedure);
+        _copy.Procedures.Follow(record);
+        _server.HoldsArchiving = record.HoldsArchiving && ArchiveOwnership.CanCheck(_goal.Context.Options);
         var hasSlots = state.Serving?.Copy.Facts?.HasFailoverSlots
             ?? state.Reports.Any(each => each.Copy.Facts is { HasFailoverSlots: true });
         _server.Successors = hasSlots
@@ -170,8 +175,10 @@ internal sealed class Keeper : IDisposable
             _upkeep.RunIfDue(local, _goal.Context, _login);
         local = _reachability.AddTo(local, _goal.Context);
         if (_upkeep.Facts is { } facts) _copy.MayLowerLimits = facts.LowersLimits;
-        var fault = ProcedureWorker.Fit(ServerWarnings.Join(local.Fault, _upkeep.Fault), LocalCopy.MaxFault);
-        return (local with { Fault = fault, Facts = _upkeep.Facts }, details);
+        var fault = MessageText.Fit(ServerWarnings.Join(local.Fault, _upkeep.Fault), LocalCopy.MaxFault);
+        return (
+            local with { Fault = fault, Facts = _upkeep.Facts, Room = _upkeep.Room, Level = ProtocolLevel.Newest },
+            details with { OwnsArchive = _upkeep.OwnsArchive });
     }
 
     /// <returns>Whether the cluster knows all that matters of this copy.</returns>
@@ -228,13 +235,13 @@ internal sealed class Keeper : IDisposable
                 case CopyStep.Detach: _copy.Detach(); break;
                 case CopyStep.Rewind(var node): _copy.Begin(CopyJob.Rewind, node, Source(node)); break;
                 case CopyStep.Copy(var node, var isFromBackup):
-                    _copy.Begin(CopyJob.Copy, node, Source(node), isFromBackup);
+                    _copy.Begin(CopyJob.Copy, node, Source(node), isFromBackup, record.Former?.Place);
                     break;
                 case CopyStep.Fetch(var node): _copy.Fetch(Source(node), input.Local.Position); break;
                 case CopyStep.Examine(var procedure):
-                    _copy.Procedures.Examine(record, procedure, input.Local.Server == ServerState.Primary);
+                    _copy.Procedures.Examine(Describe(procedure), input.Local.Server == ServerState.Primary);
                     break;
-                case CopyStep.Replace(var procedure): _copy.Replace(record, procedure); break;
+                case CopyStep.Replace(var procedure): _copy.Replace(Describe(procedure)); break;
                 case CopyStep.Adopt or CopyStep.PutBack: _copy.EndReplacement(step is CopyStep.Adopt); break;
                 case CopyStep.Apply(var rule): _copy.Apply(rule); break;
                 case CopyStep.Decline: _goal.Decline(input.Attempt); break;
@@ -261,6 +268,10 @@ internal sealed class Keeper : IDisposable
         }
 
         UpstreamServer Source(NodeId node) => ServerOn(node, input);
+
+        ProcedureFacts Describe(DatabaseProcedure procedure) => new(
+            record, procedure, KnownWal.Of(input.State ?? DatabaseState.In(0), procedure, input.Nodes),
+            ArchivedRange.Parse(_cluster.Archived));
     }
 
     private void OnPromoted()

@@ -25,6 +25,9 @@ internal sealed class KeeperGoal(CopyContext first, Action wake)
     /// <summary>That of the last action.</summary>
     public CopyContext Context { get; private set; } = first;
 
+    /// <summary>The timeout of the last promotion.</summary>
+    public TimeSpan PromotionTimeout { get; private set; } = TimeSpan.MaxValue;
+
     /// <summary>Counts the changes of the parameters. To be read before <see cref="Context"/>.</summary>
     public int Reloads => Volatile.Read(ref _reloads);
 
@@ -119,6 +122,7 @@ internal sealed class KeeperGoal(CopyContext first, Action wake)
     private bool TryPromote(Socket caller)
     {
         if (_attempt == 0) _age.Restart();
+        PromotionTimeout = Context.ActionTimeout;
         var own = _attempt = _attempt != 0 ? _attempt : (ulong)Random.Shared.NextInt64(1, long.MaxValue);
         WaitUntil(() => _attempt != own || HasWon() || caller.Poll(0, SelectMode.SelectRead));
         if (!HasWon()) Decline(own);

@@ -9,19 +9,28 @@ namespace Ocf.PostgreSql;
 /// The keeper's chores and checks on a server that runs. No safety rests on them, so what goes wrong only shows in the
 /// status.
 /// </summary>
-internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLink cluster, NodeId self) : IDisposable
+/// <param name="wake">Called on any thread when a check in the background has ended.</param>
+internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLink cluster, NodeId self, Action wake)
+    : IDisposable
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
 
     private readonly Stopwatch _sinceRun = Stopwatch.StartNew();
     private readonly WalArchive _archive = new(paths);
+    private readonly ArchiveOwnership _ownership = new(paths, server);
     private ServerState _last;
+    private DiskRoom _lastRoom;
     private string _compared = "";
 
     public string Fault { get; private set; } = "";
 
     /// <summary>Null until a session has shown them.</summary>
     public ServerFacts? Facts { get; private set; }
+
+    public DiskRoom Room { get; private set; }
+
+    /// <inheritdoc cref="CopyDetails.OwnsArchive"/>
+    public bool OwnsArchive => _ownership.IsShown;
 
     /// <summary>Set when the parameters have changed.</summary>
     public bool IsDue { get; set; }
@@ -32,7 +41,8 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     /// </summary>
     public void RunIfDue(LocalCopy local, CopyContext context, ReplicationLogin? login)
     {
-        var isNew = IsDue || _compared != cluster.Settings || (_last < ServerState.Standby && local.Server > _last);
+        var isNew = IsDue || _ownership.HasNews || _compared != cluster.Settings
+            || (_last < ServerState.Standby && local.Server > _last);
         // A standby has compared itself with the primary that it now replaces.
         if (local.Server == ServerState.Primary && Facts is { Differing: [_, ..] })
             Facts = Facts with { Differing = [] };
@@ -51,7 +61,7 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
             server.KeepRules();
             Fault = local.Server == ServerState.Starting ? "" : RunInSession(local, context, login);
         });
-        Try(() => Fault = ServerWarnings.Join(Disks.FindNearlyFull(paths), Fault));
+        Try(() => MeasureRoom(local.Server == ServerState.Primary));
         _sinceRun.Restart();
     }
 
@@ -63,7 +73,22 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     });
 
     /// <summary>Ends the archiving.</summary>
-    public void Dispose() => _archive.Dispose();
+    public void Dispose()
+    {
+        _archive.Dispose();
+        _ownership.Dispose();
+    }
+
+    /// <summary>
+    /// A query whose temporary files fill the disk fails and frees them, which must cause no failover.
+    /// </summary>
+    private void MeasureRoom(bool isPrimary)
+    {
+        var (room, warning) = Disks.MeasureRoom(paths);
+        Room = isPrimary && room == DiskRoom.Full && _lastRoom != DiskRoom.Full ? DiskRoom.Low : room;
+        _lastRoom = room;
+        Fault = ServerWarnings.Join(warning, Fault);
+    }
 
     private void Try(Action chores)
     {
@@ -88,22 +113,32 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
         var access = new RepairAccess(paths, [.. cluster.State?.ReportsOf(members).Select(each => each.Copy) ?? []]);
         if (isPrimary) login?.KeepRole(query, access.NeedsSuperuser(query));
         access.KeepLostAndFound(isPrimary);
-        _archive.Advance(query, local, cluster.Archived);
+        var archiveFault = AdvanceArchive(query, local, context);
         if (isPrimary)
-        {
-            cluster.NoteArchived($"{_archive.Range}");
-            cluster.KeepFrom(slots.AdvanceOnPrimary(_archive.KeptFrom));
-        }
-
+            cluster.KeepFrom(slots.AdvanceOnPrimary(server.HoldsArchiving ? ulong.MaxValue : _archive.KeptFrom));
         ServerLimits.NoteForBackups(paths, query);
         server.OwnSettings.Refresh(query);
         var settings = new SettingsSurvey(query, paths, server.OwnSettings.CommonFile);
         Facts = ReadFacts(query, local, settings);
         return ServerWarnings.Join(
-            _archive.Fault, new ServerWarnings(query, context, isPrimary).Find(),
+            archiveFault, new ServerWarnings(query, context, isPrimary).Find(),
             settings.Overridden is { } name
                 ? $"ALTER SYSTEM overrides {name} of the cluster file: run ALTER SYSTEM RESET {name} on this copy"
                 : null);
+    }
+
+    /// <returns>What is wrong with the archive; null if nothing is.</returns>
+    private string? AdvanceArchive(Func<string, List<string[]>> query, LocalCopy local, CopyContext context)
+    {
+        var isPrimary = local.Server == ServerState.Primary;
+        if (isPrimary && cluster.State?.Record is { HoldsArchiving: true } record)
+            _ownership.Advance(query, record, wake);
+        else _ownership.Dispose();
+        if (server.HoldsArchiving) return isPrimary ? _ownership.Fault : null;
+        var reader = context.Settings.HasArchive ? new ArchiveTool(paths, context.Options) : null;
+        _archive.Advance(query, local, cluster.Archived, reader);
+        if (isPrimary) cluster.NoteArchived($"{_archive.Range}");
+        return _archive.Fault;
     }
 
     private ServerFacts ReadFacts(Func<string, List<string[]>> query, LocalCopy local, SettingsSurvey settings)

@@ -19,7 +19,10 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200), ProgressPause = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan ChangeTimeout = TimeSpan.FromMinutes(2);
 
-    private readonly Stopwatch _sinceLine = Stopwatch.StartNew();
+    /// <summary>A procedure has failed if copies fail, and the database has had no primary for this long.</summary>
+    private static readonly TimeSpan OutageTimeout = TimeSpan.FromSeconds(45);
+
+    private readonly Stopwatch _sinceLine = Stopwatch.StartNew(), _outage = new();
     private (string Stage, string Copies) _shown;
 
     public bool Waits { get; init; } = true;
@@ -33,6 +36,7 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
                 await new Previews(what, socket, terminal, stop).GetAsync(new OrderDatabase(Fresh(order), true));
             if (isDryRun) await ForetellAsync(what, order, preview);
             else if (preview.IsSoAlready) terminal.Output.WriteLine($"{what}: nothing to change");
+            else if (order.Goal is null) await CancelAsync(what, order, preview);
             else await CarryOutAsync(what, order, preview);
             return ExitCode.Success;
         }
@@ -74,17 +78,21 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
     {
         if (preview.Objection != "") throw Refusal(what, preview.Objection);
         Previews.Confirm(what, preview.Consequences, terminal);
-        var id = await BeginAsync(what, order);
-        if (order.Goal is null || id is null)
+        if (order.Goal?.Task == DatabaseTask.Restore && preview.Consequences is [{ IsHarmful: false } repetition])
+            terminal.Error.WriteLine($"{what}: the cluster will {repetition.Text}");
+        if (await BeginAsync(what, order) is not { } id)
         {
-            terminal.Output.WriteLine($"{what}: done");
+            terminal.Output.WriteLine($"{what}: nothing to change");
             return;
         }
 
-        var (database, procedure) = await AwaitAsync(what, order.Resource, id.Value);
+        var (database, procedure) = await AwaitAsync(what, order.Resource, id);
         if (procedure.Failure == "")
         {
             terminal.Output.WriteLine($"{what}: {(procedure.IsOpen ? "accepted" : Summary(database, procedure))}");
+            terminal.Output.Flush();
+            if (procedure is { IsOpen: false, Result: not null })
+                await NoteReportedAsync(what, order with { Reported = id });
             return;
         }
 
@@ -93,6 +101,76 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
             await AwaitAsync(what, order.Resource, back);
         throw new CommandFailure(
             ExitCode.Unsatisfied, $"{what}: failed, and the database keeps its data: {procedure.Failure}");
+    }
+
+    /// <summary>
+    /// Until the cluster has this note, the same command follows the finished restore instead of another.
+    /// </summary>
+    private async Task NoteReportedAsync(string what, DatabaseOrder note)
+    {
+        try
+        {
+            await BeginAsync(what, note);
+        }
+        catch (CommandFailure)
+        {
+            terminal.Error.WriteLine($"warning: {what}: the same command would once more follow this restore");
+        }
+    }
+
+    /// <summary>
+    /// The procedure may have passed its point of no return since the preview, so its outcome is read.
+    /// </summary>
+    private async Task CancelAsync(string what, DatabaseOrder order, Previewed preview)
+    {
+        if (preview.Objection != "") throw Refusal(what, preview.Objection);
+        var open = (await ReadAsync(order.Resource))?.Procedure is { IsOpen: true } shown ? shown : null;
+        await BeginAsync(what, order);
+        var database = await ReadUntilAsync(
+            order.Resource, each => each.Procedure is not { IsOpen: true } now || now.Id != open?.Id, ProgressPause);
+        if (open is not null && database?.Procedure is var last && (last?.Id != open.Id || last.Failure == ""))
+        {
+            var late =
+                $"{what}: too late: the {open.Name} has taken effect, and only the wait for the standbys has ended";
+            if (WayBack(open, order.Resource) is { } back)
+                throw new CommandFailure(ExitCode.Unsatisfied, $"{late}; {back}");
+            terminal.Output.WriteLine(late);
+            return;
+        }
+
+        if (open is null && database?.UndoneInPart is null)
+        {
+            terminal.Output.WriteLine($"{what}: nothing was under way; the notice of the last failure is removed");
+            return;
+        }
+
+        if (database?.UndoneInPart is { } upgraded) await MoveAsync(order.Resource, upgraded);
+        var serves = HasPrimary(await ReadUntilAsync(order.Resource, HasPrimary, OutageTimeout));
+        terminal.Output.WriteLine(
+            $"{what}: done{(serves ? "" : ", but the database has no primary; see 'ocf status'")}");
+    }
+
+    private static bool HasPrimary(DatabaseSummary? database) =>
+        database?.Copies.Any(each => each.Role == CopyRole.Primary) == true;
+
+    /// <summary>For a procedure that has replaced the data; null for a restart.</summary>
+    private static string? WayBack(ProcedureSummary procedure, string resource) => procedure.Goal switch
+    {
+        { Task: DatabaseTask.Restart } => null,
+        { Task: DatabaseTask.Restore, UndoesRestore: false } =>
+            $"'ocf database undo-restore {resource}' returns to the data from before it",
+        { Task: DatabaseTask.Restore } => "a restore to a time before it returns to the data that it has replaced",
+        { Task: DatabaseTask.Upgrade } => $"'ocf database undo-upgrade {resource}' returns to the former version",
+        _ => "the data directories of the newer version still have the commits since the upgrade",
+    };
+
+    private async Task<DatabaseSummary?> ReadUntilAsync(
+        string resource, Func<DatabaseSummary, bool> isReached, TimeSpan timeout)
+    {
+        for (var waited = Stopwatch.StartNew(); ; await Task.Delay(Pause, stop))
+            if (await ReadAsync(resource) is var database
+                && (database is null || isReached(database) || waited.Elapsed > timeout))
+                return database;
     }
 
     private async Task<(DatabaseSummary, ProcedureSummary)> AwaitAsync(string what, string resource, ulong id)
@@ -159,18 +237,43 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
         for (var sinceSeen = Stopwatch.StartNew(); sinceSeen.Elapsed < ProgressPause; await Task.Delay(Pause, stop))
         {
             if (signals.Token.IsCancellationRequested) throw Interruption(what, resource);
-            if (await ReadAsync(resource) is not { Procedure: { } procedure } database || procedure.Id != id) continue;
+            var status = await LocalNode.StatusWithFactsAsync(socket, "", stop);
+            if (DatabaseIn(status, resource) is not { Procedure: { } procedure } database || procedure.Id != id)
+                continue;
             if (procedure.IsOpen) Show(database, procedure);
             if (isReached(procedure)) return (database, procedure);
+            CheckOutage(what, status, database, procedure);
             sinceSeen.Restart();
         }
 
         throw new CommandFailure(ExitCode.Indeterminate, $"{what}: another command has replaced it; see 'ocf status'");
     }
 
+    /// <summary>
+    /// The cluster restarts failed copies without end. A node that is only absent is waited for, since it may reboot.
+    /// </summary>
+    private void CheckOutage(string what, ClusterStatus status, DatabaseSummary database, ProcedureSummary procedure)
+    {
+        if (HasPrimary(database) || procedure.Stage is not (DatabaseStage.Ready or DatabaseStage.Following))
+            _outage.Reset();
+        else _outage.Start();
+        var failures = status.Resources.Where(each => each.Id == database.Id).SelectMany(each => each.Instances)
+            .Where(each => each is { FailCount: > 0, State: ResourceState.Failed or ResourceState.Stopped }).ToList();
+        if (_outage.Elapsed < OutageTimeout || failures is not [var failed, ..]) return;
+        var back = procedure is { Goal.Task: DatabaseTask.Undo, Stage: DatabaseStage.Ready }
+            ? $"'ocf database cancel {database.Id}' returns to the newer version"
+            : WayBack(procedure, database.Id);
+        throw new CommandFailure(
+            ExitCode.Unsatisfied,
+            $"{what}: failed: the database has no primary, and its copy on {failed.Node} fails: {failed.Reason}; fix "
+            + $"that and repeat the command{(back is null ? "" : $", or go back: {back}")}");
+    }
+
+    private static DatabaseSummary? DatabaseIn(ClusterStatus status, string resource) =>
+        status.Facts.Databases.FirstOrDefault(each => each.Id == resource);
+
     private async Task<DatabaseSummary?> ReadAsync(string resource) =>
-        (await LocalNode.StatusWithFactsAsync(socket, "", stop)).Facts.Databases
-            .FirstOrDefault(it => it.Id == resource);
+        DatabaseIn(await LocalNode.StatusWithFactsAsync(socket, "", stop), resource);
 
     /// <summary>Each stage has a line, and so has the progress within it every few seconds.</summary>
     private void Show(DatabaseSummary database, ProcedureSummary procedure)
@@ -203,6 +306,10 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
         ];
         return $"done{(primary is null ? "" : $", {primary.Node} is the primary")}"
             + (left is [] ? "" : $", but {string.Join("; ", left)}")
+            + (procedure.Result is { End: var end, LastCommit: var time }
+                ? $"\nrestored up to {CopyWords.Lsn(end.Lsn)} on timeline {end.Timeline}"
+                    + (time == 0 ? "" : $", with the last commit at {CopyWords.Timestamp(time)}")
+                : "")
             + (procedure.Goal.Task == DatabaseTask.Upgrade
                 ? "\nnext: update the cluster file that you keep and your backup tool, take a backup, and run ANALYZE"
                 : "");

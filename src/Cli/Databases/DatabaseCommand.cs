@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
+using System.Text;
 using System.Text.RegularExpressions;
 using Ocf.Resources;
 using Argument = System.CommandLine.Argument;
@@ -13,7 +14,10 @@ internal static partial class DatabaseCommand
 
     public static Command Create(Terminal terminal)
     {
-        var time = new Argument<string>("TIME") { Description = "Such as '2027-01-03 14:05:00+01', or latest" };
+        var time = new Argument<string>("TIME")
+        {
+            Description = "Such as '2027-01-03 14:05:00+01', latest, lsn:0/5A01C28, xid:7311 or name:RESTORE-POINT",
+        };
         var version = new Argument<string>("VERSION") { Description = "The new major version" };
         var places = new Argument<string[]>("NAME=PATH")
         {
@@ -29,7 +33,10 @@ internal static partial class DatabaseCommand
                 parsed => (new(DatabaseTask.Restart), parsed.GetValue(next))),
             Procedure(
                 "restore", "Go back to a point in time, from a backup and the archive", [time, worker], terminal,
-                parsed => (new(DatabaseTask.Restore, TimeOf(parsed.GetRequiredValue(time))), parsed.GetValue(worker))),
+                parsed => (RestoreTo(parsed.GetRequiredValue(time)), parsed.GetValue(worker))),
+            Procedure(
+                "undo-restore", "Go back to the data from before the last restore", [], terminal,
+                _ => (DatabaseGoal.RestoreTo(RestoreTarget.SetAside), null)),
             Procedure(
                 "upgrade", "Go to a new major version with pg_upgrade, and keep the old data", [version, places],
                 terminal,
@@ -40,6 +47,17 @@ internal static partial class DatabaseCommand
             Procedure("cancel", "End the procedure that is under way", [], terminal, _ => (null, null)),
         };
     }
+
+    internal static DatabaseGoal RestoreTo(string text) => text.Split(':', 2) switch
+    {
+        ["lsn", var lsn] => DatabaseGoal.RestoreTo(new(RestoreTargetKind.Lsn, LsnOf(lsn))),
+        ["xid", var id] => DatabaseGoal.RestoreTo(new(RestoreTargetKind.Transaction, TransactionOf(id))),
+        ["name", var name] => Encoding.UTF8.GetByteCount(name) is > 0 and <= RestoreTarget.MaxNameBytes
+            ? DatabaseGoal.RestoreTo(new(RestoreTargetKind.RestorePoint, Name: name))
+            : throw new CommandFailure(
+                ExitCode.Usage, $"the name of a restore point has 1 to {RestoreTarget.MaxNameBytes} bytes"),
+        _ => new(DatabaseTask.Restore, TimeOf(text)),
+    };
 
     /// <summary>
     /// A time without a zone is refused: the clocks of the operator, the node and the server may differ.
@@ -56,8 +74,19 @@ internal static partial class DatabaseCommand
         throw new CommandFailure(
             ExitCode.Usage,
             $"'{text}' cannot be read; write a time in quotes, with a zone as an offset or as UTC, such as "
-            + "'2027-01-03 14:05:00+01', or write latest");
+            + "'2027-01-03 14:05:00+01', or write latest, lsn:LSN, xid:ID or name:RESTORE-POINT");
     }
+
+    private static ulong LsnOf(string text) => text.Split('/') is [var high, var low]
+        && uint.TryParse(high, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var upper)
+        && uint.TryParse(low, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var lower)
+            ? (ulong)upper << 32 | lower
+            : throw new CommandFailure(ExitCode.Usage, $"'{text}' is no LSN; write one such as lsn:0/5A01C28");
+
+    private static ulong TransactionOf(string text) =>
+        ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var id)
+            ? id
+            : throw new CommandFailure(ExitCode.Usage, $"'{text}' is no transaction id; write one such as xid:7311");
 
     private static DatabaseGoal UpgradeTo(string text, string[] words)
     {
@@ -95,10 +124,11 @@ internal static partial class DatabaseCommand
         command.SetAction((parsed, stop) =>
         {
             var (goal, node) = read(parsed);
-            var order = new DatabaseOrder(0, parsed.GetValue(database) ?? "", goal, node ?? "");
+            var watch = parsed.GetValue(noWait) ? CommandWatch.Detached : CommandWatch.Waiting;
+            var order = new DatabaseOrder(0, parsed.GetValue(database) ?? "", goal, node ?? "", Watch: watch);
             var client = new DatabaseClient(parsed.GetValue(socket), terminal, stop)
             {
-                Waits = !parsed.GetValue(noWait),
+                Waits = watch == CommandWatch.Waiting,
             };
             return ClientCommand.RunAsync(() => client.RunAsync(order, parsed.GetValue(dryRun)), stop);
         });

@@ -5,7 +5,7 @@ namespace Ocf.Scenarios;
 /// <summary>What the agent <c>ocf:ocf:postgresql</c> implies for its resource, and what it cannot work with.</summary>
 internal sealed class DatabaseText(ValueReader values, NodeNames nodes, YamlMapping resource)
 {
-    private static readonly TimeSpan ShortestStart = Candidacy.Timeout + TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan ShortestStart = ElectionProgress.Timeout + Candidacy.PromotionMargin;
 
     /// <summary>The resource as a promotable clone, if it has that agent.</summary>
     public static YamlNode Complete(YamlNode item) => item is YamlMapping resource

@@ -106,4 +106,6 @@ internal static class FeatureLevel
     public const int PlugChecks = 6; // The test of a fence device has another member ask for the node's own plug
     public const int Notices = 6; // Members report notices, which do not lower the health
     public const int UnknownAttributes = 6; // A node tells agents that it has not received the attributes yet
+    public const int VerifiedRestores = 6; // A restore has more kinds of target, shows its end, and can be undone
+    public const int FullDatabaseDisks = 6; // A primary whose disk is full gives way to a standby with room
 }

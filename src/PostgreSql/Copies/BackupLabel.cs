@@ -14,6 +14,10 @@ internal static partial class BackupLabel
     /// <summary>Whether the WAL of that history can be replayed on the backup in that folder.</summary>
     public static bool IsIn(TimelineHistory? history, string data) => Has(history, StartIn(data));
 
+    /// <summary>No record ends a backup from a standby. Its control file says how much WAL it needs.</summary>
+    public static bool IsFromStandby(string data) =>
+        ServerFiles.Read(Path.Combine(data, "backup_label")).Contains("BACKUP FROM: standby");
+
     public static bool Has(TimelineHistory? history, WalPosition position) =>
         history?.Ends.Any(end => end.Timeline == position.Timeline && end.Lsn >= position.Lsn) != false;
 

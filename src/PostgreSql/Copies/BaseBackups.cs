@@ -9,7 +9,8 @@ namespace Ocf.PostgreSql;
 /// <param name="Time">See <see cref="DatabaseGoal.Time"/>. The backup has ended before it.</param>
 /// <param name="Label">Its name in pgBackRest; empty if the operator's command chooses.</param>
 /// <param name="Bytes">Zero if unknown.</param>
-internal sealed record BaseBackup(long Time, string Label = "", long Bytes = 0);
+/// <param name="Origin">Null if only the fetched data can tell.</param>
+internal sealed record BaseBackup(long Time, string Label = "", long Bytes = 0, ReplayOrigin? Origin = null);
 
 /// <summary>Chooses and fetches a base backup, with pgBackRest or by the operator's command.</summary>
 internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions options, NewData work)
@@ -22,29 +23,51 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
     /// </param>
     /// <param name="history">Null if it is unknown.</param>
     /// <param name="mayBeForeign">The database may have been lost, and a new one created in its place.</param>
+    /// <param name="endsBy">The last LSN at which the backup may end.</param>
     /// <returns>Null if there is none.</returns>
-    public BaseBackup? Choose(long time, ulong system, TimelineHistory? history, bool mayBeForeign = false)
+    public BaseBackup? Choose(
+        long time, ulong system, TimelineHistory? history, bool mayBeForeign = false, ulong endsBy = ulong.MaxValue)
     {
         if (options.Stanza == "") return new BaseBackup(time);
         var all = List();
         var isLost = mayBeForeign && !all.Exists(each => each.System == system);
-        // It gives the end in whole seconds.
-        return all.Where(each => (each.Seconds + 1) * 1_000_000 <= time)
+        // A backup in which pgBackRest has found damaged pages is the last resort.
+        return all.Where(each => each.Backup.Time <= time && each.End.Lsn <= endsBy)
             .Where(each => isLost || (each.System == system && BackupLabel.Has(history, each.End)))
-            .Select(each => new BaseBackup(time, each.Label, each.Bytes)).LastOrDefault();
+            .OrderBy(each => !each.HasErrors).Select(each => each.Backup).LastOrDefault();
     }
 
-    /// <summary>The former data must be cleared. Tools write a tablespace to the folder that it had.</summary>
+    /// <summary>For a new copy. The former data must be cleared, as tablespaces go straight to their folders.</summary>
     /// <param name="expected">About the size of the backup, if that does not know it.</param>
     /// <param name="spaces">Folders that are known to be tablespaces.</param>
     public void Install(BaseBackup backup, long expected, IEnumerable<string> spaces)
     {
         var staged = new StagedData(paths, []);
+        try
+        {
+            Fetch(backup, staged, expected);
+        }
+        finally
+        {
+            // The backup may have tablespaces that the primary lacks, and the next attempt must clear those too.
+            work.Mark(RebuildStage.Copying, staged.FindWrittenTablespaces());
+        }
+
+        work.Install(
+            staged, work.Mark(RebuildStage.Repairing, spaces.Union(OwnedFiles.TablespacesOf(staged.Data).Values)));
+    }
+
+    /// <summary>Only pgBackRest stages tablespaces. The operator's command writes them to their real folders.</summary>
+    /// <param name="expected">About the size of the backup, if that does not know it.</param>
+    /// <param name="isTooLarge">See <see cref="NewData.RunWatching"/>.</param>
+    public void Fetch(BaseBackup backup, StagedData staged, long expected, Predicate<long>? isTooLarge = null)
+    {
         staged.Check();
         Directory.CreateDirectory(staged.Data);
         ServerLog.Write($"fetch the base backup {backup.Label}".TrimEnd());
         work.RunWatching(
-            staged, backup.Bytes > 0 ? backup.Bytes : expected, programs => Fetch(programs, backup, staged));
+            staged, backup.Bytes > 0 ? backup.Bytes : expected, programs => RunTool(programs, backup, staged),
+            isTooLarge);
         if (ServerPaths.VersionIn(staged.Data) is var version && version != ServerPaths.VersionIn(paths.Home))
             throw new IOException(version is null
                 ? $"'{DatabaseSettings.BackupKey}' has left no database in %d"
@@ -54,62 +77,80 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
         if (Path.Combine(staged.Data, "pg_wal") is var wal && Disks.IsFolder(wal))
             work.Programs.Run("cp", "-a", $"{wal}/.", staged.Wal);
         File.Delete(Path.Combine(staged.Data, "recovery.signal"));
-        work.Install(
-            staged, work.Mark(RebuildStage.Repairing, spaces.Union(OwnedFiles.TablespacesOf(staged.Data).Values)));
     }
 
-    private void Fetch(ServerPrograms programs, BaseBackup backup, StagedData staged)
+    /// <summary>The folders of the tablespaces that pgBackRest has in that backup, by OID.</summary>
+    public Dictionary<string, string> TablespacesOf(BaseBackup backup) => backup.Label == "" ? [] : ReadInfo(
+        stanza => stanza.GetProperty("backup")[0].GetProperty("tablespace") is { ValueKind: JsonValueKind.Array } spaces
+            ? spaces.EnumerateArray()
+                .ToDictionary(each => $"{each.GetProperty("oid")}", each => $"{each.GetProperty("destination")}")
+            : [],
+        $"--set={backup.Label}");
+
+    private void RunTool(ServerPrograms programs, BaseBackup backup, StagedData staged)
     {
         if (options.Stanza != "")
         {
-            // With the last two it could delete the files of others.
+            foreach (var oid in staged.Tablespaces.Keys) Directory.CreateDirectory(staged.Tablespace(oid));
+            // With --delta or --link-all it could delete the files of others.
             RunPgBackRest(
-                programs, $"--pg1-path={staged.Data}", $"--set={backup.Label}", "--type=none", "--no-delta",
-                "--no-link-all", "restore");
+                programs,
+                [
+                    $"--pg1-path={staged.Data}", $"--set={backup.Label}", "--type=none", "--no-delta", "--no-link-all",
+                    .. staged.Tablespaces.Keys.Select(oid => $"--tablespace-map={oid}={staged.Tablespace(oid)}"),
+                    "restore",
+                ]);
             return;
         }
 
-        var time = backup.Time == DatabaseGoal.Latest
+        var time = backup.Time >= DatabaseGoal.NoTime
             ? "latest"
             : DateTime.UnixEpoch.AddSeconds(backup.Time / 1_000_000).ToString("s", CultureInfo.InvariantCulture) + "Z";
         var command = Placeholder().Replace(options.BackupCommand, each =>
             each.Value switch { "%d" => ArchiveTool.Quote(staged.Data), "%t" => time, _ => "%" });
         try
         {
-            programs.Run(ArchiveCommand.InShell(paths, command));
+            programs.Run(ArchiveCommand.InShell(paths.Data, command, paths.Log));
         }
         catch (IOException)
         {
-            throw new IOException($"'{DatabaseSettings.BackupKey}' has failed; see {paths.Log}");
+            throw new IOException($"'{DatabaseSettings.BackupKey}' has failed for the time {time}; see {paths.Log}");
         }
     }
 
     /// <summary>Those of this version, the oldest first.</summary>
-    private List<(string Label, ulong System, long Seconds, WalPosition End, long Bytes)> List()
+    private List<(BaseBackup Backup, ulong System, WalPosition End, bool HasErrors)> List() => ReadInfo(stanza => (
+        from backup in stanza.GetProperty("backup").EnumerateArray()
+        from database in stanza.GetProperty("db").EnumerateArray()
+        where KeyOf(database) == KeyOf(backup.GetProperty("database"))
+            && database.GetProperty("version").GetString() == $"{ServerPaths.VersionIn(paths.Home)}"
+            // A backup of a stopped server has no WAL.
+            && backup.GetProperty("archive").GetProperty("stop").GetString() is not null
+        let end = PositionOf(backup, "stop")
+        let found = new BaseBackup(
+            backup.GetProperty("timestamp").GetProperty("stop").GetInt64() * 1_000_000,
+            backup.GetProperty("label").GetString() ?? "", backup.GetProperty("info").GetProperty("size").GetInt64(),
+            new ReplayOrigin(PositionOf(backup, "start"), end.Lsn))
+        orderby found.Time
+        select (found, database.GetProperty("system-id").GetUInt64(), end,
+            backup.TryGetProperty("error", out var error) && error.ValueKind == JsonValueKind.True)).ToList());
+
+    private static string KeyOf(JsonElement database) =>
+        $"{database.GetProperty("repo-key")} {database.GetProperty("id")}";
+
+    private static WalPosition PositionOf(JsonElement backup, string edge) => new(
+        (int)WalText.Hex($"{backup.GetProperty("archive").GetProperty(edge)}"[..8]),
+        WalText.LsnOf($"{backup.GetProperty("lsn").GetProperty(edge)}"));
+
+    private T ReadInfo<T>(Func<JsonElement, T> readStanza, params string[] arguments)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(work.Cancellation);
         limit.CancelAfter(ListTimeout);
-        var lines = RunPgBackRest(new ServerPrograms(paths, limit.Token), "--output=json", "info");
+        var lines = RunPgBackRest(new ServerPrograms(paths, limit.Token), [.. arguments, "--output=json", "info"]);
         try
         {
             using var json = JsonDocument.Parse(lines.FindLast(each => each.StartsWith('[')) ?? "");
-            var stanza = json.RootElement[0];
-            return
-            [
-                .. from backup in stanza.GetProperty("backup").EnumerateArray()
-                   from database in stanza.GetProperty("db").EnumerateArray()
-                   where KeyOf(database) == KeyOf(backup.GetProperty("database"))
-                       && database.GetProperty("version").GetString() == $"{ServerPaths.VersionIn(paths.Home)}"
-                   let seconds = backup.GetProperty("timestamp").GetProperty("stop").GetInt64()
-                   // A backup of a stopped server has no WAL.
-                   let segment = backup.GetProperty("archive").GetProperty("stop").GetString()
-                   where segment is not null
-                   let end = WalText.LsnOf(backup.GetProperty("lsn").GetProperty("stop").GetString() ?? "")
-                   orderby seconds
-                   select (backup.GetProperty("label").GetString() ?? "", database.GetProperty("system-id").GetUInt64(),
-                       seconds, new WalPosition((int)WalText.Hex(segment[..8]), end),
-                       backup.GetProperty("info").GetProperty("size").GetInt64()),
-            ];
+            return readStanza(json.RootElement[0]);
         }
         catch (Exception fault)
             when (fault is JsonException or KeyNotFoundException or InvalidOperationException
@@ -117,8 +158,6 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
         {
             throw new IOException($"the output of 'pgbackrest info' cannot be read: {fault.Message}");
         }
-
-        static string KeyOf(JsonElement database) => $"{database.GetProperty("repo-key")} {database.GetProperty("id")}";
     }
 
     private List<string> RunPgBackRest(ServerPrograms programs, params string[] arguments)

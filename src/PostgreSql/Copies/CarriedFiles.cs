@@ -5,55 +5,43 @@ using Ocf.Real;
 namespace Ocf.PostgreSql;
 
 /// <summary>
-/// A node's own configuration on its way to a new major version. It is collected while the old server runs, and waits
-/// in the new version's folder until that has data.
+/// A node's own configuration on its way to a new major version. It waits in the new version's folder until that has
+/// data.
 /// </summary>
 /// <param name="paths">Those of the new version.</param>
 internal sealed partial class CarriedFiles(ServerPaths paths)
 {
     private const string Heading = "# Ocf has carried the following lines over from the former major version.\n";
     private const string Ending = "# Here they end.\n";
-    private const long MaxBytes = 1 << 20;
-
-    /// <summary>These would lead to the files of the old version.</summary>
-    private static readonly string[] Places = ["hba_file", "ident_file", "external_pid_file"];
 
     private string Folder => paths.InHome("carried");
 
     private string SettingsFile => Path.Combine(Folder, "settings");
 
-    /// <summary>What the operator's files of a server set. <c>ALTER SYSTEM</c> has its own.</summary>
-    public static string SettingsOf(Func<string, List<string[]>> query, ServerPaths old) => string.Concat(
-        from row in query("select lower(name), setting, sourcefile from pg_file_settings order by seqno")
-        where Path.GetDirectoryName(row[2]) != old.Home && row[2] != old.AutoConfig
-            && !ServerSettings.IsOwned(row[0]) && !Places.Contains(row[0])
-            // Debian's name has the version.
-            && !(row[0] == "cluster_name"
-                && old.Config.EndsWith($"/{row[1]}/postgresql.conf", StringComparison.Ordinal))
-        select OperatorSettings.LineOf(row[0], row[1]));
-
     public bool AreWaiting => File.Exists(SettingsFile);
 
     public string Settings => ServerFiles.Read(SettingsFile) + ServerFiles.Read($"{Folder}/data/postgresql.auto.conf");
 
-    /// <param name="rules">The paths of the old <c>pg_hba.conf</c> and <c>pg_ident.conf</c>.</param>
-    public void Collect(ServerPaths old, string settings, string[] rules)
+    public void Collect(NodeConfiguration own, string port)
     {
         Discard();
-        var (owns, programs) = (OwnedFiles.Data(old.Data).Names, new ServerPrograms(old));
+        var programs = new ServerPrograms(paths);
         DurableFile.CreateDirectory($"{Folder}/data");
         DurableFile.CreateDirectory($"{Folder}/rules");
-        // Such as certificates. A larger file is more likely a log or a dump.
-        foreach (var file in new DirectoryInfo(old.Data).GetFiles())
-            if (!owns(file.Name) && file.Length <= MaxBytes
-                && file.FullName != old.Config && !rules.Contains(file.FullName))
-                programs.Run("cp", "-a", file.FullName, $"{Folder}/data");
-        ServerLimits.RemoveNote(old with { Data = $"{Folder}/data" });
-        foreach (var (file, name) in rules.Zip(["pg_hba.conf", "pg_ident.conf"]))
-            if (File.Exists(file))
-                DurableFile.Replace($"{Folder}/rules/{name}", File.ReadAllBytes(file));
+        // The data directory gets this mode, which may let a group read it.
+        programs.Run("chmod", $"--reference={own.Paths.Data}", $"{Folder}/data");
+        foreach (var entry in own.DataEntries) programs.Run("cp", "-a", entry, $"{Folder}/data");
+        if (own.RelativeLogFolder is { } logs) Directory.CreateDirectory(Path.Combine($"{Folder}/data", logs));
+        var carried = paths with { Data = $"{Folder}/data" };
+        ServerLimits.RemoveNote(carried);
+        if (File.Exists(carried.AutoConfig)) ServerFiles.Edit(carried.AutoConfig, text => own.Relocate(text, paths));
+
+        var isShared = own.Paths.Config == paths.Config;
+        foreach (var entry in isShared ? [] : own.ConfigEntries) programs.Run("cp", "-a", entry, $"{Folder}/rules");
+        foreach (var (name, file) in own.RuleFiles.Where(each => File.Exists(each.Value)))
+            DurableFile.Replace($"{Folder}/rules/{name}", File.ReadAllBytes(file));
         programs.Run("sync", "--file-system", Folder);
-        ServerFiles.Keep(SettingsFile, settings);
+        ServerFiles.Keep(SettingsFile, isShared ? "" : $"{own.Relocate(own.Settings, paths)}port = {port}\n");
     }
 
     /// <summary>Overrides what a new database or another node's copy has brought.</summary>
@@ -63,10 +51,10 @@ internal sealed partial class CarriedFiles(ServerPaths paths)
         var programs = new ServerPrograms(paths);
         programs.Run("cp", "-a", "--remove-destination", $"{Folder}/data/.", paths.Data);
         foreach (var file in ServerFiles.EntriesOf($"{Folder}/rules"))
-            DurableFile.Replace(Path.Combine(paths.ConfigFolder, Path.GetFileName(file)), File.ReadAllBytes(file));
+            programs.Run("cp", "-a", "--remove-destination", file, paths.ConfigFolder);
         if (ServerFiles.Read(SettingsFile, Encoding.Latin1) is not "" and var settings)
             ServerFiles.Edit(paths.Config, text => WithSettings(text, settings));
-        programs.Run("sync", "--file-system", paths.Data);
+        programs.Run("sync", "--file-system", paths.Data, paths.ConfigFolder);
     }
 
     /// <summary>

@@ -6,7 +6,9 @@ namespace Ocf.PostgreSql;
 /// <summary>Saves what a rewind or a copy would destroy. Each method can be repeated after a power loss.</summary>
 internal sealed class FormerData(ServerPaths paths, ServerPrograms programs)
 {
-    private const string Outdated = "outdated", SetAside = "set-aside";
+    public const string SetAside = "set-aside";
+
+    private const string Outdated = "outdated";
 
     private static readonly string[] Configuration =
         ["postgresql.conf", "postgresql.auto.conf", "pg_hba.conf", "pg_ident.conf"];

@@ -39,8 +39,18 @@ internal sealed partial class NewData(ServerPaths paths, ManagedServer server, C
         staged.InstallOtherFiles();
         new CarriedFiles(paths).Install();
         staged.Install(mark);
+        CreateMissingConfig();
         // The server refuses a directory that others can read, as one from mkdir.
         Programs.Run("chmod", "g-w,o=", paths.Data);
+    }
+
+    /// <summary>
+    /// A copy from a server with Debian's layout brings no configuration, and this node may have none.
+    /// </summary>
+    public void CreateMissingConfig()
+    {
+        if (!File.Exists(paths.Config) && (paths.ConfigFolder == paths.Data || !server.OwnSettings.IsSaved))
+            ServerFiles.Keep(paths.Config, "");
     }
 
     /// <summary>A replay may take hours, so the limit is for each segment.</summary>
@@ -92,7 +102,9 @@ internal sealed partial class NewData(ServerPaths paths, ManagedServer server, C
 
     /// <summary>For a program that prints no progress. The size of what it has written shows that.</summary>
     /// <param name="expected">About as many bytes as it will write.</param>
-    public void RunWatching(StagedData staged, long expected, Action<ServerPrograms> run)
+    /// <param name="isTooLarge">Gets the bytes written so far, and ends the program by returning true.</param>
+    public void RunWatching(
+        StagedData staged, long expected, Action<ServerPrograms> run, Predicate<long>? isTooLarge = null)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         limit.CancelAfter(SilenceTimeout);
@@ -103,7 +115,8 @@ internal sealed partial class NewData(ServerPaths paths, ManagedServer server, C
             watch.Restart();
             var now = SizeOf(staged.Data);
             watch.Stop();
-            if (now != written) limit.CancelAfter(SilenceTimeout);
+            if (isTooLarge?.Invoke(now) == true) limit.Cancel();
+            else if (now != written) limit.CancelAfter(SilenceTimeout);
             (written, Percent) = (now, Math.Max(Percent, (int)Math.Min(99, now * 100 / Math.Max(1, expected))));
         }
 

@@ -44,6 +44,10 @@ internal sealed partial record OwnedFiles(string Folder, Func<string, bool> Name
     public static bool MayPrecedeData(string entry) =>
         Path.GetFileName(entry) is RepairAccess.LostAndFound or "pg_wal" or Disks.KeptName;
 
+    /// <summary>The operator's entries of a data directory, such as configuration and certificates.</summary>
+    public static string[] OthersIn(string data) => Array.FindAll(
+        ServerFiles.EntriesOf(data), each => !Data(data).Owns(each) && !MayPrecedeData(each));
+
     /// <summary>The folders of the tablespaces of a data directory, by their OIDs.</summary>
     public static Dictionary<string, string> TablespacesOf(string data) => (
         from link in ServerFiles.EntriesOf(Path.Combine(data, "pg_tblspc"))

@@ -27,10 +27,13 @@ internal sealed class PgUpgrade(ServerPaths own, ServerPaths old, ServerPaths ne
         string[] checksums = control.NumberOf("Data page checksum version") != 0 ? ["--data-checksums"]
             : ServerPaths.VersionOf(programs) >= 18 ? ["--no-data-checksums"]
             : [];
+        var isSharedWithGroup =
+            !OperatingSystem.IsWindows() && File.GetUnixFileMode(old.Data).HasFlag(UnixFileMode.GroupRead);
         programs.Run(
         [
             "initdb", "--no-sync", "--auth-local=peer", "--auth-host=scram-sha-256", "-U", user, "-D", data,
             $"--wal-segsize={control.SegmentSize >> 20}", .. checksums,
+            .. isSharedWithGroup ? new[] { "--allow-group-access" } : [],
             .. wal is null ? [] : new[] { $"--waldir={wal}" },
         ]);
         File.WriteAllText(own.InHome("upgrade-hba.conf"), $"local all \"{user}\" peer\n");

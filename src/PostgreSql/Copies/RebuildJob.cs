@@ -39,6 +39,7 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
             work.Install(staged, mark);
         }
 
+        work.CreateMissingConfig();
         _data.RenewId();
         RebuildMark.Remove(paths);
     }
@@ -91,8 +92,9 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         server.Stop(ManagedServer.Timeout);
         if (!isResumed)
         {
-            // An unused database has another system identifier, so its WAL would spoil the archive.
             if (_data.IsPristine) Former.SetConfigurationAside();
+            // The WAL of another database would spoil the archive.
+            if (IsOfAnotherDatabase(upstream)) _unarchived.Abandon();
             else _unarchived.TakeReady();
             Former.Clear(isOnlyBehind);
         }
@@ -117,6 +119,19 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         }
 
         Finish(upstream, source, mayNeedArchive: backup is not null);
+    }
+
+    /// <summary>Data whose control file is damaged is more likely of this database.</summary>
+    private bool IsOfAnotherDatabase(UpstreamServer upstream)
+    {
+        try
+        {
+            return paths.HasData && ControlFile.Read(paths).System != upstream.System;
+        }
+        catch (IOException)
+        {
+            return false;
+        }
     }
 
     /// <summary>Another server of this version may have its tablespace where the primary has ours.</summary>

@@ -33,6 +33,26 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
             ? Encoding.UTF8.GetString(Convert.FromHexString(bytes))
             : null;
 
+    /// <summary>Fetches a segment that the primary has removed from its WAL, and has not archived yet.</summary>
+    /// <returns>False if its queue for the archive does not have that name.</returns>
+    public bool TryFetchUnarchived(string name, ulong bytes, string file)
+    {
+        const int chunkBytes = 4 << 20;
+        var queue = new ArchiveQueue(paths);
+        var places = new[] { queue.Own, queue.Inherited }
+            .Select(each => $"{Path.GetRelativePath(paths.Data, each)}/{name}");
+        using var copy = File.Create(file);
+        while ((ulong)copy.Length < bytes)
+        {
+            var reads = places.Select(each => $"pg_read_binary_file('{each}', {copy.Length}, {chunkBytes}, true)");
+            if (Query($"select encode(coalesce({string.Join(", ", reads)}), 'hex')") is not [.., not "" and var chunk])
+                return false;
+            copy.Write(Convert.FromHexString(chunk));
+        }
+
+        return true;
+    }
+
     public void CheckIsPrimary() => Within(ManagedServer.Timeout, upstream.CheckIsPrimary);
 
     /// <summary>A copy on which the server cannot start would be fetched again and again.</summary>

@@ -14,9 +14,12 @@ internal sealed record ReplacementMark(Replacement Data, string Aside, bool IsRe
     public static ReplacementMark? Read(ServerPaths paths) => ServerFiles.Read(FileOf(paths)).Split('\n') switch
     {
         [""] => null,
-        [var procedure, var id, var system, var timeline, var aside, var direction] => new(
-            new(WalText.Hex(procedure), WalText.Hex(id), WalText.Hex(system), (int)WalText.Hex(timeline)), aside,
-            direction == "back"),
+        [var procedure, var id, var system, var timeline, var aside, var direction, .. var more] => new(
+            new(WalText.Hex(procedure), WalText.Hex(id), WalText.Hex(system), (int)WalText.Hex(timeline))
+            {
+                Aside = aside, Result = DatabaseKeys.Parse<RestoreResult>(more.FirstOrDefault()),
+            },
+            aside, direction == "back"),
         _ => throw new IOException($"{FileOf(paths)} is damaged: move it and {paths.Data} away"),
     };
 
@@ -30,13 +33,16 @@ internal sealed record ReplacementMark(Replacement Data, string Aside, bool IsRe
     }
 
     /// <summary>The server has stopped cleanly on the new data.</summary>
-    public void Complete(ServerPaths paths)
+    /// <param name="result">Null for an upgrade.</param>
+    public void Complete(ServerPaths paths, RestoreResult? result = null)
     {
         var (data, control) = (new DataFolder(paths), ControlFile.Read(paths));
         if (control.State != "shut down") throw new IOException($"the server does not stop cleanly; see {paths.Log}");
         ServerFiles.Keep(paths.InData("standby.signal"), "");
         data.RenewId();
-        (this with { Data = new(Data.Procedure, data.Id, control.System, control.Checkpoint.Timeline) }).Write(paths);
+        var made =
+            new Replacement(Data.Procedure, data.Id, control.System, control.Checkpoint.Timeline) { Result = result };
+        (this with { Data = made }).Write(paths);
     }
 
     public static void Adopt(ServerPaths paths)
@@ -71,5 +77,5 @@ internal sealed record ReplacementMark(Replacement Data, string Aside, bool IsRe
     private void Write(ServerPaths paths) => ServerFiles.Keep(
         FileOf(paths),
         $"{Data.Procedure:x}\n{Data.Id:x}\n{Data.System:x}\n{Data.Timeline:x}\n{Aside}\n"
-            + (IsReturning ? "back" : "on"));
+            + (IsReturning ? "back" : "on") + (Data.Result is { } result ? $"\n{DatabaseKeys.TextOf(result)}" : ""));
 }

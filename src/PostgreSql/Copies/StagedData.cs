@@ -8,8 +8,12 @@ namespace Ocf.PostgreSql;
 /// folder, so it moves by renames.
 /// </summary>
 /// <param name="tablespaces">Their real folders, by OID.</param>
-internal sealed class StagedData(ServerPaths paths, Dictionary<string, string> tablespaces)
+/// <param name="purpose">Names the folders. A repair deletes those of the default, and no others.</param>
+internal sealed class StagedData(
+    ServerPaths paths, Dictionary<string, string> tablespaces, string purpose = StagedData.ForRepair)
 {
+    public const string ForRepair = "staged", ForRestore = "restored";
+
     private const string Version = "PG_VERSION";
 
     public string Data => In(paths.Data);
@@ -20,11 +24,36 @@ internal sealed class StagedData(ServerPaths paths, Dictionary<string, string> t
     public IEnumerable<string> Mappings => tablespaces.Select(each =>
         $"--tablespace-mapping={each.Value.Replace("=", @"\=")}={Tablespace(each.Key).Replace("=", @"\=")}");
 
+    public IReadOnlyDictionary<string, string> Tablespaces => tablespaces;
+
     /// <summary>Deletes what is staged in that folder.</summary>
-    public static void Discard(string folder)
+    public static void Discard(string folder, string purpose = ForRepair)
     {
-        if (Directory.Exists(In(folder))) ServerFiles.Remove(In(folder));
+        if (Disks.KeptIn(folder, purpose) is var staged && Directory.Exists(staged)) ServerFiles.Remove(staged);
         Disks.RemoveIfEmpty(Path.Combine(folder, Disks.KeptName));
+    }
+
+    public void Discard()
+    {
+        foreach (var folder in tablespaces.Values.Append(paths.Wal).Append(paths.Data)) Discard(folder, purpose);
+    }
+
+    /// <summary>A tablespace that was dropped and created again has one folder and two OIDs.</summary>
+    public string Tablespace(string oid) => Path.Combine(In(tablespaces[oid]), oid);
+
+    /// <summary>
+    /// The operator's backup command writes tablespaces to their real folders. Those that are newer than the staged
+    /// data belong to it. Older ones may be another server's.
+    /// </summary>
+    public IEnumerable<string> FindWrittenTablespaces()
+    {
+        var since = Libc.BirthOf(Data);
+        var mapped = ServerFiles.Read(Path.Combine(Data, "tablespace_map")).Split('\n')
+            .Select(line => line.Split(' ', 2)[^1]);
+        return mapped.Concat(OwnedFiles.TablespacesOf(Data).Values).Where(folder =>
+            folder.StartsWith('/') && Directory.Exists(folder) && since != 0
+            && Directory.GetDirectories(folder, $"PG_{ServerPaths.VersionIn(paths.Home)}_*") is [var own]
+            && Libc.BirthOf(own) >= since);
     }
 
     /// <summary>Shows that each folder can be written, and changes no data.</summary>
@@ -43,7 +72,7 @@ internal sealed class StagedData(ServerPaths paths, Dictionary<string, string> t
                     + $"and give the folder to the server's user ({fault.Message})");
             }
 
-            Discard(part.Folder);
+            Discard(part.Folder, purpose);
             part.CheckCanMove();
         }
     }
@@ -94,13 +123,10 @@ internal sealed class StagedData(ServerPaths paths, Dictionary<string, string> t
         OwnedFiles.Data(Data).Without(Version).MoveTo(paths.Data);
         mark.Write(paths);
         OwnedFiles.Data(Data).MoveTo(paths.Data);
-        foreach (var folder in tablespaces.Values.Append(paths.Wal).Append(paths.Data)) Discard(folder);
+        Discard();
     }
 
-    private static string In(string folder) => Disks.KeptIn(folder, "staged");
-
-    /// <summary>A tablespace that was dropped and created again has one folder and two OIDs.</summary>
-    private string Tablespace(string oid) => Path.Combine(In(tablespaces[oid]), oid);
+    private string In(string folder) => Disks.KeptIn(folder, purpose);
 
     private string LinkOf(string oid) => Path.Combine(Data, "pg_tblspc", oid);
 }

@@ -1,4 +1,5 @@
 using Ocf.Client;
+using Ocf.Kernel;
 using Ocf.Resources;
 
 namespace Ocf.PostgreSql;
@@ -27,26 +28,57 @@ internal sealed class UpgradeJob(
             throw new IOException($"{next.Data} has a part of the data of an earlier upgrade: move it away");
         if (Disks.FindShortage(new DataFolder(paths).Sizes(next.Data)) is { } shortage) throw new IOException(shortage);
 
-        using var session = server.Sessions.Connect(ManagedServer.Timeout);
-        var own = CarriedFiles.SettingsOf(session.Query, paths);
-        var all = string.Join('\n', own, server.OwnSettings.Common, ServerFiles.Read(paths.AutoConfig));
-        if (new SettingsTrial(next, work.Cancellation).Run(all, _context.Options.Rules, namesLine: false) is { } fault)
+        if (new DirectoryInfo(paths.Wal).LinkTarget is { } wal && place.Wal == ""
+            && new DirectoryInfo(next.Wal).LinkTarget is null)
+            throw new IOException(
+                $"the WAL is in {wal}, and the new version needs its own folder there: add waldir=PATH");
+        var own = new NodeConfiguration(paths, server.OwnSettings.Common);
+        var all = string.Join('\n', own.Settings, server.OwnSettings.Common);
+        if (Try(next, own, all) is { } fault)
             throw new IOException(
                 $"version {place.Version} refuses a line in 'settings', in this node's files or of ALTER SYSTEM: "
                 + fault);
-        if (isPrimary) CheckDatabase(next, all);
+        if (isPrimary) CheckDatabase(next, $"{all}\n{ServerFiles.Read(paths.AutoConfig)}");
         if (procedure.IsCheckOnly) return;
         ServerFiles.CreateFolders(next, _context.Options.User);
-        new CarriedFiles(next).Collect(
-            paths, next.Config == paths.Config ? "" : $"{own}port = {_context.Options.Port}\n",
-            session.Query("select current_setting('hba_file'), current_setting('ident_file')")[0]);
+        new CarriedFiles(next).Collect(own, _context.Options.Port);
     }
 
-    /// <summary>On each node, under the new version.</summary>
-    public void CheckWayBack(ServerPlace place, bool wasPrimary)
+    /// <summary>
+    /// On each node, under the new version. The old copies must be able to elect a primary and to start.
+    /// </summary>
+    public void CheckWayBack(ServerPlace place, NodeId self)
     {
-        if (FindPaths(place) is { HasData: false } old && wasPrimary)
-            throw new IOException($"the data of version {place.Version} is gone from {old.Data}");
+        var old = FindPaths(place);
+        if (record.Former?.ProofOn(procedure.Nodes).Where(each => each.Node == self).ToList() is not [var needed])
+            return;
+        if (!old.HasData) throw new IOException($"the data of version {place.Version} is gone from {old.Data}");
+        if (new DataFolder(old).Observe() is var copy && (copy.Data != CopyData.Whole || copy.Id != needed.Id))
+            throw new IOException($"{old.Data} no longer has the copy from before the upgrade"
+                + (copy.Fault == "" ? "" : $": {copy.Fault}"));
+        var common = new OperatorSettings(old, () => _context.Options).Common;
+        var own = new NodeConfiguration(old, common);
+        if (Try(old, own, $"{own.Settings}\n{common}") is { } fault)
+            throw new IOException($"version {place.Version} would not start: {fault}");
+    }
+
+    /// <summary>On a node that was away during the upgrade, before it gets its first copy of the new version.</summary>
+    public static void CarryLate(ServerPaths paths, ManagedServer server, ServerPlace former)
+    {
+        if (server.OwnSettings.IsSaved || new CarriedFiles(paths).AreWaiting) return;
+        ServerPaths old;
+        try
+        {
+            old = ServerPaths.Find(server.Context.At(former));
+        }
+        catch (AgentException)
+        {
+            // The node has never had the old version.
+            return;
+        }
+
+        if (old.Data != paths.Data && old.Owner == server.Context.Resource && File.Exists(old.Config) && old.HasData)
+            new CarriedFiles(paths).Collect(new(old, server.OwnSettings.Common), server.Context.Options.Port);
     }
 
     /// <summary>Under the new version.</summary>
@@ -85,11 +117,34 @@ internal sealed class UpgradeJob(
         }
 
         work.Install(staged, work.Mark(RebuildStage.Repairing, spaces));
+        CheckServerStarts();
         mark.Complete(paths);
     }
 
     private static bool HasFiles(ServerPaths next) =>
         ServerFiles.EntriesOf(next.Data).Any(it => !OwnedFiles.MayPrecedeData(it));
+
+    /// <summary>Starts a server of that version with this node's settings, rules and files.</summary>
+    private string? Try(ServerPaths version, NodeConfiguration own, string settings)
+    {
+        var rules = ServerFiles.Read(own.RuleFiles["pg_hba.conf"]).Split('\n');
+        return new SettingsTrial(version, work.Cancellation).Run(
+            new TrialSetup(settings, rules) { Files = [.. own.DataEntries, .. own.ConfigEntries], NamesLines = false });
+    }
+
+    /// <summary>Once the cluster has named the new data, only the loss of all commits since would lead back.</summary>
+    private void CheckServerStarts()
+    {
+        var postmaster = new Postmaster(paths);
+        server.StartClosed();
+        var isStarted = Postmaster.WaitFor(
+            () => server.HasEnded || postmaster.IsReady || work.Cancellation.IsCancellationRequested,
+            NewData.SilenceTimeout);
+        work.Cancellation.ThrowIfCancellationRequested();
+        if (!isStarted || server.HasEnded)
+            throw new IOException($"the new server does not start: {postmaster.LastWords}");
+        server.Stop(NewData.SilenceTimeout);
+    }
 
     private ServerPaths FindPaths(ServerPlace place)
     {

@@ -33,12 +33,19 @@ internal sealed class WalFetch(
             if (next == 0) throw new IOException("it needs the segment that the primary still writes");
             if (at - first >= MaxBytes) return at;
             if (next != timeline) CheckHistory(timeline = next, history);
-            if (_archive.Fetch(name, cancellation) is not { } file)
+            if (Fetch(name, size) is not { } file)
                 return at > first ? at : throw new IOException($"the archive does not give {name}; see {paths.Log}");
             Install(file, name, control);
             // A server that had a history before any WAL of its timeline would count as misled.
             for (; known < timeline; known++) InstallHistory(known + 1);
         }
+    }
+
+    /// <summary>While the archive fails, the primary keeps the WAL in a queue that no stream reads.</summary>
+    private string? Fetch(string name, ulong size)
+    {
+        var file = Path.Combine(paths.Wal, "xlogtemp.0");
+        return _archive.Fetch(name, cancellation, file) ?? (source.TryFetchUnarchived(name, size, file) ? file : null);
     }
 
     /// <summary>A restored clone that writes to the same archive may have begun a timeline of that number.</summary>

@@ -25,29 +25,41 @@ internal static partial class ArchiveCommand
     }
 
     /// <summary>
-    /// A command of the operator as arguments. It runs in the data directory, and prints to the log. A daemon that it
-    /// leaves must hold neither our pipe nor the keeper's lock, for which a stop waits.
+    /// A command of the operator as arguments. A daemon that it leaves must hold neither our pipe nor the keeper's
+    /// lock, for which a stop waits. pgBackRest's own daemon serves the server, and would let us wait for a minute.
     /// </summary>
-    public static string[] InShell(ServerPaths paths, string command) =>
-        ["sh", "-c", """cd "$1" && exec sh -c "$2" >>"$3" 2>&1 3>&-""", "sh", paths.Data, command, paths.Log];
+    /// <param name="data">The data directory in which it runs.</param>
+    /// <param name="log">The file to which it prints.</param>
+    public static string[] InShell(string data, string command, string log) =>
+    [
+        "sh", "-c", """cd "$1" && PGBACKREST_ARCHIVE_ASYNC=n exec sh -c "$2" >>"$3" 2>&1 3>&-""", "sh", data, command,
+        log,
+    ];
 
     public static bool TryRun(
-        ServerPaths paths, string command, string name, string file, CancellationToken cancellation)
+        ServerPaths paths, string command, string name, string file, CancellationToken cancellation) =>
+        Run(paths, InShell(paths.Data, Expand(command, name, file, paths.Data), paths.Log), cancellation) == 0;
+
+    /// <summary>
+    /// The path is relative to the data directory, so it has only the agent's names and needs no quotes.
+    /// </summary>
+    public static string Expand(string command, string name, string file, string data) => Placeholder().Replace(
+        command, each => each.Value switch { "%p" => Path.GetRelativePath(data, file), "%f" => name, _ => "%" });
+
+    /// <returns>The exit code, which is above 125 if the command was killed for taking too long.</returns>
+    public static int Run(ServerPaths paths, string[] command, CancellationToken cancellation)
     {
-        // The relative path has only the agent's names, so it needs no quotes.
-        command = Placeholder().Replace(command, each =>
-            each.Value switch { "%p" => Path.GetRelativePath(paths.Data, file), "%f" => name, _ => "%" });
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         limit.CancelAfter(Timeout);
         try
         {
-            new ServerPrograms(paths, limit.Token).Run(InShell(paths, command));
-            return true;
+            new ServerPrograms(paths, limit.Token).Run(command);
+            return 0;
         }
-        catch (IOException)
+        catch (IOException fault)
         {
             cancellation.ThrowIfCancellationRequested();
-            return false;
+            return fault is ProgramFailure { ExitCode: > 0 and var code } ? code : byte.MaxValue;
         }
     }
 

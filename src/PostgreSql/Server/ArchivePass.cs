@@ -18,6 +18,9 @@ internal sealed record ArchivePass(
     /// <summary>The system identifier of the database.</summary>
     public ulong System { get; init; }
 
+    /// <summary>Null if the agent has no command that reads the archive.</summary>
+    public ArchiveTool? Archive { get; init; }
+
     /// <returns>The files that this node has to archive, and could not.</returns>
     public List<string> Run(CancellationToken cancellation)
     {
@@ -43,15 +46,17 @@ internal sealed record ArchivePass(
 
         if (!ArchivedRange.IsOf(History, SegmentSize, name))
         {
+            if (!WalFolder.IsSegment(name) || IsLeftByRestore(name)) return false;
             // A restore that found such a segment before that of the next timeline would replay past the fork.
-            if (WalFolder.IsSegment(name)) _queue.SetAside(file, "it has WAL that the primary has abandoned");
-            return WalFolder.IsSegment(name);
+            _queue.SetAside(file, "it has WAL that the primary has abandoned");
+            return true;
         }
 
         var isRefused = Range?.Refused.Contains(name) == true;
-        if (isRefused && _queue.IsInherited(file))
+        if (isRefused && _queue.IsInherited(file) && Archive is null)
         {
-            _queue.SetAside(file, "the archive takes other files and refuses this one, as if it had it");
+            _queue.SetAside(
+                file, "the archive takes other files and refuses this one, as if it had it", _queue.Refused);
             return true;
         }
 
@@ -61,6 +66,18 @@ internal sealed record ArchivePass(
         if (Range.EndsBefore(name)) return !IsPrimary;
         DurableFile.Delete(file);
         return true;
+    }
+
+    /// <summary>
+    /// The WAL that a restore has left has acknowledged commits, to which another restore may return. It is past a fork
+    /// that a restore has made, or on a timeline that began after such a fork.
+    /// </summary>
+    private bool IsLeftByRestore(string segment)
+    {
+        var timeline = (int)WalText.Hex(segment[..8]);
+        var ancestor = History.Ends.LastOrDefault(end => end.Timeline <= timeline).Timeline;
+        var text = ServerFiles.Peek(Path.Combine(Paths.Wal, WalFolder.HistoryName(History.Ends[^1].Timeline)));
+        return WalText.RestoresIn(text).Any(restore => restore.Timeline == ancestor);
     }
 
     private bool TryArchive(string file, CancellationToken cancellation)
@@ -73,9 +90,20 @@ internal sealed record ArchivePass(
             return IsPrimary;
         }
 
-        if (!ArchiveCommand.TryRun(Paths, Command, file, cancellation)) return false;
+        if (!ArchiveCommand.TryRun(Paths, Command, file, cancellation) && !IsInArchive(file, cancellation))
+            return false;
         DurableFile.Delete(file);
         ServerLog.Write($"{Path.GetFileName(file)} is archived");
         return true;
+    }
+
+    /// <summary>Many commands refuse to overwrite, and the last primary may have archived the file already.</summary>
+    private bool IsInArchive(string file, CancellationToken cancellation)
+    {
+        var fetched = Path.Combine(Paths.Wal, "xlogtemp.1");
+        if (Archive?.Fetch(Path.GetFileName(file), cancellation, fetched) is null) return false;
+        var isEqual = File.ReadAllBytes(file).AsSpan().SequenceEqual(File.ReadAllBytes(fetched));
+        File.Delete(fetched);
+        return isEqual;
     }
 }

@@ -21,6 +21,9 @@ internal sealed class ArchiveQueue(ServerPaths paths)
     /// <summary>What no restore along the primary's history needs.</summary>
     public string Abandoned => Disks.Near(paths.Wal, paths, paths.InHome("set-aside/wal-unarchived"));
 
+    /// <summary>What the archive has refused, and is only presumed to have.</summary>
+    public string Refused => Disks.Near(paths.Wal, paths, paths.InHome("set-aside/wal-refused"));
+
     /// <summary>In the order of the WAL.</summary>
     public string[] Files =>
         [.. FilesIn(Own).Concat(FilesIn(Inherited)).OrderBy(Path.GetFileName, StringComparer.Ordinal)];
@@ -111,9 +114,27 @@ internal sealed class ArchiveQueue(ServerPaths paths)
         Disks.Sync(Statuses);
     }
 
-    public void SetAside(string file, string why)
+    /// <summary>Queues a segment that a restore has found outside the archive.</summary>
+    public void Add(string file)
     {
-        var (folder, name) = (Abandoned, Path.GetFileName(file));
+        using var held = Folders.EnterScope();
+        DurableFile.CreateDirectory(Own);
+        if (Path.Combine(Own, Path.GetFileName(file)) is var queued && !File.Exists(queued)) Disks.Link(file, queued);
+        Disks.Sync(Own);
+    }
+
+    /// <summary>A history file does not show its database, so the queue must not outlast the data.</summary>
+    public void Abandon()
+    {
+        foreach (var file in Files) SetAside(file, "it is of the database that another one replaces");
+        RemoveIfEmpty();
+    }
+
+    /// <param name="folder">Null for <see cref="Abandoned"/>.</param>
+    public void SetAside(string file, string why, string? folder = null)
+    {
+        var name = Path.GetFileName(file);
+        folder ??= Abandoned;
         DurableFile.CreateDirectory(folder);
         Unshare([name]);
         Disks.Rename(file, Path.Combine(folder, name));

@@ -17,10 +17,11 @@ internal sealed partial class ArchiveTool(ServerPaths paths, ServerOptions optio
     /// <summary>As one word of a shell.</summary>
     public static string Quote(string word) => Plain().IsMatch(word) ? word : $"'{word.Replace("'", @"'\''")}'";
 
-    /// <returns>The path of a temporary file in the WAL folder; null if the archive does not give that name.</returns>
-    public string? Fetch(string name, CancellationToken cancellation)
+    /// <param name="file">Where it goes; null for a temporary file in the WAL folder.</param>
+    /// <returns>That path; null if the archive does not give that name.</returns>
+    public string? Fetch(string name, CancellationToken cancellation, string? file = null)
     {
-        var file = Path.Combine(paths.Wal, "xlogtemp.0");
+        file ??= Path.Combine(paths.Wal, "xlogtemp.0");
         File.Delete(file);
         return ArchiveCommand.TryRun(paths, RestoreCommand, name, file, cancellation) && File.Exists(file)
             ? file

@@ -17,6 +17,9 @@ internal sealed class ControlFile(Dictionary<string, string> fields)
     public WalPosition Checkpoint =>
         new((int)NumberOf("Latest checkpoint's TimeLineID"), WalText.LsnOf(TextOf("Latest checkpoint location")));
 
+    /// <summary>Where a recovery from the last checkpoint begins.</summary>
+    public WalPosition Redo => Checkpoint with { Lsn = WalText.LsnOf(TextOf("Latest checkpoint's REDO location")) };
+
     /// <summary>The data files of a standby may have changes up to here, so it needs its WAL that far.</summary>
     public ulong ConsistentFrom => WalText.LsnOf(TextOf("Minimum recovery ending location"));
 

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Ocf.Real;
+using Ocf.Resources;
 
 namespace Ocf.PostgreSql;
 
@@ -44,13 +45,18 @@ internal static partial class Disks
         select $"{folder} needs {(bytes >> 20) + 1} MB of space, and has {disk.AvailableFreeSpace >> 20} MB: "
             + "make room there").FirstOrDefault();
 
-    /// <returns>A warning if one of the copy's file systems has less than 5 % and less than 1 GB left.</returns>
-    public static string? FindNearlyFull(ServerPaths paths) => (
-        from folder in ServerFiles.EntriesOf(paths.InData("pg_tblspc")).Prepend(paths.Wal).Prepend(paths.Data)
-        let disk = new DriveInfo(Existing(folder))
-        where disk.AvailableFreeSpace < Math.Min(disk.TotalSize / 20, 1 << 30)
-        select $"the disk of {new FileInfo(folder).LinkTarget ?? folder} has {disk.AvailableFreeSpace >> 20} MB left, "
-            + "so writes may fail: make room there").FirstOrDefault();
+    /// <summary>The fullest of the copy's file systems, with a warning unless it has enough room.</summary>
+    public static (DiskRoom Room, string? Warning) MeasureRoom(ServerPaths paths)
+    {
+        var (folder, space) = ServerFiles.EntriesOf(paths.InData("pg_tblspc")).Prepend(paths.Wal).Prepend(paths.Data)
+            .Select(each => (Folder: each, Space: FileSpace.Of(Existing(each)))).MaxBy(each => RoomIn(each.Space));
+        var left = HasNoInodes(space) ? "no inodes" : $"{space.FreeBytes >> 20} MB";
+        return RoomIn(space) == DiskRoom.Enough
+            ? (DiskRoom.Enough, null)
+            : (RoomIn(space),
+                $"the disk of {new FileInfo(folder).LinkTarget ?? folder} has {left} left, "
+                + "so writes may fail: make room there");
+    }
 
     /// <summary>A link to a folder is none.</summary>
     public static bool IsFolder(string path) => new DirectoryInfo(path) is { Exists: true, LinkTarget: null };
@@ -65,8 +71,23 @@ internal static partial class Disks
 
     public static void RemoveIfEmpty(string folder)
     {
-        if (IsFolder(folder) && ServerFiles.EntriesOf(folder) is []) Directory.Delete(folder);
+        try
+        {
+            if (IsFolder(folder) && ServerFiles.EntriesOf(folder) is []) Directory.Delete(folder);
+        }
+        catch (DirectoryNotFoundException)
+        {
+            // The clean-up after a restore runs in the background, and was faster.
+        }
     }
+
+    private static bool HasNoInodes(FileSpace space) => space is { Files: > 0, FreeFiles: 0 };
+
+    /// <summary>A disk is full below 1 MB, and low below both 5 % and 1 GB.</summary>
+    private static DiskRoom RoomIn(FileSpace space) => space.Bytes == 0 ? DiskRoom.Enough
+        : space.FreeBytes < 1 << 20 || HasNoInodes(space) ? DiskRoom.Full
+        : space.FreeBytes < Math.Min(space.Bytes / 20, 1 << 30) ? DiskRoom.Low
+        : DiskRoom.Enough;
 
     private static string Existing(string path) =>
         Directory.Exists(path) ? path : Existing(Path.GetDirectoryName(path) ?? "/");

@@ -35,6 +35,9 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     /// <inheritdoc cref="ServerSettings.Successors"/>
     public NodeSet? Successors { get; set; }
 
+    /// <inheritdoc cref="ServerSettings.HoldsArchiving"/>
+    public bool HoldsArchiving { get; set; }
+
     /// <summary>See <see cref="ReplicationLogin.WithRules"/>.</summary>
     public bool IsInspected { get; set; }
 
@@ -67,7 +70,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         IsAttached ? $"{_upstream} passfile={ServerSettings.Quote(_passwordFile)}" : "", Rule,
         new ArchiveQueue(paths).IsEmpty)
     {
-        Common = OwnSettings.Common, Successors = Successors,
+        Common = OwnSettings.Common, Successors = Successors, HoldsArchiving = HoldsArchiving,
     };
 
     /// <summary>Starts it as a standby.</summary>
@@ -91,24 +94,25 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         (_raised, _wasReady) = ([], true);
     }
 
-    /// <summary>
-    /// Starts the recovery of a restore. No client gets in, and nothing is archived or subscribed to.
-    /// </summary>
-    /// <param name="time">See <see cref="ServerSettings.TargetTime"/>.</param>
-    /// <param name="used">The highest timeline that was given out. The server begins a higher one.</param>
-    public void StartRecovery(string time, int timeline, int used, string restoreCommand)
+    /// <summary>Starts the recovery of a restore, which replays all WAL that the command gives.</summary>
+    /// <param name="prepareWal">
+    /// Writes the history files, of which the preparation of a start would delete some.
+    /// </param>
+    public void StartRecovery(int timeline, string restoreCommand, Action prepareWal)
     {
         Prepare(SyncRule.Alone, upstream: "");
-        new WalFolder(paths.Wal).SkipTimelines(timeline, used + 1);
-        File.Delete(paths.InData("standby.signal"));
+        prepareWal();
         ServerFiles.Keep(paths.InData("recovery.signal"), "");
-        File.WriteAllText(paths.InHome("closed.conf"), "local all all reject\n");
-        Launch(
-        [
-            $"--restore_command={restoreCommand}", $"--recovery_target_timeline={timeline}", "--listen_addresses=",
-            "--recovery_target_action=promote", "--recovery_target_inclusive=on", "--hot_standby=off",
-            "--archive_mode=off", "--max_logical_replication_workers=0", $"--hba_file={paths.InHome("closed.conf")}",
-        ], time);
+        LaunchClosed(
+            $"--restore_command={restoreCommand}", $"--recovery_target_timeline={timeline}", "--hot_standby=off");
+    }
+
+    /// <summary>Starts it as a primary with its real configuration, to show that it can start.</summary>
+    public void StartClosed()
+    {
+        Prepare(SyncRule.Alone, upstream: "");
+        if (OwnSettings.Error != "") throw new IOException($"the configuration does not load: {OwnSettings.Error}");
+        LaunchClosed();
     }
 
     /// <summary>Of a server that is down: whether a start as a standby would keep a limit above its setting.</summary>
@@ -259,26 +263,35 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         (Rule, _wasReady, IgnoresReloads) = (rule, false, false);
         Attach(upstream);
         KeepStandbySignal();
-        // A copy from a server with Debian's layout has no configuration.
-        if (!File.Exists(paths.Config) && (paths.ConfigFolder == paths.Data || !OwnSettings.IsSaved))
-            ServerFiles.Keep(paths.Config, "");
         new WalFolder(paths.Wal).ForgetTimelinesAfter(null);
         ServerLimits.RemoveNote(paths);
         OwnSettings.Check();
     }
 
-    private void Launch(string[] arguments, string targetTime = "")
+    /// <summary>No client gets in, and nothing is archived or subscribed to.</summary>
+    private void LaunchClosed(params string[] arguments)
     {
-        WriteSettings(targetTime);
+        File.Delete(paths.InData("standby.signal"));
+        File.WriteAllText(paths.InHome("closed.conf"), "local all all reject\n");
+        Launch(
+        [
+            .. arguments, "--listen_addresses=", "--archive_mode=off", "--max_logical_replication_workers=0",
+            $"--hba_file={paths.InHome("closed.conf")}",
+        ]);
+    }
+
+    private void Launch(string[] arguments)
+    {
+        WriteSettings();
         _rulesFile = new ServerPrograms(paths).ReadSetting("hba_file", ServerSettings.FileOf(paths));
         WriteRules();
         _process = _postmaster.Start(
             ["-D", paths.ConfigFolder, "-c", $"config_file={ServerSettings.FileOf(paths)}", .. arguments]);
     }
 
-    private void WriteSettings(string targetTime = "")
+    private void WriteSettings()
     {
-        var wanted = Wanted with { TargetTime = targetTime };
+        var wanted = Wanted;
         if (wanted != _written) _stamp = $"{Guid.NewGuid():N}";
         (_written, _isInForce) = (null, false);
         if (wanted.Included != OwnSettings.SavedFile) OwnSettings.Write();

@@ -49,10 +49,17 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
         programs = options.Programs ?? usual?.Programs
             ?? known.Find(each => (version ?? each.Version) == each.Version || each.Version == 0).Paths?.Programs
             ?? known.FirstOrDefault().Paths?.Programs ?? "/usr/bin";
-        var config = options.Config
-            ?? Folders($"{root}/etc/postgresql", "*").SelectMany(each => Folders(each, "*"))
-                .Select(each => $"{each}/postgresql.conf").FirstOrDefault(each => DataNamedIn(each) == data);
-        return new ServerPaths(programs, data, config ?? $"{data}/postgresql.conf");
+        var config = options.Config ?? KnownConfig(data) ?? UsualConfig(data, root);
+        return new ServerPaths(programs, data, config);
+    }
+
+    /// <summary>
+    /// Notes a configuration in an unusual place, before the agent's first start erases the evidence.
+    /// </summary>
+    public void RememberConfig()
+    {
+        if (Config == KnownConfig(Data) && Config != UsualConfig(Data, root: ""))
+            ServerFiles.Keep(InHome("config"), Config);
     }
 
     public static int? VersionOf(ServerPrograms programs) =>
@@ -117,12 +124,57 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
     private static string[] Folders(string parent, string pattern) =>
         Directory.Exists(parent) ? Directory.GetDirectories(parent, pattern, new EnumerationOptions()) : [];
 
+    /// <summary>The file with which the server ran before the agent adopted it; null if that is unknown.</summary>
+    private static string? KnownConfig(string data)
+    {
+        var paths = new ServerPaths("", data, "");
+        var config = paths.Owner == "" ? LastStartedWith(data) : ServerFiles.Peek(paths.InHome("config"));
+        return File.Exists(config) ? config : null;
+    }
+
+    /// <summary>
+    /// The server records its arguments in <c>postmaster.opts</c>. If the data was moved or copied since, they name the
+    /// configuration of another folder.
+    /// </summary>
+    private static string? LastStartedWith(string data)
+    {
+        var arguments = ServerFiles.Peek($"{data}/postmaster.opts");
+        var folder = Path.TrimEndingDirectorySeparator(FolderArgument().Match(arguments).Groups[1].Value);
+        var config = ConfigArgument().Match(arguments) is { Success: true } given
+            ? given.Groups[1].Value
+            : $"{folder}/postgresql.conf";
+        return !config.Contains(".ocf/") && (DataNamedIn(config) ?? folder) == data ? config : null;
+    }
+
+    /// <summary>
+    /// Debian's configuration of that data, or else the one in it. Release 0.4.0 did not follow includes, and a copy
+    /// that it has started with the file in the data directory keeps that file.
+    /// </summary>
+    private static string UsualConfig(string data, string root)
+    {
+        var own = $"{data}/postgresql.conf";
+        var isSettled = File.Exists(own) && new ServerPaths("", data, own).Owner != "";
+        return Folders($"{root}/etc/postgresql", "*").SelectMany(each => Folders(each, "*"))
+            .Select(each => $"{each}/postgresql.conf")
+            .FirstOrDefault(each => (isSettled ? DataNamedAtTopOf(each) : DataNamedIn(each)) == data, own);
+    }
+
     private static string? DataNamedIn(string? config) =>
-        config is null ? null : DataDirectory().Matches(ServerFiles.Peek(config)).LastOrDefault()?.Groups[1].Value;
+        config is null ? null : DataIn(ConfigurationText.Read(config));
+
+    private static string? DataNamedAtTopOf(string config) =>
+        DataIn([.. ConfigurationText.Parse(ServerFiles.Peek(config))]);
+
+    private static string? DataIn(List<Assignment> settings) => settings.ValueOf("data_directory") is ['/', ..] data
+        ? Path.TrimEndingDirectorySeparator(data)
+        : null;
 
     [GeneratedRegex(@"\) (\d+)")]
     private static partial Regex MajorVersion();
 
-    [GeneratedRegex(@"^[ \t]*data_directory[ \t=]*'(/[^']*?)/?'", RegexOptions.Multiline)]
-    private static partial Regex DataDirectory();
+    [GeneratedRegex("\"-D(?:\" \")?(/[^\"]*)\"")]
+    private static partial Regex FolderArgument();
+
+    [GeneratedRegex("\"(?:--|-c)?config[-_]file=(/[^\"]*)\"")]
+    private static partial Regex ConfigArgument();
 }

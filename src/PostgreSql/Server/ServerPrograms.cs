@@ -3,6 +3,12 @@ using Ocf.Real;
 
 namespace Ocf.PostgreSql;
 
+/// <summary>A program has ended with an exit code other than zero.</summary>
+internal sealed class ProgramFailure(int exitCode, string message) : IOException(message)
+{
+    public int ExitCode => exitCode;
+}
+
 /// <summary>Runs PostgreSQL's programs, with messages in English and without the variables of the agent.</summary>
 /// <param name="cancellation">Kills the program that runs.</param>
 internal sealed class ServerPrograms(ServerPaths paths, CancellationToken cancellation = default)
@@ -15,7 +21,7 @@ internal sealed class ServerPrograms(ServerPaths paths, CancellationToken cancel
     /// <param name="command">One of <see cref="Needed"/>, or a program of the system.</param>
     public Launch LaunchOf(params string[] command) => new(
         Needed.Contains(command[0]) ? Path.Combine(paths.Programs, command[0]) : Launch.Find(command[0]), command[1..],
-        [$"PATH={paths.Programs}:/usr/local/bin:/usr/bin:/bin", "LANG=C.UTF-8"]);
+        [$"PATH={paths.Programs}:/usr/local/bin:/usr/bin:/bin", "LANG=C.UTF-8", .. VariablesFor(command[0])]);
 
     /// <returns>The last lines that it has printed.</returns>
     /// <exception cref="IOException">It has failed.</exception>
@@ -40,7 +46,8 @@ internal sealed class ServerPrograms(ServerPaths paths, CancellationToken cancel
 
         kill.Dispose();
         if (ChildProcess.ExitCodeOf(ChildProcess.Collect(child).Status) is not 0 and var code)
-            throw new IOException(
+            throw new ProgramFailure(
+                code,
                 lines.Find(each => each.Contains("error: "))
                 ?? $"{command[0]}: {string.Join("; ", lines.TakeLast(2).Select(MessageOf))} (exit code {code})");
         return lines;
@@ -52,4 +59,14 @@ internal sealed class ServerPrograms(ServerPaths paths, CancellationToken cancel
     /// <summary>What the server would make of a setting.</summary>
     public string ReadSetting(string name, string config) =>
         Run("postgres", "-C", name, "-D", paths.ConfigFolder, "-c", $"config_file={config}")[^1];
+
+    /// <summary>
+    /// Debian starts a server with the variables of the file <c>environment</c>. The commands of an archive inherit
+    /// them, and may find their credentials there.
+    /// </summary>
+    private IEnumerable<string> VariablesFor(string program) =>
+        program is "postgres" or "sh" && paths.ConfigFolder != paths.Data
+            ? ConfigurationText.Read(Path.Combine(paths.ConfigFolder, "environment"))
+                .Where(each => each.Name is not ("PATH" or "LANG")).Select(each => $"{each.Name}={each.Value}")
+            : [];
 }

@@ -21,7 +21,7 @@ internal sealed partial record ServerSettings(
     /// <summary>A setting whose value is new with each file, and so shows which one is in force.</summary>
     public const string Stamp = "ocf.stamp";
 
-    private const string Defaults = """
+    public const string Defaults = """
         listen_addresses = '*'
         max_wal_senders = 32
         max_replication_slots = 80
@@ -58,8 +58,8 @@ internal sealed partial record ServerSettings(
     /// </summary>
     public NodeSet? Successors { get; init; }
 
-    /// <summary>Where a restore stops; empty for any other server.</summary>
-    public string TargetTime { get; init; } = "";
+    /// <summary>See <see cref="DatabaseRecord.HoldsArchiving"/>. The server keeps its WAL meanwhile.</summary>
+    public bool HoldsArchiving { get; init; }
 
     public string StandbyNames => Rule.IsAlone ? ""
         : $"ANY 1 ({string.Join(", ", Rule.Awaited.Select(NameOf).DefaultIfEmpty("ocf_nobody"))})";
@@ -70,7 +70,7 @@ internal sealed partial record ServerSettings(
 
     /// <summary>The names that the lines of a configuration file set, in lower case.</summary>
     public static IEnumerable<string> NamesIn(string text) =>
-        Assignment().Matches(text).Select(line => line.Groups[1].Value.ToLowerInvariant());
+        SettingName().Matches(text).Select(line => line.Groups[1].Value.ToLowerInvariant());
 
     public static string SlotOf(NodeId node) => $"ocf_{node.Index}";
 
@@ -97,7 +97,7 @@ internal sealed partial record ServerSettings(
                 .Select(name => (name, "")),
             .. MayRecycle ? [] : new[] { ("wal_recycle", "off") },
         ];
-        ServerFiles.Edit(paths.AutoConfig, text => Assignment().Replace(text, line =>
+        ServerFiles.Edit(paths.AutoConfig, text => SettingName().Replace(text, line =>
             owned.Any(each => each.Name.Equals(line.Groups[1].Value, StringComparison.OrdinalIgnoreCase))
                 ? $"# Ocf sets this: {line}"
                 : line.Value));
@@ -109,8 +109,7 @@ internal sealed partial record ServerSettings(
                     + $"synchronized_standby_slots = '{string.Join(',', nodes.Select(SlotOf))}'"
                 : "",
             $"include {Quote(Included)}", .. owned.Select(each => $"{each.Name} = {Quote(each.Value)}"),
-            // The server takes even an empty target for a second one, if that comes after the first.
-            TargetTime == "" ? "" : $"recovery_target_time = {Quote(TargetTime)}",
+            HoldsArchiving ? "archive_command = ''\narchive_library = ''" : "",
             // An election waits for the replay, which no query may hold up then.
             Upstream == "" ? "max_standby_streaming_delay = 0\nmax_standby_archive_delay = 0\n" : "",
         ];
@@ -121,5 +120,5 @@ internal sealed partial record ServerSettings(
     public static string Quote(string value) => $"'{value.Replace(@"\", @"\\").Replace("'", @"\'")}'";
 
     [GeneratedRegex(@"^[ \t]*([\w.]+)", RegexOptions.Multiline)]
-    private static partial Regex Assignment();
+    private static partial Regex SettingName();
 }

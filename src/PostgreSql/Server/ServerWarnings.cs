@@ -11,7 +11,8 @@ internal sealed class ServerWarnings(Func<string, List<string[]>> query, CopyCon
     public static string Join(params string?[] faults) =>
         string.Join("; ", faults.Where(each => !string.IsNullOrEmpty(each)));
 
-    public string Find() => Join(WrongRule(), ReadOnly(), FullConnections(), IdleSlot(), UnfitSetting(), WeakCommits());
+    public string Find() => Join(
+        WrongRule(), ReadOnly(), FullConnections(), IdleSlot(), UnfitSetting(), WeakCommits(), ChangedCollation());
 
     /// <summary>A subquery for the value in the configuration files, which the agent's own session overrides.</summary>
     private static string InFiles(string name) =>
@@ -42,6 +43,15 @@ internal sealed class ServerWarnings(Func<string, List<string[]>> query, CopyCon
                 + "'replication: async'"
             : null;
     }
+
+    /// <summary>Another version of ICU or the C library may sort text differently than the indexes do.</summary>
+    private string? ChangedCollation() => isPrimary && query("""
+        select datname, datcollversion, actual from pg_database, pg_database_collation_actual_version(oid) actual
+        where datallowconn and datcollversion <> actual order by 1 limit 1
+        """) is [[var name, var made, var actual]]
+        ? $"the database {name} was made with collation version {made}, and this node has {actual}: reindex it, and "
+            + "run ALTER DATABASE with REFRESH COLLATION VERSION"
+        : null;
 
     private string? WrongRule() =>
         query("select line_number, error from pg_hba_file_rules where type is null and error is not null limit 1")

@@ -1,62 +1,153 @@
+using System.Net;
+using System.Net.Sockets;
 using System.Text.RegularExpressions;
 
 namespace Ocf.PostgreSql;
 
+/// <summary>What a <see cref="SettingsTrial"/> starts a server with.</summary>
+/// <param name="Rules">Lines of <c>pg_hba.conf</c>.</param>
+internal sealed record TrialSetup(string Settings, string[] Rules)
+{
+    /// <summary>The node's own <c>postgresql.conf</c>, which is read before the settings.</summary>
+    public string? NodeConfig { get; init; }
+
+    /// <summary>The files and folders that relative paths in the settings and the rules can name.</summary>
+    public string[] Files { get; init; } = [];
+
+    /// <summary>The files for TLS are not on this node yet, so the trial runs without it.</summary>
+    public bool LacksCertificates { get; init; }
+
+    /// <summary>False if the lines were put together from several files, so that their numbers mean nothing.</summary>
+    public bool NamesLines { get; init; } = true;
+}
+
 /// <summary>
-/// Has PostgreSQL judge settings and rules before any copy gets them. Only a server that runs loads libraries and
-/// parses <c>pg_hba.conf</c>, so this makes a small database, and starts it in single-user mode.
+/// Has PostgreSQL judge settings and rules before any copy gets them. Only a real start loads libraries and
+/// certificates, and binds addresses. So this makes a small database, and starts a server on it at a free port.
 /// </summary>
 internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken cancellation = default)
 {
-    /// <summary>The last two are checked only by a server that takes connections.</summary>
-    private const string Faults = """
-        select concat('line ', line_number, ' of ''pg_hba'': ', error) from pg_hba_file_rules
-            where type is null and error is not null
-        union all select 'wal_level must be replica or logical' where current_setting('wal_level') = 'minimal'
-        union all select 'max_connections must exceed the reserved connections'
-            where current_setting('max_connections')::int <= current_setting('superuser_reserved_connections')::int
-                + coalesce(current_setting('reserved_connections', true)::int, 0)
-        limit 1
-        """;
+    private const string WrongRule =
+        "select line_number, error from pg_hba_file_rules where type is null and error is not null limit 1";
 
     /// <returns>What is wrong; null if nothing is.</returns>
-    /// <param name="namesLine">False if the settings were put together from several files.</param>
-    public string? Run(string settings, string[] rules, bool namesLine = true)
+    public string? Run(TrialSetup setup)
     {
         var folder = Directory.CreateTempSubdirectory("ocf-trial-").FullName;
-        var (programs, said) = (new ServerPrograms(paths, cancellation), new List<string>());
+        var trial = paths with { Data = $"{folder}/data" };
         try
         {
-            programs.Run("initdb", "--no-sync", "--wal-segsize=1", "--auth=reject", "-D", $"{folder}/data");
-            File.WriteAllText($"{folder}/data/postgresql.conf", settings + "\n");
-            File.WriteAllLines($"{folder}/rules", rules);
-            File.WriteAllText($"{folder}/query", $"copy ({Faults.ReplaceLineEndings(" ")}) to '{folder}/faults'\n");
-            // The real server may have taken the memory and the huge pages.
-            programs.Run(
-                Keep, "sh", "-c", """exec "$@" postgres < "$0" > /dev/null""", $"{folder}/query", "postgres",
-                "--single", "-D", $"{folder}/data", $"--hba_file={folder}/rules", "--shared_buffers=16MB",
-                "--huge_pages=off", "--exit_on_error=on", "--log_destination=stderr", "--log_min_messages=warning",
-                "--lc_messages=C");
-            return File.ReadLines($"{folder}/faults").FirstOrDefault();
-        }
-        catch (IOException) when (said.Exists(each => Complaint().IsMatch(each)))
-        {
-            var first = Complaint().Match(said.First(each => Complaint().IsMatch(each))).Groups[1].Value;
-            return namesLine ? $"'settings': {Place().Replace(first, " in line $1")}" : Place().Replace(first, "");
+            var config = CreateDatabase(trial, setup, folder);
+            var said = new List<string>();
+            var server = Background.Run(() => RunServer(trial, config, setup, said));
+            try
+            {
+                var postmaster = new Postmaster(trial);
+                Postmaster.WaitFor(() => server.IsCompleted || postmaster.IsReady, ManagedServer.Timeout);
+                cancellation.ThrowIfCancellationRequested();
+                if (server.IsCompleted) return Explain(said, setup);
+                if (FindWrongRule(trial, setup) is { } rule) return rule;
+            }
+            finally
+            {
+                new Postmaster(trial).Stop(TimeSpan.Zero);
+                Task.WaitAny([server], Postmaster.KillTimeout);
+            }
+
+            return new MachineLimits(paths, config, name => ReadSetting(trial, config, name)).FindExcess();
         }
         finally
         {
             Directory.Delete(folder, recursive: true);
         }
+    }
 
-        bool Keep(string line)
+    /// <returns>The file that the server starts with.</returns>
+    private string CreateDatabase(ServerPaths trial, TrialSetup setup, string folder)
+    {
+        new ServerPrograms(paths, cancellation)
+            .Run("initdb", "--no-sync", "--wal-segsize=1", "--auth=peer", "-D", trial.Data);
+        foreach (var entry in setup.Files)
         {
-            said.Add(line);
-            return false;
+            var link = trial.InData(Path.GetFileName(entry));
+            if (Path.GetFileName(entry) == "postgresql.auto.conf") File.Copy(entry, link, overwrite: true);
+            else if (!Path.Exists(link)) File.CreateSymbolicLink(link, entry);
+        }
+
+        ServerLimits.RemoveNote(trial);
+        File.WriteAllText($"{folder}/settings", setup.Settings + "\n");
+        string[] included = setup.NodeConfig is { } own ? [own, $"{folder}/settings"] : [$"{folder}/settings"];
+        File.WriteAllLines(
+            $"{folder}/trial.conf",
+            [ServerSettings.Defaults, .. included.Select(each => $"include {ServerSettings.Quote(each)}")]);
+        return $"{folder}/trial.conf";
+    }
+
+    /// <summary>
+    /// The server must touch nothing of the real one, which may have taken the memory and the huge pages. Only the
+    /// agent can log in, since the rules under test are not loaded.
+    /// </summary>
+    private void RunServer(ServerPaths trial, string config, TrialSetup setup, List<string> said) =>
+        new ServerPrograms(paths, cancellation).Run(
+            line =>
+            {
+                said.Add(line);
+                return true;
+            },
+            [
+                "postgres", .. PlacesOf(trial, config), $"--port={FindFreePort()}", "--shared_buffers=16MB",
+                "--huge_pages=off", "--archive_mode=off", "--logging_collector=off", "--log_destination=stderr",
+                "--log_min_messages=warning", "--lc_messages=C", "--autovacuum=off",
+                .. setup.LacksCertificates ? ["--ssl=off"] : Array.Empty<string>(),
+            ]);
+
+    private string ReadSetting(ServerPaths trial, string config, string name) =>
+        new ServerPrograms(paths, cancellation).Run(["postgres", "-C", name, .. PlacesOf(trial, config)])[^1];
+
+    private static string[] PlacesOf(ServerPaths trial, string config) =>
+    [
+        "-D", trial.Data, $"--config_file={config}", $"--data_directory={trial.Data}",
+        $"--hba_file={trial.InData("pg_hba.conf")}", $"--ident_file={trial.InData("pg_ident.conf")}",
+        $"--external_pid_file={trial.InData("external.pid")}",
+    ];
+
+    private static int FindFreePort()
+    {
+        using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        socket.Bind(new IPEndPoint(IPAddress.Any, 0));
+        return (socket.LocalEndPoint as IPEndPoint)?.Port ?? 0;
+    }
+
+    /// <summary>The view parses the file as it is on the disk, so the server never has to load the rules.</summary>
+    private static string? FindWrongRule(ServerPaths trial, TrialSetup setup)
+    {
+        try
+        {
+            using var session =
+                SqlSession.Open(new Postmaster(trial).Socket, Environment.UserName, ManagedServer.Timeout);
+            File.WriteAllLines(trial.InData("pg_hba.conf"), setup.Rules);
+            if (session.Query(WrongRule) is not [[var line, var error]]) return null;
+            return setup.NamesLines ? $"line {line} of 'pg_hba': {error}" : $"pg_hba.conf: {error}";
+        }
+        catch (IOException fault)
+        {
+            return $"with these settings the server admits no session: {fault.Message}";
         }
     }
 
-    [GeneratedRegex(@"(?:LOG|FATAL):  (.*)")]
+    /// <summary>
+    /// After a file with errors the fatal message only names the file, and an earlier one has the reason.
+    /// </summary>
+    private static string Explain(List<string> said, TrialSetup setup)
+    {
+        var complaints = said.Select(line => Complaint().Match(line)).Where(each => each.Success).ToList();
+        var fatal = complaints.Find(each => each.Groups[1].Value == "FATAL");
+        var reason = (fatal?.Value.Contains("contains errors") == true ? complaints[0] : fatal)?.Groups[2].Value
+            ?? said.LastOrDefault("the server does not start");
+        return setup.NamesLines ? $"'settings': {Place().Replace(reason, " in line $1")}" : Place().Replace(reason, "");
+    }
+
+    [GeneratedRegex(@"(LOG|FATAL):  (.*)")]
     private static partial Regex Complaint();
 
     [GeneratedRegex(" in file \"[^\"]*\" line (\\d+)")]

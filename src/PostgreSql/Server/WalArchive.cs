@@ -40,9 +40,10 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
 
     public string? Fault => _waiting.Elapsed > UsualWait && _queue.Files is [var first, ..]
         ? _passFault ?? $"WAL waits for the archive, from {first} on: see to the archiving of the primary"
-        : null;
+        : FindUnconfirmed();
 
-    public void Advance(Func<string, List<string[]>> query, LocalCopy local, string published)
+    /// <param name="reader">Null if the agent has no command that reads the archive.</param>
+    public void Advance(Func<string, List<string[]>> query, LocalCopy local, string published, ArchiveTool? reader)
     {
         var isPrimary = local.Server == ServerState.Primary;
         if (_queue.IsEmpty) _waiting.Reset();
@@ -64,7 +65,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
             _timeline = isPrimary ? local.NewestTimeline : 0;
         }
 
-        if (_pass is { IsCompleted: true } ended) EndPass(ended, archiver);
+        if (_pass is { IsCompleted: true } ended) EndPass(ended, archiver, canRead: reader is not null);
         if (isPrimary && Range is { } range) Range = Extend(range, history, local.Position, archiver.SegmentSize);
         KeptFrom = Range?.EndLsn(archiver.SegmentSize) ?? ulong.MaxValue;
         if (_pass is not null || _queue.IsEmpty) return;
@@ -75,7 +76,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         var pass = new ArchivePass(
             paths, history, archiver.SegmentSize, Range, archiver.Command, isPrimary && archiver.Mode != "off")
         {
-            System = local.System,
+            System = local.System, Archive = reader,
         };
         var cancellation = (_cancellation ??= new()).Token;
         (_pass, _atPass) = (Background.Run(() => pass.Run(cancellation)), archiver);
@@ -91,6 +92,11 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         _waiting.Reset();
         (_oldest, Unarchived) = (default, 0);
     }
+
+    private string? FindUnconfirmed() => ServerFiles.EntriesOf(_queue.Refused) is [var file, ..]
+        ? $"the archive has refused {file}, and may lack it: "
+            + "archive that file unless it has an equal one, and delete it"
+        : null;
 
     /// <summary>The server archives in order, so it is stuck while the oldest file that waits is the same.</summary>
     private int CountStuck(Archiver archiver)
@@ -155,9 +161,10 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
 
     /// <summary>
     /// The last primary may have archived a file after its last report, and many commands refuse to overwrite. That
-    /// shows by failures of this file while the server archives others without any.
+    /// shows by failures of this file while the server archives others without any. If the archive can be read, a pass
+    /// compares the file instead, and nothing is presumed.
     /// </summary>
-    private void EndPass(Task<List<string>> pass, Archiver now)
+    private void EndPass(Task<List<string>> pass, Archiver now, bool canRead)
     {
         var failed = pass.IsCompletedSuccessfully ? pass.Result : [];
         _pass = null;
@@ -171,7 +178,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
             _ => null,
         };
         var doubted = failed.Where(_queue.IsInherited).Select(each => Path.GetFileName(each)).ToList();
-        if (_atPass?.Failures != now.Failures) doubted.Clear();
+        if (canRead || _atPass?.Failures != now.Failures) doubted.Clear();
         foreach (var name in _doubts.Keys.Except(doubted).ToList()) _doubts.Remove(name);
         foreach (var name in doubted)
             _doubts[name] = [.. _doubts.GetValueOrDefault(name, []), _atPass?.Successes ?? ""];

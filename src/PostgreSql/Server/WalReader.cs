@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Numerics;
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
@@ -7,24 +8,30 @@ using Ocf.Resources;
 namespace Ocf.PostgreSql;
 
 /// <summary>
-/// Walks the records in <c>pg_wal</c> as the recovery does, and reads only their frames. <c>pg_waldump</c> follows no
-/// switch of timelines, and ends with the same error at the end of the WAL as at a file that it cannot read.
+/// Walks the records in <c>pg_wal</c> as the recovery does. <c>pg_waldump</c> follows no switch of timelines, and
+/// ends with the same error at the end of the WAL as at a file that it cannot read.
 /// </summary>
 /// <param name="target">The history of the timeline to head for.</param>
-internal sealed class WalReader(string folder, ControlFile control, TimelineHistory target) : IDisposable
+/// <param name="provide">Gets the number of each segment before it is opened, to put its file into the folder.</param>
+internal sealed class WalReader(
+    string folder, ControlFile control, TimelineHistory target, Action<ulong>? provide = null) : IDisposable
 {
     // The header of a page: its flags, its own position, and the rest of a record that it continues.
     private const int FlagsAt = 2, AddressAt = 8, RestAt = 16, PageHeader = 24, FirstPageHeader = 40;
     private const int Continues = 1, Overwrites = 8;
 
     // The header of a record: its length, the position of the one before, its kind, and its CRC-32C.
-    private const int PreviousAt = 8, KindAt = 16, ManagerAt = 17, ChecksumAt = 20, RecordHeader = 24;
-    private const int SwitchKind = 0x40, Alignment = 8;
+    private const int TransactionAt = 4, PreviousAt = 8, KindAt = 16, ManagerAt = 17, ChecksumAt = 20;
+    private const int RecordHeader = 24, SwitchKind = 0x40, Alignment = 8;
+
+    /// <summary>A commit that is longer lists millions of subtransactions or files.</summary>
+    private const int MaxBody = 64 << 20;
 
     private readonly byte[] _page = new byte[control.PageSize], _header = new byte[RecordHeader];
     private readonly ulong _segmentSize = control.SegmentSize;
     private (ulong Segment, int Timeline, SafeFileHandle Handle)? _file;
     private ulong _pageAt, _reach;
+    private ArrayBufferWriter<byte>? _body;
 
     private ulong PageSize => (ulong)_page.Length;
 
@@ -38,12 +45,26 @@ internal sealed class WalReader(string folder, ControlFile control, TimelineHist
         return new WalEnd(end, Math.Max(_reach, end.Lsn) - end.Lsn, target.End.Timeline);
     }
 
+    /// <summary>The records from the one that begins at that position, as long as each is valid.</summary>
+    public IEnumerable<WalRecord> RecordsFrom(ulong start)
+    {
+        _body ??= new ArrayBufferWriter<byte>();
+        for (ulong? last = null; ReadRecord(start) is { } record && (last ?? record.Previous) == record.Previous;)
+        {
+            yield return new WalRecord(
+                record.Start, new(TimelineAt(record.Start), record.End), BitConverter.ToUInt32(_header, TransactionAt),
+                _header[ManagerAt], _header[KindAt], _body.WrittenMemory);
+            last = record.Start;
+            start = record.End;
+        }
+    }
+
     /// <summary>A process that was killed may not have flushed what was read, and the position is a promise.</summary>
     public void Dispose()
     {
         using var handle = _file?.Handle;
         _file = null;
-        if (handle is not null) DurableFile.Sync(ChildProcess.NumberOf(handle), folder);
+        if (handle is not null && provide is null) DurableFile.Sync(ChildProcess.NumberOf(handle), folder);
     }
 
     /// <summary>
@@ -55,6 +76,7 @@ internal sealed class WalReader(string folder, ControlFile control, TimelineHist
     private (ulong Start, ulong Previous, ulong End)? ReadRecord(ulong at)
     {
         _reach = at;
+        _body?.ResetWrittenCount();
         if (!TryLoadPage(at) || _file?.Timeline < TimelineAt(at)) return null;
         if (at == _pageAt && HasFlag(Continues)) return null;
         var start = at = Math.Max(at, FirstByte);
@@ -75,7 +97,7 @@ internal sealed class WalReader(string folder, ControlFile control, TimelineHist
             var part = _page.AsSpan((int)(at - _pageAt));
             part = part[..(int)Math.Min(part.Length, (done < RecordHeader ? RecordHeader : length) - done)];
             if (done < RecordHeader) part.CopyTo(_header.AsSpan((int)done));
-            else checksum = Checksum(checksum, part);
+            else checksum = ReadBodyPart(checksum, part);
             (done, at) = (done + part.Length, at + (ulong)part.Length);
         }
 
@@ -83,6 +105,13 @@ internal sealed class WalReader(string folder, ControlFile control, TimelineHist
             return null;
         var unit = _header[ManagerAt] == 0 && (_header[KindAt] & 0xf0) == SwitchKind ? _segmentSize : Alignment;
         return (start, BitConverter.ToUInt64(_header, PreviousAt), (at + unit - 1) / unit * unit);
+    }
+
+    private uint ReadBodyPart(uint checksum, ReadOnlySpan<byte> part)
+    {
+        if (_body is { WrittenCount: < MaxBody } && _header[ManagerAt] <= WalRecord.TransactionManager)
+            _body.Write(part);
+        return Checksum(checksum, part);
     }
 
     private ulong FirstByte => _pageAt + (ulong)(_pageAt % _segmentSize == 0 ? FirstPageHeader : PageHeader);
@@ -113,6 +142,7 @@ internal sealed class WalReader(string folder, ControlFile control, TimelineHist
     {
         if (_file?.Segment == segment) return _file.Value.Handle;
         Dispose();
+        provide?.Invoke(segment);
         var at = segment * _segmentSize;
         var (oldest, newest) = (TimelineAt(at), TimelineAt(at + _segmentSize - 1));
         foreach (var (timeline, _) in target.Ends.Reverse())

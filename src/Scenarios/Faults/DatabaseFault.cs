@@ -10,4 +10,6 @@ internal enum DatabaseFault
     CannotFlush,
     LosesTablespace,
     RolledBack,
+    DiskFull,
+    ArchiveFails,
 }

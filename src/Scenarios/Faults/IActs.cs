@@ -86,7 +86,7 @@ internal interface IActs
     Action BreakDatabase(NodeSet nodes, int resource, DatabaseFault fault);
 
     /// <param name="task">Null to cancel.</param>
-    void OrderDatabase(int resource, DatabaseTask? task);
+    void OrderDatabase(int resource, DatabaseGoal? goal);
 
     /// <summary>The resource itself ends, whatever its agent believes.</summary>
     void EndResource(NodeId node, int resource);

@@ -4,16 +4,18 @@ namespace Ocf.Scenarios;
 
 /// <summary>A command of <c>ocf database</c>.</summary>
 /// <param name="Resource">Index in <c>ClusterConfiguration.Resources</c>.</param>
-/// <param name="Task">Null to cancel.</param>
-internal sealed record DatabaseVerb(int Resource, DatabaseTask? Task) : DirectVerb
+/// <param name="Goal">Null to cancel. The simulator fills in the time of a restore that has none.</param>
+internal sealed record DatabaseVerb(int Resource, DatabaseGoal? Goal) : DirectVerb
 {
-    /// <summary>Stands for the command that has no task.</summary>
-    private const DatabaseTask Cancel = (DatabaseTask)(-1);
+    /// <summary>Stands for the command that has no goal.</summary>
+    private static readonly DatabaseGoal Cancel = new((DatabaseTask)(-1));
 
-    private static readonly (string Word, DatabaseTask Value)[] Tasks =
+    private static readonly (string Word, DatabaseGoal Value)[] Goals =
     [
-        ("restart", DatabaseTask.Restart), ("restore", DatabaseTask.Restore), ("upgrade", DatabaseTask.Upgrade),
-        ("undo-upgrade", DatabaseTask.Undo), ("cancel", Cancel),
+        ("restart", new(DatabaseTask.Restart)), ("restore", new(DatabaseTask.Restore)),
+        ("restore-latest", new(DatabaseTask.Restore, DatabaseGoal.Latest)),
+        ("undo-restore", DatabaseGoal.RestoreTo(RestoreTarget.SetAside)), ("upgrade", new(DatabaseTask.Upgrade)),
+        ("undo-upgrade", new(DatabaseTask.Undo)), ("cancel", Cancel),
     ];
 
     internal static VerbKind Word { get; } = new(
@@ -28,13 +30,15 @@ internal sealed record DatabaseVerb(int Resource, DatabaseTask? Task) : DirectVe
             $ref: "#/definitions/id"
             description: A resource with the agent ocf:ocf:postgresql. On any other the step has no effect.
           do:
-            enum: [restart, restore, upgrade, undo-upgrade, cancel]
+            enum: [restart, restore, restore-latest, undo-restore, upgrade, undo-upgrade, cancel]
             description: The command.
             enumDescriptions:
               - >-
                 The standbys restart, and one takes over. With the parameter settings the database has unlogged rows,
                 and if that names max_connections, the primary restarts in place to lower it.
               - It goes back to two thirds of its writes. That needs the parameter pgbackrest.
+              - It is restored from the archive and from the WAL of one node. That needs the parameter pgbackrest too.
+              - It goes back to the data from before the last restore.
               - It goes from version 15 to 16.
               - It goes back to the data from before the upgrade.
               - The procedure that is under way ends.
@@ -47,7 +51,7 @@ internal sealed record DatabaseVerb(int Resource, DatabaseTask? Task) : DirectVe
 
     internal override IReadOnlyList<Act> Needs => [Act.OrderDatabase];
 
-    private string Command => Words.Of(Tasks, Task ?? Cancel);
+    private string Command => Array.Find(Goals, each => each.Value == (Goal ?? Cancel)).Word;
 
     internal override YamlNode Write(StepWriter steps) =>
         new MappingBuilder().Add("id", steps.Cluster.Resources[Resource].Id).Add("do", Command).Mapping;
@@ -55,7 +59,7 @@ internal sealed record DatabaseVerb(int Resource, DatabaseTask? Task) : DirectVe
     internal override Action Do(IStage stage)
     {
         stage.Report(Kind.Name, null, $"an operator runs 'database {Command} {stage.Cluster.Resources[Resource].Id}'");
-        stage.Acts.OrderDatabase(Resource, Task);
+        stage.Acts.OrderDatabase(Resource, Goal);
         return Nothing;
     }
 
@@ -63,8 +67,8 @@ internal sealed record DatabaseVerb(int Resource, DatabaseTask? Task) : DirectVe
     {
         if (reading.Mapping(value) is not { } step) return null;
         var resource = reading.Resource(step.Require("id"));
-        var task = reading.Values.Word(step.Require("do"), "'do'", Cancel, Tasks);
+        var goal = reading.Values.Word(step.Require("do"), "'do'", Cancel, Goals);
         step.Finish();
-        return resource is { } found ? new DatabaseVerb(found, task == Cancel ? null : task) : null;
+        return resource is { } found ? new DatabaseVerb(found, goal == Cancel ? null : goal) : null;
     }
 }

@@ -19,19 +19,20 @@ internal sealed class DatabaseOperator(
     private readonly string _id = world.Configuration.Resources[resource].Id;
     private int _requests;
 
-    public void Order(DatabaseTask? task)
+    /// <param name="goal">Null to cancel.</param>
+    public void Order(DatabaseGoal? goal)
     {
         var date = world.Simulation.Now / TimeSpan.TicksPerMicrosecond;
-        if (task == DatabaseTask.Restore) copies.Writes.Remember(date);
-        copies.Writes.MayGoBack |= task == DatabaseTask.Undo;
-        world.Operators.AnyGiven = true;
-        Send(new DatabaseOrder(copies.NextId(), _id, task switch
+        if (goal is { Task: DatabaseTask.Restore, Time: 0 })
         {
-            null => null,
-            DatabaseTask.Restore => new(DatabaseTask.Restore, date),
-            DatabaseTask.Upgrade => new(DatabaseTask.Upgrade, Place: new(SimReplication.FirstVersion + 1)),
-            _ => new(task.Value),
-        }, Date: date));
+            copies.Writes.Remember(date);
+            goal = goal with { Time = date };
+        }
+
+        if (goal?.Task == DatabaseTask.Upgrade) goal = goal with { Place = new(SimReplication.FirstVersion + 1) };
+        copies.Writes.MayGoBack |= goal?.Task == DatabaseTask.Undo;
+        world.Operators.AnyGiven = true;
+        Send(new DatabaseOrder(copies.NextId(), _id, goal, Date: date));
     }
 
     private void Send(DatabaseOrder order) => Ask(new OrderDatabase(order), answer =>
@@ -46,19 +47,21 @@ internal sealed class DatabaseOperator(
 
     private void Follow(DatabaseTask? task, bool hasMoved)
     {
-        if (task is not (DatabaseTask.Upgrade or DatabaseTask.Undo)) return;
+        if (task is DatabaseTask.Restart or DatabaseTask.Restore) return;
         Ask(new ReadState(DatabaseKeys.Record(_id), IsPrefix: false, IsNewest: true, IsWatch: false, 0), answer =>
         {
             if (answer is StateTold told)
             {
                 var last = DatabaseKeys.Parse<DatabaseRecord>(told.Entries.Select(each => each.Value).FirstOrDefault());
+                if (task is null && last is { Former.Successor: { } upgraded, Procedure: not { IsOpen: true } })
+                    editor.Add($"resource update {_id} {upgraded.Parameters[0]}");
                 if (last?.Procedure is not { } open || open.Goal.Task != task) return;
                 if (!hasMoved && open.Goal.DueIn(open.Stage) is { } place)
                     hasMoved = editor.Add($"resource update {_id} {place.Parameters[0]}") is null;
                 if (open.Stage >= DatabaseStage.Following) return;
                 if (open.Failure != "")
                 {
-                    Order(DatabaseTask.Undo);
+                    Order(new(DatabaseTask.Undo));
                     return;
                 }
             }

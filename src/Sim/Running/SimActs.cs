@@ -114,10 +114,10 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
     public Action BreakDatabase(NodeSet nodes, int resource, DatabaseFault fault) =>
         world.Truth.Replication(resource)?.Break(nodes, fault) ?? (() => { });
 
-    public void OrderDatabase(int resource, DatabaseTask? task)
+    public void OrderDatabase(int resource, DatabaseGoal? goal)
     {
         if (world.Truth.Replication(resource) is { } copies)
-            new DatabaseOperator(world, script, Editor, resource, copies).Order(task);
+            new DatabaseOperator(world, script, Editor, resource, copies).Order(goal);
     }
 
     public void ByHand(NodeId node, int resource, HandAction action) =>

@@ -114,7 +114,8 @@ internal sealed class SimAdministrator(World world, IStage stage, Action<Verb> e
                 break;
             case AdviceKind.Cancel or AdviceKind.Undo:
                 Do(new DatabaseVerb(
-                    Cluster.FindResource(advice.Subject), advice.Kind == AdviceKind.Undo ? DatabaseTask.Undo : null));
+                    Cluster.FindResource(advice.Subject),
+                    advice.Kind == AdviceKind.Undo ? new(DatabaseTask.Undo) : null));
                 break;
             case AdviceKind.Edit:
                 Do(new EditCluster(advice.Subject));

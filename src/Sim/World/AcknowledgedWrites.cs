@@ -30,10 +30,12 @@ internal sealed class AcknowledgedWrites(World world, int resource)
 
     /// <summary>A restore gives up what came after its moment. An upgrade gives up nothing.</summary>
     /// <param name="source">What the new data was made from.</param>
-    public void OnReplaced(NodeId node, SimWal wal, SimWal source)
+    /// <param name="isLatest">The restore was to give up nothing.</param>
+    public void OnReplaced(NodeId node, SimWal wal, SimWal source, bool isLatest)
     {
         var isRestore = wal.Timeline.System == source.Timeline.System;
-        _last = (node, wal, isRestore);
+        _last = (node, wal, isRestore && !isLatest);
+        if (isLatest && _acknowledged is { } all) Report(all.End, _protected, source.SharedWith(all));
         if (!isRestore && _acknowledged is { } before)
         {
             Report(before.End, _protected, source.SharedWith(before));

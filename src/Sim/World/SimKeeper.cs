@@ -13,6 +13,7 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
 {
     private const int PollMs = 250, UrgentPollMs = 20, RetryMs = 1000, CalmMs = 15_000, StartMs = 5000;
 
+    private readonly ElectionProgress _election = new();
     private KeeperLink? _link;
     private CopyStep? _step;
     private DatabaseRecord _decidedBy = DatabaseRecord.None;
@@ -127,7 +128,7 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
             && procedure.Stage is DatabaseStage.Switching or DatabaseStage.Stopping)))
             all.OnSeen(procedure);
         _round = Procedure?.Round ?? 0;
-        var step = world.Options.CopyRules(input);
+        var step = world.Options.CopyRules(_election.AddTo(input));
         if (step is CopyStep.Commit { Record: var next } && input.State is { } known) Commit(known, next);
         if (step is CopyStep.Wait && input.State is not null && !_isCommitting && Server.IsWriting) Vouch(settings);
         _step = step is CopyStep.Wait or CopyStep.Commit ? null : step;
@@ -146,8 +147,9 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
 
     private CopyInput Observe(DatabaseSettings settings) => new(
         settings, id, settings.NodesIn(Node.Program.File), Members, _link?.State, Server.Observe(),
-        Server.Details with { Kills = _kills }, _attempt, Node.Now - _since)
+        Server.Details with { Kills = _kills, OwnsArchive = true }, _attempt, Node.Now - _since)
     {
+        PromotionTimeout = Definition.StartTimeout, Date = world.Simulation.Now / TimeSpan.TicksPerMicrosecond,
         NeverSync = Node.Program.File.AllNodes.Those(node => settings.IsNeverSync(Node.Program.File.NameOf(node))),
     };
 

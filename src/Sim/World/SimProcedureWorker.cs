@@ -6,12 +6,15 @@ namespace Ocf.Sim;
 
 /// <summary>
 /// The checks of a simulated copy for a procedure, and the new data of a restore or an upgrade. MODEL: one check in
-/// twenty fails, and one job in six. What a job has made and set aside outlasts a loss of power.
+/// twenty fails, and one job in six. What a job has made and set aside outlasts a loss of power. A restore
+/// takes the WAL that it gets, and leaves it to the rules to notice that this is too little.
 /// </summary>
 internal sealed class SimProcedureWorker(SimReplication all, Dice dice)
 {
     private (SimWal? Wal, LocalCopy Shown) _aside;
     private (SimWal Wal, SimWal Source)? _result;
+    private SimWal? _replaced;
+    private DatabaseGoal? _goal;
     private long _endsAtMs;
 
     public CopyJob Job { get; private set; }
@@ -34,8 +37,9 @@ internal sealed class SimProcedureWorker(SimReplication all, Dice dice)
         (Replacement, Work) = (new(procedure.Id), new(procedure.Round, null));
         Job = procedure.From is null ? CopyJob.Restore : CopyJob.Upgrade;
         _endsAtMs = all.NowMs + dice.Between(500, 6000);
+        _goal = procedure.Goal;
         if (procedure.From is null)
-            _result = all.Writes.AsOf(procedure.Goal.Time) is { } target
+            _result = FindTarget(record, procedure.Goal) is { } target
                 ? (new(new SimTimeline(target.Timeline.System, record.Timeline + 1, target), target.End + 1), target)
                 : null;
         else
@@ -48,9 +52,15 @@ internal sealed class SimProcedureWorker(SimReplication all, Dice dice)
     {
         if (Work is not { Failure: null } work || all.NowMs < _endsAtMs) return;
         var hasFailed = Job == CopyJob.None ? dice.Below(20) == 19 : _result is null || dice.Below(6) == 5;
-        if (!hasFailed && Job != CopyJob.None && Replacement is { } begun && _result is var (wal, _))
-            Replacement =
-                begun with { Id = all.NextId(), System = wal.Timeline.System, Timeline = wal.Timeline.Number };
+        if (!hasFailed && Job != CopyJob.None && Replacement is { } begun && _result is var (wal, source))
+            Replacement = begun with
+            {
+                Id = all.NextId(), System = wal.Timeline.System, Timeline = wal.Timeline.Number,
+                Result = Job == CopyJob.Upgrade
+                    ? null
+                    : new(source.Position, source.Timeline.Number,
+                        EndOfWal: _goal?.TakesAllWal == true ? source.Position : null),
+            };
         (Work, Job) = (work with { Failure = hasFailed ? "a program has failed" : "" }, CopyJob.None);
     }
 
@@ -70,7 +80,8 @@ internal sealed class SimProcedureWorker(SimReplication all, Dice dice)
         if (Replacement is not { Id: not 0 and var id } || _result is not var (wal, source))
             throw new InvariantViolation("a copy takes new data that is not complete");
         Replacement = null;
-        all.Writes.OnReplaced(node, wal, source);
+        _replaced = _aside.Wal;
+        all.Writes.OnReplaced(node, wal, source, isLatest: _goal?.Time == DatabaseGoal.Latest);
         return (wal, id);
     }
 
@@ -79,4 +90,10 @@ internal sealed class SimProcedureWorker(SimReplication all, Dice dice)
         Replacement = null;
         return _aside;
     }
+
+    private SimWal? FindTarget(DatabaseRecord record, DatabaseGoal goal) =>
+        goal.UndoesRestore && record.Restored is { } last
+            ? all.Archive.Replay(last.FormerSystem, last.Procedure.FormerEnd.Timeline, _replaced)
+        : goal.TakesAllWal ? all.Archive.Replay(record.System, record.Timeline, _aside.Wal)
+        : all.Writes.AsOf(goal.Time);
 }

@@ -61,6 +61,8 @@ internal sealed class SimReplication : IDatabaseTruth
 
     public AcknowledgedWrites Writes { get; }
 
+    public SimArchive Archive { get; } = new();
+
     public long NowMs { get; private set; }
 
     public NodeSet Acknowledging { get; private set; }
@@ -169,7 +171,12 @@ internal sealed class SimReplication : IDatabaseTruth
             foreach (var node in _writing) Acknowledge(Servers[node.Index], Keepers[node.Index]);
         }
 
-        foreach (var server in Servers) server.Proceed();
+        foreach (var server in Servers)
+        {
+            server.Proceed();
+            if (server is { IsArchiving: true, Wal: { } wal }) Archive.Add(wal);
+        }
+
         var (nodes, before) = (NodeSet.FirstNodes(Servers.Length), (Acknowledging, Streaming, Repairing));
         _writing = nodes.Those(node => Servers[node.Index].IsWriting && IsAwake(node));
         Acknowledging = _writing.Those(node => Servers[node.Index].IsAcknowledging);

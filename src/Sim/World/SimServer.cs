@@ -60,9 +60,12 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
 
     public bool IsPrimary => _shown.Server == ServerState.Primary;
 
-    public bool IsWriting => IsPrimary && !Has(DatabaseFault.CannotFlush);
+    public bool IsWriting => IsFlushing && !Has(DatabaseFault.DiskFull);
 
-    public bool IsBroken => faults.Exists(each => each != DatabaseFault.RefusesSessions);
+    public bool IsArchiving => IsPrimary && !Has(DatabaseFault.ArchiveFails);
+
+    public bool IsBroken =>
+        faults.Exists(each => each is not (DatabaseFault.RefusesSessions or DatabaseFault.ArchiveFails));
 
     public bool IsIncomplete =>
         _hasGaps || Has(DatabaseFault.LosesTablespace) || (IsDown && Has(DatabaseFault.CannotFlush));
@@ -97,6 +100,8 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
     private IEnumerable<SimServer> Awaited =>
         all.Servers.Where(each => (each._source ?? each._deceived) == this && _rule.Awaited.Contains(each.Name));
 
+    private bool IsFlushing => IsPrimary && !Has(DatabaseFault.CannotFlush);
+
     private bool IsDown => _shown.Server == ServerState.Down;
 
     private bool IsInRecovery => !IsDown && !IsPrimary;
@@ -105,7 +110,8 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
 
     private bool IsFinal => IsDown || (IsInRecovery && !Link.HasReceiver && _shown.Job != CopyJob.Fetch);
 
-    private bool IsReplayStuck => IsInRecovery && (Has(DatabaseFault.ReplayHangs) || Has(DatabaseFault.ReplayStalls));
+    private bool IsReplayStuck => IsInRecovery
+        && (Has(DatabaseFault.ReplayHangs) || Has(DatabaseFault.ReplayStalls) || Has(DatabaseFault.DiskFull));
 
     private bool IsReplaying => IsReplayStuck || (IsInRecovery && Now < _replayedAtMs);
 
@@ -116,6 +122,7 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
         Version = version, StartedIn = _startedIn, Job = Worker.Job == CopyJob.None ? _shown.Job : Worker.Job,
         CanResume = IsDown && _isAtRest && Wal is not null && !IsIncomplete && all.HasSettings,
         Facts = IsOpen && all.HasSettings ? ServerFacts.None with { LowersLimits = _isRaised } : null,
+        Level = ProtocolLevel.Newest, Room = Has(DatabaseFault.DiskFull) ? DiskRoom.Full : DiskRoom.Enough,
     };
 
     /// <summary>Begins a restore or an upgrade.</summary>
@@ -291,7 +298,7 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
     {
         _wasIncomplete = IsIncomplete || (_wasIncomplete && IsDown);
         _hasGaps |= IsInRecovery && Has(DatabaseFault.LosesTablespace);
-        if (IsWriting || !(IsPrimary || IsReplayStuck)) _progressAtMs = Now;
+        if (IsFlushing || !(IsPrimary || IsReplayStuck)) _progressAtMs = Now;
         if (_shown.Server == ServerState.Starting && Now >= _readyAtMs && !IsReplayStuck)
             _shown = _shown with { Server = ServerState.Standby };
         if (!Has(DatabaseFault.IgnoresReload)) Reload();

@@ -12,8 +12,11 @@ public sealed class DatabaseCommandTests
     [InlineData("2027-01-03 14:05 UTC", "2027-01-03 14:05:00+00")]
     [InlineData("2027-01-03T14:05:10Z", "2027-01-03 14:05:10+00")]
     [InlineData("latest", "latest")]
+    [InlineData("lsn:1a/05a01C28", "lsn:1A/5A01C28")]
+    [InlineData("xid:7311", "xid:7311")]
+    [InlineData("name:before: the deploy", "name:before: the deploy")]
     public void The_server_gets_the_moment_that_was_typed(string typed, string target) =>
-        Assert.Equal(target, new DatabaseGoal(DatabaseTask.Restore, DatabaseCommand.TimeOf(typed)).Moment());
+        Assert.Equal(target, DatabaseCommand.RestoreTo(typed).Moment());
 
     [Theory]
     [InlineData("2027-01-03 14:05:00")]
@@ -21,6 +24,7 @@ public sealed class DatabaseCommandTests
     [InlineData("2027-13-03 14:05Z")]
     [InlineData("03/01/2027 14:05Z")]
     [InlineData("1969-01-01 00:00Z")]
-    public void A_time_that_could_mean_another_is_refused(string typed) =>
-        Assert.Equal(ExitCode.Usage, Assert.Throws<CommandFailure>(() => DatabaseCommand.TimeOf(typed)).ExitCode);
+    [InlineData("0/5A01C28"), InlineData("7311"), InlineData("lsn:5A01C28"), InlineData("xid:-1"), InlineData("name:")]
+    public void A_target_that_could_mean_another_is_refused(string typed) =>
+        Assert.Equal(ExitCode.Usage, Assert.Throws<CommandFailure>(() => DatabaseCommand.RestoreTo(typed)).ExitCode);
 }

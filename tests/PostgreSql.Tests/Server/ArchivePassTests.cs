@@ -45,6 +45,15 @@ public sealed class ArchivePassTests : IDisposable
     }
 
     [Fact]
+    public void The_wal_that_a_restore_has_left_is_archived()
+    {
+        var text = WalText.WithRestoreAsReason("1\t0/1008\tno recovery target specified\n", DateTimeOffset.UnixEpoch);
+        File.WriteAllText($"{_paths.Wal}/00000002.history", text);
+        Assert.Empty(Run());
+        Assert.Equal([Name(1), Name(2), Name(3), Name(4)], Archived);
+    }
+
+    [Fact]
     public void A_standby_archives_only_what_the_primary_lacks_and_keeps_what_that_has_yet_to_archive()
     {
         Run(new ArchivedRange(Name(2), Name(3), []));
@@ -57,6 +66,29 @@ public sealed class ArchivePassTests : IDisposable
     {
         Run(ArchivedRange.Parse($"{Name(1)} 00000002.history {Name(2)}"));
         Assert.Equal([Name(2)], Archived);
+    }
+
+    [Fact]
+    public void A_refused_file_counts_as_archived_only_if_the_archive_gives_an_equal_one()
+    {
+        File.Copy($"{_paths.Wal}/{Name(1)}", _root.At($"archive/{Name(1)}"));
+        File.WriteAllText(_root.At($"archive/{Name(2)}"), "a part");
+        var options = new CopyContext(["OCF_RESKEY_restore_command=cp ../archive/%f %p"]).Options;
+        var pass = new ArchivePass(_paths, History, Size, null, "false", true) { Archive = new(_paths, options) };
+        Assert.Equal([Name(2), Name(3)], pass.Run(TestContext.Current.CancellationToken).Select(Path.GetFileName));
+    }
+
+    [Fact]
+    public void A_file_that_is_only_presumed_archived_stays_a_fault_until_it_is_deleted()
+    {
+        Run();
+        Write(2, address: 2 * Size);
+        _queue.Inherit([Name(2)]);
+        Run(ArchivedRange.Parse($"{Name(1)} 00000002.history {Name(2)}"));
+        using var archive = new WalArchive(_paths);
+        Assert.Contains($"has refused {_queue.Refused}/{Name(2)}", archive.Fault);
+        File.Delete($"{_queue.Refused}/{Name(2)}");
+        Assert.Null(archive.Fault);
     }
 
     [Fact]

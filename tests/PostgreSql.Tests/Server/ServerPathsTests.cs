@@ -30,6 +30,38 @@ public sealed class ServerPathsTests : IDisposable
     }
 
     [Fact]
+    public void The_data_directory_may_be_named_in_an_included_file()
+    {
+        Put("usr/lib/postgresql/15/bin/postgres");
+        Put("etc/postgresql/15/main/postgresql.base.conf", $"data_directory = '{_root.At("big")}'");
+        var config = Put("etc/postgresql/15/main/postgresql.conf", "include 'postgresql.base.conf'");
+        Assert.All([Find(), Find($"pgdata={_root.At("big")}")], found => Assert.Equal(config, found.Config));
+    }
+
+    [Fact]
+    public void The_configuration_of_the_last_start_counts_and_outlasts_the_adoption()
+    {
+        Put("usr/bin/postgres");
+        var config = Put("srv/pg.conf");
+        var data = _root.At("var/lib/pgsql/data");
+        Put("var/lib/pgsql/data/postmaster.opts", $"postgres \"-D\" \"{data}\" \"--config-file={config}\"");
+        Directory.CreateDirectory(data + ".ocf");
+        Find().RememberConfig();
+        Put("var/lib/pgsql/data.ocf/resource", "db");
+        Put("var/lib/pgsql/data/postmaster.opts");
+        Assert.Equal(config, Find().Config);
+    }
+
+    [Fact]
+    public void Data_that_was_copied_does_not_get_the_configuration_of_its_original()
+    {
+        Put("usr/bin/postgres");
+        Put("original/postgresql.conf");
+        Put("var/lib/pgsql/data/postmaster.opts", $"postgres \"-D\" \"{_root.At("original")}\"");
+        Assert.Equal(_root.At("var/lib/pgsql/data/postgresql.conf"), Find().Config);
+    }
+
+    [Fact]
     public void Two_versions_need_a_choice_unless_the_resource_has_run_one()
     {
         foreach (var version in (string[])["15", "17"])

@@ -27,7 +27,8 @@ public sealed class WalArchiveTests
             Server = ServerState.Primary, NewestTimeline = 2, Position = new(2, fork.Lsn), System = control.System,
         };
         using var archive = new WalArchive(server.Paths);
-        archive.Advance(server.Query, primary, $"{archived} {ArchivedRange.NameOf(fork, control.SegmentSize)}");
+        archive.Advance(
+            server.Query, primary, $"{archived} {ArchivedRange.NameOf(fork, control.SegmentSize)}", reader: null);
         server.Query("alter system set wal_keep_size = 0");
         server.Query("select pg_reload_conf()");
         await Polling.UntilAsync(() => server.Query("show wal_keep_size")[0][0] == "0", "the server has reloaded");

@@ -8,8 +8,10 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class Candidacy(CopyInput input, DatabaseState published)
 {
-    /// <summary>An attempt holds up other actions on its instance, so it ends. Fetched WAL is kept.</summary>
-    public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);
+    /// <summary>
+    /// An attempt ends this long before its action would be killed. The WAL that it has fetched is kept.
+    /// </summary>
+    public static readonly TimeSpan PromotionMargin = TimeSpan.FromSeconds(5);
 
     /// <summary>How long a candidate waits for answers that its proof does not need.</summary>
     private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(2);
@@ -41,7 +43,9 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
         if (isOwn && !Record.IsElecting) return TakeOffice();
         var isHopeless = Record.Forced != input.Self
             && (Record.IsForeign(Local) || !Succession.Missing(_state, input.Nodes, Reachable).IsEmpty);
-        if (isHopeless || input.Age >= Timeout || Record.Procedure is { HoldsElections: true }) return GiveUp(input);
+        // An attempt holds up other actions on its instance, so it must end.
+        var isOverdue = input.IsStandstill || input.Age >= input.PromotionTimeout - PromotionMargin;
+        if (isHopeless || isOverdue || Record.Procedure is { HoldsElections: true }) return GiveUp(input);
         if (!isOwn)
             return new CopyStep.Commit(
                 Record with { Attempt = input.Attempt, Term = Record.Term + 1, IsElecting = true });
@@ -151,6 +155,9 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
             Timeline = UsedTimeline + (Resumes ? 0 : isForced && Record.Primary is null ? UnknownTimelines : 1),
             ResumedAt = Resumes ? Local.Position.Lsn : 0,
             Holders = PrimaryRules.Widen(complete, rule, _state.Exists), Near = isAsync ? level : [],
+            NewSystem = Local.Origin == CopyOrigin.Created && Local.System != Record.System
+                ? Local.System
+                : Record.NewSystem,
         };
     }
 }

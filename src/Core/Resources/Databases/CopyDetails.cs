@@ -52,13 +52,23 @@ internal sealed record CopyDetails
 
     /// <summary>The last check or work that this keeper has begun for a procedure.</summary>
     public ProcedureWork? Work { get; init; }
+
+    /// <summary>Of a primary: it has checked that the archive has no other database.</summary>
+    public bool OwnsArchive { get; init; }
 }
 
 /// <summary>New data that a procedure makes. It counts as partial until the record names it.</summary>
 /// <param name="Procedure">See <see cref="DatabaseProcedure.Id"/>.</param>
 /// <param name="Id">See <see cref="CopyName"/>. Zero until the data is complete.</param>
 /// <param name="Timeline">Its last one, which no other copy of that system has.</param>
-internal sealed record Replacement(ulong Procedure, ulong Id = 0, ulong System = 0, int Timeline = 0);
+internal sealed record Replacement(ulong Procedure, ulong Id = 0, ulong System = 0, int Timeline = 0)
+{
+    /// <summary>The folder that has the former data.</summary>
+    public string Aside { get; init; } = "";
+
+    /// <summary>Of a complete restore.</summary>
+    public RestoreResult? Result { get; init; }
+}
 
 /// <summary>What a keeper does in the background for a <see cref="DatabaseProcedure.Round"/>.</summary>
 /// <param name="Failure">Null while it runs, and empty if it has succeeded.</param>

@@ -16,6 +16,15 @@ internal sealed record CopyInput(
     /// <summary>The nodes for whose copies no commit is to wait.</summary>
     public NodeSet NeverSync { get; init; }
 
+    /// <summary>This attempt has made no progress for too long. See <see cref="ElectionProgress"/>.</summary>
+    public bool IsStandstill { get; init; }
+
+    /// <summary>After this time the manager kills the promotion, and counts that as a failure.</summary>
+    public TimeSpan PromotionTimeout { get; init; } = TimeSpan.MaxValue;
+
+    /// <summary>The node's wall clock, in microseconds since 1970. It dates restores, and decides nothing.</summary>
+    public long Date { get; init; }
+
     public CopyName Name => new(Self, Local.Id);
 }
 

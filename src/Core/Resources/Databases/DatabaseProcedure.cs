@@ -67,16 +67,33 @@ internal sealed partial record ServerPlace(
 }
 
 /// <summary>What a procedure is to bring about. A command with the goal of the open procedure follows that.</summary>
-/// <param name="Time">Of a restore: microseconds since 1970, or <see cref="Latest"/>.</param>
+/// <param name="Time">Of a restore: microseconds since 1970, <see cref="Latest"/> or <see cref="NoTime"/>.</param>
 /// <param name="Place">Of an upgrade and its undoing: where the database is to run.</param>
+/// <param name="Target">Of a restore that does not stop at a time.</param>
 [Wire, Since(FeatureLevel.DatabaseProcedures)]
 internal sealed partial record DatabaseGoal(
-    DatabaseTask Task, [Max(DatabaseGoal.Latest)] long Time = 0, ServerPlace? Place = null)
+    DatabaseTask Task, [Max(DatabaseGoal.Latest)] long Time = 0, ServerPlace? Place = null,
+    [Since(FeatureLevel.VerifiedRestores)] RestoreTarget? Target = null)
 {
-    /// <summary>The last moment of the year 9999, which stands for all that the archive has.</summary>
+    /// <summary>The last moment of the year 9999, which stands for all WAL that exists.</summary>
     public const long Latest = 253_402_300_799_999_999;
 
-    public string Word => Task == DatabaseTask.Undo ? "undo-upgrade" : Task.ToString().ToLowerInvariant();
+    /// <summary>
+    /// The time of a goal with a <see cref="Target"/>. Release 0.4.0 ignores the target, and refuses this time because
+    /// it is in the future.
+    /// </summary>
+    public const long NoTime = Latest - 1;
+
+    public string Word => Task == DatabaseTask.Undo ? "undo-upgrade"
+        : UndoesRestore ? "undo-restore"
+        : Task.ToString().ToLowerInvariant();
+
+    public bool UndoesRestore => Target is { Kind: RestoreTargetKind.SetAside };
+
+    /// <summary>Whether this is a restore that replays all the WAL of its history.</summary>
+    public bool TakesAllWal => Time == Latest || UndoesRestore;
+
+    public static DatabaseGoal RestoreTo(RestoreTarget target) => new(DatabaseTask.Restore, NoTime, Target: target);
 
     /// <summary>
     /// The parameters that its command is to set in that stage. An undoing goes on as soon as one copy has them, which
@@ -95,20 +112,28 @@ internal sealed partial record DatabaseGoal(
 /// <param name="Id">Random.</param>
 /// <param name="Node">The one that is to be the primary afterwards. It makes the new data.</param>
 /// <param name="Nodes">Those whose copies ran when it began.</param>
-/// <param name="Unchecked">The nodes that have yet to pass the stage <see cref="DatabaseStage.Checking"/>.</param>
+/// <param name="Unchecked">
+/// The nodes that have yet to pass the stage <see cref="DatabaseStage.Checking"/>. While a restore works, those whose
+/// final positions it must reach.
+/// </param>
 /// <param name="IsCheckOnly">It is part of a dry run, and ends after that stage.</param>
-/// <param name="Timeline">Of a restore: the one whose history it replays, unless it takes all of the archive.</param>
+/// <param name="Timeline">Of a restore: the one that a keeper of 0.4.0 replays. See <see cref="KnownWal"/>.</param>
 /// <param name="From">Of an upgrade: where the database ran before.</param>
 /// <param name="Began">Microseconds since 1970, by the clock of the operator's machine.</param>
 /// <param name="Failure">Why it has failed. An upgrade then stays in its stage, since it has no way back alone.</param>
+/// <param name="FormerEnd">Of a restore: how far the furthest copy had come when the primary had stopped.</param>
 [Wire, Since(FeatureLevel.DatabaseProcedures)]
 internal sealed partial record DatabaseProcedure(
     [Fixed64] ulong Id, DatabaseGoal Goal, DatabaseStage Stage, NodeId Node, NodeSet Nodes,
     NodeSet Unchecked = default, bool IsCheckOnly = false, int Timeline = 0, ServerPlace? From = null, long Began = 0,
-    [Max(DatabaseProcedure.MaxFailure)] string Failure = "")
+    [Max(DatabaseProcedure.MaxFailure)] string Failure = "",
+    [Since(FeatureLevel.VerifiedRestores)] WalPosition FormerEnd = default,
+    [Since(FeatureLevel.VerifiedRestores)] CommandWatch Watch = CommandWatch.None)
 {
     /// <summary>In bytes. The status puts it into a sentence.</summary>
     public const int MaxFailure = 800;
+
+    public const string Cancelled = "it was cancelled";
 
     public bool IsOpen => Stage < DatabaseStage.Done;
 
@@ -124,19 +149,15 @@ internal sealed partial record DatabaseProcedure(
 /// <summary>
 /// The record from before an upgrade. It still holds for the old data, which nothing has written since.
 /// </summary>
+/// <param name="Successor">Where the upgraded database ran when an operator last began to undo the upgrade.</param>
 [Wire, Since(FeatureLevel.DatabaseProcedures)]
 internal sealed partial record FormerDatabase(
     ServerPlace Place, [Fixed64] ulong System, int Timeline, CopyName Primary,
-    [Max(NodeSet.Capacity)] IReadOnlyList<CopyName> Holders, ulong ResumedAt);
-
-/// <summary>The timelines that restores have left, the oldest first.</summary>
-[Wire, Since(FeatureLevel.DatabaseProcedures)]
-internal sealed partial record LeftTimelines([Max(LeftTimelines.Capacity)] IReadOnlyList<LeftTimeline> All)
+    [Max(NodeSet.Capacity)] IReadOnlyList<CopyName> Holders, ulong ResumedAt,
+    [Since(FeatureLevel.VerifiedRestores)] ServerPlace? Successor = null)
 {
-    public const int Capacity = 16;
+    /// <summary>The old copies on those nodes that could elect a primary; empty if a needed one is elsewhere.</summary>
+    public IReadOnlyList<CopyName> ProofOn(NodeSet nodes) => nodes.Contains(Primary.Node) ? [Primary]
+        : Holders.All(each => nodes.Contains(each.Node)) ? Holders
+        : [];
 }
-
-/// <summary>A timeline that was the database's until a restore.</summary>
-/// <param name="Until">Microseconds since 1970.</param>
-[Wire]
-internal readonly partial record struct LeftTimeline(int Timeline, long Until);

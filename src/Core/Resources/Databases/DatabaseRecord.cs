@@ -42,6 +42,10 @@ internal sealed partial record SyncRule(bool IsAlone, [Max(SyncRule.MaxAwaited)]
 /// <param name="Forced">The node that an operator lets win the next election without a proof.</param>
 /// <param name="ResumedAt">Where a primary has last continued its timeline after a clean stop.</param>
 /// <param name="Former">What the last upgrade has replaced, until that is undone or the next is ready.</param>
+/// <param name="NewSystem">
+/// The system identifier of a database that the cluster has created or upgraded to, until its primary has checked that
+/// the archive has no other database.
+/// </param>
 [Wire, Since(FeatureLevel.Databases)]
 internal sealed partial record DatabaseRecord(
     ulong Generation, [Fixed64] ulong System, int Timeline, CopyName? Primary, SyncRule Rule,
@@ -50,12 +54,17 @@ internal sealed partial record DatabaseRecord(
     [Since(FeatureLevel.DatabaseProcedures)] ulong ResumedAt = 0,
     [Since(FeatureLevel.DatabaseProcedures)] DatabaseProcedure? Procedure = null,
     [Since(FeatureLevel.DatabaseProcedures)] FormerDatabase? Former = null,
-    [Since(FeatureLevel.DatabaseProcedures)] LeftTimelines? Left = null)
+    [Since(FeatureLevel.DatabaseProcedures)] LeftTimelines? Left = null,
+    [Since(FeatureLevel.VerifiedRestores)] FinishedRestore? Restored = null,
+    [Since(FeatureLevel.VerifiedRestores), Fixed64] ulong NewSystem = 0)
 {
     public static DatabaseRecord None { get; } = new(0, 0, 0, null, SyncRule.Never, [], []);
 
     /// <summary>Names the last election. Terms repeat after a restore, and one attempt may open two.</summary>
     public ulong Election => Attempt ^ Term;
+
+    /// <summary>Whether no copy may write to the archive, because that may be another database's.</summary>
+    public bool HoldsArchiving => NewSystem != 0 && NewSystem == System;
 
     public DatabaseRecord Forcing(NodeId node) => this with { Forced = node };
 

@@ -19,10 +19,6 @@ internal sealed record DatabaseState(DatabaseRecord Record, ulong Revision, IRea
             ? report
             : null;
 
-    /// <summary>The highest on which a copy has WAL. The record may have given out one that was never begun.</summary>
-    public int Timeline => Reports.Where(each => Exists(each.Name)).Max(each => (int?)each.Copy.Position.Timeline)
-        ?? Record.Timeline;
-
     /// <param name="value">Null if the entry is gone.</param>
     public DatabaseState With(string key, string? value, ulong revision)
     {

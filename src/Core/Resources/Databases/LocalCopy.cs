@@ -48,6 +48,30 @@ internal enum CopyJob
     Upgrade,
 }
 
+/// <summary>Where the data of a copy came from, which matters for the first election.</summary>
+internal enum CopyOrigin
+{
+    None,
+
+    /// <summary>The agent has created the database.</summary>
+    Created,
+
+    /// <summary>The data was that of a primary when the agent adopted it.</summary>
+    AdoptedPrimary,
+}
+
+/// <summary>How much room a disk has left.</summary>
+internal enum DiskRoom
+{
+    Enough,
+
+    /// <summary>Writes succeed, but a primary would soon fill it.</summary>
+    Low,
+
+    /// <summary>Writes fail.</summary>
+    Full,
+}
+
 /// <summary>The end of a copy's flushed WAL.</summary>
 /// <param name="Timeline">That of its last record, not the one that it is about to follow.</param>
 [Wire]
@@ -91,6 +115,9 @@ internal readonly partial record struct WalStream(CopyName Copy, ulong Flushed, 
 /// <param name="CanResume">
 /// It was stopped cleanly as a primary, and a start as a standby would empty its unlogged tables or keep a limit high.
 /// </param>
+/// <param name="Level">The newest protocol level of its keeper; zero before that field existed.</param>
+/// <param name="Origin">Where its data came from, until it has run under the cluster.</param>
+/// <param name="Room">The state of the fullest disk that has a part of its data.</param>
 [Wire]
 internal sealed partial record LocalCopy(
     [Max(NodeSet.Capacity)] IReadOnlyList<WalStream> Streams, CopyData Data = CopyData.None,
@@ -107,7 +134,10 @@ internal sealed partial record LocalCopy(
     [Since(FeatureLevel.DatabaseProcedures), Max(ServerPlace.MaxVersion)] int Version = 0,
     [Since(FeatureLevel.DatabaseProcedures), Fixed64] ulong StartedIn = 0,
     [Since(FeatureLevel.DatabaseProcedures)] bool CanResume = false,
-    [Since(FeatureLevel.DatabaseProcedures)] ServerFacts? Facts = null)
+    [Since(FeatureLevel.DatabaseProcedures)] ServerFacts? Facts = null,
+    [Since(FeatureLevel.VerifiedRestores)] int Level = 0,
+    [Since(FeatureLevel.VerifiedRestores)] CopyOrigin Origin = CopyOrigin.None,
+    [Since(FeatureLevel.FullDatabaseDisks)] DiskRoom Room = DiskRoom.Enough)
 {
     /// <summary>In bytes.</summary>
     public const int MaxFault = 1024;

@@ -45,6 +45,7 @@ internal static class PrimaryRules
             Holders = hasCaughtUp ? rule.Awaited : Widen(record.Holders, rule, IsUsable),
             Near = input.Settings.Mode == ReplicationMode.Async ? [.. near] : [],
             Forced = null,
+            NewSystem = record.HoldsArchiving && input.Details.OwnsArchive ? 0 : record.NewSystem,
         };
         return next != record ? new CopyStep.Commit(next) : new CopyStep.Wait(!hasCaughtUp && input.Age < Grace);
 

@@ -9,6 +9,8 @@ namespace Ocf.Resources;
 /// </summary>
 internal static class ReplacementRules
 {
+    private const string CopyIsAway = "a copy that may have newer commits has gone away; repeat it when that is back";
+
     /// <summary>For a copy that is not to be promoted. Null if it is to go on as any standby.</summary>
     public static CopyStep? Decide(CopyInput input, DatabaseState state)
     {
@@ -24,7 +26,7 @@ internal static class ReplacementRules
         if (made is { Id: not 0 } && record.Primary == new CopyName(input.Self, made.Id)) return new CopyStep.Adopt();
         // Its commit was for an earlier revision of the record, so it can no longer succeed.
         if (made is not null && made.Procedure != own?.Id) return new CopyStep.PutBack();
-        if (own is not null) return Work(input, record, own);
+        if (own is not null) return Work(input, state, own);
         return record.Procedure is { } procedure && procedure.Concerns(local) ? Begin(input, state, procedure) : null;
     }
 
@@ -36,7 +38,7 @@ internal static class ReplacementRules
             && input.Members.Contains(serving);
         return (procedure.Stage, procedure.Goal.Task) switch
         {
-            (DatabaseStage.Stopping, _) when procedure.Node == input.Self && !isServing => Hold(procedure),
+            (DatabaseStage.Stopping, _) when procedure.Node == input.Self && !isServing => BeginRestore(),
             // Only the last primary is sure to have every write, and its server has stopped with its instance.
             (DatabaseStage.Ready, DatabaseTask.Upgrade) when record.Primary?.Node == input.Self =>
                 Hold(procedure with { Node = input.Self }),
@@ -48,6 +50,18 @@ internal static class ReplacementRules
             _ => null,
         };
 
+        CopyStep BeginRestore()
+        {
+            var current = state.With(new CopyReport(input.Self, record.Election, input.Local));
+            var end = KnownWal.OfCopies(current, KnownWal.OfCopies(state, default, input.Nodes).End, input.Nodes).End;
+            if (procedure.Goal.Time != DatabaseGoal.Latest) return Hold(procedure with { FormerEnd = end });
+            var present = (procedure.Nodes & input.Members).Those(state.Runs) + input.Self;
+            if (!KnownWal.MayBeAheadOf(current, input.Nodes, present).IsEmpty)
+                return Fail(record, procedure, CopyIsAway);
+            var others = record.Primary == input.Name ? NodeSet.Empty : present - input.Self;
+            return Hold(procedure with { FormerEnd = end, Unchecked = others });
+        }
+
         // As an election that nobody can win: it freezes the standbys, and overtakes any candidate.
         CopyStep Hold(DatabaseProcedure next) => new CopyStep.Commit(record with
         {
@@ -56,27 +70,59 @@ internal static class ReplacementRules
         });
     }
 
-    private static CopyStep Work(CopyInput input, DatabaseRecord record, DatabaseProcedure procedure)
+    private static CopyStep Work(CopyInput input, DatabaseState state, DatabaseProcedure procedure)
     {
-        if (input.Details.Replacement is { Id: not 0 } made)
-            return new CopyStep.Commit(Replaced(input, record, procedure, made));
-        if (input.Details.Work is not { Failure: { Length: > 0 } failure } work || work.Round != procedure.Round)
-            return new CopyStep.Replace(procedure);
+        if (input.Details.Replacement is { Id: not 0 } made) return Conclude(input, state, procedure, made);
+        return input.Details.Work is { Failure: { Length: > 0 } failure } work && work.Round == procedure.Round
+            ? Fail(state.Record, procedure, failure)
+            : new CopyStep.Replace(procedure);
+    }
+
+    /// <summary>
+    /// Compares where a restore has ended with where it should have. Reports lag, so only now that the other copies are
+    /// frozen does the cluster know how much WAL they have.
+    /// </summary>
+    private static CopyStep Conclude(
+        CopyInput input, DatabaseState state, DatabaseProcedure procedure, Replacement made)
+    {
+        var unheard = procedure.Unchecked.Those(node => !state.HasAnswered(node));
+        if (!unheard.IsEmpty)
+            return input.Members.Those(state.Runs).Contains(unheard)
+                ? new CopyStep.Wait()
+                : Fail(state.Record, procedure, CopyIsAway);
+        var known = KnownWal.Of(state, procedure, input.Nodes);
+        return known.IsMissedBy(made.System, made.Result)
+            ? Fail(state.Record, procedure, "the WAL ends before the position that a copy has reached")
+            : new CopyStep.Commit(Replaced(input, state, procedure, made));
+    }
+
+    private static CopyStep.Commit Fail(DatabaseRecord record, DatabaseProcedure procedure, string why)
+    {
         var stage = procedure.Goal.Task == DatabaseTask.Upgrade ? DatabaseStage.Working : DatabaseStage.Failed;
-        return new CopyStep.Commit(record with { Procedure = procedure with { Stage = stage, Failure = failure } });
+        return new CopyStep.Commit(record with { Procedure = procedure with { Stage = stage, Failure = why } });
     }
 
     /// <summary>No other copy has the new data, so none is a holder.</summary>
     private static DatabaseRecord Replaced(
-        CopyInput input, DatabaseRecord record, DatabaseProcedure procedure, Replacement made)
+        CopyInput input, DatabaseState state, DatabaseProcedure procedure, Replacement made)
     {
-        var left = (record.Left?.All ?? []).Append(new(input.State?.Timeline ?? 0, procedure.Began));
-        return Naming(record, made.System, made.Timeline, new(input.Self, made.Id), []) with
+        var record = state.Record;
+        var next = Naming(record, made.System, made.Timeline, new(input.Self, made.Id), []);
+        if (procedure.From is { } place && record.Primary is { } primary)
+            return next with
+            {
+                Former = new(place, record.System, record.Timeline, primary, record.Holders, record.ResumedAt),
+                Left = null, Restored = null, NewSystem = made.System,
+            };
+
+        var end = KnownWal.OfCopies(state, procedure.FormerEnd, input.Nodes).End;
+        // If no copy had data, the history that ends here is the one that the restore has found in the archive.
+        var timeline = end.Timeline != 0 ? end.Timeline : made.Result?.Timeline ?? record.Timeline;
+        var left = (record.Left?.All ?? []).Append(new LeftTimeline(timeline, input.Date, end.Lsn));
+        return next with
         {
-            Former = procedure.From is { } place && record.Primary is { } primary
-                ? new FormerDatabase(place, record.System, record.Timeline, primary, record.Holders, record.ResumedAt)
-                : record.Former,
             Left = made.System == record.System ? new([.. left.TakeLast(LeftTimelines.Capacity)]) : null,
+            Restored = new(procedure with { FormerEnd = end }, record.System, made.Aside, made.Result),
         };
     }
 
@@ -88,7 +134,7 @@ internal static class ReplacementRules
         if (state.Record.Former is not { } former) return null;
         var record = Naming(state.Record, former.System, former.Timeline, former.Primary, former.Holders) with
         {
-            ResumedAt = former.ResumedAt, Former = null, Left = null,
+            ResumedAt = former.ResumedAt, Former = null, Left = null, Restored = null,
         };
         return Succession.Missing(state with { Record = record }, input.Nodes, input.Members).IsEmpty ? record : null;
     }

@@ -52,8 +52,9 @@ internal static class StandbyRules
 
     /// <summary>The operator has ordered that the copies get another database, so a foreign one is set aside.</summary>
     private static bool IsSuperseded(DatabaseRecord record, LocalCopy local) =>
-        record.Procedure is { Stage: DatabaseStage.Following, Goal.Task: DatabaseTask.Restore or DatabaseTask.Upgrade }
-        && record.Procedure.Concerns(local);
+        record.Restored?.FormerSystem == local.System
+        || (record.Procedure is { Stage: DatabaseStage.Following } procedure && procedure.Concerns(local)
+            && procedure.Goal.Task is DatabaseTask.Restore or DatabaseTask.Upgrade);
 
     /// <summary>
     /// The primary may just have died, and a holder may then have the only copy of a write. So it keeps its data until

@@ -89,15 +89,16 @@ internal static class Succession
     }
 
     /// <summary>Whether clients could commit on that copy, once it is promoted.</summary>
-    public static bool CanServe(LocalCopy copy) => copy is { IsUnreachable: false, IgnoresReload: false };
+    public static bool CanServe(LocalCopy copy) =>
+        copy is { IsUnreachable: false, IgnoresReload: false, Room: not DiskRoom.Full };
 
     /// <summary>
-    /// The successor in a restart, or a primary whose unlogged tables an adoption would otherwise lose.
+    /// The successor in a restart, or the primary of a database that is being adopted.
     /// </summary>
     private static bool IsChosen(DatabaseRecord record, NodeId node, LocalCopy own, bool isBehind) =>
         record.Procedure is { Stage: DatabaseStage.Switching } procedure
             ? procedure.Node == node
-            : record.Primary is null && own.CanResume && !isBehind;
+            : record.Primary is null && (own.CanResume || own.Origin == CopyOrigin.AdoptedPrimary) && !isBehind;
 
     private static bool IsProvable(DatabaseState state, NodeSet nodes, NodeSet present, NodeId node) =>
         Missing(state, nodes, WithinReach(state, present, node)).IsEmpty && !IsAmbiguous(state, present)

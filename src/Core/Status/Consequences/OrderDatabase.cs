@@ -11,11 +11,11 @@ namespace Ocf.Resources;
 [Wire(7, 15), Since(FeatureLevel.DatabaseProcedures)]
 internal sealed partial record OrderDatabase(DatabaseOrder Order, bool IsDryRun = false) : PreviewRequest
 {
-    internal override string? Audited => IsDryRun || Order.IsCheckOnly ? null
+    internal override string? Audited => IsDryRun || Order.IsCheckOnly || Order.Reported != 0 ? null
         : $"database {Order.Goal?.Word ?? "cancel"} {string.Concat(Order.Resource.Where(it => !char.IsControl(it)))}"
         + Order.Goal switch
         {
-            { Task: DatabaseTask.Restore } goal => $" {goal.Moment()}",
+            { Task: DatabaseTask.Restore, UndoesRestore: false } goal => $" {goal.Moment()}",
             { Place: { } place } => $" {place.Version}",
             _ => "",
         };
@@ -42,7 +42,8 @@ internal sealed partial record OrderDatabase(DatabaseOrder Order, bool IsDryRun 
     private (OrderVerdict? Verdict, ulong Revision) Judge(ClusterConfiguration cluster)
     {
         if (Now is not { } now || ResourceIn(cluster) is not { } resource) return (null, 0);
-        if ((Manager as IPlanningManager)?.View.Current?.Level < FeatureLevel.DatabaseProcedures)
+        var level = Order.Goal?.Target is null ? FeatureLevel.DatabaseProcedures : FeatureLevel.VerifiedRestores;
+        if ((Manager as IPlanningManager)?.View.Current?.Level < level)
             return (OrderVerdict.Refused(OperatorCommands.TooNew), 0);
         var copies = DatabaseCopies.Of(resource, now, node => now.Table[node, resource.Index].State);
         return (new DatabaseOrderCheck(now, Manager.Decisions, copies, Order).Judge(), copies.State.Revision);

@@ -46,6 +46,10 @@ internal sealed class HealthVerdict
         "primary-unreachable", "primary unreachable", "fix listen_addresses of {resource}")
     { Level = HealthLevel.Critical, Form = FindingForm.OfCluster };
 
+    private static readonly FindingKind PrimaryDiskFull = new(
+        "primary-disk-full", "primary's disk full", "make room on the primary of {resource}, or on a standby")
+    { Level = HealthLevel.Critical, Form = FindingForm.OfCluster };
+
     private static readonly FindingKind CommitsWait = new(
         "commits-wait", "commits wait", "fix the disk of the primary, or bring a standby of {resource} back")
     { Level = HealthLevel.Critical, Form = FindingForm.OfCluster };
@@ -181,6 +185,9 @@ internal sealed class HealthVerdict
                 yield return new(ServerEnded.About(database.Id), "its server or its agent has ended");
             if (database.IsUnreachable)
                 yield return new(PrimaryUnreachable.About(database.Id), "it listens on no address of its node");
+            if (database.IsFull)
+                yield return new(
+                    PrimaryDiskFull.About(database.Id), "writes fail until a standby with room takes over");
             if (database.CannotFlush)
                 yield return new(CommitsWait.About(database.Id), "the primary cannot flush its WAL");
             else if (database.IsBlocked)

@@ -150,8 +150,14 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members, NodeS
     /// </summary>
     private AdvisedWait? ForProcedure(ResourceGroup group, Situation now, DatabaseCopies copies)
     {
+        if (copies.UndoneInPart is { } upgraded)
+            return WaitOf(
+                group.Id, $"its data is of version {upgraded.Version}, and its parameters are not",
+                [new Advice(AdviceKind.Cancel, copies.Id) { Condition = "to go on with that data" }]);
         if (copies.State.Record.Procedure is not { } open || copies.Procedure is not { } summary) return null;
-        var end = new Advice(open.Goal.Task == DatabaseTask.Restore ? AdviceKind.Cancel : AdviceKind.Undo, copies.Id)
+        var canCancel = open.Goal.Task == DatabaseTask.Restore
+            || (open.Goal.Task == DatabaseTask.Undo && copies.State.Record.Former?.Successor is not null);
+        var end = new Advice(canCancel ? AdviceKind.Cancel : AdviceKind.Undo, copies.Id)
         {
             Condition = "to go on with the data from before",
         };

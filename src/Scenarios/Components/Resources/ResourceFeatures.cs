@@ -123,8 +123,9 @@ internal static class ResourceFeatures
 
     private static void AddDatabaseProcedures(Draft draft)
     {
-        draft.AddStep($"at: 8s..25s, database: {{id: pg, do: {draft.OneOf("restart", "restore", "upgrade")}}}");
-        var next = draft.OneOf("restart", "restore", "undo-upgrade", "cancel");
+        var first = draft.OneOf("restart", "restore", "restore-latest", "upgrade");
+        draft.AddStep($"at: 8s..25s, database: {{id: pg, do: {first}}}");
+        var next = draft.OneOf("restart", "restore", "restore-latest", "undo-restore", "undo-upgrade", "cancel");
         draft.AddStep($"after: 100ms..20s, database: {{id: pg, do: {next}}}");
     }
 

@@ -8,10 +8,16 @@ namespace Ocf.Resources;
 /// <param name="Node">The one that is to be the primary afterwards; empty to let the cluster choose.</param>
 /// <param name="Date">Microseconds since 1970.</param>
 /// <param name="IsCheckOnly">See <see cref="DatabaseProcedure.IsCheckOnly"/>.</param>
+/// <param name="Watch">How the command follows the procedure.</param>
+/// <param name="Reported">
+/// The id of a restore whose outcome the command has reported. An order that has one asks for nothing else.
+/// </param>
 [Wire, Since(FeatureLevel.DatabaseProcedures)]
 internal sealed partial record DatabaseOrder(
     [Fixed64] ulong Id, [Max(WireBounds.Id)] string Resource, DatabaseGoal? Goal,
-    [Max(Nodes.MemberTold.MaxName)] string Node = "", long Date = 0, bool IsCheckOnly = false);
+    [Max(Nodes.MemberTold.MaxName)] string Node = "", long Date = 0, bool IsCheckOnly = false,
+    [Since(FeatureLevel.VerifiedRestores)] CommandWatch Watch = CommandWatch.None,
+    [Since(FeatureLevel.VerifiedRestores), Fixed64] ulong Reported = 0);
 
 /// <summary>What would become of a <see cref="DatabaseOrder"/>.</summary>
 /// <param name="Next">The record that begins or cancels the procedure; null if there is nothing to commit.</param>
@@ -42,6 +48,7 @@ internal sealed class DatabaseOrderCheck(
     public OrderVerdict Judge()
     {
         if (now.Currency != StateCurrency.Current) return Refused("the replicated state is not current");
+        if (order.Reported != 0) return NoteReported();
         if (order.Goal is not { } asked) return Cancel();
         // The repetition of a restore that is done would give up the commits since then.
         if (Record.Procedure?.Id == order.Id) return new(null, [Step($"go on with the {copies.Procedure?.Name}")]);
@@ -56,18 +63,20 @@ internal sealed class DatabaseOrderCheck(
             if (!givesWay || order.IsCheckOnly) return Refused($"its {copies.Procedure?.Name} is under way");
         }
 
-        if (WhyNotNow() is { } why) return OrderVerdict.Refused(why);
+        if (Record.Restored is { } restored && IsRepetitionOf(restored.Procedure, asked)) return FollowAgain(restored);
+        if (WhyNotNow(asked) is { } why) return OrderVerdict.Refused(why);
         return asked.Task switch
         {
             DatabaseTask.Restart => Restart(asked),
-            DatabaseTask.Restore => Restore(asked),
+            DatabaseTask.Restore => asked.UndoesRestore ? UndoRestore(asked) : Restore(asked),
             DatabaseTask.Upgrade => Upgrade(asked),
             _ => Undo(),
         };
     }
 
     private static bool IsSame(DatabaseGoal asked, DatabaseGoal open) => asked.Task == open.Task
-        && asked.Time == open.Time && (asked.Place is not { } place || Over(place, open.Place) == open.Place);
+        && asked.Time == open.Time && asked.Target == open.Target
+        && (asked.Place is not { } place || Over(place, open.Place) == open.Place);
 
     private static ServerPlace Over(ServerPlace given, ServerPlace? other) => new(
         given.Version, Or(given.Programs, other?.Programs), Or(given.Data, other?.Data),
@@ -82,12 +91,14 @@ internal sealed class DatabaseOrderCheck(
 
     private static Consequence Step(string text) => new(Consequence.Node, text, IsHarmful: false);
 
-    private string? WhyNotNow()
+    private string? WhyNotNow(DatabaseGoal goal)
     {
         var group = now.Configuration.FindGroupWith(copies.Id);
         if (now.Configuration.Properties.MaintenanceMode || !now.IsManaged[group]) return OperatorCommands.Unmanaged;
         if ((copies.Present & now.Maintenance) is { IsEmpty: false } held) return $"{Names(held)} is in maintenance";
-        var old = copies.Present.Those(node => copies.State.ReportOf(node) is { Copy.Version: 0 });
+        var level = goal.Target is null ? 0 : FeatureLevel.VerifiedRestores;
+        var old = copies.Present.Those(node =>
+            copies.State.ReportOf(node) is { Copy: var copy } && (copy.Version == 0 || copy.Level < level));
         return old.IsEmpty ? null
             : $"the agent on {Names(old)} is of an earlier release; restart it by 'ocf node standby' and 'unstandby'";
     }
@@ -97,23 +108,62 @@ internal sealed class DatabaseOrderCheck(
         open.Failure == "" ? null : Record with { Procedure = open with { Id = order.Id, Failure = "" } },
         [Step($"go on with the {copies.Procedure?.Name}")]);
 
+    /// <summary>
+    /// Whether the order repeats a command that has not seen the end of its restore. A second restore would give up the
+    /// commits since the first. But a script that orders the same restore each night without waiting gets a new one.
+    /// </summary>
+    private bool IsRepetitionOf(DatabaseProcedure restore, DatabaseGoal asked)
+    {
+        var hasMissedEnd = (restore.Watch, order.Watch)
+            is (CommandWatch.Waiting, not CommandWatch.None) or (CommandWatch.Detached, CommandWatch.Waiting);
+        var hasData = copies.State.Reports.Any(each => copies.State.Exists(each.Name));
+        return hasMissedEnd && hasData && IsSame(asked, restore.Goal);
+    }
+
+    /// <summary>The last stage is repeated, so the command reports the state that the copies have now.</summary>
+    private OrderVerdict FollowAgain(FinishedRestore restored)
+    {
+        var again = restored.Procedure with { Id = order.Id, Stage = DatabaseStage.Following, Nodes = copies.Present };
+        var age = Span(order.Date - again.Began);
+        var followed = Record with { Procedure = again, Restored = restored with { Procedure = again } };
+        return new(
+            order.IsCheckOnly ? null : followed,
+            [Step($"follow the restore that was ordered {age} ago and has its data, and restore nothing again")]);
+    }
+
+    private OrderVerdict NoteReported() =>
+        Record.Restored is { Procedure.Watch: not CommandWatch.None } restored
+            && restored.Procedure.Id == order.Reported
+            ? new(
+                Record with { Restored = restored with { Procedure = restored.Procedure with { Watch = default } } },
+                [])
+            : new(null, []);
+
     private OrderVerdict Cancel()
     {
+        if (copies.UndoneInPart is { } place) return new(null, [Step($"set {place.Parameters[0]} again")]);
         if (Record.Procedure is { Stage: DatabaseStage.Failed, IsCheckOnly: false } && Primary is not null)
             return new(Record with { Procedure = null }, [Step($"forget the failed {copies.Procedure?.Name}")]);
         if (Record.Procedure is not { IsOpen: true } open) return new(null, []);
         if (open.Stage == DatabaseStage.Following)
             return new(Record.In(DatabaseStage.Done), [Step("stop waiting for the standbys, and undo nothing")]);
-        var runsGoal = open.Goal.Place is { } place
-            && DatabaseSettings.ParametersOf(_resource)(ServerPlace.VersionKey) == $"{place.Version}";
-        if (open.Stage != DatabaseStage.Checking && open.Goal.Place is not null
-            && (runsGoal || open.HoldsElections || (open.From is null && Record.Former is null)))
+        if (open.Stage != DatabaseStage.Checking && NeedsUndo(open))
             return OrderVerdict.Refused(
                 $"the database would be left without a primary; run 'ocf database undo-upgrade {copies.Id}'");
+        var cancelled = open with { Stage = DatabaseStage.Failed, Failure = DatabaseProcedure.Cancelled };
         return new(
-            Record with { Procedure = open with { Stage = DatabaseStage.Failed, Failure = "it was cancelled" } },
+            Record with { Procedure = cancelled },
             [Step($"cancel the {copies.Procedure?.Name}, and keep the data from before it")]);
     }
+
+    /// <summary>Whether only <c>undo-upgrade</c> brings the parameters and the data together again.</summary>
+    private bool NeedsUndo(DatabaseProcedure open) => open.Goal switch
+    {
+        { Task: DatabaseTask.Upgrade, Place: { } place } => open.HoldsElections || copies.IsConfiguredFor(place),
+        { Task: DatabaseTask.Undo, Place: { } place } =>
+            Record.Former is not { } former || (former.Successor is null && copies.IsConfiguredFor(place)),
+        _ => false,
+    };
 
     private OrderVerdict Restart(DatabaseGoal goal)
     {
@@ -147,29 +197,61 @@ internal sealed class DatabaseOrderCheck(
         if (!copies.Settings.HasBackups)
             return OrderVerdict.Refused(
                 $"it has no backups; set '{DatabaseSettings.StanzaKey}' or '{DatabaseSettings.BackupKey}'");
-        if (goal.Time != DatabaseGoal.Latest && goal.Time > order.Date)
+        var isTime = goal is { Target: null, Time: not DatabaseGoal.Latest };
+        if (isTime && goal.Time > order.Date)
             return OrderVerdict.Refused($"{goal.Moment()} is in the future; check the time zone");
+        if (goal.TakesAllWal
+            && KnownWal.MayBeAheadOf(copies.State, copies.Nodes, copies.Present) is { IsEmpty: false } away)
+            return OrderVerdict.Refused(
+                $"the copy on {Names(away)} may have commits that the archive and the other copies lack; bring it "
+                + "back, or accept their loss by restoring to the present time");
+        var loss = goal.TakesAllWal ? "replace the present data by the newest backup and all WAL since"
+            : isTime ? $"lose all commits after {goal.Moment()}, which is {Span(order.Date - goal.Time)} ago"
+            : $"lose all commits after {goal.Moment()}";
+        return BeginRestore(goal, Named, loss);
+    }
+
+    private OrderVerdict UndoRestore(DatabaseGoal goal)
+    {
+        if (Record.Restored is not { Procedure: var last })
+            return OrderVerdict.Refused("the cluster knows of no restore whose former data it could return to");
+        if (last.Goal.UndoesRestore) return new(null, []);
+        if (last.FormerEnd.Timeline == 0) return OrderVerdict.Refused("no copy had data before the last restore");
+        // Another node makes the same data from a backup.
+        var isUsable = copies.Present.Contains(last.Node) && WhyNotRestoring(last.Node) is null;
+        var node = Named ?? (isUsable ? last.Node : null);
+        var age = Span(order.Date - last.Began);
+        return BeginRestore(
+            goal, node,
+            $"lose all commits since the restore that was ordered {age} ago, and the rows of unlogged tables");
+    }
+
+    /// <param name="chosen">The node that restores; null for the one whose copy has the most WAL.</param>
+    private OrderVerdict BeginRestore(DatabaseGoal goal, NodeId? chosen, string loss)
+    {
         if (copies.Present.IsEmpty) return Refused("no copy runs");
-        var node = Named ?? (Record.Primary is { Node: var last } && copies.Present.Contains(last)
-            ? last
-            : copies.Present.Lowest);
-        var check = new SwitchoverCheck(now, decisions, OperatorAction.Switchover, copies.Id);
-        if (Primary is { } primary && node != primary && check.WhyRefused(node) is { } why)
-            return OrderVerdict.Refused(why);
-        // The database of that time may be one that an earlier restore has left.
-        var timeline = Record.Left?.All.Where(each => each.Until > goal.Time)
-            .Select(each => (int?)each.Timeline).FirstOrDefault() ?? copies.State.Timeline;
-        var loss = goal.Time == DatabaseGoal.Latest
-            ? "replace the present data by the newest in the archive"
-            : $"lose all commits after {goal.Moment()}, which is {Span(order.Date - goal.Time)} ago";
+        var node = chosen ?? Primary ?? copies.Present.Select(each => each)
+            .MaxBy(each => (PositionOn(each).Rank, each == Record.Primary?.Node));
+        if (WhyNotRestoring(node) is { } why) return OrderVerdict.Refused(why);
+        var procedure = new DatabaseProcedure(
+            order.Id, goal, DatabaseStage.Checking, node, copies.Present, NodeSet.Of(node), Watch: order.Watch);
+        var history = KnownWal.Of(copies.State, procedure, copies.Nodes);
         return Begin(
-            new(order.Id, goal, DatabaseStage.Checking, node, copies.Present, NodeSet.Of(node), Timeline: timeline),
+            procedure with { Timeline = history.End.Timeline == 0 ? Record.Timeline : history.End.Timeline },
             [
-                new(Consequence.Outage, $"take no writes until {NameOf(node)} has replayed a backup", IsHarmful: true),
+                new(Consequence.Outage, $"take no writes while {NameOf(node)} replays the WAL", IsHarmful: true),
                 new(Data, loss, IsHarmful: true), .. AllSlotsLost(),
                 Step($"set the present data aside on {NameOf(node)}, and rewind or copy the standbys"),
             ]);
     }
+
+    /// <summary>The node that restores becomes the primary.</summary>
+    private string? WhyNotRestoring(NodeId node) => Primary is { } primary && node != primary
+        ? new SwitchoverCheck(now, decisions, OperatorAction.Switchover, copies.Id).WhyRefused(node)
+        : null;
+
+    private WalPosition PositionOn(NodeId node) =>
+        copies.State.ReportOf(node) is { } report && copies.State.Exists(report.Name) ? report.Copy.Position : default;
 
     private OrderVerdict Upgrade(DatabaseGoal asked)
     {
@@ -200,22 +282,37 @@ internal sealed class DatabaseOrderCheck(
     private OrderVerdict Undo()
     {
         var unfinished = Record.Procedure is { } last && IsUndoable(last) ? last.From : copies.Stranded;
-        if ((unfinished ?? Record.Former?.Place) is not { } place)
-            return Record.Procedure is { Goal.Task: DatabaseTask.Undo, Stage: DatabaseStage.Done }
-                ? new(null, [])
-                : OrderVerdict.Refused("the cluster knows of no upgrade");
-        var node = (unfinished is null ? Record.Former?.Primary : Record.Primary)?.Node ?? default;
+        if (unfinished is null && Record.Former is { } former) return UndoFinished(former);
         // Without new data no write is at stake, and nothing must keep the database from returning.
-        return Begin(
-            new(order.Id, new(DatabaseTask.Undo, Place: place), DatabaseStage.Checking, node, copies.Present,
-                unfinished is null ? copies.Present : NodeSet.Empty),
-            [
-                Step($"restart all copies with the data and the parameters of version {place.Version}"),
-                .. unfinished is null
-                    ? new Consequence[] { new(Data, "lose all commits since the upgrade", true) }
-                    : [],
-            ]);
+        if (unfinished is not null)
+            return Begin(UndoTo(unfinished, Record.Primary?.Node ?? default), [RestartWith(unfinished)]);
+        return Record.Procedure is { Goal.Task: DatabaseTask.Undo, Stage: DatabaseStage.Done }
+            ? new(null, [])
+            : OrderVerdict.Refused("the cluster knows of no upgrade");
     }
+
+    private OrderVerdict UndoFinished(FormerDatabase former)
+    {
+        if (former.ProofOn(copies.Present) is [])
+            return OrderVerdict.Refused(
+                $"only the copy of version {former.Place.Version} on {NameOf(former.Primary.Node)} is sure to have all "
+                + "commits from before the upgrade; bring that node back, with its copy running");
+        var verdict = Begin(
+            UndoTo(former.Place, former.Primary.Node) with { Unchecked = copies.Present },
+            [RestartWith(former.Place), new(Data, "lose all commits since the upgrade", IsHarmful: true)]);
+        if (copies.IsConfiguredFor(former.Place) || verdict.Next is not { } next) return verdict;
+
+        // A cancellation returns to these parameters.
+        var version = copies.Present.Select(node => copies.CopyOn(node).Version).Max();
+        var present = ServerPlace.Of(version, DatabaseSettings.ParametersOf(_resource));
+        return verdict with { Next = next with { Former = former with { Successor = present } } };
+    }
+
+    private DatabaseProcedure UndoTo(ServerPlace place, NodeId primary) =>
+        new(order.Id, new(DatabaseTask.Undo, Place: place), DatabaseStage.Checking, primary, copies.Present);
+
+    private static Consequence RestartWith(ServerPlace place) =>
+        Step($"restart all copies with the data and the parameters of version {place.Version}");
 
     private OrderVerdict Begin(DatabaseProcedure procedure, Consequence[] consequences) => new(
         order.IsCheckOnly && procedure.Unchecked.IsEmpty ? null : ProcedureRules.AfterCheck(

@@ -9,6 +9,8 @@ namespace Ocf.Resources;
 /// <param name="IsBlocked">The primary acknowledges no commit, because no synchronous standby streams.</param>
 /// <param name="CannotFlush">The primary acknowledges no commit, because its disk takes no WAL.</param>
 /// <param name="IsUnreachable">The primary listens on none of its node's addresses.</param>
+/// <param name="IsFull">A disk of the primary is full, so writes fail.</param>
+/// <param name="UndoneInPart">See <see cref="DatabaseCopies.UndoneInPart"/>.</param>
 [Wire]
 internal sealed partial record DatabaseSummary(
     [Max(WireBounds.Id)] string Id,
@@ -17,15 +19,19 @@ internal sealed partial record DatabaseSummary(
     bool IsBlocked = false,
     [Since(FeatureLevel.CopyConditions)] bool CannotFlush = false,
     [Since(FeatureLevel.CopyConditions)] bool IsUnreachable = false,
-    [Since(FeatureLevel.DatabaseProcedures)] ProcedureSummary? Procedure = null);
+    [Since(FeatureLevel.DatabaseProcedures)] ProcedureSummary? Procedure = null,
+    [Since(FeatureLevel.FullDatabaseDisks)] bool IsFull = false,
+    [Since(FeatureLevel.VerifiedRestores)] ServerPlace? UndoneInPart = null);
 
 /// <summary>The last procedure of a database.</summary>
 /// <param name="Awaited">The nodes for which its stage waits.</param>
+/// <param name="Result">Of a restore that has replaced the data.</param>
 [Wire, Since(FeatureLevel.DatabaseProcedures)]
 internal sealed partial record ProcedureSummary(
     [Fixed64] ulong Id, DatabaseGoal Goal, DatabaseStage Stage,
     [Max(NodeSet.Capacity, MemberTold.MaxName)] IReadOnlyList<string> Awaited, bool IsCheckOnly,
-    [Max(DatabaseProcedure.MaxFailure)] string Failure)
+    [Max(DatabaseProcedure.MaxFailure)] string Failure,
+    [Since(FeatureLevel.VerifiedRestores)] RestoreResult? Result = null)
 {
     public bool IsOpen => Stage < DatabaseStage.Done;
 
@@ -45,6 +51,7 @@ internal sealed partial record ProcedureSummary(
 
     public string Activity => Failure != "" ? $"failed: {Failure}" : Stage switch
     {
+        DatabaseStage.Checking when Goal.Task == DatabaseTask.Restore => $"checking the backup and its WAL on {Nodes}",
         DatabaseStage.Checking => $"checking on {Nodes}",
         DatabaseStage.Standbys when Awaited.Count > 0 => $"restarting the standbys, waiting for {Nodes}",
         DatabaseStage.Standbys or DatabaseStage.Switching => "restarting the primary",
@@ -155,11 +162,21 @@ internal static class CopyWords
     public static string Word(this CopyRole role) =>
         role == CopyRole.SyncStandby ? "sync-standby" : role.ToString().ToLowerInvariant();
 
-    /// <summary>The time of a restore, as PostgreSQL reads and writes a timestamp.</summary>
-    public static string Moment(this DatabaseGoal goal)
+    /// <summary>The target of a restore, as the command takes it.</summary>
+    public static string Moment(this DatabaseGoal goal) => goal.Target switch
     {
-        if (goal.Time == DatabaseGoal.Latest) return "latest";
-        var (seconds, fraction) = Math.DivRem(goal.Time, 1_000_000);
+        null => goal.Time == DatabaseGoal.Latest ? "latest" : Timestamp(goal.Time),
+        { Kind: RestoreTargetKind.Lsn } target => $"lsn:{Lsn(target.Number)}",
+        { Kind: RestoreTargetKind.Transaction } target => $"xid:{target.Number}",
+        { Kind: RestoreTargetKind.RestorePoint } target =>
+            $"name:{string.Concat(target.Name.Where(each => !char.IsControl(each)))}",
+        _ => "the data from before the last restore",
+    };
+
+    /// <summary>As PostgreSQL reads and writes a timestamp.</summary>
+    public static string Timestamp(long microseconds)
+    {
+        var (seconds, fraction) = Math.DivRem(microseconds, 1_000_000);
         var day = new Scheduling.CivilTime(seconds);
         return $"{day.Year:D4}-{day.Month:D2}-{day.MonthDay:D2} {seconds / 3600 % 24:D2}:{seconds / 60 % 60:D2}:"
             + $"{seconds % 60:D2}{$".{fraction:D6}".TrimEnd('0').TrimEnd('.')}+00";

@@ -31,8 +31,18 @@ internal sealed class DatabaseCopies(
     public NodeSet Awaited => ProcedureRules.Awaited(state, Nodes, members) & cluster.AllNodes;
 
     public ProcedureSummary? Procedure => state.Record.Procedure is { } last
-        ? new(last.Id, last.Goal, last.Stage, Awaited.Select(cluster.NameOf), last.IsCheckOnly, last.Failure)
+        ? new(
+            last.Id, last.Goal, last.Stage, Awaited.Select(cluster.NameOf), last.IsCheckOnly, last.Failure,
+            state.Record.Restored is { } restored && restored.Procedure.Id == last.Id ? restored.Result : null)
         : null;
+
+    /// <summary>
+    /// Where the data is, if the undoing of an upgrade was cancelled after it had set the old version's parameters.
+    /// </summary>
+    public ServerPlace? UndoneInPart =>
+        state.Record is { Former: { } former, Procedure: not { IsOpen: true } } && IsConfiguredFor(former.Place)
+            ? former.Successor
+            : null;
 
     /// <summary>
     /// Where the data is, if copies run with the parameters of an upgrade that has ended without new data. Their change
@@ -41,7 +51,7 @@ internal sealed class DatabaseCopies(
     public ServerPlace? Stranded => state.Record switch
     {
         { Former: null, Procedure: { Stage: DatabaseStage.Failed, From: { } from } } => IfLeft(from),
-        { Former: null, Procedure: { Stage: >= DatabaseStage.Following, Goal: (DatabaseTask.Undo, _, { } to) } } =>
+        { Former: null, Procedure: { Stage: >= DatabaseStage.Following, Goal: (DatabaseTask.Undo, _, { } to, _) } } =>
             IfLeft(to),
         _ => null,
     };
@@ -67,7 +77,10 @@ internal sealed class DatabaseCopies(
         IsBlocked: Primary is { Rule: { IsAlone: false } rule }
             && !rule.Awaited.Any(each => PhaseOf(each.Node) == CopyPhase.Streaming),
         CannotFlush: Primary is { CannotFlush: true }, IsUnreachable: Primary is { IsUnreachable: true },
-        Procedure: Procedure);
+        Procedure: Procedure, IsFull: Primary is { Room: DiskRoom.Full }, UndoneInPart: UndoneInPart);
+
+    public bool IsConfiguredFor(ServerPlace place) =>
+        DatabaseSettings.ParametersOf(resource)(ServerPlace.VersionKey) == $"{place.Version}";
 
     public CopySummary On(NodeId node)
     {

@@ -8,6 +8,9 @@ namespace Ocf.Resources;
 /// </summary>
 internal static class DatabaseScores
 {
+    /// <summary>Outweighs finite preferences and stickiness, and leaves the operator's bans in force.</summary>
+    private const int RoomBonus = Score.Infinity / 2;
+
     /// <summary>Of any resource; null if nothing is known.</summary>
     public static int? PromotionScoreOf(this in Situation situation, int resource, NodeId node)
     {
@@ -18,7 +21,7 @@ internal static class DatabaseScores
         if (situation.Table[node, resource].State is not ResourceState.Started and var role)
             return role != ResourceState.Promoting && MustStepDown(state.Record, node)
                 ? Score.MinusInfinity
-                : Succession.PrimaryScore;
+                : Succession.PrimaryScore + BonusFor(state, present, node, DiskRoom.Low);
 
         // No constraint may demote a primary for a standby that has yet to catch up.
         if (present.Overlaps(situation.Table.In(resource, ResourceState.Promoted))
@@ -26,7 +29,22 @@ internal static class DatabaseScores
             return Score.MinusInfinity;
         var cluster = situation.Configuration;
         var nodes = DatabaseSettings.Of(cluster.Resources[resource]).NodesIn(cluster);
-        return Succession.ScoreOf(state, nodes, present, node, isSound: situation.Table[node, resource].FailCount == 0);
+        var isSound = situation.Table[node, resource].FailCount == 0;
+        var score = Succession.ScoreOf(state, nodes, present, node, isSound);
+        return score < 0 ? score : score + BonusFor(state, present, node, DiskRoom.Enough);
+    }
+
+    /// <summary>
+    /// While some copy has a full disk, those with room get a bonus. So a primary that cannot write is demoted only if
+    /// a standby can take over, and otherwise goes on serving reads and the administrator who makes room.
+    /// </summary>
+    /// <param name="needed">The least room with which this node gets the bonus.</param>
+    private static int BonusFor(DatabaseState state, NodeSet present, NodeId node, DiskRoom needed)
+    {
+        var isAnyFull = state.ReportsOf(present).Any(each => each.Copy.Room == DiskRoom.Full);
+        return isAnyFull && state.ReportOf(node)?.Copy is { } own && own.Room <= needed && Succession.CanServe(own)
+            ? RoomBonus
+            : 0;
     }
 
     private static bool MustStepDown(DatabaseRecord record, NodeId node) => record.Procedure is { } procedure

@@ -17,6 +17,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
 
     private readonly int _version = ServerPaths.VersionIn(paths.Home) ?? 0;
     private readonly WalFolder _wal = new(paths.Wal);
+    private readonly OriginNote _origin = new(paths);
     private readonly Stopwatch _sinceFailure = Stopwatch.StartNew();
     private DataFolder _data = new(paths);
     private LocalCopy _stored = LocalCopy.Empty;
@@ -52,7 +53,12 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
             : ObserveData();
         if (copy.IsStreaming) (_jobFault, _hasStreamed, _hasFailedToStream) = ("", true, false);
         if (copy.IsStreaming) (_failedFetches, _hasTriedBackup) = (0, false);
-        if (copy.IsStreaming || _primary is not null) _kills = 0;
+        if (copy.IsStreaming || _primary is not null)
+        {
+            _kills = 0;
+            _origin.Remove();
+        }
+
         _checkFault = _check?.Fault ?? _checkFault;
         string[] faults =
         [
@@ -64,7 +70,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
             Upstream = _upstream, Obstacle = _job is null ? _obstacle : FollowObstacle.None,
             Fault = faults.FirstOrDefault(each => each != "", ""),
             IgnoresReload = server.IsStarted && server.IgnoresReloads,
-            Job = _fetch?.Kind ?? copy.Job, Version = _version, StartedIn = _startedIn,
+            Job = _fetch?.Kind ?? copy.Job, Version = _version, StartedIn = _startedIn, Origin = _origin.Origin,
         };
         details = details with
         {
@@ -76,6 +82,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
 
     public void Create()
     {
+        _origin.Write(CopyOrigin.Created);
         new RebuildJob(paths, server, self, new NewData(paths, server, CancellationToken.None)).Create();
         _canResume = null;
     }
@@ -142,7 +149,9 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         server.Detach();
     }
 
-    public void Begin(CopyJob kind, NodeId node, UpstreamServer source, bool isFromBackup = false)
+    /// <param name="former">Where the database ran before its last upgrade.</param>
+    public void Begin(
+        CopyJob kind, NodeId node, UpstreamServer source, bool isFromBackup = false, ServerPlace? former = null)
     {
         Detach();
         var (isWhole, divergence) = (_stored.Data == CopyData.Whole, _divergence);
@@ -153,6 +162,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         _hasTriedBackup |= isFromBackup;
         _job = Run(kind, work =>
         {
+            if (former is not null) UpgradeJob.CarryLate(paths, server, former);
             var steps = new RebuildJob(paths, server, self, work);
             try
             {
@@ -179,13 +189,13 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         });
     }
 
-    public void Replace(DatabaseRecord record, DatabaseProcedure procedure)
+    public void Replace(ProcedureFacts facts)
     {
         Detach();
-        Procedures.Dispose();
-        var kind = procedure.From is null ? CopyJob.Restore : CopyJob.Upgrade;
-        _job = Run(kind, work => Procedures.Replace(record, procedure, work));
-        Procedures.Watch(procedure.Round, _job.Work);
+        Procedures.EndCheck();
+        var kind = facts.Procedure.From is null ? CopyJob.Restore : CopyJob.Upgrade;
+        _job = Start(kind, work => Procedures.PlanReplacement(facts, work));
+        Procedures.Watch(facts.Procedure.Round, _job.Work);
     }
 
     /// <summary>Ends a replacement, with the new data or with the former.</summary>
@@ -278,11 +288,14 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         }
     }
 
-    private RunningJob Run(CopyJob kind, Action<NewData> steps)
+    private RunningJob Run(CopyJob kind, Action<NewData> steps) => Start(kind, work => () => steps(work));
+
+    /// <param name="plan">Runs on this thread, and returns what is to run in the background.</param>
+    private RunningJob Start(CopyJob kind, Func<NewData, Action> plan)
     {
         var cancellation = new CancellationTokenSource();
         var data = new NewData(paths, server, cancellation.Token);
-        return new RunningJob(kind, data, Background.Run(() => steps(data), wake), cancellation);
+        return new RunningJob(kind, data, Background.Run(plan(data), wake), cancellation);
     }
 
     private void EndJob()

@@ -1,0 +1,73 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Judges whether a candidate's election stands still (paper 4.4.5). An election takes several commits of the cluster
+/// in a row, and slow disks can stretch each to many seconds. So its age says nothing about its chances.
+/// </summary>
+internal sealed class ElectionProgress
+{
+    /// <summary>
+    /// An election stands still after this long without progress, or after three commits if they are slower.
+    /// </summary>
+    public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);
+
+    private const int CommitsPerStep = 3;
+
+    private Milestone _last;
+    private TimeSpan _reachedAt;
+    private TimeSpan _commitTime;
+
+    // This node's attempts whose opening commit has not been seen, with the time that each has waited for it.
+    private (ulong Attempt, TimeSpan Waited) _opening, _abandoned;
+
+    /// <summary>Returns the input with its <see cref="CopyInput.IsStandstill"/>.</summary>
+    public CopyInput AddTo(CopyInput input)
+    {
+        var now = MilestoneOf(input);
+        if (now.Attempt != _last.Attempt && now.Attempt != 0)
+        {
+            if (_opening.Attempt != 0) _abandoned = _opening;
+            _opening = (now.Attempt, input.Age);
+        }
+
+        if (now != _last) _reachedAt = input.Age;
+        _last = now;
+        MeasureCommit(input);
+        var standstill = input.Age - _reachedAt;
+        return input with { IsStandstill = standstill >= Timeout && standstill >= CommitsPerStep * _commitTime };
+    }
+
+    private static Milestone MilestoneOf(CopyInput input)
+    {
+        if (input.State is not { } state) return new Milestone(input.Attempt);
+        var isOwn = state.Record.Attempt == input.Attempt;
+        return isOwn
+            ? new Milestone(input.Attempt, state.Revision, input.Nodes.Those(state.HasAnswered), input.Local.Position)
+            : new Milestone(input.Attempt);
+    }
+
+    /// <summary>
+    /// The commit of an attempt may land only during the next one, which then shows how slow commits are.
+    /// </summary>
+    private void MeasureCommit(CopyInput input)
+    {
+        if (input.Attempt == 0 || input.State is not { Record.Attempt: var landed }) return;
+        if (_opening.Attempt == input.Attempt) _opening.Waited = input.Age;
+        if (landed == 0) return;
+        if (landed == _abandoned.Attempt)
+        {
+            _commitTime = _abandoned.Waited + input.Age;
+            _abandoned = default;
+        }
+
+        if (landed != _opening.Attempt) return;
+        _commitTime = _opening.Waited;
+        _opening = _abandoned = default;
+    }
+
+    /// <summary>A candidate makes progress when its commit lands, a copy answers, or WAL arrives.</summary>
+    private readonly record struct Milestone(
+        ulong Attempt, ulong Revision = 0, NodeSet Answered = default, WalPosition Position = default);
+}

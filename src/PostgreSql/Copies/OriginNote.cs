@@ -1,0 +1,29 @@
+using Ocf.Real;
+using Ocf.Resources;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>
+/// Remembers the <see cref="CopyOrigin"/> of the data across restarts, until the first election is over.
+/// </summary>
+internal sealed class OriginNote(ServerPaths paths)
+{
+    private CopyOrigin? _known;
+
+    public CopyOrigin Origin =>
+        _known ??= Enum.TryParse<CopyOrigin>(ServerFiles.Read(NoteFile), out var origin) ? origin : CopyOrigin.None;
+
+    private string NoteFile => paths.InHome("origin");
+
+    public void Write(CopyOrigin origin)
+    {
+        ServerFiles.Keep(NoteFile, $"{origin}");
+        _known = origin;
+    }
+
+    public void Remove()
+    {
+        if (Origin != CopyOrigin.None) DurableFile.Delete(NoteFile);
+        _known = CopyOrigin.None;
+    }
+}

@@ -1,0 +1,107 @@
+using Ocf.Kernel;
+using Ocf.Real;
+using Ocf.Resources;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>This node's checks for a procedure, and the outcome of the last thing that it has done for one.</summary>
+internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, NodeId self, Action wake) : IDisposable
+{
+    /// <summary>The check of a restore takes as long as the database is large, so only its steps have limits.</summary>
+    private static readonly TimeSpan CheckTimeout = TimeSpan.FromMinutes(30);
+
+    private (ulong Round, Task Work)? _last;
+    private CancellationTokenSource? _check;
+    private string? _permit;
+    private Task _cleanUp = Task.CompletedTask;
+
+    /// <summary>The restore whose files may be on the disk. An earlier keeper may have left some.</summary>
+    private (ulong Procedure, RestorePreparation? Files)? _restore = (0, null);
+
+    public ProcedureWork? Work => _last is var (round, work)
+        ? new(round, work.IsCompleted ? FailureOf(work.Exception?.InnerException) : null)
+        : null;
+
+    public void Examine(ProcedureFacts facts, bool isPrimary)
+    {
+        EndCheck();
+        var procedure = facts.Procedure;
+        _check = new CancellationTokenSource(procedure.Goal.Place is null ? Timeout.InfiniteTimeSpan : CheckTimeout);
+        var work = new NewData(paths, server, _check.Token);
+        server.IsInspected = isPrimary && procedure.Goal.Task == DatabaseTask.Upgrade;
+        if (server.IsInspected) server.KeepRules();
+        var restore = procedure.Goal.Place is null ? RestoreFor(facts, work) : null;
+        _last = (procedure.Round, Background.Run(Check, wake));
+
+        void Check()
+        {
+            var upgrade = new UpgradeJob(paths, server, work, facts.Record, procedure);
+            if (procedure.Goal.Place is not { } place) restore?.Check(isPrimary);
+            else if (procedure.Goal.Task == DatabaseTask.Upgrade) upgrade.Check(place, isPrimary);
+            else upgrade.CheckWayBack(place, self);
+        }
+    }
+
+    /// <returns>The work of the stage <see cref="DatabaseStage.Working"/>.</returns>
+    public Action PlanReplacement(ProcedureFacts facts, NewData work) => facts.Procedure.From is { } from
+        ? () => new UpgradeJob(paths, server, work, facts.Record, facts.Procedure).Run(from)
+        : RestoreFor(facts, work).Run;
+
+    /// <param name="work">Null if it was cancelled, which says nothing of the procedure.</param>
+    public void Watch(ulong round, Task? work) => _last = work is null ? null : (round, work);
+
+    /// <summary>
+    /// Ends a check that nobody waits for, deletes what a restore no longer needs, and lets the parameters name the
+    /// version that is wanted.
+    /// </summary>
+    public void Follow(DatabaseRecord record)
+    {
+        var procedure = record.Procedure;
+        if (_check is not null && procedure?.Round != _last?.Round) EndCheck();
+        var isRestoring = procedure is { Stage: < DatabaseStage.Following } && procedure.Id == _restore?.Procedure;
+        if (_restore is not null && !isRestoring && Work is not { Failure: null }) DiscardRestore();
+        var permit = procedure is { Stage: DatabaseStage.Checking or DatabaseStage.Ready, IsCheckOnly: false }
+            ? $"{procedure.Goal.Place?.Version}"
+            : $"{record.Former?.Successor?.Version}";
+        if (permit == _permit) return;
+        if (permit == "") File.Delete(paths.PermitFile);
+        else ServerFiles.Keep(paths.PermitFile, permit);
+        _permit = permit;
+    }
+
+    public void Dispose() => EndCheck();
+
+    public void EndCheck()
+    {
+        if (_check is null) return;
+        _check.Cancel();
+        if (_last is var (_, work)) Task.WaitAny([work], Postmaster.KillTimeout);
+        _check.Dispose();
+        (_check, _last, server.IsInspected) = (null, null, false);
+    }
+
+    private RestoreJob RestoreFor(ProcedureFacts facts, NewData work)
+    {
+        if (_restore?.Procedure != facts.Procedure.Id) DiscardRestore();
+        var files = _restore?.Files ?? new RestorePreparation(paths, _cleanUp);
+        _restore = (facts.Procedure.Id, files);
+        return new RestoreJob(paths, server, work, facts, files);
+    }
+
+    /// <summary>To delete a large backup takes longer than a keeper may pause.</summary>
+    private void DiscardRestore()
+    {
+        var earlier = _cleanUp;
+        _restore = null;
+        _cleanUp = Background.Run(() =>
+        {
+            Task.WaitAny(earlier);
+            RestorePreparation.Discard(paths);
+        });
+    }
+
+    private string FailureOf(Exception? fault) => fault is null ? "" : MessageText.Fit(
+        $"on {server.Context.Self?.Name}, "
+            + (fault is OperationCanceledException ? "the check does not end" : fault.Message),
+        DatabaseProcedure.MaxFailure);
+}

@@ -1,0 +1,68 @@
+using Ocf.Resources;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>The history that a restore follows.</summary>
+/// <param name="Text">The history file of its last timeline.</param>
+/// <param name="NewestArchived">The highest timeline that the archive has, of whatever history.</param>
+internal sealed record RestoreHistory(int Timeline, string Text, int NewestArchived)
+{
+    public TimelineHistory Forks { get; } = WalText.HistoryOf(Text, new(Timeline, ulong.MaxValue));
+
+    /// <param name="known">Where the history is known to lead; its timeline is zero if nothing is known.</param>
+    /// <param name="isLeft">See <see cref="KnownWal.IsLeft"/>.</param>
+    /// <param name="start">That of the newest backup.</param>
+    /// <param name="time">The target. If nothing is known, the restores after it are not followed.</param>
+    /// <param name="readLocal">Gives a history file of that database on this node.</param>
+    public static RestoreHistory Find(
+        ArchiveReader archive, ControlFile control, WalPosition known, bool isLeft, WalPosition start, long time,
+        Func<int, string?> readLocal)
+    {
+        var timeline = known.Timeline != 0 ? known.Timeline : start.Timeline;
+        var later = archive.FetchHistoriesAbove(timeline);
+        var newest = later.Keys.Append(timeline).Max();
+        var candidates = later.Reverse().Select(each => new RestoreHistory(each.Key, each.Value, newest));
+        var found = candidates.FirstOrDefault(each => known.Timeline == 0
+            ? !each.HasRestoreAfter(time) && each.IsOf(control, start, archive)
+            : !isLeft && BackupLabel.Has(each.Forks, known));
+        if (found is not null) return found;
+        if ((timeline == 1 ? "" : readLocal(timeline)) is { } text) return new(timeline, text, newest);
+        // Archiving may have begun on the backup's timeline. Its ancestors do not matter for a replay from there.
+        if (timeline == start.Timeline) return new(timeline, "", newest);
+        return archive.Fetch(WalFolder.HistoryName(timeline)) is { } refusal
+            ? throw new IOException(
+                $"{refusal.Name} is not on this node, and the archive does not give it ({refusal}): restore on a "
+                + "node whose copy has that timeline")
+            : new(timeline, File.ReadAllText(archive.Fetched), newest);
+    }
+
+    /// <summary>
+    /// Gives the new data the history files up to that ancestor, and placeholders for all other timelines.
+    /// </summary>
+    /// <param name="used">The highest timeline that anybody has used. The server begins the next one.</param>
+    public void WriteFiles(string wal, int ancestor, int used)
+    {
+        foreach (var file in Directory.GetFiles(wal, "*.history")) File.Delete(file);
+        foreach (var (timeline, _) in Forks.Ends
+            .Where(each => each.Timeline is > 1 and var number && number <= ancestor))
+            ServerFiles.Keep(
+                Path.Combine(wal, WalFolder.HistoryName(timeline)),
+                timeline == Timeline ? Text : WalText.HistoryFileOf(timeline, Text));
+        new WalFolder(wal).SkipTimelines(1, used + 1);
+    }
+
+    private bool HasRestoreAfter(long time) => WalText.RestoresIn(Text).Any(restore => restore.Time > time);
+
+    /// <summary>
+    /// Another database may have written to the archive, which only its segments show. A history without the backup is
+    /// that of an earlier restore, and needs an older backup.
+    /// </summary>
+    private bool IsOf(ControlFile control, WalPosition backup, ArchiveReader archive)
+    {
+        if (Forks.Ends is not [.., var fork, _]) return false;
+        var first = ArchivedRange.NameOf(fork with { Timeline = Timeline }, control.SegmentSize);
+        return archive.Fetch(first) is null
+            ? WalSupply.IsSegmentOf(control, archive.Fetched, first)
+            : BackupLabel.Has(Forks, backup);
+    }
+}

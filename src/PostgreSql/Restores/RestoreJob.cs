@@ -1,0 +1,107 @@
+using Ocf.Resources;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>
+/// Replaces the data by that of an earlier moment, from a base backup and the WAL. It may be killed at any point.
+/// </summary>
+internal sealed class RestoreJob(
+    ServerPaths paths, ManagedServer server, NewData work, ProcedureFacts facts, RestorePreparation files)
+{
+    private readonly CopyContext _context = server.Context;
+
+    /// <summary>Runs while the database serves, and changes none of its data.</summary>
+    public void Check(bool isPrimary)
+    {
+        files.AwaitCleanUp();
+        if (isPrimary)
+        {
+            // A commit flushes the WAL before it, which may end with the restore point that is the target.
+            using var session = server.Sessions.Connect(ManagedServer.Timeout);
+            session.Query("set synchronous_commit = local; select pg_current_xact_id()");
+        }
+
+        var source = new RestoreSource(paths, _context, work, facts, files) { IsServerRunning = true };
+        if (source.NeedsRoomOfPresentData) source.CheckRoom();
+        else files.Prepared = source.Prepare();
+    }
+
+    public void Run()
+    {
+        files.AwaitCleanUp();
+        server.Stop(ManagedServer.Timeout);
+        // An attempt that was interrupted begins again with the former data in its place.
+        ReplacementMark.Read(paths)?.PutBack(paths);
+        var queue = new ArchiveQueue(paths);
+        queue.TakeReady();
+
+        var source = new RestoreSource(paths, _context, work, facts, files);
+        var mark = files.Prepared is null && source.NeedsRoomOfPresentData ? SetPresentDataAside() : null;
+        var prepared = files.Prepared is { } earlier ? source.Complete(earlier) : source.Prepare();
+        files.Prepared = null;
+        var (end, lastCommit) = prepared.Search.Stop ?? throw new IOException("the WAL has no consistent end");
+        var command = prepared.Supply.CutOffAt(
+            end, source.ArchiveFor(prepared.Staged), new ArchiveTool(paths, source.ArchiveOptions).RestoreCommand);
+
+        mark ??= SetPresentDataAside();
+        Install(prepared.Staged);
+        var timeline = Recover(prepared.History, end, command);
+        if (prepared.Control.System != facts.Record.System) queue.Abandon();
+        foreach (var segment in prepared.Supply.UnarchivedBefore(end)) queue.Add(segment);
+        queue.MarkDone(queue.Ready);
+        var historyFile = Path.Combine(paths.Wal, WalFolder.HistoryName(timeline));
+        ServerFiles.Keep(historyFile, WalText.WithRestoreAsReason(File.ReadAllText(historyFile), DateTime.UtcNow));
+        queue.MarkReady(WalFolder.HistoryName(timeline));
+        EndSegment();
+        var endOfWal = TakesEndOfWal(prepared.Search) ? prepared.Search.End : (WalPosition?)null;
+        mark.Complete(paths, new RestoreResult(end, prepared.History.Timeline, lastCommit, endOfWal));
+    }
+
+    private bool TakesEndOfWal(TargetSearch search) => search is { IsFinished: false, EndsAtNamedCommit: false }
+        && facts.Procedure.Goal.Target is not { Kind: RestoreTargetKind.RestorePoint };
+
+    private ReplacementMark SetPresentDataAside()
+    {
+        var mark = ReplacementMark.Begin(paths, work, facts.Procedure.Id);
+        work.Mark(RebuildStage.Copying, []);
+        return mark;
+    }
+
+    /// <summary>The segments that came with the backup stay out, since they may go on past the target.</summary>
+    private void Install(StagedData staged)
+    {
+        OwnedFiles.Wal(staged.Wal).Delete();
+        Directory.CreateDirectory(Path.Combine(staged.Wal, "archive_status"));
+        var tablespaces = staged.Tablespaces.Count > 0 ? staged.Tablespaces : OwnedFiles.TablespacesOf(staged.Data);
+        work.Install(staged, work.Mark(RebuildStage.Repairing, tablespaces.Values));
+    }
+
+    /// <returns>The timeline that the server has begun.</returns>
+    private int Recover(RestoreHistory history, WalPosition end, string command)
+    {
+        var postmaster = new Postmaster(paths);
+        var used = Math.Max(facts.Record.Timeline, history.NewestArchived);
+        server.StartRecovery(end.Timeline, command, () => history.WriteFiles(paths.Wal, end.Timeline, used));
+        if (!work.TryReplayUntil(() => server.HasEnded || postmaster.IsReady, onOutOfWal: () => { }))
+            throw new IOException($"the replay stands still; see {paths.Log}");
+        if (server.HasEnded) throw new IOException($"the recovery has failed: {postmaster.LastWords}; see {paths.Log}");
+        server.Stop(NewData.SilenceTimeout);
+
+        var begun = ControlFile.Read(paths).Checkpoint;
+        if (begun.Timeline <= used)
+            throw new IOException($"the server has begun a timeline that was used before; see {paths.Log}");
+        var fork = new WalFolder(paths.Wal).HistoryUpTo(begun).Ends.SkipLast(1).LastOrDefault();
+        return fork == end
+            ? begun.Timeline
+            : throw new IOException(
+                $"the recovery has ended at {CopyWords.Lsn(fork.Lsn)} on timeline {fork.Timeline}, and its target is "
+                + $"{CopyWords.Lsn(end.Lsn)} on timeline {end.Timeline}; see {paths.Log}");
+    }
+
+    /// <summary>
+    /// The promotion that follows must not fork in the same segment. See <see cref="UpstreamServer.SentSegment"/>.
+    /// </summary>
+    private void EndSegment() => work.Programs.Run(
+        "sh", "-c", """echo 'select pg_switch_wal()' | "$@" """, "sh", "postgres", "--single", "-D", paths.ConfigFolder,
+        $"--config_file={ServerSettings.FileOf(paths)}", "--exit_on_error=on", "postgres");
+}

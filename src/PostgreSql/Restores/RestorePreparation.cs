@@ -1,0 +1,59 @@
+using Ocf.Real;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>Data beside the present copy, with the proof that its WAL leads to the target of a restore.</summary>
+internal sealed record PreparedRestore(
+    StagedData Staged, ControlFile Control, RestoreHistory History, WalSupply Supply, TargetSearch Search);
+
+/// <summary>
+/// What the check of a restore leaves for its job. Only this keeper trusts those files, so after a loss of power they
+/// are deleted and fetched again.
+/// </summary>
+/// <param name="cleanUp">Deletes the files of an earlier restore.</param>
+internal sealed class RestorePreparation(ServerPaths paths, Task cleanUp)
+{
+    private const string Staged = "staged ", Written = "written ";
+
+    /// <summary>Null unless the check has prepared everything.</summary>
+    public PreparedRestore? Prepared { get; set; }
+
+    /// <summary>Deletes all files of a restore that have not become the data of this copy.</summary>
+    public static void Discard(ServerPaths paths)
+    {
+        if (!File.Exists(NoteOf(paths))) return;
+        DiscardBackup(paths);
+        if (Directory.Exists(WalSupply.FolderOf(paths))) ServerFiles.Remove(WalSupply.FolderOf(paths));
+        Disks.RemoveIfEmpty(Path.Combine(paths.Wal, Disks.KeptName));
+        DurableFile.Delete(NoteOf(paths));
+    }
+
+    public void AwaitCleanUp() => Task.WaitAny(cleanUp);
+
+    /// <summary>Makes room for other data, and notes where that goes.</summary>
+    public StagedData Stage(Dictionary<string, string> tablespaces)
+    {
+        DiscardBackup(paths);
+        ServerFiles.Keep(NoteOf(paths), string.Concat(tablespaces.Values.Select(folder => $"{Staged}{folder}\n")));
+        return new StagedData(paths, tablespaces, StagedData.ForRestore);
+    }
+
+    public void NoteWrittenTablespaces(StagedData staged) =>
+        File.AppendAllLines(NoteOf(paths), staged.FindWrittenTablespaces().Select(folder => Written + folder));
+
+    private static string NoteOf(ServerPaths paths) => paths.InHome("restore");
+
+    private static void DiscardBackup(ServerPaths paths)
+    {
+        var inUse = OwnedFiles.TablespacesOf(paths.Data).Values;
+        foreach (var line in ServerFiles.Read(NoteOf(paths)).Split('\n'))
+        {
+            var folder = line.Split(' ', 2)[^1];
+            if (line.StartsWith(Staged, StringComparison.Ordinal)) StagedData.Discard(folder, StagedData.ForRestore);
+            else if (line.StartsWith(Written, StringComparison.Ordinal) && !inUse.Contains(folder))
+                OwnedFiles.Tablespace(folder, paths).Delete();
+        }
+
+        new StagedData(paths, [], StagedData.ForRestore).Discard();
+    }
+}

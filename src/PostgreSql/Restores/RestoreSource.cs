@@ -1,0 +1,248 @@
+using System.Diagnostics;
+using Ocf.Resources;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>
+/// Fetches the backup for a restore, and reads all its WAL up to the target. That shows whether the restore can finish,
+/// and changes nothing of the present data, whose server may run meanwhile.
+/// </summary>
+internal sealed class RestoreSource(
+    ServerPaths paths, CopyContext context, NewData work, ProcedureFacts facts, RestorePreparation files)
+{
+    /// <summary>A standby may need a moment to receive the WAL that its primary has reported.</summary>
+    private static readonly TimeSpan StreamTimeout = TimeSpan.FromSeconds(5), Pause = TimeSpan.FromMilliseconds(300);
+
+    private readonly DatabaseGoal _goal = facts.Procedure.Goal;
+    private readonly BaseBackups _backups = new(paths, context.Options, work);
+
+    /// <summary>The operator's command would write the backup's tablespaces over those of the present data.</summary>
+    public bool NeedsRoomOfPresentData => context.Options.Stanza == "" && OwnedFiles.TablespacesOf(paths.Data).Count > 0
+        && FindSetAsideData() is null;
+
+    /// <summary>Whether this node's copy may still get more WAL.</summary>
+    public bool IsServerRunning { get; init; }
+
+    private ulong LastBackupEnd =>
+        _goal.Target is { Kind: RestoreTargetKind.Lsn } target ? target.Number : ulong.MaxValue;
+
+    /// <summary>The archive is the present database's. Another one that was set aside has all its WAL here.</summary>
+    public ServerOptions ArchiveOptions =>
+        facts.Known.System != facts.Record.System && FindSetAsideData() is not null
+            ? new ServerOptions(parameter => parameter.Default ?? "")
+            : context.Options;
+
+    public ArchiveReader ArchiveFor(StagedData staged) =>
+        new(paths, ArchiveOptions, staged.Data, WalSupply.FolderOf(paths), work.Cancellation);
+
+    public void CheckRoom(long backupBytes = 0)
+    {
+        var sizes = new DataFolder(paths).Sizes(paths.Data);
+        if (backupBytes > 0) sizes[0].Bytes = backupBytes - sizes.Skip(1).Sum(each => each.Bytes);
+        if (Disks.FindShortage(sizes) is { } shortage) throw new IOException(shortage);
+    }
+
+    public PreparedRestore Prepare() =>
+        FindSetAsideData() is var (data, control) ? Prepare(data, control) : PrepareBackup();
+
+    /// <summary>Adds the WAL that has been written since the check.</summary>
+    public PreparedRestore Complete(PreparedRestore prepared)
+    {
+        if (prepared.Search.IsFinished) return prepared;
+        // A failover since the check may have abandoned WAL that the search has read.
+        if (KnownEnd(prepared.Control).Timeline > prepared.History.Timeline) return Prepare();
+        Search(prepared);
+        return prepared;
+    }
+
+    /// <summary>Null unless this restore returns to data that is usable on this node.</summary>
+    private (SetAsideData Data, ControlFile Control)? FindSetAsideData()
+    {
+        if (!_goal.UndoesRestore || facts.Record.Restored is not { Aside: not "" and var place }) return null;
+        var data = new SetAsideData(paths, place);
+        return data.ReadControlFile() is { } control && control.System == facts.Known.System ? (data, control) : null;
+    }
+
+    private PreparedRestore Prepare(SetAsideData data, ControlFile control)
+    {
+        var staged = files.Stage(data.Tablespaces);
+        if (Disks.FindShortage(data.Sizes) is { } shortage) throw new IOException(shortage);
+        data.CopyTo(staged, work);
+        var origin = new ReplayOrigin(control.Redo, Math.Max(control.ConsistentFrom, control.Checkpoint.Lsn + 1));
+        var prepared = Begin(staged, control, FindHistory(staged, control, origin.Start), origin, ulong.MaxValue);
+        if (!BackupLabel.Has(prepared.History.Forks, control.Checkpoint))
+            throw new IOException("the data that was set aside here had diverged: restore to a time instead");
+        Search(prepared);
+        return prepared.Search.HasTarget
+            ? prepared
+            : throw new IOException($"the data lacks WAL: {prepared.Supply.Gap}");
+    }
+
+    /// <summary>Tries older backups until the target lies after the end of one.</summary>
+    private PreparedRestore PrepareBackup()
+    {
+        if (!context.Settings.HasBackups)
+            throw new IOException("the data that was set aside is not usable on this node, and there are no backups");
+        var ownHistory = LocalWal.HistoryIn(paths.Wal, facts.Known.End.Timeline) is { } text
+            ? WalText.HistoryOf(text, facts.Known.End with { Lsn = ulong.MaxValue })
+            : null;
+        var fetched = Choose(facts.Known.System, ownHistory, LastBackupEnd) ?? throw NoBackup();
+        var staged = Fetch(fetched);
+        // pgBackRest needs data of the archive's database to read it, and the history may rule that backup out.
+        var control = ControlFile.Read(paths with { Data = staged.Data });
+        var history = FindHistory(staged, control, BackupLabel.StartIn(staged.Data));
+        var backup = Choose(control.System, history.Forks, LastBackupEnd) ?? throw NoBackup();
+        for (var until = ulong.MaxValue; ;)
+        {
+            var prepared = Begin(staged, control, history, backup.Origin ?? OriginOf(staged), until);
+            var start = prepared.Search.End;
+            if (BackupLabel.Has(history.Forks, start)) Search(prepared);
+            if (prepared.Search.HasTarget)
+                return backup == fetched ? prepared : prepared with { Staged = Fetch(backup) };
+            until = prepared.Search.ConsistentAt ?? until;
+            if (backup.Origin is { ConsistentAt: { } end })
+                backup = Choose(control.System, history.Forks, end - 1) ?? throw NoBackup();
+            else backup = fetched = FetchOlder(backup, start, staged);
+        }
+    }
+
+    /// <summary>The operator's command chooses by a time, and the label was written when its backup began.</summary>
+    private BaseBackup FetchOlder(BaseBackup backup, WalPosition start, StagedData staged)
+    {
+        var written = File.GetLastWriteTimeUtc(Path.Combine(staged.Data, "backup_label")) - DateTime.UnixEpoch;
+        var older = new BaseBackup(Math.Min(backup.Time - 1_000_000, written.Ticks / TimeSpan.TicksPerMicrosecond));
+        try
+        {
+            Fetch(older);
+        }
+        catch (IOException fault)
+        {
+            throw new IOException($"{NoBackup().Message}: {fault.Message}");
+        }
+
+        return BackupLabel.StartIn(staged.Data).IsBehind(start) ? older : throw NoBackup();
+    }
+
+    private BaseBackup? Choose(ulong system, TimelineHistory? history, ulong endsBy) =>
+        _backups.Choose(_goal.Time, system, history, mayBeForeign: !facts.Known.IsLeft, endsBy);
+
+    private StagedData Fetch(BaseBackup backup)
+    {
+        var staged = files.Stage(_backups.TablespacesOf(backup));
+        CheckRoom(backup.Bytes);
+        try
+        {
+            _backups.Fetch(backup, staged, new DataFolder(paths).Sizes("").Sum(each => each.Bytes));
+        }
+        finally
+        {
+            files.NoteWrittenTablespaces(staged);
+        }
+
+        return staged;
+    }
+
+    private IOException NoBackup()
+    {
+        var what = _goal.Target is { Kind: RestoreTargetKind.Transaction or RestoreTargetKind.RestorePoint }
+            ? $"{_goal.Moment()} is not in the WAL of the present history after any backup"
+            : $"there is no backup that leads to {_goal.Moment()}";
+        return new IOException(context.Options.Stanza == ""
+            ? $"{what} that '{DatabaseSettings.BackupKey}' gives"
+            : $"{what}, and none from before an upgrade counts; "
+                + $"see 'pgbackrest --stanza={context.Options.Stanza} info'");
+    }
+
+    private ReplayOrigin OriginOf(StagedData staged) => new(
+        BackupLabel.StartIn(staged.Data),
+        BackupLabel.IsFromStandby(staged.Data)
+            ? ControlFile.Read(paths with { Data = staged.Data }).ConsistentFrom
+            : null);
+
+    /// <summary>If all copies are lost, the cluster still knows how far the last primary had archived.</summary>
+    private WalPosition KnownEnd(ControlFile control) => control.System != facts.Known.System ? default
+        : facts.Known.End.Timeline != 0 ? facts.Known.End
+        : facts.Archived is { To: var next } range && WalFolder.IsSegment(next)
+            ? new WalPosition((int)WalText.Hex(next[..8]), range.EndLsn(control.SegmentSize))
+        : default;
+
+    private RestoreHistory FindHistory(StagedData staged, ControlFile control, WalPosition start)
+    {
+        if (facts.Known.IsLeft && control.System != facts.Known.System)
+            throw new IOException("the backup is of another database than the one of that time");
+        var archive = ArchiveFor(staged);
+        var isPresentDatabase = control.System == facts.Record.System;
+        var time = _goal.Target is null ? _goal.Time : DatabaseGoal.Latest;
+        return RestoreHistory.Find(archive, control, KnownEnd(control), facts.Known.IsLeft, start, time, ReadLocal);
+
+        // A history file does not show its database, and the folders that were set aside may have another's.
+        string? ReadLocal(int timeline) =>
+            (isPresentDatabase ? LocalWal.HistoryIn(paths.Wal, timeline) : null)
+            ?? (_goal.UndoesRestore && facts.Record.Restored is { Aside: not "" and var place }
+                ? LocalWal.HistoryIn(work.Former.WalIn(place), timeline)
+                : null)
+            ?? (archive.Fetch(WalFolder.HistoryName(timeline)) is null ? File.ReadAllText(archive.Fetched) : null)
+            ?? LocalWal.HistoryIn(staged.Wal, timeline)
+            ?? (isPresentDatabase ? new LocalWal(paths).FindHistory(timeline) : null);
+    }
+
+    private PreparedRestore Begin(
+        StagedData staged, ControlFile control, RestoreHistory history, ReplayOrigin origin, ulong until) => new(
+        staged, control, history,
+        new WalSupply(paths, control, history.Forks, new LocalWal(paths, staged.Wal, WalSupply.FolderOf(paths))),
+        new TargetSearch(_goal, origin, until, ServerPaths.VersionIn(paths.Home) ?? 0));
+
+    /// <exception cref="IOException">WAL is missing that may be needed for the target.</exception>
+    private void Search(PreparedRestore prepared)
+    {
+        var (staged, control, history, supply, search) = prepared;
+        var archive = ArchiveFor(staged);
+        var known = KnownEnd(control);
+        var needed = _goal.Target is { Kind: RestoreTargetKind.Lsn } target ? target.Number : known.Lsn;
+        Directory.CreateDirectory(WalSupply.FolderOf(paths));
+        supply.Feed(search, archive);
+        for (var waited = Stopwatch.StartNew(); IsShort() && IsServerRunning && waited.Elapsed < StreamTimeout;)
+        {
+            work.Cancellation.WaitHandle.WaitOne(Pause);
+            supply.Feed(search, archive);
+        }
+
+        if (search.IsFinished || search.EndsAtNamedCommit) return;
+        if (IsShort()) throw Shortfall(search, $"before {CopyWords.Lsn(needed)}{HolderOf(known)}: {supply.Gap}");
+        try
+        {
+            if (!supply.EndsInPresentData || known == default)
+                supply.CheckArchiveEnds(archive, history.NewestArchived);
+        }
+        catch (IOException fault)
+        {
+            throw Shortfall(search, $"because {fault.Message}");
+        }
+
+        // Without a copy, only a later commit shows that the archive has all commits up to that time.
+        var hasCopy = control.System == facts.Known.System && facts.Known.End.Timeline != 0;
+        if (_goal is { Target: null, Time: not DatabaseGoal.Latest } && !hasCopy)
+            throw Shortfall(search, $"before {_goal.Moment()}, and no copy shows whether commits are missing");
+
+        bool IsShort() => !search.IsFinished && search.End.Lsn < needed;
+    }
+
+    private string HolderOf(WalPosition known) => _goal.Target is { Kind: RestoreTargetKind.Lsn } ? ""
+        : Array.Find(context.Nodes, each => each.Id == facts.Known.Holder) is { } node && known == facts.Known.End
+            ? $", which the copy on {node.Name} has reached"
+            : ", which the database has reached";
+
+    private IOException Shortfall(TargetSearch search, string why)
+    {
+        var remedy = search.Stop switch
+        {
+            null => "",
+            (_, not 0 and var time) when _goal.Target is null or { Kind: RestoreTargetKind.SetAside } =>
+                $", or accept the loss by restoring to '{CopyWords.Timestamp(time)}'",
+            var (end, _) => $", or accept the loss by restoring to lsn:{CopyWords.Lsn(end.Lsn)}",
+        };
+        return new IOException(
+            $"the WAL ends at {CopyWords.Lsn(search.End.Lsn)}, {why}. "
+            + $"Fix the archive, name a node that has this WAL{remedy}");
+    }
+}

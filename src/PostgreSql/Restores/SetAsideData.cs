@@ -1,0 +1,63 @@
+namespace Ocf.PostgreSql;
+
+/// <summary>
+/// The data that a restore has set aside on this node. To return to it, it is copied like a backup, so that a failure
+/// or a loss of power leaves it as it is.
+/// </summary>
+/// <param name="place">See <see cref="FormerData.Clear"/>.</param>
+internal sealed class SetAsideData(ServerPaths paths, string place)
+{
+    /// <summary>The WAL comes from the restore's supply, and the slots would need older WAL than that has.</summary>
+    private static readonly string[] NotCopied = ["pg_wal", "pg_replslot"];
+
+    private readonly string _data = Path.Combine(Disks.Near(paths.Data, paths, place), "data");
+
+    public Dictionary<string, string> Tablespaces => OwnedFiles.TablespacesOf(_data);
+
+    public (string Folder, long Bytes)[] Sizes =>
+    [
+        (paths.Data, OwnedFiles.Data(_data).Bytes),
+        .. Tablespaces.Select(each => (each.Value, OwnedFiles.Tablespace(FolderOf(each), paths).Bytes)),
+    ];
+
+    /// <summary>
+    /// Null if the data is gone, or cannot be used as it is: an operator runs a server on it or has changed its links,
+    /// or it needs a crash recovery.
+    /// </summary>
+    public ControlFile? ReadControlFile()
+    {
+        var own = paths with { Data = _data };
+        if (!own.HasData || new Postmaster(own).Id is not null || File.Exists(own.InData("backup_label"))
+            || !Tablespaces.All(each => Directory.Exists(FolderOf(each))))
+            return null;
+        var control = ControlFile.Read(own);
+        return control is { IsInBackup: false, State: "shut down" or "shut down in recovery" or "in archive recovery" }
+            ? control
+            : null;
+    }
+
+    public void CopyTo(StagedData staged, NewData work)
+    {
+        staged.Check();
+        Directory.CreateDirectory(Path.Combine(staged.Data, "pg_replslot"));
+        Directory.CreateDirectory(Path.Combine(staged.Wal, "archive_status"));
+        ServerLog.Write($"copy the data in {_data}");
+        work.RunWatching(staged, Sizes.Sum(each => each.Bytes), programs =>
+        {
+            foreach (var entry in ServerFiles.EntriesOf(_data)
+                .Where(each => !NotCopied.Contains(Path.GetFileName(each))))
+                programs.Run("cp", "-a", "--reflink=auto", entry, staged.Data);
+            foreach (var space in Tablespaces)
+            {
+                Directory.CreateDirectory(staged.Tablespace(space.Key));
+                programs.Run("cp", "-a", "--reflink=auto", $"{FolderOf(space)}/.", staged.Tablespace(space.Key));
+            }
+
+            // The server syncs its files only after a crash.
+            programs.Run(["sync", "--file-system", staged.Data, .. Tablespaces.Values]);
+        });
+    }
+
+    private string FolderOf(KeyValuePair<string, string> space) =>
+        $"{Disks.Near(space.Value, paths, place)}/tablespace-{space.Key}";
+}

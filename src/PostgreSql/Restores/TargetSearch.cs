@@ -1,0 +1,89 @@
+using Ocf.Resources;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>
+/// Finds the last record that a restore replays. PostgreSQL's own search for a time stops before the first later
+/// commit. By then it has replayed a DROP DATABASE that belongs to that commit, and without such a commit it fails.
+/// This stops after the last earlier commit instead.
+/// </summary>
+/// <param name="until">The search ends here, because that from a newer backup has covered the rest.</param>
+/// <param name="version">The major version of PostgreSQL.</param>
+internal sealed class TargetSearch(DatabaseGoal goal, ReplayOrigin origin, ulong until, int version)
+{
+    private long _lastCommit;
+    private bool _hasRestorePoint;
+
+    /// <summary>Where the last record that was read begins, so that more WAL can be read later.</summary>
+    public ulong? LastRecord { get; private set; }
+
+    public ulong ResumesAt => LastRecord ?? origin.Start.Lsn;
+
+    /// <summary>The end of the WAL that was read.</summary>
+    public WalPosition End { get; private set; } = origin.Start;
+
+    /// <summary>Null while the data would not be consistent.</summary>
+    public ulong? ConsistentAt { get; private set; }
+
+    /// <summary>
+    /// The best end of the replay so far, with the last commit before it. Null before the data is consistent.
+    /// </summary>
+    public (WalPosition End, long LastCommit)? Stop { get; private set; }
+
+    /// <summary>Whether later WAL cannot change the result.</summary>
+    public bool IsFinished { get; private set; }
+
+    public bool HasPassedTarget { get; private set; }
+
+    /// <summary>Whether <see cref="Stop"/> is the target, provided that no WAL is missing.</summary>
+    public bool HasTarget => Stop is not null && goal.Target?.Kind switch
+    {
+        null or RestoreTargetKind.SetAside => true,
+        RestoreTargetKind.RestorePoint => _hasRestorePoint,
+        _ => HasPassedTarget,
+    };
+
+    /// <summary>
+    /// The operator has named the time of the last commit that there is, and so accepts the loss of the rest.
+    /// </summary>
+    public bool EndsAtNamedCommit => Stop?.LastCommit == goal.Time;
+
+    public void Add(WalRecord record)
+    {
+        HasPassedTarget = IsAfterTarget(record);
+        IsFinished = HasPassedTarget || record.Start >= until;
+        if (IsFinished) return;
+        LastRecord = record.Start;
+        End = record.End;
+        if (record.IsCommit) _lastCommit = record.TransactionTime ?? 0;
+
+        var wasConsistent = ConsistentAt is not null;
+        if (record.End.Lsn >= origin.ConsistentAt || record.EndedBackup == origin.Start.Lsn) ConsistentAt ??= End.Lsn;
+        if (ConsistentAt is not null && (!wasConsistent || MayStopAt(record))) Stop = (End, _lastCommit);
+        _hasRestorePoint |= ConsistentAt is not null && IsNamedPoint(record);
+        HasPassedTarget = IsFinished = IsTarget(record);
+    }
+
+    private bool IsAfterTarget(WalRecord record) => goal.Target is { Kind: RestoreTargetKind.Lsn } target
+        ? record.Start >= target.Number
+        : record.TransactionTime > goal.Time;
+
+    /// <summary>The id may have an epoch in its upper half, which the WAL does not record.</summary>
+    private bool IsTarget(WalRecord record) => goal.Target switch
+    {
+        { Kind: RestoreTargetKind.Lsn } target => record.End.Lsn >= target.Number,
+        { Kind: RestoreTargetKind.Transaction } target =>
+            record.EndedTransaction(version) == unchecked((uint)target.Number),
+        _ => false,
+    };
+
+    private bool IsNamedPoint(WalRecord record) =>
+        goal.Target is { Kind: RestoreTargetKind.RestorePoint } target && record.RestorePointName == target.Name;
+
+    private bool MayStopAt(WalRecord record) => goal.Target?.Kind switch
+    {
+        null => goal.TakesAllWal || record.TransactionTime is not null,
+        RestoreTargetKind.RestorePoint => IsNamedPoint(record),
+        _ => true,
+    };
+}

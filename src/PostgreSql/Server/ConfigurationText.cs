@@ -1,0 +1,72 @@
+using System.Text.RegularExpressions;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>A line of a configuration file that sets something.</summary>
+internal readonly record struct Assignment(string Name, string Value)
+{
+    public bool Sets(string name) => Name.Equals(name, StringComparison.OrdinalIgnoreCase);
+}
+
+/// <summary>
+/// Reads a <c>postgresql.conf</c> with the files that it includes. The server cannot always be asked instead: a stop
+/// must find the data although a line has a typo, and a node may return after the old version's programs are gone.
+/// </summary>
+internal static partial class ConfigurationText
+{
+    /// <summary>PostgreSQL's limit, which also ends a file that includes itself.</summary>
+    private const int MaxDepth = 10;
+
+    /// <summary>In the order in which the server reads them. A file that cannot be read has none.</summary>
+    public static List<Assignment> Read(string file)
+    {
+        List<Assignment> all = [];
+        AddTo(all, file, depth: 0);
+        return all;
+    }
+
+    /// <summary>The value that counts; null if no line sets it.</summary>
+    public static string? ValueOf(this List<Assignment> all, string name) =>
+        all.FindLast(each => each.Sets(name)).Value;
+
+    public static IEnumerable<Assignment> Parse(string text) =>
+        Line().Matches(text).Select(line => new Assignment(
+            line.Groups["name"].Value,
+            line.Groups["word"].Success ? line.Groups["word"].Value : Unescape(line.Groups["quoted"].Value)));
+
+    private static void AddTo(List<Assignment> all, string file, int depth)
+    {
+        if (depth > MaxDepth) return;
+        foreach (var line in Parse(ServerFiles.Peek(file)))
+        {
+            var named = Path.Combine(Path.GetDirectoryName(file) ?? "/", line.Value);
+            if (line.Sets("include") || line.Sets("include_if_exists")) AddTo(all, named, depth + 1);
+            else if (!line.Sets("include_dir")) all.Add(line);
+            else Array.ForEach(FilesIn(named), each => AddTo(all, each, depth + 1));
+        }
+    }
+
+    /// <summary>The default options skip hidden files, as the server does.</summary>
+    private static string[] FilesIn(string folder) => Directory.Exists(folder)
+        ? [.. Directory.GetFiles(folder, "*.conf", new EnumerationOptions()).Order(StringComparer.Ordinal)]
+        : [];
+
+    private static string Unescape(string quoted) => Escape().Replace(quoted, escape => escape.Value[1..] switch
+    {
+        "b" => "\b",
+        "f" => "\f",
+        "n" => "\n",
+        "r" => "\r",
+        "t" => "\t",
+        [>= '0' and <= '7', ..] digits => $"{(char)Convert.ToInt32(digits, fromBase: 8)}",
+        var other => other,
+    });
+
+    [GeneratedRegex(
+        @"^[ \t]*(?<name>[\w.$]+)[ \t]*[ \t=][ \t]*('(?<quoted>([^'\\\n]|\\.|'')*)'|(?<word>[^\s#'=]+))",
+        RegexOptions.Multiline | RegexOptions.ExplicitCapture)]
+    private static partial Regex Line();
+
+    [GeneratedRegex(@"''|\\([0-7]{1,3}|.)")]
+    private static partial Regex Escape();
+}

@@ -1,0 +1,65 @@
+using System.Globalization;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>
+/// Compares what a configuration needs with what this machine has, where a <see cref="SettingsTrial"/> cannot simply
+/// try it: the real server holds its memory and its log meanwhile.
+/// </summary>
+/// <param name="readSetting">Has the server compute a setting from that configuration.</param>
+internal sealed class MachineLimits(ServerPaths paths, string config, Func<string, string> readSetting)
+{
+    private const string StrictOvercommit = "2";
+
+    private readonly List<Assignment> _settings = ConfigurationText.Read(config);
+
+    /// <returns>What a real start would fail for; null if there is nothing.</returns>
+    public string? FindExcess() => FindMemoryShortage() ?? FindUnwritableLog();
+
+    private static long NumberIn(string text) =>
+        long.TryParse(text.Trim().Split(' ')[0], CultureInfo.InvariantCulture, out var number) ? number : 0;
+
+    private static long MemoryFigure(string name) =>
+        ServerFiles.Peek("/proc/meminfo").Split($"{name}:") is [_, var rest, ..] ? NumberIn(rest.Split('\n')[0]) : 0;
+
+    private bool IsOn(string name) => _settings.ValueOf(name)?.ToLowerInvariant() is "on" or "true" or "yes" or "1";
+
+    private string? FindMemoryShortage()
+    {
+        if (IsOn("huge_pages") && _settings.ValueOf("huge_page_size") is null)
+        {
+            var pages = NumberIn(readSetting("shared_memory_size_in_huge_pages"));
+            var reserved = MemoryFigure("HugePages_Total")
+                + NumberIn(ServerFiles.Peek("/proc/sys/vm/nr_overcommit_hugepages"));
+            return pages > reserved
+                ? $"the server would need {pages} huge pages, and this machine has {reserved}: raise vm.nr_hugepages"
+                : null;
+        }
+
+        var neededMegabytes = NumberIn(readSetting("shared_memory_size"));
+        // The limit of strict overcommit does not count huge pages, which the server tries first.
+        var isStrict = ServerFiles.Peek("/proc/sys/vm/overcommit_memory").Trim() == StrictOvercommit
+            && MemoryFigure("HugePages_Total") == 0;
+        var megabytes = (isStrict ? MemoryFigure("CommitLimit") : MemoryFigure("MemTotal")) >> 10;
+        return megabytes > 0 && neededMegabytes > megabytes
+            ? $"the server would need {neededMegabytes} MB of shared memory, and this machine has {megabytes} MB: "
+                + "lower shared_buffers"
+            : null;
+    }
+
+    /// <summary>The server creates the last part of the path, and no other.</summary>
+    private string? FindUnwritableLog()
+    {
+        if (!IsOn("logging_collector") || _settings.ValueOf("log_directory") is not ['/', ..] folder) return null;
+        var existing = Directory.Exists(folder) ? folder : Path.GetDirectoryName(folder.TrimEnd('/')) ?? "/";
+        try
+        {
+            new ServerPrograms(paths).Run("test", "-w", existing);
+            return null;
+        }
+        catch (ProgramFailure)
+        {
+            return $"the server could not write its log in {folder}: create that folder, or correct log_directory";
+        }
+    }
+}

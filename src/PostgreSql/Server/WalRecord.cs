@@ -1,0 +1,84 @@
+using System.Text;
+using Ocf.Resources;
+
+namespace Ocf.PostgreSql;
+
+/// <summary>A record of the WAL, with those of its contents at which a restore can stop.</summary>
+/// <param name="End">Where the next record may begin, on the timeline of this one.</param>
+/// <param name="Manager">The id of its resource manager.</param>
+/// <param name="Info">The flags, whose upper half says what the record is to its resource manager.</param>
+/// <param name="Body">
+/// What follows the header, for the two resource managers that matter here. The reader reuses this memory.
+/// </param>
+internal readonly record struct WalRecord(
+    ulong Start, WalPosition End, uint Transaction, byte Manager, byte Info, ReadOnlyMemory<byte> Body)
+{
+    public const byte XLogManager = 0, TransactionManager = 1;
+
+    private const int BackupEnd = 0x50, RestorePoint = 0x70;
+    private const int Commit = 0x00, Prepare = 0x10, Abort = 0x20, CommitPrepared = 0x30, AbortPrepared = 0x40;
+    private const int PreparedAtOffset = 16;
+
+    /// <summary>PostgreSQL counts microseconds from the year 2000.</summary>
+    private const long EpochMicroseconds = 946_684_800_000_000;
+
+    public bool IsCommit => TransactionOperation is Commit or CommitPrepared;
+
+    /// <summary>Of a commit, an abort or a PREPARE: when that happened, in microseconds since 1970.</summary>
+    public long? TransactionTime => TransactionOperation switch
+    {
+        Commit or Abort or CommitPrepared or AbortPrepared => BitConverter.ToInt64(Data) + EpochMicroseconds,
+        Prepare => BitConverter.ToInt64(Data[PreparedAtOffset..]) + EpochMicroseconds,
+        _ => null,
+    };
+
+    /// <summary>Of the record that ends a base backup: the position at which that backup began.</summary>
+    public ulong? EndedBackup => XLogOperation == BackupEnd ? BitConverter.ToUInt64(Data) : null;
+
+    public string? RestorePointName =>
+        XLogOperation == RestorePoint ? Encoding.UTF8.GetString(Data[sizeof(long)..]).Split('\0')[0] : null;
+
+    private int? XLogOperation => Manager == XLogManager ? Info & 0xf0 : null;
+
+    private int? TransactionOperation => Manager == TransactionManager ? Info & 0x70 : null;
+
+    /// <summary>The main data. These records refer to no block, so it follows a few short headers.</summary>
+    private ReadOnlySpan<byte> Data
+    {
+        get
+        {
+            const byte topLevelTransaction = 252, origin = 253, longData = 254;
+            var body = Body.Span;
+            while (body[0] is topLevelTransaction or origin)
+                body = body[(1 + (body[0] == origin ? sizeof(ushort) : sizeof(uint)))..];
+            return body[(1 + (body[0] == longData ? sizeof(uint) : sizeof(byte)))..];
+        }
+    }
+
+    /// <summary>The id of the transaction that this record commits or aborts; null for other records.</summary>
+    /// <param name="version">The major version of PostgreSQL.</param>
+    public uint? EndedTransaction(int version) => TransactionOperation switch
+    {
+        Commit or Abort => Transaction,
+        CommitPrepared or AbortPrepared => FindPreparedTransaction(version),
+        _ => null,
+    };
+
+    /// <summary>The id follows the optional parts of <c>xl_xact_commit</c>, which the flags announce.</summary>
+    private uint? FindPreparedTransaction(int version)
+    {
+        const uint hasDatabase = 1, hasSubtransactions = 2, hasRelations = 4, hasInvalidations = 8, hasStatistics = 256;
+        var data = Data;
+        var flags = BitConverter.ToUInt32(data[sizeof(long)..]);
+        var at = (long)sizeof(long) + sizeof(uint) + ((flags & hasDatabase) != 0 ? 2 * sizeof(uint) : 0);
+        (uint Flag, int ItemBytes)[] lists =
+        [
+            (hasSubtransactions, 4), (hasRelations, 12), (hasStatistics, version >= 18 ? 16 : 12),
+            (hasInvalidations, 16),
+        ];
+        foreach (var (flag, itemBytes) in lists)
+            if ((flags & flag) != 0 && at + sizeof(uint) <= data.Length)
+                at += sizeof(uint) + (long)itemBytes * BitConverter.ToUInt32(data[(int)at..]);
+        return at + sizeof(uint) <= data.Length ? BitConverter.ToUInt32(data[(int)at..]) : null;
+    }
+}
