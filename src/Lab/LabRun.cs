@@ -91,7 +91,7 @@ public sealed class LabRun
             _seed, _judge.Finish(loop.Now), LimitJudge.Judge(_scenario, _seed, forLimits),
             _invariants.Results(isCutShort), _scenario.Expect.Named, values, _story, Replaced(), loop.Now)
         {
-            Remarks = _judge.Remarks(forLimits),
+            Remarks = _judge.Remarks(forLimits, _lab.Truth),
         };
     }
 

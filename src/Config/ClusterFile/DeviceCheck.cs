@@ -61,6 +61,9 @@ internal static class DeviceCheck
         var agent = new FenceAgent(device, FenceAbilities.Unknown);
         if (device is { Reboots: true, LeavesPower: false } && agent.IsFabric)
             yield return "cannot reboot a node, because its agent would reconnect one that still runs; remove 'action'";
+        if (!device.LeavesPower && FencingScopes.Of(device.Agent) != FencingScope.Power)
+            yield return
+                $"has 'cuts: power', but {device.Agent} leaves a node and its addresses running; remove 'cuts'";
         if (levels.Select(level => agent.OffStep(level.IsSharedBy(device)).Refusal ?? cluster.WhyNoReset(level)
                 ?? (device.IsHeuristic ? AgentScopes.WhyTooLittle(cluster, level) : null))
             .FirstOrDefault(why => why is not null) is { } refusal)

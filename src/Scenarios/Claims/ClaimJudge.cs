@@ -113,14 +113,14 @@ public sealed class ClaimJudge
     {
         if (decision.Verb.Kind.Role != VerbRole.Fault) return;
         var step = decision.Step.Index;
-        _hasHit[step] = _hasHit.GetValueOrDefault(step) || !decision.HitsNobody;
+        _hasHit[step] = _hasHit.GetValueOrDefault(step) || decision.HasEffect;
     }
 
     /// <summary>The evidence that the run lacks, once it is over.</summary>
     /// <param name="values">The values by which its limits are judged.</param>
-    internal IReadOnlyList<Remark> Remarks(IReadOnlyDictionary<string, IReadOnlyList<long>> values) =>
+    internal IReadOnlyList<Remark> Remarks(IReadOnlyDictionary<string, IReadOnlyList<long>> values, IFacts facts) =>
     [
-        .. RemarksOnSteps(),
+        .. RemarksOnSteps(facts),
         .. _trackers.Select(tracker => tracker.Remark).OfType<Remark>(),
         .. from limit in Scenario.Expect.Limits.DistinctBy(limit => limit.Metric)
            where values.GetValueOrDefault(limit.Metric, []).Count == 0
@@ -129,16 +129,19 @@ public sealed class ClaimJudge
                $"{limit.Metric} has no value, so its limit was not judged"),
     ];
 
-    private IEnumerable<Remark> RemarksOnSteps()
+    private IEnumerable<Remark> RemarksOnSteps(IFacts facts)
     {
         // The swarm draws its steps, and many of them wait for a condition that only some runs reach.
         if (Scenario.Features.Count > 0) yield break;
         foreach (var step in Scenario.Steps)
         {
-            if (_stepsThatRan.Contains(step.Index) && _hasHit.GetValueOrDefault(step.Index, true)) continue;
+            var what = !_stepsThatRan.Contains(step.Index) ? "never ran"
+                : !_hasHit.GetValueOrDefault(step.Index, true) ? "hit no node"
+                : !step.Verb.HasShown(facts) ? "had no effect, because that action did not run there afterwards"
+                : null;
+            if (what is null) continue;
             var name = step.Id == "" ? $"{step.Index + 1}" : $"'{step.Id}'";
             var subject = step.Id == "" ? $"step {name}" : step.Id;
-            var what = _stepsThatRan.Contains(step.Index) ? "hit no node" : "never ran";
             yield return new Remark(
                 RemarkKind.StepNeverRan, subject, step.Line, $"step {name} ({step.Verb.Kind.Name}) {what}");
         }

@@ -35,4 +35,7 @@ internal sealed class AgentFault(int resource, AgentAction action, ResourceFault
     public int ExitCode { get; init; }
 
     public SpanDistribution Takes { get; init; } = SpanDistribution.Zero;
+
+    /// <summary>An action with this fault has ended, so the cluster has had to deal with it.</summary>
+    public bool HasShown { get; set; }
 }

@@ -12,7 +12,7 @@ public sealed record Expectations(
     /// </summary>
     public IReadOnlyList<Promise> Named { get; init; } = [];
 
-    /// <summary>Those to which no exemption applies (<c>no-exemptions</c>).</summary>
+    /// <summary>The invariants to which no exemption applies (<c>no-exemptions</c>).</summary>
     internal IReadOnlyList<Promise> Unexcused { get; init; } = [];
 }
 

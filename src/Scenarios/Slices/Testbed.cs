@@ -64,7 +64,7 @@ public sealed class Testbed
     /// <summary>The default invariants of a scenario: those of safety first, then by their ids.</summary>
     public IReadOnlyList<Promise> Promises { get; }
 
-    /// <summary>The same with those that are judged only on request.</summary>
+    /// <summary>The <see cref="Promises"/>, and the invariants that are judged only on request.</summary>
     internal IReadOnlyList<Promise> AllPromises { get; }
 
     public IReadOnlyList<Telling> Story { get; }

@@ -58,4 +58,10 @@ internal interface IStage
 /// <param name="Deeds">The same made concrete (<see cref="Scenarios.Verb.Decide"/>).</param>
 /// <param name="For">After so long it is undone; null: it is not, or does that by itself.</param>
 /// <param name="HitsNobody">It is about nodes, and makes no difference to any of them.</param>
-internal sealed record Decision(Verb Verb, IReadOnlyList<Verb> Deeds, TimeSpan? For, Step Step, bool HitsNobody);
+internal sealed record Decision(Verb Verb, IReadOnlyList<Verb> Deeds, TimeSpan? For, Step Step, bool HitsNobody)
+{
+    /// <summary>
+    /// Whether the verb acts on something. That may be a process that does not run, or a node that boots.
+    /// </summary>
+    public bool HasEffect { get; init; } = !HitsNobody;
+}

@@ -41,6 +41,8 @@ internal sealed class StepRun(IStage stage, Step step, Dice dice, NodeId loopNod
         var deeds = verb.Decide(choose);
         TimeSpan? span = lasts is null ? null : dice.DrawTime(lasts);
         var decision = new Decision(verb, deeds, span, step, choose.HitsNobody);
+        if (deeds is [var deed, ..] && deed.HasEffectOn(stage.Facts) is { } hasEffect)
+            decision = decision with { HasEffect = hasEffect };
         stage.Decided(decision);
         Decided?.Invoke(decision);
         return decision;

@@ -26,6 +26,12 @@ public abstract record Verb
     /// <summary>Whether a later verb takes back what this one did, for <see cref="Lasting.UntilEnded"/>.</summary>
     public virtual bool IsEndedBy(Verb later) => false;
 
+    /// <summary>Of a verb whose nodes are chosen. Null if it has an effect on each of them that is up.</summary>
+    internal virtual bool? HasEffectOn(IFacts facts) => null;
+
+    /// <summary>Whether a fault that waits for an occasion has had one by the end of the run.</summary>
+    internal virtual bool HasShown(IFacts facts) => true;
+
     /// <summary>Its value, as its <see cref="VerbKind"/> reads it.</summary>
     internal abstract YamlNode Write(StepWriter steps);
 

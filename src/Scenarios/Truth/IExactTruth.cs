@@ -83,6 +83,17 @@ public interface IExactTruth : IProgramTruth
 
     bool IsInMaintenance(NodeId node) => false;
 
+    /// <summary>
+    /// Whether a running node has <c>maintenance-mode</c>, which an edit may have set since the start.
+    /// </summary>
+    internal bool IsClusterInMaintenance => Cluster.Properties.MaintenanceMode;
+
+    /// <summary>Whether that action has run with a fault that a step has given it.</summary>
+    internal bool HasAgentFaultShown(int resource, Hosting.AgentAction action) => true;
+
+    /// <summary>Whether an action of a resource agent is under way on the node.</summary>
+    internal bool RunsAgent(NodeId node) => true;
+
     /// <summary>Whether failures ban the resource from the node: a fatal one, or as many as its threshold.</summary>
     bool IsBarred(int resource, NodeId node) => MayRun(resource, node) != true;
 

@@ -23,7 +23,7 @@ public interface ITruth : IFacts
     /// <summary>The same log throughout a run. A world that keeps none grants every exemption uncounted.</summary>
     ExemptionLog Exemptions => new();
 
-    /// <summary>The same record throughout a run.</summary>
+    /// <summary>When each service has served its clients. A world returns one instance throughout a run.</summary>
     internal ServiceAvailability Availability => new();
 
     /// <summary>The machines that answer clients on the network: they run, and have their cable and route.</summary>

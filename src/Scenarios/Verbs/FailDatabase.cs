@@ -9,7 +9,8 @@ internal sealed record FailDatabase(int Resource, NodeSelector Nodes, DatabaseFa
         ("refuses-sessions", DatabaseFault.RefusesSessions), ("ignores-reload", DatabaseFault.IgnoresReload),
         ("replay-hangs", DatabaseFault.ReplayHangs), ("replay-stalls", DatabaseFault.ReplayStalls),
         ("cannot-flush", DatabaseFault.CannotFlush), ("loses-tablespace", DatabaseFault.LosesTablespace),
-        ("rolled-back", DatabaseFault.RolledBack),
+        ("rolled-back", DatabaseFault.RolledBack), ("disk-full", DatabaseFault.DiskFull),
+        ("archive-fails", DatabaseFault.ArchiveFails),
     ];
 
     internal static VerbKind Word { get; } = new(
@@ -35,6 +36,8 @@ internal sealed record FailDatabase(int Resource, NodeSelector Nodes, DatabaseFa
               - cannot-flush
               - loses-tablespace
               - rolled-back
+              - disk-full
+              - archive-fails
             description: The kind of the fault.
             enumDescriptions:
               - As a standby it admits no session. It can stream and be promoted, but sends no WAL.
@@ -44,6 +47,8 @@ internal sealed record FailDatabase(int Resource, NodeSelector Nodes, DatabaseFa
               - Its disk takes no WAL.
               - A tablespace is missing. A standby that runs meanwhile has useless data afterwards.
               - Once, the server dies and a backup is restored in place, which is older than any report of that copy.
+              - Its data disk is full. A primary takes no writes, and a standby replays nothing.
+              - As the primary it archives nothing, so only the copies have the newest WAL.
         examples:
           - {id: vip, node: n2, how: refuses-sessions}
         """,
@@ -65,6 +70,9 @@ internal sealed record FailDatabase(int Resource, NodeSelector Nodes, DatabaseFa
         .Mapping;
 
     internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [this with { Nodes = choose.Up(Nodes) }];
+
+    internal override bool? HasEffectOn(IFacts facts) =>
+        facts is ITruth truth && !truth.Cluster.Resources[Resource].IsDatabase ? false : null;
 
     internal override Action Do(IStage stage)
     {

@@ -134,6 +134,13 @@ public sealed record FailResource(
 
     internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [this with { Nodes = choose.Up(Nodes) }];
 
+    /// <summary>The fault of an agent waits for the next action, also on a node that has yet to boot.</summary>
+    internal override bool? HasEffectOn(IFacts facts) =>
+        IsOfAgent(How) ? !Nodes.Named.IsEmpty : Nodes.Named.Overlaps(facts.ActiveOn(Resource));
+
+    internal override bool HasShown(IFacts facts) =>
+        !IsOfAgent(How) || facts is not IExactTruth truth || truth.HasAgentFaultShown(Resource, Action);
+
     internal override Action Do(IStage stage)
     {
         var nodes = Nodes.Named;

@@ -48,6 +48,10 @@ public sealed record Kill(NodeSelector Nodes, SpanDistribution? DownFor, KilledP
     internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => choose.EachDown(
         choose.Up(Nodes), DownFor, (nodes, down) => this with { Nodes = nodes, DownFor = down });
 
+    internal override bool? HasEffectOn(IFacts facts) => Process == KilledProcess.Agent && facts is IExactTruth exact
+        ? !Nodes.Named.Those(exact.RunsAgent).IsEmpty
+        : null;
+
     internal override Action Do(IStage stage)
     {
         foreach (var node in Nodes.Named)

@@ -32,6 +32,7 @@ internal sealed class ScenarioRun
     private readonly DeedLog _deeds = new();
     private readonly Recorder? _recorder;
     private readonly List<Standstill> _standstills = [];
+    private readonly long _earliestEnd;
 
     // The failures of liveness that have a standstill.
     private (int Claims, int Invariants) _stalled;
@@ -53,6 +54,7 @@ internal sealed class ScenarioRun
         _scenario = scenario;
         _options = options;
         _limit = scenario.Limit;
+        _earliestEnd = ExpectsLastingService(scenario) ? scenario.Limit.Ticks - Calm : 0;
         _world = WorldOf(scenario, seed, options);
         _world.Exemptions.Denied = options.DeniedExemption;
         _world.Watcher.Coverage.CountFeatures(scenario.Features);
@@ -251,7 +253,8 @@ internal sealed class ScenarioRun
         var claims = _judge.Finish(now);
         var measured = _meters.Finish();
         var forLimits = _scenario.Expect.Limits.Count == 0 ? measured : _meters.ValuesForLimits(measured);
-        return new Ending(claims, measured, forLimits, _judge.Remarks(forLimits), [.. _world.Truth.Fencing.Entries]);
+        var remarks = _judge.Remarks(forLimits, _facts);
+        return new Ending(claims, measured, forLimits, remarks, [.. _world.Truth.Fencing.Entries]);
     }
 
     private void NoteStandstill(int claims)
@@ -261,9 +264,24 @@ internal sealed class ScenarioRun
         _standstills.Add(Standstill.Of(_world));
     }
 
-    private bool IsSettled(long now) =>
-        _invariants.IsComplete(new TimeSpan(now) - _steps.LastDeed) && now - _calmSince >= Calm && _judge.AllDecided
-        && _world.Configuration.RemoteNodes.Those(IsAboutToDetach).IsEmpty;
+    /// <summary>
+    /// Such a run goes on until its limit. A calm cluster shows nothing about a timer that still runs, such as that of
+    /// a monitor, a lifetime or a slow fence device.
+    /// </summary>
+    private static bool ExpectsLastingService(Scenario scenario) =>
+        scenario.Expect.Claims.Any(claim => claim is { Kind: ClaimKind.Recovers, Window.Until: null })
+        || scenario.Expect.Limits.Any(limit => limit.Metric == "downtime_seconds");
+
+    private bool IsSettled(long now) => now >= _earliestEnd
+        && _invariants.IsComplete(new TimeSpan(now) - _steps.LastDeed) && now - _calmSince >= Calm
+        && _judge.AllDecided && _world.Configuration.RemoteNodes.Those(IsAboutToDetach).IsEmpty && !HasLatentFault();
+
+    /// <summary>
+    /// A run that ended before the next monitor would pass only because its fault has had no effect yet.
+    /// </summary>
+    private bool HasLatentFault() =>
+        !((IExactTruth)_facts).IsClusterInMaintenance && _world.Nodes.Any(node =>
+            node is { IsHealthy: true, Agents.HasLatentFault: true } && !_facts.IsInMaintenance(node.Id));
 
     /// <summary>
     /// A remote node waits in silence for a new coordinator, for longer than <see cref="Calm"/>. L10 would judge its

@@ -8,8 +8,17 @@ internal sealed class AgentFaultList
 {
     private readonly List<AgentFault> _faults = [];
     private readonly List<AgentFault> _stuck = [];
+    private readonly HashSet<(int Resource, AgentAction Action)> _taken = [];
 
     public bool IsAnyBroken => _stuck.Count > 0 || _faults.Exists(fault => fault.Remaining != 0);
+
+    /// <summary>The resources whose next monitor has a fault that no action has shown yet.</summary>
+    public IEnumerable<int> Latent => _faults
+        .Where(fault => fault is { Action: AgentAction.Monitor, HasShown: false, Remaining: not 0 })
+        .Select(fault => fault.Resource);
+
+    /// <summary>Whether that action has ever begun with a fault.</summary>
+    public bool WasTaken(int resource, AgentAction action) => _taken.Contains((resource, action));
 
     public void Add(AgentFault fault) => _faults.Add(fault);
 
@@ -51,6 +60,7 @@ internal sealed class AgentFaultList
         {
             if (fault.Resource != call.Resource || fault.Action != call.Action || fault.Remaining == 0) continue;
             fault.Remaining--;
+            _taken.Add((call.Resource, call.Action));
             if (fault.How == ResourceFaultKind.NeverEnds) _stuck.Add(fault);
             return fault;
         }

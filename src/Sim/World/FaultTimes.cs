@@ -1,4 +1,5 @@
 using Ocf.Kernel;
+using Ocf.Resources;
 
 namespace Ocf.Sim;
 
@@ -14,26 +15,59 @@ internal sealed class FaultTimes(int nodes)
     private NodeSet _hit;
     private bool _isShared;
 
+    // For each agent with a lasting fault: the boot of its node in which it first failed since the last other fault.
+    private readonly Dictionary<(NodeId Node, int Resource), int> _firstBoots = [];
+    private long _lastNew;
+
+    /// <summary>Also counts an agent that fails once more for the same cause.</summary>
     public long Last { get; private set; }
 
     public long LastOfAnyMachine { get; private set; }
 
-    public long LastOf(NodeId node) => _isShared || _hit.IsEmpty || _hit.Contains(node) ? Last : _before[node.Index];
+    public long LastOf(NodeId node) =>
+        _isShared || _hit.IsEmpty || _hit.Contains(node) ? _lastNew : _before[node.Index];
 
     public void OnFault(long now)
     {
-        if (now == Last) return;
-        for (var i = 0; i < _before.Length; i++) _before[i] = LastOf(new NodeId((byte)i));
-        (Last, _hit, _isShared) = (now, NodeSet.Empty, false);
+        _firstBoots.Clear();
+        OnNewFault(now);
     }
 
     public void OnLinksChanged() => _isShared = true;
 
-    public void OnAgentFailed(NodeId node) => _hit += node;
+    /// <summary>
+    /// The cluster avoids a node only after several fencings. Until then each failure of an agent counts as a new
+    /// fault, also if its cause is a lasting one.
+    /// </summary>
+    /// <param name="lasting">
+    /// The resource, and the boots of its node so far; null unless a lasting fault is the cause.
+    /// </param>
+    public void OnAgentFailed(NodeId node, long now, (int Resource, int Boots)? lasting = null)
+    {
+        Last = now;
+        if (lasting is var (resource, boots))
+        {
+            _firstBoots.TryAdd((node, resource), boots);
+            if (boots - _firstBoots[(node, resource)] >= FencingChanged.UnsteadyAfter) return;
+        }
+
+        OnNewFault(now);
+        _hit += node;
+    }
 
     /// <summary>Without a fault at that instant it is the work of fencing, or a boot.</summary>
     public void OnMachineChanged(NodeId node, long now)
     {
-        if (now == Last) (_hit, LastOfAnyMachine) = (_hit + node, now);
+        if (now == _lastNew) (_hit, LastOfAnyMachine) = (_hit + node, now);
+    }
+
+    private void OnNewFault(long now)
+    {
+        Last = now;
+        if (now == _lastNew) return;
+        for (var i = 0; i < _before.Length; i++) _before[i] = LastOf(new NodeId((byte)i));
+        _lastNew = now;
+        _hit = NodeSet.Empty;
+        _isShared = false;
     }
 }

@@ -389,10 +389,11 @@ internal sealed class PhysicalTruth
     /// <param name="exitCode">Zero if the node has noticed the failure without the agent.</param>
     public void Failed(int resource, NodeId node, bool bans, int exitCode = 0)
     {
-        FaultChanged();
-        Faults.OnAgentFailed(node);
-        Touch(resource);
         var machine = _world.Nodes[node.Index];
+        DryRuns.OnDisturbed();
+        var isLasting = machine.Agents.Faults.IsBroken(resource);
+        Faults.OnAgentFailed(node, _world.Simulation.Now, isLasting ? (resource, machine.Boots) : null);
+        Touch(resource);
         _resources[resource].Failed(node, machine.IncarnationCount, machine.Boots, exitCode);
         if (bans) _resources[resource].Bar(node, machine.Boots);
         Machines[node.Index].HasFailedAction = true;

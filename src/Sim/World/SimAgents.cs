@@ -70,7 +70,16 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         }
     }
 
+    public bool IsAnyRunning => _running.Count > 0;
+
     public AgentFaultList Faults { get; } = new();
+
+    /// <summary>
+    /// A fault will show when a recurring monitor runs next, or when one that hangs reaches its timeout.
+    /// </summary>
+    public bool HasLatentFault => _running.Exists(run => run.Fault is { HasShown: false })
+        || Faults.Latent.Any(resource => _world.Truth.IsActive(resource, _node.Id)
+            && _world.Configuration.Resources[resource].Monitor > TimeSpan.Zero);
 
     /// <summary>Null for a resource without data.</summary>
     public DatabaseAgent? DatabaseAgentOf(int resource) =>
@@ -91,6 +100,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         var fault = TakeFault(call);
         if (fault?.How == ResourceFaultKind.CannotRun)
         {
+            fault.HasShown = true;
             _world.Truth.Resource(call.Resource).IsDisturbed = true;
             End(new AgentRun(component, call, fault), AgentOutcome.CouldNotRun, 0, "cannot allocate memory");
             return;
@@ -132,6 +142,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         if (occurrence.Incarnation != _node.IncarnationCount && _leftovers.Remove(run) && !_node.IsSuspended)
             TakeEffect(run);
         if (occurrence.Incarnation != _node.IncarnationCount || !_running.Remove(run)) return;
+        run.Fault?.HasShown = true;
         if (occurrence.Code == TimedOut) OnTimedOut(run);
         else if (occurrence.Code == Starting) Succeed(run);
         else if (occurrence.Code == Answered) OnAnswered(run, (int)occurrence.Number);

@@ -218,6 +218,14 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public bool IsInMaintenance(NodeId node) => Wishes.IsInMaintenance(node);
 
+    bool IExactTruth.IsClusterInMaintenance =>
+        world.Nodes.Any(node => node.Stack is { Context.Configuration.Properties.MaintenanceMode: true });
+
+    bool IExactTruth.HasAgentFaultShown(int resource, Hosting.AgentAction action) =>
+        world.Nodes.Any(node => node.Agents.Faults.WasTaken(resource, action));
+
+    bool IExactTruth.RunsAgent(NodeId node) => world.Nodes[node.Index].Agents.IsAnyRunning;
+
     public IReadOnlyList<AttributeValue>? AttributesOn(NodeId node) =>
         world.Nodes[node.Index].Stack?.Of<IAttributes>().All.Changes is { } known
             ? world.Sites?.WithLeases(known) ?? known

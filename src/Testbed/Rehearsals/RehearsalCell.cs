@@ -89,7 +89,8 @@ internal sealed class RehearsalCell(
     /// <returns>For each service: where it ran before the fault, and what became of it.</returns>
     public Outage[] Run(Scenario scenario, ulong seed)
     {
-        var (observer, offenders) = (new RunObserver(services), new Offenders());
+        var observer = new RunObserver(services);
+        var offenders = new Offenders();
         var options = offenders.Watch(OptionsOf(observer)) with { KeepsLastStatus = true };
         var run = ScenarioRunner.Run(scenario, seed, options);
         if (run.Bug != "") throw new InvariantViolation($"{fault.Title}, seed {seed}: {run.Bug}");

@@ -38,7 +38,8 @@ internal sealed class RehearsalSwarm(RehearsedCluster cluster, SeedSet seeds, Ti
 
     /// <summary>A start may have to end before the service can move, and the service may move back.</summary>
     private readonly TimeSpan _within = cluster.Timeout + 3 * cluster.AtRest
-        + cluster.Services.Max(service => service.Members.Max(service.MonitorOf));
+        + cluster.Services.Max(service => service.Members.Max(each =>
+            each.Watch.StartGrace + service.MonitorOf(each) * each.Watch.Failures));
 
     /// <summary>A node whose fencing is slow may be switched off long after the faults.</summary>
     private readonly long _repairs = 2 + (long)(cluster.Timeout - RehearsedCluster.LeastTimeout).TotalSeconds / 30;

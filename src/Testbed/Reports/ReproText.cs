@@ -12,6 +12,7 @@ internal static class ReproText
     {
         var verb = results.Report.Options.StopAtBrokenClaim ? "sim run" : $"sim run {KeepGoing}";
         var command = new CommandText(verb, results.Report.FileName).RepeatSeed(results.Report.ShownSeed);
+        if (results.Report.RemarksFail) command += $" {RunOutput.Strict}";
         var text = $"""
             {command}
             program {ProgramText.Identity}

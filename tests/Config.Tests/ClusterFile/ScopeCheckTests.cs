@@ -1,3 +1,5 @@
+using Ocf.Scenarios;
+
 namespace Ocf.Tests;
 
 /// <summary>Each level of fence devices takes from a node at least what each resource requires.</summary>
@@ -20,6 +22,13 @@ public sealed class ScopeCheckTests
     [InlineData("cuts: storage, resources: []", "meta: {}", "'resources' is empty")]
     public void A_device_that_takes_too_little_is_an_error(string device, string resource, string error) =>
         Assert.Contains(error, Sample.ErrorOf(Text(device, resource)));
+
+    [Fact]
+    public void A_storage_agent_that_is_said_to_cut_the_power_gets_a_warning()
+    {
+        var text = Text("cuts: power", "meta: {}").Replace("\"sim:power-switch\"", "fence_scsi");
+        Assert.Contains(ScenarioReader.Read(text, "s.yaml").Diagnostics, each => each.Message.Contains("'cuts'"));
+    }
 
     private static string Text(string device, string resource) => Sample.Text()
         .Replace("resources:", $"resources:\n    - {{id: app, agent: \"ocf:heartbeat:Dummy\", {resource}}}")

@@ -116,7 +116,8 @@ public sealed class RecoveryTests
         return judge;
     }
 
-    private static bool HasRemark(ClaimJudge judge) => judge.Remarks(new Dictionary<string, IReadOnlyList<long>>())
+    private bool HasRemark(ClaimJudge judge) => judge
+        .Remarks(new Dictionary<string, IReadOnlyList<long>>(), _facts)
         .Any(remark => remark.Kind == RemarkKind.HeldBeforeFault);
 
     private void Observe(ClaimJudge judge, params (double Seconds, bool IsRunning)[] observations)

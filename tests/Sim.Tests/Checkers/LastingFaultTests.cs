@@ -38,6 +38,8 @@ public sealed class LastingFaultTests
     [InlineData("{at: 20s, power-off: [n1, n2]}")]
     [InlineData("{at: 20s, fail-device: {device: pdu, how: hang}}, {at: 20s, for: 10m, pause: n1}")]
     [InlineData("{at: 20s, maintenance-mode: true}, {at: 20s, power-off: n1}")]
+    [InlineData("{at: 20s, maintenance-mode: true}, {at: 1m, power-off: n1}")]
+    [InlineData("{at: 20s, fail-device: {device: pdu, how: error}}, {at: 20s, power-off: n1}")]
     public void Faults_that_no_such_architecture_survives_are_not_judged(string steps) =>
         Assert.Equal(Judgement.NotExercised, Judge("L11", steps));
 

@@ -70,8 +70,7 @@ public sealed class NarrowExemptionTests
     {
         var faults = new FaultTimes(2);
         faults.OnFault(10);
-        faults.OnFault(20);
-        faults.OnAgentFailed(First);
+        faults.OnAgentFailed(First, 20);
         Assert.Equal((20, 10, 0), (faults.LastOf(First), faults.LastOf(Second), faults.LastOfAnyMachine));
         faults.OnLinksChanged();
         Assert.Equal(20, faults.LastOf(Second));

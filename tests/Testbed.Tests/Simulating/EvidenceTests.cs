@@ -63,6 +63,62 @@ public sealed class EvidenceTests : IDisposable
         Assert.Matches("FAILED +limit +failover_seconds", (await ProgramRun.Of("sim", "run", file)).Output);
     }
 
+    [Theory]
+    [InlineData("failover_seconds", "{at: 10s, power-off: n1}, {at: 40s, power-off: owner(app)}")]
+    [InlineData(
+        "fence_seconds",
+        "{at: 10s, crash: {node: n3, down-for: 5s}}, {at: 40s, fail-device: {device: pdu}}, {at: 41s, power-off: n1}")]
+    public async Task An_earlier_value_does_not_hide_an_outage_that_stays_open(string metric, string steps)
+    {
+        var file = _folder.Write(steps, $"limits: [{{metric: {metric}, max: < 24h}}]");
+        Assert.Matches($"FAILED +limit +{metric} .*did not end", (await ProgramRun.Of("sim", "run", file)).Output);
+    }
+
+    [Fact]
+    public async Task A_run_lasts_until_the_fault_of_a_monitor_has_shown()
+    {
+        var file = _folder.Write(
+            "{at: 10s, fail-resource: {id: app, action: start}}, "
+            + "{at: 11s, id: loss, fail-resource: {id: app, action: monitor, how: hang}}",
+            "recovers: [{id: c, that: served(app), after: loss, within: 1s}]");
+        Assert.Matches("FAILED +recovers +c ", (await ProgramRun.Of("sim", "run", file)).Output);
+    }
+
+    [Fact]
+    public async Task A_recovery_must_outlast_a_timer_of_the_calm_cluster()
+    {
+        var file = _folder.Write(
+            "{at: 5s, fail-device: {device: pdu, how: late, takes: 3m, count: 1}}, "
+            + "{at: 10s, id: loss, kill: {node: n1, down-for: 5s}}",
+            "recovers: [{id: c, that: powered(n1), after: loss, within: 20s}]");
+        Assert.Matches("FAILED +recovers +c ", (await ProgramRun.Of("sim", "run", file)).Output);
+    }
+
+    [Fact]
+    public async Task Downtime_counts_again_from_an_enable()
+    {
+        var file = _folder.Write(
+            "{at: 10s, config: {disable: app}, for: 5s}, {at: 12s, power-off: all, for: 3m}",
+            "limits: [{metric: downtime_seconds, max: < 30s}]");
+        Assert.Matches("FAILED +limit +downtime_seconds", (await ProgramRun.Of("sim", "run", file)).Output);
+    }
+
+    [Fact]
+    public async Task The_fault_of_an_agent_on_nodes_that_still_boot_gets_no_remark()
+    {
+        var file = _folder.Write("{at: 0s, fail-resource: {id: app, action: start, count: 1}}", "invariants: [none]");
+        Assert.Equal(ExitCode.Success, (await ProgramRun.Of("sim", "run", file, "--strict")).ExitCode);
+    }
+
+    [Fact]
+    public async Task A_refused_rehearsal_leaves_no_earlier_verdict()
+    {
+        var junit = Path.Combine(Directory.CreateDirectory(_folder.Results).FullName, "junit.xml");
+        File.WriteAllText(junit, "");
+        await ProgramRun.Of("rehearse", _folder.At("missing.yaml"), "--results", _folder.Results);
+        Assert.False(File.Exists(junit));
+    }
+
     [Fact]
     public async Task Clients_that_are_never_answered_again_exceed_every_limit()
     {
@@ -86,6 +142,14 @@ public sealed class EvidenceTests : IDisposable
     [InlineData(NeverTriggered, "invariants: [no-split-brain]", "step-never-ran plug", "line 5: step 'plug'")]
     [InlineData("{at: 0s, id: x, power-off: owner(app)}", "invariants: [none]", "step-never-ran x", "hit no node")]
     [InlineData(
+        "{at: 10s, id: x, fail-resource: {id: app, node: n3, how: die}}", "invariants: [none]", "step-never-ran x",
+        "hit no node")]
+    [InlineData(
+        "{at: 13s, id: x, kill: {node: n2, process: agent}}", "invariants: [none]", "step-never-ran x", "hit no")]
+    [InlineData(
+        "{at: 10s, id: x, fail-resource: {id: app, action: start}}", "invariants: [none]", "step-never-ran x",
+        "had no effect")]
+    [InlineData(
         "{at: 5s, standby: n2}", "limits: [{metric: failover_seconds, max: < 1s}]",
         "metric-without-value failover_seconds", "line 6: failover_seconds has no value")]
     [InlineData(Partition, $"eventually: {Recovered}", "held-before-fault c", "line 6: claim 'c' held only before")]
@@ -108,6 +172,7 @@ public sealed class EvidenceTests : IDisposable
             Assert.Equal([name], _folder.CasesWith("failure", junit));
         }
 
+        Assert.Contains("--strict", File.ReadAllText(_folder.At("results/s/latest/repro.txt")));
         var schema = new SchemaChecker((JsonObject)JsonNode.Parse(ResultsSchema.Text)!);
         Assert.Null(schema.Check(JsonNode.Parse(File.ReadAllText(_folder.At("results/s/latest/results.json")))));
     }

@@ -5,7 +5,18 @@ namespace Ocf.Scenarios;
 /// <summary>Each time from the first request to cut a node to its being confirmed off, in microseconds.</summary>
 internal static class FenceTimes
 {
-    public static IReadOnlyList<long> Of(ITruth truth)
+    public static IReadOnlyList<long> Of(ITruth truth) => Measure(truth).Times;
+
+    /// <summary>A fencing is open while its target is neither confirmed as off, nor a member again.</summary>
+    public static IReadOnlyList<long> WithOpenOnes(ITruth truth)
+    {
+        var (times, asked) = Measure(truth);
+        var open = truth.Nodes.Those(node => asked[node.Index] >= 0 && !truth.Fenced(node) && !truth.Quorate(node));
+        return [.. times, .. Enumerable.Repeat(OpenOutage.Duration, open.Count)];
+    }
+
+    /// <returns>Also, for each node, since when a request waits for its confirmation; -1 if none does.</returns>
+    private static (List<long> Times, long[] Asked) Measure(ITruth truth)
     {
         var times = new List<long>();
         var asked = new long[truth.Nodes.IndexLimit];
@@ -19,6 +30,6 @@ internal static class FenceTimes
             since = -1;
         }
 
-        return times;
+        return (times, asked);
     }
 }

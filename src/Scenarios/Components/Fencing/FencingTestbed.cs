@@ -31,11 +31,9 @@ public static class FencingTestbed
         WhyUnknown = "no report shows whether a node was well when it was fenced",
     };
 
-    public static Metric FenceSeconds { get; } = Metric.AtEnd(
-        "fence_seconds",
-        MetricUnit.Microseconds,
-        "from the first request to cut a node to its being confirmed off",
-        static truth => FenceTimes.Of(truth));
+    public static Metric FenceSeconds { get; } = Metric.OfOutages(
+        "fence_seconds", "from the first request to cut a node to its being confirmed off", FenceTimes.Of,
+        FenceTimes.WithOpenOnes);
 
     public static Metric FencingCount { get; } = Metric.AtEnd(
         "fencing_count",

@@ -50,15 +50,16 @@ public sealed class FailoverWatch(int nodes, int resources)
     }
 
     /// <summary>
-    /// The failovers that are under way: a quorate side has lost a node, and a resource that ran before does not run
-    /// on any other node yet.
+    /// The failovers that are under way: a quorate side has lost a node, or the loss has cost the quorum. And a
+    /// resource that ran before does not run on any other node yet.
     /// </summary>
     internal int CountUnfinished(IFacts facts)
     {
         var count = 0;
+        var lacksQuorum = facts.Nodes.Those(facts.Quorate).IsEmpty && !facts.Nodes.Those(facts.IsUp).IsEmpty;
         foreach (var node in facts.Nodes)
         {
-            var loss = _recoveries[node.Index] ?? (_lost.Contains(node) ? _losses[node.Index] : null);
+            var loss = _recoveries[node.Index] ?? (_lost.Contains(node) || lacksQuorum ? _losses[node.Index] : null);
             if (loss is not null && !AllRun(facts, loss, _lost)) count++;
         }
 

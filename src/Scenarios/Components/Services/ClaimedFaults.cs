@@ -48,7 +48,7 @@ internal sealed class ClaimedFaults(IServiceTruth truth)
     public IReadOnlyList<NodeSet> FindSurvivors()
     {
         var isJudged = _lastWhole >= 0 && _losses.Count > 0 && truth.Exemptions.Commands.ChangedAt <= _lastWhole
-            && truth.Cluster.Properties is { FencingEnabled: true, MaintenanceMode: false };
+            && truth.Cluster.Properties.FencingEnabled && !truth.IsClusterInMaintenance;
         if (!isJudged) return [];
         var nodes = truth.Nodes - truth.RemovedNodes;
         if (_losses is [{ Domain.Kind: FailureDomainKind.Network }])
@@ -78,7 +78,7 @@ internal sealed class ClaimedFaults(IServiceTruth truth)
         foreach (var node in nodes)
             if (!IsReady(node, nodes))
                 return false;
-        return !truth.IsAnyAgentBroken() && !truth.Exemptions.Commands.IsAnyUnmanaged
+        return !truth.IsAnyAgentBroken() && !truth.Exemptions.Commands.IsAnyUnmanaged && !truth.IsClusterInMaintenance
             && truth.HaveOneView(nodes - truth.RemoteNodes, truth.RemoteNodes)
             && truth.Availability.Services.All(IsRedundant);
     }

@@ -14,14 +14,16 @@ internal sealed class ServedDuringFaults(IServiceTruth truth) : IPeriodicChecker
     private readonly ClaimedFaults _faults = new(truth);
     private bool _hasFailed;
     private bool _hasJudged;
+    private bool _wasDown;
+    private bool _hasNeededOperator;
 
     // By service: when its constraints last kept it from the survivors during an outage.
     private readonly Dictionary<string, long> _confinedAt = [];
 
     public Aspect Judges => Aspect.None;
 
-    /// <summary>An outage that the constraints explain was not judged, so the invariant has not been shown.</summary>
-    public bool IsExercised => _hasJudged && _confinedAt.Count == 0;
+    /// <summary>The invariant has not been shown if an outage was excused, or an operator has ended one.</summary>
+    public bool IsExercised => _hasJudged && !_wasDown && _confinedAt.Count == 0 && !_hasNeededOperator;
 
     public string? Look() => null;
 
@@ -29,6 +31,9 @@ internal sealed class ServedDuringFaults(IServiceTruth truth) : IPeriodicChecker
     {
         _faults.Update();
         var sides = _faults.FindSurvivors();
+        // The operator who follows a run may come before the bound, and end an outage that the cluster would not have.
+        _hasNeededOperator |= _wasDown && truth.Exemptions.ServedByOperator is not null;
+        _wasDown = sides.Count > 0 && FindOutages().Any();
         if (_hasFailed || sides.Count == 0) return null;
         _hasJudged = true;
         foreach (var (service, downSince) in FindOutages())

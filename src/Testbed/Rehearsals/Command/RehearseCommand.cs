@@ -18,12 +18,7 @@ internal static class RehearseCommand
 
     public static Command Create(Terminal terminal)
     {
-        var files = new Argument<string[]>("FILE")
-        {
-            Description = ClusterSource.Description,
-            Arity = ArgumentArity.OneOrMore,
-        };
-        files.Validators.Add(ScenarioFiles.RefuseOptions);
+        var files = ClusterFiles();
         var seeds = SeedOptions.Many();
         seeds.Description = $"Rehearse each fault with these seeds (default: 1..{UsualRuns}, fewer if large)";
         var times = new Option<string?>("--agent-times")
@@ -49,6 +44,7 @@ internal static class RehearseCommand
         exhaustive.AddTo(command, output);
         command.SetAction((parsed, stop) =>
         {
+            output.RemoveEarlierVerdict(parsed);
             var paths = parsed.GetValue(files) ?? [];
             var input = RehearsedInput.Read(paths, terminal);
             var source = input.Source;
@@ -75,6 +71,17 @@ internal static class RehearseCommand
             return Task.FromResult(report.Passes ? ExitCode.Success : ExitCode.ClaimFailed);
         });
         return command;
+    }
+
+    private static Argument<string[]> ClusterFiles()
+    {
+        var files = new Argument<string[]>("FILE")
+        {
+            Description = ClusterSource.Description,
+            Arity = ArgumentArity.OneOrMore,
+        };
+        files.Validators.Add(ScenarioFiles.RefuseOptions);
+        return files;
     }
 
     private static SeedSet UsualSeeds(int resources) =>

@@ -49,6 +49,14 @@ internal sealed class ReportOptions(Terminal terminal)
             result.AddError("a shard writes no timelines; 'ocf sim merge --results DIR' does");
     }
 
+    /// <summary>If this run is refused or killed, a build server must not read the verdict of an earlier one.</summary>
+    public void RemoveEarlierVerdict(ParseResult parsed)
+    {
+        if (parsed.GetValue(_folder) is not { } folder || !Directory.Exists(folder)) return;
+        foreach (var name in (string[])[JUnitDocument.FileName, RehearsalTables.CsvFile])
+            File.Delete(Path.Combine(folder, name));
+    }
+
     public TimeSpan? MaxDowntime(ParseResult parsed) => parsed.GetValue(_maxDowntime);
 
     public MatrixOutput ForMatrix(ParseResult parsed, int jobs) =>

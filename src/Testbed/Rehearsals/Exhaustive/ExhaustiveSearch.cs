@@ -115,7 +115,7 @@ internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpa
                 yield return "the moments at which the members vote on a view or install it, to the first";
         }
 
-        yield return $"all durations of a single fault beyond {Words.Span(space.Waits.AllTimers)} without a change";
+        yield return $"all durations of a single fault beyond {Words.Span(space.Waits.Busy)} without a change";
         yield return $"all other waits beyond {Words.Span(space.Waits.Up)} without a change, or beyond "
             + $"{Words.Span(space.Waits.Down)} while a service is down";
         if (space.Cluster.Given.AllNodes.Count > FaultCatalog.MostNodesForAllSplits)

@@ -35,6 +35,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
     private int _repairs;
     private TimeSpan _lastChange;
     private TimeSpan _lastNews;
+    private TimeSpan _overAt;
 
     /// <summary>Is given the facts when the cluster is calm for the first time.</summary>
     public Action<IFacts>? OnRest { get; init; }
@@ -75,7 +76,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
         {
             Seed = seed,
             Faults = [.. _struck.Select(each => each.Fault.Title + each.When)],
-            Steps = [.. _steps.Select(each => $"{each}")],
+            Steps = [.. _steps.Select(each => $"{each}"), .. run.Verdict == Verdict.Failed ? WaitUntilOver() : []],
             Broken = [.. Failure.AllOf(run).Select(Broken)],
             Undecided = run.Undecided.Select(each => each.Why).FirstOrDefault(),
             Exemptions = [.. run.Promises.SelectMany(each => each.Exemptions).Distinct()],
@@ -95,6 +96,13 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
                 }
                 : new(failure.Id, failure.Kind == FailureKind.Safety, failure.Explanation);
     }
+
+    /// <summary>
+    /// A scenario ends when the cluster is calm, and the search may have waited longer for the failure.
+    /// </summary>
+    private string[] WaitUntilOver() => _steps is [.., var last] && _overAt > last.At
+        ? [$"at: {TimeText.Write(_overAt)}, wait: {{until: \"true\"}}"]
+        : [];
 
     private TimeSpan Downtime(RehearsedService service) => _steps is [var first, ..]
         ? new(_observer.OutagesSince(service, first.At).Sum(each => each.Until - each.From))
@@ -169,6 +177,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
 
     private void AwaitCalm() => Stage.After(Glance, () =>
     {
+        _overAt = Stage.Now;
         // A fence loop never ends, and nothing that follows it says more about the configuration.
         if (Stage is SimStage stage && stage.HasBroken(ServicesTestbed.NoFenceLoop)) Stage.Stop();
         else if (_isStriking || !IsCalm() || OnCalm()) AwaitCalm();
@@ -189,7 +198,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
         // Only the longest wait shows that a command is needed: a call of a device that hung may outlast the repair.
         if (isPending && _repairs > 0 && _steps.TrueForAll(each => each.Undo is null)
             && Stage.Cluster.AllNodes.Those(Stage.Facts.IsUp) == Stage.Cluster.AllNodes) return false;
-        var wait = IsLastingFaultAlone ? waits.AllTimers
+        var wait = IsLastingFaultAlone ? waits.Busy
             : !_observer.Unconfirmed.IsEmpty ? waits.Unfenced
             : isPending || _observer.MayFenceLater ? waits.Down
             : waits.Up;

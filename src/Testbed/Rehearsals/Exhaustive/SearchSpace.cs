@@ -9,12 +9,11 @@ namespace Ocf.Cli;
 /// <param name="Up">While all services run.</param>
 /// <param name="Down">While one is down, its death has not been noticed, or two partitions have quorum.</param>
 /// <param name="Unfenced">While a lost node is not fenced.</param>
-/// <param name="Busy">While an agent is at work.</param>
+/// <param name="Busy">
+/// While an agent is at work, and after a single fault. It outlasts the timeouts of fencing, witnesses and agents.
+/// </param>
 internal sealed record CalmWaits(TimeSpan Start, TimeSpan Up, TimeSpan Down, TimeSpan Unfenced, TimeSpan Busy)
 {
-    /// <summary>After a single fault. It outlasts the timeouts of fencing, witnesses and agents together.</summary>
-    public TimeSpan AllTimers => Busy;
-
     /// <summary>Longer monitor intervals and failure timeouts are not waited for.</summary>
     private static readonly TimeSpan Longest = TimeSpan.FromHours(1);
 

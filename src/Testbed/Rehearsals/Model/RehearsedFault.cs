@@ -47,7 +47,7 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
     /// <summary>Only a cluster with a <see cref="FencingGap"/> has it.</summary>
     private bool ShowsGap { get; init; }
 
-    /// <summary>The same fault in a changed cluster; none if it cannot happen there.</summary>
+    /// <summary>Returns this fault for a changed cluster, or nothing if it cannot happen there.</summary>
     public IEnumerable<RehearsedFault> RepeatIn(ClusterConfiguration changed) =>
         ShowsGap ? [this] : For(changed).Where(each => each.Name == Name);
 

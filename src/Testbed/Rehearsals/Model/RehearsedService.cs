@@ -23,10 +23,10 @@ internal sealed class RehearsedService(int index, ClientService service)
     /// <summary>The last enabled member of each replica.</summary>
     public IEnumerable<Resource> Lasts => Groups.Select(group => group.Members[group.StartedMembers - 1]);
 
-    /// <summary>The member of each replica that dies: one without a monitor, or else the last.</summary>
+    /// <summary>The member of each replica that dies: the one whose death is noticed last.</summary>
     public IEnumerable<Resource> Victims => Groups.Select(group => group.Members[VictimIndex]);
 
-    public int VictimIndex { get; set; } = VictimIn(service.Replicas[0].Own.Group);
+    public int VictimIndex { get; set; } = VictimIn(service.Replicas[0].Own.Group, service.NeedsPrimary);
 
     public bool NeedsPrimary => service.NeedsPrimary;
 
@@ -80,12 +80,22 @@ internal sealed class RehearsedService(int index, ClientService service)
     public bool Has(string id) => id == Id || Groups.Any(group => group.Has(id));
 
     /// <summary>The shortest interval that watches the resource in its serving role; zero for none.</summary>
-    public TimeSpan MonitorOf(Resource member) => member.Watch.Monitors
+    public TimeSpan MonitorOf(Resource member) => MonitorOf(member, NeedsPrimary);
+
+    private static TimeSpan MonitorOf(Resource member, bool needsPrimary) => member.Watch.Monitors
         .Where(each => each.Role == MonitorRole.Started
-            || each.Role == (NeedsPrimary ? MonitorRole.Promoted : MonitorRole.Unpromoted))
+            || each.Role == (needsPrimary ? MonitorRole.Promoted : MonitorRole.Unpromoted))
         .Select(each => each.Interval).Append(member.Monitor).Where(each => each > TimeSpan.Zero)
         .DefaultIfEmpty().Min();
 
-    private static int VictimIn(ResourceGroup group) => Enumerable.Range(0, group.StartedMembers)
-        .LastOrDefault(i => !group.Members[i].IsWatched && !IsHelper(group.Members[i]), group.StartedMembers - 1);
+    /// <summary>Of members that are noticed equally late, it is the last.</summary>
+    private static int VictimIn(ResourceGroup group, bool needsPrimary)
+    {
+        return Enumerable.Range(0, group.StartedMembers).Reverse().MaxBy(index => TimeToNotice(group.Members[index]));
+
+        TimeSpan TimeToNotice(Resource member) =>
+            member.IsWatched ? MonitorOf(member, needsPrimary) * member.Watch.Failures
+            : IsHelper(member) ? TimeSpan.Zero
+            : TimeSpan.MaxValue;
+    }
 }

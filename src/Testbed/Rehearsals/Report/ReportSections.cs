@@ -61,7 +61,8 @@ internal sealed class ReportSections(RehearsalReport report)
     private static ReportItem ItemOf(DoctorFinding found)
     {
         var (file, line, _, _, isError, problem, remedy) = found.Finding;
-        return new($"{(isError ? "error" : "warning")}: {problem} ({PlaceOf(file, line)})", $"Fix: {remedy}")
+        var title = $"{(isError ? "error" : "warning")}: {problem} ({PlaceOf(file, line)})";
+        return new(title, remedy == "" ? [] : [$"Fix: {remedy}"])
         {
             Whose = found.Whose, Commands = found.Commands,
         };
