@@ -7,6 +7,7 @@ public sealed class PythonTypeTests
     [InlineData("samples/python")]
     [InlineData("tests/Interop.Tests/Grpc --disable-error-code import")] // Their modules are generated or untyped.
     [InlineData("tests/Interop.Tests/Kernel")]
+    [InlineData("tests/Real.Tests/Lab/dba")]
     [InlineData("tests/Real.Tests/Network")]
     [InlineData("tests/Real.Tests/Releases")]
     [InlineData("packaging/site")]

@@ -16,6 +16,9 @@ public sealed class PostgreSqlAgentTests(ITestOutputHelper output)
 
     private static string Debians => Directory.GetDirectories("/usr/lib/postgresql").Max() + "/bin";
 
+    private static string Seed =>
+        $"{ushort.Parse(Environment.GetEnvironmentVariable("OCF_FAULT_SEED") ?? "1", CultureInfo.InvariantCulture)}";
+
     [Fact]
     public Task A_database_is_adopted_and_its_former_primary_rewound() =>
         RunAsync("database-cases.sh", 2, "adoption", Debians);
@@ -48,11 +51,10 @@ public sealed class PostgreSqlAgentTests(ITestOutputHelper output)
         "wal_disk_hangs", "parameters_are_mistyped");
 
     [Theory, ReleaseOnly, Needs(Need.History)]
-    [InlineData("restarts")]
-    [InlineData("maintenance")]
-    public async Task A_database_of_0_3_0_is_upgraded_without_a_new_copy(string way)
+    [InlineData(4, "restarts"), InlineData(4, "maintenance"), InlineData(5, "restarts"), InlineData(5, "maintenance")]
+    public async Task A_database_of_an_earlier_release_is_upgraded_without_a_new_copy(int level, string way)
     {
-        var release = EarlierRelease.Of(level: 4);
+        var release = EarlierRelease.Of(level);
         Assert.Null(await release.BuildAsync());
         using var folder = new TemporaryFolder();
         output.WriteLine(await ScriptedLab.RunAsync(
@@ -71,13 +73,28 @@ public sealed class PostgreSqlAgentTests(ITestOutputHelper output)
         "restore_in_vain", "restore_behind_a_backup", "upgrade",
         "archiving_fails", "archive_by_commands", "copy_from_backup", "restore_after_drop", "fail_over_under_consumer");
 
+    [Fact, ReleaseOnly]
+    public Task Servers_that_ran_by_hand_are_adopted_and_a_lost_database_returns_from_its_archive() =>
+        RunProceduresAsync(
+            "", "begin_by_hand", "archive_by_commands", "restore_while_idle", "restore_into_new_cluster",
+            "restore_twice");
+
+    [Fact, ReleaseOnly]
+    public Task A_full_disk_and_a_lost_node_leave_the_database_in_service() => RunProceduresAsync(
+        ProgramsOf("newest"), "begin_on_small_disks", "refuse_settings", "fill_the_disk", "undo_without_the_upgrader");
+
+    /// <summary><c>OCF_FAILOVERS</c> sets the number of steps, and <c>OCF_FAULT_SEED</c> their order.</summary>
+    [Theory, ReleaseOnly]
+    [InlineData(3, "pgbackrest"), InlineData(3, "commands"), InlineData(2, "pgbackrest"), InlineData(2, "commands")]
+    public Task A_seeded_dba_finds_exactly_the_acknowledged_rows_after_each_step(int nodes, string tool) => RunAsync(
+        "database-dba.sh", ScriptedLab.Failovers(40), $"{nodes}", Debians, ProgramsOf("newest"), tool, Seed);
+
     /// <summary><c>OCF_FAILOVERS</c> sets the number of faults, and <c>OCF_FAULT_SEED</c> their order.</summary>
     [Theory, ReleaseOnly, Needs(Need.Services, Need.LoopDevices)]
     [InlineData(3, "debian")]
     [InlineData(2, "newest")]
     public Task Faults_in_a_row_need_no_operator_and_lose_no_row(int nodes, string version) => RunAsync(
-        "database-faults.sh", ScriptedLab.Failovers(50), $"{nodes}", ProgramsOf(version),
-        $"{ushort.Parse(Environment.GetEnvironmentVariable("OCF_FAULT_SEED") ?? "1", CultureInfo.InvariantCulture)}");
+        "database-faults.sh", ScriptedLab.Failovers(50), $"{nodes}", ProgramsOf(version), Seed);
 
     /// <summary><c>OCF_POSTGRESQL</c> is debian, newest, or a folder of programs.</summary>
     private static string ProgramsOf(string usual)

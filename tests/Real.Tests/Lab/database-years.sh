@@ -121,6 +121,26 @@ streams_under_patroni() { find_primary && answers "$primary" 'select count(*) fr
 
 has_no_patroni() { ! on "$1" pgrep -f bin/patroni > /dev/null; }
 
+start_load_balancer() {
+    {
+        printf '%s\n' defaults 'timeout connect 4s' 'timeout client 1m' 'timeout server 1m' \
+            'default-server inter 500ms fall 2 rise 1' 'listen primary' 'bind 127.0.0.1:5000' \
+            'option httpchk OPTIONS /primary' "server present 10.78.0.$primary:5432 backup"
+        for each in $numbers; do
+            echo "server n$each-patroni 10.78.0.$each:5432 check port 8008"
+            echo "server n$each 10.78.0.$each:5432 check port 9664"
+        done
+    } > "$folder/haproxy.cfg"
+    haproxy -db -f "$folder/haproxy.cfg" > "$folder/nodes/haproxy" 2>&1 &
+    balancer=$!
+    until_done 100 is_balanced
+}
+
+is_balanced() {
+    [ "$("$bin/psql" -XAt 'host=127.0.0.1 port=5000 user=writer password=secret dbname=postgres gssencmode=disable' \
+        -c 'select pg_is_in_recovery()' 2> /dev/null)" = f ]
+}
+
 # By docs/operate/from-patroni.md.
 begin_with_patroni() {
     data=$home/15/patroni
@@ -132,10 +152,13 @@ begin_with_patroni() {
     start_load
     sql "$primary" 'create unlogged table cache as select 42 answer'
     patronictl list
+    start_load_balancer
     patronictl pause --wait
     for each in $numbers; do on "$each" pkill -f bin/patroni; done
     for each in $numbers; do until_done 100 has_no_patroni "$each" && on "$each" pkill -x etcd; done
     former=$primary
+    until_done 100 grep -q 'n[123]-patroni is DOWN.* 0 active and 1 backup' "$folder/nodes/haproxy"
+    is_balanced || fail 'the load balancer has no backend without Patroni'
     write_cluster "pgdata: $data, slot_size: 16MB, settings: \"listen_addresses = '*'\", "
     await_status 1 'primary, running'
     await_health
@@ -146,6 +169,12 @@ begin_with_patroni() {
             where slot_type = 'physical' and not active and slot_name !~ '^ocf_'" > /dev/null
     done
     [ "$(count_copies)" = 0 ] || fail 'a standby was copied'
+    is_balanced || fail 'the load balancer has no backend without the monitor'
+    on "$primary" "$program" monitor --socket /run/node/socket --listen "10.78.0.$primary:9664" --insecure \
+        > "$folder/nodes/monitor" 2>&1 &
+    until_done 300 grep -q "primary/n$primary is UP" "$folder/nodes/haproxy"
+    is_balanced || fail 'the load balancer has no backend in the end'
+    kill "$balancer"
     until_done 300 is_ok
 }
 
@@ -266,7 +295,7 @@ restore_after_drop() {
     since=$(date +%s.%N) && sleep 0.5 && time=$(now)
     sql "$primary" 'drop table invoices'
     ocf 1 database restore db "$time" --dry-run | grep 'lose all commits after'
-    cut_off_at "$primary" 'starting point-in-time recovery' database restore db "$time"
+    cut_off_at "$primary" 'starting archive recovery' database restore db "$time"
     give_up_since "$since"
     await_health
     for each in $numbers; do expect "$each" 'select count(*) from invoices' 1000; done

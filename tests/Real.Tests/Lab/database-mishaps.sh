@@ -1,0 +1,152 @@
+# Beginnings and steps for database-procedures.sh that the seeded DBA does not take. It builds on database-years.sh.
+
+# The configuration is in /etc, as Patroni leaves it on Debian, and the primary stops before its standbys do.
+begin_by_hand() {
+    initdb=--wal-segsize=1 data=$home/15/main
+    make_storage
+    make_machines
+    for each in $numbers; do
+        own=$folder/n$each$config
+        mv "$own/postgresql.conf" "$own/postgresql.base.conf"
+        printf '%s\n' "include 'postgresql.base.conf'" "listen_addresses = '*'" "temp_buffers = '9MB'" > "$own/postgresql.conf"
+        echo 'host replication postgres 10.78.0.0/24 trust' >> "$own/pg_hba.conf"
+    done
+    on 3 pg_ctlcluster 15 main start
+    sql 3 'create table adopted ()'
+    for each in 1 2; do
+        rm -r "$folder/n$each$data"
+        as_postgres "$each" "$bin/pg_basebackup" -h 10.78.0.3 -c fast -R -D "$data"
+        on "$each" pg_ctlcluster 15 main start
+    done
+    expect 3 "select count(*) from pg_stat_replication where state = 'streaming'" 2
+    on 3 pg_ctlcluster 15 main stop
+    write_cluster "pgdata: $data, "
+    until_done 300 all_stream
+    [ "$primary" = 3 ] || fail "the primary has moved to n$primary"
+    all_show temp_buffers 9MB
+    start_load
+}
+
+pause_load() {
+    touch "$folder/quiet"
+    kill -STOP "$clients"
+    expect "$primary" "select count(*) from pg_stat_activity where application_name = 'pgbench'" 0
+    sleep 1
+}
+
+# No commit follows the target, and the node that restores cannot write one.
+restore_while_idle() {
+    pause_load
+    ocf 1 database restore db "$(now)" "n$standby" --dry-run
+    ocf 1 database restore db "$(now)" "n$standby"
+    kill -CONT "$clients"
+    await_health
+    check_rows_so_far
+}
+
+# The second restore goes to a moment after the first was ordered, when the database still took commits.
+restore_twice() {
+    sql "$primary" 'alter table numbers set tablespace pg_default'
+    sql "$primary" 'drop tablespace space'
+    rm -r "$storage/base"
+    as_postgres "$primary" "$bin/pg_basebackup" -h /run/postgresql -c fast -X none -F tar -D "$storage/base"
+    update "restore_backup_command=sleep 3 && tar -xf $storage/base/base.tar -C %d"
+    first=$(now)
+    ocf 1 database restore db "$first" --no-wait
+    sql "$primary" 'create table late ()'
+    since=$(date +%s.%N) && sleep 0.5 && second=$(now)
+    ocf 1 database restore db "$first"
+    await_health
+    answers "$primary" "select to_regclass('late') is null" t || fail 'the first restore has kept a later table'
+    ocf 1 database restore db "$second"
+    give_up_since "$since"
+    await_health
+    sql "$primary" 'table late'
+    check_rows_so_far
+}
+
+# All machines are installed anew. Their empty database must leave the archive alone, also across a switchover.
+restore_into_new_cluster() {
+    pause_load
+    last=$(sql "$primary" "select pg_walfile_name(pg_switch_wal()) where pg_logical_emit_message(false, '', '') is not null")
+    until_done 300 test -e "$storage/wal/$last"
+    ocf 1 config show > "$folder/next.yaml"
+    for each in $numbers; do lose_power "$each"; done
+    mv "$folder/next.yaml" "$folder/cluster.yaml"
+    for each in $numbers; do
+        rm -r "$folder/n$each/data" "$folder/n$each$home"/15/* "$folder/n$each$home"/space/*
+        sed -i /_wal_size/d "$folder/n$each$config/postgresql.base.conf"
+    done
+    cksum "$storage"/wal/* > "$folder/archived"
+    until_done 600 all_stream
+    await_status 1 'the archive has .* of another database'
+    switch_over
+    until_done 300 all_stream
+    await_status 1 'the archive has .* of another database'
+    cksum "$storage"/wal/* | cmp - "$folder/archived" || fail 'the empty database has written to the archive'
+
+    chmod 0 "$storage/wal/$last"
+    refused "$last cannot be fetched" database restore db latest
+    chmod 600 "$storage/wal/$last"
+    ocf 1 database restore db latest
+    kill -CONT "$clients"
+    await_health
+    cksum "$storage"/wal/* | grep -cxFf "$folder/archived" | grep -qx "$(wc -l < "$folder/archived")" ||
+        fail 'a file of the archive has changed'
+}
+
+# The tablespace of each node is on a disk of its own.
+begin_on_small_disks() {
+    initdb=--wal-segsize=1 data=$home/15/main
+    make_storage
+    for each in $numbers; do
+        mkdir -p "$folder/n$each$home/small"
+        mount -t tmpfs -o "size=64m,mode=700,uid=$(id -u postgres)" tmpfs "$folder/n$each$home/small"
+    done
+    make_machines
+    write_cluster ''
+    until_done 300 all_stream
+    start_load
+    sql "$primary" "create tablespace small location '$home/small'"
+}
+
+refuse_settings() {
+    refused 'mistyped.pem' resource update db "settings=$(printf "ssl = on\nssl_cert_file = 'mistyped.pem'")"
+    refused 'MB of shared memory' resource update db 'settings=shared_buffers = 7TB'
+    refused 'TCP/IP' resource update db "settings=listen_addresses = '10.78.0.77'"
+    refused 'log_directory' resource update db "settings=$(printf "logging_collector = on\nlog_directory = '/no/log'")"
+}
+
+fill() { on "$1" sh -c "cat /dev/zero > $home/small/filler" || :; }
+
+# The primary stays while no standby has room, and moves once one has.
+fill_the_disk() {
+    full=$primary
+    for each in $numbers; do fill "$each"; done
+    await_status 1 "primary's disk full"
+    code=0 && is_ok || code=$?
+    [ $code = 2 ] || fail "a full disk is not critical: $(cat "$folder/health")"
+    answers "$full" 'select pg_is_in_recovery()' f || fail 'the primary has moved to a full disk'
+    on "$standby" rm $home/small/filler
+    expect "$standby" 'select pg_is_in_recovery()' f
+    for each in $numbers; do on "$each" rm -f $home/small/filler; done
+}
+
+# With asynchronous replication only the node that made the upgrade is sure to have all the old data.
+undo_without_the_upgrader() {
+    next=$("$newest/postgres" --version | major)
+    update replication=async
+    sleep 2
+    ocf 1 database upgrade db "$next" "bindir=$newest" "pgdata=$home/$next/main"
+    upgrader=$primary bin=$newest data=$home/$next/main
+    await_writes
+    ocf 1 node standby "n$upgrader"
+    await_writes
+    until_done 300 find_primary
+    refused "on n$upgrader is sure to have all" database undo-upgrade db
+    await_writes
+    ocf 1 node unstandby "n$upgrader"
+    update replication=sync
+    await_health
+    check_rows_so_far
+}
