@@ -28,6 +28,6 @@ expect:
   always:
     - {id: runs-once, that: "active(fs) <= 1"}
   recovers:
-    - {id: served, that: "served(storage)", after: hang, within: 30s}
+    - {id: served, that: "served(storage)", after: hang, within: 30s, until: 90s}
   sometimes:
     - {id: fenced, that: "fenced(n1)"}

@@ -272,9 +272,9 @@ internal sealed class ScenarioRun
         scenario.Expect.Claims.Any(claim => claim is { Kind: ClaimKind.Recovers, Window.Until: null })
         || scenario.Expect.Limits.Any(limit => limit.Metric == "downtime_seconds");
 
-    private bool IsSettled(long now) => now >= _earliestEnd
-        && _invariants.IsComplete(new TimeSpan(now) - _steps.LastDeed) && now - _calmSince >= Calm
-        && _judge.AllDecided && _world.Configuration.RemoteNodes.Those(IsAboutToDetach).IsEmpty && !HasLatentFault();
+    private bool IsSettled(long now) =>
+        _invariants.IsComplete(new TimeSpan(now) - _steps.LastDeed) && now - _calmSince >= Calm && _judge.AllDecided
+        && _world.Configuration.RemoteNodes.Those(IsAboutToDetach).IsEmpty && !HasLatentFault() && now >= _earliestEnd;
 
     /// <summary>
     /// A run that ended before the next monitor would pass only because its fault has had no effect yet.

@@ -77,7 +77,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     /// <summary>
     /// A fault will show when a recurring monitor runs next, or when one that hangs reaches its timeout.
     /// </summary>
-    public bool HasLatentFault => _running.Exists(run => run.Fault is { HasShown: false })
+    public bool HasLatentFault =>
+        _running.Exists(run => run.Fault is { Action: AgentAction.Monitor, HasShown: false })
         || Faults.Latent.Any(resource => _world.Truth.IsActive(resource, _node.Id)
             && _world.Configuration.Resources[resource].Monitor > TimeSpan.Zero);
 

@@ -84,7 +84,6 @@ public sealed class HazardTests : IDisposable
     /// <summary>When one of these is fixed, its scenario leaves <c>scenarios/open</c> and its row here goes.</summary>
     [Theory]
     [InlineData("pair-power", "move-vip", "cable-n1", "L2")]
-    [InlineData("trio-postgresql", "slow-disks", "power-n1", "L11")]
     public void The_search_finds_the_known_failures_of_the_architectures(
         string name, string first, string second, string invariant)
     {

@@ -98,8 +98,9 @@ public sealed class EvidenceTests : IDisposable
     public async Task Downtime_counts_again_from_an_enable()
     {
         var file = _folder.Write(
-            "{at: 10s, config: {disable: app}, for: 5s}, {at: 12s, power-off: all, for: 3m}",
-            "limits: [{metric: downtime_seconds, max: < 30s}]");
+            "{at: 10s, config: {disable: app}, for: 5s}, "
+            + "{at: 12s, fail-resource: {id: app, action: start, how: slow, takes: 15s}}",
+            "limits: [{metric: downtime_seconds, max: < 10s}]");
         Assert.Matches("FAILED +limit +downtime_seconds", (await ProgramRun.Of("sim", "run", file)).Output);
     }
 
