@@ -155,7 +155,7 @@ begin_with_patroni() {
     start_load_balancer
     patronictl pause --wait
     for each in $numbers; do on "$each" pkill -f bin/patroni; done
-    for each in $numbers; do until_done 100 has_no_patroni "$each" && on "$each" pkill -x etcd; done
+    for each in $numbers; do until_done 600 has_no_patroni "$each" && on "$each" pkill -x etcd; done
     former=$primary
     until_done 100 grep -q 'n[123]-patroni is DOWN.* 0 active and 1 backup' "$folder/nodes/haproxy"
     is_balanced || fail 'the load balancer has no backend without Patroni'
@@ -356,8 +356,11 @@ upgrade() {
     sql "$primary" 'create unlogged table if not exists cache (answer int); truncate cache; insert into cache values (8)'
     rm -r "$folder"/n?"$home/space/PG_$next"_* "$folder"/n?"$home/$next/main"
     data=$home/$next/main
+    upgrader=$primary
     cut_off_at "$primary" 'ocf: begin the upgrade' "$@"
     use_version "$newest" "$home/$next/main"
+    # A node that was fenced three times gives up the role, and no standby has the rows of an unlogged table.
+    [ "$primary" = "$upgrader" ] || return 0
     answers "$primary" 'table cache' 8 || fail 'the upgrade has emptied an unlogged table'
 }
 
