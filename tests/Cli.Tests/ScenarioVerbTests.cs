@@ -44,6 +44,7 @@ public sealed class ScenarioVerbTests
         ["resource create"] = "reconfigure: {remove: vip}, for: 1s",
         ["database restart"] = "database: {id: vip, do: restart}",
         ["database restore"] = "database: {id: vip, do: restore}",
+        ["database undo-restore"] = "database: {id: vip, do: undo-restore}",
         ["database upgrade"] = "database: {id: vip, do: upgrade}",
         ["database undo-upgrade"] = "database: {id: vip, do: undo-upgrade}",
         ["database cancel"] = "database: {id: vip, do: cancel}",

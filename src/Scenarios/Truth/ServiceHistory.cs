@@ -15,11 +15,11 @@ internal sealed class ServiceHistory
 
     public NodeSet NodesBefore(long time) => _changes.FindLast(each => each.At < time).Nodes;
 
-    /// <summary>The time before the first start is no outage.</summary>
+    /// <summary>An outage begins when a wanted service is lost, so the first start is none.</summary>
     public void Record(long now, NodeSet nodes, bool isWanted)
     {
         var last = _changes[^1];
-        var isOutage = nodes.IsEmpty && isWanted && _changes.Count > 1;
+        var isOutage = nodes.IsEmpty && isWanted && (last.IsOutage || !last.Nodes.IsEmpty);
         if (nodes != last.Nodes || isOutage != last.IsOutage) _changes.Add((now, nodes, isOutage));
     }
 

@@ -95,16 +95,6 @@ public sealed class EvidenceTests : IDisposable
     }
 
     [Fact]
-    public async Task Downtime_counts_again_from_an_enable()
-    {
-        var file = _folder.Write(
-            "{at: 10s, config: {disable: app}, for: 5s}, "
-            + "{at: 12s, fail-resource: {id: app, action: start, how: slow, takes: 15s}}",
-            "limits: [{metric: downtime_seconds, max: < 10s}]");
-        Assert.Matches("FAILED +limit +downtime_seconds", (await ProgramRun.Of("sim", "run", file)).Output);
-    }
-
-    [Fact]
     public async Task The_fault_of_an_agent_on_nodes_that_still_boot_gets_no_remark()
     {
         var file = _folder.Write("{at: 0s, fail-resource: {id: app, action: start, count: 1}}", "invariants: [none]");
