@@ -128,16 +128,7 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
         await BeginAsync(what, order);
         var database = await ReadUntilAsync(
             order.Resource, each => each.Procedure is not { IsOpen: true } now || now.Id != open?.Id, ProgressPause);
-        if (open is not null && database?.Procedure is var last && (last?.Id != open.Id || last.Failure == ""))
-        {
-            var late =
-                $"{what}: too late: the {open.Name} has taken effect, and only the wait for the standbys has ended";
-            if (WayBack(open, order.Resource) is { } back)
-                throw new CommandFailure(ExitCode.Unsatisfied, $"{late}; {back}");
-            terminal.Output.WriteLine(late);
-            return;
-        }
-
+        if (open is not null) CheckIsCancelled(what, order.Resource, open, database?.Procedure);
         if (open is null && database?.UndoneInPart is null)
         {
             terminal.Output.WriteLine($"{what}: nothing was under way; the notice of the last failure is removed");
@@ -148,6 +139,19 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
         var serves = HasPrimary(await ReadUntilAsync(order.Resource, HasPrimary, OutageTimeout));
         terminal.Output.WriteLine(
             $"{what}: done{(serves ? "" : ", but the database has no primary; see 'ocf status'")}");
+    }
+
+    /// <param name="now">The procedure that the status shows after the order to cancel.</param>
+    internal static void CheckIsCancelled(string what, string resource, ProcedureSummary open, ProcedureSummary? now)
+    {
+        if (now?.Id == open.Id && now.Failure != "") return;
+        if (now?.Id != open.Id || now.IsOpen)
+            throw new CommandFailure(
+                ExitCode.Indeterminate, $"{what}: not known to have stopped the {open.Name}; see 'ocf status'");
+        var back = WayBack(open, resource) is { } way ? $"; {way}" : "";
+        throw new CommandFailure(
+            ExitCode.Unsatisfied,
+            $"{what}: too late: the {open.Name} has taken effect, and only the wait for the standbys has ended{back}");
     }
 
     private static bool HasPrimary(DatabaseSummary? database) =>

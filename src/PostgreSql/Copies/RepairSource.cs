@@ -4,11 +4,21 @@ using Ocf.Resources;
 
 namespace Ocf.PostgreSql;
 
-/// <summary>What a repair asks of the primary. Each question has a time limit.</summary>
+/// <summary>What a repair asks of the primary, and a restore of any other copy. Each question has a time limit.</summary>
 internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, CancellationToken cancellation)
 {
     /// <summary>For work that grows with the database.</summary>
     private static readonly TimeSpan LongTimeout = TimeSpan.FromMinutes(10);
+
+    /// <summary>The folders of its queue for the archive, relative to its data directory.</summary>
+    private string[] QueueFolders
+    {
+        get
+        {
+            var queue = new ArchiveQueue(paths);
+            return [Path.GetRelativePath(paths.Data, queue.Own), Path.GetRelativePath(paths.Data, queue.Inherited)];
+        }
+    }
 
     /// <summary>Their folders there, by OID.</summary>
     public Dictionary<string, string> Tablespaces => field ??=
@@ -35,23 +45,28 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
 
     /// <summary>Fetches a segment that the primary has removed from its WAL, and has not archived yet.</summary>
     /// <returns>False if its queue for the archive does not have that name.</returns>
-    public bool TryFetchUnarchived(string name, ulong bytes, string file)
-    {
-        const int chunkBytes = 4 << 20;
-        var queue = new ArchiveQueue(paths);
-        var places = new[] { queue.Own, queue.Inherited }
-            .Select(each => $"{Path.GetRelativePath(paths.Data, each)}/{name}");
-        using var copy = File.Create(file);
-        while ((ulong)copy.Length < bytes)
-        {
-            var reads = places.Select(each => $"pg_read_binary_file('{each}', {copy.Length}, {chunkBytes}, true)");
-            if (Query($"select encode(coalesce({string.Join(", ", reads)}), 'hex')") is not [.., not "" and var chunk])
-                return false;
-            copy.Write(Convert.FromHexString(chunk));
-        }
+    public bool TryFetchUnarchived(string name, ulong bytes, string file) =>
+        TryFetch([.. QueueFolders.Select(folder => $"{folder}/{name}")], bytes, file);
 
-        return true;
-    }
+    /// <summary>Fetches a segment from its queue or its WAL. The segment may be incomplete.</summary>
+    public bool TryFetchSegment(string name, ulong bytes, string file) => TryFetch(
+        [
+            .. from suffix in (string[])["", ".partial"]
+               from folder in QueueFolders.Append("pg_wal")
+               select $"{folder}/{name}{suffix}",
+        ],
+        bytes, file);
+
+    /// <summary>The segments and history files that wait for the archive there.</summary>
+    public string[] UnarchivedNames() => Query($$"""
+        select string_agg(distinct replace(name, '.ready', ''), '/')
+        from unnest(array['{{string.Join("', '", QueueFolders)}}', 'pg_wal/archive_status']) folder,
+            pg_ls_dir(folder, true, false) name
+        where name ~ '^([0-9A-F]{24}([.]partial)?|[0-9A-F]{8}[.]history)([.]ready)?$'
+        """)[^1].Split('/', StringSplitOptions.RemoveEmptyEntries);
+
+    public bool HasSameDatabase() =>
+        Query("select system_identifier from pg_control_system()").Contains($"{unchecked((long)upstream.System)}");
 
     public void CheckIsPrimary() => Within(ManagedServer.Timeout, upstream.CheckIsPrimary);
 
@@ -110,6 +125,22 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
 
     private static IEnumerable<(string Key, string Value)> Pairs(List<string> lines) =>
         lines.Select(each => each.Split('|', 2)).Where(each => each.Length == 2).Select(each => (each[0], each[1]));
+
+    /// <param name="places">The first of these files that exists is fetched.</param>
+    private bool TryFetch(string[] places, ulong bytes, string file)
+    {
+        const int chunkBytes = 4 << 20;
+        using var copy = File.Create(file);
+        while ((ulong)copy.Length < bytes)
+        {
+            var reads = places.Select(each => $"pg_read_binary_file('{each}', {copy.Length}, {chunkBytes}, true)");
+            if (Query($"select encode(coalesce({string.Join(", ", reads)}), 'hex')") is not [.., not "" and var chunk])
+                return false;
+            copy.Write(Convert.FromHexString(chunk));
+        }
+
+        return true;
+    }
 
     private List<string> Query(string statement, TimeSpan? timeout = null)
     {

@@ -21,8 +21,10 @@ internal sealed class LocalWal(ServerPaths paths, params string[] others)
     }
 
     /// <summary>A skipped timeline has a placeholder without a history.</summary>
+    public static bool IsHistory(string? text) => text?.Contains('\t') == true;
+
     public static string? HistoryIn(string folder, int timeline) =>
-        ServerFiles.Peek(Path.Combine(folder, WalFolder.HistoryName(timeline))) is var text && text.Contains('\t')
+        ServerFiles.Peek(Path.Combine(folder, WalFolder.HistoryName(timeline))) is var text && IsHistory(text)
             ? text
             : null;
 
@@ -35,8 +37,12 @@ internal sealed class LocalWal(ServerPaths paths, params string[] others)
         .Select(file => (File: file, Bytes: CountWrittenBytes(file, name, control))).Where(each => each.Bytes > 0)
         .OrderByDescending(each => each.Bytes).FirstOrDefault().File;
 
+    /// <summary>How much WAL of that segment this node has.</summary>
+    public long CountBytesOf(string name, ControlFile control) =>
+        FindSegment(name, control) is { } file ? CountWrittenBytes(file, name, control) : 0;
+
     /// <summary>Each page has its own position, so the pages of a recycled file do not count.</summary>
-    private static long CountWrittenBytes(string file, string name, ControlFile control)
+    public static long CountWrittenBytes(string file, string name, ControlFile control)
     {
         const int addressAt = 8;
         try

@@ -13,7 +13,7 @@ internal sealed record RestoreHistory(int Timeline, string Text, int NewestArchi
     /// <param name="isLeft">See <see cref="KnownWal.IsLeft"/>.</param>
     /// <param name="start">That of the newest backup.</param>
     /// <param name="time">The target. If nothing is known, the restores after it are not followed.</param>
-    /// <param name="readLocal">Gives a history file of that database on this node.</param>
+    /// <param name="readLocal">Gives a history file of that database from a copy.</param>
     public static RestoreHistory Find(
         ArchiveReader archive, ControlFile control, WalPosition known, bool isLeft, WalPosition start, long time,
         Func<int, string?> readLocal)
@@ -31,8 +31,8 @@ internal sealed record RestoreHistory(int Timeline, string Text, int NewestArchi
         if (timeline == start.Timeline) return new(timeline, "", newest);
         return archive.Fetch(WalFolder.HistoryName(timeline)) is { } refusal
             ? throw new IOException(
-                $"{refusal.Name} is not on this node, and the archive does not give it ({refusal}): restore on a "
-                + "node whose copy has that timeline")
+                $"no running copy has {refusal.Name}, and the archive does not give it ({refusal}): restore on a "
+                + "node whose copy had that timeline")
             : new(timeline, File.ReadAllText(archive.Fetched), newest);
     }
 

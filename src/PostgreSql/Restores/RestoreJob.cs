@@ -22,8 +22,15 @@ internal sealed class RestoreJob(
         }
 
         var source = new RestoreSource(paths, _context, work, facts, files) { IsServerRunning = true };
-        if (source.NeedsRoomOfPresentData) source.CheckRoom();
-        else files.Prepared = source.Prepare();
+        if (source.NeedsRoomOfPresentData)
+        {
+            source.FetchUnarchivedWal();
+            source.CheckRoom();
+        }
+        else
+        {
+            files.Prepared = source.Prepare();
+        }
     }
 
     public void Run()

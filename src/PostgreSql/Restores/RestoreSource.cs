@@ -42,6 +42,13 @@ internal sealed class RestoreSource(
         if (Disks.FindShortage(sizes) is { } shortage) throw new IOException(shortage);
     }
 
+    /// <summary>For a restore that reads its WAL only when the other servers have stopped.</summary>
+    public void FetchUnarchivedWal()
+    {
+        files.Stage([]);
+        RemoteWalOf(ControlFile.Read(paths)).FetchUnarchived();
+    }
+
     public PreparedRestore Prepare() =>
         FindSetAsideData() is var (data, control) ? Prepare(data, control) : PrepareBackup();
 
@@ -183,7 +190,8 @@ internal sealed class RestoreSource(
                 : null)
             ?? (archive.Fetch(WalFolder.HistoryName(timeline)) is null ? File.ReadAllText(archive.Fetched) : null)
             ?? LocalWal.HistoryIn(staged.Wal, timeline)
-            ?? (isPresentDatabase ? new LocalWal(paths).FindHistory(timeline) : null);
+            ?? (isPresentDatabase ? new LocalWal(paths, WalSupply.FolderOf(paths)).FindHistory(timeline) : null)
+            ?? (isPresentDatabase ? RemoteWalOf(control).FetchHistory(timeline) : null);
     }
 
     private PreparedRestore Begin(
@@ -200,11 +208,15 @@ internal sealed class RestoreSource(
         var known = KnownEnd(control);
         var needed = _goal.Target is { Kind: RestoreTargetKind.Lsn } target ? target.Number : known.Lsn;
         Directory.CreateDirectory(WalSupply.FolderOf(paths));
-        supply.Feed(search, archive);
+        // The segment that the primary still writes must come from this node's stream. Otherwise the check would
+        // pass on a node that cannot get the last records once the other servers have stopped.
+        var remoteLimit = facts.Known.IsLeft ? ulong.MaxValue : known.Lsn;
+        var remote = RemoteWalOf(control);
+        Feed();
         for (var waited = Stopwatch.StartNew(); IsShort() && IsServerRunning && waited.Elapsed < StreamTimeout;)
         {
             work.Cancellation.WaitHandle.WaitOne(Pause);
-            supply.Feed(search, archive);
+            Feed();
         }
 
         if (search.IsFinished || search.EndsAtNamedCommit) return;
@@ -225,7 +237,15 @@ internal sealed class RestoreSource(
             throw Shortfall(search, $"before {_goal.Moment()}, and no copy shows whether commits are missing");
 
         bool IsShort() => !search.IsFinished && search.End.Lsn < needed;
+
+        void Feed()
+        {
+            do supply.Feed(search, archive);
+            while (IsShort() && supply.NamesAtEndOf(search, remoteLimit).Any(remote.TryFetchSegment));
+        }
     }
+
+    private RemoteWal RemoteWalOf(ControlFile control) => new(paths, context, control, work.Cancellation);
 
     private string HolderOf(WalPosition known) => _goal.Target is { Kind: RestoreTargetKind.Lsn } ? ""
         : Array.Find(context.Nodes, each => each.Id == facts.Known.Holder) is { } node && known == facts.Known.End

@@ -25,7 +25,7 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     public string Gap => _last switch
     {
         (_, null, _) => $"{NamesOf(_last.Number)[0]} in the archive is damaged",
-        (_, { } refusal, null) => $"{refusal.Name} is not on this node, and the archive does not give it ({refusal})",
+        (_, { } refusal, null) => $"no running copy has {refusal.Name}, and the archive does not give it ({refusal})",
         (_, { } refusal, _) =>
             $"this node has only a part of {refusal.Name}, and the archive does not give it ({refusal})",
     };
@@ -38,6 +38,16 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     public static bool IsSegmentOf(ControlFile control, string file, string name) =>
         (ulong)new FileInfo(file).Length == control.SegmentSize && ArchiveQueue.IsIntact(file, name)
         && !ArchiveQueue.IsForeign(file, control.System, name);
+
+    /// <summary>The server that still runs must keep room for its own next segments.</summary>
+    public static void CheckRoom(string folder, ControlFile control)
+    {
+        if (Disks.FindShortage((folder, 4 * (long)control.SegmentSize)) is { } shortage) throw new IOException(shortage);
+    }
+
+    /// <summary>The segments in which the next record of the search may lie, if they end by that position.</summary>
+    public IEnumerable<string> NamesAtEndOf(TargetSearch search, ulong limit) =>
+        ((ulong[])[search.End.Lsn / _size, _last.Number]).Where(number => number < limit / _size).SelectMany(NamesOf);
 
     /// <summary>Gives the search the records that it has not seen, until it has finished or the WAL ends.</summary>
     public void Feed(TargetSearch search, ArchiveReader archive)
@@ -159,8 +169,7 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     {
         _unarchived.Add(name);
         if (file == At(name)) return;
-        // The server that still runs must keep room for its own next segments.
-        if (Disks.FindShortage((_folder, 4 * (long)_size)) is { } shortage) throw new IOException(shortage);
+        CheckRoom(_folder, control);
         File.Delete(At(name));
         using var source = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
         using var copy = File.Create(At(name));

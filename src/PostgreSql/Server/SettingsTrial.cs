@@ -46,7 +46,7 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
                 Postmaster.WaitFor(() => server.IsCompleted || postmaster.IsReady, ManagedServer.Timeout);
                 cancellation.ThrowIfCancellationRequested();
                 if (server.IsCompleted) return Explain(said, setup);
-                if (FindWrongRule(trial, setup) is { } rule) return rule;
+                if (CheckInSession(trial, setup) is { } mistake) return mistake;
             }
             finally
             {
@@ -118,20 +118,42 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
         return (socket.LocalEndPoint as IPEndPoint)?.Port ?? 0;
     }
 
-    /// <summary>The view parses the file as it is on the disk, so the server never has to load the rules.</summary>
-    private static string? FindWrongRule(ServerPaths trial, TrialSetup setup)
+    private static string? CheckInSession(ServerPaths trial, TrialSetup setup)
     {
         try
         {
             using var session =
                 SqlSession.Open(new Postmaster(trial).Socket, Environment.UserName, ManagedServer.Timeout);
-            File.WriteAllLines(trial.InData("pg_hba.conf"), setup.Rules);
-            if (session.Query(WrongRule) is not [[var line, var error]]) return null;
-            return setup.NamesLines ? $"line {line} of 'pg_hba': {error}" : $"pg_hba.conf: {error}";
+            return FindWrongRule(session, trial, setup) ?? FindWrongArchiveLibrary(session);
         }
         catch (IOException fault)
         {
             return $"with these settings the server admits no session: {fault.Message}";
+        }
+    }
+
+    /// <summary>The view parses the file as it is on the disk, so the server never has to load the rules.</summary>
+    private static string? FindWrongRule(SqlSession session, ServerPaths trial, TrialSetup setup)
+    {
+        File.WriteAllLines(trial.InData("pg_hba.conf"), setup.Rules);
+        if (session.Query(WrongRule) is not [[var line, var error]]) return null;
+        return setup.NamesLines ? $"line {line} of 'pg_hba': {error}" : $"pg_hba.conf: {error}";
+    }
+
+    /// <summary>Only the archiver loads this library, and the trial must not run one.</summary>
+    private static string? FindWrongArchiveLibrary(SqlSession session)
+    {
+        if (session.Query("select quote_literal(nullif(current_setting('archive_library'), ''))")
+            is not [[not "" and var library]])
+            return null;
+        try
+        {
+            session.Query($"load {library}");
+            return null;
+        }
+        catch (IOException fault)
+        {
+            return $"archive_library: {fault.Message}";
         }
     }
 

@@ -20,6 +20,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     private static readonly TimeSpan LongestWait = TimeSpan.FromMinutes(2);
 
     private readonly ArchiveQueue _queue = new(paths);
+    private readonly ArchiveReadBack _readBack = new(paths);
     private readonly Stopwatch _waiting = new(), _sinceArchived = new();
     private readonly Dictionary<string, HashSet<string>> _doubts = [];
     private CancellationTokenSource? _cancellation;
@@ -40,7 +41,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
 
     public string? Fault => _waiting.Elapsed > UsualWait && _queue.Files is [var first, ..]
         ? _passFault ?? $"WAL waits for the archive, from {first} on: see to the archiving of the primary"
-        : FindUnconfirmed();
+        : FindUnconfirmed() ?? _readBack.Fault;
 
     /// <param name="reader">Null if the agent has no command that reads the archive.</param>
     public void Advance(Func<string, List<string[]>> query, LocalCopy local, string published, ArchiveTool? reader)
@@ -48,10 +49,12 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         var isPrimary = local.Server == ServerState.Primary;
         if (_queue.IsEmpty) _waiting.Reset();
         else _waiting.Start();
+        if (reader is not null) _readBack.Advance(reader, (_cancellation ??= new()).Token);
         // Until a standby streams, it cannot tell which of its WAL is abandoned.
         if (!isPrimary && (!local.IsStreaming || _queue.IsEmpty)) return;
         var archiver = Archiver.Read(query);
         Unarchived = isPrimary && archiver.Mode != "off" ? CountStuck(archiver) : 0;
+        if (isPrimary && reader is not null) _readBack.Observe(archiver.Failures, archiver.LastFailed);
         var history = new WalFolder(paths.Wal).HistoryUpTo(new(local.NewestTimeline, ulong.MaxValue));
         if (!isPrimary || _timeline != local.NewestTimeline)
         {
@@ -89,6 +92,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         _cancellation?.Dispose();
         (_cancellation, _passFault) = (null, null);
         _doubts.Clear();
+        _readBack.ForgetFailures();
         _waiting.Reset();
         (_oldest, Unarchived) = (default, 0);
     }
@@ -185,17 +189,19 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     }
 
     /// <summary>The settings and counters of the server's own archiver.</summary>
-    private sealed record Archiver(string Mode, string Command, ulong SegmentSize, string Successes, string Failures)
+    private sealed record Archiver(
+        string Mode, string Command, ulong SegmentSize, string Successes, string Failures, string LastFailed)
     {
         public static Archiver Read(Func<string, List<string[]>> query)
         {
             var row = query("""
                 select mode, case when mode <> 'off' and current_setting('archive_library') = ''
                         then current_setting('archive_command') end,
-                    pg_size_bytes(current_setting('wal_segment_size')), archived_count, failed_count
+                    pg_size_bytes(current_setting('wal_segment_size')), archived_count, failed_count, last_failed_wal
                 from pg_stat_get_archiver(), current_setting('archive_mode') mode
                 """)[0];
-            return new Archiver(row[0], row[1], (ulong)(ServerOptions.NumberOf(row[2]) ?? 1), row[3], row[4]);
+            var segmentSize = (ulong)(ServerOptions.NumberOf(row[2]) ?? 1);
+            return new Archiver(row[0], row[1], segmentSize, row[3], row[4], row[5]);
         }
     }
 }

@@ -27,4 +27,20 @@ public sealed class DatabaseCommandTests
     [InlineData("0/5A01C28"), InlineData("7311"), InlineData("lsn:5A01C28"), InlineData("xid:-1"), InlineData("name:")]
     public void A_target_that_could_mean_another_is_refused(string typed) =>
         Assert.Equal(ExitCode.Usage, Assert.Throws<CommandFailure>(() => DatabaseCommand.RestoreTo(typed)).ExitCode);
+
+    [Theory]
+    [InlineData(1, true, ExitCode.Indeterminate)]
+    [InlineData(2, false, ExitCode.Indeterminate)]
+    [InlineData(null, false, ExitCode.Indeterminate)]
+    [InlineData(1, false, ExitCode.Unsatisfied)]
+    public void A_cancellation_is_too_late_only_if_that_procedure_is_seen_to_have_ended(
+        int? shownId, bool isOpen, int exitCode)
+    {
+        var open = new ProcedureSummary(1, new(DatabaseTask.Restart), DatabaseStage.Following, [], false, "");
+        var shown = shownId is { } id
+            ? open with { Id = (ulong)id, Stage = isOpen ? DatabaseStage.Following : DatabaseStage.Done }
+            : null;
+        var failure = Assert.Throws<CommandFailure>(() => DatabaseClient.CheckIsCancelled("cancel", "db", open, shown));
+        Assert.Equal(exitCode, failure.ExitCode);
+    }
 }

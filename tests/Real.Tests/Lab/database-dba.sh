@@ -46,8 +46,7 @@ for each in $numbers; do mkdir -p "$folder/n$each$home" && mount -t tmpfs -o mod
 make_storage
 make_machines
 write_commands
-openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=database \
-    -keyout "$folder/server.key" -out "$folder/server.crt" 2> /dev/null
+make_certificate
 for each in $numbers; do configure_node "$each"; done
 write_cluster 'slot_size: 64MB, '
 until_done 300 all_stream

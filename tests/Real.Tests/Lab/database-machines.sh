@@ -202,6 +202,11 @@ keep_evidence() {
     done
 }
 
+make_certificate() {
+    openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=database \
+        -keyout "$folder/server.key" -out "$folder/server.crt" 2> /dev/null
+}
+
 make_machines() {
     make_network
     write_fence_agent

@@ -65,10 +65,51 @@ restore_twice() {
     check_rows_so_far
 }
 
+end_segment() {
+    sql "$primary" "select pg_walfile_name(pg_switch_wal()) where pg_logical_emit_message(false, '', '') is not null"
+}
+
+# The archive fails, and the node that restores lacks a segment that waits for it on the primary.
+restore_with_wal_of_another_node() {
+    chmod 555 "$storage/wal"
+    end_segment > /dev/null
+    segment=$(end_segment)
+    end=$(sql "$primary" 'select pg_current_wal_lsn()')
+    expect "$standby" "select pg_last_wal_replay_lsn() > '$end'" t
+    sql "$primary" checkpoint
+    await_writes
+    sql "$standby" checkpoint
+    rm "$folder/n$standby$data/pg_wal/$segment"
+    ocf 1 database restore db latest "n$standby"
+    has_logged "$standby" "fetched $segment from another node" || fail "$segment has come from elsewhere"
+    chmod 755 "$storage/wal"
+    until_done 600 test -e "$storage/wal/$segment"
+    await_health
+    check_rows_so_far
+}
+
+# Like pgBackRest with a full queue, the command fails at first, and then reports success for what it drops.
+archive_drops_wal() {
+    sql "$primary" "alter system set archive_command = 'test -e $storage/drop'"
+    sql "$primary" 'select pg_reload_conf()' > /dev/null
+    end_segment > /dev/null
+    expect "$primary" "select last_failed_time > greatest(last_archived_time, now() - interval '2 s')
+        from pg_stat_archiver" t
+    segment=$(sql "$primary" 'select last_failed_wal from pg_stat_archiver')
+    cp "$folder/n$primary$data/pg_wal/$segment" "$folder/dropped"
+    touch "$storage/drop"
+    end_segment > /dev/null
+    await_status 1 "the archive lacks $segment"
+    sql "$primary" 'alter system reset archive_command'
+    sql "$primary" 'select pg_reload_conf()' > /dev/null
+    install -o postgres "$folder/dropped" "$storage/wal/$segment"
+    until_done 900 lacks 1 'the archive lacks'
+}
+
 # All machines are installed anew. Their empty database must leave the archive alone, also across a switchover.
 restore_into_new_cluster() {
     pause_load
-    last=$(sql "$primary" "select pg_walfile_name(pg_switch_wal()) where pg_logical_emit_message(false, '', '') is not null")
+    last=$(end_segment)
     until_done 300 test -e "$storage/wal/$last"
     ocf 1 config show > "$folder/next.yaml"
     for each in $numbers; do lose_power "$each"; done
@@ -88,6 +129,11 @@ restore_into_new_cluster() {
     chmod 0 "$storage/wal/$last"
     refused "$last cannot be fetched" database restore db latest
     chmod 600 "$storage/wal/$last"
+    history=$(printf %.8s "$last").history
+    mv "$storage/wal/$history" "$storage"
+    refused "lacks $history" database restore db latest
+    mv "$storage/$history" "$storage/wal"
+    refused 'no copy shows whether commits are missing' database restore db "$(now)"
     ocf 1 database restore db latest
     kill -CONT "$clients"
     await_health
@@ -113,6 +159,7 @@ begin_on_small_disks() {
 refuse_settings() {
     refused 'mistyped.pem' resource update db "settings=$(printf "ssl = on\nssl_cert_file = 'mistyped.pem'")"
     refused 'MB of shared memory' resource update db 'settings=shared_buffers = 7TB'
+    refused 'archive_library.*no_such' resource update db "settings=archive_library = 'no_such'"
     refused 'TCP/IP' resource update db "settings=listen_addresses = '10.78.0.77'"
     refused 'log_directory' resource update db "settings=$(printf "logging_collector = on\nlog_directory = '/no/log'")"
 }

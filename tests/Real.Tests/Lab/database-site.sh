@@ -103,8 +103,7 @@ make_site() {
     for each in $numbers; do make_disks "$each"; done
     make_machines
     write_archiver
-    openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=database \
-        -keyout "$folder/server.key" -out "$folder/server.crt" 2> /dev/null
+    make_certificate
     for each in $numbers; do configure_server "$each"; done
     write_cluster 'slot_size: 64MB, '
     until_done 300 all_stream

@@ -1,0 +1,88 @@
+namespace Ocf.PostgreSql;
+
+/// <summary>
+/// Copies WAL from the running servers on other nodes into the folder of a restore. While the archive fails, a former
+/// primary or a standby may have the only copy of a file. A server that does not answer counts as one without the file.
+/// </summary>
+/// <param name="control">That of the data on which the WAL is replayed.</param>
+internal sealed class RemoteWal(
+    ServerPaths paths, CopyContext context, ControlFile control, CancellationToken cancellation)
+{
+    private readonly string _folder = WalSupply.FolderOf(paths);
+    private readonly HashSet<string> _requested = [];
+
+    /// <summary>The servers that answer, and have the same database.</summary>
+    private RepairSource[] Sources => field ??=
+    [
+        .. from node in context.Nodes
+           where node.Id != context.Self?.Id
+           let server = new UpstreamServer(ReplicationLogin.ConnectionTo(node, context.Options, paths), control.System)
+           let source = new RepairSource(paths, server, cancellation)
+           where Ask(source.HasSameDatabase)
+           select source,
+    ];
+
+    /// <summary>Of the servers' files with that segment, keeps the one with the most WAL.</summary>
+    /// <returns>False if no server has more of it than this node, or if it was requested before.</returns>
+    public bool TryFetchSegment(string name)
+    {
+        if (!_requested.Add(name)) return false;
+        var download = Path.Combine(Directory.CreateDirectory(_folder).FullName, "download");
+        var bytesBefore = new LocalWal(paths, _folder).CountBytesOf(name, control);
+        var mostBytes = bytesBefore;
+        foreach (var source in Sources)
+        {
+            WalSupply.CheckRoom(_folder, control);
+            if (!Ask(() => source.TryFetchSegment(name, control.SegmentSize, download))) continue;
+            var bytes = LocalWal.CountWrittenBytes(download, name, control);
+            if (bytes <= mostBytes) continue;
+            using (var segment = File.OpenHandle(download)) RandomAccess.FlushToDisk(segment);
+            Disks.Rename(download, Path.Combine(_folder, name));
+            mostBytes = bytes;
+        }
+
+        File.Delete(download);
+        if (mostBytes == bytesBefore) return false;
+        ServerLog.Write($"the restore has fetched {name} from another node");
+        return true;
+    }
+
+    /// <returns>Null if no server has the history file of that timeline.</returns>
+    public string? FetchHistory(int timeline)
+    {
+        var text = Sources.Select(source => Ask(() => source.HistoryFile(timeline))).FirstOrDefault(LocalWal.IsHistory);
+        if (text is null) return null;
+        Directory.CreateDirectory(_folder);
+        ServerFiles.Keep(Path.Combine(_folder, WalFolder.HistoryName(timeline)), text);
+        ServerLog.Write($"the restore has fetched {WalFolder.HistoryName(timeline)} from another node");
+        return text;
+    }
+
+    /// <summary>Fetches the files that wait for the archive on other nodes, unless this node has them too.</summary>
+    public void FetchUnarchived()
+    {
+        var queue = new ArchiveQueue(paths);
+        var waitingHere = queue.Files.Select(Path.GetFileName).Concat(queue.Ready).ToHashSet();
+        foreach (var name in Sources.SelectMany(source => Ask(source.UnarchivedNames) ?? []).Distinct())
+        {
+            var isCompleteHere = queue.IsDone(name) && File.Exists(Path.Combine(paths.Wal, name));
+            if (isCompleteHere || waitingHere.Contains(name)) continue;
+            if (name.EndsWith(".history", StringComparison.Ordinal)) FetchHistory((int)WalText.Hex(name[..8]));
+            else TryFetchSegment(name[..24]);
+        }
+    }
+
+    private T? Ask<T>(Func<T> question)
+    {
+        try
+        {
+            return question();
+        }
+        catch (IOException fault)
+        {
+            cancellation.ThrowIfCancellationRequested();
+            ServerLog.Write($"the restore gets no WAL from another node: {fault.Message}");
+            return default;
+        }
+    }
+}
