@@ -1,32 +1,56 @@
 namespace Ocf.Sim;
 
-/// <summary>
-/// The WAL archive of a simulated database. MODEL: it gets only complete segments, so it always lacks the newest
-/// writes. It has a base backup of each history, and a primary that archives again fills the gap.
-/// </summary>
-internal sealed class SimArchive
+/// <summary>The writes of a history from that one on, up to its end.</summary>
+internal readonly record struct SimWalRange(SimWal Wal, long From)
 {
     private const int WritesPerSegment = 2000;
 
-    private readonly List<SimWal> _histories = [];
+    /// <summary>Without the segment that is still being written.</summary>
+    public SimWalRange Complete => this with { Wal = Wal.UpTo(Wal.End - Wal.End % WritesPerSegment) };
 
-    public void Add(SimWal wal)
+    /// <summary>A server that has a write has the whole beginning of its segment.</summary>
+    public long SegmentStart => From - From % WritesPerSegment;
+}
+
+/// <summary>
+/// The WAL archive of a simulated database. MODEL: it gets only complete segments, so it always lacks the newest
+/// writes. It has a hole where no server that had the WAL has archived it. Its only base backup of a database is from
+/// the beginning of the archiving.
+/// </summary>
+internal sealed class SimArchive
+{
+    private readonly List<SimWalRange> _ranges = [];
+
+    public void Add(SimWalRange range)
     {
-        var complete = wal.UpTo(wal.End - wal.End % WritesPerSegment);
-        var known = _histories.FindLastIndex(each => each.Timeline == complete.Timeline);
-        if (known < 0) _histories.Add(complete);
-        else if (_histories[known].End < complete.End) _histories[known] = complete;
+        var complete = range.Complete;
+        var known = _ranges.FindLastIndex(each => each.Wal.Timeline == complete.Wal.Timeline && each.From == range.From);
+        if (known < 0) _ranges.Add(complete);
+        else if (_ranges[known].Wal.End < complete.Wal.End) _ranges[known] = complete;
     }
 
     /// <summary>
-    /// As far as the archive and the WAL of one node lead in the histories up to that timeline; null without a backup.
+    /// The furthest WAL that the archive or one node has in the histories up to that timeline; null without a backup.
     /// </summary>
-    public SimWal? Replay(ulong system, int timeline, SimWal? local)
+    public SimWal? FindLatest(ulong system, int timeline, SimWal? local)
     {
-        var archived =
-            _histories.Where(each => each.Timeline.System == system && each.Timeline.Number <= timeline).ToList();
+        var archived = _ranges.Select(each => each.Wal)
+            .Where(each => each.Timeline.System == system && each.Timeline.Number <= timeline).ToList();
         if (archived.Count == 0) return null;
         if (local is { } own && own.Timeline.System == system && own.Timeline.Number <= timeline) archived.Add(own);
         return archived.MaxBy(each => each.Position.Rank);
+    }
+
+    /// <summary>Replays that history from the backup up to its first hole; null without a backup.</summary>
+    /// <param name="unarchived">The WAL that the restoring node has, or has fetched from other copies.</param>
+    public SimWal? Replay(SimWal target, IEnumerable<SimWalRange> unarchived)
+    {
+        var archived = _ranges.FindAll(each => each.Wal.Timeline.System == target.Timeline.System);
+        if (archived.Count == 0) return null;
+        var end = archived.Min(each => each.From);
+        foreach (var range in archived.Concat(unarchived).OrderBy(each => each.From))
+            if (range.SegmentStart <= end)
+                end = Math.Max(end, range.Wal.SharedWith(target));
+        return target.UpTo(end);
     }
 }

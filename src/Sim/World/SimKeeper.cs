@@ -13,6 +13,8 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
 {
     private const int PollMs = 250, UrgentPollMs = 20, RetryMs = 1000, CalmMs = 15_000, StartMs = 5000;
 
+    private static readonly TimeSpan ArchiveCheckTime = TimeSpan.FromSeconds(1);
+
     private readonly ElectionProgress _election = new();
     private KeeperLink? _link;
     private CopyStep? _step;
@@ -44,6 +46,9 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
     public DatabaseProcedure? Procedure => _link?.State?.Record.Procedure;
 
     private SimServer Server => all.Servers[id.Index];
+
+    /// <summary>MODEL: a primary finds no other database in the archive, but needs some time to look.</summary>
+    private bool HasCheckedArchive => Server.IsPrimary && Node.Now - _since > ArchiveCheckTime;
 
     private Resource Definition => world.Configuration.Resources[resource];
 
@@ -122,6 +127,7 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
         if (_link is not { HasEnded: false } && Node.IsRunning) (_link = new(Node, Definition.Id, Wake)).Open();
         var input = Observe(settings);
         if (input.Local.IsStreaming || Server.IsPrimary) _kills = 0;
+        Server.HoldsArchiving = input.State?.Record.HoldsArchiving ?? Server.HoldsArchiving;
         _isCommitting &= input.State is null || input.State.Revision == _revision;
         Publish(input);
         if (Procedure is { } procedure && (procedure.Round != _round || (Server.IsPrimary
@@ -147,7 +153,7 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
 
     private CopyInput Observe(DatabaseSettings settings) => new(
         settings, id, settings.NodesIn(Node.Program.File), Members, _link?.State, Server.Observe(),
-        Server.Details with { Kills = _kills, OwnsArchive = true }, _attempt, Node.Now - _since)
+        Server.Details with { Kills = _kills, OwnsArchive = HasCheckedArchive }, _attempt, Node.Now - _since)
     {
         PromotionTimeout = Definition.StartTimeout, Date = world.Simulation.Now / TimeSpan.TicksPerMicrosecond,
         NeverSync = Node.Program.File.AllNodes.Those(node => settings.IsNeverSync(Node.Program.File.NameOf(node))),
@@ -226,7 +232,7 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
                 Report("fetches WAL from the archive");
                 break;
             case CopyStep.Examine(var procedure):
-                Server.Worker.Examine(procedure);
+                Server.Examine(procedure);
                 break;
             case CopyStep.Replace(var procedure):
                 Server.SetAside(_decidedBy, procedure);

@@ -13,6 +13,7 @@ internal sealed class SimProcedureWorker(SimReplication all, Dice dice)
 {
     private (SimWal? Wal, LocalCopy Shown) _aside;
     private (SimWal Wal, SimWal Source)? _result;
+    private SimWalRange[] _fetched = [], _walAside = [], _replacedWal = [];
     private SimWal? _replaced;
     private DatabaseGoal? _goal;
     private long _endsAtMs;
@@ -26,14 +27,27 @@ internal sealed class SimProcedureWorker(SimReplication all, Dice dice)
     /// <summary>The WAL that is on the disk besides that of the copy.</summary>
     public IEnumerable<SimWal?> Kept => Replacement is null ? [] : [_aside.Wal];
 
-    public void Examine(DatabaseProcedure procedure) =>
-        (Work, _endsAtMs) = (new(procedure.Round, null), all.NowMs + dice.Between(50, 1500));
+    /// <param name="fetched">The WAL of other copies.</param>
+    public void Examine(DatabaseProcedure procedure, SimWalRange[] fetched)
+    {
+        Work = new(procedure.Round, null);
+        _endsAtMs = all.NowMs + dice.Between(50, 1500);
+        _fetched = fetched;
+    }
 
     /// <param name="present">The data that is in the data directory.</param>
+    /// <param name="keptWal">The WAL that is on this node.</param>
     /// <param name="old">Of an upgrade: the data of the last primary, if this node has it.</param>
-    public void Begin(DatabaseRecord record, DatabaseProcedure procedure, (SimWal?, LocalCopy) present, SimWal? old)
+    public void Begin(
+        DatabaseRecord record, DatabaseProcedure procedure, (SimWal?, LocalCopy) present, SimWalRange[] keptWal,
+        SimWal? old)
     {
-        if (Replacement is null) _aside = present;
+        if (Replacement is null)
+        {
+            _aside = present;
+            _walAside = keptWal;
+        }
+
         (Replacement, Work) = (new(procedure.Id), new(procedure.Round, null));
         Job = procedure.From is null ? CopyJob.Restore : CopyJob.Upgrade;
         _endsAtMs = all.NowMs + dice.Between(500, 6000);
@@ -71,7 +85,12 @@ internal sealed class SimProcedureWorker(SimReplication all, Dice dice)
     }
 
     /// <summary>The keeper has ended.</summary>
-    public void Forget() => (Job, Work) = (CopyJob.None, null);
+    public void Forget()
+    {
+        Job = CopyJob.None;
+        Work = null;
+        _fetched = [];
+    }
 
     public void Erase() => Replacement = null;
 
@@ -81,6 +100,7 @@ internal sealed class SimProcedureWorker(SimReplication all, Dice dice)
             throw new InvariantViolation("a copy takes new data that is not complete");
         Replacement = null;
         _replaced = _aside.Wal;
+        _replacedWal = _walAside;
         all.Writes.OnReplaced(node, wal, source, isLatest: _goal?.Time == DatabaseGoal.Latest);
         return (wal, id);
     }
@@ -91,9 +111,14 @@ internal sealed class SimProcedureWorker(SimReplication all, Dice dice)
         return _aside;
     }
 
-    private SimWal? FindTarget(DatabaseRecord record, DatabaseGoal goal) =>
-        goal.UndoesRestore && record.Restored is { } last
-            ? all.Archive.Replay(last.FormerSystem, last.Procedure.FormerEnd.Timeline, _replaced)
-        : goal.TakesAllWal ? all.Archive.Replay(record.System, record.Timeline, _aside.Wal)
-        : all.Writes.AsOf(goal.Time);
+    private SimWal? FindTarget(DatabaseRecord record, DatabaseGoal goal)
+    {
+        var wanted = goal.UndoesRestore && record.Restored is { } last
+            ? all.Archive.FindLatest(last.FormerSystem, last.Procedure.FormerEnd.Timeline, _replaced)
+            : goal.TakesAllWal ? all.Archive.FindLatest(record.System, record.Timeline, _aside.Wal)
+            : all.Writes.AsOf(goal.Time);
+        if (wanted is not { } target) return null;
+        var reached = all.Archive.Replay(target, [.. _walAside, .. _replacedWal, .. _fetched]);
+        return goal.TakesAllWal || reached == target ? reached : null;
+    }
 }

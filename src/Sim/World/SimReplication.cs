@@ -129,7 +129,12 @@ internal sealed class SimReplication : IDatabaseTruth
     public void Erase(NodeId node)
     {
         _world.Nodes[node.Index].Agents.Die(_resource);
-        foreach (var server in _all.Where(each => each.Name.Node == node)) server.Erase();
+        foreach (var server in _all.Where(each => each.Name.Node == node))
+        {
+            server.Erase();
+            server.Archiver.OnMachineErased();
+        }
+
         OnDataLost();
     }
 
@@ -174,7 +179,7 @@ internal sealed class SimReplication : IDatabaseTruth
         foreach (var server in Servers)
         {
             server.Proceed();
-            if (server is { IsArchiving: true, Wal: { } wal }) Archive.Add(wal);
+            if (server.IsArchiving) server.Archiver.Archive(server.IsPrimary ? server.Wal : null);
         }
 
         var (nodes, before) = (NodeSet.FirstNodes(Servers.Length), (Acknowledging, Streaming, Repairing));

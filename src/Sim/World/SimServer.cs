@@ -56,13 +56,23 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
 
     public SimProcedureWorker Worker { get; } = new(all, dice);
 
+    public SimArchiver Archiver { get; } = new(all.Archive);
+
+    /// <summary>See <see cref="DatabaseRecord.HoldsArchiving"/>.</summary>
+    public bool HoldsArchiving { get; set; }
+
+    /// <summary>The WAL on its disk, with the queue for the archive.</summary>
+    public SimWalRange[] KeptWal => Wal is { } wal
+        ? [.. Archiver.Queue, new(wal, IsPrimary ? Archiver.FirstWrite : OldestKept)]
+        : [.. Archiver.Queue];
+
     public CopyName Name => new(node, _shown.Id);
 
     public bool IsPrimary => _shown.Server == ServerState.Primary;
 
     public bool IsWriting => IsFlushing && !Has(DatabaseFault.DiskFull);
 
-    public bool IsArchiving => IsPrimary && !Has(DatabaseFault.ArchiveFails);
+    public bool IsArchiving => (IsPrimary || IsStreaming) && !HoldsArchiving && !Has(DatabaseFault.ArchiveFails);
 
     public bool IsBroken =>
         faults.Exists(each => each is not (DatabaseFault.RefusesSessions or DatabaseFault.ArchiveFails));
@@ -117,6 +127,8 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
 
     private long Now => all.NowMs;
 
+    private long OldestKept => Math.Max(_oldest, (Wal?.End ?? 0) - KeptWrites);
+
     public LocalCopy Observe() => ObserveData() with
     {
         Version = version, StartedIn = _startedIn, Job = Worker.Job == CopyJob.None ? _shown.Job : Worker.Job,
@@ -130,9 +142,19 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
     {
         var source = procedure.From is { } from ? all.ServerOf(node, from.Version) : null;
         Stop(isClean: false);
-        Worker.Begin(record, procedure, (Wal, _shown), source?.Name == record.Primary ? source?.Wal : null);
+        Worker.Begin(record, procedure, (Wal, _shown), KeptWal, source?.Name == record.Primary ? source?.Wal : null);
         (Wal, _shown, _isAtRest) = (null, LocalCopy.Empty with { Data = CopyData.Partial }, false);
     }
+
+    /// <summary>A check fetches the complete segments that the running copies on other nodes have.</summary>
+    public void Examine(DatabaseProcedure procedure) => Worker.Examine(
+        procedure,
+        [
+            .. from other in all.Servers
+               where other != this && Reach(other.Name.Node) is not null
+               from range in other.KeptWal
+               select range.Complete,
+        ]);
 
     public void Adopt()
     {
@@ -223,6 +245,7 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
         if (_shown.Server != ServerState.Down) _unreplayed = isClean && IsPrimary ? 0 : dice.Between(0, 2000);
         if (!isClean) _source = null;
         _isAtRest |= isClean && IsPrimary;
+        if (IsPrimary && Wal is { } written) Archiver.OnPrimaryStopped(written);
         Detach();
         _senders.Clear();
         _shown = _shown with { Server = ServerState.Down, Rule = null, Barrier = null };
@@ -322,6 +345,7 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
             Server = ServerState.Primary, Obstacle = FollowObstacle.None, NewestTimeline = wal.Timeline.Number,
         };
         (Wal, _unreplayed) = (wal, 0);
+        Archiver.OnPromoted(OldestKept);
         return wal;
     }
 

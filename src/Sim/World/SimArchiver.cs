@@ -1,0 +1,29 @@
+namespace Ocf.Sim;
+
+/// <summary>
+/// What one simulated copy owes to the archive. A primary archives the WAL that it has kept as a standby, and all that
+/// it writes. What it has not archived when it stops waits in a queue, which outlasts a rewind and a new copy.
+/// </summary>
+internal sealed class SimArchiver(SimArchive archive)
+{
+    private readonly List<SimWalRange> _queue = [];
+
+    /// <summary>The oldest write that this copy had when it was last promoted.</summary>
+    public long FirstWrite { get; private set; }
+
+    public IReadOnlyList<SimWalRange> Queue => _queue;
+
+    public void OnPromoted(long firstWrite) => FirstWrite = firstWrite;
+
+    public void OnPrimaryStopped(SimWal wal) => _queue.Add(new SimWalRange(wal, FirstWrite).Complete);
+
+    public void OnMachineErased() => _queue.Clear();
+
+    /// <param name="written">The WAL of a primary; null for a standby.</param>
+    public void Archive(SimWal? written)
+    {
+        foreach (var range in _queue) archive.Add(range);
+        _queue.Clear();
+        if (written is { } wal) archive.Add(new SimWalRange(wal, FirstWrite));
+    }
+}
