@@ -12,6 +12,9 @@ public sealed class ClaimJudge
     // By the index of each step that has decided on a fault: whether one of its faults has hit a node.
     private readonly Dictionary<int, bool> _hasHit = [];
 
+    /// <summary>The concrete faults that each step has injected.</summary>
+    private readonly Dictionary<int, Verb[]> _faults = [];
+
     public ClaimJudge(Scenario scenario)
     {
         Scenario = scenario;
@@ -114,6 +117,7 @@ public sealed class ClaimJudge
         if (decision.Verb.Kind.Role != VerbRole.Fault) return;
         var step = decision.Step.Index;
         _hasHit[step] = _hasHit.GetValueOrDefault(step) || decision.HasEffect;
+        _faults[step] = [.. _faults.GetValueOrDefault(step, []), .. decision.Deeds];
     }
 
     /// <summary>The evidence that the run lacks, once it is over.</summary>
@@ -137,7 +141,7 @@ public sealed class ClaimJudge
         {
             var what = !_stepsThatRan.Contains(step.Index) ? "never ran"
                 : !_hasHit.GetValueOrDefault(step.Index, true) ? "hit no node"
-                : !step.Verb.HasShown(facts) ? "had no effect, because that action did not run there afterwards"
+                : !HasShown(step.Index, facts) ? "had no effect, because that action did not run there afterwards"
                 : null;
             if (what is null) continue;
             var name = step.Id == "" ? $"{step.Index + 1}" : $"'{step.Id}'";
@@ -146,6 +150,9 @@ public sealed class ClaimJudge
                 RemarkKind.StepNeverRan, subject, step.Line, $"step {name} ({step.Verb.Kind.Name}) {what}");
         }
     }
+
+    private bool HasShown(int step, IFacts facts) =>
+        _faults.GetValueOrDefault(step, []) is var faults && (faults is [] || faults.Any(each => each.HasShown(facts)));
 
     private ClaimTracker Track(Claim claim) => claim.Kind switch
     {

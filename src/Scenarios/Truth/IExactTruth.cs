@@ -88,8 +88,8 @@ public interface IExactTruth : IProgramTruth
     /// </summary>
     internal bool IsClusterInMaintenance => Cluster.Properties.MaintenanceMode;
 
-    /// <summary>Whether that action has run with a fault that a step has given it.</summary>
-    internal bool HasAgentFaultShown(int resource, Hosting.AgentAction action) => true;
+    /// <summary>Whether an action has begun with the fault that this instance of a verb has set.</summary>
+    internal bool HasAgentFaultShown(Verb cause) => true;
 
     /// <summary>Whether an action of a resource agent is under way on the node.</summary>
     internal bool RunsAgent(NodeId node) => true;

@@ -139,7 +139,7 @@ public sealed record FailResource(
         IsOfAgent(How) ? !Nodes.Named.IsEmpty : Nodes.Named.Overlaps(facts.ActiveOn(Resource));
 
     internal override bool HasShown(IFacts facts) =>
-        !IsOfAgent(How) || facts is not IExactTruth truth || truth.HasAgentFaultShown(Resource, Action);
+        !IsOfAgent(How) || facts is not IExactTruth truth || truth.HasAgentFaultShown(this);
 
     internal override Action Do(IStage stage)
     {
@@ -159,7 +159,7 @@ public sealed record FailResource(
         }
 
         var fix = stage.Acts.BreakAgent(
-            nodes, new AgentFault(Resource, Action, How, Count) { ExitCode = ExitCode, Takes = Takes });
+            nodes, new AgentFault(Resource, Action, How, Count) { ExitCode = ExitCode, Takes = Takes, Cause = this });
         var subject = $"{Words.Of(Actions, Action)} of {stage.Cluster.Resources[Resource].Id}";
         var how = How switch
         {

@@ -8,7 +8,7 @@ internal sealed class AgentFaultList
 {
     private readonly List<AgentFault> _faults = [];
     private readonly List<AgentFault> _stuck = [];
-    private readonly HashSet<(int Resource, AgentAction Action)> _taken = [];
+    private readonly HashSet<Verb?> _takenCauses = new(ReferenceEqualityComparer.Instance);
 
     public bool IsAnyBroken => _stuck.Count > 0 || _faults.Exists(fault => fault.Remaining != 0);
 
@@ -17,8 +17,8 @@ internal sealed class AgentFaultList
         .Where(fault => fault is { Action: AgentAction.Monitor, HasShown: false, Remaining: not 0 })
         .Select(fault => fault.Resource);
 
-    /// <summary>Whether that action has ever begun with a fault.</summary>
-    public bool WasTaken(int resource, AgentAction action) => _taken.Contains((resource, action));
+    /// <summary>Whether an action has ever begun with the fault that this instance of a verb has set.</summary>
+    public bool WasTaken(Verb cause) => _takenCauses.Contains(cause);
 
     public void Add(AgentFault fault) => _faults.Add(fault);
 
@@ -60,7 +60,7 @@ internal sealed class AgentFaultList
         {
             if (fault.Resource != call.Resource || fault.Action != call.Action || fault.Remaining == 0) continue;
             fault.Remaining--;
-            _taken.Add((call.Resource, call.Action));
+            _takenCauses.Add(fault.Cause);
             if (fault.How == ResourceFaultKind.NeverEnds) _stuck.Add(fault);
             return fault;
         }

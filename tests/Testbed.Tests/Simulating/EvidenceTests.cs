@@ -141,6 +141,10 @@ public sealed class EvidenceTests : IDisposable
         "{at: 10s, id: x, fail-resource: {id: app, action: start}}", "invariants: [none]", "step-never-ran x",
         "had no effect")]
     [InlineData(
+        "{at: 0s, fail-resource: {id: app, action: start, count: 1}}, "
+        + "{at: 30s, id: x, fail-resource: {id: app, action: start}}",
+        "invariants: [none]", "step-never-ran x", "had no effect")]
+    [InlineData(
         "{at: 5s, standby: n2}", "limits: [{metric: failover_seconds, max: < 1s}]",
         "metric-without-value failover_seconds", "line 6: failover_seconds has no value")]
     [InlineData(Partition, $"eventually: {Recovered}", "held-before-fault c", "line 6: claim 'c' held only before")]

@@ -251,6 +251,10 @@ internal static class ResourceFeatures
 
     private static void AddRareOptions(Draft draft)
     {
+        // The addresses of a bundle would run twice behind a device that cuts only the storage.
+        var network = draft.CutsStorage
+            ? ""
+            : ", network: {ip-range-start: 192.0.2.50, host-netmask: 24, host-interface: eth0}";
         draft.Add("resources", "id: rare, " + draft.OneOf(
             $"{Dummy}, meta: {{is-managed: false}}",
             $"{Dummy}, meta: {{maintenance: true}}",
@@ -260,8 +264,7 @@ internal static class ResourceFeatures
             $"{Dummy}, meta: {{allow-migrate: true}}, migrate-timeout: 5s, process: {{at-once: 1}}",
             $"{Stateful}, clone: {{globally-unique: true, promotable: true, clone-max: 3, clone-node-max: 2, "
             + "promoted-max: 2, promoted-node-max: 2}",
-            $"group: [{{id: in-rare, {Dummy}}}], bundle: {{replicas: 3, replicas-per-host: 2, "
-            + "network: {ip-range-start: 192.0.2.50, host-netmask: 24, host-interface: eth0}}"));
+            $"group: [{{id: in-rare, {Dummy}}}], bundle: {{replicas: 3, replicas-per-host: 2{network}}}"));
         draft.Add("resources", $"id: base, {Dummy}, clone: {{}}");
         draft.Add("constraints", draft.OneOf(
             "order: base then rare, symmetrical: false",
