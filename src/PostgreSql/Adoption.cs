@@ -101,6 +101,8 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
         var standbys = context.Nodes.Length - 1;
         if (settings.ValueOf("max_wal_senders") is { } senders && ServerOptions.NumberOf(senders) < standbys)
             throw Refusal($"'settings': with max_wal_senders = {senders} a standby cannot stream: set {2 * standbys}");
+        if (settings.ValueOf("max_replication_slots") is { } slots && ServerOptions.NumberOf(slots) < standbys)
+            throw Refusal($"'settings': each standby needs a slot: set max_replication_slots to at least {standbys}");
         if (settings.ValueOf("hba_file") is ['/', ..] rules && IsUsed && !File.Exists(rules))
             throw Refusal($"'settings': {rules} is missing: create it, or correct hba_file");
     }

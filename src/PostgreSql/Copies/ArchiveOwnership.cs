@@ -5,7 +5,8 @@ namespace Ocf.PostgreSql;
 
 /// <summary>
 /// Checks that the archive of a new database has no other one, as when a cluster is built anew to restore from it. The
-/// new database would add its own timelines there, or overwrite files of the same names.
+/// new database would add its own timelines there, or overwrite files of the same names. The same holds after an
+/// upgrade is undone, while the settings still name the archive of the newer version.
 /// </summary>
 internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) : IDisposable
 {
@@ -80,12 +81,19 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
         var staged = new StagedData(paths, [], Purpose);
         try
         {
-            var found = FindFile(new ArchiveReader(paths, options, paths.Data, staged.Wal, work.Cancellation))
+            var archive = new ArchiveReader(paths, options, paths.Data, staged.Wal, work.Cancellation);
+            if (HasOwnSegment(archive, record)) return;
+            var found = FindFile(archive)
                 ?? (record.Former is null
                     && HasForeignBackup(options, record.System, staged, work) ? "a backup" : null);
-            if (found is not null)
-                throw new IOException($"the archive has {found} of another database: run 'ocf database restore "
-                    + $"{server.Context.Resource} latest' to get that database, or give this one its own archive");
+            if (found is null) return;
+            // A backup of another major version cannot be restored.
+            var hasChangedVersion = record.Former is not null || record.Procedure?.Goal.Task == DatabaseTask.Undo;
+            var restore = hasChangedVersion
+                ? ""
+                : $", or run 'ocf database restore {server.Context.Resource} latest' to get the other one";
+            throw new IOException(
+                $"the archive has {found} of another database: give this one its own archive{restore}");
         }
         finally
         {
@@ -96,7 +104,23 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
     }
 
     /// <summary>
-    /// This database has archived nothing yet, so any file is another's. History files are never expired.
+    /// Asks for the last segments before the present position, and then for ever older ones, since the archiving may
+    /// have failed for a while. Only a segment shows its database: two of them can have equal history files.
+    /// </summary>
+    private bool HasOwnSegment(ArchiveReader archive, DatabaseRecord record)
+    {
+        const int recent = 16, oldest = 1 << 20;
+        var control = ControlFile.Read(paths);
+        var history = new WalFolder(paths.Wal).HistoryUpTo(new WalPosition(record.Timeline, control.Checkpoint.Lsn));
+        var whole = new TimelineHistory([.. history.Ends, history.End]);
+        return ArchivedRange.NamesBefore(whole, control.SegmentSize).Where(WalFolder.IsSegment).Take(oldest)
+            .Where((_, age) => age < recent || int.IsPow2(age))
+            .Any(name => archive.Fetch(name) is null && ArchiveQueue.IsIntact(archive.Fetched, name)
+                && !ArchiveQueue.IsForeign(archive.Fetched, record.System, name));
+    }
+
+    /// <summary>
+    /// The archive has no segment of this database, so any file is another's. History files are never expired.
     /// </summary>
     private string? FindFile(ArchiveReader archive)
     {

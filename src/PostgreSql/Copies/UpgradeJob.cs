@@ -177,10 +177,31 @@ internal sealed class UpgradeJob(
         {
             upgrade.Prepare(programs, data, wal: null, settings);
             upgrade.Run(programs, data, "--check", "-p", _context.Options.Port, "-P", freePort);
+            CheckStoredSettings(programs, data);
         }
         finally
         {
             if (Directory.Exists(data)) ServerFiles.Remove(data);
+        }
+    }
+
+    /// <summary>The check of <c>pg_upgrade</c> leaves out the settings of databases and roles.</summary>
+    private void CheckStoredSettings(ServerPrograms next, string data)
+    {
+        using var session = server.Sessions.Connect(ManagedServer.Timeout);
+        var names = session.Query("select distinct split_part(unnest(setconfig), '=', 1) from pg_db_role_setting");
+        // A name with a dot is that of an extension, and is accepted without it.
+        foreach (var name in names.Select(row => row[0]).Where(each => !each.Contains('.')))
+        {
+            try
+            {
+                next.Run("postgres", "-C", name, "-D", data);
+            }
+            catch (ProgramFailure fault) when (fault.Message.Contains("unrecognized configuration parameter"))
+            {
+                throw new IOException(
+                    $"the new version has no setting {name}: reset it by ALTER DATABASE or ALTER ROLE (see \\drds)");
+            }
         }
     }
 }

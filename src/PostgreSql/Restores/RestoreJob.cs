@@ -29,7 +29,11 @@ internal sealed class RestoreJob(
         }
         else
         {
-            files.Prepared = source.Prepare();
+            var prepared = source.Prepare();
+            prepared.Search.Demands.CheckTablespaces();
+            var laterWalBytes = Math.Max(0, (long)facts.Known.End.Lsn - (long)prepared.Search.End.Lsn);
+            prepared.Search.Demands.CheckRoom(paths, prepared.Staged, laterWalBytes);
+            files.Prepared = prepared;
         }
     }
 
@@ -52,7 +56,7 @@ internal sealed class RestoreJob(
 
         mark ??= SetPresentDataAside();
         Install(prepared.Staged);
-        var timeline = Recover(prepared.History, end, command);
+        var timeline = Recover(prepared.History, end, command, prepared.Search.Demands);
         if (prepared.Control.System != facts.Record.System) queue.Abandon();
         foreach (var segment in prepared.Supply.UnarchivedBefore(end)) queue.Add(segment);
         queue.MarkDone(queue.Ready);
@@ -84,11 +88,12 @@ internal sealed class RestoreJob(
     }
 
     /// <returns>The timeline that the server has begun.</returns>
-    private int Recover(RestoreHistory history, WalPosition end, string command)
+    private int Recover(RestoreHistory history, WalPosition end, string command, ReplayDemands demands)
     {
         var postmaster = new Postmaster(paths);
         var used = Math.Max(facts.Record.Timeline, history.NewestArchived);
-        server.StartRecovery(end.Timeline, command, () => history.WriteFiles(paths.Wal, end.Timeline, used));
+        var prepared = demands.MaxPrepared + ServerFiles.EntriesOf(paths.InData("pg_twophase")).Length;
+        server.StartRecovery(end.Timeline, command, prepared, () => history.WriteFiles(paths.Wal, end.Timeline, used));
         if (!work.TryReplayUntil(() => server.HasEnded || postmaster.IsReady, onOutOfWal: () => { }))
             throw new IOException($"the replay stands still; see {paths.Log}");
         if (server.HasEnded) throw new IOException($"the recovery has failed: {postmaster.LastWords}; see {paths.Log}");
@@ -109,6 +114,9 @@ internal sealed class RestoreJob(
     /// The promotion that follows must not fork in the same segment. See <see cref="UpstreamServer.SentSegment"/>.
     /// </summary>
     private void EndSegment() => work.Programs.Run(
+    [
         "sh", "-c", """echo 'select pg_switch_wal()' | "$@" """, "sh", "postgres", "--single", "-D", paths.ConfigFolder,
-        $"--config_file={ServerSettings.FileOf(paths)}", "--exit_on_error=on", "postgres");
+        $"--config_file={ServerSettings.FileOf(paths)}", "--exit_on_error=on", .. ServerLimits.Raised(paths),
+        "postgres",
+    ]);
 }

@@ -33,6 +33,8 @@ internal sealed class TargetSearch(DatabaseGoal goal, ReplayOrigin origin, ulong
     /// <summary>Whether later WAL cannot change the result.</summary>
     public bool IsFinished { get; private set; }
 
+    public ReplayDemands Demands { get; } = new();
+
     public bool HasPassedTarget { get; private set; }
 
     /// <summary>Whether <see cref="Stop"/> is the target, provided that no WAL is missing.</summary>
@@ -55,6 +57,7 @@ internal sealed class TargetSearch(DatabaseGoal goal, ReplayOrigin origin, ulong
         if (IsFinished) return;
         LastRecord = record.Start;
         End = record.End;
+        Demands.Add(record);
         if (record.IsCommit) _lastCommit = record.TransactionTime ?? 0;
 
         var wasConsistent = ConsistentAt is not null;

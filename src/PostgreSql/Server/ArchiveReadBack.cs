@@ -9,62 +9,82 @@ namespace Ocf.PostgreSql;
 /// </summary>
 internal sealed class ArchiveReadBack(ServerPaths paths)
 {
+    /// <summary>A failing archive would otherwise add a marker for each segment.</summary>
+    private const int MaxMarkers = 8;
+
     private static readonly TimeSpan RetryPause = TimeSpan.FromSeconds(30);
 
     private readonly string _markers = paths.InHome("set-aside/wal-dropped");
     private readonly Stopwatch _sinceFetch = new();
-    private string? _failureCount;
-    private string? _failedSegment;
-    private string? _missingMarker;
-    private Task<string?>? _fetch;
+    private readonly SortedSet<string> _suspects = new(StringComparer.Ordinal);
+    private (string FailureCount, string LastArchived)? _previous;
+    private string[] _missingMarkers = [];
+    private Task<string[]>? _fetch;
 
-    public string? Fault => File.Exists(_missingMarker)
-        ? $"the archive lacks {Path.GetFileName(_missingMarker)}, although its command has reported success: fix the "
-            + $"archive, take a new backup, and delete {_missingMarker}"
+    public string? Fault => Array.Find(_missingMarkers, File.Exists) is { } marker
+        ? $"the archive lacks {Path.GetFileName(marker)} and perhaps more, although its command has reported success: "
+            + $"fix the archive, take a new backup, and delete {_markers}"
         : null;
 
-    /// <summary>Takes the counter and the last failed file from <c>pg_stat_archiver</c> on a primary.</summary>
-    public void Observe(string failureCount, string lastFailed)
+    /// <summary>Takes the figures of <c>pg_stat_archiver</c> on a primary.</summary>
+    public void Observe(string failureCount, string lastFailed, string lastArchived, ulong segmentSize)
     {
+        var queue = new ArchiveQueue(paths);
         // The statistics outlast a restart, so the first failure seen may be of a segment that has expired since.
-        var hasFailed = _failureCount is not null && failureCount != _failureCount;
-        _failureCount = failureCount;
-        if (hasFailed && WalFolder.IsSegment(lastFailed)) _failedSegment ??= lastFailed;
-        if (_failedSegment is not { } name || new ArchiveQueue(paths).Ready.Contains(name)) return;
+        if (_previous is var (countBefore, archivedBefore) && failureCount != countBefore
+            && WalFolder.IsSegment(lastFailed))
+        {
+            _suspects.Add(lastFailed);
+            // In a burst, segments fail and are dropped between two looks, and only a later failure remains.
+            var earlier = SegmentBefore(lastFailed, segmentSize);
+            var isOfThisServer = archivedBefore.StartsWith(earlier[..8], StringComparison.Ordinal)
+                || queue.IsDone(earlier);
+            if (isOfThisServer && string.CompareOrdinal(earlier, archivedBefore) > 0) _suspects.Add(earlier);
+        }
 
-        // One marker is enough to show a hole, and a failing archive would otherwise add one for each segment.
-        if (ServerFiles.EntriesOf(_markers) is not []) return;
-        Directory.CreateDirectory(_markers);
-        ServerFiles.Keep(Path.Combine(_markers, name), "");
-        _failedSegment = null;
-        _sinceFetch.Reset();
+        _previous = (failureCount, lastArchived);
+        foreach (var name in _suspects.Except(queue.Ready).ToList())
+        {
+            _suspects.Remove(name);
+            if (ServerFiles.EntriesOf(_markers).Length >= MaxMarkers) continue;
+            Directory.CreateDirectory(_markers);
+            ServerFiles.Keep(Path.Combine(_markers, name), "");
+            _sinceFetch.Reset();
+        }
     }
 
     /// <summary>The queue for the archive takes over the waiting segments of a server that stops.</summary>
     public void ForgetFailures()
     {
-        _failureCount = null;
-        _failedSegment = null;
+        _previous = null;
+        _suspects.Clear();
     }
 
     public void Advance(ArchiveTool reader, CancellationToken cancellation)
     {
         if (_fetch is { IsCompleted: false }) return;
-        if (_fetch is { IsCompletedSuccessfully: true }) _missingMarker = _fetch.Result;
+        if (_fetch is { IsCompletedSuccessfully: true }) _missingMarkers = _fetch.Result;
         _fetch = null;
         var isPausing = _sinceFetch.IsRunning && _sinceFetch.Elapsed < RetryPause;
-        if (isPausing || ServerFiles.EntriesOf(_markers) is not [var marker, ..]) return;
+        if (isPausing || ServerFiles.EntriesOf(_markers) is not [_, ..] markers) return;
         _sinceFetch.Restart();
-        _fetch = Background.Run(() => Fetch(marker, reader, cancellation));
+        _fetch = Background.Run(() => markers.Order(StringComparer.Ordinal)
+            .Where(each => !TryConfirm(each, reader, cancellation)).ToArray());
     }
 
-    /// <returns>The marker, if the archive does not give its segment.</returns>
-    private string? Fetch(string marker, ArchiveTool reader, CancellationToken cancellation)
+    private static string SegmentBefore(string name, ulong segmentSize)
+    {
+        var start = (WalText.Hex(name[8..16]) << 32) + WalText.Hex(name[16..]) * segmentSize;
+        return name[..8] + WalFolder.SegmentOf(start - Math.Min(start, segmentSize), segmentSize);
+    }
+
+    /// <summary>Deletes the marker if the archive gives its segment.</summary>
+    private bool TryConfirm(string marker, ArchiveTool reader, CancellationToken cancellation)
     {
         if (reader.Fetch(Path.GetFileName(marker), cancellation, paths.InHome("read-back")) is not { } file)
-            return marker;
+            return false;
         File.Delete(file);
         File.Delete(marker);
-        return null;
+        return true;
     }
 }

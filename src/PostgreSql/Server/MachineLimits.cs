@@ -14,7 +14,7 @@ internal sealed class MachineLimits(ServerPaths paths, string config, Func<strin
     private readonly List<Assignment> _settings = ConfigurationText.Read(config);
 
     /// <returns>What a real start would fail for; null if there is nothing.</returns>
-    public string? FindExcess() => FindMemoryShortage() ?? FindUnwritableLog();
+    public string? FindExcess() => FindMemoryShortage() ?? FindUnwritableLog() ?? FindLogSubfolder();
 
     private static long NumberIn(string text) =>
         long.TryParse(text.Trim().Split(' ')[0], CultureInfo.InvariantCulture, out var number) ? number : 0;
@@ -46,6 +46,12 @@ internal sealed class MachineLimits(ServerPaths paths, string config, Func<strin
                 + "lower shared_buffers"
             : null;
     }
+
+    /// <summary>The server creates no folder for the name of its log, and fails to start without it.</summary>
+    private string? FindLogSubfolder() =>
+        IsOn("logging_collector") && Path.GetDirectoryName(_settings.ValueOf("log_filename")) is [_, ..] folder
+            ? $"log_filename has the folder {folder}, which the server does not create: name it in log_directory"
+            : null;
 
     /// <summary>The server creates the last part of the path, and no other.</summary>
     private string? FindUnwritableLog()

@@ -95,16 +95,21 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     }
 
     /// <summary>Starts the recovery of a restore, which replays all WAL that the command gives.</summary>
+    /// <param name="preparedTransactions">How many are open at once, which the present settings may not allow.</param>
     /// <param name="prepareWal">
     /// Writes the history files, of which the preparation of a start would delete some.
     /// </param>
-    public void StartRecovery(int timeline, string restoreCommand, Action prepareWal)
+    public void StartRecovery(int timeline, string restoreCommand, int preparedTransactions, Action prepareWal)
     {
         Prepare(SyncRule.Alone, upstream: "");
         prepareWal();
         ServerFiles.Keep(paths.InData("recovery.signal"), "");
+        WriteSettings();
         LaunchClosed(
-            $"--restore_command={restoreCommand}", $"--recovery_target_timeline={timeline}", "--hot_standby=off");
+        [
+            $"--restore_command={restoreCommand}", $"--recovery_target_timeline={timeline}", "--hot_standby=off",
+            .. ServerLimits.RaisedFor(preparedTransactions, paths),
+        ]);
     }
 
     /// <summary>Starts it as a primary with its real configuration, to show that it can start.</summary>

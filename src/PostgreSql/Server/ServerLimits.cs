@@ -28,6 +28,15 @@ internal static partial class ServerLimits
         ];
     }
 
+    /// <summary>The argument without which a recovery cannot have so many prepared transactions, if any.</summary>
+    public static string[] RaisedFor(int preparedTransactions, ServerPaths paths)
+    {
+        const string name = "max_prepared_transactions";
+        if (preparedTransactions == 0) return [];
+        var allowed = ServerOptions.NumberOf(new ServerPrograms(paths).ReadSetting(name, ServerSettings.FileOf(paths)));
+        return preparedTransactions > allowed ? [$"--{name}={preparedTransactions}"] : [];
+    }
+
     /// <summary>
     /// A backup has none of the agent's files, and could not be recovered without the limits that the agent has chosen.
     /// So they stand in the data directory too. A setting lists them, because <c>ALTER SYSTEM</c> drops comments.

@@ -54,7 +54,8 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         if (!isPrimary && (!local.IsStreaming || _queue.IsEmpty)) return;
         var archiver = Archiver.Read(query);
         Unarchived = isPrimary && archiver.Mode != "off" ? CountStuck(archiver) : 0;
-        if (isPrimary && reader is not null) _readBack.Observe(archiver.Failures, archiver.LastFailed);
+        if (isPrimary && reader is not null)
+            _readBack.Observe(archiver.Failures, archiver.LastFailed, archiver.LastArchived, archiver.SegmentSize);
         var history = new WalFolder(paths.Wal).HistoryUpTo(new(local.NewestTimeline, ulong.MaxValue));
         if (!isPrimary || _timeline != local.NewestTimeline)
         {
@@ -190,18 +191,20 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
 
     /// <summary>The settings and counters of the server's own archiver.</summary>
     private sealed record Archiver(
-        string Mode, string Command, ulong SegmentSize, string Successes, string Failures, string LastFailed)
+        string Mode, string Command, ulong SegmentSize, string Successes, string Failures, string LastFailed,
+        string LastArchived)
     {
         public static Archiver Read(Func<string, List<string[]>> query)
         {
             var row = query("""
                 select mode, case when mode <> 'off' and current_setting('archive_library') = ''
                         then current_setting('archive_command') end,
-                    pg_size_bytes(current_setting('wal_segment_size')), archived_count, failed_count, last_failed_wal
+                    pg_size_bytes(current_setting('wal_segment_size')), archived_count, failed_count, last_failed_wal,
+                    last_archived_wal
                 from pg_stat_get_archiver(), current_setting('archive_mode') mode
                 """)[0];
             var segmentSize = (ulong)(ServerOptions.NumberOf(row[2]) ?? 1);
-            return new Archiver(row[0], row[1], segmentSize, row[3], row[4], row[5]);
+            return new Archiver(row[0], row[1], segmentSize, row[3], row[4], row[5], row[6]);
         }
     }
 }

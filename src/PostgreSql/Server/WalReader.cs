@@ -109,8 +109,9 @@ internal sealed class WalReader(
 
     private uint ReadBodyPart(uint checksum, ReadOnlySpan<byte> part)
     {
-        if (_body is { WrittenCount: < MaxBody } && _header[ManagerAt] <= WalRecord.TransactionManager)
-            _body.Write(part);
+        var isNeeded =
+            _header[ManagerAt] is WalRecord.XLogManager or WalRecord.TransactionManager or WalRecord.TablespaceManager;
+        if (isNeeded && _body is { WrittenCount: < MaxBody }) _body.Write(part);
         return Checksum(checksum, part);
     }
 

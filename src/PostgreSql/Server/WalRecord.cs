@@ -8,21 +8,31 @@ namespace Ocf.PostgreSql;
 /// <param name="Manager">The id of its resource manager.</param>
 /// <param name="Info">The flags, whose upper half says what the record is to its resource manager.</param>
 /// <param name="Body">
-/// What follows the header, for the two resource managers that matter here. The reader reuses this memory.
+/// What follows the header, for the resource managers that matter here. The reader reuses this memory.
 /// </param>
 internal readonly record struct WalRecord(
     ulong Start, WalPosition End, uint Transaction, byte Manager, byte Info, ReadOnlyMemory<byte> Body)
 {
-    public const byte XLogManager = 0, TransactionManager = 1;
+    public const byte XLogManager = 0, TransactionManager = 1, TablespaceManager = 5;
 
     private const int BackupEnd = 0x50, RestorePoint = 0x70;
     private const int Commit = 0x00, Prepare = 0x10, Abort = 0x20, CommitPrepared = 0x30, AbortPrepared = 0x40;
     private const int PreparedAtOffset = 16;
+    private const int CreateTablespace = 0x00;
 
     /// <summary>PostgreSQL counts microseconds from the year 2000.</summary>
     private const long EpochMicroseconds = 946_684_800_000_000;
 
     public bool IsCommit => TransactionOperation is Commit or CommitPrepared;
+
+    public bool IsPrepare => TransactionOperation == Prepare;
+
+    public bool EndsPrepared => TransactionOperation is CommitPrepared or AbortPrepared;
+
+    /// <summary>The folder of the tablespace that this record creates, which follows its OID.</summary>
+    public string? CreatedTablespace => Manager == TablespaceManager && (Info & 0xf0) == CreateTablespace
+        ? Encoding.UTF8.GetString(Data[sizeof(uint)..]).Split('\0')[0]
+        : null;
 
     /// <summary>Of a commit, an abort or a PREPARE: when that happened, in microseconds since 1970.</summary>
     public long? TransactionTime => TransactionOperation switch

@@ -116,6 +116,10 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
         }
     }
 
+    /// <summary>The entries of <c>OCF_NODES</c>: the number, the name and the addresses of each member.</summary>
+    public static string[] DescribeNodes(Configuration.ClusterConfiguration cluster) => cluster.MemberNodes.Select(
+        node => $"{node.Index},{cluster.NameOf(node)},{string.Join(',', cluster.Nodes[node.Index].Addresses)}");
+
     private static IEnumerable<(string Key, string Value)> RolesOf(int promotedMax, int promotedNodeMax)
     {
         yield return ("promotable", promotedMax > 0 ? "true" : "false");

@@ -151,7 +151,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
             InClone = resource.CloneOptions,
             UniqueInstance = resource.Instance,
             Token = call.Token,
-            Nodes = name.IsBuiltIn ? configuration.MemberNodes.Select(Describe) : [],
+            Nodes = name.IsBuiltIn ? AgentEnvironment.DescribeNodes(configuration) : [],
             OtherNode = call.Peer is { } peer ? configuration.NameOf(peer) : null,
             Notification = call.News is { } news ? Describe(news, resource) : null,
         };
@@ -176,9 +176,6 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
             Processes?.OnAgentEnded(call, reply);
         }
     }
-
-    private string Describe(NodeId node) =>
-        $"{node.Index},{configuration.NameOf(node)},{string.Join(',', configuration.Nodes[node.Index].Addresses)}";
 
     private AgentNotification Describe(PeerNews news, Resource resource)
     {

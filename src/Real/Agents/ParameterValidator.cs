@@ -57,7 +57,8 @@ internal sealed class ParameterValidator(AgentHost host)
         {
             if (old is not { IsDatabase: true } || AgentName.TryParse(database.Agent) is not { IsBuiltIn: true } name
                 || !DatabaseSettings.Of(database).Admits(now.NameOf(self)) || !await runs(old)) continue;
-            var run = await host.RunAsync(InvocationOf(name, database));
+            var nodes = AgentEnvironment.DescribeNodes(next);
+            var run = await host.RunAsync(InvocationOf(name, database) with { Nodes = nodes });
             if (IsRejection(run) || run.HasExited(AgentVerdict.NotInstalled))
                 return $"'{database.Id}' could no longer run: {run}";
         }

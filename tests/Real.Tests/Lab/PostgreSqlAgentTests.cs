@@ -77,7 +77,8 @@ public sealed class PostgreSqlAgentTests(ITestOutputHelper output)
     public Task Servers_that_ran_by_hand_are_adopted_and_a_lost_database_returns_from_its_archive() =>
         RunProceduresAsync(
             "", "begin_by_hand", "archive_by_commands", "restore_while_idle", "restore_with_wal_of_another_node",
-            "restore_into_new_cluster", "restore_twice", "restore_with_wal_of_another_node", "archive_drops_wal");
+            "restore_into_new_cluster", "restore_twice", "restore_with_wal_of_another_node", "restore_through_changes",
+            "archive_drops_wal");
 
     [Fact, ReleaseOnly]
     public Task A_full_disk_and_a_lost_node_leave_the_database_in_service() => RunProceduresAsync(

@@ -88,6 +88,28 @@ restore_with_wal_of_another_node() {
     check_rows_so_far
 }
 
+# Since the backup the database has had a tablespace and prepared transactions, and it has neither now.
+restore_through_changes() {
+    sql "$primary" "alter system set max_prepared_transactions = 2"
+    ocf 1 database restart db "n$primary"
+    await_health
+    sql "$primary" "begin; create table prepared (); prepare transaction 'once'"
+    sql "$primary" "commit prepared 'once'"
+    sql "$primary" 'alter system reset max_prepared_transactions'
+    ocf 1 database restart db "n$primary"
+    await_health
+    for each in $numbers; do as_postgres "$each" mkdir $home/scratch; done
+    sql "$primary" "create tablespace scratch location '$home/scratch'"
+    sql "$primary" 'drop tablespace scratch'
+    as_postgres "$primary" rmdir $home/scratch
+    refused "creates a tablespace in $home/scratch" database restore db latest --dry-run
+    as_postgres "$primary" mkdir $home/scratch
+    ocf 1 database restore db latest
+    await_health
+    sql "$primary" 'table prepared'
+    check_rows_so_far
+}
+
 # Like pgBackRest with a full queue, the command fails at first, and then reports success for what it drops.
 archive_drops_wal() {
     sql "$primary" "alter system set archive_command = 'test -e $storage/drop'"
@@ -160,6 +182,10 @@ refuse_settings() {
     refused 'mistyped.pem' resource update db "settings=$(printf "ssl = on\nssl_cert_file = 'mistyped.pem'")"
     refused 'MB of shared memory' resource update db 'settings=shared_buffers = 7TB'
     refused 'archive_library.*no_such' resource update db "settings=archive_library = 'no_such'"
+    refused 'a standby cannot stream' resource update db 'settings=max_wal_senders = 0'
+    refused 'each standby needs a slot' resource update db 'settings=max_replication_slots = 1'
+    refused 'hba_file' resource update db "settings=hba_file = '/no/such/rules'"
+    refused 'log_filename' resource update db "settings=$(printf "logging_collector = on\nlog_filename = '%%Y/log'")"
     refused 'TCP/IP' resource update db "settings=listen_addresses = '10.78.0.77'"
     refused 'log_directory' resource update db "settings=$(printf "logging_collector = on\nlog_directory = '/no/log'")"
 }

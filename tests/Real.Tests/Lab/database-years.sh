@@ -341,7 +341,9 @@ upgrade() {
     refused 'ocf database upgrade' resource update db "version=$next" "$5" "$6"
     sql "$primary" 'create table odd (function regproc)'
     refused 'reg\* data types' "$@" --dry-run
-    sql "$primary" 'drop table odd'
+    sql "$primary" 'drop table odd; alter role writer set force_parallel_mode = off'
+    refused 'no setting force_parallel_mode' "$@" --dry-run
+    sql "$primary" 'alter role writer reset all'
     ocf 1 "$@" --dry-run | grep 'stop the database'
     ocf 1 "$@"
     use_version "$newest" "$home/$next/main"

@@ -43,8 +43,8 @@ internal sealed partial record SyncRule(bool IsAlone, [Max(SyncRule.MaxAwaited)]
 /// <param name="ResumedAt">Where a primary has last continued its timeline after a clean stop.</param>
 /// <param name="Former">What the last upgrade has replaced, until that is undone or the next is ready.</param>
 /// <param name="NewSystem">
-/// The system identifier of a database that the cluster has created or upgraded to, until its primary has checked that
-/// the archive has no other database.
+/// The system identifier of a database that the cluster has created, upgraded to or returned to, until its primary has
+/// checked that the archive has no other database.
 /// </param>
 [Wire, Since(FeatureLevel.Databases)]
 internal sealed partial record DatabaseRecord(

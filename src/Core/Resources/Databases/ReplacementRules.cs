@@ -134,7 +134,7 @@ internal static class ReplacementRules
         if (state.Record.Former is not { } former) return null;
         var record = Naming(state.Record, former.System, former.Timeline, former.Primary, former.Holders) with
         {
-            ResumedAt = former.ResumedAt, Former = null, Left = null, Restored = null,
+            ResumedAt = former.ResumedAt, Former = null, Left = null, Restored = null, NewSystem = former.System,
         };
         return Succession.Missing(state with { Record = record }, input.Nodes, input.Members).IsEmpty ? record : null;
     }

@@ -386,7 +386,9 @@ class Dba:
 
         assert self.ledger.before_upgrade
         self.going_back_to(self.ledger.before_upgrade, command, is_restore=False)
+        segment = self.end_segment()
         self.configure()
+        wait_for(f"{segment} is in the archive of the old version", lambda: self.archive.files_of(segment))
         self.marks = [mark for mark in self.marks if mark.version == 15]
         # As the manual says, the leftovers go before another attempt.
         for node in self.site.nodes:

@@ -168,7 +168,8 @@ internal sealed class DatabaseOrderCheck(
     private OrderVerdict Restart(DatabaseGoal goal)
     {
         if (Primary is not { } primary) return Refused("it has no primary");
-        if (WhyNotStreaming(copies.Present - primary) is { } why) return Refused(why);
+        if (WhyNotStreaming(copies.Present - primary) is { } why)
+            return Refused($"{why}; 'ocf resource restart {copies.Id}' restarts all copies at once");
         var check = new SwitchoverCheck(now, decisions, OperatorAction.Switchover, copies.Id);
         var lowers = copies.CopyOn(primary).Facts is { LowersLimits: true };
         var next = Named ?? (lowers ? primary : check.Choose());

@@ -1,0 +1,38 @@
+namespace Ocf.PostgreSql;
+
+/// <summary>What the replay of some WAL needs of this node, beyond what the present database needs.</summary>
+internal sealed class ReplayDemands
+{
+    private readonly SortedSet<string> _tablespaces = new(StringComparer.Ordinal);
+    private int _prepared;
+    private long _walBytes;
+
+    /// <summary>The most transactions of this WAL that are prepared at the same time.</summary>
+    public int MaxPrepared { get; private set; }
+
+    public void Add(WalRecord record)
+    {
+        _walBytes += (long)(record.End.Lsn - record.Start);
+        if (record.CreatedTablespace is ['/', ..] folder) _tablespaces.Add(folder);
+        if (record.IsPrepare) MaxPrepared = Math.Max(MaxPrepared, ++_prepared);
+        if (record.EndsPrepared) _prepared = Math.Max(0, _prepared - 1);
+    }
+
+    /// <exception cref="IOException">The replay would fail.</exception>
+    public void CheckTablespaces()
+    {
+        if (_tablespaces.FirstOrDefault(folder => !Directory.Exists(folder)) is { } missing)
+            throw new IOException(
+                $"the WAL creates a tablespace in {missing}: create that folder for the server's user on each node");
+    }
+
+    /// <summary>Estimates how much the data grows during the replay, from its growth up to the present.</summary>
+    /// <param name="laterWalBytes">The WAL from the target to the present.</param>
+    public void CheckRoom(ServerPaths paths, StagedData staged, long laterWalBytes)
+    {
+        var share = (double)_walBytes / Math.Max(1, _walBytes + laterWalBytes);
+        var growth = OwnedFiles.Data(paths.Data).Bytes - OwnedFiles.Data(staged.Data).Bytes;
+        if (Disks.FindShortage((paths.Data, (long)(growth * share))) is { } shortage)
+            throw new IOException($"to replay the WAL, {shortage}");
+    }
+}
