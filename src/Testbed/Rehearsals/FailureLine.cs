@@ -17,9 +17,10 @@ internal sealed record FailureLine(string Subject, string Fault, string Outcome)
     public static IEnumerable<FailureLine> Of(RehearsalRow row)
     {
         var (service, fault) = (row.Service.Id, row.Fault.Name);
-        if (row.Shown is null) yield return new(service, AnyFault, NeverRan);
+        if (row.Shown is null || row.IdleSeeds is not []) yield return new(service, AnyFault, NeverRan);
         if (row.Shown?.Broken is not null) yield return new(service, fault, Unsafe);
-        if (row.Lost > 0) yield return new(service, fault, row.Lost == row.Runs ? Down : SometimesDown);
+        if (row.Lost > row.IdleSeeds.Length)
+            yield return new(service, fault, row.Lost == row.Runs ? Down : SometimesDown);
         if (row.IsTooSlow) yield return new(service, fault, TooSlow);
     }
 

@@ -16,6 +16,9 @@ internal enum OutageCause
 
     /// <summary>The configuration allows it on none of the remaining nodes.</summary>
     Confined,
+
+    /// <summary>It has not run before the fault either, although it does with other seeds.</summary>
+    NeverRan,
 }
 
 /// <summary>What one run did to one service.</summary>

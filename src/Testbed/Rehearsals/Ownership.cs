@@ -15,6 +15,7 @@ namespace Ocf.Cli;
 internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster)
 {
     private const string Timing = "it depends on the timing of events, and only Ocf's is simulated";
+    private const string PromotionOrder = "in Pacemaker it depends on which instance is promoted";
     private const string SameResponse = "Pacemaker handles a failed resource by the same settings";
 
     private readonly PacemakerPlacement _placement = new(origin, cluster);
@@ -27,7 +28,7 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
         _ when origin.HasLeftOut => Undecided(PacemakerOrigin.WhyLeftOut),
         { Broken: { } broken } => OfUnsafe(broken.Promise),
         { Cause: OutageCause.None } when row.Fault.IsDeath => OfSlowMonitor(row),
-        { Cause: OutageCause.Recurs } => Undecided(Timing),
+        { Cause: OutageCause.Recurs or OutageCause.NeverRan } => Undecided(Timing),
         { Cause: OutageCause.NotStarted } when OfFailure(row, remedy) is { } own => own,
         // The rest is about the nodes, the devices and the other constraints.
         _ when origin.IsPart => Undecided(PacemakerOrigin.WhyPart),
@@ -144,6 +145,7 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
                 + (origin.ChangeOf(service.Needs) is { } change ? $", but {change.What}" : ""));
         if (new Bans(cluster.Cluster).Allowed(service).IsEmpty)
             return Changed(origin.ChangeOf(service.Needs)) ?? Both("Pacemaker obeys the same constraints");
+        if (_placement.MayStart(service, _given.AllNodes)) return Undecided(PromotionOrder);
         return _given.Locations.Any(each => !each.Rules.All(FixedFacts.Decide)
                 && each.Resources.Any(id => service.Needs.Any(need => need.Has(id))))
             ? Undecided("its rules read values that may be different on your nodes")
@@ -154,8 +156,9 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
     private Attribution OfPlacement(Outage outage)
     {
         var (service, isConfined) = (outage.Service, outage.Cause == OutageCause.Confined);
-        var (starts, change) = (_placement.Starts(service, outage.Remaining), origin.ChangeOf(service.Needs));
-        if (!starts && (_placement.Starts(service, _given.AllNodes) || (isConfined && change is null)))
+        var change = origin.ChangeOf(service.Needs);
+        var mayStart = _placement.MayStart(service, outage.Remaining);
+        if (!mayStart && (_placement.Starts(service, _given.AllNodes) || (isConfined && change is null)))
             return Both("by Pacemaker's rules none of the remaining nodes may run it either");
         return Changed(change) ?? Undecided("no setting that both have explains it");
     }

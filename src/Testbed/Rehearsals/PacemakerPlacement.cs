@@ -7,19 +7,31 @@ namespace Ocf.Cli;
 /// <summary>Plans the CIB itself by Pacemaker's rules, so that no translation has a part in the answer.</summary>
 internal sealed class PacemakerPlacement(PacemakerOrigin origin, RehearsedCluster cluster)
 {
-    private readonly Dictionary<NodeSet, Schedule> _plans = [];
+    private readonly Dictionary<(NodeSet Nodes, NodeSet Scored), Schedule> _plans = [];
 
     /// <summary>Whether the service starts on these nodes, if nothing runs yet and the others are in standby.</summary>
-    public bool Starts(RehearsedService service, NodeSet nodes)
+    public bool Starts(RehearsedService service, NodeSet nodes) => Starts(service, nodes, scored: nodes);
+
+    /// <summary>
+    /// Whether it starts for any choice of the promoted instances. An agent sets its score only when it has started, so
+    /// one plan with equal scores is no evidence that the service stays down.
+    /// </summary>
+    public bool MayStart(RehearsedService service, NodeSet nodes) => Starts(service, nodes)
+        || (origin.Files.Primitives.Any(origin.IsPromotable)
+            && !nodes.Those(node => Starts(service, nodes, scored: NodeSet.Of(node))).IsEmpty);
+
+    /// <param name="scored">The nodes on which the instances have a promotion score.</param>
+    private bool Starts(RehearsedService service, NodeSet nodes, NodeSet scored)
     {
-        if (!_plans.TryGetValue(nodes, out var plan)) _plans[nodes] = plan = Scheduler.Plan(InputFor(nodes));
+        if (!_plans.TryGetValue((nodes, scored), out var plan))
+            _plans[(nodes, scored)] = plan = Scheduler.Plan(InputFor(nodes, scored));
         var last = origin.PrimitiveOf(service.Lasts.First().Id) ?? origin.PartsOf(service.Id).LastOrDefault();
         var id = last is null ? service.Id : ClusterFiles.IdOf(last);
         return plan.Resources.Any(each => (each.Definition == id || each.CloneId == id) && each.Nodes.Count > 0
             && (!service.NeedsPrimary || each.Role == Role.Promoted));
     }
 
-    private SchedulerInput InputFor(NodeSet nodes)
+    private SchedulerInput InputFor(NodeSet nodes, NodeSet scored)
     {
         var (input, rules, names) = (origin.Input, new RuleAttributes(cluster.Given), nodes.Select(origin.NameOf));
         KeyValuePair<string, string>[] attributes =
@@ -44,6 +56,11 @@ internal sealed class PacemakerPlacement(PacemakerOrigin origin, RehearsedCluste
 
         AttributeBlock StateOf(NodeDefinition node) => new(
             "", Resources.Score.Infinity, null,
-            [new("standby", names.Contains(node.Name) ? "off" : "on"), .. attributes.DistinctBy(each => each.Key)]);
+            [new("standby", names.Contains(node.Name) ? "off" : "on"), .. AttributesOf(node)]);
+
+        IEnumerable<KeyValuePair<string, string>> AttributesOf(NodeDefinition node) => attributes
+            .DistinctBy(each => each.Key)
+            .Where(each => !each.Key.StartsWith("master-", StringComparison.Ordinal)
+                || scored.Select(origin.NameOf).Contains(node.Name));
     }
 }

@@ -31,6 +31,10 @@ internal sealed class RehearsalRow(
     /// <summary>Runs in which the service did not come back while the fault lasted.</summary>
     public int Lost => Runs - _downtimes.Length;
 
+    /// <summary>The seeds with which the service did not even run before the fault.</summary>
+    public ulong[] IdleSeeds { get; } =
+        [.. outages.Where(each => each.Cause == OutageCause.NeverRan).Select(each => each.Seed).Order()];
+
     /// <summary>The worst run; null if the service never ran.</summary>
     public Outage? Shown { get; } = outages.MaxBy(each => each.Severity);
 
@@ -53,7 +57,9 @@ internal sealed class RehearsalRow(
     {
         null => "it never ran",
         { Broken: not null } => "unsafe" + Share(outages.Count(each => each.Broken is not null)),
-        { IsLost: true } => "until repaired" + Share(Lost),
+        _ when Lost > 0 && Lost == IdleSeeds.Length => NeverRan,
+        { IsLost: true } =>
+            "until repaired" + Share(Lost - IdleSeeds.Length) + (IdleSeeds is [] ? "" : $"; {NeverRan}"),
         _ => IsTooSlow ? $"{Rehearsal.Time(Worst)} (over the limit)" : "",
     };
 
@@ -76,6 +82,7 @@ internal sealed class RehearsalRow(
         null => "It does not run even without a fault; 'ocf simulate' shows its placement.",
         { Broken: { } broken } => Explain(broken, cluster, service),
         _ when IsTooSlow => $"It comes back, but not within the limit of {Words.Exact(limit ?? default)}.",
+        { Cause: OutageCause.NeverRan } => "Whether it starts without a fault depends on which agent is ready first.",
         { Cause: OutageCause.Confined } =>
             $"Its constraints allow it only on {Rehearsal.List(Allowed.Select(cluster.Cluster.NameOf))}.",
         { Cause: OutageCause.NoNode } when fault.Name == "split" => "The nodes fence each other at the same time.",
@@ -91,6 +98,8 @@ internal sealed class RehearsalRow(
         _ when cluster.Given.Fencing is [{ IsWatchdog: true }] => "The other nodes wait for the lost node's watchdog.",
         _ => "Fencing waits for a device that is silent.",
     };
+
+    private string NeverRan => $"it never ran with seed{(IdleSeeds is [_] ? "" : "s")} {string.Join(',', IdleSeeds)}";
 
     private NodeSet Allowed => new Bans(cluster.Cluster).Allowed(service);
 

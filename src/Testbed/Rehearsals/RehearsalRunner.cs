@@ -93,6 +93,10 @@ internal sealed class RehearsalRunner(Terminal terminal, SeedSet seeds, int reso
             Interlocked.Increment(ref _runs);
             untried -= struck;
             measured.AddRange(outages.Where(each => each.Homes.Overlaps(struck) && open.Remove(each.Service)));
+            measured.AddRange(
+                from each in outages
+                where each.Homes.IsEmpty && open.Remove(each.Service)
+                select each with { Cause = OutageCause.NeverRan });
             homes = outages.Where(each => open.Contains(each.Service)).Select(each => each.Homes);
         }
 
