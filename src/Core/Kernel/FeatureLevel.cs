@@ -108,4 +108,5 @@ internal static class FeatureLevel
     public const int UnknownAttributes = 6; // A node tells agents that it has not received the attributes yet
     public const int VerifiedRestores = 6; // A restore has more kinds of target, shows its end, and can be undone
     public const int FullDatabaseDisks = 6; // A primary whose disk is full gives way to a standby with room
+    public const int OrphanUsers = 6; // An orphan names the resources that must stop before it does
 }

@@ -12,9 +12,12 @@ internal sealed class ForeseenState
     private readonly NodeSet[] _promoted;
     private readonly NodeSet[] _untouched;
     private readonly bool _losesQuorum;
+
+    /// <summary>The state after the steps that wait for <c>shutdown-lock-limit</c>; null if there are none.</summary>
+    private readonly ForeseenState? _later;
     private NodeSet _up;
 
-    public ForeseenState(World world, IReadOnlyList<Previewed> answer)
+    public ForeseenState(World world, IReadOnlyList<Previewed> answer, bool includesLater = false)
     {
         _world = world;
         _active = [.. world.Configuration.Resources.Select(each => world.Truth.Resource(each.Index).PresentOn)];
@@ -23,8 +26,12 @@ internal sealed class ForeseenState
         if (IsRefused) return;
         _losesQuorum = answer[0].Consequences.Any(each => each.Kind == Consequence.Quorum);
         foreach (var step in answer.SelectMany(part => part.Steps))
-            if (world.Configuration.FindNode(step.Node) is { } node)
-                Take(step, node);
+        {
+            if (world.Configuration.FindNode(step.Node) is not { } node) continue;
+            if (!step.Action.StartsWith(PreviewStep.Later, StringComparison.Ordinal)) Take(step, node);
+            else if (includesLater) Take(step with { Action = step.Action[PreviewStep.Later.Length..] }, node);
+            else _later ??= new ForeseenState(world, answer, includesLater: true);
+        }
     }
 
     public bool IsRefused { get; }
@@ -37,10 +44,12 @@ internal sealed class ForeseenState
 
     private NodeSet Running => _world.Configuration.AllNodes.Those(node => _world.Nodes[node.Index].IsRunning);
 
-    public bool IsUntouched(int resource, NodeId node) => _untouched[resource].Contains(node);
+    public bool IsUntouched(int resource, NodeId node) => (_later ?? this)._untouched[resource].Contains(node);
 
     /// <summary>How the truth differs now, as a clause; null if it does not.</summary>
-    public string? Difference()
+    public string? Difference() => _later is { } later && later.Difference() is null ? null : OwnDifference();
+
+    private string? OwnDifference()
     {
         var cluster = _world.Configuration;
         if (Running != _up) return $"Ocf runs on {Names(Running)}, not on {Names(_up)}";

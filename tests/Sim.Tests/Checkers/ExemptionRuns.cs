@@ -216,12 +216,13 @@ internal static class ExemptionRuns
         ["command-in-doubt"] = Text(Pair,
             "{at: 3s, for: 17s, standby: n2}, {at: 8s, power-off: n2}, {at: 25s, disk: {node: n1, how: replaced}}, "
             + "{at: 30s, power-on: n2}", app: "clone: {clone-max: 2}"),
-        ["waits-in-place"] = "a-resource-that-waits-for-an-order-keeps-its-node",
-        ["waits-in-place/capacity"] = Text(
+        ["waits-in-place"] = Text(
             $"nodes: {{n1: {{utilization: {{cpu: 1}}}}}}, {Switch}, properties: {{placement-strategy: utilization}}, "
-            + "constraints: [{order: app then web}]",
-            "{at: 5s, heal: all}", app: "utilization: {cpu: 1}",
-            more: $"{{id: web, {Dummy}, utilization: {{cpu: 1}}, meta: {{priority: 10}}}}"),
+            + "constraints: [{order: off then web}]",
+            "{at: 5s, heal: all}",
+            more: $"{{id: web, {Dummy}, utilization: {{cpu: 1}}, meta: {{priority: 10}}}}, "
+                + $"{{id: off, {Dummy}, meta: {{target-role: Stopped}}}}, "
+                + $"{{id: ip, {Dummy}, utilization: {{cpu: 1}}, clone: {{globally-unique: true, clone-max: 1}}}}"),
         ["unevaluated-rule"] = Text(
             $"{Trio}, constraints: [{{location: app if date-spec weeks=1-53, score: -INFINITY}}]",
             "{at: 5s, heal: all}"),

@@ -191,8 +191,10 @@ internal sealed class AgentCalls(LocalResources resources)
 
     public void OnProbeAgainDue(ProbeAgainDue due, Effects effects)
     {
-        if (resources.Numbered(due.Resource) is { CallId: 0 } resource && due.Generation == resource.Generation)
-            Probe(resource, effects);
+        if (resources.Numbered(due.Resource) is not { CallId: 0 } resource || due.Generation != resource.Generation)
+            return;
+        if (resource.State != ResourceState.Failed) Probe(resource, effects);
+        else if (!resources.IsManaged(resource)) CheckAgain(resource, effects);
     }
 
     private void WatchProbes(Effects effects)

@@ -10,10 +10,14 @@ namespace Ocf.Resources;
 /// </summary>
 /// <param name="Prerequisites">The resources that stop after it, nearest first.</param>
 /// <param name="Dependents">The resources that stop before it, nearest first.</param>
+/// <param name="Users">One bit for each dependent that a group or a mandatory order puts directly after it.</param>
+/// <param name="PromotedUsers">The same for the dependents of which only the promoted role comes after it.</param>
 [Wire, Since(FeatureLevel.Definitions)]
 internal sealed partial record Dependencies(
     [Max(Dependencies.Max, WireBounds.Id)] IReadOnlyList<string> Prerequisites,
-    [Max(Dependencies.Max, WireBounds.Id)] IReadOnlyList<string> Dependents)
+    [Max(Dependencies.Max, WireBounds.Id)] IReadOnlyList<string> Dependents,
+    [Since(FeatureLevel.OrphanUsers)] ulong Users = 0,
+    [Since(FeatureLevel.OrphanUsers)] ulong PromotedUsers = 0)
 {
     /// <summary>A longer chain is still stopped in order, because each of its resources names its neighbours.</summary>
     public const int Max = 32;
@@ -23,12 +27,41 @@ internal sealed partial record Dependencies(
     public static Dependencies Of(Resource resource, ClusterConfiguration configuration) =>
         Known.GetValue(configuration, Find)[resource.Index];
 
+    /// <summary>The roles that must end before this resource stops, as far as that configuration has them.</summary>
+    public IEnumerable<ResourceRole> UsersIn(ClusterConfiguration configuration)
+    {
+        foreach (var (place, id) in Dependents.Index())
+        {
+            if (configuration.FindResource(id) is not (>= 0 and var resource)) continue;
+            if ((Users >> place & 1) != 0) yield return new ResourceRole(resource);
+            if ((PromotedUsers >> place & 1) != 0) yield return new ResourceRole(resource, IsPromoted: true);
+        }
+    }
+
     private static Dependencies[] Find(ClusterConfiguration configuration)
     {
         var edges = StopOrder.Of(configuration).Edges;
         var before = edges.ToLookup(edge => edge.First.Resource, edge => edge.Then.Resource);
         var after = edges.ToLookup(edge => edge.Then.Resource, edge => edge.First.Resource);
-        return [.. configuration.Resources.Select(each => new Dependencies(Reach(each, before), Reach(each, after)))];
+        var alternatives = new SortedSet<int>(
+            from order in configuration.Orders
+            where order.Sets.Count > 0
+            from id in order.Firsts
+            select StopOrder.StepOf(configuration, id, ^1, "stop").Resource);
+        // A resource that follows any one of several is not stopped for one of them.
+        var users = edges.Where(edge => edge.IsMandatory && !alternatives.Contains(edge.Then.Resource))
+            .ToLookup(edge => edge.Then.Resource, edge => edge.First);
+        return [.. configuration.Resources.Select(Describe)];
+
+        Dependencies Describe(Resource resource)
+        {
+            var dependents = Reach(resource, after);
+            return new Dependencies(Reach(resource, before), dependents, BitsOf(false), BitsOf(true));
+
+            ulong BitsOf(bool isPromoted) => users[resource.Index].Where(user => user.IsDemotion == isPromoted)
+                .Select(user => Array.IndexOf(dependents, configuration.Resources[user.Resource].Id))
+                .Where(place => place >= 0).Aggregate(0UL, (bits, place) => bits | 1UL << place);
+        }
 
         string[] Reach(Resource from, ILookup<int, int> next)
         {

@@ -8,6 +8,9 @@ internal sealed class LocalTickets(KnownResources resources)
 {
     // By number. A failed instance stays in it until it is seen unpromoted or stopped.
     private readonly SortedSet<int> _mayBePromoted = [];
+
+    // By number: the generation of the resource for which another probe has been scheduled.
+    private readonly SortedDictionary<int, long> _reprobed = [];
     private IReadOnlyList<TicketLease> _leases = [];
     private TicketBinding[] _bindings = [.. TicketBinding.Of(resources.Configuration)];
     private string[] _idle = [];
@@ -56,6 +59,7 @@ internal sealed class LocalTickets(KnownResources resources)
                 _mayBePromoted.Remove(resource.Number);
             else if (resource.State is ResourceState.Unknown or ResourceState.Promoting or ResourceState.Promoted
                 or ResourceState.Demoting) _mayBePromoted.Add(resource.Number);
+        ScheduleProbes(effects);
         var idle = _leases.Where(each => each.State != LeaseState.Held).Select(each => each.Ticket).Where(IsStopped);
         var stopped = isLeaving ? _leases.Select(each => each.Ticket).Where(IsStopped) : [];
         var running = _leases.Where(each => each.State == LeaseState.Pending).Select(each => each.Ticket)
@@ -63,6 +67,22 @@ internal sealed class LocalTickets(KnownResources resources)
         if (idle.SequenceEqual(_idle) && running.SequenceEqual(_running) && stopped.SequenceEqual(_stopped)) return;
         (_idle, _running, _stopped) = ([.. idle], [.. running], [.. stopped]);
         effects.Raise(new TicketsIdle(_idle) { Running = _running, Stopped = _stopped });
+    }
+
+    /// <summary>
+    /// Under maintenance nothing stops a failed resource, so only another probe can show that its ticket may be
+    /// released (a-failed-probe-under-maintenance-does-not-keep-a-revoked-ticket).
+    /// </summary>
+    private void ScheduleProbes(Effects effects)
+    {
+        foreach (var binding in _bindings)
+        {
+            if (Find(binding) is not { State: ResourceState.Failed, CallId: 0 } resource) continue;
+            if (LeaseOf(binding) is not { State: LeaseState.Draining } || resources.IsManaged(resource)) continue;
+            if (_reprobed.GetValueOrDefault(resource.Number) == resource.Generation) continue;
+            _reprobed[resource.Number] = resource.Generation;
+            effects.After(Executor.TryAgainPause, new ProbeAgainDue(resource.Number, resource.Generation));
+        }
     }
 
     private bool IsStopped(string ticket) => _bindings.All(each => each.Ticket != ticket || FindActive(each) is null);

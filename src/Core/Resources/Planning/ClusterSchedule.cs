@@ -16,25 +16,34 @@ internal sealed class ClusterSchedule
 {
     private readonly InitialState _initial;
     private readonly Transition _transition;
-    private readonly NodeSet[] _active;
+    private readonly OwnPreference[] _preferences;
 
-    private ClusterSchedule(PlanningInput input, List<int> grounded, List<Wish> waived)
+    // By the index of the role: where it is active after all steps.
+    private readonly NodeSet[] _nodesAfter;
+    private ILookup<int, Instance>? _instances;
+
+    private ClusterSchedule(PlanningInput input, List<int> grounded, IEnumerable<Wish> wishes)
     {
         Input = input;
-        _initial = new InitialState(input, grounded, waived);
+        _initial = new InitialState(input, input.Configuration(grounded, wishes));
         new Preferences(State).Apply();
         new TicketRules(State).Apply();
+        _preferences = OwnPreference.Read(State, Model);
         new Placement(State).PlaceAll();
         _transition = new Transition(State);
-        _transition.Settle();
+        _transition.Settle(Model.Orders.All is [] ? null : new UserRestarts(Model.Orders, Instances, _transition));
         Steps = Array.ConvertAll(ExecutionOrder.Of(_transition.Graph), step =>
             step is { IsPseudo: false, Action: { } action, Instance: { } instance, Node: { } node }
                 ? new ScheduledStep(instance.Definition.Index, Model.IdOf(node), action, step.PlacesBefore())
                 : new ScheduledStep(-1, default, default, step.PlacesBefore()));
-        _active = new NodeSet[Model.Related.Length];
+        _nodesAfter = new NodeSet[2 * Model.Related.Length];
         foreach (var instance in State.Primitives)
-            foreach (var node in _transition.NodesAfter(instance))
-                _active[instance.Definition.Index] += Model.IdOf(node);
+        {
+            var role = new ResourceRole(instance.Definition.Index);
+            foreach (var node in _transition.NodesAfter(instance)) _nodesAfter[role.Index] += Model.IdOf(node);
+            foreach (var node in _transition.PromotedAfter(instance))
+                _nodesAfter[(role with { IsPromoted = true }).Index] += Model.IdOf(node);
+        }
     }
 
     public PlanningInput Input { get; }
@@ -46,21 +55,33 @@ internal sealed class ClusterSchedule
 
     private SchedulerModel Model => Input.Model;
 
-    private ILookup<int, Instance> Instances => field ??= State.Primitives.ToLookup(each => each.Definition.Index);
+    /// <summary>The schedule by Pacemaker's rules, if this one is a <see cref="BetterPlacement"/>.</summary>
+    private ClusterSchedule? Original { get; set; }
+
+    private ILookup<int, Instance> Instances => _instances ??= State.Primitives.ToLookup(each => each.Definition.Index);
 
     private ILookup<int, Wish> Wishes => field ??= Input.Wishes.ToLookup(each => each.Group);
+
+    public static ClusterSchedule Of(PlanningInput input)
+    {
+        var (original, wishes) = ComputeWithAvoidances(input);
+        var better = BetterPlacement.Find(original, bans => Compute(input, wishes.Concat(bans)));
+        if (better != original) better.Original = original;
+        return better;
+    }
 
     /// <summary>
     /// A service leaves a node on which it keeps failing only if that stops neither it nor a related resource, because
     /// a service that restarts often is better than none (a-unit-that-keeps-dying-stays-if-it-has-no-other-node).
     /// </summary>
-    public static ClusterSchedule Of(PlanningInput input)
+    /// <returns>The schedule, and the wishes that count in it.</returns>
+    private static (ClusterSchedule, List<Wish>) ComputeWithAvoidances(PlanningInput input)
     {
-        var avoiding = Compute(input, waived: []);
-        var avoidances = input.Wishes.FindAll(static each => each.Reason.Kind == ReasonKind.RepeatedFailures);
-        if (avoidances.Count == 0) return avoiding;
+        var avoiding = Compute(input, input.Wishes);
+        if (!input.Wishes.Exists(IsAvoidance)) return (avoiding, input.Wishes);
 
-        var staying = Compute(input, waived: avoidances);
+        var others = input.Wishes.FindAll(static each => !IsAvoidance(each));
+        var staying = Compute(input, others);
         var related = input.Model.Related;
         int[] harmed =
         [
@@ -68,17 +89,19 @@ internal sealed class ClusterSchedule
                where avoiding.ActiveOn(resource).Count < staying.ActiveOn(resource).Count
                select related[resource],
         ];
-        var harmful = avoidances.FindAll(
-            each => harmed.Contains(related[input.Model.Groups[each.Group].Members[0].Index]));
-        if (harmful.Count == 0) return avoiding;
-        return harmful.Count == avoidances.Count ? staying : Compute(input, waived: harmful);
+        var harmless = input.Wishes.FindAll(each =>
+            !IsAvoidance(each) || !harmed.Contains(related[input.Model.Groups[each.Group].Members[0].Index]));
+        if (harmless.Count == input.Wishes.Count) return (avoiding, input.Wishes);
+        return harmless.Count == others.Count ? (staying, others) : (Compute(input, harmless), harmless);
+
+        static bool IsAvoidance(Wish wish) => wish.Reason.Kind == ReasonKind.RepeatedFailures;
     }
 
-    private static ClusterSchedule Compute(PlanningInput input, List<Wish> waived)
+    private static ClusterSchedule Compute(PlanningInput input, IEnumerable<Wish> wishes)
     {
         for (List<int> grounded = [];;)
         {
-            var schedule = new ClusterSchedule(input, grounded, waived);
+            var schedule = new ClusterSchedule(input, grounded, wishes);
             if (MigrationDeadlock.Find(input, schedule.Steps) is not { } stuck) return schedule;
             Invariant.That(!grounded.Contains(stuck.Index));
             grounded.Add(stuck.Index);
@@ -86,7 +109,23 @@ internal sealed class ClusterSchedule
     }
 
     /// <summary>Where the resource is active after all steps.</summary>
-    public NodeSet ActiveOn(int resource) => _active[resource];
+    public NodeSet ActiveOn(int resource) => NodesAfter(new ResourceRole(resource));
+
+    public NodeSet NodesAfter(ResourceRole role) => _nodesAfter[role.Index];
+
+    public OwnPreference PreferenceOf(int resource) => _preferences[resource];
+
+    /// <summary>What locations and commands add to the promotion score of the resource on that node.</summary>
+    public int PromotionPreferenceOn(int resource, NodeId node) => Instances[resource].Take(1)
+        .SelectMany(each => each.PromotionPreferences).Where(each => Model.IdOf(each.Node) == node)
+        .Aggregate(0, (sum, each) => Score.Add(sum, each.Score));
+
+    /// <summary>Where a failure or a lost ticket holds the resource, so that nothing may start after it.</summary>
+    public NodeSet BlockedOn(int resource) => Instances[resource].Where(each => each.IsBlocked || each.IsFrozen)
+        .SelectMany(each => each.RunningOn).Aggregate(NodeSet.Empty, (nodes, node) => nodes + Model.IdOf(node));
+
+    public bool AreAlike(NodeId one, NodeId other, string attribute) =>
+        ColocationScores.AreAlike(_initial.NodeOf(one), _initial.NodeOf(other), attribute);
 
     /// <summary>Of the instances of a clone the one counts that wants most to be there.</summary>
     public int ScoreOn(ResourceGroup group, NodeId node) =>
@@ -100,10 +139,10 @@ internal sealed class ClusterSchedule
     {
         var found = default(Reason);
         foreach (var member in group.Members.Take(Math.Max(1, Input.Groups[group.Index].EnabledMembers)))
-        foreach (var instance in _active[member.Index].Contains(node) ? [] : Instances[member.Index])
+        foreach (var instance in ActiveOn(member.Index).Contains(node) ? [] : Instances[member.Index])
         {
             // A member follows its group, and an instance leaves room for the others. That is news only without a node.
-            var (ban, isDown) = (instance.BanOn(_initial.NodeOf(node)), _active[member.Index].IsEmpty);
+            var (ban, isDown) = (instance.BanOn(_initial.NodeOf(node)), ActiveOn(member.Index).IsEmpty);
             if (ban.Kind != ReasonKind.Sibling || (isDown && Input.Groups[group.Index].Stop == ReasonKind.None))
                 found = found.Or(ban);
             if (_transition.Steps.Of(instance).Start is { IsPossible: false, IsFixed: false, Node: { } at } start
@@ -112,7 +151,10 @@ internal sealed class ClusterSchedule
                     start.Cause is { } cause ? new(ReasonKind.Prerequisite, NameOf(cause)) : new(ReasonKind.Cycle));
         }
 
-        return found;
+        // A better placement bans every node that it does not use. The original has the reason, if there was one.
+        return found.Kind == ReasonKind.Reconsidered && Original?.OwnBanOn(group, node) is { Exists: true } earlier
+            ? earlier
+            : found;
     }
 
     /// <summary>Whether a preference of that kind has drawn the group to the node.</summary>

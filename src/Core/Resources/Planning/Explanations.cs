@@ -77,6 +77,7 @@ internal sealed class Explanations(ClusterSchedule schedule, ResourceTable table
             ReasonKind.Surplus => "its clone has enough instances on other nodes",
             ReasonKind.NotPromotable => "it no longer qualifies for the promoted role",
             ReasonKind.Dependency => $"it depends on {reason.Subject}, which changes state or does not run",
+            ReasonKind.LostPrerequisite => $"{reason.Subject} is ordered after a resource that has been deleted",
             _ => $"{Cluster.NameOf(node)} {OfBan(reason, node)}",
         };
     }
@@ -119,6 +120,7 @@ internal sealed class Explanations(ClusterSchedule schedule, ResourceTable table
         ReasonKind.Prerequisite => $"cannot start it, because it waits for {ban.Subject}",
         ReasonKind.Cycle => "cannot start it, because its orders form a cycle",
         ReasonKind.Sibling => "is ruled out by the rest of its group or clone",
+        ReasonKind.Reconsidered => $"is ruled out, so that {ban.Subject} can run",
         _ => throw new InvariantViolation($"{ban.Kind} is no ban"),
     };
 

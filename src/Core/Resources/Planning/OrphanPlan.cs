@@ -12,13 +12,13 @@ internal sealed class OrphanPlan
 {
     private readonly Situation _situation;
     private readonly Plan _plan;
+    private readonly SortedSet<int> _usersToEnd;
 
     // The orphans that a stop or fencing is going to end without an operator.
     private readonly Orphan[] _ending;
     private readonly SortedSet<string> _needed;
     private readonly SortedSet<string> _promoted;
     private readonly SortedSet<string> _departing;
-    private readonly SortedSet<string> _blocked;
 
     public OrphanPlan(Situation situation, Plan plan)
     {
@@ -28,9 +28,8 @@ internal sealed class OrphanPlan
         _needed = Names(all.SelectMany(each => each.Status.Dependencies.Prerequisites));
         _promoted = In(ResourceState.Promoting, ResourceState.Promoted, ResourceState.Demoting);
         _departing = In(ResourceState.Departing, ResourceState.Unknown);
-        _blocked = Names(
-            all.Where(each => each.HasFailedToStop).SelectMany(each => each.Status.Dependencies.Prerequisites));
-        _ending = [.. all.Where(each => plan.Fence.Contains(each.Node) || !IsBlocked(each))];
+        _ending = FindEnding(situation, plan.Fence);
+        _usersToEnd = [.. UsersOf(_ending, situation).Select(user => user.Index)];
 
         SortedSet<string> In(params ResourceState[] states) =>
             Names(all.Where(each => states.Contains(each.Status.State)).Select(each => each.Id));
@@ -44,6 +43,12 @@ internal sealed class OrphanPlan
         : Managed(situation).Where(each => each is { HasFailedToStop: true, Status.Fences: true });
 
     /// <summary>
+    /// The configured roles that were ordered after an orphan. They end first, and begin again once it is gone.
+    /// </summary>
+    public static IEnumerable<ResourceRole> UsersToEnd(in Situation situation, NodeSet toFence) =>
+        situation.Orphans.Count == 0 ? [] : UsersOf(FindEnding(situation, toFence), situation);
+
+    /// <summary>
     /// Whether a step waits for an orphan. What starts may be its successor under another name, or need what it
     /// occupies on its node.
     /// </summary>
@@ -52,6 +57,8 @@ internal sealed class OrphanPlan
         var resource = _situation.Configuration.Resources[step.Resource];
         if (step.Action is AgentAction.Stop or AgentAction.Demote or AgentAction.MigrateTo)
             return _needed.Contains(resource.Id);
+        var role = new ResourceRole(step.Resource, step.Action == AgentAction.Promote);
+        if (step.Action is AgentAction.Start or AgentAction.Promote && _usersToEnd.Contains(role.Index)) return true;
         var agent = ResourceStatus.Shortened(resource.Agent);
         if (step.Action == AgentAction.Promote) return _ending.Any(each => each.Status.Agent == agent);
         return step.Action == AgentAction.Start
@@ -62,7 +69,7 @@ internal sealed class OrphanPlan
     public IEnumerable<Orphan> Due()
     {
         var ready = _ending.Where(each => !each.IsBusy && !_plan.Fence.Contains(each.Node) && IsItsTurn(each)).ToList();
-        var due = ready.FindAll(each => !_needed.Contains(each.Id) && !DependentsOf(each).Any(MayStop));
+        var due = ready.FindAll(each => !_needed.Contains(each.Id) && !DependentsOf(each, _situation).Any(MayStop));
         // The orders of different revisions can form a cycle.
         if (due.Count == 0 && IsIdle()) return ready.OrderBy(each => _needed.Contains(each.Id)).Take(1);
         var (limits, busy) = (_situation.Configuration.Properties, Array.FindAll(_ending, each => each.IsBusy));
@@ -76,8 +83,27 @@ internal sealed class OrphanPlan
 
     private static SortedSet<string> Names(IEnumerable<string> ids) => new(ids, StringComparer.Ordinal);
 
-    private bool IsBlocked(Orphan orphan) => orphan.HasFailedToStop || _blocked.Contains(orphan.Id)
-        || DependentsOf(orphan).Any(each => !_situation.Table.In(each, ResourceState.StopFailed).IsEmpty);
+    private static Orphan[] FindEnding(Situation situation, NodeSet toFence)
+    {
+        var all = Managed(situation).ToArray();
+        var held = Names(
+            all.Where(each => each.HasFailedToStop).SelectMany(each => each.Status.Dependencies.Prerequisites));
+        return Array.FindAll(all, each => toFence.Contains(each.Node) || !IsBlocked(each));
+
+        bool IsBlocked(Orphan orphan) => orphan.HasFailedToStop || held.Contains(orphan.Id)
+            || DependentsOf(orphan, situation).Any(each => !situation.Table.In(each, ResourceState.StopFailed).IsEmpty);
+    }
+
+    /// <summary>An unprobed orphan may prove to be stopped, so its users go on until that is known.</summary>
+    private static IEnumerable<ResourceRole> UsersOf(Orphan[] orphans, Situation situation) =>
+        from orphan in orphans
+        where orphan.Status.State is not (ResourceState.Unknown or ResourceState.Expected)
+        from user in orphan.Status.Dependencies.UsersIn(situation.Configuration)
+        select user;
+
+    /// <summary>Those that are still configured.</summary>
+    private static IEnumerable<int> DependentsOf(Orphan orphan, Situation situation) =>
+        orphan.Status.Dependencies.Dependents.Select(situation.Configuration.FindResource).Where(index => index >= 0);
 
     /// <summary>A primary is demoted before its replicas stop. A target is probed when nothing can arrive.</summary>
     private bool IsItsTurn(Orphan orphan) => orphan.Status.State switch
@@ -87,13 +113,17 @@ internal sealed class OrphanPlan
         _ => !_promoted.Contains(orphan.Id),
     };
 
-    /// <summary>Those that are still configured.</summary>
-    private IEnumerable<int> DependentsOf(Orphan orphan) => orphan.Status.Dependencies.Dependents
-        .Select(id => _situation.Configuration.FindResource(id)).Where(index => index >= 0);
-
-    private bool MayStop(int resource) =>
-        !_situation.Table.In(resource, ResourceState.Stopped).Contains(_situation.Members)
-        && _plan.Obstacles[SchedulerModel.Of(_situation.Configuration).GroupOf(resource).Index].IsPassing;
+    private bool MayStop(int resource)
+    {
+        var table = _situation.Table;
+        var idle = table.In(resource, ResourceState.Stopped);
+        // A user that has needed the orphan only in its promoted role waits for its next promotion.
+        var waitsForPromotion = _usersToEnd.Contains(new ResourceRole(resource, IsPromoted: true).Index)
+            && !_usersToEnd.Contains(new ResourceRole(resource).Index);
+        if (waitsForPromotion) idle |= table.In(resource, ResourceState.Started);
+        return !idle.Contains(_situation.Members)
+            && _plan.Obstacles[SchedulerModel.Of(_situation.Configuration).GroupOf(resource).Index].IsPassing;
+    }
 
     private bool IsIdle() => _plan.Actions.Count == 0 && (_plan.Fence | _plan.NotKnownOff).IsEmpty
         && !_ending.Any(each => each.IsBusy) && _situation.Pending.All(each => each is null)

@@ -31,19 +31,7 @@ internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan pla
     /// <summary>Zero for a step that waits for none. If all wait, those of the lowest rank go first.</summary>
     private int RankOf(in PlannedAction step) =>
         FollowsStop(step) || FollowsRestart(step) ? 2
-        : FollowsChoice(step) || FollowsUser(step) || !DemotionsBefore(step).IsEmpty ? 1 : 0;
-
-    /// <summary>
-    /// A failed probe does not say whether the instance is promoted, so its stop may be its demotion.
-    /// </summary>
-    private bool FollowsUser(PlannedAction step) => step.Action == AgentAction.Stop
-        && _situation.Table[step.Node, step.Resource].State == ResourceState.Failed
-        && model.GroupOf(step.Resource).Members
-            .SelectMany(member => StopOrder.Of(model.Cluster).Before(new(member.Index, IsDemotion: true)))
-            .Any(edge => IsAwaited(edge.First, step.Node));
-
-    private bool IsAwaited(StopStep step, NodeId node) =>
-        steps.Contain(step.IsDemotion ? AgentAction.Demote : AgentAction.Stop, step.Resource, node);
+        : FollowsChoice(step) || !DemotionsBefore(step).IsEmpty ? 1 : 0;
 
     /// <summary>
     /// An instance has no score until it has started, so the planned primary may yet be another one. A healthy resource

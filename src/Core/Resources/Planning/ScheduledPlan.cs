@@ -224,62 +224,9 @@ internal sealed class ScheduledPlan
         // A related resource that is not probed yet counts as stopped, and may prove to run. Healthy dependents would
         // then have been stopped for nothing, so they wait for the probe.
         var isHealthy = _situation.Table[step.Node, step.Resource].State.IsRunning();
-        var awaitsProbe = isHealthy
-            ? _unprobed[related] > 0 || MakesRoomForUnprobed(step)
-            : _unprobed[related] > 0 && MayHaveUnprobedUser(step);
-        return !awaitsProbe && !HasStuckUser(step) && !MayHaveArrivedUser(step) && _rules.MayOrder(step);
+        var awaitsProbe = isHealthy && (_unprobed[related] > 0 || MakesRoomForUnprobed(step));
+        return !awaitsProbe && _rules.MayOrder(step);
     }
-
-    /// <summary>
-    /// The scheduler counts a clone as stopped without its blocked instances. A file system would then be unmounted
-    /// under one that a failure holds on this node (nothing-stops-under-a-clone-whose-stop-has-failed).
-    /// </summary>
-    private bool HasStuckUser(in PlannedAction step)
-    {
-        if (step.Action is not (AgentAction.Stop or AgentAction.Demote)) return false;
-        var (table, node) = (_situation.Table, step.Node);
-        var own = new StopStep(step.Resource, step.Action == AgentAction.Demote);
-        foreach (var (user, _, isMandatory) in StopOrder.Of(_model.Cluster).Before(own))
-        {
-            var (group, state) = (_model.GroupOf(user.Resource), table[node, user.Resource].State);
-            if (!isMandatory || user.IsDemotion || group.CloneOptions is null || group == _model.GroupOf(own.Resource))
-                continue;
-            if (state == ResourceState.StopFailed) return true;
-            foreach (var member in state.IsRunning() ? group.Members : [])
-                if (table[node, member.Index]
-                    is { State: ResourceState.StopFailed } or { State: ResourceState.Failed, Demands: OnFail.Block })
-                    return true;
-        }
-
-        return false;
-    }
-
-    /// <summary>
-    /// After a migration was given up, a dependent may run on its target. The schedule knows of no such copy until it
-    /// is probed (a-given-up-migration-is-probed-before-what-it-needs-stops).
-    /// </summary>
-    private bool MayHaveArrivedUser(in PlannedAction step)
-    {
-        var table = _situation.Table;
-        // The probe of a target waits for the stop of what has left its source.
-        if (step.Action is not (AgentAction.Stop or AgentAction.Demote) || !table.HasAny(ResourceState.Expected)
-            || table[step.Node, step.Resource].State == ResourceState.Departed) return false;
-        var own = new StopStep(step.Resource, step.Action == AgentAction.Demote);
-        foreach (var (user, _, isMandatory) in StopOrder.Of(_model.Cluster).Before(own))
-            if (isMandatory && user.Resource != step.Resource
-                && !NodesAwaiting(AgentAction.MigrateFrom, user.Resource)
-                    .Contains(table.In(user.Resource, ResourceState.Expected) & _situation.Members))
-                return true;
-        return false;
-    }
-
-    /// <summary>
-    /// A failed instance would else be stopped under its dependent (a-failed-probe-waits-for-that-of-a-dependent).
-    /// </summary>
-    private bool MayHaveUnprobedUser(PlannedAction step) => step.Action is AgentAction.Stop or AgentAction.Demote
-        && StopOrder.Of(_model.Cluster).Before(new(step.Resource, step.Action == AgentAction.Demote)).Any()
-        && _model.RelatedGroups[_model.Related[step.Resource]].SelectMany(group => group.Members)
-            .Any(other => other.Index != step.Resource && !ProbedOn(other.Index).IsEmpty);
 
     /// <summary>Not where a probe has failed, since that may last.</summary>
     private NodeSet ProbedOn(int resource) =>
@@ -379,8 +326,7 @@ internal sealed class ScheduledPlan
         var fences = _situation.Configuration.Properties.FencingEnabled;
         if (!heldBack.IsEmpty)
             return Obstacle.Of(fences ? ObstacleKind.WaitsForFencing : ObstacleKind.WaitsForUnseen, heldBack);
-        if (LastingFailureBefore(resource) is { } needed)
-            return After(ObstacleKind.Blocked, table.In(needed, ResourceState.Failed) & _situation.Members, needed);
+        if (FindLastingWait(resource) is { } wait) return ObstacleOf(wait);
         var changing = BusyWith(resource) | _steps.NodesOf(resource)
             | _situation.Reloading(_model.GroupOf(resource), resource);
         return changing.IsEmpty
@@ -388,14 +334,34 @@ internal sealed class ScheduledPlan
             : Obstacle.Of(ObstacleKind.WaitsForAction, changing, resource);
     }
 
-    /// <summary>What the planned start or promotion follows, if that has failed and no recovery is planned.</summary>
-    private int? LastingFailureBefore(int resource)
+    /// <summary>A wait of a planned step for another resource, with which nothing is planned or under way.</summary>
+    private OrderWait? FindLastingWait(int resource)
     {
-        foreach (var action in (ReadOnlySpan<AgentAction>)[AgentAction.Start, AgentAction.Promote])
-            if (!NodesAwaiting(action, resource).IsEmpty
-                && Prerequisites.FailedBefore(resource, action, _situation) is { } needed
-                && (BusyWith(needed) | _steps.NodesOf(needed)).IsEmpty)
-                return needed;
+        foreach (var action in (ReadOnlySpan<AgentAction>)
+            [AgentAction.Demote, AgentAction.Stop, AgentAction.Start, AgentAction.Promote])
+            foreach (var node in NodesAwaiting(action, resource))
+                if (_rules.Orders.FindWait(new PlannedAction(resource, node, action), _situation) is { } wait
+                    && IsIdle(_model.GroupOf(wait.Other.Resource)) && !_isOvertaken[_model.Related[resource]])
+                    return wait;
         return null;
+    }
+
+    private bool IsIdle(ResourceGroup group) => group.Members.All(
+        member => (BusyWith(member.Index) | _steps.NodesOf(member.Index)).IsEmpty);
+
+    /// <summary>A failure of the other resource is named, because it has a remedy.</summary>
+    private Obstacle ObstacleOf(OrderWait wait)
+    {
+        var (table, other) = (_situation.Table, wait.Other.Resource);
+        var nodes = wait.Nodes.IsEmpty ? _situation.Members : wait.Nodes;
+        if ((table.In(other, ResourceState.Unknown) & nodes) is { IsEmpty: false } unknown)
+            return Obstacle.Of(ObstacleKind.WaitsForProbe, unknown, other);
+        if ((table.In(other, ResourceState.StopFailed) & nodes) is { IsEmpty: false } stuck)
+            return After(ObstacleKind.StopFailed, stuck, other);
+        if ((table.In(other, ResourceState.Failed) & nodes) is { IsEmpty: false } failed)
+            return After(ObstacleKind.Blocked, failed, other);
+        var role = wait.Other.IsPromoted ? "promoted" : "started";
+        var end = wait.Other.IsPromoted ? "demoted" : "stopped";
+        return Obstacle.Of(ObstacleKind.HeldByOrder, wait.Nodes, other, wait.Nodes.IsEmpty ? role : end);
     }
 }

@@ -20,6 +20,8 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
     // The same for instances of globally unique clones.
     private List<(int Group, NodeId Node)>? _instances;
 
+    public OrderGuard Orders { get; } = new(model);
+
     /// <summary>A new plan has held nothing back yet.</summary>
     public void Take(in Situation next)
     {
@@ -33,6 +35,7 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
     {
         (_admitted, _instances) = (null, null);
         _load.Clear();
+        Orders.BeginBatch();
     }
 
     public NodeSet HeldBackBy(int resource) => _heldBack[resource];
@@ -45,7 +48,7 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
         if (plan.Fence.Contains(node) || situation.IsPending(resource, node)) return false;
         if (situation.IsStale && !model.StaleIn(situation).Allows(action, model.GroupOf(resource))) return false;
         if (!ScopeRules.Allow(step, model.GroupOf(resource), situation)) return false;
-        if (Prerequisites.FailedBefore(resource, action, situation) is not null) return false;
+        if (Orders.FindWait(step, situation) is not null) return false;
         var definition = situation.Configuration.Resources[resource];
         var isAllowed = (action, situation.Table[node, resource].State) switch
         {
@@ -74,6 +77,7 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
             _ => false,
         };
         if (isAllowed && action is AgentAction.Start or AgentAction.Expect) _load.Add(definition, node);
+        if (isAllowed) Orders.Admit(step);
         return isAllowed;
     }
 

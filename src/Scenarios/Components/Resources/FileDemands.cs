@@ -43,8 +43,7 @@ internal sealed class FileDemands
         TiesOn =
             ties.Select(tie => (tie.Dependent.Resource, tie)).Concat(ties.Select(tie => (tie.Primary.Resource, tie)))
             .ToLookup(each => each.Resource, each => each.tie);
-        _together = [.. from tie in ties where tie.IsTogether
-            select (KeyOf(tie.Dependent with { IsPromoted = false }), KeyOf(tie.Primary))];
+        _together = [.. from tie in ties where tie.IsTogether select (KeyOf(tie.Dependent), KeyOf(tie.Primary))];
         var needs = cluster.Groups.SelectMany(NeedsWithin)
             .Concat(cluster.Orders.Select(Placers.Forward).SelectMany(NeedsOf)).ToList();
         NeededBy = needs.ToLookup(need => need.Then.Resource);
@@ -75,6 +74,7 @@ internal sealed class FileDemands
             new InRole(then.Index, order.ThenAction == "promote"));
         if (IsShared(earlier) || IsShared(later)) yield break;
         var isLocal = _together.Contains((KeyOf(new(then.Index)), KeyOf(earlier)))
+            || _together.Contains((KeyOf(later), KeyOf(earlier)))
             || (first.CloneOptions is { Min: 0 } && then.CloneOptions is { IsInterleaved: true } && order.RequireAll);
         var least = Math.Clamp(first.CloneOptions?.Min ?? 1, 1, Math.Max(1, first.MaxActive));
         yield return new Prerequisite(earlier, later, order.Symmetrical, isLocal, least);

@@ -39,13 +39,15 @@ internal sealed class RecoveryDoubts(
         if (group.Members.Any(IsAgentBroken)) yield return (BrokenAgent, nodes);
         if (group.CloneOptions is null && group.Members.Any(MayBeLocked)) yield return (ShutdownLock, nodes);
         if (!truth.IsWanted(group.Index)) yield return (CommandInDoubt, nodes);
-        if (FollowsOneThatWaits(group) || MayWaitElsewhere(group)) yield return (WaitsInPlace, nodes);
+        var keepsFirstChoice = TiedGroups.Of(group, truth.Cluster).Exists(each => each.Instance is not null);
+        if (keepsFirstChoice && (FollowsOneThatWaits(group) || MayWaitElsewhere(group)))
+            yield return (WaitsInPlace, nodes);
         yield return (AwaitsCleanup, FailedOn(truth.Cluster.Resources, OnFail.Standby));
         yield return (FailedStop, StuckWithoutFencing());
         foreach (var pill in truth.Cluster.Fencing.Where(each => !truth.IsDeviceHealthy(each.Index)))
             yield return (PillNotRegistered, (truth as IExactTruth)?.UnregisteredOn(pill.Index) ?? NodeSet.Empty);
         yield return (UnevaluatedRule, nodes.Those(node => rules.Forbid(group, node, role) is null));
-        yield return (WaitsInPlace, nodes.Those(node => !runnable.HasRoom(node, group, each =>
+        yield return (WaitsInPlace, nodes.Those(node => keepsFirstChoice && !runnable.HasRoom(node, group, each =>
             truth.ActiveOn(each.Index) is var active && (active.Contains(node) || active.Count < each.MaxActive))));
         yield return (CommandInDoubt, nodes.Those(truth.MayBeStandby));
         yield return (CommandInDoubt, nodes.Those(node => truth.MayBeBanned(group.Members[0].Index, node)));
@@ -72,7 +74,6 @@ internal sealed class RecoveryDoubts(
     /// <summary>The same for a stop that depends on what is known of other groups.</summary>
     public IEnumerable<(Exemption Why, NodeSet Nodes)> AboutTies(ResourceGroup group, NodeSet nodes)
     {
-        if (FollowsOneThatWaits(group)) yield return (WaitsInPlace, nodes);
         foreach (var each in TiedGroups.Of(group, truth.Cluster))
         foreach (var doubt in AboutStops(each, nodes))
             yield return doubt;
@@ -205,8 +206,7 @@ internal sealed class RecoveryDoubts(
 
     /// <summary>
     /// A group gets its node before orders are looked at, as in Pacemaker. So a group that waits for another one keeps
-    /// its rivals from a node on which it does not run, and draws its followers there
-    /// (a-resource-that-waits-for-an-order-keeps-its-node).
+    /// its rivals from a node on which it does not run, unless the search for a better placement changes that.
     /// </summary>
     /// <param name="followers">The groups on the way here, because colocations may form a cycle.</param>
     private bool MayWaitInPlace(ResourceGroup group, params int[] followers) =>

@@ -110,9 +110,9 @@ internal static class RecoveryExemptions
 
     public static Exemption WaitsInPlace { get; } = new(
         "waits-in-place",
-        "As in Pacemaker, a resource gets its node before orders count. One that does not run may so hold a node, "
-        + "or its capacity, against a colocated resource, another instance of its interleaved clone, or any that "
-        + "needs the room. What follows it may run there without it.");
+        "An instance of a globally unique clone keeps the node that Pacemaker's rules give it before orders count. A "
+        + "resource that does not run may so hold a node, or its capacity, against such an instance or what is tied to "
+        + "one.");
 
     public static Exemption UnevaluatedRule { get; } = new(
         "unevaluated-rule",

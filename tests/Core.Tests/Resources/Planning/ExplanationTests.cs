@@ -91,6 +91,20 @@ public sealed class ExplanationTests
         Assert.Equal("is banned after failures of r0 before its restart", BanOf(table, 0));
     }
 
+    [Fact]
+    public void A_move_for_a_better_placement_names_the_service()
+    {
+        var cluster = TestResources.Cluster(2, 1, 1, 1) with
+        {
+            Colocations =
+            [
+                new("r2 with r0", "r2", default, "r0", default, Score.Infinity, null, null, []),
+                new("r2 with r1", "r2", default, "r1", default, Score.Infinity, null, false, []),
+            ],
+        };
+        Assert.Equal("n0 is ruled out, so that r2 can run", ReasonOf(new PlannerTable(cluster, "R..", ".R."), 0));
+    }
+
     private static string? BanOf(PlannerTable table, int group) =>
         table.Plan().Why.BanOn(table.Situation.Configuration.Groups[group], First);
 

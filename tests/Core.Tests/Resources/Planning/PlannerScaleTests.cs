@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using Ocf.Kernel;
 using Ocf.Resources;
+using Ocf.Resources.Scheduling;
 
 namespace Ocf.Tests.Resources;
 
@@ -15,6 +16,11 @@ public sealed class PlannerScaleTests
     /// <summary>Counts the processor time of its thread, to which waiting on a busy machine adds nothing.</summary>
     [Fact, ReleaseOnly]
     public void Four_times_the_groups_take_nowhere_near_sixteen_times_as_long() => AssertScales(ThreadNanoseconds);
+
+    /// <summary>Each third resource would stay down, because its two partners get different nodes.</summary>
+    [Fact, Slow]
+    public void The_search_for_a_better_placement_is_linear_too() =>
+        Assert.InRange(CostOfSearch(12_000), 1, 6 * CostOfSearch(3000));
 
     [Fact]
     public void A_thousand_resources_come_up_on_sixty_four_nodes_spread_evenly()
@@ -41,6 +47,27 @@ public sealed class PlannerScaleTests
         }
 
         return Math.Max(best, 1);
+    }
+
+    private static long CostOfSearch(int groups)
+    {
+        var cluster = TestResources.Cluster(4, [.. Enumerable.Repeat(1, groups)]) with
+        {
+            Colocations =
+            [
+                .. from partner in Enumerable.Range(0, groups)
+                   where partner % 3 != 2
+                   select new ColocationConstraint(
+                       $"c{partner}", $"g{partner / 3 * 3 + 2}", default, $"g{partner}", default, Score.Infinity, null,
+                       null, []),
+            ],
+        };
+        var table = new PlannerTable(cluster, Rows(groups)[..4]);
+        var before = GC.GetAllocatedBytesForCurrentThread();
+        var schedule = table.Plan().Why.Schedule;
+        var cost = GC.GetAllocatedBytesForCurrentThread() - before;
+        Assert.All(cluster.Resources, resource => Assert.False(schedule.ActiveOn(resource.Index).IsEmpty));
+        return cost;
     }
 
     private static long ThreadNanoseconds()

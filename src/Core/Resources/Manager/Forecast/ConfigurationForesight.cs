@@ -38,8 +38,10 @@ internal sealed class ConfigurationForesight(
             IsWanted = [.. _present.Groups.Select((group, i) => now.IsWanted[i] && !IsDisabled(group))],
         });
         var settled = before.After.Table;
+        var userStops = StopUsersOfDeleted(before.After);
         var after = DryRun.Of(Describe(Carry(settled, toStop)), KeepsQuorum());
-        return new ForeseenChange([.. before.Actions, .. StopsOfDeleted(settled)], after.Actions) { Run = after };
+        PlannedAction[] stops = [.. before.Actions, .. userStops, .. StopsOfDeleted(settled)];
+        return new ForeseenChange(stops, after.Actions) { Run = after };
 
         bool IsDisabled(ResourceGroup group) => toStop.Contains(group.Id) && _present.FindResource(group.Id) < 0;
     }
@@ -49,9 +51,38 @@ internal sealed class ConfigurationForesight(
         || !VoteChange.IsBetween(_present, next)
         || !QuorumForecast.IsLostByChange(_present, next, now.Quorum.Rules, now.Members);
 
+    private IEnumerable<Resource> Deleted => _present.Properties.MaintenanceMode
+        ? []
+        : _present.Resources.Reverse().ExceptBy(next.Resources.Select(FormerIndexOf), each => each.Index);
+
+    /// <summary>Takes the steps that <see cref="OrphanPlan.UsersToEnd"/> leads to for done, and returns them.</summary>
+    private List<PlannedAction> StopUsersOfDeleted(Situation settled)
+    {
+        var table = Foresight.Settled(settled);
+        var users = Deleted
+            .Where(resource => ManagedOn(resource).Overlaps(table.RunningOn(resource.Index)))
+            .SelectMany(resource => Dependencies.Of(resource, _present).UsersIn(_present))
+            .Where(user => next.FindResource(_present.Resources[user.Resource].Id) >= 0).ToList();
+        if (users.Count == 0) return [];
+        foreach (var (resource, isPromoted) in users.OrderByDescending(user => user.IsPromoted))
+            foreach (var node in isPromoted ? table.In(resource, ResourceState.Promoted) : table.RunningOn(resource))
+            {
+                // Only a failure can demand a demotion alone.
+                var status = table[node, resource];
+                table.Set(node, resource, isPromoted
+                    ? status with { Demands = OnFail.Demote, FailCount = Math.Max(status.FailCount, 1) }
+                    : status with { Demands = OnFail.Restart });
+            }
+
+        var ends = DryRun.Of(settled with { Table = table }).Actions
+            .FindAll(step => step.Action is AgentAction.Stop or AgentAction.Demote);
+        foreach (var (resource, node, action) in ends)
+            settled.Table.Set(node, resource, Foresight.AfterSuccess(settled.Table[node, resource], action));
+        return ends;
+    }
+
     private IEnumerable<PlannedAction> StopsOfDeleted(ResourceTable settled) =>
-        from resource in _present.Resources.Reverse().ExceptBy(next.Resources.Select(FormerIndexOf), each => each.Index)
-        where !_present.Properties.MaintenanceMode
+        from resource in Deleted
         orderby Dependencies.Of(resource, _present).Dependents.Count
         let nodes = ManagedOn(resource)
         from step in (nodes & settled.In(resource.Index, ResourceState.Promoted))

@@ -97,7 +97,8 @@ internal sealed class DryRun : IForecastLog
                 from id in subjects
                 from each in run.After.Table.RunningOn(now.Configuration.FindResource(id)).Select(run.Cluster.NameOf)
                 select new PreviewStep(kind.Word, id, each));
-        return run.Play();
+        run.Play().AddStepsAfterShutdownLocks();
+        return run;
     }
 
     /// <summary>All members leave at once. See <see cref="StopCluster"/>.</summary>
@@ -214,6 +215,18 @@ internal sealed class DryRun : IForecastLog
         // With quorum nothing follows: the others neither fence a detached node nor recover from it.
         if (!KeepsQuorum) Rest();
         return this;
+    }
+
+    /// <summary>Adds what follows when the locks of the nodes that leave with this command have expired.</summary>
+    private void AddStepsAfterShutdownLocks()
+    {
+        if (Cluster.Properties.ShutdownLockLimit == TimeSpan.Zero || !KeepsQuorum) return;
+        var gone = Before.Members - After.Members;
+        PlacementLock[] lasting = [.. After.Locks.Where(each => each.Node is not { } node || !gone.Contains(node))];
+        if (lasting.Length == After.Locks.Count) return;
+        var later = new DryRun(After, After with { Locks = lasting });
+        later.Rest();
+        Steps.AddRange(later.Steps.Select(step => step with { Action = PreviewStep.Later + step.Action }));
     }
 
     private IEnumerable<ResourceGroup> GroupsOn(NodeId node) => Cluster.Groups.Where(

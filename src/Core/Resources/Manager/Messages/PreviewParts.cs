@@ -8,7 +8,8 @@ namespace Ocf.Resources;
 /// <summary>One step of a preview.</summary>
 /// <param name="Action">
 /// That of an agent, such as <c>start</c>. These have no resource: <c>fence</c>, <c>stop node</c>, <c>restart node</c>,
-/// <c>reset node</c> and <c>detach node</c>.
+/// <c>reset node</c> and <c>detach node</c>. An action such as <c>later start</c> follows after
+/// <c>shutdown-lock-limit</c>, unless the node that has left is back by then.
 /// </param>
 [Wire]
 public sealed partial record PreviewStep(
@@ -19,6 +20,9 @@ public sealed partial record PreviewStep(
     internal const string RestartNode = "restart node";
     internal const string ResetNode = "reset node";
     internal const string DetachNode = "detach node";
+
+    /// <summary>Begins the action of a step that follows only after <c>shutdown-lock-limit</c>.</summary>
+    internal const string Later = "later ";
 
     /// <summary>Only in the answer to <see cref="PreviewStop"/>.</summary>
     internal const string LeaveRunning = "leave running";

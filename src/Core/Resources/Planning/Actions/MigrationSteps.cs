@@ -19,13 +19,16 @@ internal sealed class MigrationSteps(ActionGraph graph)
         return instance.RunningOn is [var source] && source != target && source is { IsOnline: true, IsUnclean: false };
     }
 
+    /// <summary>Whether a migration takes the place of the planned stop and start.</summary>
+    public static bool IsPlanned(ResourceSteps steps) =>
+        steps.Start is { IsPlanned: true, IsMigration: true } && !IsAwaited(steps);
+
     public void Add(List<ResourceSteps> all)
     {
         foreach (var steps in all)
         {
             Invariant.That(!steps.IsMigrating);
-            if (steps is { Start: { IsPlanned: true, IsMigration: true } start } && !IsAwaited(steps))
-                Add(steps, start);
+            if (IsPlanned(steps) && steps.Start is { } start) Add(steps, start);
         }
 
         if (_moves is null) return;

@@ -91,7 +91,10 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
         Applied.Add((first, firstTask, then, thenTask));
         if (!constraint.Symmetrical) return;
         (firstTask, thenTask) = (OrderConstraint.Inverse(firstTask), OrderConstraint.Inverse(thenTask));
-        var link = constraint.Kind == OrderKind.Mandatory ? Link.NeedsFirst : Link.Order;
+        // The inverse of an order of two stops is an order of two starts, with its restarts.
+        var restarts = !StopOrder.Ends(firstTask) && !StopOrder.Ends(thenTask)
+            && !state.Has(Quirk.StopOrdersRestartNothing);
+        var link = constraint.Kind != OrderKind.Mandatory ? Link.Order : restarts ? Mandatory : Link.NeedsFirst;
         Order(then, thenTask, first, firstTask, link, true);
         Applied.Add((then, thenTask, first, firstTask));
     }
@@ -127,6 +130,12 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
         if (first.Clone is { IsInterleaved: true } && then.Clone is not null && !isAscending)
         {
             PairOnNodes(first, firstTask, then, thenTask, link);
+            return;
+        }
+
+        if (!isAscending && StopOrder.Ends(thenTask) && !state.Has(Quirk.StuckUsersIgnoreNodes))
+        {
+            PairEnds(first, firstTask, then, thenTask, link);
             return;
         }
 
@@ -187,6 +196,21 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
         }
     }
 
+    /// <summary>
+    /// A user that cannot end holds the instance on its own node. It holds those on other nodes only if none of them
+    /// would remain (a-frozen-dependent-does-not-keep-another-node-from-leaving).
+    /// </summary>
+    private void PairEnds(Instance user, string userTask, Instance provider, string providerTask, Link link)
+    {
+        var isShared = provider.Clone is not null && provider.Children.Select(each => each.Primitives[^1]).Any(Remains);
+        Pair(user, userTask, provider, providerTask, link, holdsOtherNodes: !isShared);
+
+        bool Remains(Instance instance) => instance is { Target: { } node, IsFailed: false }
+            && (providerTask == "stop"
+                ? instance.RunningOn.Contains(node)
+                : instance.NextRole == Role.Promoted && instance.PromotedOn.Contains(node));
+    }
+
     /// <summary>A file system stays mounted while the database on the same node cannot be stopped.</summary>
     private void PairOnNodes(Instance first, string firstTask, Instance then, string thenTask, Link link)
     {
@@ -197,7 +221,9 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
                     ClusterAction.Connect(earlier, later, link);
     }
 
-    private void Pair(Instance first, string firstTask, Instance then, string thenTask, Link link)
+    /// <param name="holdsOtherNodes">Whether an impossible step also forbids those that follow on other nodes.</param>
+    private void Pair(
+        Instance first, string firstTask, Instance then, string thenTask, Link link, bool holdsOtherNodes = true)
     {
         Invariant.That(first != then);
         foreach (var one in first.Primitives)
@@ -212,7 +238,8 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
             foreach (var other in Followers(then))
             foreach (var before in earlier)
             foreach (var after in StepsOf(other).Of(thenTask))
-                ClusterAction.Connect(before, after, each);
+                ClusterAction.Connect(
+                    before, after, holdsOtherNodes || before.Node == after.Node ? each : each & ~Link.NeedsFirst);
         }
     }
 }

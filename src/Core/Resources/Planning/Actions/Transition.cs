@@ -27,7 +27,8 @@ internal sealed class Transition
     public OrderReader Orders => field ??= new OrderReader(_state, Graph, Steps);
 
     /// <summary>Links the steps of different resources, and finds out which the plan contains.</summary>
-    public void Settle()
+    /// <param name="restarts">Null for a CIB, which is planned by Pacemaker's rules.</param>
+    public void Settle(UserRestarts? restarts = null)
     {
         Orders.Read();
         Graph.RuleOut();
@@ -35,7 +36,7 @@ internal sealed class Transition
         var colocations = new ColocationLimits(_state, Graph, Steps);
         colocations.Apply();
         do Graph.Settle();
-        while (colocations.LimitDependents());
+        while (colocations.LimitDependents() || restarts?.Require() == true);
         new MigrationSteps(Graph).Add(Steps.All);
     }
 
@@ -65,5 +66,15 @@ internal sealed class Transition
         // What is started runs nowhere else: the invariant on which all data depends.
         Invariant.That(nodes is [] || (nodes is [var only] && only == entered));
         return [entered];
+    }
+
+    /// <summary>Where the primitive is promoted once all planned steps have succeeded.</summary>
+    public IEnumerable<Node> PromotedAfter(Instance instance)
+    {
+        var steps = Steps.Of(instance);
+        if (steps.Promote is { IsPlanned: true, Node: { } promoted }) return [promoted];
+        return instance.PromotedOn is []
+            ? []
+            : instance.PromotedOn.Where(node => !steps.Demotes.Any(each => each.IsPlanned && each.Node == node));
     }
 }

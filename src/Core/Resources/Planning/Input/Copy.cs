@@ -42,6 +42,18 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
     /// <summary>It has failed in another way than by its stop.</summary>
     public bool IsBroken => State is >= CopyState.Broken and <= CopyState.Blocked;
 
+    /// <summary>The same copy, which has to restart because something that it needs has been deleted.</summary>
+    /// <param name="isOfRole">Only the promoted role has needed that.</param>
+    public Copy WithRestart(bool isOfRole) => (State, isOfRole) switch
+    {
+        (CopyState.Started, false) => this with { State = CopyState.Broken, Fault = ReasonKind.LostPrerequisite },
+        (CopyState.Promoted, _) => this with
+        {
+            State = isOfRole ? CopyState.BrokenRole : CopyState.BrokenPrimary, Fault = ReasonKind.LostPrerequisite,
+        },
+        _ => this,
+    };
+
     public static Copy OnMember(in Situation situation, Resource resource, NodeId node, bool isToFence)
     {
         var status = situation.Table[node, resource.Index];

@@ -10,10 +10,10 @@ internal sealed class InitialState
     private readonly ResourceTree _tree;
     private readonly Node[] _nodes;
 
-    public InitialState(PlanningInput input, List<int> grounded, List<Wish> waived)
+    public InitialState(PlanningInput input, SchedulerInput configuration)
     {
         var model = input.Model;
-        State = new ClusterState(input.Configuration(grounded, waived))
+        State = new ClusterState(configuration)
         {
             Has = _ => false,
             PromotionScoreOf = (instance, node) => input[instance.Definition.Index, model.IdOf(node)].PromotionScore,

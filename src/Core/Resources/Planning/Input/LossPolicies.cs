@@ -17,6 +17,16 @@ internal static class LossPolicies
         return changed ?? all;
     }
 
+    /// <summary>Whether the scheduler leaves the group as it is for want of a ticket.</summary>
+    public static bool IsFrozen(ResourceGroup group, in Situation situation)
+    {
+        foreach (var ticket in situation.Configuration.Tickets)
+            if (group.Has(ticket.Resource) && PolicyOf(ticket, situation) == Freeze
+                && !situation.Tickets.Any(held => held.Id == ticket.Ticket && held.Granted))
+                return true;
+        return false;
+    }
+
     /// <summary>Nothing starts and nothing stops for a ticket whose state is not known.</summary>
     private static string PolicyOf(TicketConstraint ticket, in Situation situation)
     {

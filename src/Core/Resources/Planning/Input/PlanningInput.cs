@@ -51,6 +51,13 @@ internal sealed class PlanningInput
                 _copies[i * Nodes.Length + node.Index] = detached.Contains(node)
                     ? Copy.OnDetached(situation.Detached, cluster.Resources[i], node)
                     : Copy.OnMember(situation, cluster.Resources[i], node, losses.Fence.Contains(node));
+        foreach (var user in OrphanPlan.UsersToEnd(situation, losses.Fence))
+            foreach (var node in situation.Members)
+            {
+                ref var copy = ref _copies[user.Resource * Nodes.Length + node.Index];
+                copy = copy.WithRestart(user.IsPromoted);
+            }
+
         var wishes = new Wishes(model, situation, losses, Wishes);
         foreach (var group in model.Groups)
         {
@@ -75,13 +82,13 @@ internal sealed class PlanningInput
 
     /// <summary>The resources and constraints that are in force, without the state of any node.</summary>
     /// <param name="grounded">Groups that must not migrate after all.</param>
-    /// <param name="waived">Wishes that are not to count.</param>
-    public SchedulerInput Configuration(List<int>? grounded = null, List<Wish>? waived = null)
+    /// <param name="wishes">Null for <see cref="Wishes"/>.</param>
+    public SchedulerInput Configuration(List<int>? grounded = null, IEnumerable<Wish>? wishes = null)
     {
         var configured = _cluster.IsStale ? StalePolicy.Restrict(Model.Input) : Model.Input;
         var locations = configured.Locations.ToList();
-        foreach (var wish in Wishes)
-            foreach (var node in waived?.Contains(wish) == true ? NodeSet.Empty : wish.Nodes)
+        foreach (var wish in wishes ?? Wishes)
+            foreach (var node in wish.Nodes)
                 locations.Add(Model.LocationOf(wish, node));
         var definitions = Array.ConvertAll(Model.Groups, each => Define(each, grounded?.Contains(each.Index) == true));
         return configured with

@@ -66,6 +66,10 @@ internal sealed class SchedulerModel
 
     public RestartOrder Restarts { get; }
 
+    public MandatoryOrders Orders => field ??= new MandatoryOrders(Cluster);
+
+    public PlacementRules PlacementRules => field ??= new PlacementRules(Cluster, Orders);
+
     public ResourceGroup[] Groups { get; }
 
     /// <summary>

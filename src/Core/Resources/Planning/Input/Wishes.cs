@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Resources.Scheduling;
 
@@ -52,9 +53,14 @@ internal readonly struct Wishes(SchedulerModel model, Situation situation, Losse
     private void AddBans(ResourceGroup group)
     {
         var (table, members, blocked) = (situation.Table, situation.Members, NodeSet.Empty);
-        if (situation.LockOn(group) is { } held && held.Forbids(situation))
+        // A lock that is still being written counts already, or the plan would make room for a move that never comes.
+        if ((PlacementLock.MissingFor(group, situation) ?? situation.LockOn(group)) is { } held
+            && held.Forbids(situation))
             Ban(group, members, ReasonKind.Setting, held.Node is null ? "multiple-active" : "shutdown-lock");
         if (ScopeRules.IsLost(group, situation)) Ban(group, members, ReasonKind.ZoneQuorum, group.QuorumScope);
+
+        var stopped = table.In(group.Members[0].Index, ResourceState.Stopped);
+        Ban(group, LeavingWithLastMember() & stopped, ReasonKind.Leaving);
 
         // What is blocked cannot leave, and would only push away the resources that it follows. But what
         // has not started would be tried there without end (a-blocking-start-that-cannot-run-is-not-repeated).
@@ -65,7 +71,7 @@ internal readonly struct Wishes(SchedulerModel model, Situation situation, Losse
         var full = InstanceLimits.FullFor(group, situation);
         Ban(group, full - blocked, ReasonKind.InstanceLimit, group.Instance?.Owner.Id);
         Ban(group, MigrationLimits.ThirdNodes(group, situation) - blocked, ReasonKind.Migration);
-        var behind = situation.CatchingUp & table.In(group.Members[0].Index, ResourceState.Stopped);
+        var behind = situation.CatchingUp & stopped;
         if (model.Stale.Confines(group)) Ban(group, behind - blocked, ReasonKind.StaleState);
         for (int i = 0, critical = group.CriticalMembers; i < situation.EnabledMembersOf(group); i++)
         {
@@ -83,6 +89,20 @@ internal readonly struct Wishes(SchedulerModel model, Situation situation, Losse
             if (group.CloneOptions is null && table.InvalidSays(index).Overlaps(members))
                 Ban(group, members, ReasonKind.Invalid, id, member);
         }
+    }
+
+    /// <summary>
+    /// The remote nodes that will stop their resources when the leaving members are gone
+    /// (the-last-member-moves-no-resource-to-a-remote-node-that-leaves).
+    /// </summary>
+    private NodeSet LeavingWithLastMember()
+    {
+        var cluster = situation.Configuration;
+        if (!situation.Leaving.Contains(situation.Members & cluster.MemberNodes)) return NodeSet.Empty;
+        var remotes = situation.Members & cluster.RemoteNodes;
+        return cluster.Properties.NoQuorumPolicy is NoQuorumPolicy.Freeze or NoQuorumPolicy.Ignore
+            ? remotes.Those(node => cluster.WatchdogOf(node) is { IsPoisonPill: false })
+            : remotes;
     }
 
     /// <summary>

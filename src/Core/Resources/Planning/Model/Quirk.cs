@@ -75,6 +75,12 @@ internal enum Quirk
     /// <summary>An order with <c>symmetrical=false</c> restarts nothing, and needs no instance on its node.</summary>
     OneWayOrdersAreWeak,
 
+    /// <summary>With <c>stop a then stop b</c>, a restart of <c>b</c> leaves <c>a</c> running.</summary>
+    StopOrdersRestartNothing,
+
+    /// <summary>A stuck primitive holds each instance of a clone before it, and a stuck instance holds none.</summary>
+    StuckUsersIgnoreNodes,
+
     /// <summary>An order repeats a promotion without a demotion before it.</summary>
     PromotesAgain,
 

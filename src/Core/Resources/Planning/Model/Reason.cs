@@ -43,6 +43,7 @@ internal enum ReasonKind : byte
     Prerequisite,
     Cycle,
     Sibling,
+    Reconsidered,
 
     // Only steps have these.
     Failed,
@@ -58,6 +59,7 @@ internal enum ReasonKind : byte
     Surplus,
     NotPromotable,
     Dependency,
+    LostPrerequisite,
 }
 
 /// <summary>Recorded where the decision is made, and put into words only on request.</summary>

@@ -31,6 +31,9 @@ public enum ObstacleKind
     WaitsForState,
     Detached,
     NoZoneQuorum,
+
+    /// <summary>A mandatory order forbids its next step, and nothing is planned that would change that.</summary>
+    HeldByOrder,
 }
 
 /// <summary>Why a group does not run in full: kept as values, made a sentence only on request.</summary>
@@ -78,6 +81,8 @@ public readonly record struct Obstacle(ObstacleKind Kind, int Resource, NodeSet 
                 $"it is locked to {where}, which has left: start that node, or 'ocf resource refresh {what}'",
             ObstacleKind.Unmanaged => "it is unmanaged: nothing is started or stopped",
             ObstacleKind.Invalid => $"{what} cannot run anywhere ({Detail}): correct its parameters, then clean it up",
+            ObstacleKind.HeldByOrder =>
+                $"an order demands that {what} is {Detail} first{(Nodes.IsEmpty ? "" : $" on {where}")}",
             ObstacleKind.NoNodeMayRunIt => $"no node may run it{Detail}",
             _ => $"{what} could not be stopped on {where} ({Detail}) and fencing {NoFencing(configuration)}: "
                 + "stop it by hand, then clean it up",

@@ -1,13 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: nothing is probed again or stopped in maintenance mode, and a ticket is released only by a known stop.
-# Remedy: run `ocf resource refresh vip`, or end the maintenance.
 ocf: 1
-name: a-failed-probe-under-maintenance-keeps-a-revoked-ticket
-summary: A probe times out in maintenance mode. The site cannot show that the resource is stopped, so it keeps a ticket that another site is to take.
+name: a-failed-probe-under-maintenance-does-not-keep-a-revoked-ticket
+summary: A probe times out in maintenance mode. The node probes again, and so can release a ticket that another site is to take.
 tags: [site-fails-over, tickets]
 seeds: 1..50
 limit: 6m
-outcome: fail
 
 cluster:
   name: north

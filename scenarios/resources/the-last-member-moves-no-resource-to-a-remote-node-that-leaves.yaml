@@ -1,12 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: x1 has to leave with the last member, but the scheduler takes it for a place until x1 has reported that.
 ocf: 1
-name: the-last-member-moves-a-resource-to-a-remote-node-that-leaves
-summary: The last member leaves. Its resource starts on a remote node, which has to leave too, and stops there within a second.
+name: the-last-member-moves-no-resource-to-a-remote-node-that-leaves
+summary: The last member leaves. Its resource does not start on a remote node, which has to leave too.
 tags: [no-needless-fencing, resources]
 seeds: 60004803..60004852
 limit: 20s
-outcome: fail
 
 cluster:
   nodes: {n1: {}, x1: {remote: true}}

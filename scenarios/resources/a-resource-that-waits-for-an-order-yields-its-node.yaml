@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
-name: a-resource-that-waits-for-an-order-keeps-its-node
-summary: The application gets one node, and waits there for a database that is disabled. The backup must run there, and not beside the application, so it stays stopped.
+name: a-resource-that-waits-for-an-order-yields-its-node
+summary: The application prefers one node, and waits for a database that is disabled. The backup must run there, and not beside the application, so it runs until the database is enabled.
 tags: [placement]
 seeds: 1..50
 limit: 5m
@@ -17,12 +17,14 @@ cluster:
     - {colocation: "backup with app", score: "-INFINITY"}
     - {order: "db then app"}
 
-steps: []
+steps:
+  - {at: 30s, id: enabled, enable: db}
 
 expect:
   never:
-    - {id: nothing-runs, that: "running(app) or running(backup)"}
+    - {id: side-by-side, that: "running(app) and running(backup)"}
   eventually:
-    - {id: settles, that: "stable and quorate(n1)", within: 10s, hold: 4m}
+    - {id: backup-runs, that: "running(backup)", within: 10s, hold: 15s}
+    - {id: app-runs, that: "running(app)", after: enabled, within: 10s, hold: 15s}
   sometimes:
-    - {id: free, that: "quorate(n1) and not running(app)"}
+    - {id: waits, that: "running(backup) and not running(app)"}

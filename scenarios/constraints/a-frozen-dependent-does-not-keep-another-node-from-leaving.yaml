@@ -1,13 +1,9 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: app on n1 has lost its ticket and is frozen, so its stop is impossible (StepPlanner.LeaveAlone). The order makes
-# the stop of every instance of base wait for it, also that on n3. A fix must let a leaving node stop an instance while
-# others remain. Remedy: grant the ticket again, or let n1 leave too.
 ocf: 1
-name: a-frozen-dependent-keeps-another-node-from-leaving
-summary: A node that is asked to leave never does, and the status gives no reason.
+name: a-frozen-dependent-does-not-keep-another-node-from-leaving
+summary: A frozen resource holds only the instance on its own node of the clone that it is ordered after, so another node can leave.
 tags: [converges]
 seeds: 1..50
-outcome: fail
 
 cluster:
   nodes: [n1, n2, n3]

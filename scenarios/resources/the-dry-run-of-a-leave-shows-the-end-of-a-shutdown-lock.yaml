@@ -1,13 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: the dry run ends when no step is left, and knows no timer. A fix must name the later start.
-# Remedy: none is needed, as the cluster does what is configured.
 ocf: 1
-name: the-dry-run-of-a-leave-omits-the-end-of-a-shutdown-lock
-summary: The dry run of a leave shows a resource as stopped by shutdown-lock, and omits its start after shutdown-lock-limit.
+name: the-dry-run-of-a-leave-shows-the-end-of-a-shutdown-lock
+summary: The dry run of a leave shows that a resource stops by shutdown-lock, and that it starts elsewhere after shutdown-lock-limit.
 tags: [true-dry-run]
 seeds: 1..50
 limit: 6m
-outcome: fail
 
 cluster:
   nodes: [n1, n2, n3]

@@ -1,0 +1,121 @@
+using Ocf.Configuration;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Resources;
+
+/// <summary>The resource with that index, either in any role or in the promoted one.</summary>
+internal readonly record struct ResourceRole(int Resource, bool IsPromoted = false)
+{
+    public int Index => 2 * Resource + (IsPromoted ? 1 : 0);
+
+    public static ResourceRole At(int index) => new(index / 2, index % 2 == 1);
+}
+
+/// <summary>What a mandatory order demands: the user begins only while one of the providers is present.</summary>
+/// <param name="IsSymmetrical">The user also ends before the providers do.</param>
+internal sealed record OrderNeed(ResourceRole User, ResourceRole[] Providers, bool IsSymmetrical)
+{
+    /// <summary>The user needs the instance on its own node, because of <c>interleave</c> or a colocation.</summary>
+    public bool IsLocal { get; init; }
+
+    /// <summary>How many instances must be present (<c>clone-min</c>).</summary>
+    public int MinInstances { get; init; } = 1;
+
+    /// <summary>The provider is a single resource, and no clone.</summary>
+    public bool HasSoleProvider { get; init; }
+
+    /// <summary>The user is a clone that restarts whenever an instance of the provider begins.</summary>
+    public bool RestartsWithAnyInstance { get; init; }
+}
+
+/// <summary>
+/// The mandatory orders of a configuration, between the roles of its primitives (paper 4.4.5). An order between a stop
+/// and a start, or a one-way order of two stops, applies only if both actions happen, and so is not among them.
+/// </summary>
+internal sealed class MandatoryOrders
+{
+    private readonly ClusterConfiguration _cluster;
+    private readonly ILookup<(int Group, int PrimaryGroup), ColocationConstraint> _colocations;
+    private readonly ILookup<int, OrderNeed> _byUser;
+    private readonly ILookup<int, OrderNeed> _byProvider;
+
+    public MandatoryOrders(ClusterConfiguration cluster)
+    {
+        _cluster = cluster;
+        _colocations = cluster.Colocations
+            .Where(each => each is { Score: >= Score.Infinity, NodeAttribute: null })
+            .Where(each => each is { DependentRole: not Role.Unpromoted, PrimaryRole: not Role.Unpromoted })
+            .ToLookup(each => (cluster.FindGroupWith(each.Dependent), cluster.FindGroupWith(each.Primary)));
+        All =
+        [
+            .. cluster.Groups.Where(group => group.IsPromotable).SelectMany(PromotionsWithin),
+            .. cluster.Orders.Where(order => order.Kind == OrderKind.Mandatory).SelectMany(NeedsOf),
+        ];
+        _byUser = All.ToLookup(need => need.User.Index);
+        _byProvider = All.Where(need => need.IsSymmetrical)
+            .SelectMany(need => need.Providers, (need, provider) => (provider.Index, Need: need))
+            .ToLookup(each => each.Index, each => each.Need);
+    }
+
+    public OrderNeed[] All { get; }
+
+    public IEnumerable<OrderNeed> NeedsOf(ResourceRole user) => _byUser[user.Index];
+
+    /// <summary>The symmetrical orders in which that role comes first.</summary>
+    public IEnumerable<OrderNeed> UsersOf(ResourceRole provider) => _byProvider[provider.Index];
+
+    private static IEnumerable<OrderNeed> PromotionsWithin(ResourceGroup group) => group.Members.Skip(1).Select(
+        member => new OrderNeed(new(member.Index, true), [new(member.Index - 1, true)], true) { IsLocal = true });
+
+    /// <summary>A symmetrical order of two stops is also one of the two starts, in reverse.</summary>
+    private IEnumerable<OrderNeed> NeedsOf(OrderConstraint order)
+    {
+        var firstEnds = StopOrder.Ends(order.FirstAction);
+        if (firstEnds != StopOrder.Ends(order.ThenAction)) return [];
+        if (!firstEnds)
+        {
+            var providers = order.Firsts.Select(id => RoleOf(id, ^1, order.FirstAction));
+            return [NeedOf(order, RoleOf(order.Then, 0, order.ThenAction), [.. providers])];
+        }
+
+        if (order is not { Symmetrical: true, Sets: [] }) return [];
+        var user = RoleOf(order.First, 0, order.FirstAction);
+        return [NeedOf(order, user, [RoleOf(order.Then, ^1, order.ThenAction)])];
+    }
+
+    private OrderNeed NeedOf(OrderConstraint order, ResourceRole user, ResourceRole[] providers)
+    {
+        var need = new OrderNeed(user, [.. providers.SelectMany(WithSiblings).Distinct()], order.Symmetrical);
+        if (need.Providers is not [var provider]) return need;
+        var userGroup = GroupOf(user);
+        var providerGroup = GroupOf(provider);
+        var clone = providerGroup.CloneOptions;
+        var isInterleaved =
+            clone is { Min: 0 } && userGroup.CloneOptions is { IsInterleaved: true } && order.RequireAll;
+        var isColocated = _colocations[(userGroup.Index, providerGroup.Index)].Any(each =>
+            (user.IsPromoted || each.DependentRole != Role.Promoted)
+            && (!provider.IsPromoted || each.PrimaryRole == Role.Promoted));
+        return need with
+        {
+            IsLocal = isInterleaved || isColocated,
+            MinInstances = clone is null ? 1 : Math.Clamp(clone.Min, 1, Math.Max(1, clone.Max)),
+            HasSoleProvider = clone is null,
+            RestartsWithAnyInstance = clone is not null && userGroup.CloneOptions is not null && order.RequireAll,
+        };
+    }
+
+    private ResourceRole RoleOf(string id, Index member, string action)
+    {
+        var (resource, isPromoted) = StopOrder.StepOf(_cluster, id, member, action);
+        return new ResourceRole(resource, isPromoted);
+    }
+
+    /// <summary>The promoted role of a globally unique clone is that of any of its instances.</summary>
+    private IEnumerable<ResourceRole> WithSiblings(ResourceRole role) =>
+        role.IsPromoted && GroupOf(role) is { Instance: not null } group
+            ? group.SiblingsIn(_cluster.Groups).Select(each => new ResourceRole(each.Members[^1].Index, true))
+            : [role];
+
+    private ResourceGroup GroupOf(ResourceRole role) =>
+        _cluster.Groups[_cluster.FindGroupWith(_cluster.Resources[role.Resource].Id)];
+}

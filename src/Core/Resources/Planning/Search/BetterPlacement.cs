@@ -1,0 +1,143 @@
+using Ocf.Kernel;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Reconsiders a schedule that leaves a wanted role down (paper 4.4.5). Pacemaker's rules place one resource after the
+/// other and never go back, so an early choice can block a later service. A <see cref="PlacementSearch"/> proposes
+/// other places, and the scheduler plans with those. Its plan is taken only if it runs more, and interrupts nothing
+/// but parts of the services that come up.
+/// </summary>
+internal sealed class BetterPlacement
+{
+    /// <summary>Each proposal costs a schedule.</summary>
+    private const int MaxProposals = 6;
+
+    /// <summary>The goals share the first budget and each has at least the second, so the cost stays linear.</summary>
+    private const int SharedBudget = 50_000, LeastBudget = 200;
+
+    /// <summary>Stands for all resources that use capacity, and for those related to them.</summary>
+    private const int SharedCapacity = -1;
+
+    private readonly ClusterSchedule _original;
+    private readonly SchedulerModel _model;
+    private readonly PlacementOptions _options;
+    private readonly List<PlacementChange[]> _rejected = [];
+
+    // By the first of related resources: the number of the resources that are placed together with them.
+    private readonly int[] _componentOf;
+
+    private BetterPlacement(ClusterSchedule original)
+    {
+        _original = original;
+        _model = original.Input.Model;
+        _options = new PlacementOptions(original);
+        _componentOf = [.. Enumerable.Range(0, _model.Related.Length)];
+        foreach (var resource in original.State.Options.CountsCapacity ? _model.Cluster.Resources : [])
+            if (resource.Utilization.Count > 0)
+                _componentOf[_model.Related[resource.Index]] = SharedCapacity;
+    }
+
+    /// <param name="compute">Makes a schedule with these further bans.</param>
+    /// <returns>The original if no placement is found that runs more.</returns>
+    public static ClusterSchedule Find(ClusterSchedule original, Func<List<Wish>, ClusterSchedule> compute)
+    {
+        List<ResourceRole>? goals = null;
+        for (var index = 0; index < 2 * original.Input.Model.Related.Length; index++)
+            if (PlacementOptions.IsShort(ResourceRole.At(index), original))
+                (goals ??= []).Add(ResourceRole.At(index));
+        return goals is null ? original : new BetterPlacement(original).Find(goals, compute);
+    }
+
+    private ClusterSchedule Find(List<ResourceRole> goals, Func<List<Wish>, ClusterSchedule> compute)
+    {
+        // What runs now must not lose its place to a goal that is down.
+        goals =
+        [
+            .. goals.OrderBy(goal => (_options.Running(goal) - _original.NodesAfter(goal)).IsEmpty)
+                .ThenByDescending(goal => _model.GroupOf(goal.Resource).Priority),
+        ];
+        for (var proposal = 1; ; proposal++)
+        {
+            var placement = new TrialPlacement(_original);
+            var solutions = Search(goals, placement);
+            if (solutions.Count == 0) return _original;
+            var schedule = compute(BansFor(placement, solutions));
+            var failed = FindFailedComponents(schedule, placement, solutions);
+            if (failed.Count == 0) return schedule;
+            if (proposal == MaxProposals) return _original;
+
+            // The last proposal leaves out what keeps failing, so that it does not hold up unrelated services.
+            if (proposal == MaxProposals - 1) goals.RemoveAll(goal => failed.Contains(ComponentOf(goal.Resource)));
+            foreach (var component in solutions.GroupBy(each => ComponentOf(each.Goal.Resource)))
+                if (failed.Contains(component.Key))
+                    _rejected.Add(Culprit([.. component], schedule, placement).Changes);
+        }
+    }
+
+    private static PlacementSolution Culprit(
+        List<PlacementSolution> solutions, ClusterSchedule schedule, TrialPlacement placement) =>
+        solutions.Find(each => schedule.NodesAfter(each.Goal).Count < placement[each.Goal].Count) ?? solutions[^1];
+
+    private int ComponentOf(int resource) => _componentOf[_model.Related[resource]];
+
+    private List<PlacementSolution> Search(List<ResourceRole> goals, TrialPlacement placement)
+    {
+        var search = new PlacementSearch(_model.PlacementRules, _options, placement);
+        var budget = Math.Max(LeastBudget, SharedBudget / Math.Max(1, goals.Count));
+        var rejected = _rejected.ToLookup(changes => changes[0]);
+        List<PlacementSolution> solutions = [];
+        foreach (var goal in goals)
+            while (search.Solve(goal, budget, changes => rejected[changes[0]].Any(changes.SequenceEqual)) is { } found)
+                solutions.Add(found);
+        return solutions;
+    }
+
+    /// <summary>Bans each role of the changed components from all nodes but those of the placement.</summary>
+    private List<Wish> BansFor(TrialPlacement placement, List<PlacementSolution> solutions)
+    {
+        var byComponent = solutions.ToLookup(each => ComponentOf(each.Goal.Resource));
+        var byChange = solutions.SelectMany(each => each.Changes, (each, change) => (change.Role.Resource, each.Goal))
+            .ToLookup(each => each.Resource, each => each.Goal);
+        List<Wish> bans = [];
+        foreach (var group in _model.Groups)
+        {
+            var first = group.Members[0].Index;
+            if (byComponent[ComponentOf(first)].FirstOrDefault() is not { } solution) continue;
+            var goal = byChange[first].DefaultIfEmpty(solution.Goal).Last();
+            var reason = new Reason(ReasonKind.Reconsidered, _model.Cluster.Resources[goal.Resource].Id);
+            var nodes = _model.Cluster.AllNodes;
+            foreach (var member in group.Members)
+            {
+                var own = placement[new ResourceRole(member.Index)];
+                if (!own.Contains(nodes))
+                    bans.Add(new Wish(
+                        group.Index, member.Index == first ? -1 : member.Index, nodes - own, Score.MinusInfinity,
+                        Role.Unknown, reason));
+                nodes &= own;
+            }
+
+            if (group is not { IsPromotable: true, Instance: null }) continue;
+            var unpromoted = _model.Cluster.AllNodes - placement[new ResourceRole(first, IsPromoted: true)];
+            bans.Add(new Wish(group.Index, -1, unpromoted, Score.MinusInfinity, Role.Promoted, reason));
+        }
+
+        return bans;
+    }
+
+    /// <summary>The components in which the schedule runs less than was proposed, or interrupts more.</summary>
+    private SortedSet<int> FindFailedComponents(
+        ClusterSchedule schedule, TrialPlacement placement, List<PlacementSolution> solutions)
+    {
+        SortedSet<int> failed = [];
+        for (var index = 0; index < 2 * _model.Related.Length; index++)
+            if (ResourceRole.At(index) is var role && schedule.NodesAfter(role).Count < placement[role].Count)
+                failed.Add(ComponentOf(role.Resource));
+        SortedSet<int> movable = [.. solutions.SelectMany(each => each.Movable)];
+        foreach (var (role, node) in PlacementOptions.EndsIn(schedule))
+            if (!_options.IsEnded(role, node) && !movable.Contains(role.Index))
+                failed.Add(ComponentOf(role.Resource));
+        return failed;
+    }
+}

@@ -1,0 +1,106 @@
+using Ocf.Configuration;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Resources;
+
+/// <summary>A role may be on a node only if one of some others is there too, or somewhere, or is not there.</summary>
+/// <param name="Attribute">Nodes with the same value count as one place. Null if any node will do.</param>
+internal sealed record PlacementRule(ResourceRole Dependent, ResourceRole[] Primaries, string? Attribute)
+{
+    public const string SameNode = "#uname";
+
+    public bool IsApart { get; init; }
+
+    public int MinInstances { get; init; } = 1;
+
+    /// <summary>A one-way order applies only to the start of the dependent.</summary>
+    public bool IsOnlyForStart { get; init; }
+
+    /// <summary>The dependent restarts if the primary moves.</summary>
+    public bool IsOrder { get; init; }
+
+    /// <summary>The primary may be moved for the sake of the dependent, as by <c>influence</c>.</summary>
+    public bool Influences { get; init; }
+}
+
+/// <summary>
+/// The groups, mandatory colocations and mandatory orders of a configuration, as rules for a
+/// <see cref="PlacementSearch"/>. Colocations with the unpromoted role and with the roles of globally unique clones are
+/// left to the scheduler, which checks each result of the search.
+/// </summary>
+internal sealed class PlacementRules
+{
+    private readonly ClusterConfiguration _cluster;
+    private readonly ILookup<int, PlacementRule> _byDependent;
+    private readonly ILookup<int, PlacementRule> _byPrimary;
+
+    public PlacementRules(ClusterConfiguration cluster, MandatoryOrders orders)
+    {
+        _cluster = cluster;
+        PlacementRule[] all =
+        [
+            .. cluster.Groups.SelectMany(RulesWithin), .. cluster.Colocations.SelectMany(RulesOf),
+            .. orders.All.Select(RuleOf),
+        ];
+        _byDependent = all.ToLookup(rule => rule.Dependent.Index);
+        _byPrimary = all.SelectMany(rule => rule.Primaries, (rule, primary) => (primary.Index, Rule: rule))
+            .ToLookup(each => each.Index, each => each.Rule);
+    }
+
+    public IEnumerable<PlacementRule> WithDependent(ResourceRole role) => _byDependent[role.Index];
+
+    public IEnumerable<PlacementRule> WithPrimary(ResourceRole role) => _byPrimary[role.Index];
+
+    private static IEnumerable<PlacementRule> RulesWithin(ResourceGroup group)
+    {
+        foreach (var (place, member) in group.Members.Index())
+        {
+            var started = new ResourceRole(member.Index);
+            var promoted = started with { IsPromoted = true };
+            if (group.IsPromotable) yield return new PlacementRule(promoted, [started], PlacementRule.SameNode);
+            if (place == 0) continue;
+            var previous = new ResourceRole(member.Index - 1);
+            yield return new PlacementRule(started, [previous], PlacementRule.SameNode)
+            {
+                IsOrder = true, Influences = member.IsCritical,
+            };
+            if (!group.IsPromotable) continue;
+
+            // The members of a group are promoted together.
+            var previousPromoted = previous with { IsPromoted = true };
+            yield return new PlacementRule(promoted, [previousPromoted], PlacementRule.SameNode) { Influences = true };
+            yield return new PlacementRule(previousPromoted, [promoted], PlacementRule.SameNode) { Influences = true };
+        }
+    }
+
+    private static PlacementRule RuleOf(OrderNeed need) =>
+        new(need.User, need.Providers, need.IsLocal ? PlacementRule.SameNode : null)
+        {
+            MinInstances = need.MinInstances, IsOnlyForStart = !need.IsSymmetrical, IsOrder = true,
+        };
+
+    /// <summary>What must be with a group needs its last member. What must avoid a group avoids its first.</summary>
+    private IEnumerable<PlacementRule> RulesOf(ColocationConstraint colocation)
+    {
+        if (Math.Abs(colocation.Score) < Score.Infinity) return [];
+        if (colocation.DependentRole == Role.Unpromoted || colocation.PrimaryRole == Role.Unpromoted) return [];
+        var isApart = colocation.Score < 0;
+        var dependent = RoleOf(colocation.Dependent, 0, colocation.DependentRole);
+        var primary = RoleOf(colocation.Primary, isApart ? 0 : ^1, colocation.PrimaryRole);
+        if (IsShared(dependent) || IsShared(primary)) return [];
+        return
+        [
+            new PlacementRule(dependent, [primary], colocation.NodeAttribute ?? PlacementRule.SameNode)
+            {
+                IsApart = isApart,
+                Influences = !isApart && InstanceLimits.InfluenceOf(colocation, _cluster) != false,
+            },
+        ];
+    }
+
+    private ResourceRole RoleOf(string id, Index member, Role role) =>
+        new(StopOrder.StepOf(_cluster, id, member, "start").Resource, role == Role.Promoted);
+
+    private bool IsShared(ResourceRole role) =>
+        role.IsPromoted && _cluster.Resources[role.Resource].Instance is not null;
+}

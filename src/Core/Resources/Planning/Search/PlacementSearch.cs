@@ -1,0 +1,204 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>The changes by which one more instance of a role can run.</summary>
+/// <param name="Movable">The indexes of the roles that may be interrupted for that.</param>
+internal sealed record PlacementSolution(ResourceRole Goal, PlacementChange[] Changes, SortedSet<int> Movable);
+
+/// <summary>
+/// Looks for a placement in which a role has one more instance, and no role has fewer. It adds that instance, and then
+/// repairs one broken rule after the other, with backtracking. What does not run yet may go anywhere. What runs may
+/// move only if the goal must share a node with it, so it is a part of the service that is down.
+/// </summary>
+internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions options, TrialPlacement placement)
+{
+    /// <summary>Limits the recursion.</summary>
+    private const int MaxChanges = 256;
+
+    private readonly List<PlacementChange> _changes = [];
+
+    /// <summary>The running instances that the schedule would have stopped, and that a solution has kept.</summary>
+    private readonly SortedSet<(int Role, int Node)> _kept = [];
+
+    private SortedSet<int> _movable = [];
+    private Predicate<PlacementChange[]> _isRejected = _ => false;
+    private Interruption _interruption;
+    private int _budget;
+
+    /// <summary>What a solution may interrupt. The milder kinds are tried first.</summary>
+    private enum Interruption
+    {
+        None,
+        Move,
+        Demotion,
+    }
+
+    /// <summary>Changes the placement if it finds a solution.</summary>
+    /// <param name="budget">How many rules and alternatives each kind of interruption may examine.</param>
+    /// <param name="isRejected">Whether the scheduler has refused these changes before.</param>
+    public PlacementSolution? Solve(ResourceRole goal, int budget, Predicate<PlacementChange[]> isRejected)
+    {
+        if (placement[goal].Count >= options.MaxInstances(goal)) return null;
+        _isRejected = isRejected;
+        _movable = [];
+        for (_interruption = Interruption.None; _interruption <= Interruption.Demotion; _interruption++)
+        {
+            _budget = budget;
+            if (_interruption == Interruption.Move) _movable = FindMovable(goal);
+            if (_interruption != Interruption.None && _movable.Count == 0) return null;
+            if (!TryAny(Additions(goal, options.Allowed(goal)), next: 0)) continue;
+            foreach (var (role, node, isAdded) in _changes)
+                if (isAdded && options.Running(role).Contains(node))
+                    _kept.Add((role.Index, node.Index));
+            var solution = new PlacementSolution(goal, [.. _changes], _movable);
+            _changes.Clear();
+            return solution;
+        }
+
+        return null;
+    }
+
+    /// <summary>The roles with which the goal, or a prerequisite of it that is down too, must share a node.</summary>
+    private SortedSet<int> FindMovable(ResourceRole goal)
+    {
+        SortedSet<int> movable = [], visited = [goal.Index];
+        var open = new Queue<ResourceRole>([goal]);
+        while (open.TryDequeue(out var role) && _budget > 0)
+            foreach (var rule in rules.WithDependent(role).Where(each => !each.IsApart))
+                foreach (var primary in rule.Primaries)
+                {
+                    _budget--;
+                    if (rule.Influences) movable.Add(primary.Index);
+                    if ((rule.Influences || placement[primary].IsEmpty) && visited.Add(primary.Index))
+                        open.Enqueue(primary);
+                }
+
+        return movable;
+    }
+
+    /// <summary>Applies one alternative after the other, until one leads to a placement without a conflict.</summary>
+    /// <param name="next">The first change that may still have a conflict.</param>
+    private bool TryAny(IEnumerable<PlacementChange> alternatives, int next)
+    {
+        foreach (var change in alternatives)
+        {
+            if (--_budget < 0 || _changes.Count == MaxChanges) return false;
+            if (!IsPermitted(change)) continue;
+            placement.Apply(change);
+            _changes.Add(change);
+            if (TryRepair(next)) return true;
+            _changes.RemoveAt(_changes.Count - 1);
+            placement.Undo(change);
+        }
+
+        return false;
+    }
+
+    private bool TryRepair(int next)
+    {
+        for (; next < _changes.Count; next++)
+        {
+            var (role, node, isAdded) = _changes[next];
+            if ((isAdded ? FindConflictOfAddition(role, node) : FindConflictOfRemoval(role)) is { } alternatives)
+                return TryAny(alternatives, next);
+        }
+
+        return !_isRejected([.. _changes]);
+    }
+
+    private bool IsPermitted(PlacementChange change)
+    {
+        var (role, node, isAdded) = change;
+        if (_changes.Exists(each => each.Role == role && each.Node == node)) return false;
+        if (isAdded) return options.Allowed(role).Contains(node);
+        if (options.IsPinned(role, node)) return false;
+        if (!IsHealthy(role, node)) return true;
+        return _interruption >= (role.IsPromoted ? Interruption.Demotion : Interruption.Move)
+            && _movable.Contains(role.Index) && !RestartsOtherService(role);
+    }
+
+    private bool IsHealthy(ResourceRole role, NodeId node) =>
+        options.Undisturbed(role).Contains(node) || _kept.Contains((role.Index, node.Index));
+
+    /// <summary>Whether a healthy user is ordered after a single resource. The scheduler judges clones.</summary>
+    private bool RestartsOtherService(ResourceRole role) => options.MaxInstances(role with { IsPromoted = false }) == 1
+        && rules.WithPrimary(role).Any(rule => --_budget < 0
+            || (rule is { IsOrder: true, Primaries: [_] } && !_movable.Contains(rule.Dependent.Index)
+                && !options.Undisturbed(rule.Dependent).IsEmpty));
+
+    /// <returns>The changes of which one is needed to end the first conflict; null if there is none.</returns>
+    private IEnumerable<PlacementChange>? FindConflictOfAddition(ResourceRole role, NodeId node)
+    {
+        if (placement[role].Count > options.MaxInstances(role)) return Removals(role, placement[role]);
+        foreach (var rule in rules.WithDependent(role))
+            if (FindConflict(rule, node) is { } alternatives)
+                return alternatives;
+        foreach (var rule in rules.WithPrimary(role))
+        {
+            if (--_budget < 0) return [];
+            if (rule.IsApart && (placement[rule.Dependent] & options.Alike(node, rule.Attribute))
+                is { IsEmpty: false } rivals)
+                return Removals(rule.Dependent, rivals);
+        }
+
+        return placement.FindShortage(role, node) is { } capacity ? Evictions(node, capacity) : null;
+    }
+
+    private IEnumerable<PlacementChange>? FindConflictOfRemoval(ResourceRole role)
+    {
+        var balance = _changes.Sum(each => each.Role != role ? 0 : each.IsAdded ? 1 : -1);
+        var isGoal = role == _changes[0].Role;
+        if (balance < (isGoal ? 1 : 0)) return Additions(role, options.Allowed(role));
+        foreach (var rule in rules.WithPrimary(role).Where(each => !each.IsApart))
+        {
+            if (--_budget < 0) return [];
+            foreach (var node in placement[rule.Dependent])
+                if (FindConflict(rule, node) is { } alternatives)
+                    return alternatives;
+        }
+
+        return null;
+    }
+
+    /// <summary>Checks the rule for the instance of its dependent on that node.</summary>
+    private IEnumerable<PlacementChange>? FindConflict(PlacementRule rule, NodeId node)
+    {
+        if (--_budget < 0) return [];
+        if (rule.IsOnlyForStart && options.Running(rule.Dependent).Contains(node)) return null;
+        var scope = options.Alike(node, rule.Attribute);
+        var giveUp = new PlacementChange(rule.Dependent, node, IsAdded: false);
+        if (rule.IsApart)
+        {
+            var rivals = placement[rule.Primaries[0]] & scope;
+            return rivals.IsEmpty ? null : Removals(rule.Primaries[0], rivals).Append(giveUp);
+        }
+
+        var present = NodeSet.Empty;
+        foreach (var primary in rule.Primaries) present |= placement[primary] - options.Unusable(primary);
+        if (present.Overlaps(scope) && present.Count >= rule.MinInstances) return null;
+        var wanted = present.Overlaps(scope) ? options.Alike(node, attribute: null) : scope;
+        return rule.Primaries.SelectMany(primary => Additions(primary, wanted)).Append(giveUp);
+    }
+
+    /// <summary>The nodes on which the role runs now come first, so that a cluster at rest stays as it is.</summary>
+    private IEnumerable<PlacementChange> Additions(ResourceRole role, NodeSet nodes)
+    {
+        var free = (nodes & options.Allowed(role)) - placement[role];
+        var running = free & options.Running(role);
+        return running.Select(Addition).Concat((free - running).Select(Addition));
+
+        PlacementChange Addition(NodeId node) => new(role, node, IsAdded: true);
+    }
+
+    private static PlacementChange[] Removals(ResourceRole role, NodeSet nodes) =>
+        nodes.Select(node => new PlacementChange(role, node, IsAdded: false));
+
+    /// <summary>The search changes the placement, and has restored it whenever it reads the next element.</summary>
+    private IEnumerable<PlacementChange> Evictions(NodeId node, string capacity)
+    {
+        for (var from = 0; placement.NextConsumer(node, from) is { } resource && --_budget >= 0; from = resource + 1)
+            if (placement.Uses(resource, capacity))
+                yield return new PlacementChange(new ResourceRole(resource), node, IsAdded: false);
+    }
+}

@@ -1,0 +1,67 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>One instance of a role is added to a node, or removed from it.</summary>
+internal readonly record struct PlacementChange(ResourceRole Role, NodeId Node, bool IsAdded);
+
+/// <summary>The nodes of each role and the load of each node during a <see cref="PlacementSearch"/>.</summary>
+internal sealed class TrialPlacement
+{
+    private readonly ClusterConfiguration _cluster;
+    private readonly bool _countsCapacity;
+    private readonly NodeSet[] _nodes;
+
+    // By node: the capacity that is left, and the resources that use some.
+    private readonly SortedDictionary<string, long>[] _free;
+    private readonly SortedSet<int>[] _consumers;
+
+    public TrialPlacement(ClusterSchedule schedule)
+    {
+        _cluster = schedule.Input.Model.Cluster;
+        _countsCapacity = schedule.State.Options.CountsCapacity;
+        _nodes = new NodeSet[2 * _cluster.Resources.Count];
+        _free = [.. _cluster.Nodes.Select(_ => new SortedDictionary<string, long>(StringComparer.Ordinal))];
+        _consumers = [.. _cluster.Nodes.Select(_ => new SortedSet<int>())];
+        foreach (var node in _cluster.AllNodes)
+            foreach (var (name, amount) in _cluster.Nodes[node.Index].Utilization)
+                _free[node.Index][name] = amount;
+        for (var index = 0; index < _nodes.Length; index++)
+            foreach (var node in schedule.NodesAfter(ResourceRole.At(index)))
+                Apply(new PlacementChange(ResourceRole.At(index), node, IsAdded: true));
+    }
+
+    public NodeSet this[ResourceRole role] => _nodes[role.Index];
+
+    public void Apply(PlacementChange change)
+    {
+        var (role, node, isAdded) = change;
+        _nodes[role.Index] = isAdded ? this[role] + node : this[role] - node;
+        if (UtilizationOf(role) is not [_, ..] utilization) return;
+        if (isAdded) _consumers[node.Index].Add(role.Resource);
+        else _consumers[node.Index].Remove(role.Resource);
+        var free = _free[node.Index];
+        foreach (var (name, amount) in utilization)
+            free[name] = free.GetValueOrDefault(name) + (isAdded ? -amount : amount);
+    }
+
+    public void Undo(PlacementChange change) => Apply(change with { IsAdded = !change.IsAdded });
+
+    /// <summary>A kind of capacity that the role uses and of which that node has too little; null if it fits.</summary>
+    public string? FindShortage(ResourceRole role, NodeId node) => UtilizationOf(role)
+        .FirstOrDefault(need => need.Value > 0 && _free[node.Index].GetValueOrDefault(need.Key) < 0).Key;
+
+    /// <summary>The first resource from that index on that uses capacity there; null if none does.</summary>
+    public int? NextConsumer(NodeId node, int from)
+    {
+        foreach (var resource in _consumers[node.Index].GetViewBetween(from, int.MaxValue)) return resource;
+        return null;
+    }
+
+    public bool Uses(int resource, string capacity) =>
+        _cluster.Resources[resource].Utilization.Any(need => need.Key == capacity && need.Value > 0);
+
+    private IReadOnlyList<KeyValuePair<string, int>> UtilizationOf(ResourceRole role) =>
+        _countsCapacity && !role.IsPromoted ? _cluster.Resources[role.Resource].Utilization : [];
+}
