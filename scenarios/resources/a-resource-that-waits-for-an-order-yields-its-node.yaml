@@ -18,7 +18,7 @@ cluster:
     - {order: "db then app"}
 
 steps:
-  - {at: 30s, id: enabled, enable: db}
+  - {at: 30s, id: enabled, config: {enable: db}}
 
 expect:
   never:

@@ -218,10 +218,10 @@ internal static class ExemptionRuns
             + "{at: 30s, power-on: n2}", app: "clone: {clone-max: 2}"),
         ["waits-in-place"] = Text(
             $"nodes: {{n1: {{utilization: {{cpu: 1}}}}}}, {Switch}, properties: {{placement-strategy: utilization}}, "
-            + "constraints: [{order: off then web}]",
+            + "constraints: [{order: idle then web}]",
             "{at: 5s, heal: all}",
             more: $"{{id: web, {Dummy}, utilization: {{cpu: 1}}, meta: {{priority: 10}}}}, "
-                + $"{{id: off, {Dummy}, meta: {{target-role: Stopped}}}}, "
+                + $"{{id: idle, {Dummy}, meta: {{target-role: Stopped}}}}, "
                 + $"{{id: ip, {Dummy}, utilization: {{cpu: 1}}, clone: {{globally-unique: true, clone-max: 1}}}}"),
         ["unevaluated-rule"] = Text(
             $"{Trio}, constraints: [{{location: app if date-spec weeks=1-53, score: -INFINITY}}]",

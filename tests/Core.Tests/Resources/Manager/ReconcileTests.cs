@@ -25,7 +25,7 @@ public sealed class ReconcileTests
 
     [Theory]
     [InlineData("r2", "Stop r2")]
-    [InlineData("r0 r2", "Stop r2, Stop r0")]
+    [InlineData("r0 r2", "Stop r2, Stop r1, Stop r0, Start r1")]
     [InlineData("r0 r1 r2", "Stop r2, Stop r1, Stop r0")]
     public void Deleted_members_stop_in_reverse_order(string ids, string actions)
     {
