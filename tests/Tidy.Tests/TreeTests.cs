@@ -26,6 +26,7 @@ public sealed partial class TreeTests
         ["tests/Scheduler.Tests/Suite"] = "compares plans with those of another scheduler",
         ["tests/Sim.Tests/Votequorum"] = "compares quorum with that of another stack",
         ["tests/Sim.Tests/Checkers"] = "the checkers of all components at work, each with a planted bug",
+        ["tests/Sim.Tests/Placement"] = "compares where generated clusters settle with all their placements",
         ["tests/Sim.Tests/Samples"] = "a component that is added from outside",
         ["tests/Sim.Tests/Museum"] = "bugs planted in every part, to see whether they are found",
     };

@@ -4,7 +4,9 @@ using Ocf.Resources;
 
 namespace Ocf.PostgreSql;
 
-/// <summary>What a repair asks of the primary, and a restore of any other copy. Each question has a time limit.</summary>
+/// <summary>
+/// What a repair asks of the primary, and a restore of any other copy. Each question has a time limit.
+/// </summary>
 internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, CancellationToken cancellation)
 {
     /// <summary>For work that grows with the database.</summary>

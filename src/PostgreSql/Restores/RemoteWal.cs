@@ -1,3 +1,5 @@
+using Ocf.Real;
+
 namespace Ocf.PostgreSql;
 
 /// <summary>
@@ -36,7 +38,8 @@ internal sealed class RemoteWal(
             if (!Ask(() => source.TryFetchSegment(name, control.SegmentSize, download))) continue;
             var bytes = LocalWal.CountWrittenBytes(download, name, control);
             if (bytes <= mostBytes) continue;
-            using (var segment = File.OpenHandle(download)) RandomAccess.FlushToDisk(segment);
+            using (var segment = File.OpenHandle(download))
+                DurableFile.Sync((int)segment.DangerousGetHandle(), download);
             Disks.Rename(download, Path.Combine(_folder, name));
             mostBytes = bytes;
         }

@@ -42,7 +42,8 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     /// <summary>The server that still runs must keep room for its own next segments.</summary>
     public static void CheckRoom(string folder, ControlFile control)
     {
-        if (Disks.FindShortage((folder, 4 * (long)control.SegmentSize)) is { } shortage) throw new IOException(shortage);
+        if (Disks.FindShortage((folder, 4 * (long)control.SegmentSize)) is { } shortage)
+            throw new IOException(shortage);
     }
 
     /// <summary>The segments in which the next record of the search may lie, if they end by that position.</summary>

@@ -36,8 +36,8 @@ internal sealed class AgentFault(int resource, AgentAction action, ResourceFault
 
     public SpanDistribution Takes { get; init; } = SpanDistribution.Zero;
 
-    /// <summary>The verb of the scenario that has set this fault; null if the world has.</summary>
-    public Verb? Cause { get; init; }
+    /// <summary>Identifies the verb of the scenario that has set this fault; null if the world has.</summary>
+    public object? Cause { get; init; }
 
     /// <summary>An action with this fault has ended, so the cluster has had to deal with it.</summary>
     public bool HasShown { get; set; }

@@ -89,7 +89,7 @@ public interface IExactTruth : IProgramTruth
     internal bool IsClusterInMaintenance => Cluster.Properties.MaintenanceMode;
 
     /// <summary>Whether an action has begun with the fault that this instance of a verb has set.</summary>
-    internal bool HasAgentFaultShown(Verb cause) => true;
+    internal bool HasAgentFaultShown(object cause) => true;
 
     /// <summary>Whether an action of a resource agent is under way on the node.</summary>
     internal bool RunsAgent(NodeId node) => true;

@@ -8,7 +8,7 @@ internal sealed class AgentFaultList
 {
     private readonly List<AgentFault> _faults = [];
     private readonly List<AgentFault> _stuck = [];
-    private readonly HashSet<Verb?> _takenCauses = new(ReferenceEqualityComparer.Instance);
+    private readonly HashSet<object?> _takenCauses = new(ReferenceEqualityComparer.Instance);
 
     public bool IsAnyBroken => _stuck.Count > 0 || _faults.Exists(fault => fault.Remaining != 0);
 
@@ -18,7 +18,7 @@ internal sealed class AgentFaultList
         .Select(fault => fault.Resource);
 
     /// <summary>Whether an action has ever begun with the fault that this instance of a verb has set.</summary>
-    public bool WasTaken(Verb cause) => _takenCauses.Contains(cause);
+    public bool WasTaken(object cause) => _takenCauses.Contains(cause);
 
     public void Add(AgentFault fault) => _faults.Add(fault);
 

@@ -24,7 +24,8 @@ internal sealed class SimArchive
     public void Add(SimWalRange range)
     {
         var complete = range.Complete;
-        var known = _ranges.FindLastIndex(each => each.Wal.Timeline == complete.Wal.Timeline && each.From == range.From);
+        var known = _ranges.FindLastIndex(
+            each => each.Wal.Timeline == complete.Wal.Timeline && each.From == range.From);
         if (known < 0) _ranges.Add(complete);
         else if (_ranges[known].Wal.End < complete.Wal.End) _ranges[known] = complete;
     }

@@ -221,7 +221,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     bool IExactTruth.IsClusterInMaintenance =>
         world.Nodes.Any(node => node.Stack is { Context.Configuration.Properties.MaintenanceMode: true });
 
-    bool IExactTruth.HasAgentFaultShown(Verb cause) => world.Nodes.Any(node => node.Agents.Faults.WasTaken(cause));
+    bool IExactTruth.HasAgentFaultShown(object cause) =>
+        world.Nodes.Any(node => node.Agents.Faults.WasTaken(cause));
 
     bool IExactTruth.RunsAgent(NodeId node) => world.Nodes[node.Index].Agents.IsAnyRunning;
 

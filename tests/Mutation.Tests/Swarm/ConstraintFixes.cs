@@ -5,6 +5,8 @@ namespace Ocf.Tests;
 /// <summary>Each mutant takes out one rule about the order of actions, wrong roles, renames or probes.</summary>
 internal static class ConstraintFixes
 {
+    private const string Guard = "Resources/Planning/OrderGuard.cs";
+
     public static IReadOnlyList<SwarmMutant> All { get; } = [.. Orders, .. Changes];
 
     private static SwarmMutant[] Orders =>
@@ -12,8 +14,11 @@ internal static class ConstraintFixes
         new("orders-are-dropped", "manager", "Resources/Planning/Actions/OrderReader.cs",
             "if (constraint.Sets.Count > 0)",
             "if (ON) continue; if (constraint.Sets.Count > 0)",
-            "The planner ignores all order constraints.")
-        { Breaks = ["S17"], Needs = Has("store") },
+            "The planner and its guard ignore all order constraints.")
+        {
+            Breaks = ["S17"], Needs = Has("store"),
+            Also = [new(Guard, "model.Orders.All is []", "model.Orders.All is [] || ON")],
+        },
         new("a-node-alone-ignores-orders", "instantiation", "Resources/Instantiation/StopPlan.cs",
             "if (_waits[step.Index] is { } known)",
             "if (before(step).Any() && ON) return Wait.None; if (_waits[step.Index] is { } known)",
@@ -30,7 +35,7 @@ internal static class ConstraintFixes
             "A failed primary is stopped under its users.")
         {
             Breaks = ["S17"], Needs = Has("store"),
-            Also = [new("Resources/Planning/RoleOrder.cs", "FollowsUser(step)", "(FollowsUser(step) && !ON)")],
+            Also = [new(Guard, "state == ResourceState.Failed ?", "state == ResourceState.Failed && !ON ?")],
         },
         new("replicas-stop-first", "manager", "Resources/Planning/RoleOrder.cs",
             "!DemotionsBefore(step).IsEmpty ?",

@@ -13,8 +13,6 @@ internal sealed class OrphanPlan
     private readonly Situation _situation;
     private readonly Plan _plan;
     private readonly SortedSet<int> _usersToEnd;
-
-    // The orphans that a stop or fencing is going to end without an operator.
     private readonly Orphan[] _ending;
     private readonly SortedSet<string> _needed;
     private readonly SortedSet<string> _promoted;
@@ -24,15 +22,15 @@ internal sealed class OrphanPlan
     {
         Invariant.That(situation.Reported == situation.Members);
         (_situation, _plan) = (situation, plan);
-        var all = Managed(situation).ToArray();
-        _needed = Names(all.SelectMany(each => each.Status.Dependencies.Prerequisites));
+        var all = OrphanRules.Managed(situation).ToArray();
+        _needed = OrphanRules.Names(all.SelectMany(each => each.Status.Dependencies.Prerequisites));
         _promoted = In(ResourceState.Promoting, ResourceState.Promoted, ResourceState.Demoting);
         _departing = In(ResourceState.Departing, ResourceState.Unknown);
-        _ending = FindEnding(situation, plan.Fence);
-        _usersToEnd = [.. UsersOf(_ending, situation).Select(user => user.Index)];
+        _ending = OrphanRules.FindEnding(situation, plan.Fence);
+        _usersToEnd = [.. OrphanRules.UsersOf(_ending, situation).Select(user => user.Index)];
 
         SortedSet<string> In(params ResourceState[] states) =>
-            Names(all.Where(each => states.Contains(each.Status.State)).Select(each => each.Id));
+            OrphanRules.Names(all.Where(each => states.Contains(each.Status.State)).Select(each => each.Id));
     }
 
     public bool IsSettled => _ending.Length == 0;
@@ -40,13 +38,7 @@ internal sealed class OrphanPlan
     /// <summary>The orphans whose failed stop has their node fenced.</summary>
     public static IEnumerable<Orphan> BeyondRepair(in Situation situation) => situation.Orphans.Count == 0
         ? []
-        : Managed(situation).Where(each => each is { HasFailedToStop: true, Status.Fences: true });
-
-    /// <summary>
-    /// The configured roles that were ordered after an orphan. They end first, and begin again once it is gone.
-    /// </summary>
-    public static IEnumerable<ResourceRole> UsersToEnd(in Situation situation, NodeSet toFence) =>
-        situation.Orphans.Count == 0 ? [] : UsersOf(FindEnding(situation, toFence), situation);
+        : OrphanRules.Managed(situation).Where(each => each is { HasFailedToStop: true, Status.Fences: true });
 
     /// <summary>
     /// Whether a step waits for an orphan. What starts may be its successor under another name, or need what it
@@ -69,7 +61,8 @@ internal sealed class OrphanPlan
     public IEnumerable<Orphan> Due()
     {
         var ready = _ending.Where(each => !each.IsBusy && !_plan.Fence.Contains(each.Node) && IsItsTurn(each)).ToList();
-        var due = ready.FindAll(each => !_needed.Contains(each.Id) && !DependentsOf(each, _situation).Any(MayStop));
+        var due = ready.FindAll(
+            each => !_needed.Contains(each.Id) && !OrphanRules.DependentsOf(each, _situation).Any(MayStop));
         // The orders of different revisions can form a cycle.
         if (due.Count == 0 && IsIdle()) return ready.OrderBy(each => _needed.Contains(each.Id)).Take(1);
         var (limits, busy) = (_situation.Configuration.Properties, Array.FindAll(_ending, each => each.IsBusy));
@@ -77,33 +70,6 @@ internal sealed class OrphanPlan
             .SelectMany(here => here.Take(limits.NodeActionLimit - busy.Count(each => each.Node == here.Key)))
             .Take(limits.BatchLimit > 0 ? limits.BatchLimit - busy.Length : due.Count);
     }
-
-    private static IEnumerable<Orphan> Managed(Situation situation) => situation.Orphans.Where(
-        each => !situation.Configuration.Properties.MaintenanceMode && !situation.Maintenance.Contains(each.Node));
-
-    private static SortedSet<string> Names(IEnumerable<string> ids) => new(ids, StringComparer.Ordinal);
-
-    private static Orphan[] FindEnding(Situation situation, NodeSet toFence)
-    {
-        var all = Managed(situation).ToArray();
-        var held = Names(
-            all.Where(each => each.HasFailedToStop).SelectMany(each => each.Status.Dependencies.Prerequisites));
-        return Array.FindAll(all, each => toFence.Contains(each.Node) || !IsBlocked(each));
-
-        bool IsBlocked(Orphan orphan) => orphan.HasFailedToStop || held.Contains(orphan.Id)
-            || DependentsOf(orphan, situation).Any(each => !situation.Table.In(each, ResourceState.StopFailed).IsEmpty);
-    }
-
-    /// <summary>An unprobed orphan may prove to be stopped, so its users go on until that is known.</summary>
-    private static IEnumerable<ResourceRole> UsersOf(Orphan[] orphans, Situation situation) =>
-        from orphan in orphans
-        where orphan.Status.State is not (ResourceState.Unknown or ResourceState.Expected)
-        from user in orphan.Status.Dependencies.UsersIn(situation.Configuration)
-        select user;
-
-    /// <summary>Those that are still configured.</summary>
-    private static IEnumerable<int> DependentsOf(Orphan orphan, Situation situation) =>
-        orphan.Status.Dependencies.Dependents.Select(situation.Configuration.FindResource).Where(index => index >= 0);
 
     /// <summary>A primary is demoted before its replicas stop. A target is probed when nothing can arrive.</summary>
     private bool IsItsTurn(Orphan orphan) => orphan.Status.State switch

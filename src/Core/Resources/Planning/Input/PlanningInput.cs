@@ -51,7 +51,7 @@ internal sealed class PlanningInput
                 _copies[i * Nodes.Length + node.Index] = detached.Contains(node)
                     ? Copy.OnDetached(situation.Detached, cluster.Resources[i], node)
                     : Copy.OnMember(situation, cluster.Resources[i], node, losses.Fence.Contains(node));
-        foreach (var user in OrphanPlan.UsersToEnd(situation, losses.Fence))
+        foreach (var user in OrphanRules.UsersToEnd(situation, losses.Fence))
             foreach (var node in situation.Members)
             {
                 ref var copy = ref _copies[user.Resource * Nodes.Length + node.Index];

@@ -3,14 +3,6 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Resources;
 
-/// <summary>The resource with that index, either in any role or in the promoted one.</summary>
-internal readonly record struct ResourceRole(int Resource, bool IsPromoted = false)
-{
-    public int Index => 2 * Resource + (IsPromoted ? 1 : 0);
-
-    public static ResourceRole At(int index) => new(index / 2, index % 2 == 1);
-}
-
 /// <summary>What a mandatory order demands: the user begins only while one of the providers is present.</summary>
 /// <param name="IsSymmetrical">The user also ends before the providers do.</param>
 internal sealed record OrderNeed(ResourceRole User, ResourceRole[] Providers, bool IsSymmetrical)

@@ -1,0 +1,41 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>Which orphans the cluster can end, and which configured roles must end before them (paper 4.7).</summary>
+internal static class OrphanRules
+{
+    /// <summary>
+    /// The configured roles that were ordered after an orphan. They end first, and begin again once it is gone.
+    /// </summary>
+    public static IEnumerable<ResourceRole> UsersToEnd(in Situation situation, NodeSet toFence) =>
+        situation.Orphans.Count == 0 ? [] : UsersOf(FindEnding(situation, toFence), situation);
+
+    public static IEnumerable<Orphan> Managed(Situation situation) => situation.Orphans.Where(
+        each => !situation.Configuration.Properties.MaintenanceMode && !situation.Maintenance.Contains(each.Node));
+
+    public static SortedSet<string> Names(IEnumerable<string> ids) => new(ids, StringComparer.Ordinal);
+
+    /// <summary>The orphans that a stop or fencing is going to end without an operator.</summary>
+    public static Orphan[] FindEnding(Situation situation, NodeSet toFence)
+    {
+        var all = Managed(situation).ToArray();
+        var held = Names(
+            all.Where(each => each.HasFailedToStop).SelectMany(each => each.Status.Dependencies.Prerequisites));
+        return Array.FindAll(all, each => toFence.Contains(each.Node) || !IsBlocked(each));
+
+        bool IsBlocked(Orphan orphan) => orphan.HasFailedToStop || held.Contains(orphan.Id)
+            || DependentsOf(orphan, situation).Any(each => !situation.Table.In(each, ResourceState.StopFailed).IsEmpty);
+    }
+
+    /// <summary>An unprobed orphan may prove to be stopped, so its users go on until that is known.</summary>
+    public static IEnumerable<ResourceRole> UsersOf(Orphan[] orphans, Situation situation) =>
+        from orphan in orphans
+        where orphan.Status.State is not (ResourceState.Unknown or ResourceState.Expected)
+        from user in orphan.Status.Dependencies.UsersIn(situation.Configuration)
+        select user;
+
+    /// <summary>Those that are still configured.</summary>
+    public static IEnumerable<int> DependentsOf(Orphan orphan, Situation situation) =>
+        orphan.Status.Dependencies.Dependents.Select(situation.Configuration.FindResource).Where(index => index >= 0);
+}
