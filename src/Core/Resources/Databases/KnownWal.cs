@@ -35,12 +35,13 @@ internal sealed record KnownWal(ulong System, WalPosition End, NodeId? Holder = 
 
     /// <summary>
     /// The absent copies that may have acknowledged commits which those present lack. Their last reports do not show
-    /// how many, so no restore can claim to have the latest.
+    /// how many, so no restore can claim to have the latest. If the copies that had all commits are destroyed, any
+    /// other may have the most (a-restore-to-latest-waits-for-a-former-primary).
     /// </summary>
     public static NodeSet MayBeAheadOf(DatabaseState state, NodeSet nodes, NodeSet present) =>
-        state.Record.Primary is null ? NodeSet.Empty
-        : ((Succession.Missing(state, nodes, present) & nodes) - present)
-            .Those(node => state.ReportOf(node) is { } report && state.Exists(report.Name));
+        state.Record.Primary is null || Succession.Missing(state, nodes, present).IsEmpty
+            ? NodeSet.Empty
+            : (nodes - present).Those(node => state.ReportOf(node) is { } report && state.Exists(report.Name));
 
     /// <summary>Whether a replay of that database has stopped short of this history.</summary>
     public bool IsMissedBy(ulong system, RestoreResult? result) =>
