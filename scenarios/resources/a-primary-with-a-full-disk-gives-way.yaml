@@ -15,6 +15,7 @@ steps:
   - {at: 20s, id: full, for: 60s, fail-database: {id: db, node: "primary(db)", how: disk-full}}
 
 expect:
+  invariants: [default, no-needless-demotion]
   eventually: [{id: serves, that: "writable(db) == 1 and not done(full)", after: full, within: 20s, hold: 30s}]
   always: [{id: one-primary, that: "writable(db) <= 1"}]
   sometimes: [{id: serves-before, that: "writable(db) == 1", until: full}]

@@ -123,6 +123,9 @@ internal interface IDatabaseTruth
     /// <summary>The copies that are being rewound or copied.</summary>
     NodeSet Repairing { get; }
 
+    /// <summary>The copies that cannot write because their disk is full.</summary>
+    NodeSet OnFullDisks { get; }
+
     /// <summary>How many procedures have ended well.</summary>
     int Finished { get; }
 

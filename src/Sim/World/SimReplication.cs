@@ -71,6 +71,8 @@ internal sealed class SimReplication : IDatabaseTruth
 
     public NodeSet Repairing { get; private set; }
 
+    public NodeSet OnFullDisks => NodeSet.FirstNodes(Servers.Length).Those(node => Servers[node.Index].IsDiskFull);
+
     public bool IsBroken => Array.Exists(Servers, each => each.IsBroken);
 
     /// <summary>

@@ -70,7 +70,9 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
 
     public bool IsPrimary => _shown.Server == ServerState.Primary;
 
-    public bool IsWriting => IsFlushing && !Has(DatabaseFault.DiskFull);
+    public bool IsDiskFull => Has(DatabaseFault.DiskFull);
+
+    public bool IsWriting => IsFlushing && !IsDiskFull;
 
     public bool IsArchiving => (IsPrimary || IsStreaming) && !HoldsArchiving && !Has(DatabaseFault.ArchiveFails);
 
@@ -121,7 +123,7 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
     private bool IsFinal => IsDown || (IsInRecovery && !Link.HasReceiver && _shown.Job != CopyJob.Fetch);
 
     private bool IsReplayStuck => IsInRecovery
-        && (Has(DatabaseFault.ReplayHangs) || Has(DatabaseFault.ReplayStalls) || Has(DatabaseFault.DiskFull));
+        && (Has(DatabaseFault.ReplayHangs) || Has(DatabaseFault.ReplayStalls) || IsDiskFull);
 
     private bool IsReplaying => IsReplayStuck || (IsInRecovery && Now < _replayedAtMs);
 
@@ -134,7 +136,7 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
         Version = version, StartedIn = _startedIn, Job = Worker.Job == CopyJob.None ? _shown.Job : Worker.Job,
         CanResume = IsDown && _isAtRest && Wal is not null && !IsIncomplete && all.HasSettings,
         Facts = IsOpen && all.HasSettings ? ServerFacts.None with { LowersLimits = _isRaised } : null,
-        Level = ProtocolLevel.Newest, Room = Has(DatabaseFault.DiskFull) ? DiskRoom.Full : DiskRoom.Enough,
+        Level = ProtocolLevel.Newest, Room = IsDiskFull ? DiskRoom.Full : DiskRoom.Enough,
     };
 
     /// <summary>Begins a restore or an upgrade.</summary>

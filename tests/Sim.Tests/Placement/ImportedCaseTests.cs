@@ -20,6 +20,7 @@ public sealed class ImportedCaseTests(ITestOutputHelper output)
             ?? Path.Combine(ScenarioFilesTests.RootOf(AppContext.BaseDirectory), "tests/Scheduler.Tests/Mutants/Cases");
         List<string> faults = [];
         var runs = 0;
+        var judged = 0;
         foreach (var file in Directory.GetFiles(folder, "*.xml").Order(StringComparer.Ordinal))
         {
             var cluster = ImportedCluster.Read((file, File.ReadAllText(file)), corosync: null).Cluster;
@@ -29,13 +30,16 @@ public sealed class ImportedCaseTests(ITestOutputHelper output)
                 var text = WriteMutant(cluster, new Random(seed));
                 if (ScenarioReader.Read(text, file).Value is not { } scenario) break;
                 runs++;
-                if (FindFault(ScenarioRunner.Run(scenario, (ulong)seed)) is { } fault)
+                var run = ScenarioRunner.Run(scenario, (ulong)seed);
+                if (run.Promises.Any(each => each.Verdict == Verdict.Held)) judged++;
+                if (FindFault(run) is { } fault)
                     faults.Add($"{Path.GetFileName(file)}, seed {seed}: {fault}\n{text}");
             }
         }
 
-        output.WriteLine($"{runs} runs");
-        Assert.True(runs > 0 && faults.Count == 0, $"{faults.Count} of {runs} runs fail\n{string.Join('\n', faults)}");
+        output.WriteLine($"{runs} runs, of which {judged} had an action that S17 judges");
+        Assert.NotEqual(0, judged);
+        Assert.True(faults.Count == 0, $"{faults.Count} of {runs} runs fail\n{string.Join('\n', faults)}");
     }
 
     private static string? FindFault(RunResult run) => run.Bug != ""

@@ -5,9 +5,9 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// L5: a primary is demoted or stopped only for a failure, a loss of quorum or storage, a command, a preference or a
-/// promotion ban of its node. The return of another node is no cause, nor is a quick restart of the daemon.
-/// A cause ends as in L2, which also judges whether quorum had to be lost.
+/// L5: a primary is demoted or stopped only for a failure, a full disk, a loss of quorum or storage, a command, a
+/// preference or a promotion ban of its node. The return of another node is no cause, nor is a quick restart of the
+/// daemon. A cause ends as in L2, which also judges whether quorum had to be lost.
 /// </summary>
 internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
 {
@@ -39,7 +39,8 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
             // A monitor shows which of two primaries has promoted itself. After a restart or a refresh, a probe does
             // not.
             if (!surplus.IsEmpty && !role.Unordered.IsEmpty && !role.Probed.Overlaps(role.Unordered)) surplus = default;
-            _hadCause[i].Set(role.Unordered | isolated | surplus | truth.BannedFromPromotion(i));
+            var full = truth.Database(i)?.OnFullDisks ?? NodeSet.Empty;
+            _hadCause[i].Set(role.Unordered | isolated | surplus | full | truth.BannedFromPromotion(i));
         }
 
         for (var i = 0; i < truth.NewlyBegun.Count; i++)
