@@ -23,8 +23,13 @@ internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan pla
         var awaitsNodes = awaitsOthers || !(plan.Fence | (plan.NotKnownOff - plan.Spared)).IsEmpty;
         for (var i = actions.Count - 1; i >= 0; i--)
             if (AwaitsShutdown(actions[i]) || MeetsRival(actions[i]) || (awaitsNodes && FollowsStop(actions[i]))
-                || DemotionsBefore(actions[i]).Overlaps(plan.Fence)
-                || (RankOf(actions[i]) is > 0 and var rank && MakesProgress(actions[i].Resource, rank)))
+                || DemotionsBefore(actions[i]).Overlaps(plan.Fence))
+                actions.RemoveAt(i);
+
+        // Only the steps that are left count as progress, or a stop could wait for the promotion that waits for it
+        // (a-promotion-and-the-stop-of-its-rival-do-not-wait-for-each-other).
+        for (var i = actions.Count - 1; i >= 0; i--)
+            if (RankOf(actions[i]) is > 0 and var rank && MakesProgress(actions[i].Resource, rank))
                 actions.RemoveAt(i);
     }
 

@@ -70,7 +70,7 @@ internal sealed class ColocationLimits(ClusterState state, ActionGraph graph, St
     {
         Invariant.That(!starts || !promotes);
         var isNew = false;
-        foreach (var colocation in primary.Dependents.Concat(primary.EnclosingClone?.Dependents ?? []))
+        foreach (var colocation in ColocationsWith(primary))
             if (colocation.Score >= Score.Infinity && !(colocation.PrimaryRole == Role.Promoted ? promotes : starts))
                 foreach (var dependent in colocation.Dependent.Primitives)
                     // Another instance of a clone may start on a node with the same attribute.
@@ -78,6 +78,16 @@ internal sealed class ColocationLimits(ClusterState state, ActionGraph graph, St
                         || (primary.EnclosingClone is null && IsBeside(dependent, node, colocation)))
                         isNew |= Forbid(table.Of(dependent), colocation);
         return isNew;
+    }
+
+    /// <summary>A group cannot start if its first member cannot.</summary>
+    private IEnumerable<Colocation> ColocationsWith(Instance primary)
+    {
+        var all = primary.Dependents.Concat(primary.EnclosingClone?.Dependents ?? []);
+        if (state.Has(Quirk.IdleGroupIsCompany) || primary.RunningOn is not []) return all;
+        return primary.Parent is { Kind: ResourceKind.Group } group && group.Children[0] == primary
+            ? all.Concat(group.Dependents)
+            : all;
     }
 
     private bool Forbid(ResourceSteps steps, Colocation colocation)

@@ -29,7 +29,7 @@ internal sealed class PlanningInput
 {
     private readonly (long Date, bool IsStale, IReadOnlyList<TicketState> Tickets) _cluster;
     private readonly IReadOnlyList<TicketConstraint> _tickets;
-    private readonly Copy[] _copies;
+    private Copy[] _copies;
 
     public PlanningInput(SchedulerModel model, in Situation situation, Losses losses)
     {
@@ -75,6 +75,21 @@ internal sealed class PlanningInput
     public List<Wish> Wishes { get; } = [];
 
     public Copy this[int resource, NodeId node] => _copies[resource * Nodes.Length + node.Index];
+
+    /// <summary>Where the role runs now without a failure.</summary>
+    public NodeSet RunningOn(ResourceRole role) => Model.Cluster.AllNodes.Those(node =>
+        this[role.Resource, node].State is var state
+        && (state == CopyState.Promoted || (state == CopyState.Started && !role.IsPromoted)));
+
+    /// <summary>The same input, in which those instances have no promotion score.</summary>
+    public PlanningInput WithoutScores(IEnumerable<(int Resource, NodeId Node)> instances)
+    {
+        var changed = (PlanningInput)MemberwiseClone();
+        changed._copies = [.. _copies];
+        foreach (var (resource, node) in instances)
+            changed._copies[resource * Nodes.Length + node.Index] = this[resource, node] with { PromotionScore = null };
+        return changed;
+    }
 
     public bool IsSameAs(PlanningInput other) => _cluster == other._cluster && _copies.SequenceEqual(other._copies)
         && Nodes.SequenceEqual(other.Nodes) && Groups.SequenceEqual(other.Groups)

@@ -69,6 +69,9 @@ internal enum Quirk
     /// <summary>A frozen primitive satisfies colocations; an instance none, nor an order after its promotion.</summary>
     FrozenIsNoCompany,
 
+    /// <summary>A group that an order keeps from starting satisfies the colocations with it.</summary>
+    IdleGroupIsCompany,
+
     /// <summary><c>clone-min</c> holds for optional and one-way orders too, and even above <c>clone-max</c>.</summary>
     CloneMinIsStrict,
 

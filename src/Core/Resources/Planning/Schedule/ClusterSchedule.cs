@@ -64,7 +64,14 @@ internal sealed class ClusterSchedule
 
     public static ClusterSchedule Of(PlanningInput input)
     {
-        var (original, wishes) = ComputeWithAvoidances(input);
+        var schedule = ComputeWithSearch(input, input.Wishes);
+        var bans = VanishingScores.FindBans(schedule, next => ComputeWithSearch(next, next.Wishes));
+        return bans.Count == 0 ? schedule : ComputeWithSearch(input, [.. input.Wishes, .. bans]);
+    }
+
+    private static ClusterSchedule ComputeWithSearch(PlanningInput input, List<Wish> all)
+    {
+        var (original, wishes) = ComputeWithAvoidances(input, all);
         var better = BetterPlacement.Find(original, bans => Compute(input, wishes.Concat(bans)));
         if (better != original) better.Original = original;
         return better;
@@ -75,12 +82,12 @@ internal sealed class ClusterSchedule
     /// a service that restarts often is better than none (a-unit-that-keeps-dying-stays-if-it-has-no-other-node).
     /// </summary>
     /// <returns>The schedule, and the wishes that count in it.</returns>
-    private static (ClusterSchedule, List<Wish>) ComputeWithAvoidances(PlanningInput input)
+    private static (ClusterSchedule, List<Wish>) ComputeWithAvoidances(PlanningInput input, List<Wish> wishes)
     {
-        var avoiding = Compute(input, input.Wishes);
-        if (!input.Wishes.Exists(IsAvoidance)) return (avoiding, input.Wishes);
+        var avoiding = Compute(input, wishes);
+        if (!wishes.Exists(IsAvoidance)) return (avoiding, wishes);
 
-        var others = input.Wishes.FindAll(static each => !IsAvoidance(each));
+        var others = wishes.FindAll(static each => !IsAvoidance(each));
         var staying = Compute(input, others);
         var related = input.Model.Related;
         int[] harmed =
@@ -89,9 +96,9 @@ internal sealed class ClusterSchedule
                where avoiding.ActiveOn(resource).Count < staying.ActiveOn(resource).Count
                select related[resource],
         ];
-        var harmless = input.Wishes.FindAll(each =>
+        var harmless = wishes.FindAll(each =>
             !IsAvoidance(each) || !harmed.Contains(related[input.Model.Groups[each.Group].Members[0].Index]));
-        if (harmless.Count == input.Wishes.Count) return (avoiding, input.Wishes);
+        if (harmless.Count == wishes.Count) return (avoiding, wishes);
         return harmless.Count == others.Count ? (staying, others) : (Compute(input, harmless), harmless);
 
         static bool IsAvoidance(Wish wish) => wish.Reason.Kind == ReasonKind.RepeatedFailures;

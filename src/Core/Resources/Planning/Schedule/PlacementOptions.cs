@@ -66,10 +66,8 @@ internal sealed class PlacementOptions
 
     public bool IsEnded(ResourceRole role, NodeId node) => _ending[role.Index].Contains(node);
 
-    /// <summary>Where the role runs now without a failure.</summary>
-    public NodeSet Running(ResourceRole role) => _model.Cluster.AllNodes.Those(node =>
-        _schedule.Input[role.Resource, node].State is var state
-        && (state == CopyState.Promoted || (state == CopyState.Started && !role.IsPromoted)));
+    /// <inheritdoc cref="PlanningInput.RunningOn"/>
+    public NodeSet Running(ResourceRole role) => _schedule.Input.RunningOn(role);
 
     /// <summary>Where the role runs now, and the schedule leaves it alone.</summary>
     public NodeSet Undisturbed(ResourceRole role) => Running(role) - _ending[role.Index];
@@ -116,7 +114,9 @@ internal sealed class PlacementOptions
     private static NodeSet Promotable(ResourceRole role, NodeSet nodes, ClusterSchedule schedule)
     {
         var group = schedule.Input.Model.GroupOf(role.Resource);
-        var candidates = (nodes & schedule.ActiveOn(role.Resource)).Those(node => AgentScore(node) is { } score
+        // A better placement may keep an instance that this schedule would stop.
+        var active = schedule.ActiveOn(role.Resource) | schedule.Input.RunningOn(role with { IsPromoted = false });
+        var candidates = (nodes & active).Those(node => AgentScore(node) is { } score
             && Score.Add(score, schedule.PromotionPreferenceOn(role.Resource, node)) >= 0);
         var best = candidates.Select(AgentScore).OrderDescending().Take(group.Members[0].MaxPromoted);
         var lowest = best.Concat(schedule.NodesAfter(role).Select(AgentScore)).Min();

@@ -1,0 +1,51 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// An instance has no promotion score while it restarts. If a move rests on that score and also causes the restart, the
+/// next schedule takes the move back, and the instance restarts for ever (paper 4.4.5). So such a move is not made
+/// (a-move-does-not-restart-the-instance-whose-score-it-needs).
+/// </summary>
+internal static class VanishingScores
+{
+    /// <param name="compute">Makes the schedule for another input.</param>
+    /// <returns>Bans that keep in place the healthy resources which only those scores would move.</returns>
+    public static List<Wish> FindBans(ClusterSchedule schedule, Func<PlanningInput, ClusterSchedule> compute)
+    {
+        var input = schedule.Input;
+        var stops = Array.FindAll(schedule.Steps, step => step is { Resource: >= 0, Action: AgentAction.Stop }
+            && input[step.Resource, step.Node] is
+                { PromotionScore: not null, State: CopyState.Started or CopyState.Promoted });
+        var restarted = stops
+            .Where(stop => schedule.NodesAfter(new ResourceRole(stop.Resource, IsPromoted: true)).Contains(stop.Node))
+            .Select(stop => stop.Resource).DistinctBy(resource => input.Model.Related[resource]).ToList();
+        if (restarted.Count == 0) return [];
+
+        var next = compute(input.WithoutScores(stops.Select(stop => (stop.Resource, stop.Node))));
+        List<Wish> bans = [];
+        foreach (var clone in restarted)
+        {
+            var reason = new Reason(ReasonKind.Reconsidered, input.Model.Cluster.Resources[clone].Id);
+            foreach (var group in input.Model.RelatedGroups[input.Model.Related[clone]])
+            {
+                if (FindUnusedNodes(new ResourceRole(group.Members[0].Index), schedule, next) is { } unused)
+                    bans.Add(new Wish(group.Index, -1, unused, Score.MinusInfinity, Role.Unknown, reason));
+                if (FindUnusedNodes(new ResourceRole(group.Members[0].Index, true), schedule, next) is { } unpromoted)
+                    bans.Add(new Wish(group.Index, -1, unpromoted, Score.MinusInfinity, Role.Promoted, reason));
+            }
+        }
+
+        return bans;
+    }
+
+    /// <returns>The nodes that the next schedule does not give to the role, if only this schedule moves it.</returns>
+    private static NodeSet? FindUnusedNodes(ResourceRole role, ClusterSchedule schedule, ClusterSchedule next)
+    {
+        var running = schedule.Input.RunningOn(role);
+        var isTakenBack = !schedule.NodesAfter(role).Contains(running) && next.NodesAfter(role).Contains(running);
+        return isTakenBack ? schedule.Input.Model.Cluster.AllNodes - next.NodesAfter(role) : null;
+    }
+}
