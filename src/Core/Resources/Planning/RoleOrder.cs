@@ -27,7 +27,7 @@ internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan pla
                 actions.RemoveAt(i);
 
         // Only the steps that are left count as progress, or a stop could wait for the promotion that waits for it
-        // (a-promotion-and-the-stop-of-its-rival-do-not-wait-for-each-other).
+        // (a-promotion-and-its-rival-do-not-wait-for-each-other).
         for (var i = actions.Count - 1; i >= 0; i--)
             if (RankOf(actions[i]) is > 0 and var rank && MakesProgress(actions[i].Resource, rank))
                 actions.RemoveAt(i);
