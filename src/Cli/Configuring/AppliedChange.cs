@@ -62,6 +62,8 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
         var changed = difference.Outdated.Concat(difference.Created).ToHashSet();
         var concerned = status.Resources.Where(each => changed.Contains(each.Id)
             || (subject is not null && each.IsPartOf(subject) && !WasBlocked(each, before))).ToList();
+        var findings = status.ToSnapshot().Findings.Where(each => changed.Contains(each.Subject)).ToList();
+        var leftRunning = findings.Find(each => each.Is(Orphan.NotStopped))?.Sentence;
         string[] failures =
         [
             .. from each in concerned
@@ -72,9 +74,12 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
                from stuck in each.Instances
                where stuck.State == ResourceState.StopFailed && !CompatibilityMode.AcceptsUnreachedState
                select $"'{each.Id}' could not be stopped on {stuck.Node} ({stuck.Reason})",
-            .. from finding in status.ToSnapshot().Findings
-               where finding.Is(Orphan.StopFailed) && changed.Contains(finding.Subject)
-               select finding.Sentence,
+            .. findings.Where(each => each.Is(Orphan.StopFailed)).Select(each => each.Sentence),
+            .. from each in status.Resources
+               from stuck in each.Instances
+               where leftRunning is not null && stuck.State == ResourceState.StopFailed
+                   && !CompatibilityMode.AcceptsUnreachedState
+               select $"{leftRunning}, and '{each.Id}' could not be stopped on {stuck.Node} ({stuck.Reason})",
         ];
         var others = string.Concat(
             from each in status.Resources.Except(concerned)
@@ -83,6 +88,7 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
         if (failures.Length > 0)
             throw new CommandFailure(
                 ExitCode.NotReached, $"the change is in force, but {string.Join("; ", failures)}{others}");
+        if (leftRunning is not null) return leftRunning;
         if (subject is not null) return status.ShortfallOf(subject) is { } shortfall ? shortfall + others : null;
         return (from each in status.Resources
                 where changed.Contains(each.Id) && each.Obstacle != "" && !each.RunsOn.Any()

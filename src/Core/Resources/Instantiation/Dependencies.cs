@@ -27,6 +27,16 @@ internal sealed partial record Dependencies(
     public static Dependencies Of(Resource resource, ClusterConfiguration configuration) =>
         Known.GetValue(configuration, Find)[resource.Index];
 
+    /// <summary>The old ids stay at the end, because an instance may still run under its old id.</summary>
+    /// <param name="renamed">The new ids by the old ones.</param>
+    public Dependencies WithNewIds(IReadOnlyDictionary<string, string> renamed)
+    {
+        return this with { Prerequisites = Translate(Prerequisites), Dependents = Translate(Dependents) };
+
+        string[] Translate(IReadOnlyList<string> ids) =>
+            [.. ids.Select(id => renamed.GetValueOrDefault(id, id)).Concat(ids.Where(renamed.ContainsKey)).Take(Max)];
+    }
+
     /// <summary>The roles that must end before this resource stops, as far as that configuration has them.</summary>
     public IEnumerable<ResourceRole> UsersIn(ClusterConfiguration configuration)
     {

@@ -207,6 +207,9 @@ internal abstract class KnownResources
         foreach (var orphan in Orphans)
             if (orphan.Successor is { IsOrphan: true } gone)
                 orphan.PassOn(gone.Successor);
+        foreach (var orphan in Orphans)
+            if (!renamed.ContainsKey(orphan.Definition.Id))
+                orphan.FollowRenames(renamed);
 
         StoreAll(effects);
     }

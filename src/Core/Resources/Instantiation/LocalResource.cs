@@ -220,6 +220,10 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         RetireDefinition();
     }
 
+    /// <summary>An orphan keeps its place in the order of stops when its neighbours get other ids.</summary>
+    public void FollowRenames(IReadOnlyDictionary<string, string> renamed) =>
+        OrphanDependencies = OrphanDependencies?.WithNewIds(renamed);
+
     /// <param name="effects">Given for a rename, whose failures go along, or the resource would move.</param>
     public void Succeed(LocalResource former, Effects? effects = null)
     {

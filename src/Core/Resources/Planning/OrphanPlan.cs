@@ -23,7 +23,7 @@ internal sealed class OrphanPlan
         Invariant.That(situation.Reported == situation.Members);
         (_situation, _plan) = (situation, plan);
         var all = OrphanRules.Managed(situation).ToArray();
-        _needed = OrphanRules.Names(all.SelectMany(each => each.Status.Dependencies.Prerequisites));
+        _needed = OrphanRules.NeededBy(all, all);
         _promoted = In(ResourceState.Promoting, ResourceState.Promoted, ResourceState.Demoting);
         _departing = In(ResourceState.Departing, ResourceState.Unknown);
         _ending = OrphanRules.FindEnding(situation, plan.Fence);

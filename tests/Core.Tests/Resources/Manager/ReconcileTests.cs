@@ -48,6 +48,29 @@ public sealed class ReconcileTests
     }
 
     [Fact]
+    public void An_orphan_outlasts_its_user_that_is_deleted_next()
+    {
+        var cluster = Up(Unfenced(Group));
+        cluster.Agents.Fault = (_, call) => call is { Action: AgentAction.Stop, Definition.Id: "r2" } ? Exit(1) : null;
+        Apply(cluster, Without(Unfenced(Group), "r1"));
+        Apply(cluster, Without(Unfenced(Group), "r1", "r2"));
+        Assert.DoesNotContain("Stop r1", Actions(cluster.Run(10)), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void An_orphan_outlasts_its_user_that_is_renamed_next()
+    {
+        // The agents know only the first ids, so r3 is deleted to become the new id.
+        var four = Unfenced(TestResources.Cluster(3, 3, 1));
+        var cluster = Apply(Up(four), Without(four, "r3"));
+        cluster.Agents.Fault = (_, call) => call is { Action: AgentAction.Stop, Resource: 2 or 3 } ? Exit(1) : null;
+        var deleted = Without(four, "r1", "r3");
+        Apply(cluster, deleted);
+        Apply(cluster, Map(deleted, each => each.Id == "r2" ? each with { Id = "r3" } : each));
+        Assert.DoesNotContain("Stop r1", Actions(cluster.Run(10)), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Independent_resources_restart_in_parallel()
     {
         var eight = TestResources.Cluster(3, 1, 1, 1, 1, 1, 1, 1, 1);

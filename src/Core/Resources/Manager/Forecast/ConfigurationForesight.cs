@@ -55,7 +55,7 @@ internal sealed class ConfigurationForesight(
         ? []
         : _present.Resources.Reverse().ExceptBy(next.Resources.Select(FormerIndexOf), each => each.Index);
 
-    /// <summary>Takes the steps that <see cref="OrphanRules.UsersToEnd"/> leads to for done, and returns them.</summary>
+    /// <summary>Treats the steps for <see cref="OrphanRules.UsersToEnd"/> as done, and returns them.</summary>
     private List<PlannedAction> StopUsersOfDeleted(Situation settled)
     {
         var table = Foresight.Settled(settled);

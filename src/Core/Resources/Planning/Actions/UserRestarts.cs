@@ -1,6 +1,4 @@
-using Ocf.Resources.Scheduling;
-
-namespace Ocf.Resources;
+namespace Ocf.Resources.Scheduling;
 
 /// <summary>
 /// Plans the stop or demotion of each user for which the <see cref="OrderGuard"/> would otherwise wait for ever.

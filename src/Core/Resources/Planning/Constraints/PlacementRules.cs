@@ -25,8 +25,8 @@ internal sealed record PlacementRule(ResourceRole Dependent, ResourceRole[] Prim
 
 /// <summary>
 /// The groups, mandatory colocations and mandatory orders of a configuration, as rules for a
-/// <see cref="PlacementSearch"/>. Colocations with the unpromoted role and with the roles of globally unique clones are
-/// left to the scheduler, which checks each result of the search.
+/// <see cref="PlacementSearch"/>. Some colocations are left to the scheduler, which checks each result of the search:
+/// those of an unpromoted role, apart from one, and with the roles of globally unique clones.
 /// </summary>
 internal sealed class PlacementRules
 {
@@ -83,19 +83,23 @@ internal sealed class PlacementRules
     private IEnumerable<PlacementRule> RulesOf(ColocationConstraint colocation)
     {
         if (Math.Abs(colocation.Score) < Score.Infinity) return [];
-        if (colocation.DependentRole == Role.Unpromoted || colocation.PrimaryRole == Role.Unpromoted) return [];
         var isApart = colocation.Score < 0;
+        var needsReplica = colocation.PrimaryRole == Role.Unpromoted;
+        if (colocation.DependentRole == Role.Unpromoted || (needsReplica && isApart)) return [];
         var dependent = RoleOf(colocation.Dependent, 0, colocation.DependentRole);
         var primary = RoleOf(colocation.Primary, isApart ? 0 : ^1, colocation.PrimaryRole);
         if (IsShared(dependent) || IsShared(primary)) return [];
-        return
-        [
-            new PlacementRule(dependent, [primary], colocation.NodeAttribute ?? PlacementRule.SameNode)
-            {
-                IsApart = isApart,
-                Influences = !isApart && InstanceLimits.InfluenceOf(colocation, _cluster) != false,
-            },
-        ];
+        var rule = new PlacementRule(dependent, [primary], colocation.NodeAttribute ?? PlacementRule.SameNode)
+        {
+            IsApart = isApart,
+            Influences = !isApart && InstanceLimits.InfluenceOf(colocation, _cluster) != false,
+        };
+        if (!needsReplica) return [rule];
+
+        // A replica is an instance that is not promoted. An attribute may stand for nodes with both roles.
+        var promoted = primary with { IsPromoted = true };
+        if (IsShared(promoted) || colocation.NodeAttribute is not null) return [];
+        return [rule, rule with { Primaries = [promoted], IsApart = true }];
     }
 
     private ResourceRole RoleOf(string id, Index member, Role role) =>

@@ -66,7 +66,7 @@ internal sealed class ClusterSchedule
     {
         var schedule = ComputeWithSearch(input, input.Wishes);
         var bans = VanishingScores.FindBans(schedule, next => ComputeWithSearch(next, next.Wishes));
-        return bans.Count == 0 ? schedule : ComputeWithSearch(input, [.. input.Wishes, .. bans]);
+        return bans.Count == 0 ? schedule : ComputeWithSearch(input, input.Wishes.Concat(bans).ToList());
     }
 
     private static ClusterSchedule ComputeWithSearch(PlanningInput input, List<Wish> all)

@@ -65,7 +65,7 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
         SortedSet<int> movable = [], visited = [goal.Index];
         var open = new Queue<ResourceRole>([goal]);
         while (open.TryDequeue(out var role) && _budget > 0)
-            foreach (var rule in rules.WithDependent(role).Where(each => !each.IsApart))
+            foreach (var rule in rules.WithDependent(role).Where(each => !each.IsApart || each.Influences))
                 foreach (var primary in rule.Primaries)
                 {
                     _budget--;

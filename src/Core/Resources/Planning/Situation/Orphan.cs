@@ -12,9 +12,12 @@ internal sealed record Orphan(NodeId Node, OrphanStatus Status, bool IsOrdered =
         "knows that the deleted {resource} could not be stopped on {place} ({why}): {remedy}",
         "stop it by hand") { Form = FindingForm.Shared };
 
-    private static readonly FindingKind NotStopped = new(
+    public static readonly FindingKind NotStopped = new(
         "deleted-resource-runs", "knows that the deleted {resource} has yet to be stopped on {place}",
-        "wait, or end the maintenance that keeps it running") { Form = FindingForm.Shared };
+        "wait, or end the maintenance or the failed stop of a dependent that keeps it running")
+    {
+        Form = FindingForm.Shared,
+    };
 
     public string Id => Status.Resource;
 

@@ -16,12 +16,23 @@ internal static class OrphanRules
 
     public static SortedSet<string> Names(IEnumerable<string> ids) => new(ids, StringComparer.Ordinal);
 
+    /// <summary>
+    /// The ids of what those orphans were ordered after. If two resources were deleted one after the other, only the
+    /// first one knows of their order.
+    /// </summary>
+    public static SortedSet<string> NeededBy(Orphan[] users, Orphan[] all)
+    {
+        var userIds = Names(users.Select(each => each.Id));
+        var providers = all.Where(each => each.Status.Dependencies.Dependents.Any(userIds.Contains));
+        var prerequisites = users.SelectMany(each => each.Status.Dependencies.Prerequisites);
+        return Names(prerequisites.Concat(providers.Select(each => each.Id)));
+    }
+
     /// <summary>The orphans that a stop or fencing is going to end without an operator.</summary>
     public static Orphan[] FindEnding(Situation situation, NodeSet toFence)
     {
         var all = Managed(situation).ToArray();
-        var held = Names(
-            all.Where(each => each.HasFailedToStop).SelectMany(each => each.Status.Dependencies.Prerequisites));
+        var held = NeededBy(Array.FindAll(all, each => each.HasFailedToStop), all);
         return Array.FindAll(all, each => toFence.Contains(each.Node) || !IsBlocked(each));
 
         bool IsBlocked(Orphan orphan) => orphan.HasFailedToStop || held.Contains(orphan.Id)
