@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 # Cause: rebooted nodes are no members, so their word does not exclude n1 (BadLinks.ExcludedFrom), and n1 leads. Its links
-# break each view with n3 before it is installed, until MissingNodes has waited four times its usual time for n3.
+# break each view with n3 before it is installed, until n1 has waited as long as an impaired node does.
 # A longer wait only moves the limit. An unbounded one would leave the resources of n3 down for as long as n1 is degraded.
 ocf: 1
 name: a-degraded-coordinator-fences-a-node-that-has-just-booted

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Ocf.Kernel;
 using Ocf.Resources;
 
@@ -61,6 +62,11 @@ public sealed record FencingDevice(
 
     /// <summary>No node waits longer before it uses the device.</summary>
     public TimeSpan LongestDelay => Delays.Concat(TargetDelays).Append(DelayMax).Max();
+
+    /// <summary>The agent sleeps so long before it switches a node off. That counts against its timeout.</summary>
+    internal TimeSpan AgentDelay => TimeSpan.FromSeconds(ushort.TryParse(
+        Parameters.FirstOrDefault(each => each.Key == "delay").Value?.TrimEnd('s'),
+        CultureInfo.InvariantCulture, out var seconds) ? (long)seconds : 0);
 
     /// <summary>A node that it has fenced runs on, and must be let in again.</summary>
     public bool LeavesPower => Cuts != FencingScope.Power;

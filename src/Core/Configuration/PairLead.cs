@@ -9,7 +9,7 @@ namespace Ocf.Configuration;
 internal static class PairLead
 {
     /// <summary>A usual power switch has acted by then.</summary>
-    private static readonly TimeSpan Least = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan SwitchingTime = TimeSpan.FromSeconds(5);
 
     /// <summary>Zero if the cluster is no pair, or has a delay.</summary>
     public static TimeSpan Of(ClusterConfiguration cluster)
@@ -17,11 +17,16 @@ internal static class PairLead
         if (!cluster.Quorum.TwoNode || cluster.Properties.PriorityFencingDelay > TimeSpan.Zero
             || cluster.Fencing.Any(device => device.Targets.Overlaps(cluster.MemberNodes) && HasDelay(device)))
             return TimeSpan.Zero;
-
-        // One node may miss the other a token earlier. And the loser must read its pill before it writes one.
-        return cluster.Fencing.Where(device => device.IsPoisonPill).Select(pill => pill.Timeout / 3)
-            .Append(Least).Append(2 * cluster.Timing.Token).Max();
+        return Least(cluster);
     }
+
+    /// <summary>
+    /// The shortest lead that decides a race. One node may miss the other a token earlier, and the loser must read its
+    /// pill before it writes one.
+    /// </summary>
+    public static TimeSpan Least(ClusterConfiguration cluster) =>
+        cluster.Fencing.Where(device => device.IsPoisonPill).Select(pill => pill.Timeout / 3)
+            .Append(SwitchingTime).Append(2 * cluster.Timing.Token).Max();
 
     /// <summary>How long a node waits before it fences one that it has lost.</summary>
     public static TimeSpan For(NodeId lost, ClusterConfiguration cluster) =>

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Resources;
@@ -21,9 +20,4 @@ public static class PowerSupplies
         ClusterConfiguration cluster, NodeId node, Resource resource, Predicate<FencingDevice> hasCut) =>
         cluster.LevelsOf(node).Select(level => level.PathsOf(resource).Where(device => device.Stops(resource)).ToList())
             .Any(paths => paths.Count > 0 && paths.All(device => hasCut(device)));
-
-    /// <summary>The agent sleeps so long before it switches a node off. That counts against its timeout.</summary>
-    internal static TimeSpan AgentDelay(FencingDevice device) => TimeSpan.FromSeconds(ushort.TryParse(
-        device.Parameters.FirstOrDefault(each => each.Key == "delay").Value?.TrimEnd('s'),
-        CultureInfo.InvariantCulture, out var seconds) ? (long)seconds : 0);
 }

@@ -165,7 +165,7 @@ internal sealed class ServiceAvailability
         var asked = entries.LastOrDefault(each =>
             each.Kind == FencingKind.Asked && each.By == cut.By && each.Target == cut.Target && each.Time <= from);
         var delay = Truth.Cluster.Fencing.Where(each => each.Targets.Contains(cut.Target))
-            .Max(PowerSupplies.AgentDelay);
+            .Max(each => each.AgentDelay);
         return asked is null ? from : Math.Min(asked.Time + delay.Ticks, from);
     }
 }

@@ -194,7 +194,7 @@ internal sealed class PowerDevice : IWorldPart
                 (session.Call.Action == PowerAction.Off ? Model?.OffTakes : Model?.StatusTakes) ?? AnswerTravels),
         };
         var sleeps = session.Delay
-            + (session.Call.Action == PowerAction.Off ? PowerSupplies.AgentDelay(session.Call.Device).Ticks : 0);
+            + (session.Call.Action == PowerAction.Off ? session.Call.Device.AgentDelay.Ticks : 0);
         session.SentAt = _world.Simulation.Now + sleeps;
         _world.Simulation.Schedule(sleeps + duration, new Occurrence(this, Completed, 0, 0, session));
     }

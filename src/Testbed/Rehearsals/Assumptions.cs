@@ -92,7 +92,7 @@ internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster c
                 yield return $"{device.Id}: the survivors {(device.IsPoisonPill ? "write a poison pill and " : "")}"
                     + $"wait {Words.Exact(device.Timeout)} for the watchdog of a lost node, which always fires. "
                     + "A node that boots and rejoins ends that wait, so a slower boot means more downtime.";
-            else if (PowerSupplies.AgentDelay(device) is { Ticks: > 0 } delay)
+            else if (device.AgentDelay is { Ticks: > 0 } delay)
                 yield return $"{device.Id}: the agent sleeps for its 'delay' of {Words.Exact(delay)} before it fences.";
         if (given.Fencing.Any(DeviceKinds.NeedsNetwork))
             yield return "An unplugged node cannot use a networked fence device. In a split both sides can.";
@@ -100,7 +100,7 @@ internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster c
             yield return $"Only the first {RehearsedFault.MostDevices} fence devices are made to fail.";
         if (given.Quorum.TwoNode && given.Properties.PriorityFencingDelay + PairLead.Of(cluster.Cluster) == default
             && given.Fencing.Any(each => each is { LeavesPower: false, IsWatchdog: false, IsKdump: false })
-            && given.Fencing.All(each => each.LongestDelay + PowerSupplies.AgentDelay(each) == TimeSpan.Zero))
+            && given.Fencing.All(each => each.LongestDelay + each.AgentDelay == TimeSpan.Zero))
             yield return "No delay decides the fence race after a split. Real devices may switch off both nodes, "
                 + "even where one survives here.";
         else if (given.Quorum.TwoNode && cluster.Given.Fencing.Any(OutlastsDelays))
@@ -110,9 +110,9 @@ internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster c
 
     private bool OutlastsDelays(FencingDevice device) =>
         device is { LeavesPower: false, IsWatchdog: false, IsKdump: false }
-        && cluster.OffTakes(device) - PowerSupplies.AgentDelay(device) > given.Properties.PriorityFencingDelay
+        && cluster.OffTakes(device) - device.AgentDelay > given.Properties.PriorityFencingDelay
         + PairLead.Of(cluster.Cluster)
-        + given.Fencing.Max(each => each.LongestDelay + PowerSupplies.AgentDelay(each));
+        + given.Fencing.Max(each => each.LongestDelay + each.AgentDelay);
 
     private static bool HasModelOfData(Resource resource) =>
         resource.IsDatabase || resource.Parameters.Any(UnsafeSetting.IsAsynchronous);

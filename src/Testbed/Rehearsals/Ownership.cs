@@ -106,7 +106,7 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
         if (row.Shown?.Cause == OutageCause.LostRace)
             return Both("with two_node the unplugged node keeps quorum, and can win the fence race through the disk");
         var hasDelay = _given.Properties.PriorityFencingDelay > TimeSpan.Zero
-            || _given.Fencing.Any(each => each.LongestDelay + PowerSupplies.AgentDelay(each) > TimeSpan.Zero);
+            || _given.Fencing.Any(each => each.LongestDelay + each.AgentDelay > TimeSpan.Zero);
         return hasDelay || row.Fault.Name is not ("split" or "network") ? Undecided(Timing)
             : ChangedFencing() ?? Both("both nodes keep quorum, and no delay decides the fence race");
     }

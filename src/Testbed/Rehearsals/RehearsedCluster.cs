@@ -120,7 +120,7 @@ internal sealed class RehearsedCluster
     public NodeSet HomeOf(RehearsedService service) => _homes[service.Index];
 
     public TimeSpan OffTakes(FencingDevice device) =>
-        Baseline.Devices[device.Index].OffTakes.High + PowerSupplies.AgentDelay(device);
+        Baseline.Devices[device.Index].OffTakes.High + device.AgentDelay;
 
     private TimeSpan OverLevels(Func<FencingDevice, TimeSpan> takes) => new(Cluster.AllNodes.Select(node => Cluster
         .LevelsOf(node).Sum(level => level.Guards.Select(takes).DefaultIfEmpty().Max().Ticks

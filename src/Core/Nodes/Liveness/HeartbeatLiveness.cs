@@ -24,6 +24,7 @@ public sealed class HeartbeatLiveness(
     private readonly Fitness _fitness = new(configuration, timing);
     private readonly HistoryFilter _histories = new();
     private readonly IncarnationFilter _incarnations = new();
+    private readonly ImpairmentWatch _impairment = new();
     private Heartbeat[] _heard = [.. Enumerable.Repeat(Heartbeat.None, members.IndexLimit)];
     private NodeSet _others = members - self;
     private ulong _incarnation;
@@ -94,6 +95,7 @@ public sealed class HeartbeatLiveness(
                 break;
             case CarrierChanged carrier:
                 (_peers.HasCarrier, Reports.HasNews) = (carrier.IsUp, true);
+                _impairment.Judge(new Connectivity(self, [.. _heard]), carrier.IsUp, effects);
                 foreach (var peer in _others) _peers[peer].IsCutOff = !carrier.IsUp && !MayActAlone;
                 foreach (var peer in Hears) OnHint(input.Now, peer, effects);
                 break;
@@ -380,6 +382,7 @@ public sealed class HeartbeatLiveness(
         Invariant.That(_heard[self.Index].Hears == Hears);
         Reports.HasNews = true;
         var seen = new Connectivity(self, [.. _heard]) { Returning = _peers.Returning, Flapping = _peers.Flapping };
+        _impairment.Judge(seen, _peers.HasCarrier, effects);
         effects.Raise(new ConnectivityChanged(seen));
     }
 }

@@ -28,7 +28,7 @@ public static class LivenessKinds
         [
             typeof(ConnectivityChanged), typeof(PeerDiffers), typeof(PeerReconfigured), typeof(PeerLeft),
             typeof(DiskAsked), typeof(PeerJudged), typeof(NewerGenerationSeen), typeof(RivalsChanged),
-            typeof(RivalsGone),
+            typeof(RivalsGone), typeof(ImpairmentChanged),
         ],
         Tells = [typeof(GoodbyeSaid), typeof(NetworksJudged), typeof(IncarnationRefused)],
         HearsLate = true,

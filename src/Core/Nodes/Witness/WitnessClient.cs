@@ -51,10 +51,10 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         Hears =
         [
             typeof(QuorumDecided), typeof(VoteWanted), typeof(ConnectivityChanged), typeof(PortClosed),
-            typeof(ViewInstalled), typeof(Reconfigured), typeof(CarrierChanged), typeof(ClusterIdentified),
+            typeof(ViewInstalled), typeof(Reconfigured), typeof(ImpairmentChanged), typeof(ClusterIdentified),
             typeof(ServicesWeighed),
         ],
-        Commands = [typeof(PortClosed), typeof(CarrierChanged)],
+        Commands = [typeof(PortClosed)],
         Raises = [typeof(VoteGranted), typeof(VoteMissed), typeof(WitnessSeen), typeof(VoteOutlookChanged)],
         Tells = [typeof(WitnessWarningChanged)],
     };
@@ -80,7 +80,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     private bool _expectsRefusal;
     private long _lastCall;
     private long _weight;
-    private bool _hasCarrier = true;
+    private bool _isImpaired;
     private bool _isPollArmed;
     private bool _isRetryArmed;
 
@@ -159,8 +159,8 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
                 _reachable = changed.Reachable;
                 if (IsChanging != wasChanging) Poll(input.Now, effects);
                 break;
-            case CarrierChanged carrier:
-                _hasCarrier = carrier.IsUp;
+            case ImpairmentChanged changed:
+                _isImpaired = changed.Impairment != Impairment.None;
                 break;
             case PortClosed closed when Timing.DetectsFast:
                 foreach (var disks in Links.All.OfType<QuorumDisks>())
@@ -332,8 +332,8 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
             _options is QuorumDeviceOptions { Algorithm: DeviceAlgorithm.Lms },
             node.Configuration.FindNode(tieBreaker) is { } named ? NodeSet.Of(named) : NodeSet.Empty,
             tieBreaker == WitnessOptions.Highest);
-        // An unplugged node still reaches a disk, and would serve no client (an-unplugged-node-loses-the-quorum-disk).
-        var health = _hasCarrier ? Heuristics.Result : HeuristicsResult.Failed;
+        // The witness then defers the claim while a healthy rival may win (an-unplugged-node-loses-the-quorum-disk).
+        var health = _isImpaired ? HeuristicsResult.Failed : Heuristics.Result;
         var generation = _started.Generation?.Number ?? 0;
         // A node of an earlier release reports no services, and on a disk would rank the sides differently.
         var weight = _view is { Level: >= FeatureLevel.ServiceWeights } ? _weight : 0;

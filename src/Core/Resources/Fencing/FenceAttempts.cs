@@ -39,6 +39,8 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     /// <summary>What the other components were told last.</summary>
     public FencingChanged Told { get; private set; } = new(ViewId.None, NodeSet.Empty, NodeSet.Empty);
 
+    public ImpairedWait Impaired { get; } = new(off);
+
     public IEnumerable<FenceAttempt> All => _attempts.OfType<FenceAttempt>();
 
     public void Begin(ulong incarnation)
@@ -106,6 +108,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     public void Reconcile(Instant now, Effects effects)
     {
         if (off.View is null) return;
+        Impaired.Forget(off.View.Nodes | off.KnownOff);
         foreach (var target in configuration.AllNodes)
         {
             var attempt = _attempts[target.Index];
@@ -244,6 +247,14 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         {
             _attempts[attempt.Target.Index] = null;
             Report(effects);
+            return;
+        }
+
+        if (OrderFor(attempt.Target) is null && !view.Contains(attempt.Target)
+            && Impaired.Defer(now, attempt.Target) is { Ticks: > 0 } wait)
+        {
+            attempt.Id = NextId();
+            effects.After(wait, new FenceDue(attempt.Target, attempt.Id));
             return;
         }
 

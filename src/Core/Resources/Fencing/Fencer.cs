@@ -34,7 +34,7 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
             typeof(QuorumDecided), typeof(FenceWanted), typeof(NodeDeparted), typeof(NodeLeaving), typeof(PeerLeft),
             typeof(DeviceDoubted), typeof(NodesKeptOut), typeof(LastingEventKept), typeof(Reconfigured),
             typeof(StorageChanged), typeof(ResourcesLeftRunning), typeof(LeaseChanged), typeof(WatchdogOpened),
-            typeof(PeerDiffers), typeof(DevicesCorrected), typeof(SelfFencingChanged),
+            typeof(PeerDiffers), typeof(DevicesCorrected), typeof(SelfFencingChanged), typeof(ImpairmentChanged),
         ],
         Raises =
         [
@@ -89,7 +89,8 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
     public string Reason => _attempts.Reason;
 
     IEnumerable<Finding> IInspected.Findings => _off.Watchdogs.Findings
-        .Concat(_orders.Findings).Concat(_reboots.Findings).Concat(_admission.Findings(Pending));
+        .Concat(_orders.Findings).Concat(_reboots.Findings).Concat(_admission.Findings(Pending))
+        .Concat(_attempts.Impaired.Findings(Pending));
 
     /// <summary>Those of <see cref="KnownOff"/> that did not leave by themselves.</summary>
     internal NodeSet Fenced => _off.Fenced;
@@ -130,6 +131,9 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
                 break;
             case DeviceDoubted doubted:
                 _attempts.Take(doubted);
+                break;
+            case ImpairmentChanged changed:
+                _attempts.Impaired.OnChanged(input.Now, changed.Impairment);
                 break;
             case DevicesCorrected corrected:
                 OnCorrected(input.Now, corrected.Cluster, effects);

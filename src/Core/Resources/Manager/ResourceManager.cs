@@ -269,7 +269,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
                 if (_coordinator.Dates.OnDue(due, effects)) _coordinator.Replan(effects);
                 break;
             case QuorumDecided decided:
-                OnQuorumDecided(decided.WithRemotes(), effects);
+                OnQuorumDecided(input.Now, decided.WithRemotes(), effects);
                 _readiness.Step(input, effects);
                 _survival.Step(input, effects);
                 break;
@@ -385,7 +385,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
                 _survey.OnDue(effects);
                 break;
             case Reconfigured changed:
-                OnReconfigured(changed, effects);
+                OnReconfigured(input.Now, changed, effects);
                 break;
             case AttributesChanged changed:
                 _coordinator.OnAttributesChanged(changed, effects);
@@ -427,8 +427,9 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
         Invariant.That(IsCoordinator || _coordinator.FencingWanted.IsEmpty);
     }
 
-    private void OnQuorumDecided(QuorumDecided decided, Effects effects)
+    private void OnQuorumDecided(Instant now, QuorumDecided decided, Effects effects)
     {
+        var wasQuorate = _view.IsQuorate;
         if (_view.Take(decided))
         {
             _decisions.Begin(effects);
@@ -439,6 +440,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
 
         _coordinator.State.OnQuorumDecided(decided, effects);
         if (_view.IsQuorate) _coordinator.Missing.OnQuorate(effects);
+        if (_view.IsQuorate && !wasQuorate) _coordinator.Missing.AwaitRemoteNodes(now, effects);
         _coordinator.Departure.OnQuorumDecided(effects);
         _quorumLoss.OnQuorumDecided(effects);
         _coordinator.Missing.Count();
@@ -447,7 +449,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
     }
 
     /// <summary>Commands, decisions and a departure go on. Plans wait until all members have the change.</summary>
-    private void OnReconfigured(Reconfigured changed, Effects effects)
+    private void OnReconfigured(Instant now, Reconfigured changed, Effects effects)
     {
         var former = Configuration;
         _view.Take(changed.Next);
@@ -457,7 +459,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
         _commands.OnReconfigured(effects);
         _readiness.OnReconfigured();
         // Properties such as no-quorum-policy say what the same view may do now.
-        if (_view is { IsOutdated: false, Decided: { } decided }) OnQuorumDecided(decided, effects);
+        if (_view is { IsOutdated: false, Decided: { } decided }) OnQuorumDecided(now, decided, effects);
         Invariant.That(!KnowsAll);
     }
 }

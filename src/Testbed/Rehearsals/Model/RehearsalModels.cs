@@ -113,7 +113,7 @@ internal sealed class RehearsalModels
     private void Time(FencingDevice device)
     {
         var seconds = !_guesses ? 2 : device.IsCloud() ? 90 : device.IsManager() || device.IsBoard() ? 10 : 2;
-        var left = device.Timeout - PowerSupplies.AgentDelay(device);
+        var left = device.Timeout - device.AgentDelay;
         var (model, basis) = Find(_known.Devices.All, device.Agent) is { } own ? (own, TimeBasis.Measured)
             : Find(DeviceModels.Measured.All, device.Agent) is { } lab ? (lab, TimeBasis.Lab)
             : (new DeviceModel(UpTo(seconds, left > TimeSpan.Zero ? left : device.Timeout)), TimeBasis.Guessed);

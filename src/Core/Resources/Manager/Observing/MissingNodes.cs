@@ -98,8 +98,15 @@ internal sealed class MissingNodes(ManagerView view)
     {
         var (cluster, wasPeerOff) = (view.Configuration, _isPeerOff);
         _isPeerOff = cluster.Quorum.TwoNode && changed.KnownOff.Overlaps(cluster.MemberNodes);
-        if (_isPeerOff && !wasPeerOff) BePatient(now, (_heard & cluster.RemoteNodes) - view.Members, effects);
+        if (_isPeerOff && !wasPeerOff) AwaitRemoteNodes(now, effects);
     }
+
+    /// <summary>
+    /// A remote node attaches only to a partition that may act, so its time to join begins then
+    /// (a-late-quorum-awaits-a-remote-node-that-has-rebooted).
+    /// </summary>
+    public void AwaitRemoteNodes(Instant now, Effects effects) =>
+        BePatient(now, (_heard & view.Configuration.RemoteNodes) - view.Members, effects);
 
     /// <summary>True if a new plan is needed, also without a new <see cref="Count"/>.</summary>
     public bool Step(in Input input, Effects effects)

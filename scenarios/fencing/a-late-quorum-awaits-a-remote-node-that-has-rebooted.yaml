@@ -1,13 +1,11 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: the first view with quorum wants x1 fenced at once, before it has attached its new incarnation. Which of the
-# random faults before that are needed is not known, so only the first seed is known to fail.
+# A remote node attaches only to a partition with quorum. The first seed has such a late quorum.
 ocf: 1
-name: a-late-quorum-fences-a-remote-node-that-has-rebooted
-summary: The members wait for an absent one, and a remote node reboots. When an operator ends the wait, the healthy remote node is to be fenced.
+name: a-late-quorum-awaits-a-remote-node-that-has-rebooted
+summary: The members wait for an absent one, and a remote node reboots. When an operator ends the wait, the remote node gets time to attach.
 tags: [no-needless-fencing, fencing]
 seeds: 29003671..29003720
 limit: 170s
-outcome: fail
 
 cluster:
   nodes: {n1: {}, n2: {}, n3: {}, n4: {}, n5: {}, x1: {remote: true}}

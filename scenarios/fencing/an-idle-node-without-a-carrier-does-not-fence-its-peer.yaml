@@ -1,14 +1,11 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: a node without a carrier still has quorum by `two-node`, and reaches the PDU by another network. Nothing makes
-# it wait longer than its healthy peer, so the configured delay decides the race.
-# Remedy: put `fence_heuristics_ping` into the fencing level, so that a node without a network fences nobody.
+# The unplugged node has quorum by `two-node`, reaches the PDU by another network, and is favoured by the delay.
 ocf: 1
-name: the-idle-node-of-a-pair-fences-its-serving-peer
-summary: The cable of the idle node of a pair is pulled. That node switches off the one that serves, and runs the service where no client reaches it.
+name: an-idle-node-without-a-carrier-does-not-fence-its-peer
+summary: The cable of the idle node of a pair is pulled. It waits until the node that serves has fenced it.
 tags: [no-needless-fencing, fencing]
 seeds: 1..50
 limit: 15m
-outcome: fail
 
 cluster:
   nodes: [n1, n2]

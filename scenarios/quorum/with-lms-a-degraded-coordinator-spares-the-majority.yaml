@@ -1,15 +1,12 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: only the small packets of n1 arrive. When n3 returns, n1 is the first to install a view, of itself alone, and
-# gets the arbiter's vote before n2 and n3 have formed theirs. With `lms` that vote is a quorum.
-# Remedy: repair the path of n1; the others warn of its MTU. These steps fence no healthy node
-# without `lms`, or with a `token` of 1s.
+# Only the small packets of n1 arrive. When n3 returns, n1 may install a view of itself alone, and get the vote of the
+# arbiter before n2 and n3 have formed theirs. With `lms` that vote is a quorum.
 ocf: 1
-name: with-lms-a-degraded-coordinator-fences-the-majority
-summary: The network drops the larger packets of the coordinator while another node boots. The coordinator wins the arbiter's vote alone, and has both healthy nodes switched off.
+name: with-lms-a-degraded-coordinator-spares-the-majority
+summary: The network drops the larger packets of the coordinator while another node boots. No healthy node is switched off.
 tags: [no-needless-fencing, fencing, gray-failure]
 seeds: 1..50
 limit: 6m
-outcome: fail
 
 cluster:
   nodes: [n1, n2, n3]

@@ -1,0 +1,43 @@
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>A fault that a node can notice in itself, and that may be the reason why it has lost a peer.</summary>
+internal enum Impairment
+{
+    None,
+    NoCarrier,
+    SlowProcessor,
+    BadLinks,
+}
+
+/// <summary>This node has become impaired, in another way than before, or healthy again.</summary>
+internal sealed record ImpairmentChanged(Impairment Impairment) : Event;
+
+/// <summary>Judges whether this node is impaired. Such a node lets a healthy one win each race.</summary>
+internal sealed class ImpairmentWatch
+{
+    private Impairment _reported;
+
+    /// <param name="picture">The present contacts of this node.</param>
+    public void Judge(Connectivity picture, bool hasCarrier, Effects effects)
+    {
+        var impairment = !hasCarrier ? Impairment.NoCarrier
+            : picture.Said[picture.Self.Index].HasSlowProcessor ? Impairment.SlowProcessor
+            : HasBadLinksToMostPeers(picture) ? Impairment.BadLinks
+            : Impairment.None;
+        if (impairment == _reported) return;
+        _reported = impairment;
+        effects.Raise(new ImpairmentChanged(impairment));
+    }
+
+    /// <summary>
+    /// A single bad link does not show which of its ends is at fault. A lossy link counts also while it is silent.
+    /// </summary>
+    private static bool HasBadLinksToMostPeers(Connectivity picture)
+    {
+        var peers = picture.Hears | (picture.Said[picture.Self.Index].Doubts - picture.Self);
+        var badLinks = picture.BadLinksOf(picture.Self, peers, picture.Hears).Count;
+        return badLinks > 1 && 2 * badLinks > peers.Count;
+    }
+}

@@ -1,0 +1,83 @@
+using System.Globalization;
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// An impaired node waits longer than any healthy one before it fences a lost peer, because the fault is probably its
+/// own (an-idle-node-without-a-carrier-does-not-fence-its-peer). The wait ends, so a sole survivor still recovers.
+/// </summary>
+internal sealed class ImpairedWait(OffKnowledge off)
+{
+    private static readonly FindingKind Deferred = new(
+        "fencing-deferred", "waits {seconds} s before it fences {peer}, because it has had {impairment} itself",
+        "repair that node, or wait");
+
+    // The wait outlasts a view, or a node whose views keep changing would never fence a dead peer.
+    private readonly Instant?[] _endsAt = new Instant?[NodeSet.Capacity];
+    private NodeSet _deferred;
+    private Impairment _lastImpairment;
+
+    // Null while this node is impaired.
+    private Instant? _healthySince;
+
+    /// <summary>
+    /// The wait makes up for the longest head start that the configuration gives to a node, and then gives the same
+    /// lead to the peer. It is equal on all nodes, so the configured delays still decide between two impaired ones.
+    /// </summary>
+    public static TimeSpan Of(ClusterConfiguration cluster)
+    {
+        var headStart = LivenessKinds.LetsActAlone(cluster) ? LongestHeadStart(cluster) : TimeSpan.Zero;
+        var lead = TimeSpan.FromTicks(Math.Max(headStart.Ticks, PairLead.Least(cluster).Ticks));
+        return headStart + lead + cluster.Timing.Patience;
+    }
+
+    /// <param name="pending">The nodes that this one wants fenced.</param>
+    public IEnumerable<Finding> Findings(NodeSet pending) =>
+        from node in (_deferred & pending).Select(each => each)
+        let seconds = (Of(off.Configuration).Ticks / TimeSpan.TicksPerSecond).ToString(CultureInfo.InvariantCulture)
+        select Deferred.Of(seconds, off.Configuration.NameOf(node), Describe(_lastImpairment));
+
+    public void OnChanged(Instant now, Impairment impairment)
+    {
+        _healthySince = impairment == Impairment.None ? now : null;
+        if (impairment != Impairment.None) _lastImpairment = impairment;
+    }
+
+    /// <summary>Begins the wait for that peer, unless it has begun already.</summary>
+    /// <returns>How long the fencing must still wait. Zero if it may begin.</returns>
+    public TimeSpan Defer(Instant now, NodeId peer)
+    {
+        _deferred -= peer;
+        if (!IsImpaired(now)) return TimeSpan.Zero;
+        var endsAt = _endsAt[peer.Index] ??= now + Of(off.Configuration);
+        if (endsAt <= now) return TimeSpan.Zero;
+        _deferred += peer;
+        return endsAt - now;
+    }
+
+    /// <summary>These nodes are members or off, so their next loss begins a new wait.</summary>
+    public void Forget(NodeSet nodes)
+    {
+        _deferred -= nodes;
+        foreach (var node in nodes) _endsAt[node.Index] = null;
+    }
+
+    /// <summary>The evidence of bad links comes and goes, so it counts for the length of one more wait.</summary>
+    private bool IsImpaired(Instant now) => _lastImpairment != Impairment.None
+        && (_healthySince is not { } since || now < since + Of(off.Configuration));
+
+    private static TimeSpan LongestHeadStart(ClusterConfiguration cluster) =>
+        cluster.Properties.PriorityFencingDelay + PairLead.Of(cluster)
+        + cluster.Fencing.Select(device => device.LongestDelay + device.AgentDelay).DefaultIfEmpty().Max();
+
+    private static string Describe(Impairment impairment) => impairment switch
+    {
+        Impairment.NoCarrier => "no carrier",
+        Impairment.SlowProcessor => "a slow processor",
+        Impairment.BadLinks => "bad links to most peers",
+        _ => throw new ArgumentOutOfRangeException(nameof(impairment)),
+    };
+}
