@@ -84,6 +84,8 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
 
     public void WriteRecord() => Query("select pg_current_xact_id()");
 
+    public void CompleteSegment() => Query("select pg_switch_wal()");
+
     public string[] WalNames() =>
         Query("select string_agg(name, '/') from pg_ls_dir('pg_wal', false, false) name where name ~ '^[0-9A-F]{8}'")
             [^1].Split('/');

@@ -30,7 +30,7 @@ internal sealed class WalFetch(
             var next = history.Ends.FirstOrDefault(end => end.Lsn >= at + size).Timeline;
             var name = ArchivedRange.NameOf(new(next, at), size);
             if (!(isNeeded && at == first) && (next == 0 || kept.Contains(name))) return null;
-            if (next == 0) throw new IOException("it needs the segment that the primary still writes");
+            if (next == 0) throw RequestCompletion();
             if (at - first >= MaxBytes) return at;
             if (next != timeline) CheckHistory(timeline = next, history);
             if (Fetch(name, size) is not { } file)
@@ -39,6 +39,17 @@ internal sealed class WalFetch(
             // A server that had a history before any WAL of its timeline would count as misled.
             for (; known < timeline; known++) InstallHistory(known + 1);
         }
+    }
+
+    /// <summary>
+    /// After two promotions within one segment, only the segment that the primary still writes has the WAL of the first
+    /// timeline. A quiet database would not complete it before the standby is given up and copied.
+    /// </summary>
+    /// <returns>The failure of this run. The next one finds the segment.</returns>
+    private IOException RequestCompletion()
+    {
+        source.CompleteSegment();
+        return new IOException("it needs the segment that the primary was still writing");
     }
 
     /// <summary>While the archive fails, the primary keeps the WAL in a queue that no stream reads.</summary>

@@ -54,13 +54,17 @@ internal sealed class ReplicationLogin(string password)
     public void WriteFile(ServerPaths paths) => ServerFiles.Keep(
         paths.InHome("pgpass"), $"*:*:*:{Role}:{password.Replace(@"\", @"\\").Replace(":", @"\:")}\n");
 
-    /// <summary>On a primary. The functions are those that the manual of <c>pg_rewind</c> lists.</summary>
+    /// <summary>
+    /// On a primary. The functions are those that the manual of <c>pg_rewind</c> lists, and one for
+    /// <see cref="WalFetch"/>.
+    /// </summary>
     /// <param name="isSuperuser">Only while a rewind needs a reserved connection.</param>
     public void KeepRole(Func<string, List<string[]>> query, bool isSuperuser = false)
     {
         var found = query($"""
             select rolpassword, rolcanlogin and rolreplication and rolsuper = {isSuperuser} and rolconnlimit < 0
                 and coalesce(rolvaliduntil = 'infinity', true) and has_database_privilege(oid, 'postgres', 'connect')
+                and has_function_privilege(oid, 'pg_switch_wal()', 'execute')
             from pg_authid where rolname = '{Role}'
             """);
         if (found is [[var verifier, "t"]] && verifier == _verifier) return;
@@ -72,7 +76,7 @@ internal sealed class ReplicationLogin(string password)
             alter role {Role} set statement_timeout = 0;
             grant connect on database postgres to {Role};
             grant pg_checkpoint to {Role};
-            grant execute on function pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean),
+            grant execute on function pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean), pg_switch_wal(),
                 pg_read_binary_file(text), pg_read_binary_file(text, bigint, bigint, boolean) to {Role}
             """);
     }

@@ -44,6 +44,24 @@ restore_while_idle() {
     check_rows_so_far
 }
 
+# A standby misses two promotions within one segment of a quiet database. It catches up without a new copy.
+miss_two_switchovers() {
+    choose_standby
+    pause_load
+    copies=$(count_copies) absent=$standby
+    sql "$primary" 'select pg_switch_wal()' > /dev/null
+    ocf "$primary" node standby "n$absent"
+    for _ in 1 2; do
+        until_done 300 ocf "$primary" resource switchover db "n$((6 - primary - absent))"
+        find_primary
+    done
+    ocf "$primary" node unstandby "n$absent"
+    until_done 900 all_stream
+    kill -CONT "$clients"
+    [ "$(count_copies)" = "$copies" ] || fail 'the standby was copied'
+    await_health
+}
+
 # The second restore goes to a moment after the first was ordered, when the database still took commits.
 restore_twice() {
     sql "$primary" 'alter table numbers set tablespace pg_default'
