@@ -62,8 +62,8 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
         var changed = difference.Outdated.Concat(difference.Created).ToHashSet();
         var concerned = status.Resources.Where(each => changed.Contains(each.Id)
             || (subject is not null && each.IsPartOf(subject) && !WasBlocked(each, before))).ToList();
-        var findings = status.ToSnapshot().Findings.Where(each => changed.Contains(each.Subject)).ToList();
-        var leftRunning = findings.Find(each => each.Is(Orphan.NotStopped))?.Sentence;
+        var leftRunning = status.ToSnapshot().Findings
+            .FirstOrDefault(each => each.Is(Orphan.NotStopped) && changed.Contains(each.Subject))?.Sentence;
         string[] failures =
         [
             .. from each in concerned
@@ -74,7 +74,10 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
                from stuck in each.Instances
                where stuck.State == ResourceState.StopFailed && !CompatibilityMode.AcceptsUnreachedState
                select $"'{each.Id}' could not be stopped on {stuck.Node} ({stuck.Reason})",
-            .. findings.Where(each => each.Is(Orphan.StopFailed)).Select(each => each.Sentence),
+            .. from finding in status.ToSnapshot().Findings
+               where finding.Is(Orphan.StopFailed) && (changed.Contains(finding.Subject)
+                   || (leftRunning is not null && !CompatibilityMode.AcceptsUnreachedState))
+               select finding.Sentence,
             .. from each in status.Resources
                from stuck in each.Instances
                where leftRunning is not null && stuck.State == ResourceState.StopFailed

@@ -81,14 +81,11 @@ public sealed class HazardTests : IDisposable
         Assert.True(outcome.Broken.First(each => each.Invariant == "L6").IsSafety);
     }
 
-    /// <summary>When one of these is fixed, its scenario leaves <c>scenarios/open</c> and its row here goes.</summary>
-    [Theory]
-    [InlineData("pair-power", "move-vip", "cable-n1", "L2")]
-    public void The_search_finds_the_known_failures_of_the_architectures(
-        string name, string first, string second, string invariant)
+    [Fact]
+    public void The_pulled_cable_of_the_idle_node_of_a_pair_breaks_no_invariant()
     {
-        var outcome = Play(SpaceOf($"{ProgramRun.Root}/samples/architectures/{name}.yaml"), first, second);
-        Assert.Contains(outcome.Broken, each => each.Invariant == invariant);
+        var outcome = Play(SpaceOf($"{ProgramRun.Root}/samples/architectures/pair-power.yaml"), "move-vip", "cable-n1");
+        Assert.Equal((2, 0), (outcome.Faults.Count, outcome.Broken.Count));
     }
 
     [Theory, Slow]

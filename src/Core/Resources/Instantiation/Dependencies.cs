@@ -10,7 +10,7 @@ namespace Ocf.Resources;
 /// </summary>
 /// <param name="Prerequisites">The resources that stop after it, nearest first.</param>
 /// <param name="Dependents">The resources that stop before it, nearest first.</param>
-/// <param name="Users">One bit for each dependent that a group or a mandatory order puts directly after it.</param>
+/// <param name="Users">One bit for each dependent that a chain of groups and mandatory orders puts after it.</param>
 /// <param name="PromotedUsers">The same for the dependents of which only the promoted role comes after it.</param>
 [Wire, Since(FeatureLevel.Definitions)]
 internal sealed partial record Dependencies(
@@ -60,17 +60,29 @@ internal sealed partial record Dependencies(
             select StopOrder.StepOf(configuration, id, ^1, "stop").Resource);
         // A resource that follows any one of several is not stopped for one of them.
         var users = edges.Where(edge => edge.IsMandatory && !alternatives.Contains(edge.Then.Resource))
-            .ToLookup(edge => edge.Then.Resource, edge => edge.First);
+            .ToLookup(edge => edge.Then.Resource);
         return [.. configuration.Resources.Select(Describe)];
 
         Dependencies Describe(Resource resource)
         {
             var dependents = Reach(resource, after);
+            var chain = ChainOfUsers(resource);
             return new Dependencies(Reach(resource, before), dependents, BitsOf(false), BitsOf(true));
 
-            ulong BitsOf(bool isPromoted) => users[resource.Index].Where(user => user.IsDemotion == isPromoted)
+            ulong BitsOf(bool isPromoted) => chain.Where(user => user.IsDemotion == isPromoted)
                 .Select(user => Array.IndexOf(dependents, configuration.Resources[user.Resource].Id))
                 .Where(place => place >= 0).Aggregate(0UL, (bits, place) => bits | 1UL << place);
+        }
+
+        // The change that deletes the resource may remove the later links of the chain too.
+        List<StopStep> ChainOfUsers(Resource resource)
+        {
+            var chain = new List<StopStep> { new(resource.Index) };
+            for (var i = 0; i < chain.Count; i++)
+                foreach (var edge in users[chain[i].Resource].TakeWhile(_ => chain.Count <= 2 * Max))
+                    if ((edge.Then.IsDemotion || !chain[i].IsDemotion) && !chain.Contains(edge.First))
+                        chain.Add(edge.First);
+            return chain;
         }
 
         string[] Reach(Resource from, ILookup<int, int> next)

@@ -57,6 +57,17 @@ internal sealed class OrphanPlan
             && _ending.Any(each => each.Node == step.Node || each.Status.Agent == agent);
     }
 
+    /// <summary>A stop that waits for an orphan which only an operator can end is no passing wait.</summary>
+    public void ExplainBlockedStops()
+    {
+        var model = SchedulerModel.Of(_situation.Configuration);
+        foreach (var orphan in OrphanRules.Managed(_situation).Except(_ending))
+            foreach (var step in _plan.Actions.Where(each => each.Action is AgentAction.Stop or AgentAction.Demote))
+                if (orphan.Status.Dependencies.Prerequisites.Contains(model.Cluster.Resources[step.Resource].Id))
+                    _plan.Obstacles[model.GroupOf(step.Resource).Index] =
+                        Obstacle.Of(ObstacleKind.HeldByOrder, NodeSet.Of(orphan.Node), detail: orphan.Id);
+    }
+
     /// <summary>The orphans whose next action is due, within <c>node-action-limit</c> and <c>batch-limit</c>.</summary>
     public IEnumerable<Orphan> Due()
     {

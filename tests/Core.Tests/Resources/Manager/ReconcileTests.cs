@@ -71,6 +71,27 @@ public sealed class ReconcileTests
     }
 
     [Fact]
+    public void An_orphan_stops_after_an_indirect_user_whose_order_is_removed_with_it()
+    {
+        var three = TestResources.Cluster(3, 1, 1, 1);
+        var first = OrderConstraint.AfterAny(["g0"], "start", "g1", "start", true);
+        var second = OrderConstraint.AfterAny(["g1"], "start", "g2", "start", true);
+        var cluster = Up(three with { Orders = [first, second] });
+        Assert.Matches("^Stop r[12], Stop r[12], Stop r0, Start", Actions(Apply(cluster, Without(three, "r0"))));
+    }
+
+    [Fact]
+    public void A_stop_that_waits_for_the_failed_stop_of_an_orphan_is_no_passing_wait()
+    {
+        var cluster = Up(Unfenced(Group));
+        cluster.Agents.Fault = (_, call) => call is { Action: AgentAction.Stop, Resource: 2 } ? Exit(1) : null;
+        Apply(cluster, Without(Unfenced(Group), "r2"));
+        cluster.Command(0, OperatorAction.Disable, 0);
+        Assert.Equal("Stop r2", Actions(cluster.Run(5)));
+        Assert.True(cluster.Coordinator().IsStable);
+    }
+
+    [Fact]
     public void Independent_resources_restart_in_parallel()
     {
         var eight = TestResources.Cluster(3, 1, 1, 1, 1, 1, 1, 1, 1);

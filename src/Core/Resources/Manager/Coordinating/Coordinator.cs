@@ -342,6 +342,7 @@ internal sealed class Coordinator
         if (Plan.Scheduled is null) return false;
         // When a maintenance ends, its orphans hold their successors back at once, and are stopped after the probes.
         var orphans = new OrphanPlan(Observe(Reports) with { Maintenance = _decisions.State.Maintenance }, Plan);
+        orphans.ExplainBlockedStops();
         Plan.Actions.RemoveAll(orphans.Holds);
         if (Reprobes.IsUnderWay) return false;
         foreach (var orphan in orphans.Due())

@@ -81,6 +81,8 @@ public readonly record struct Obstacle(ObstacleKind Kind, int Resource, NodeSet 
                 $"it is locked to {where}, which has left: start that node, or 'ocf resource refresh {what}'",
             ObstacleKind.Unmanaged => "it is unmanaged: nothing is started or stopped",
             ObstacleKind.Invalid => $"{what} cannot run anywhere ({Detail}): correct its parameters, then clean it up",
+            ObstacleKind.HeldByOrder when Resource < 0 =>
+                $"an order demands that the deleted {Detail} is stopped first on {where}",
             ObstacleKind.HeldByOrder =>
                 $"an order demands that {what} is {Detail} first{(Nodes.IsEmpty ? "" : $" on {where}")}",
             ObstacleKind.NoNodeMayRunIt => $"no node may run it{Detail}",
