@@ -78,7 +78,7 @@ public sealed class PostgreSqlAgentTests(ITestOutputHelper output)
         RunProceduresAsync(
             "", "begin_by_hand", "archive_by_commands", "restore_while_idle", "restore_with_wal_of_another_node",
             "restore_into_new_cluster", "restore_twice", "restore_with_wal_of_another_node", "restore_through_changes",
-            "miss_two_switchovers", "archive_drops_wal");
+            "miss_two_failovers", "archive_drops_wal");
 
     [Fact, ReleaseOnly]
     public Task A_full_disk_and_a_lost_node_leave_the_database_in_service() => RunProceduresAsync(

@@ -44,20 +44,30 @@ restore_while_idle() {
     check_rows_so_far
 }
 
-# A standby misses two promotions within one segment of a quiet database. It catches up without a new copy.
-miss_two_switchovers() {
+timeline() { sql "$primary" 'select left(pg_walfile_name(pg_current_wal_lsn()), 8)'; }
+
+has_left_timeline() {
+    find_primary && [ "$(timeline)" != "$1" ] && answers "$primary" 'select count(*) from pg_stat_replication' 1
+}
+
+# A standby misses two promotions within one segment of a quiet database, and catches up without a new copy. The
+# primaries crash, because a clean stop would complete the segment.
+miss_two_failovers() {
     choose_standby
     pause_load
     copies=$(count_copies) absent=$standby
     sql "$primary" 'select pg_switch_wal()' > /dev/null
     ocf "$primary" node standby "n$absent"
     for _ in 1 2; do
-        until_done 300 ocf "$primary" resource switchover db "n$((6 - primary - absent))"
-        find_primary
+        former=$(timeline)
+        as_postgres "$primary" "$bin/pg_ctl" stop -s -m immediate -D "$data"
+        until_done 600 has_left_timeline "$former"
+        ocf "$primary" resource cleanup db
     done
     ocf "$primary" node unstandby "n$absent"
     until_done 900 all_stream
     kill -CONT "$clients"
+    has_logged "$absent" 'was still writing' || fail 'the standby has not needed the open segment'
     [ "$(count_copies)" = "$copies" ] || fail 'the standby was copied'
     await_health
 }
