@@ -23,7 +23,7 @@ cluster:
     - {order: promote db then client}
 
 agents:
-  - {agent: "ocf:test:db", start: 100ms..2s, stop: 100ms..1s, attributes: [{name: master-db, started: 10}]}
+  - {agent: "ocf:test:db", start: 100ms..2s, stop: 100ms..1s, attributes: [{name: master-db, started: "10"}]}
   - {agent: "ocf:test:client", start: 100ms..2s, stop: 100ms..1s}
   - {agent: "ocf:test:locks", start: 100ms..2s, stop: 100ms..1s}
 
@@ -34,3 +34,7 @@ steps:
 expect:
   eventually:
     - {id: rests, that: "stable and promoted(db) == 1", after: back, within: 1m, hold: 30s}
+  always:
+    - {id: one-primary, that: "promoted(db) <= 1"}
+  sometimes:
+    - {id: returns, that: "active(db) == 2", from: back}

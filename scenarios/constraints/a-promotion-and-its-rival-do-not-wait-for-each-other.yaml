@@ -28,7 +28,7 @@ cluster:
 
 agents:
   - {agent: "ocf:test:disk", start: 100ms..2s, stop: 100ms..1s}
-  - {agent: "ocf:test:db", start: 100ms..2s, stop: 100ms..1s, attributes: [{name: master-db, started: 10}]}
+  - {agent: "ocf:test:db", start: 100ms..2s, stop: 100ms..1s, attributes: [{name: master-db, started: "10"}]}
   - {agent: "ocf:test:web", start: 100ms..2s, stop: 100ms..1s}
   - {agent: "ocf:test:link", start: 100ms..2s, stop: 100ms..1s}
   - {agent: "ocf:test:reports", start: 100ms..2s, stop: 100ms..1s}
@@ -38,3 +38,7 @@ steps: []
 expect:
   eventually:
     - {id: runs, that: "stable and running(web) and active(reports) == 1", within: 1m, hold: 10s}
+  always:
+    - {id: one-primary, that: "promoted(db) <= 1"}
+  sometimes:
+    - {id: has-rival, that: "active(reports) == 2"}

@@ -17,10 +17,14 @@ cluster:
     - {colocation: reader with unpromoted db}
 
 agents:
-  - {agent: "ocf:test:db", start: 100ms..2s, attributes: [{name: master-db, started: 10}]}
+  - {agent: "ocf:test:db", start: 100ms..2s, attributes: [{name: master-db, started: "10"}]}
 
 steps: []
 
 expect:
   eventually:
     - {id: runs, that: "stable and running(reader) and promoted(db) == 1", within: 1m, hold: 30s}
+  always:
+    - {id: one-primary, that: "promoted(db) <= 1"}
+  sometimes:
+    - {id: has-replica, that: "active(db) == 2"}

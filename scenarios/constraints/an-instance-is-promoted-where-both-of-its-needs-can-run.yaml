@@ -30,3 +30,7 @@ steps: []
 expect:
   eventually:
     - {id: has-primary, that: "stable and promoted(db) == 1", within: 1m, hold: 10s}
+  always:
+    - {id: one-primary, that: "promoted(db) <= 1"}
+  sometimes:
+    - {id: together, that: "owner(address) == n2 and owner(volume) == n2"}

@@ -4,7 +4,7 @@ ocf: 1
 name: nothing-starts-beside-a-group-that-cannot-start
 summary: A monitoring agent belongs beside a group, which starts after a disabled resource.
 tags: [placement]
-seeds: 1..20
+seeds: 1..50
 limit: 2m
 
 cluster:
@@ -29,3 +29,5 @@ expect:
     - {id: not-alone, that: "active(exporter) == 0", until: 30s}
   eventually:
     - {id: starts, that: "running(exporter) and running(web)", after: enabled, within: 20s}
+  sometimes:
+    - {id: idle, that: "stable and active(web) == 0", until: 30s}

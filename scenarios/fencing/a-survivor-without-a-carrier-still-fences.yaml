@@ -3,7 +3,7 @@ ocf: 1
 name: a-survivor-without-a-carrier-still-fences
 summary: The nodes of a pair are joined by a direct cable, so one loses its carrier when the other dies. It waits, and then takes over.
 tags: [fencing, two-node]
-seeds: 1..20
+seeds: 1..50
 limit: 2m
 
 cluster:
@@ -22,3 +22,5 @@ expect:
     - {id: waits, that: "not fenced(n2)", until: 32s}
   eventually:
     - {id: takes-over, that: "running(app) and owner(app) == n1", after: lost, within: 20s}
+  sometimes:
+    - {id: fenced, that: "fenced(n2)"}

@@ -3,7 +3,7 @@ ocf: 1
 name: the-delay-decides-between-two-nodes-without-a-carrier
 summary: The direct cable of a pair is pulled. Both nodes wait equally long, and the first node keeps its lead.
 tags: [fencing, two-node]
-seeds: 1..20
+seeds: 1..50
 limit: 2m
 
 cluster:
@@ -21,3 +21,5 @@ expect:
     - {id: spared, that: "powered(n1)"}
   eventually:
     - {id: takes-over, that: "running(app) and owner(app) == n1", after: pulled, within: 20s, hold: 30s}
+  sometimes:
+    - {id: fenced, that: "fenced(n2)"}

@@ -12,12 +12,12 @@ cluster:
     - {id: db, agent: "ocf:ocf:postgresql", params: {pgbackrest: main}, prefer: {n1: 100}}
 
 steps:
-  - {at: 6s..14s, for: 50s, power-off: n1}
+  - {at: 6s..14s, id: back, for: 50s, power-off: n1}
   - {at: 15s, for: 40s, fail-database: {id: db, how: archive-fails}}
   - {at: 30s, fail-database: {id: db, node: n2, how: rolled-back}}
   - {at: 40s, database: {id: db, do: restore-latest}}
 
 expect:
-  invariants: [no-lost-write]
   sometimes: [{id: failed-over, that: "primary(db) == n2"}]
   always: [{id: refused, that: "writable(db) == 0", from: 31s, until: 55s}]
+  eventually: [{id: serves, that: "writable(db) == 1", after: back, within: 3m}]

@@ -18,7 +18,7 @@ internal static class DeepEquality
         if (left is ChaosKind or BudgetMove or Transition or Testbed or Promise or ComponentKind)
             return ReferenceEquals(left, right) ? null : Describe(left, right, path);
         if (left is Condition condition) return Difference(condition.Text, ((Condition)right).Text, path);
-        if (left is string || left.GetType().IsValueType)
+        if (left is string || left is ValueType and not KeyValuePair<string, AgentModel>)
             return left.Equals(right) ? null : Describe(left, right, path);
         foreach (var property in left.GetType().GetProperties())
         {

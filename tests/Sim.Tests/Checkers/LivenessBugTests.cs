@@ -39,8 +39,9 @@ public sealed class LivenessBugTests
     [Fact]
     public void A_lost_carrier_that_hastens_one_of_two_nodes_is_noticed() => AssertFails(
         "liveness/a-lost-carrier-wins-no-fencing-race",
-        Planting.In("liveness", site => new HeartbeatLiveness(
-            site.Self, site.Cluster.AllNodes, site.Cluster.Timing, 0, site.Cluster.NameOf)),
+        Planting.In("liveness", site => Planting.Lame<ImpairmentChanged>(
+            new HeartbeatLiveness(site.Self, site.Cluster.AllNodes, site.Cluster.Timing, 0, site.Cluster.NameOf),
+            _ => null)),
         "alice-loses");
 
     [Fact]

@@ -91,6 +91,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         Wanted = wanted.Targets;
         Reason = wanted.Reason;
         _delay = wanted.Delay;
+        Impaired.Heard = wanted.Heard;
         Reconcile(now, effects);
     }
 

@@ -14,6 +14,9 @@ public sealed record FenceWanted(NodeSet Targets, string Reason) : Event
 {
     /// <summary>The head start of targets that run more important resources than the members.</summary>
     internal TimeSpan Delay { get; init; }
+
+    /// <summary>The targets that some member hears.</summary>
+    internal NodeSet Heard { get; init; }
 }
 
 /// <summary>

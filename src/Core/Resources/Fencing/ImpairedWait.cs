@@ -23,6 +23,9 @@ internal sealed class ImpairedWait(OffKnowledge off)
     // Null while this node is impaired.
     private Instant? _healthySince;
 
+    /// <inheritdoc cref="FenceWanted.Heard"/>
+    public NodeSet Heard { get; set; }
+
     /// <summary>
     /// The wait makes up for the longest head start that the configuration gives to a node, and then gives the same
     /// lead to the peer. It is equal on all nodes, so the configured delays still decide between two impaired ones.
@@ -51,7 +54,7 @@ internal sealed class ImpairedWait(OffKnowledge off)
     public TimeSpan Defer(Instant now, NodeId peer)
     {
         _deferred -= peer;
-        if (!IsImpaired(now)) return TimeSpan.Zero;
+        if (!IsImpaired(now) || !MayWin(peer)) return TimeSpan.Zero;
         var endsAt = _endsAt[peer.Index] ??= now + Of(off.Configuration);
         if (endsAt <= now) return TimeSpan.Zero;
         _deferred += peer;
@@ -64,6 +67,9 @@ internal sealed class ImpairedWait(OffKnowledge off)
         _deferred -= nodes;
         foreach (var node in nodes) _endsAt[node.Index] = null;
     }
+
+    /// <summary>If only one partition can have quorum, a peer that no member hears has lost already.</summary>
+    private bool MayWin(NodeId peer) => LivenessKinds.LetsActAlone(off.Configuration) || Heard.Contains(peer);
 
     /// <summary>The evidence of bad links comes and goes, so it counts for the length of one more wait.</summary>
     private bool IsImpaired(Instant now) => _lastImpairment != Impairment.None

@@ -431,6 +431,9 @@ internal sealed class Coordinator
         Invariant.That(targets.IsEmpty || (_view.IsCoordinator && Configuration.Properties.FencingEnabled));
         Invariant.That(targets.IsEmpty == (reason == "")); // The history tells an operator why a node was to go.
         FencingWanted = targets;
-        effects.Raise(new FenceWanted(targets, reason) { Delay = FencingNeed.DelayOf(situation, targets) });
+        effects.Raise(new FenceWanted(targets, reason)
+        {
+            Delay = FencingNeed.DelayOf(situation, targets), Heard = targets & Missing.Heard,
+        });
     }
 }

@@ -32,6 +32,9 @@ internal sealed class MissingNodes(ManagerView view)
     /// </summary>
     public NodeSet Missed { get; private set; }
 
+    /// <summary>The nodes that this one or another member hears.</summary>
+    public NodeSet Heard => _heard;
+
     /// <summary>See <see cref="Situation.Rejoining"/>.</summary>
     public NodeSet Rejoining => (_heard & view.Configuration.AllNodes) - view.Members - Missed;
 
