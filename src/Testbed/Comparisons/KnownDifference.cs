@@ -19,6 +19,7 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
             && phase.Pacemaker.Views.Any(view => view.HasGivenUp)
             && phase.Ocf.After.Any(each => each.Resource == it.Resource)),
         new("blocked-user", IsHeldByBlockedUser),
+        new("behind-failed", IsBehindFailedProvider),
         new("whole-group", IsWholeGroupStopped),
         new("moved-by-hand", (it, phase) => it.Kind is Placement or Actions or Monitors
             && phase.After[it.Resource] is { CloneOptions: null } && !phase.Ocf.Touches(it.Resource)
@@ -34,7 +35,7 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
                 !phase.Pacemaker.Touches(each.Resource) && phase.After.Follows(it.Resource, each.Resource))),
         new("clone-restart", (it, phase) => it is { Kind: Actions, Pacemaker: "", Ocf: "stop start" }
             && FollowsNewInstance(it, phase)),
-        new("restart-for-probe", (it, phase) => it is { Kind: Actions, Pacemaker: "stop start", Ocf: "" }
+        new("restart-for-probe", (it, phase) => it.Kind == Actions && it.Pacemaker == $"stop start {it.Ocf}".Trim()
             && phase.Pacemaker.Calls.Any(call => call.Action == "probe"
                 && phase.After.Follows(it.Resource, call.Resource))),
         new("provisional-primary", IsForProvisionalPrimary),
@@ -121,6 +122,17 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
             && (it.Kind == Monitors) == (user.Resource == it.Resource)
             && phase.Ocf.LastCallOf(user) is { ExitCode: not (0 or Resources.AgentVerdict.RunningPromoted) } last
             && (last.Action == "stop" || phase.After[user.Resource]?.OnFail.Monitor == Resources.OnFail.Block));
+
+    /// <summary>
+    /// Ocf has left an instance as it was after its monitor failed. It neither monitors that nor starts its users.
+    /// </summary>
+    private static bool IsBehindFailedProvider(Difference it, ComparedPhase phase) =>
+        it is { Kind: Placement or Actions or Monitors, Ocf: "" } && !phase.Ocf.Touches(it.Resource)
+        && phase.Ocf.After.Any(provider => phase.After.Follows(it.Resource, provider.Resource)
+            && (it.Kind == Monitors) == (provider.Resource == it.Resource)
+            && !phase.Pacemaker.Touches(provider.Resource)
+            && phase.Ocf.LastCallOf(provider) is
+                { Action: "monitor", ExitCode: not (0 or Resources.AgentVerdict.RunningPromoted) });
 
     /// <summary>An agent that is called without parameters cannot name its resource.</summary>
     private static bool HasFormerDefinition(Difference it, ComparedPhase phase) => phase.After[it.Resource] is { } now

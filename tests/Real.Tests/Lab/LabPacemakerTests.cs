@@ -19,7 +19,7 @@ public sealed class LabPacemakerTests(ITestOutputHelper output)
 
     [Fact, ReleaseOnly]
     public async Task All_events_show_only_listed_differences() =>
-        Assert.Contains("42 scenarios, 0 unfinished", await CompareAsync(3600, Scenario("Events")));
+        Assert.Contains("46 scenarios, 0 unfinished", await CompareAsync(3600, Scenario("Events")));
 
     [Fact, ReleaseOnly]
     public async Task The_claims_of_a_scenario_are_judged_on_Pacemaker()
