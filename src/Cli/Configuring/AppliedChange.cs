@@ -62,8 +62,11 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
         var changed = difference.Outdated.Concat(difference.Created).ToHashSet();
         var concerned = status.Resources.Where(each => changed.Contains(each.Id)
             || (subject is not null && each.IsPartOf(subject) && !WasBlocked(each, before))).ToList();
-        var leftRunning = status.ToSnapshot().Findings
-            .FirstOrDefault(each => each.Is(Orphan.NotStopped) && changed.Contains(each.Subject))?.Sentence;
+        var findings = status.ToSnapshot().Findings;
+        var leftRunning =
+            findings.FirstOrDefault(each => each.Is(Orphan.NotStopped) && changed.Contains(each.Subject))?.Sentence;
+        // Any failed stop may be what keeps a deleted resource running.
+        var reportsEveryFailedStop = leftRunning is not null && !CompatibilityMode.AcceptsUnreachedState;
         string[] failures =
         [
             .. from each in concerned
@@ -74,14 +77,12 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
                from stuck in each.Instances
                where stuck.State == ResourceState.StopFailed && !CompatibilityMode.AcceptsUnreachedState
                select $"'{each.Id}' could not be stopped on {stuck.Node} ({stuck.Reason})",
-            .. from finding in status.ToSnapshot().Findings
-               where finding.Is(Orphan.StopFailed) && (changed.Contains(finding.Subject)
-                   || (leftRunning is not null && !CompatibilityMode.AcceptsUnreachedState))
+            .. from finding in findings
+               where finding.Is(Orphan.StopFailed) && (changed.Contains(finding.Subject) || reportsEveryFailedStop)
                select finding.Sentence,
             .. from each in status.Resources
                from stuck in each.Instances
-               where leftRunning is not null && stuck.State == ResourceState.StopFailed
-                   && !CompatibilityMode.AcceptsUnreachedState
+               where reportsEveryFailedStop && stuck.State == ResourceState.StopFailed
                select $"{leftRunning}, and '{each.Id}' could not be stopped on {stuck.Node} ({stuck.Reason})",
         ];
         var others = string.Concat(

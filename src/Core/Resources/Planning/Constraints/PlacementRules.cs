@@ -25,8 +25,8 @@ internal sealed record PlacementRule(ResourceRole Dependent, ResourceRole[] Prim
 
 /// <summary>
 /// The groups, mandatory colocations and mandatory orders of a configuration, as rules for a
-/// <see cref="PlacementSearch"/>. Some colocations are left to the scheduler, which checks each result of the search:
-/// those of an unpromoted role, apart from one, and with the roles of globally unique clones.
+/// <see cref="PlacementSearch"/>. The scheduler checks each result of the search, and alone handles a colocation whose
+/// dependent is an unpromoted role, one that avoids such a role, and one with a role of a globally unique clone.
 /// </summary>
 internal sealed class PlacementRules
 {

@@ -81,7 +81,7 @@ internal sealed class PlanningInput
         this[role.Resource, node].State is var state
         && (state == CopyState.Promoted || (state == CopyState.Started && !role.IsPromoted)));
 
-    /// <summary>The same input, in which those instances have no promotion score.</summary>
+    /// <summary>Returns a copy of this input in which those instances have no promotion score.</summary>
     public PlanningInput WithoutScores(IEnumerable<(int Resource, NodeId Node)> instances)
     {
         var changed = (PlanningInput)MemberwiseClone();

@@ -31,9 +31,10 @@ internal static class VanishingScores
             var reason = new Reason(ReasonKind.Reconsidered, input.Model.Cluster.Resources[clone].Id);
             foreach (var group in input.Model.RelatedGroups[input.Model.Related[clone]])
             {
-                if (FindUnusedNodes(new ResourceRole(group.Members[0].Index), schedule, next) is { } unused)
+                var started = new ResourceRole(group.Members[0].Index);
+                if (FindUnusedNodes(started, schedule, next) is { } unused)
                     bans.Add(new Wish(group.Index, -1, unused, Score.MinusInfinity, Role.Unknown, reason));
-                if (FindUnusedNodes(new ResourceRole(group.Members[0].Index, true), schedule, next) is { } unpromoted)
+                if (FindUnusedNodes(started with { IsPromoted = true }, schedule, next) is { } unpromoted)
                     bans.Add(new Wish(group.Index, -1, unpromoted, Score.MinusInfinity, Role.Promoted, reason));
             }
         }
