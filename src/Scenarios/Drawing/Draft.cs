@@ -55,14 +55,17 @@ internal sealed class Draft
     public bool IsPair => Part(Cluster, "quorum").FlagOf("two-node") == true;
 
     /// <summary>Whether a fence device cuts the storage of a node, and leaves it running.</summary>
-    public bool CutsStorage =>
-        FenceAgents.Any(agent => agent == "sim:unfencing" || FencingScopes.Of(agent) == FencingScope.Storage);
+    public bool CutsStorage => CutsStorageIn(Cluster);
 
     /// <summary>Whether a fence device cuts only a shared disk, and so stops no copy of a database.</summary>
-    public bool UsesReservations => FenceAgents.Any(FencingScopes.UsesReservations);
+    public bool UsesReservations => FenceAgentsOf(Cluster).Any(FencingScopes.UsesReservations);
 
-    private IEnumerable<string> FenceAgents =>
-        Cluster.ItemsOf("fencing").OfType<YamlMapping>().Select(device => device.TextOf("agent"));
+    /// <inheritdoc cref="CutsStorage"/>
+    public static bool CutsStorageIn(YamlMapping cluster) => FenceAgentsOf(cluster)
+        .Any(agent => agent == "sim:unfencing" || FencingScopes.Of(agent) == FencingScope.Storage);
+
+    private static IEnumerable<string> FenceAgentsOf(YamlMapping cluster) =>
+        cluster.ItemsOf("fencing").OfType<YamlMapping>().Select(device => device.TextOf("agent"));
 
     /// <summary>
     /// That agent, unless reservations would leave its primary running on a local disk. Then one without data.
