@@ -10,12 +10,15 @@ namespace Ocf.Sim.Tests;
 /// </summary>
 public sealed class GeneratedLayoutTests
 {
+    /// <summary>In 6269 a clone takes the only node of a service that it must avoid.</summary>
+    private static readonly int[] RareSeeds = [6269];
+
     private static IEnumerable<int> Seeds
     {
         get
         {
             if (Environment.GetEnvironmentVariable("OCF_LAYOUTS")?.Split("..") is not [var first, var last])
-                return Enumerable.Range(1, Sweep.IsRelease ? 10_000 : Sweep.IsQuick ? 20 : 200);
+                return Enumerable.Range(1, Sweep.IsRelease ? 10_000 : Sweep.IsQuick ? 20 : 200).Union(RareSeeds);
             var from = int.Parse(first, CultureInfo.InvariantCulture);
             return Enumerable.Range(from, int.Parse(last, CultureInfo.InvariantCulture) - from + 1);
         }

@@ -7,9 +7,10 @@ namespace Ocf.Resources;
 internal sealed record PlacementSolution(ResourceRole Goal, PlacementChange[] Changes, SortedSet<int> Movable);
 
 /// <summary>
-/// Looks for a placement in which a role has one more instance, and no role has fewer. It adds that instance, and then
-/// repairs one broken rule after the other, with backtracking. What does not run yet may go anywhere. What runs may
-/// move only if the goal must share a node with it, so it is a part of the service that is down.
+/// Looks for a placement in which a role has one more instance, and no role has fewer, except for a clone that must
+/// avoid it. It adds that instance, and then repairs one broken rule after the other, with backtracking. What does not
+/// run yet may go anywhere. What runs may move only if the goal must share a node with it, so it is a part of the
+/// service that is down.
 /// </summary>
 internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions options, TrialPlacement placement)
 {
@@ -149,7 +150,7 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
     {
         var balance = _changes.Sum(each => each.Role != role ? 0 : each.IsAdded ? 1 : -1);
         var isGoal = role == _changes[0].Role;
-        if (balance < (isGoal ? 1 : 0)) return Additions(role, options.Allowed(role));
+        if (balance < (isGoal ? 1 : 0) && !GivesWayToGoal(role)) return Additions(role, options.Allowed(role));
         foreach (var rule in rules.WithPrimary(role).Where(each => !each.IsApart))
         {
             if (--_budget < 0) return [];
@@ -159,6 +160,19 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
         }
 
         return null;
+    }
+
+    /// <summary>
+    /// Whether a clone may do without an instance that has yet to start, because it must avoid a service that would
+    /// otherwise be down. The schedule has given it that node only because the service had no place.
+    /// </summary>
+    private bool GivesWayToGoal(ResourceRole role)
+    {
+        var (goal, home, _) = _changes[0];
+        if (role == goal || role.IsPromoted || placement[role].IsEmpty || placement[goal].Count > 1) return false;
+        return !options.Running(role).Contains(home)
+            && _changes.TrueForAll(each => each.Role != role || each.Node == home)
+            && rules.WithPrimary(goal).Any(rule => rule.IsApart && rule.Dependent == role);
     }
 
     /// <summary>Checks the rule for the instance of its dependent on that node.</summary>
