@@ -16,6 +16,9 @@ internal sealed class Explanations(ClusterSchedule schedule, ResourceTable table
     /// <summary>Begins the reason of every placement that no operator has asked for.</summary>
     public const string BestScore = "no free node has a better score";
 
+    /// <summary>Limits the colocations that one explanation follows, since each group of a chain may need one.</summary>
+    private const int MaxChain = 32;
+
     public ClusterSchedule Schedule => schedule;
 
     private Configuration.ClusterConfiguration Cluster => schedule.Input.Model.Cluster;
@@ -35,8 +38,11 @@ internal sealed class Explanations(ClusterSchedule schedule, ResourceTable table
     public IEnumerable<string> BansOn(ResourceGroup group, NodeSet nodes) =>
         nodes.Select(node => BanOn(group, node) is { } ban ? $"{Cluster.NameOf(node)} {ban}" : null).OfType<string>();
 
-    public string WhyNowhere(ResourceGroup group) =>
-        $"no node may run it: {string.Join("; ", BansOn(group, Cluster.AllNodes))}".TrimEnd(':', ' ');
+    public string WhyNowhere(ResourceGroup group)
+    {
+        var clauses = BansOn(group, Cluster.AllNodes).Concat(FollowedPrimaries(group).SelectMany(LowerScoresOf));
+        return $"no node may run it: {string.Join("; ", clauses)}".TrimEnd(':', ' ');
+    }
 
     /// <summary>Why a group runs in one place although an operator moved it to another.</summary>
     public string WhyNotMoved(ResourceGroup group, NodeId place, NodeId wanted) =>
@@ -80,6 +86,35 @@ internal sealed class Explanations(ClusterSchedule schedule, ResourceTable table
             ReasonKind.LostPrerequisite => $"{reason.Subject} is ordered after a resource that has been deleted",
             _ => $"{Cluster.NameOf(node)} {OfBan(reason, node)}",
         };
+    }
+
+    /// <summary>The promoted roles with which the group must share a node, directly or through other resources.</summary>
+    private IEnumerable<ResourceRole> FollowedPrimaries(ResourceGroup group)
+    {
+        var rules = schedule.Input.Model.PlacementRules;
+        var chain = group.Members.Select(member => new ResourceRole(member.Index)).ToList();
+        var visited = new SortedSet<int>(chain.Select(role => role.Index));
+        for (var i = 0; i < Math.Min(chain.Count, MaxChain); i++)
+        {
+            var colocations = rules.WithDependent(chain[i]).Where(rule => rule is { IsApart: false, IsOrder: false });
+            chain.AddRange(colocations.SelectMany(rule => rule.Primaries).Where(role => visited.Add(role.Index)));
+        }
+
+        return chain.Where(role => role.IsPromoted);
+    }
+
+    /// <summary>No placement overrules an agent's scores, so a lower one may be what keeps a service down.</summary>
+    private IEnumerable<string> LowerScoresOf(ResourceRole primary)
+    {
+        var promoted = schedule.NodesAfter(primary);
+        if (promoted.IsEmpty) return [];
+        var id = Cluster.Resources[primary.Resource].Id;
+        var home = promoted.Lowest;
+        var weaker = (schedule.ActiveOn(primary.Resource) - promoted).Those(node => ScoreOn(node) < ScoreOn(home));
+        return weaker.Select(node => $"{id} has a lower promotion score on {Cluster.NameOf(node)} ({ScoreOn(node)}) "
+            + $"than on {Cluster.NameOf(home)} ({ScoreOn(home)}), so it is not promoted there");
+
+        int? ScoreOn(NodeId node) => schedule.Input[primary.Resource, node].PromotionScore;
     }
 
     private string OfBan(Reason ban, NodeId node) => ban.Kind switch

@@ -1,6 +1,7 @@
 using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Resources;
+using Ocf.Resources.Scheduling;
 
 namespace Ocf.Tests.Resources;
 
@@ -71,6 +72,24 @@ public sealed class PlannerFailureTests
             "no node may run it: n0 cannot run r1 (it broke); n1 is banned after a failure of r1 (it broke); "
             + "n2 is banned after 2 failures of r1 (it broke)",
             Refusals.Describe(table.Situation, two.Groups[0]));
+    }
+
+    [Fact]
+    public void A_promotion_score_that_keeps_a_service_down_is_named()
+    {
+        var cluster = TestResources.Cluster(
+            2, ClusterProperties.Default,
+            each => each.Index == 0 ? each with { CloneOptions = new(2, 1, false, false) } : each,
+            group => group, 1, 1);
+        cluster = cluster with
+        {
+            Colocations = [new("c", "g1", Role.Unknown, "g0", Role.Promoted, Score.Infinity, null, Influence: false, [])],
+        };
+        var table = new PlannerTable(cluster, "P.", "R.").Failed(0, 1, 1, ResourceBan.Here);
+        table.Situation = table.Situation with { PromotionScores = new int?[,] { { 1001, 1000 }, { null, null } } };
+        Assert.EndsWith(
+            "; r0 has a lower promotion score on n1 (1000) than on n0 (1001), so it is not promoted there",
+            Refusals.Describe(table.Situation, cluster.Groups[1]));
     }
 
     [Fact]
