@@ -19,6 +19,9 @@ public sealed class AgentWorld(ClusterConfiguration configuration)
     /// <summary>Answers in the place of an agent, or null for a healthy one.</summary>
     public Func<NodeId, AgentCall, AgentReply?> Fault { get; set; } = (_, _) => null;
 
+    /// <summary>How long a call of an agent takes.</summary>
+    public Func<AgentCall, TimeSpan> Duration { get; set; } = _ => Span;
+
     /// <summary>What moves alive arrives at the end of its migration, and not already at the beginning.</summary>
     public bool MovesLate { get; set; }
 

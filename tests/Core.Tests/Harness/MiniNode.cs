@@ -205,7 +205,7 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
         var index = cluster.Configuration.FindResource(call.Definition.Id);
         var known = call with { Definition = call.Definition with { Index = index } };
         cluster.Agents.Begin(id, known);
-        WhileAlive(AgentWorld.Span, host => host.OnReply(component, cluster.Agents.End(id, known)));
+        WhileAlive(cluster.Agents.Duration(known), host => host.OnReply(component, cluster.Agents.End(id, known)));
         CountEffect();
     }
 

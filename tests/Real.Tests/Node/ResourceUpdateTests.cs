@@ -153,6 +153,17 @@ public sealed class ResourceUpdateTests : ChangingCluster
     }
 
     [Fact]
+    public async Task A_deletion_that_a_failed_stop_blocks_is_not_done()
+    {
+        await StartGatedAsync("a", "web");
+        await RunAsync("property", "set", "fencing-enabled=false", "--force");
+        await RunAsync("resource", "create", "user", "ocf:test:gated", "state=stuck", "--unchecked");
+        await RunAsync("constraint", "add", "order", "web", "then", "user");
+        await FailsAsync(7, "'user' could not be stopped on a", "resource delete web");
+        Assert.Equal(["stuck", "web"], Running());
+    }
+
+    [Fact]
     [Needs(Need.Root)]
     public void The_cluster_file_keeps_owner_group_and_mode_and_its_revision_outlives_the_data()
     {
@@ -215,6 +226,7 @@ public sealed class ResourceUpdateTests : ChangingCluster
                         <parameter name="state"><content type="string"/></parameter></parameters>
                         <actions><action name="validate-all" timeout="9s"/></actions></resource-agent>' ;;
                     validate-all-bad | start-bad) echo 'ocf-exit-reason:that state is bad' >&2; exit 6 ;;
+                    stop-stuck) exit 1 ;;
                     stop-*)
                         echo "stopping $OCF_RESOURCE_INSTANCE" >> {Folder.At("agents.log")}
                         while [ -e {Folder.At("hold")} ]; do sleep 0.1; done ;;

@@ -16,6 +16,10 @@ internal abstract class KnownResources
     // (a-resource-that-is-created-again-finds-its-old-instance).
     private readonly SortedDictionary<string, DefinitionRecord> _released = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, LocalResource> _orphans = new(StringComparer.Ordinal);
+
+    // The resources that were deleted since this node last had no orphan. An orphan may be ordered after one of them,
+    // or be one of them, when it is created again under another id.
+    private readonly SortedDictionary<string, Resource> _deleted = new(StringComparer.Ordinal);
     private readonly SortedDictionary<int, LocalResource> _byNumber = [];
     private readonly DefinitionStore _store = new();
     private LocalResource[] _all = [];
@@ -163,7 +167,12 @@ internal abstract class KnownResources
         Invariant.That(orphan is { IsOrphan: true, CallId: 0 });
         _orphans.Remove(orphan.Definition.Id);
         _byNumber.Remove(orphan.Number);
-        if (_orphans.Count == 0) Array.ForEach(_all, static each => each.IsNew = false);
+        if (_orphans.Count == 0)
+        {
+            Array.ForEach(_all, static each => each.IsNew = false);
+            _deleted.Clear();
+        }
+
         if (IsToBeStored(orphan)) Release(RecordOf(orphan));
         Store(orphan, effects);
     }
@@ -175,7 +184,12 @@ internal abstract class KnownResources
     protected void Rearrange(ClusterConfiguration next, Effects effects)
     {
         Invariant.That(next.AllNodes.Contains(Self));
-        var (former, renamed) = (Configuration, Renames.Between(Configuration.Resources, next.Resources));
+        var former = Configuration;
+        // An id whose instance is gone is free to become the new id of another resource.
+        var deletedBefore = _deleted.Values
+            .Where(each => next.FindResource(each.Id) < 0 || _orphans.ContainsKey(each.Id));
+        var renamed = Renames.Between([.. former.Resources, .. deletedBefore], next.Resources);
+        var earlierOrphans = Orphans.ToArray();
         var deleted = _all.Where(each => next.FindResource(each.Definition.Id) < 0)
             .Select(each => (Resource: each, Stays: !StopsWhenDeleted(each) || next.Properties.MaintenanceMode))
             .ToArray();
@@ -203,6 +217,10 @@ internal abstract class KnownResources
             resource.Orphan(dependencies, stays && resource.Successor is null);
         }
 
+        foreach (var orphan in earlierOrphans.Where(each => each is { IsOrphan: true, Successor: null }))
+            if (Find(renamed.GetValueOrDefault(orphan.Definition.Id, "")) is { IsUnprobed: false } successor)
+                successor.Succeed(orphan);
+
         // An orphan of an earlier change follows its successor to the next id.
         foreach (var orphan in Orphans)
             if (orphan.Successor is { IsOrphan: true } gone)
@@ -211,6 +229,7 @@ internal abstract class KnownResources
             if (!renamed.ContainsKey(orphan.Definition.Id))
                 orphan.FollowRenames(renamed);
 
+        RememberDeleted(deleted.Select(each => each.Resource.Definition), renamed);
         StoreAll(effects);
     }
 
@@ -218,6 +237,14 @@ internal abstract class KnownResources
     protected bool StopsWhenDeleted(LocalResource resource) => resource.IsOrphan
         ? !resource.IsReleased && (resource.Successor is not { } successor || StopsWhenDeleted(successor))
         : Care.IsManaged[_groupOf[resource.Definition.Index]] && !Configuration.Properties.MaintenanceMode;
+
+    private void RememberDeleted(IEnumerable<Resource> deleted, SortedDictionary<string, string> renamed)
+    {
+        foreach (var definition in deleted.Take(MaxReleased - _deleted.Count)) _deleted[definition.Id] = definition;
+        var configuredAgain = _deleted.Keys.Where(id => renamed.ContainsKey(id) || Find(id) is not null).ToArray();
+        foreach (var id in configuredAgain) _deleted.Remove(id);
+        if (_orphans.Count == 0) _deleted.Clear();
+    }
 
     private LocalResource[] CreatedBeside(IEnumerable<string> known) =>
         [.. _all.Where(each => !each.IsUnprobed).ExceptBy(known, each => each.Definition.Id)];
@@ -248,7 +275,7 @@ internal abstract class KnownResources
         resource is not ({ IsOrphan: true, IsGone: true } or { IsUnprobed: true, State: ResourceState.Stopped });
 
     private DefinitionRecord RecordOf(LocalResource resource) => DefinitionRecord.Of(
-        resource.Applied, resource.OrphanDependencies ?? Dependencies.Of(resource.Definition, Configuration),
+        resource.Instance, resource.OrphanDependencies ?? Dependencies.Of(resource.Definition, Configuration),
         StopsWhenDeleted(resource), resource.IsInDoubt) with { Successor = resource.Successor?.Definition.Id ?? "" };
 
     private LocalResource Carry(Resource next, ResourceGroup group, bool isUnprobed, Effects effects)

@@ -30,6 +30,9 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     // The last call ended because the agent cannot work with the applied definition.
     private bool _isRejected;
 
+    // Its last promotable definition, if it is no longer promotable and the instance may still have that role.
+    private Resource? _lastPromotable;
+
     private bool _isReloadWanted;
     private bool _cannotReload;
     private Resource? _reloadingTo;
@@ -48,6 +51,14 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
 
     /// <summary>What the agent is called with: the configured options, and the definition of the instance.</summary>
     public Resource Applied { get; private set; } = definition;
+
+    /// <summary>
+    /// <see cref="Applied"/>, which stays promotable until the instance is known not to be promoted. So a primary is
+    /// found and demoted after a change that removes its roles.
+    /// </summary>
+    public Resource Instance => _lastPromotable is { } former
+        ? Applied with { CloneOptions = former.CloneOptions, Instance = former.Instance }
+        : Applied;
 
     /// <summary>See <see cref="DefinitionRecord.IsInDoubt"/>.</summary>
     public bool IsInDoubt { get; private set; }
@@ -181,7 +192,9 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     public void Restore(DefinitionRecord record)
     {
         Invariant.That(Generation == 0 && record.Resource == Definition.Id);
-        Apply(record.ToResource());
+        var stored = record.ToResource();
+        Apply(stored);
+        _lastPromotable = stored.IsPromotable && !Definition.IsPromotable ? stored : null;
         (State, IsInDoubt, _mayHaveRun, MayBeAlias) = (ResourceState.Unknown, record.IsInDoubt, true, false);
     }
 
@@ -203,6 +216,8 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         _isDoubted |= IsOrphan || (IsUnprobed && !isNowUnprobed) || next.IsPromotable != last.IsPromotable;
         _hasOtherWatch |= (next.Monitor, next.MonitorTimeout) != (last.Monitor, last.MonitorTimeout)
             || !next.Watch.IsSameAs(last.Watch) || IsUnprobed != isNowUnprobed;
+        var mayHaveRole = Instance.IsPromotable && State != ResourceState.Stopped;
+        _lastPromotable = mayHaveRole && !next.IsPromotable ? Instance : null;
         if (IsOrphan || !next.HasSameDefinition(last)) RetireDefinition();
         PassOn(null);
         (Definition, IsUnprobed, OrphanDependencies, IsReleased) = (next, isNowUnprobed, null, false);
@@ -308,6 +323,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         var before = State;
         (State, MayRetry) = (state, false);
         Generation++;
+        if (state is ResourceState.Started or ResourceState.Stopped) _lastPromotable = null;
         IsFailedPrimary = state == ResourceState.Demoting ? IsFailedPrimary
             : state == ResourceState.Failed && before != ResourceState.Demoting
                 && (before.HasRole() || _wasFoundPromoted);
@@ -344,7 +360,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         Invariant.That(action != AgentAction.Start || !(IsOutdated || IsOrphan));
         (CallId, _lastCall, CallAction) = (id, id, action);
         if (action != AgentAction.Monitor) LastChange = id;
-        return new AgentCall(id, _reloadingTo ?? Applied, action, interval, timeout)
+        return new AgentCall(id, _reloadingTo ?? Instance, action, interval, timeout)
         {
             Token = Token,
             Role = interval > TimeSpan.Zero || (action, State) is (AgentAction.Monitor, ResourceState.Stopped)
@@ -360,7 +376,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         Invariant.That(CallId == reply.Id);
         (CallId, _isRejected) = (0, AgentVerdict.RejectsDefinition(reply));
         _mayHaveRun |= CallAction == AgentAction.Start && !_isRejected;
-        _wasFoundPromoted = CallAction == AgentAction.Monitor && Definition.IsPromotable
+        _wasFoundPromoted = CallAction == AgentAction.Monitor && Instance.IsPromotable
             && (AgentVerdict.IsPromoted(reply) || AgentVerdict.Exited(reply, AgentVerdict.FailedPromoted));
         if (CallAction == AgentAction.Reload) EndReload(reply);
         if (!AgentVerdict.Exited(reply, AgentVerdict.Success)) return;
@@ -379,7 +395,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     public ResourceState RoleIn(AgentReply reply)
     {
         Invariant.That(AgentVerdict.IsRunning(reply));
-        return Definition.IsPromotable && AgentVerdict.IsPromoted(reply)
+        return Instance.IsPromotable && AgentVerdict.IsPromoted(reply)
             ? ResourceState.Promoted
             : ResourceState.Started;
     }

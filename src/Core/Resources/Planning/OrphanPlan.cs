@@ -17,6 +17,7 @@ internal sealed class OrphanPlan
     private readonly SortedSet<string> _needed;
     private readonly SortedSet<string> _promoted;
     private readonly SortedSet<string> _departing;
+    private bool _holdsStop;
 
     public OrphanPlan(Situation situation, Plan plan)
     {
@@ -40,11 +41,29 @@ internal sealed class OrphanPlan
         ? []
         : OrphanRules.Managed(situation).Where(each => each is { HasFailedToStop: true, Status.Fences: true });
 
+    /// <summary>Takes the steps that wait for an orphan out of the plan.</summary>
+    public void HoldSteps()
+    {
+        _holdsStop = _plan.Actions.Exists(step => step.Action is AgentAction.Stop or AgentAction.Demote && Holds(step));
+        _plan.Actions.RemoveAll(Holds);
+    }
+
+    /// <summary>
+    /// A change may put the user of an orphan before the orphan's prerequisite, so that each of the three stops waits
+    /// for another. The instances were started in the former order, so its last user stops first.
+    /// </summary>
+    public void BreakCycle()
+    {
+        if (!_holdsStop || !IsIdle()) return;
+        var users = _ending.SelectMany(orphan => OrphanRules.DependentsOf(orphan, _situation).Reverse());
+        _plan.Actions.AddRange(users.Select(PlannedEndsOf).FirstOrDefault(steps => steps.Length > 0) ?? []);
+    }
+
     /// <summary>
     /// Whether a step waits for an orphan. What starts may be its successor under another name, or need what it
     /// occupies on its node.
     /// </summary>
-    public bool Holds(PlannedAction step)
+    private bool Holds(PlannedAction step)
     {
         var resource = _situation.Configuration.Resources[step.Resource];
         if (step.Action is AgentAction.Stop or AgentAction.Demote or AgentAction.MigrateTo)
@@ -74,7 +93,7 @@ internal sealed class OrphanPlan
         var ready = _ending.Where(each => !each.IsBusy && !_plan.Fence.Contains(each.Node) && IsItsTurn(each)).ToList();
         var due = ready.FindAll(
             each => !_needed.Contains(each.Id) && !OrphanRules.DependentsOf(each, _situation).Any(MayStop));
-        // The orders of different revisions can form a cycle.
+        // Orphans of different revisions can each be ordered before the other.
         if (due.Count == 0 && IsIdle()) return ready.OrderBy(each => _needed.Contains(each.Id)).Take(1);
         var (limits, busy) = (_situation.Configuration.Properties, Array.FindAll(_ending, each => each.IsBusy));
         return due.GroupBy(each => each.Node)
@@ -89,6 +108,20 @@ internal sealed class OrphanPlan
         ResourceState.Expected => _plan.NotKnownOff.IsEmpty && !_departing.Contains(orphan.Id),
         _ => !_promoted.Contains(orphan.Id),
     };
+
+    /// <summary>The scheduled demotions of that resource, or else its scheduled stops, whatever they wait for.</summary>
+    private PlannedAction[] PlannedEndsOf(int resource)
+    {
+        var demotions = Planned(AgentAction.Demote, ResourceState.Promoted);
+        return demotions.Length > 0 ? demotions : Planned(AgentAction.Stop, ResourceState.Started);
+
+        PlannedAction[] Planned(AgentAction action, ResourceState state)
+        {
+            var nodes = _plan.Scheduled!.NodesAwaiting(action, resource) & _situation.Table.In(resource, state);
+            var steps = nodes.Select(node => new PlannedAction(resource, node, action));
+            return [.. steps.Where(step => !Holds(step))];
+        }
+    }
 
     private bool MayStop(int resource)
     {

@@ -76,6 +76,10 @@ internal sealed class ScheduledPlan
     /// <summary>Whether its steps wait for an action outside the schedule, such as a notification.</summary>
     public bool IsHeld(int resource) => _isOvertaken[_model.Related[resource]];
 
+    /// <summary>Whether its stop or demotion has been ordered, or is under way, on any member.</summary>
+    public bool IsEnding(int resource) => !BusyWith(resource)
+        .Those(node => _situation.UnderWay(resource, node) is AgentAction.Stop or AgentAction.Demote).IsEmpty;
+
     /// <summary>Where the schedule has yet to complete that action.</summary>
     public NodeSet NodesAwaiting(AgentAction action, int resource) => _steps.NodesAwaiting(action, resource);
 
@@ -138,6 +142,8 @@ internal sealed class ScheduledPlan
         if (LiveMigration.IsOfClone(resource, _situation)) return false;
         // The node may be full for the other instances now, or have room again.
         if (_model.GroupOf(resource).Instance is not null) return false;
+        // A primary whose clone has lost its roles needs no restart once it is demoted.
+        if (before.State == ResourceState.Demoting && !_model.GroupOf(resource).IsPromotable) return false;
         // Who may be promoted depends on which copies run.
         if (_situation.Databases?[resource] is not null) return false;
         // The schedule was made without the promotion score of an instance that had yet to start.

@@ -81,6 +81,88 @@ public sealed class ReconcileTests
     }
 
     [Fact]
+    public void An_orphan_outlasts_its_user_although_the_change_reverses_its_neighbours()
+    {
+        var two = Without(Group, "r1");
+        var reversed = Map(two, each => each with { Id = each.Id == "r0" ? "r2" : "r0" });
+        Assert.Equal("Stop r2, Stop r1, Stop r0, Start r2, Start r0", Actions(Apply(Up(Group), reversed)));
+    }
+
+    [Fact]
+    public void A_user_that_is_stopping_keeps_its_prerequisite_although_their_order_is_removed()
+    {
+        var two = TestResources.Cluster(3, 1, 1);
+        var cluster = Up(two with { Orders = [OrderConstraint.AfterAny(["g0"], "start", "g1", "start", true)] });
+        cluster.Agents.Duration = call => call.Action == AgentAction.Stop ? TimeSpan.FromSeconds(6) : AgentWorld.Span;
+        cluster.Command(0, OperatorAction.Disable, 0);
+        Assert.Equal("Stop r1", Actions(Apply(cluster.Run(1), two)));
+        Assert.Equal("Stop r1, Stop r0, Start r1", Actions(cluster.Run(3)));
+    }
+
+    [Theory]
+    [InlineData("n0")]
+    [InlineData("n1")]
+    public void A_deleted_resource_that_is_created_under_another_id_outlasts_its_failed_user(string userNode)
+    {
+        // The agents know only the first ids, so r2 is deleted to become the new id.
+        var three = Set(Unfenced(TestResources.Cluster(3, 1, 1, 1)), "r0");
+        var placed = three with
+        {
+            Orders = [OrderConstraint.AfterAny(["g0"], "start", "g1", "start", true)],
+            Locations = [Prefer("g0", "n0"), Prefer("g1", userNode)],
+        };
+        var cluster = Up(placed);
+        cluster.Agents.Fault = (node, call) => call switch
+        {
+            { Action: AgentAction.Stop, Definition.Id: "r1" } => Exit(1),
+            { Action: AgentAction.Monitor, Definition: { Id: "r2", Parameters: [_] } } => Exit(node.Index == 0 ? 0 : 7),
+            _ => null,
+        };
+        Apply(cluster, Without(three, "r0", "r1", "r2"));
+        cluster.Agents.Calls.Clear();
+        Apply(cluster, Set(Without(three, "r0", "r1"), "r2"));
+        cluster.Command(0, OperatorAction.Disable, 0);
+        Assert.Equal("", Actions(cluster.Run(5)));
+        cluster.Agents.Kill(cluster.Where(1), 1);
+        Assert.Equal("Stop r2=2", Actions(cluster.Run(6)));
+
+        static LocationConstraint Prefer(string group, string node) =>
+            new(group, [group], node, 100, Role.Unknown, LocationConstraint.Always, []);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void The_primary_of_a_clone_that_loses_its_roles_is_demoted(bool whileStopped)
+    {
+        var promotable = Clone(promoted: 1);
+        var cluster = Up(promotable with
+        {
+            Locations = [new("l", ["g0"], "n0", 100, Role.Promoted, LocationConstraint.Always, [])],
+        });
+        var plain = Clone(promoted: 0);
+        if (whileStopped)
+        {
+            foreach (var node in cluster.World.Nodes) node.Crash();
+            cluster.World.ConfigurationOf = _ => plain;
+            cluster.World.BootAll();
+        }
+        else
+        {
+            Apply(cluster, plain);
+        }
+
+        Assert.Equal("Demote r0", Actions(cluster.Run(6)));
+        var demotion = cluster.Agents.Calls.Single(each => each.Call.Action == AgentAction.Demote);
+        Assert.True(demotion.Call.Definition.IsPromotable);
+        Assert.True(cluster.Coordinator().IsStable);
+
+        static ClusterConfiguration Clone(int promoted) => TestResources.Cluster(
+            3, ClusterProperties.Default, each => each with { CloneOptions = new(3, promoted, false, false) },
+            group => group, 1);
+    }
+
+    [Fact]
     public void A_stop_that_waits_for_the_failed_stop_of_an_orphan_is_no_passing_wait()
     {
         var cluster = Up(Unfenced(Group));

@@ -22,6 +22,7 @@ internal sealed class Coordinator
     private NodeSet _condemned;
     private NodeSet _offWithQuorum;
     private bool _awaitsOrphans;
+    private FormerOrder? _formerOrder;
 
     public Coordinator(ManagerView view, OperatorDecisions decisions)
     {
@@ -111,6 +112,9 @@ internal sealed class Coordinator
 
     public void OnReconfigured(ClusterConfiguration former, Reconfigured changed, Effects effects)
     {
+        // Only the coordinator sees the cluster settle, so the other nodes keep the order of the last change alone.
+        var unsettled = _view.IsCoordinator ? _formerOrder : null;
+        _formerOrder = unsettled?.Until(Configuration) ?? new FormerOrder(former, Configuration);
         Regather(former, effects);
         Requests.ForgetDeleted();
         Reprobes.OnReconfigured();
@@ -319,6 +323,7 @@ internal sealed class Coordinator
     private void Order(Effects effects)
     {
         _awaitsOrphans = Reports.Orphans.All.Count > 0 && !TrySettleOrphans(effects);
+        _formerOrder?.Delay(Plan.Actions, IsEnding);
         Peers.GoOn(Plan, effects);
         foreach (var action in Actions.Limits.InTurn(Plan.Actions))
         {
@@ -333,8 +338,12 @@ internal sealed class Coordinator
 
         Confined.Update(Reports, effects);
         Grants.GoOn(effects);
-        if (IsStable) Requests.ReportSettled(effects);
+        if (!IsStable) return;
+        _formerOrder = null;
+        Requests.ReportSettled(effects);
     }
+
+    private bool IsEnding(int resource) => Plan.Scheduled?.IsEnding(resource) == true;
 
     /// <summary>Orders what is due for orphans, and takes the steps that wait for them out of the plan.</summary>
     private bool TrySettleOrphans(Effects effects)
@@ -343,8 +352,9 @@ internal sealed class Coordinator
         // When a maintenance ends, its orphans hold their successors back at once, and are stopped after the probes.
         var orphans = new OrphanPlan(Observe(Reports) with { Maintenance = _decisions.State.Maintenance }, Plan);
         orphans.ExplainBlockedStops();
-        Plan.Actions.RemoveAll(orphans.Holds);
+        orphans.HoldSteps();
         if (Reprobes.IsUnderWay) return false;
+        orphans.BreakCycle();
         foreach (var orphan in orphans.Due())
         {
             if (StopOrphan.NextIn(orphan.Status.State) is not { } action) continue;

@@ -1,0 +1,39 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Keeps the order of stops that a change of the configuration has removed, until the cluster has settled (paper 4.7).
+/// The running instances were started in that order, so if both ends of it stop, the user stops first. A step waits
+/// only for a stop that is under way or due now, so this cannot conflict with the present orders.
+/// </summary>
+internal sealed class FormerOrder(ClusterConfiguration former, ClusterConfiguration present)
+{
+    /// <summary>The order to keep after a further change: that of the last settled configuration.</summary>
+    public FormerOrder Until(ClusterConfiguration next) => new(former, next);
+
+    /// <summary>Removes the stops and demotions whose former users are still ending.</summary>
+    /// <param name="isEnding">Whether a stop or a demotion of that resource has been ordered or is under way.</param>
+    public void Delay(List<PlannedAction> due, Func<int, bool> isEnding)
+    {
+        if (!due.Exists(IsEnd)) return;
+        var dueToEnd = new SortedSet<int>(due.Where(IsEnd).Select(step => step.Resource));
+        due.RemoveAll(step => IsEnd(step) && FormerUsers(step).Any(user => dueToEnd.Contains(user) || isEnding(user)));
+    }
+
+    private static bool IsEnd(PlannedAction step) => step.Action is AgentAction.Stop or AgentAction.Demote;
+
+    /// <summary>The configured resources that only the former configuration orders before that step.</summary>
+    private IEnumerable<int> FormerUsers(PlannedAction step)
+    {
+        var resource = present.Resources[step.Resource];
+        if (former.FindResource(resource.Id) is not (>= 0 and var formerIndex)) return [];
+        var dependents = Dependencies.Of(former.Resources[formerIndex], former).Dependents;
+        // No present order can name the promoted role of a resource that is no longer promotable.
+        var hasLostRole = step.Action == AgentAction.Demote && !resource.IsPromotable;
+        var stillOrdered = hasLostRole ? [] : Dependencies.Of(resource, present).Dependents;
+        return dependents.Except(stillOrdered).Select(present.FindResource).Where(index => index >= 0);
+    }
+}
