@@ -14,7 +14,7 @@ namespace Ocf.Tests;
 public sealed class ComponentEventTests
 {
     /// <summary>These classes hear for each component that makes one, and not for that of their folder.</summary>
-    private static readonly string[] SharedListeners = ["Tenure", "Mandate"];
+    private static readonly string[] SharedListeners = ["Tenure", "Authority"];
 
     /// <summary>These come to the component that they are for, whatever it declares.</summary>
     private static readonly Type[] Addressed =

@@ -42,8 +42,7 @@ internal sealed class LagHandover(ChangeContext context, RevisionFollower follow
             $"{(lags ? "this node" : "a quorum")} cannot run change {follower.Newest} of the configuration, so this "
             + "node stops its resources and leaves", IsError: true));
         // A node that may act alone after its start would fence the others.
-        effects.Raise(new LeaveAloneRequired(Restarts: cluster is not
-            ({ Quorum: { TwoNode: true, Waits: false } } or { Properties.NoQuorumPolicy: NoQuorumPolicy.Ignore })));
+        effects.Raise(new LeaveAloneRequired(Restarts: !Authority.MayStartAlone(cluster)));
     }
 
     private NodeSet FindDiffering(NodeSet nodes, bool inAnySetting)

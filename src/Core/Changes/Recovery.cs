@@ -98,8 +98,7 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
         if (new Votes(cluster.Nodes).Of(survivors) == 0)
             return new("no survivor has a vote: give this node 'votes: 1' in its cluster file, and restart it");
 
-        // Either node of a pair is a quorum already.
-        var voteless = cluster.Quorum.TwoNode ? NodeSet.Empty : cluster.MemberNodes - survivors;
+        var voteless = PairRules.RecoveryKeepsVotes(cluster) ? NodeSet.Empty : cluster.MemberNodes - survivors;
         var revision = follower.Newest + EpochGaps.Recovery / EpochGaps.EpochsPerChange;
         return new RecoveryPlan(
             "", survivors, cluster.MemberNodes - view.Nodes, voteless, revision, IsUndated: context.Cluster is null);

@@ -14,7 +14,7 @@ internal static class PairLead
     /// <summary>Zero if the cluster is no pair, or has a delay.</summary>
     public static TimeSpan Of(ClusterConfiguration cluster)
     {
-        if (!cluster.Quorum.TwoNode || cluster.Properties.PriorityFencingDelay > TimeSpan.Zero
+        if (!PairRules.HalfHasQuorum(cluster) || cluster.Properties.PriorityFencingDelay > TimeSpan.Zero
             || cluster.Fencing.Any(device => device.Targets.Overlaps(cluster.MemberNodes) && HasDelay(device)))
             return TimeSpan.Zero;
         return Least(cluster);

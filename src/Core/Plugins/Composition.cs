@@ -107,7 +107,7 @@ public static class Composition
                 && !needed.IsInstanceOfType(stack.Components[i]))
                 throw new CompositionFault($"'{kind}' does not implement {needed}, as every '{kind.Role}' must");
             if (kind.Role == NodeQuorum.Majority.Role && kind.Create != NodeQuorum.Majority.Create
-                && !configuration.Quorum.TwoNode && Electorate.IsUsedBy(configuration))
+                && !PairRules.HalfHasQuorum(configuration) && Electorate.IsUsedBy(configuration))
                 throw new CompositionFault($"'{kind}' would ignore the zones and the rules under 'quorum'");
         }
     }

@@ -1,6 +1,7 @@
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Nodes;
 
 namespace Ocf.Plugins;
 
@@ -68,7 +69,7 @@ public static class LifeSettings
     /// Whether nodes cannot be added to the one configuration, or removed from it, within an incarnation.
     /// </summary>
     private static bool KeepsNodes(ClusterConfiguration one, ClusterConfiguration other) =>
-        one.Quorum.TwoNode || !one.RemoteNodes.IsEmpty || HasPlugin(one) || Renumbers(one, other)
+        PairRules.HalfHasQuorum(one) || !one.RemoteNodes.IsEmpty || HasPlugin(one) || Renumbers(one, other)
         || !new Votes(one.Nodes).IsMajority(other.MemberNodes);
 
     private static void AddKept(

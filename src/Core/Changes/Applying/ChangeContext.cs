@@ -13,7 +13,8 @@ internal delegate IReadOnlyList<string> RestartRule(ClusterConfiguration now, Cl
 /// <summary>What this node knows of its cluster, as far as changes depend on it.</summary>
 internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
 {
-    private FencingChanged? _fencing;
+    private readonly KnownStandings _standings = new();
+    private bool _hasFencing;
     private long _lastId;
     private ViewId _currentIn;
 
@@ -55,15 +56,14 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
     /// <summary>Members and attached remote nodes. A detached remote node is with no other node.</summary>
     public NodeSet Present => View is { } view && (IsQuorate || !IsRemote) ? view.Nodes | view.Remotes : NodeSet.Empty;
 
-    /// <summary>False between a new view and the report of fencing on it, which comes in the same instant.</summary>
-    public bool IsConsistent => _fencing is null || _fencing.View == View?.Id;
+    /// <inheritdoc cref="KnownStandings.AreReported"/>
+    public bool IsConsistent => _standings.AreReported || !_hasFencing;
 
-    public NodeSet KnownOff => _fencing is { } known && IsConsistent ? known.KnownOff : NodeSet.Empty;
+    public NodeSet KnownOff => _standings.Current.Off;
 
     /// <summary>The lost peer of a pair, until it is known to be off. So long nothing can be committed.</summary>
-    public NodeSet UnfencedPeer => IsQuorate && Configuration.Quorum.TwoNode
-        ? Configuration.MemberNodes - Present - KnownOff
-        : NodeSet.Empty;
+    public NodeSet UnfencedPeer =>
+        IsQuorate ? PairRules.UnfencedPeer(Configuration, Present, KnownOff) : NodeSet.Empty;
 
     /// <summary>The nodes that were off in some view. Each view since has had quorum, and lacked them.</summary>
     public NodeSet AbsentSinceOff { get; private set; }
@@ -80,6 +80,7 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
     {
         if (decided.View.Id != View?.Id) Quorum = ViewQuorum.Of(decided.View, Configuration);
         (View, IsQuorate) = decided;
+        _standings.OnView(View);
         AbsentSinceOff = IsQuorate ? ((AbsentSinceOff | KnownOff) & Configuration.AllNodes) - Present : NodeSet.Empty;
     }
 
@@ -87,7 +88,8 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
 
     public void Take(FencingChanged changed)
     {
-        _fencing = changed;
+        _hasFencing = true;
+        _standings.OnReport(changed.Standings);
         if (IsQuorate) AbsentSinceOff |= KnownOff;
     }
 

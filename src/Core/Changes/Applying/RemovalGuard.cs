@@ -60,7 +60,7 @@ internal sealed class RemovalGuard(ChangeContext context)
         var off = FindOff(removed);
         // A withdrawn proposal voids what fencing knows. This node might as well have dismissed them before that, as
         // a quicker member may have, but it has no proof for others.
-        var absent = context.Configuration.Quorum.TwoNode ? off : off | context.AbsentSinceOff;
+        var absent = PairRules.PeerMayWorkUnseen(context.Configuration) ? off : off | context.AbsentSinceOff;
         Dismiss(absent.Contains(removed) || AreForgotten(removed) ? removed : NodeSet.Empty, effects);
         if (_dismissed != removed || context.Present.Overlaps(removed)) return false;
         (_asked, _answered) = (NodeSet.Empty, NodeSet.Empty);
@@ -126,7 +126,7 @@ internal sealed class RemovalGuard(ChangeContext context)
         if (!context.Configuration.Properties.FencingEnabled) return nodes - context.Present;
         var off = nodes & context.KnownOff;
         // Either node of a pair may have worked alone with the removed one, so a proof needs the memory of both.
-        if (context.Configuration.Quorum.TwoNode)
+        if (PairRules.PeerMayWorkUnseen(context.Configuration))
             nodes &= context.View?.Newcomers.Contains(context.Self) == false ? _answered : NodeSet.Empty;
         return off | (nodes - context.Present).Those(node =>
             UsesProofs && _over.ElementAtOrDefault(node.Index) >= context.View?.LastLifeOf(node));

@@ -29,8 +29,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
 
     /// <summary>Null unless a node that no member can talk to would act alone.</summary>
     public static Objection? LeftWithOldKey(ClusterConfiguration cluster, NodeId node) =>
-        cluster.MemberNodes.Contains(node) && cluster is
-            ({ Quorum: { TwoNode: true, Waits: false } } or { Properties.NoQuorumPolicy: NoQuorumPolicy.Ignore })
+        cluster.MemberNodes.Contains(node) && Authority.MayStartAlone(cluster)
             ? new Objection(
                 $"'{cluster.NameOf(node)}' is away, and with the old key it would fence the others and run the "
                 + "resources when it starts; first bring it back, or remove and wipe it")
@@ -173,7 +172,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
                 "some nodes could have quorum by the old votes while others have it by the new ones; " +
                 "change fewer nodes or votes at a time");
         }
-        else if (_now.Quorum.TwoNode || next.Quorum.TwoNode)
+        else if (PairRules.IsChangeOfPair(_now, next))
         {
             // One node alone can have quorum there, so the other one must not be left with the old rule.
             var needed = context.Level < FeatureLevel.PairTransitions
@@ -270,7 +269,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     {
         var (name, isPresent) = (_now.NameOf(node), context.Present.Contains(node));
         if (context.Level >= FeatureLevel.ArmedWatchdogs)
-            return isPresent && now.Terms != default && _now.Quorum is { TwoNode: true, Waits: false }
+            return isPresent && now.Terms != default && PairRules.StartsAlone(_now)
                 && !context.Present.Contains(_now.MemberNodes)
                 ? new Objection($"'{name}' would be reset, because its peer may rely on its present watchdog; "
                     + "first bring the peer back", CanBeForced: true)
@@ -305,7 +304,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         foreach (var node in members)
             if (electorate.Decide(members - node, configuration) is { IsLost: false } or { Rule: DecidingRule.Witness })
                 return true;
-        return configuration.Quorum.TwoNode || members.Count == 1;
+        return PairRules.HalfHasQuorum(configuration) || members.Count == 1;
     }
 
     private static bool HasDevice(ClusterConfiguration configuration, NodeId node) =>

@@ -28,7 +28,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
     private readonly ReplicatedLog _log = new();
     private readonly IdentityKeeper _identity = new();
     private readonly StateMachine _machine;
-    private readonly Mandate _mandate;
+    private readonly Authority _authority;
     private readonly LogMember _member;
     private readonly RequestsUnderWay _requests;
     private readonly Tenure _tenure;
@@ -55,12 +55,12 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
         (_self, _node) = (self, new ComponentContext(self, configuration));
         _machine = new StateMachine(procedures);
         _editor = new StateEditor(_machine, _node);
-        _mandate = new Mandate(configuration);
-        _member = new LogMember(self, configuration, _log, _machine, _identity, _mandate);
+        _authority = new Authority(configuration);
+        _member = new LogMember(self, configuration, _log, _machine, _identity, _authority);
         _requests = new RequestsUnderWay(self, _machine);
         _sessions = new LocalSessions(self, _requests);
         _tenure = new Tenure(_node);
-        _holds = new StateHolds(self, _machine, _requests, _tenure, _mandate);
+        _holds = new StateHolds(self, _machine, _requests, _tenure, _authority);
         _readers = new StateReaders(_node, _machine);
         _expiring = new ExpiringEntries(_machine, _requests);
         _components = new ComponentCommands(_machine, _requests);
@@ -224,7 +224,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
 
     private void OnNode(Event happened, Effects effects)
     {
-        _mandate.Take(happened);
+        _authority.Take(happened);
         switch (happened)
         {
             case Started started:
@@ -261,7 +261,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
                 _mayHoldForLost = true;
                 break;
             case LeaveBegun:
-                _mandate.IsLeaving = true;
+                _authority.IsLeaving = true;
                 _holds.Leave(effects);
                 _sessions.Lose("this node leaves the cluster", _level, effects);
                 break;
@@ -314,7 +314,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
                 _holds.Begin(permit, effects);
                 break;
             case SessionRequest or SessionWithdrawal or SessionDue:
-                _sessions.Take(happened, TakesSessions && !_mandate.IsLeaving, effects);
+                _sessions.Take(happened, TakesSessions && !_authority.IsLeaving, effects);
                 break;
             case SessionUndo undo:
                 _sessions.Undo(undo.Call, effects);

@@ -8,7 +8,7 @@ namespace Ocf.Groups;
 /// from the state alone: whether its request is the holder of the entry, or among those that wait.
 /// </summary>
 internal sealed class StateHolds(
-    NodeId self, StateMachine machine, RequestsUnderWay requests, Tenure tenure, Mandate mandate)
+    NodeId self, StateMachine machine, RequestsUnderWay requests, Tenure tenure, Authority authority)
 {
     private readonly SortedDictionary<ulong, Hold> _holds = [];
 
@@ -34,7 +34,7 @@ internal sealed class StateHolds(
     {
         var command = StateCommand.Of(
             new StateAction(StateActionKind.Hold, hold.Key, hold.Value, hold.IsExclusive));
-        if ((mandate.IsLeaving ? StateOutcome.Unavailable : requests.Objection(command)) is { } refused)
+        if ((authority.IsLeaving ? StateOutcome.Unavailable : requests.Objection(command)) is { } refused)
         {
             effects.Answer(hold.Call, new HoldTold(HoldState.Ended, 0, refused));
             return;
@@ -214,7 +214,7 @@ internal sealed class StateHolds(
     private void End(ulong number, Hold hold, StateOutcome outcome, Effects effects)
     {
         // Else the entry could be taken for no client.
-        Invariant.That(mandate.IsLeaving || !requests.IsUnderWay(number), number);
+        Invariant.That(authority.IsLeaving || !requests.IsUnderWay(number), number);
         var isKnown = _holds.Remove(number);
         Invariant.That(isKnown, number);
         effects.Answer(hold.Call, new HoldTold(HoldState.Ended, 0, outcome));

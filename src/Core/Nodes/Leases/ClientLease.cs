@@ -20,7 +20,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     private const int RequestsPerLease = 8;
 
     private readonly Peer[] _peers = new Peer[NodeSet.Capacity];
-    private readonly Mandate _mandate = new(configuration);
+    private readonly Authority _authority = new(configuration);
     private QuorumDecided? _decided;
     private ConnectivityChanged? _contacts;
     private NodeSet _expired;
@@ -40,14 +40,14 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         HearsLate = true,
         Create = node => new ClientLease(node.Self, node.Configuration),
         Messages = [ClientLeaseWanted.Wire, ClientLeaseGranted.Wire],
-        Hears = [.. Mandate.Events, typeof(Reconfigured), typeof(ConnectivityChanged)],
+        Hears = [.. Authority.Events, typeof(Reconfigured), typeof(ConnectivityChanged)],
         Raises =
         [
             typeof(ClientLeaseRenewed), typeof(ClientLeaseEnded), typeof(ClientLeaseWaived), typeof(PeerLeasesExpired),
         ],
     };
 
-    private NodeSet Members => _mandate.Votes.MemberNodes;
+    private NodeSet Members => _authority.Votes.MemberNodes;
 
     private TimeSpan Length => new(configuration.Timing.Token.Ticks * Tokens);
 
@@ -57,8 +57,8 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
 
     public void Step(in Input input, Effects effects)
     {
-        var (now, wasContested) = (input.Now, _mandate.IsContested);
-        _mandate.Take(input.Event);
+        var (now, wasContested) = (input.Now, _authority.IsContested);
+        _authority.Take(input.Event);
         if (now >= _lease?.Until) End(effects);
         switch (input.Event)
         {
@@ -83,7 +83,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
             case ConnectivityChanged contacts:
                 _contacts = contacts;
                 break;
-            case NodesKnownOff when wasContested && _mandate.IsHeld:
+            case NodesKnownOff when wasContested && _authority.IsHeld:
                 Request(now, effects);
                 break;
             case VotesChanged:
@@ -121,7 +121,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
             (_expired, _waitingForFencing) = (NodeSet.Empty, NodeSet.Empty);
             foreach (var node in view.Nodes) _peers[node.Index].GrantedUntil = null;
             // Here a lost node may have renewed its lease without this one.
-            if (before is not null && (IsOldLevel(before) || !_mandate.ExcludesRivals))
+            if (before is not null && (IsOldLevel(before) || !_authority.ExcludesRivals))
                 foreach (var node in before.Nodes - view.Nodes)
                     Promise(now, node, Length);
         }
@@ -150,7 +150,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         if (!_isInUse || _decided is not { Quorate: true, View: var view }) return;
 
         // Without fencing nothing would ever decide between the halves of a pair.
-        if (_mandate.IsContested && configuration.Properties.FencingEnabled) return;
+        if (_authority.IsContested && configuration.Properties.FencingEnabled) return;
         if (IsOldLevel(view) && !IsBackedByContacts(view)) return;
         if (!_isNeeded && IsWriteQuorum(_waitingForFencing + self, view))
         {
@@ -184,7 +184,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
             foreach (var node in backers - self)
                 if (ViewId.FromPacked(heartbeats[node.Index].Beacon).CompareTo(view.Id) > 0)
                     backers -= node;
-        return backers == view.Nodes || _mandate.IsMajority(backers);
+        return backers == view.Nodes || _authority.IsMajority(backers);
     }
 
     private void Grant(Instant now, NodeId to, Effects effects)
@@ -214,7 +214,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
             if (_peers[node.Index].GrantedUntil >= until)
                 grantors += node;
         if (!IsWriteQuorum(grantors, view)) return;
-        if (_mandate.ExcludesRivals) _confirmedIn = view.Id;
+        if (_authority.ExcludesRivals) _confirmedIn = view.Id;
         Renew(now, view.Id, until, effects);
     }
 
@@ -245,8 +245,8 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         _lease = null;
     }
 
-    private bool IsWriteQuorum(NodeSet nodes, View view) => _mandate.Quorum?.IsWriteQuorum(nodes)
-        ?? (IsOldLevel(view) ? nodes.Contains(self) : nodes == view.Nodes || _mandate.IsMajority(nodes));
+    private bool IsWriteQuorum(NodeSet nodes, View view) => _authority.Quorum?.IsWriteQuorum(nodes)
+        ?? (IsOldLevel(view) ? nodes.Contains(self) : nodes == view.Nodes || _authority.IsMajority(nodes));
 
     /// <summary>Members of an earlier release grant no leases. Beside them a node relies on its contacts.</summary>
     private static bool IsOldLevel(View view) => view.Level < FeatureLevel.ClientLeases;

@@ -9,11 +9,12 @@ namespace Ocf.Nodes;
 /// </summary>
 internal sealed class Tenure(ComponentContext context)
 {
+    private readonly KnownStandings _standings = new();
+
     // In a cluster that starts with leases it is set before the first view.
     private bool _needsLease;
     private ClientLeaseRenewed? _lease;
     private ViewId _view;
-    private NodeSet _left;
     private NodeSet _expired;
 
     /// <summary>What that component has to hear.</summary>
@@ -30,13 +31,14 @@ internal sealed class Tenure(ComponentContext context)
     public bool IsConfirmed => !_needsLease || _lease?.View == _view;
 
     /// <summary>The nodes outside the view that a device or an operator has confirmed as fenced.</summary>
-    public NodeSet Fenced { get; private set; }
+    public NodeSet Fenced => _standings.Current.Fenced & context.Configuration.MemberNodes;
 
     /// <summary>Whether the clients of that node outside the view have ended, or were told of their loss.</summary>
     public bool IsOverFor(NodeId node)
     {
         // A node revokes everything before it leaves, and is removed only when it is off.
-        if (_left.Contains(node) || !context.Configuration.MemberNodes.Contains(node)) return true;
+        var left = _standings.Current.Gone - _standings.Current.Fenced;
+        if (left.Contains(node) || !context.Configuration.MemberNodes.Contains(node)) return true;
         return (Fenced.Contains(node) || !context.Configuration.Properties.FencingEnabled)
             && (_expired.Contains(node) || !ClientLease.IsNeededIn(context.Configuration));
     }
@@ -51,11 +53,13 @@ internal sealed class Tenure(ComponentContext context)
             case ClientLeaseEnded when IsValid:
                 (_lease, _needsLease) = (null, true);
                 return TenureChange.Ended;
-            case QuorumDecided { View.Id: var view } when view != _view:
-                (_view, _left, Fenced, _expired) = (view, NodeSet.Empty, NodeSet.Empty, NodeSet.Empty);
+            case QuorumDecided { View: var view } when view.Id != _view:
+                _view = view.Id;
+                _expired = NodeSet.Empty;
+                _standings.OnView(view);
                 break;
             case NodesKnownOff off:
-                (_left, Fenced) = (off.Nodes - off.Fenced, off.Fenced);
+                _standings.OnReport(off);
                 break;
             case PeerLeasesExpired expired when expired.View == _view:
                 _expired = expired.Nodes;

@@ -51,7 +51,8 @@ public static class LivenessKinds
         Watchdog = node.Configuration.WatchdogKeyOf(node.Self),
     };
 
+    /// <summary>Whether a partition without a majority of the configured votes can act.</summary>
     internal static bool LetsActAlone(ClusterConfiguration configuration) =>
-        configuration.Quorum is { TwoNode: true } or { HasRules: true }
+        PairRules.HalfHasQuorum(configuration) || configuration.Quorum.HasRules
         || configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore;
 }

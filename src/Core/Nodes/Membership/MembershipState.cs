@@ -186,7 +186,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
             Invariant.That(incarnations[member.Index] > 0, member); // Zero stands for a node that is no member.
         }
 
-        if (Latest.Quorum.TwoNode || Contacts.WinsOutright(members) || Contacts.CanFound(members)
+        if (PairRules.HalfHasQuorum(Latest) || Contacts.WinsOutright(members) || Contacts.CanFound(members)
             || Electorates.Quorum?.Decide(members).IsLost == false)
             foreach (var remote in _remotes & RemotesFor(members))
                 incarnations[remote.Index] = _withRemotes?.Said[remote.Index].Incarnation ?? 0;

@@ -18,7 +18,7 @@ internal sealed class PairTransition
 {
     private PairRecord _stored = new(NodeSet.Empty, NodeSet.Empty);
     private NodeSet _pair;
-    private bool _isTwoNode;
+    private bool _halfHasQuorum;
 
     // The last view of both nodes in which this node has had all that either has committed alone.
     private ulong _inStep;
@@ -38,7 +38,7 @@ internal sealed class PairTransition
     public void Restore(Started started, ClusterConfiguration configuration)
     {
         _stored = started.Records.OfType<PairRecord>().SingleOrDefault() ?? _stored;
-        _isTwoNode = configuration.Quorum.TwoNode;
+        _halfHasQuorum = PairRules.HalfHasQuorum(configuration);
         if (started.Level < FeatureLevel.PairTransitions || configuration.Agreed.Text == "")
             _pair = PairOf(configuration);
         else (_pair, Required, LastPairView) = _stored;
@@ -53,14 +53,17 @@ internal sealed class PairTransition
     public void OnPromised(ClusterConfiguration votes, int level, Effects effects)
     {
         if (level < FeatureLevel.PairTransitions) return;
-        if (PairOf(votes) != _pair || votes.Quorum.TwoNode != _isTwoNode)
+        var halfHasQuorum = PairRules.HalfHasQuorum(votes);
+        if (PairOf(votes) != _pair || halfHasQuorum != _halfHasQuorum)
         {
             var endsPair = level >= FeatureLevel.PairProofs && Required.IsEmpty && PairOf(votes).IsEmpty;
             (LastPairView, _inStep) = (endsPair ? _inStep : 0, 0);
             Required |= _pair | PairOf(votes);
         }
 
-        (_pair, _isTwoNode, Required) = (PairOf(votes), votes.Quorum.TwoNode, Required & votes.MemberNodes);
+        _pair = PairOf(votes);
+        _halfHasQuorum = halfHasQuorum;
+        Required &= votes.MemberNodes;
         Store(effects);
     }
 

@@ -22,7 +22,7 @@ internal sealed class VotesInForce(ClusterConfiguration first)
     // Votes that were applied and replaced before the first promise of this incarnation. The members may still have
     // them in force, as this node would if it had started a moment later. Its first view ends that.
     private Choice? _passed;
-    private bool _isPair = first.Quorum.TwoNode;
+    private bool _isPair = PairRules.HalfHasQuorum(first);
 
     /// <summary>
     /// <c>two-node</c> alone has changed since the last promise. The hash need not cover it: both rules agree on a view
@@ -101,6 +101,6 @@ internal sealed class VotesInForce(ClusterConfiguration first)
     {
         public NodeSet Members => Configuration.MemberNodes;
 
-        public bool IsPair => Configuration.Quorum.TwoNode;
+        public bool IsPair => PairRules.HalfHasQuorum(Configuration);
     }
 }

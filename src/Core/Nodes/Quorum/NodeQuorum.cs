@@ -32,24 +32,24 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
 
     public static ComponentKind Majority { get; } = Of(
         "majority",
-        configuration => configuration.Quorum.TwoNode ? "'two-node' lets one node act without a majority" : null,
+        cluster => PairRules.HalfHasQuorum(cluster) ? "'two-node' lets one node act without a majority" : null,
         configuration => new MajorityRule(configuration.Nodes),
         waitForAll: false);
 
     public static ComponentKind TwoNode { get; } = Of(
         "two-node",
-        configuration => configuration.Quorum.TwoNode ? null : "it needs 'two-node: true' under 'quorum'",
+        cluster => PairRules.HalfHasQuorum(cluster) ? null : "it needs 'two-node: true' under 'quorum'",
         _ => new TwoNodeRule(),
         waitForAll: true);
 
     // The stores of witnesses whose votes the view still lacks.
+    private readonly KnownStandings _standings = new();
     private readonly List<ulong> _missingVotes = [];
     private readonly VoteWait _wait = new();
     private VoteWanted? _unsentClaim;
     private NodeSet _configured;
     private IQuorumRule _rule;
     private bool _waitForAll;
-    private NodeSet _knownOff;
     private ViewId _allSeenIn;
     private QuorumDecided? _decided;
     private Started? _started;
@@ -103,6 +103,8 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
         && (view.OnlyJoins || (view.Newcomers == view.Nodes
             && _started?.Generation is null && _node?.Configuration.Properties.IsFounded == true));
 
+    private NodeSet Gone => _standings.Current.Gone & _configured;
+
     private IEnumerable<Finding> Waits =>
         IsWaiting ? [WaitsForAll.Of()]
         : View?.Nodes.Contains(View.Required) == false ? [PairHasNotMet.Of()]
@@ -125,10 +127,6 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
             : Majority.Refuses(cluster),
     };
 
-    /// <summary>Whether one node of a pair need not wait. An earlier release relies on its peer to do so.</summary>
-    internal static bool StartsAlone(QuorumOptions? options, int level) =>
-        options is { TwoNode: true, Waits: false } && level >= FeatureLevel.PairTransitions;
-
     public void Step(in Input input, Effects effects)
     {
         switch (input.Event)
@@ -143,15 +141,14 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
             case ViewInstalled installed:
                 Invariant.That(View is null || installed.View.Id.CompareTo(View.Id) > 0, installed.View, View);
                 View = installed.View;
-                // The new view may know a later incarnation of a node that was off: fencing says anew which nodes are.
-                _knownOff = NodeSet.Empty;
+                _standings.OnView(View);
                 Judge(View);
                 Decide(effects);
                 Announce(effects);
                 break;
             case VotesChanged { Configuration: var votes } when _rule is MajorityRule or TwoNodeRule:
                 _configured = votes.MemberNodes;
-                _rule = votes.Quorum.TwoNode ? new TwoNodeRule() : new MajorityRule(votes.Nodes);
+                _rule = PairRules.HalfHasQuorum(votes) ? new TwoNodeRule() : new MajorityRule(votes.Nodes);
                 Apply(votes.Quorum);
                 break;
             case Reconfigured changed:
@@ -175,7 +172,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
                 break;
             case NodesKnownOff off:
                 Invariant.That(off.Nodes.Contains(off.Fenced), off.Nodes, off.Fenced);
-                _knownOff = off.Nodes;
+                _standings.OnReport(off);
                 Decide(effects);
                 break;
         }
@@ -187,7 +184,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
     {
         state.Add("quorate", IsQuorate);
         state.Add("waits for all", IsWaiting);
-        state.Add("known off", _knownOff);
+        state.Add("known off", Gone);
         if (Quorum is not null) state.Add("voters", Quorum.InForce[0].Voters);
     }
 
@@ -218,7 +215,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
     /// </summary>
     private void Apply(QuorumOptions options)
     {
-        _waitForAll = options.TwoNode || options.WaitForAll || _rule is TwoNodeRule;
+        _waitForAll = PairRules.NeedsWaitForAll(options) || options.WaitForAll || _rule is TwoNodeRule;
         IsWaiting = _waitForAll && (IsWaiting || (View is null && options.WaitForAll));
     }
 
@@ -252,9 +249,9 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
         var isContending = mayWin && _rivals.BarsQuorum && _decided?.IsLost != false;
         mayWin &= !isContending;
         var hasVotes = mayWin && _missingVotes.Count == 0;
-        if (hasVotes && StartsAlone(_node?.Configuration.Quorum, View.Level)) IsWaiting = false;
+        if (hasVotes && PairRules.StartsAlone(_node?.Configuration.Quorum, View.Level)) IsWaiting = false;
         // Members without the votes may take a node for off that has worked since.
-        if (View.Id == _allSeenIn || (hasVotes && (View.Nodes | _knownOff).Contains(_configured))) IsWaiting = false;
+        if (View.Id == _allSeenIn || (hasVotes && (View.Nodes | Gone).Contains(_configured))) IsWaiting = false;
         var witness = _node?.Configuration.Quorum.Witness;
         var isPending = _wait.Continues(View.Id, IsQuorate, mayWin && !hasVotes, witness, effects);
         Raise(new QuorumDecided(View, !IsWaiting && hasVotes) { IsPending = isPending }, effects);
@@ -269,8 +266,8 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
         _unsentClaim = null;
     }
 
-    private bool MustWait(View view) => IsWaiting && !(view.Nodes | _knownOff).Contains(_configured)
-        && !StartsAlone(_node?.Configuration.Quorum, view.Level);
+    private bool MustWait(View view) => IsWaiting && !(view.Nodes | Gone).Contains(_configured)
+        && !PairRules.StartsAlone(_node?.Configuration.Quorum, view.Level);
 
     private void Raise(QuorumDecided decided, Effects effects)
     {

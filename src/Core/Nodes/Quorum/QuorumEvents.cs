@@ -25,7 +25,11 @@ public sealed record QuorumDecided(View View, bool Quorate) : Event
 /// side fully fenced the other, it can be sure that only itself has quorum" (paper 4.4.3).
 /// </summary>
 /// <param name="Fenced">Those that did not leave by themselves.</param>
-public sealed record NodesKnownOff(NodeSet Nodes, NodeSet Fenced) : Event;
+public sealed record NodesKnownOff(NodeSet Nodes, NodeSet Fenced) : Event
+{
+    /// <summary>The same with its view, and with the remote nodes. Null from the fencing of a plug-in.</summary>
+    internal Standings? Standings { get; init; }
+}
 
 /// <summary>Sent to a view by a member that need not wait: it has seen every node.</summary>
 [Wire(4, 0)]

@@ -24,7 +24,7 @@ internal readonly record struct QuorumForecast(ViewQuorum? Rules, NodeSet? Claim
 
     public bool WouldWin(ClusterConfiguration cluster, NodeSet nodes)
     {
-        if (Rules is null && cluster.Quorum.TwoNode) return nodes.Overlaps(cluster.MemberNodes);
+        if (Rules is null && PairRules.HalfHasQuorum(cluster)) return nodes.Overlaps(cluster.MemberNodes);
         var ruling = Rules?.Foresee(nodes)
             ?? (Electorate.Of(cluster, cluster.MemberNodes) with { Identity = 1 }).Decide(nodes, cluster);
         return ruling.Outcome == QuorumOutcome.Won || (!ruling.IsLost && Claimants?.Overlaps(nodes) != false);

@@ -36,7 +36,8 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
         Records = [AttachedRecord.Wire],
         Hears =
         [
-            typeof(ConnectivityChanged), typeof(PeerStuck), .. Mandate.Events, typeof(DiskAsked), typeof(Reconfigured),
+            typeof(ConnectivityChanged), typeof(PeerStuck), .. Authority.Events, typeof(DiskAsked),
+            typeof(Reconfigured),
             typeof(NodesDismissed),
         ],
         Raises =

@@ -9,7 +9,7 @@ namespace Ocf.Nodes;
 /// 4.8.3): at once, and again with every change.
 /// </summary>
 /// <remarks>
-/// Clients are notified of quorum only with the <see cref="Mandate"/>, or both halves of a split pair would act.
+/// Clients are notified of quorum only with the <see cref="Authority"/>, or both halves of a split pair would act.
 /// </remarks>
 public sealed class MembershipWatch(NodeId self, ClusterConfiguration configuration) : IStanding, IDescribed
 {
@@ -17,12 +17,12 @@ public sealed class MembershipWatch(NodeId self, ClusterConfiguration configurat
     {
         Create = node => new MembershipWatch(node.Self, node.Configuration),
         Messages = [WatchMembership.Wire, MembershipTold.Wire],
-        Hears = [.. Mandate.Events, typeof(Departing), typeof(CallEnded)],
+        Hears = [.. Authority.Events, typeof(Departing), typeof(CallEnded)],
         Commands = [typeof(WatchMembership), typeof(CallEnded)],
     };
 
     private readonly SortedSet<ClientCall> _watchers = [];
-    private readonly Mandate _mandate = new(configuration);
+    private readonly Authority _authority = new(configuration);
     private MembershipTold _current = new(configuration.NameOf(self), 0, false, []);
     private QuorumDecided? _decided;
     private bool _hasLeft;
@@ -34,7 +34,7 @@ public sealed class MembershipWatch(NodeId self, ClusterConfiguration configurat
 
     public void Step(in Input input, Effects effects)
     {
-        _mandate.Take(input.Event);
+        _authority.Take(input.Event);
         switch (input.Event)
         {
             case WatchMembership watch:
@@ -70,7 +70,7 @@ public sealed class MembershipWatch(NodeId self, ClusterConfiguration configurat
     private void Report(Effects effects)
     {
         var told = _decided is { View: var view }
-            ? new MembershipTold(_current.Node, view.Id.Packed, _mandate.IsHeld, MembersOf(view))
+            ? new MembershipTold(_current.Node, view.Id.Packed, _authority.IsHeld, MembersOf(view))
             : _current with { IsQuorate = false, Members = [] };
         Invariant.That(told.Members.Count > 0 || !told.IsQuorate);
         if (told == _current) return;

@@ -26,7 +26,7 @@ internal sealed class QuorumExplanation(Stack stack, QuorumDecided? decided)
     {
         null => stack.Kinds.First(kind => kind.Role == NodeQuorum.Majority.Role).Name,
         { IsWaiting: true } => "wait-for-all",
-        { Quorum: null } => _cluster.Quorum.TwoNode && _members.Count == 1 ? "two-node" : "majority",
+        { Quorum: null } => PairRules.HalfHasQuorum(_cluster) && _members.Count == 1 ? "two-node" : "majority",
         _ => Deciding.Decide(_members, _cluster).Rule switch
         {
             DecidingRule.PlugIn => Deciding.PlugIn,
@@ -70,7 +70,7 @@ internal sealed class QuorumExplanation(Stack stack, QuorumDecided? decided)
     {
         var rest = _members - lost;
         if (_builtIn is null || !IsQuorate || rest == _members) return LossEffect.Unknown;
-        if (_cluster.Quorum.TwoNode && _builtIn.Quorum is null && !rest.IsEmpty)
+        if (PairRules.HalfHasQuorum(_cluster) && _builtIn.Quorum is null && !rest.IsEmpty)
             return _cluster.Properties.FencingEnabled ? LossEffect.NeedsFencing : LossEffect.KeepsQuorum;
         return (_builtIn.Quorum?.Foresee(rest) ?? Deciding.Decide(rest, _cluster)).Outcome switch
         {

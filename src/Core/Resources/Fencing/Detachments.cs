@@ -56,7 +56,7 @@ internal sealed class Detachments(OffKnowledge off)
         get
         {
             var nodes = Away.Records.Aggregate(NodeSet.Empty, (all, each) => all + each.Fact.Node);
-            return Cluster.Quorum.TwoNode ? nodes & _witnessed : nodes;
+            return PairRules.PeerMayWorkUnseen(Cluster) ? nodes & _witnessed : nodes;
         }
     }
 

@@ -191,23 +191,23 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         foreach (var attempt in _attempts)
             if (attempt is not null)
                 pending += attempt.Target;
-        var knownOff = off.KnownOff;
-        Invariant.That(!knownOff.Overlaps(off.View.Nodes));
-        Invariant.That(off.View.Id.CompareTo(Told.View) >= 0);
-        var fenced = configuration.Properties.ShutdownLock ? off.Fenced : NodeSet.Empty;
-        var (detached, inView) = (off.Detachments.Away, off.FencedMembers);
-        var isNews = Told.View != off.View.Id || Told.KnownOff != knownOff || Told.Detached != detached;
-        var told = (Told.Pending, Told.Unsteady, Told.Fenced, Told.Members);
-        if (!isNews && told == (pending, rate.Unsteady, fenced, inView)) return;
-        Told = new FencingChanged(off.View.Id, knownOff, pending)
+        var standings = off.Standings;
+        Invariant.That(!standings.Gone.Overlaps(off.View.Nodes));
+        Invariant.That(standings.View.CompareTo(Told.View) >= 0);
+        var detached = off.Detachments.Away;
+        var inView = off.FencedMembers;
+        var isNews = Told.Standings != standings || Told.Detached != detached;
+        if (!isNews && (Told.Pending, Told.Unsteady, Told.Members) == (pending, rate.Unsteady, inView)) return;
+        Told = new FencingChanged(standings.View, standings.Off, pending)
         {
-            Unsteady = rate.Unsteady, Fenced = fenced, Detached = detached, Members = inView,
+            Standings = standings, Unsteady = rate.Unsteady, Detached = detached, Members = inView,
         };
         effects.Raise(Told);
+        if (!isNews) return;
         var members = configuration.MemberNodes;
-        if (isNews && OwnAccess.MattersIn(configuration)) effects.Raise(new PeersFenced(off.Fenced & members));
-        if (isNews)
-            effects.Raise(new NodesKnownOff((knownOff | off.Detachments.Ended) & members, off.Fenced & members));
+        if (PairRules.FencedNodeKeepsQuorum(configuration)) effects.Raise(new PeersFenced(standings.Fenced & members));
+        effects.Raise(
+            new NodesKnownOff(standings.Gone & members, standings.Fenced & members) { Standings = standings });
     }
 
     private bool IsToGo(NodeId target) =>

@@ -120,7 +120,7 @@ internal sealed class FenceExecution(
                 + "if you know that it is off, run 'ocf fence confirm'");
 
         // Elsewhere a later incarnation has no quorum without this node (a-pill-reaches-a-peer-that-has-started-alone).
-        if (configuration.Quorum is { TwoNode: true, Waits: false } && reply.Reader > Math.Max(order.Life, call.Pill))
+        if (PairRules.StartsAlone(configuration) && reply.Reader > Math.Max(order.Life, call.Pill))
         {
             _calls.Add(++_nextCall, call with { Pill = reply.Reader });
             var pill = call.Running.CallOf(_nextCall, call.Device, PowerAction.Condemn) with { Life = reply.Reader };

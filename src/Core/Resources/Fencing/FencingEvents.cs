@@ -39,8 +39,8 @@ public sealed record FencingChanged(ViewId View, NodeSet KnownOff, NodeSet Pendi
     /// <summary>Nodes that were fenced so often of late that resources prefer others.</summary>
     public NodeSet Unsteady { get; init; }
 
-    /// <summary>Those of <see cref="KnownOff"/> that did not leave cleanly, if there are shutdown locks.</summary>
-    internal NodeSet Fenced { get; init; }
+    /// <summary>The fencing of a plug-in reports only <see cref="KnownOff"/>.</summary>
+    internal Standings Standings { get; init; } = new(View, KnownOff, NodeSet.Empty, NodeSet.Empty);
 
     internal FencedMembers Members { get; init; }
 

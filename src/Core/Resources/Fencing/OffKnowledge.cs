@@ -52,6 +52,9 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
     /// <summary>Those of them that did not leave by themselves.</summary>
     public NodeSet Fenced => View is null ? NodeSet.Empty : _ledger.Fenced(View) - _takeover.Held;
 
+    /// <summary>What all other components are told of the nodes outside the view.</summary>
+    public Standings Standings => new(View?.Id ?? ViewId.None, KnownOff, Fenced, Detachments.Ended);
+
     public FencedMembers FencedMembers => View is null ? default : FencedMembers.In(View, Facts, configuration);
 
     /// <summary>
@@ -76,7 +79,7 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
     public void Take(ClusterConfiguration next, Effects effects)
     {
         Invariant.That(View is null || next.AllNodes.Contains(View.Nodes));
-        var wasPair = configuration.Quorum.TwoNode;
+        var wasPair = PairRules.PeerMayWorkUnseen(configuration);
         configuration = next;
         // A pair must not start from what it would never have stored.
         foreach (var (node, _, _) in Facts)
@@ -121,7 +124,8 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
     {
         Watchdogs.OnPeerDiffers(peer, effects);
         if (peer.IsServing) Stale.Refute();
-        if (View is not null || !configuration.Quorum.TwoNode || !peer.IsKeptOut || !peer.IsServing) return;
+        if (View is not null || !peer.IsKeptOut || !peer.IsServing) return;
+        if (!PairRules.PeerMayWorkUnseen(configuration)) return;
         var seen = _seenBeforeStart.ElementAtOrDefault(peer.Node.Index);
         if (!Facts.Any(fact => fact.Node == peer.Node && seen <= fact.Life && fact.Life < peer.Incarnation)) return;
         _ledger.Forget(peer.Node);
@@ -146,7 +150,7 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
         Invariant.That(decided.View.Contains(self));
         Invariant.That(View is null || decided.View.Id.CompareTo(View.Id) >= 0);
         View = decided.View;
-        IsQuorate = decided.Quorate;
+        IsQuorate = Authority.MayFence(decided);
         if (!isNew) return;
         (_noticesOverdue, _met) = (false, _met | View.Nodes);
         if (Stale.OnView(View) is { } stale) _ledger.Learn(stale);
@@ -169,9 +173,11 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
     {
         Invariant.That(from != self);
         _noticed[from.Index] = notice.View;
-        // A remote node can outlive both members of a pair, and would tell each that the other has left.
-        if (configuration is { Quorum.TwoNode: true, RemoteNodes: var remotes } && remotes.Contains(from))
-            notice = notice with { Facts = [.. notice.Facts.Where(fact => remotes.Contains(fact.Node))] };
+        if (configuration.RemoteNodes.Contains(from))
+            notice = notice with
+            {
+                Facts = [.. notice.Facts.Where(fact => PairRules.IsWitnessFor(configuration, from, fact.Node))],
+            };
         if (View is null || notice.View.CompareTo(View.Id) > 0)
         {
             _early[from.Index] = notice;
@@ -180,7 +186,7 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
 
         // This node has missed that view, so its log does not know that it is behind. The leave of its peer would let
         // it commit alone (a-quick-rolling-restart-of-a-pair-forks-no-commit).
-        if (configuration.Quorum.TwoNode && !_met.Contains(from)) return false;
+        if (PairRules.PeerMayWorkUnseen(configuration) && !_met.Contains(from)) return false;
         var unaware = FencedMembers.Unaware;
         LearnAll(notice, effects);
         // The notice of an older view may have missed a fenced member, for whose restart all plans wait.
@@ -239,18 +245,7 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
         Detachments.Learn(notice.Detachments, effects);
     }
 
-    /// <summary>
-    /// Of two nodes that each know the other to be gone, each would go on alone when they come back. One that leaves
-    /// may be known to have left while a switch still cuts the other for it, or while the other leaves too: what it
-    /// learns from then on is for this incarnation only. Where more nodes have to agree, any two views that may act
-    /// share a member that knows better.
-    /// </summary>
-    /// <remarks>
-    /// What one of two nodes knows of a remote node is for this incarnation too. The other member may attach a later
-    /// incarnation alone, and lose its disk (a-remote-node-that-only-a-lost-disk-knew-is-fenced).
-    /// </remarks>
-    private bool MayStoreAbout(NodeId node) =>
-        !configuration.Quorum.TwoNode || !(IsLeaving || configuration.RemoteNodes.Contains(node));
+    private bool MayStoreAbout(NodeId node) => PairRules.MayStoreOff(configuration, node, IsLeaving);
 
     private void Remember(OffFact fact, Effects effects)
     {

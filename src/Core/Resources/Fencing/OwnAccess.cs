@@ -1,6 +1,7 @@
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Nodes;
 
 namespace Ocf.Resources;
 
@@ -28,15 +29,11 @@ internal sealed class OwnAccess(NodeId self)
 
     public bool IsFull => _open.Count >= MaxHeld;
 
-    /// <summary>Whether a node may run on with quorum after it was fenced.</summary>
-    public static bool MattersIn(ClusterConfiguration cluster) =>
-        cluster.Quorum.TwoNode && cluster.Fencing.Any(device => device.LeavesPower);
-
     /// <summary>Holds an order to fence, or the proof of it, until the devices have answered.</summary>
     /// <returns>False if there is nothing to ask.</returns>
     public bool TryHold(object held, NodeId target, ClusterConfiguration cluster, Effects effects)
     {
-        if (!MattersIn(cluster) || !cluster.MemberNodes.Contains(target)) return false;
+        if (!PairRules.FencedNodeKeepsQuorum(cluster) || !cluster.MemberNodes.Contains(target)) return false;
         var before = _open.Count;
         foreach (var device in cluster.Fencing)
         {

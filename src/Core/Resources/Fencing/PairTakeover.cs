@@ -21,7 +21,7 @@ internal sealed class PairTakeover
 
     public bool TryHold(OffFact fact, View view, ClusterConfiguration cluster, Effects effects)
     {
-        if (!_mayLackHistory || !cluster.Quorum.TwoNode || !cluster.MemberNodes.Contains(fact.Node)) return false;
+        if (!_mayLackHistory || !PairRules.IsMember(cluster, fact.Node)) return false;
 
         if (view.Contains(fact.Node) || view.Id.Epoch > EpochGaps.MaxEpoch) return false;
         _held = (fact, view.Id.Epoch + EpochGaps.Takeover);

@@ -37,11 +37,11 @@ internal sealed class StaleProof(OffKnowledge off)
     public bool TryDoubt(OffRecord stored, Started started, Effects effects)
     {
         var (node, incarnation, _) = stored.Fact;
-        if (!Cluster.Quorum.TwoNode || !(Cluster.MemberNodes - off.Self).Contains(node)
+        if (!PairRules.IsMember(Cluster, node) || node == off.Self
             || incarnation < started.History?.LastSeen.ElementAtOrDefault(node.Index)) return false;
 
         // Without wait-for-all the peer may even have taken over during a restart, so it is fenced again.
-        _isRefuted = NodeQuorum.StartsAlone(Cluster.Quorum, started.Level) && Cluster.Properties.FencingEnabled;
+        _isRefuted = PairRules.StartsAlone(Cluster.Quorum, started.Level) && Cluster.Properties.FencingEnabled;
         if (!_isRefuted && IsOfThisBoot(stored, started, effects)) return false;
         Fact = stored.Fact;
         effects.After(TimeSpan.Zero, new PeerCheckDue());

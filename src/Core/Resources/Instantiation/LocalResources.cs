@@ -30,7 +30,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     public View? View { get; private set; }
 
     public bool IsQuorate =>
-        _hasQuorum || (View is not null && Configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore);
+        View is not null && Authority.MayManage(_hasQuorum, Configuration);
 
     /// <summary>False where nothing but its watchdog could end what this node began now.</summary>
     private bool HasLease { get; set; } = true;

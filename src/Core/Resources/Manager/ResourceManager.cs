@@ -245,19 +245,19 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
                 _quorumLoss.OnDue(lost, effects);
                 break;
             case ShutdownLockExpired expired:
-                if (_coordinator.Locks.OnExpired(expired)) _coordinator.Replan(effects);
+                if (_coordinator.Locks.OnExpired(expired)) _coordinator.InvalidatePlan();
                 break;
             case ConditionLasted lasted:
-                if (_coordinator.Degraded?.OnLasted(lasted) == true) _coordinator.Replan(effects);
+                if (_coordinator.Degraded?.OnLasted(lasted) == true) _coordinator.InvalidatePlan();
                 break;
             case MemberStays or RollCallOver:
-                if (_coordinator.Grants.Locked.Step(input)) _coordinator.Replan(effects);
+                if (_coordinator.Grants.Locked.Step(input)) _coordinator.InvalidatePlan();
                 break;
             case ElectorateEstablished or WitnessReached:
-                if (_view.TryUpdateQuorum(input.Event)) _coordinator.Replan(effects);
+                if (_view.TryUpdateQuorum(input.Event)) _coordinator.InvalidatePlan();
                 break;
             case TicketLeasesChanged leases:
-                if (_coordinator.TakeLeases(leases)) _coordinator.Replan(effects);
+                if (_coordinator.TakeLeases(leases)) _coordinator.InvalidatePlan();
                 break;
             case TicketSurveyDue:
                 _coordinator.Tickets.OnDue(effects);
@@ -266,7 +266,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
                 _coordinator.Tickets.OnClosed(closed, effects);
                 break;
             case DateDue due:
-                if (_coordinator.Dates.OnDue(due, effects)) _coordinator.Replan(effects);
+                if (_coordinator.Dates.OnDue(due, effects)) _coordinator.InvalidatePlan();
                 break;
             case QuorumDecided decided:
                 OnQuorumDecided(input.Now, decided.WithRemotes(), effects);
@@ -274,14 +274,15 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
                 _survival.Step(input, effects);
                 break;
             case FencingChanged changed:
+                _view.Standings.OnReport(changed.Standings);
                 _coordinator.OnFencingChanged(input.Now, changed, effects);
                 _commands.OnFencingChanged(changed, effects);
                 break;
             case ViewLasted or ConnectivityChanged or AgreementHeldUp or DeadtimeOver or RestartsAwaited:
             case NodesDismissed:
                 if (input.Event is ConnectivityChanged seen) _coordinator.Degraded?.OnHeard(seen.Connectivity, effects);
-                if (_coordinator.Missing.Step(input, effects)) _coordinator.Replan(effects);
-                if (_coordinator.Missing.Count()) _coordinator.Replan(effects);
+                if (_coordinator.Missing.Step(input, effects)) _coordinator.InvalidatePlan();
+                if (_coordinator.Missing.Count()) _coordinator.InvalidatePlan();
                 break;
             case NodeReport or ResourceReport or MemberReport or MemberReportWanted or AskAgainDue or HeldTooLong:
             case ActionsRevoked or OrphanReport or ConfinedNodes or WitnessClaimants or ProbesBegun:
@@ -309,7 +310,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
                 break;
             case ReturnAnnounced or ReturnOverdue:
                 _coordinator.Grants.Returning.Take(input.From, input.Event);
-                _coordinator.Replan(effects);
+                _coordinator.InvalidatePlan();
                 break;
             case QuorumEnding ending:
                 _leaveCommands.OnQuorumEnding(input.From, ending, effects);
@@ -322,7 +323,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
                 break;
             case LaggingNodesChanged lagging:
                 _coordinator.Lagging = lagging.Nodes;
-                _coordinator.Replan(effects);
+                _coordinator.InvalidatePlan();
                 break;
             case RollCall call:
                 _leaveCommands.OnRollCall(input.From, call, effects);
@@ -367,7 +368,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
                 break;
             case NodesDraining draining:
                 _coordinator.Draining = draining.Nodes;
-                _coordinator.Replan(effects);
+                _coordinator.InvalidatePlan();
                 break;
             case RemovalConsidered considered:
                 _removals.OnConsidered(considered, effects);
@@ -397,10 +398,10 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
                 _disk.OnKnown(known);
                 break;
             case DisksSettled due:
-                if (_coordinator.Disks.OnSettled(due)) _coordinator.Replan(effects);
+                if (_coordinator.Disks.OnSettled(due)) _coordinator.InvalidatePlan();
                 break;
             case AttributesCurrent or StateOverdue or StateBehind or RivalsChanged:
-                _coordinator.OnStateNews(input.Event, effects);
+                _coordinator.OnStateNews(input.Event);
                 break;
             default:
                 _coordinator.Departure.Take(input);
@@ -413,6 +414,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
 
     private void AfterStep(Instant now, Effects effects)
     {
+        _coordinator.PlanIfOutdated(effects);
         if (_disk.IsSpent && !HasLeft && OwnDisk.CanBeSpared(_view, _coordinator.Disks.Full, Standby))
             _leaveCommands.LeaveForSpace(effects);
         _leaveCommands.AnnounceReturn(effects);
@@ -445,7 +447,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
         _quorumLoss.OnQuorumDecided(effects);
         _coordinator.Missing.Count();
         _commands.Forward(effects);
-        _coordinator.Replan(effects);
+        _coordinator.InvalidatePlan();
     }
 
     /// <summary>Commands, decisions and a departure go on. Plans wait until all members have the change.</summary>

@@ -6,44 +6,24 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Which nodes must be fenced (paper 4.4.3): lost ones, because they may still run something, and members that could
-/// not stop a resource, or on which one failed or lost its ticket that is configured so. A node that was never
-/// seen since the cluster started may only be slow to boot; it gets <c>dc-deadtime</c> to appear. A node that was just
-/// lost gets a moment too, since the next view may include it again.
+/// Which nodes must be fenced (paper 4.4.3): those that <see cref="StandingRules"/> finds lost, and members that could
+/// not stop a resource, or on which one failed or lost its ticket that is configured so.
 /// </summary>
 public static class FencingNeed
 {
     public static void Find(in Situation situation, Plan plan)
     {
-        var properties = situation.Configuration.Properties;
-        foreach (var node in situation.Away)
-            if (IsLeftAlone(situation, node))
-                plan.Spared += node;
-        if (!properties.FencingEnabled)
+        foreach (var node in situation.Configuration.AllNodes - situation.Members)
         {
-            // A lost node counts as off, but a transitional view may lack a node that is plainly alive.
-            plan.NotKnownOff = (situation.Rejoining & situation.Seen) - situation.Members - situation.KnownOff;
-            plan.NotKnownOff |= situation.Away;
-            return;
+            var standing = StandingRules.Of(node, situation);
+            if (standing is not (NodeStanding.Off or NodeStanding.AssumedOff)) plan.NotKnownOff += node;
+            if (standing == NodeStanding.Detached) plan.Spared += node;
+            if (standing == NodeStanding.AwaitedAtStartup) plan.AwaitedUnseen += node;
+            if (standing == NodeStanding.Lost) plan.Fence += node;
         }
 
-        var lost = situation.Configuration.AllNodes - situation.Members - situation.KnownOff;
-        var unseen = lost - situation.Seen - situation.Away;
-        if (!properties.StartupFencing)
-        {
-            lost -= unseen - situation.Remembered;
-            unseen &= situation.Remembered;
-        }
-
-        plan.NotKnownOff = lost;
-        plan.AwaitedUnseen = situation.DeadtimeOver ? NodeSet.Empty : lost - situation.Seen - plan.Spared;
-        lost -= plan.Spared;
-        if (properties.MaintenanceMode) lost = ResettingThemselves(situation.Configuration, lost - unseen);
-        // Both halves of a pair have quorum, and a remote node may work for the one that wins.
-        if (situation.Configuration.Quorum.TwoNode && (lost - unseen).Overlaps(situation.Configuration.MemberNodes))
-            lost -= situation.Configuration.RemoteNodes;
-        plan.Fence = (lost - plan.AwaitedUnseen) & situation.Missed;
-        if (!properties.MaintenanceMode) plan.Fence |= Unstoppable(situation);
+        if (situation.Configuration.Properties is { FencingEnabled: true, MaintenanceMode: false })
+            plan.Fence |= Unstoppable(situation);
         Invariant.That(!plan.NotKnownOff.Overlaps(situation.Members));
         Invariant.That(plan.NotKnownOff.Contains(plan.AwaitedUnseen));
         Invariant.That(situation.Members.IsEmpty || !plan.Fence.Contains(situation.Members)); // One has to do it.
@@ -65,7 +45,8 @@ public static class FencingNeed
         var configuration = situation.Configuration;
         Invariant.That(configuration.AllNodes.Contains(nodes));
         // A half that has lost a tie fences no node.
-        var mayFenceBack = MayAct(configuration, situation.Quorum with { Claimants = NodeSet.Empty }, nodes);
+        var withoutTies = situation.Quorum with { Claimants = NodeSet.Empty };
+        var mayFenceBack = Authority.WouldManage(nodes, withoutTies, configuration);
         if (nodes.Overlaps(situation.Members) || !mayFenceBack) return TimeSpan.Zero;
         var lead = 0L;
         foreach (var group in configuration.Groups)
@@ -97,31 +78,6 @@ public static class FencingNeed
     }
 
     /// <summary>
-    /// Maintenance keeps the cluster from acting on a node, but no watchdog from resetting it. To confirm that is only
-    /// a wait, and passes its clients' locks on (an-election-fails-over-by-a-watchdog-in-maintenance-mode).
-    /// </summary>
-    private static NodeSet ResettingThemselves(ClusterConfiguration configuration, NodeSet nodes)
-    {
-        foreach (var node in nodes)
-            if (configuration.WatchdogOf(node) is null
-                || configuration.LevelsOf(node).Any(level => level.Devices.Any(device => device.IsShared)))
-                nodes -= node;
-        return nodes;
-    }
-
-    /// <summary>Until all members have reported, this node may not know of a maintenance.</summary>
-    private static bool IsLeftAlone(in Situation situation, NodeId node)
-    {
-        if (situation.Configuration.Properties is { MaintenanceMode: true } or { FencingEnabled: false }
-            || situation.Maintenance.Contains(node) || situation.Reported != situation.Members) return true;
-        foreach (var group in situation.Configuration.Groups)
-        foreach (var member in group.Members)
-            if (situation.IsManaged[group.Index] && situation.Detached.IsActiveOn(node, member.Id))
-                return false;
-        return situation.Detached.Described.Contains(node);
-    }
-
-    /// <summary>
     /// Members whose failures only their power-off fixes, if the others are quorate without them. A fault that more
     /// members share, as a broken agent, is not fixed by fencing: no quorum would be left to recover with.
     /// </summary>
@@ -146,7 +102,8 @@ public static class FencingNeed
         // A member that has yet to report may share the fault (a-hung-file-server-causes-no-fence-loop). Another site
         // does not wait for that report.
         if (ticketless.IsEmpty && !situation.Condemned.Contains(nodes)) rest &= situation.Reported;
-        return nodes.IsEmpty || MayAct(situation.Configuration, situation.Quorum, rest) ? nodes : NodeSet.Empty;
+        if (nodes.IsEmpty) return nodes;
+        return Authority.WouldManage(rest, situation.Quorum, situation.Configuration) ? nodes : NodeSet.Empty;
     }
 
     /// <summary>
@@ -164,11 +121,6 @@ public static class FencingNeed
                 : table.RunningOn(member.Index);
         return nodes - situation.Maintenance;
     }
-
-    private static bool MayAct(ClusterConfiguration configuration, QuorumForecast quorum, NodeSet members) =>
-        configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore
-            ? members.Overlaps(configuration.MemberNodes)
-            : quorum.WouldWin(configuration, members);
 
     private static string StopFailure(in Situation situation, NodeId node)
     {

@@ -23,7 +23,8 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
 
     private List<SiteTicket> _tickets = [];
     private QuorumDecided? _decided;
-    private FencingChanged? _fencing;
+    private readonly KnownStandings _standings = new();
+    private NodeSet _detached;
     private IReadOnlyList<string> _idle = [];
     private IReadOnlyList<string> _running = [];
     private IReadOnlyList<string> _stopped = [];
@@ -109,10 +110,12 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
                 OnStarted(started);
                 break;
             case QuorumDecided decided:
+                _standings.OnView(decided.View);
                 OnQuorumDecided(decided.WithRemotes());
                 break;
             case FencingChanged changed:
-                _fencing = changed;
+                _standings.OnReport(changed.Standings);
+                _detached = changed.Detached.Nodes;
                 break;
             case TicketsIdle idle:
                 (_idle, _running, _stopped) = (idle.Tickets, idle.Running, idle.Stopped);
@@ -170,7 +173,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
         if (_decided?.View is not { Level: >= FeatureLevel.TicketLessees } view) return;
         if (!_tickets.TrueForAll(each => _stopped.Contains(each.Id))) return;
         var others = cluster.AllNodes - self;
-        var off = _fencing is { } fencing && fencing.View == view.Id ? fencing.KnownOff : NodeSet.Empty;
+        var off = _standings.Current.Off;
         if (!off.Contains(others) || others.Select(MayHaveLeaseWhileOff).Contains(true)) return;
         var ended = _tickets.Where(each => _now < each.Client.Lease.Until)
             .Select(each => new EndedLessee(each.Id, each.Client.EndLessee())).ToArray();
@@ -302,7 +305,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
         if (2 * ((_responsive + self) & members).Count <= members.Count) return TicketDuty.Watch;
         var undrained = Undrained(ticket);
         var isFencingDue = cluster.Properties is { FencingEnabled: true, StartupFencing: true }
-            && _fencing?.Detached.Nodes.Contains(undrained) != true;
+            && !_detached.Contains(undrained);
         if (undrained.Overlaps(view.Nodes) || isFencingDue) return TicketDuty.Keep;
         var isOver = undrained.IsEmpty && !(cluster.AllNodes - view.Nodes).Select(MayHaveLeaseWhileOff).Contains(true);
         return isOver ? TicketDuty.Release : TicketDuty.Expire;
@@ -312,13 +315,13 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     /// Fabric fencing leaves a node running (a-move-waits-for-the-lease-of-a-node-that-keeps-its-power). And half of a
     /// pair that waits for nobody may have started alone since it was off.
     /// </summary>
-    private bool MayHaveLeaseWhileOff(NodeId node) => cluster.Quorum is { TwoNode: true, Waits: false }
+    private bool MayHaveLeaseWhileOff(NodeId node) => PairRules.StartsAlone(cluster)
         || cluster.Fencing.Any(device => device.LeavesPower && device.Targets.Contains(node));
 
     private NodeSet Undrained(SiteTicket ticket)
     {
         var nodes = cluster.AllNodes - ticket.Drained;
-        if (_fencing is { } fencing && fencing.View == _decided?.View.Id) nodes -= fencing.KnownOff;
+        nodes -= _standings.Current.Off;
         return _idle.Contains(ticket.Id) ? nodes - self : nodes;
     }
 }

@@ -20,7 +20,7 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members, NodeS
     /// commits no change, and every cluster refuses to arm fencing. So there the fencing comes first.
     /// </summary>
     private Advice EndMaintenanceMode =>
-        (cluster.Quorum.TwoNode || cluster.Properties.IsFencingDisarmed)
+        (PairRules.SurvivorCommitsAlone(cluster) || cluster.Properties.IsFencingDisarmed)
         && (_unclean - members) is { IsEmpty: false } lost ? Fence(lost.Lowest)
         : cluster.Properties.IsFencingDisarmed ? new(AdviceKind.Arm)
         : new(AdviceKind.Edit, "property set maintenance-mode=false");
@@ -181,7 +181,7 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members, NodeS
         if (now.MissingTicket(group, forPromotion: true) is { } ticket) return [Grant(ticket)];
         // Half of a pair without fencing commits no promotion score until its peer is back, or confirmed as off
         // (the-last-node-of-an-unfenced-pair-promotes-after-a-confirmation).
-        if (cluster is { Quorum.TwoNode: true, Properties.FencingEnabled: false }
+        if (PairRules.SurvivorCommitsAlone(cluster) && !cluster.Properties.FencingEnabled
             && Absent - now.KnownOff is { IsEmpty: false } peer)
             return ForFencing(peer).Concat(ForPlacement(group, now, plan));
         if (DatabaseCopies.Of(group, now) is not null)

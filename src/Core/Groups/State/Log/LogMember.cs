@@ -11,7 +11,7 @@ namespace Ocf.Groups;
 /// </summary>
 internal sealed class LogMember(
     NodeId self, ClusterConfiguration configuration, ReplicatedLog log, StateMachine machine, IdentityKeeper identity,
-    Mandate mandate)
+    Authority authority)
 {
     /// <summary>
     /// A report that got no answer is repeated ever more slowly: a disk that stalls holds back all of them.
@@ -33,7 +33,7 @@ internal sealed class LogMember(
         "finds that {peer} has another history of the replicated state, as after the loss of most disks: {remedy}",
         "read there what you need, then stop that node, move its data directory away and start it again");
 
-    private readonly CommitRule _rule = new(mandate);
+    private readonly CommitRule _rule = new(authority);
     private readonly SnapshotIntake _intake = new();
     private LogReport?[] _reports = new LogReport?[configuration.Nodes.Count];
     private BehindRecord _behind = new(false);
@@ -72,7 +72,7 @@ internal sealed class LogMember(
         get
         {
             // Of two nodes the other one was lost after this one came back, and before it had caught up.
-            if (IsBehind && _rule.IsTwoNode && View?.Members.Count == 1) yield return BehindPeer.Of();
+            if (IsBehind && _rule.CommitsAlone && View?.Members.Count == 1) yield return BehindPeer.Of();
             if (View is { Members.Count: > 1 } view && Leader is null
                 && view.Members.All(each => _reports[each.Node.Index] is not null)) yield return BehindAbsent.Of();
             foreach (var node in Leading?.Diverged ?? NodeSet.Empty)
@@ -93,7 +93,8 @@ internal sealed class LogMember(
         if (changed is Reconfigured { Next: var next }) configuration = next;
         if (changed is not VotesChanged { Configuration: var votes }) return;
         // Else one node of a pair would commit alone, and the other could still go on without it.
-        Invariant.That(!votes.Quorum.TwoNode || votes.Nodes.All(node => node.Votes <= 1), votes.Nodes.Count);
+        Invariant.That(
+            !PairRules.SurvivorCommitsAlone(votes) || votes.Nodes.All(node => node.Votes <= 1), votes.Nodes.Count);
         votes.MemberNodes.MakeRoomIn(ref _reports);
     }
 
@@ -119,8 +120,8 @@ internal sealed class LogMember(
         Invariant.That(view.Contains(self), view, self);
         if (view.Level < FeatureLevel.ReplicatedState) return;
         if (_hasCaughtUp || view.Newcomers == view.Nodes) return;
-        if (!(view.Newcomers.Contains(self) || (_rule.IsTwoNode && view.Members.Count > 1))) return;
-        var term = _rule.IsTwoNode || view.Level < FeatureLevel.ForgottenTerms ? 0 : view.Id.Packed;
+        if (!(view.Newcomers.Contains(self) || (_rule.CommitsAlone && view.Members.Count > 1))) return;
+        var term = _rule.CommitsAlone || view.Level < FeatureLevel.ForgottenTerms ? 0 : view.Id.Packed;
         Store(new BehindRecord(true, term), effects);
     }
 
@@ -137,7 +138,7 @@ internal sealed class LogMember(
         if (view is not null) Report(0, effects);
     }
 
-    /// <summary>Half of a pair may have gained the <see cref="Mandate"/>.</summary>
+    /// <summary>Half of a pair may have gained the <see cref="Authority"/>.</summary>
     public void OnKnownOff(Effects effects)
     {
         if (View is null) return;
@@ -305,7 +306,7 @@ internal sealed class LogMember(
         }
 
         // Since that term such a member has lagged as any follower may.
-        foreach (var node in _rule.IsTwoNode ? NodeSet.Empty : behind)
+        foreach (var node in _rule.CommitsAlone ? NodeSet.Empty : behind)
             if (_reports[node.Index] is { ForgotBefore: > 0 and var term } && term <= _reports[leader.Index]?.Last.Term)
                 behind -= node;
         if (!_rule.IsReadQuorum(asked, behind, view)) return;
@@ -324,7 +325,7 @@ internal sealed class LogMember(
             return;
         }
 
-        var hasTakenOver = _rule.IsTwoNode && view.Members.Count == 1 && EpochsBefore(view) > EpochGaps.Takeover;
+        var hasTakenOver = _rule.CommitsAlone && view.Members.Count == 1 && EpochsBefore(view) > EpochGaps.Takeover;
         if (log.Last.Term >= _generation && !hasTakenOver) Lead(view, effects);
     }
 
@@ -359,7 +360,7 @@ internal sealed class LogMember(
         if (IsBehind) Store(new BehindRecord(false), effects);
         if (View is not { } view || view.Id == _reportedIn) return;
         if (!view.Required.IsEmpty || view.Electorates is not null || (view.Level >= FeatureLevel.NewDisks
-            && (view.Newcomers.Contains(self) || (_rule.IsTwoNode && view.Members.Count > 1))))
+            && (view.Newcomers.Contains(self) || (_rule.CommitsAlone && view.Members.Count > 1))))
             effects.Raise(new LogCaughtUp(_reportedIn = view.Id));
     }
 

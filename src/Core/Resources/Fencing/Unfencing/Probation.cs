@@ -165,8 +165,7 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
         _changedAt = _healthySince = _heardAt = now;
 
         // A node that acts alone would fence the peers that it ignores.
-        if (configuration is { Quorum: { TwoNode: true, Waits: false } }
-            or { Properties.NoQuorumPolicy: NoQuorumPolicy.Ignore }) return;
+        if (Authority.MayStartAlone(configuration)) return;
 
         // A quorum over a bad link arms the watchdogs of all its members, and the next break resets them
         // (a-degraded-link-resets-no-node-a-third-time).

@@ -96,7 +96,7 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
             ? Fenced.About(gate.Device.Id, why)
             : MayBeFenced.About(gate.Device.Id, why));
 
-    private bool MayAct => _isQuorate || _configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore;
+    private bool MayAct => Authority.MayManage(_isQuorate, _configuration);
 
     /// <summary>
     /// A node outside the quorum may still be the target of an attempt, which fails if it finds a path open again, and

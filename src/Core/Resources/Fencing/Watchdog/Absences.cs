@@ -123,7 +123,7 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
         var votes = new Votes(configuration.Nodes);
         if (configuration.Agreed.Number == 0) return !votes.IsMajority(mayHaveGranted);
         // The node may count by the last or the next votes. Half of these votes need not block a majority of those.
-        return _view?.Votes == VoteChange.HashOf(configuration) && (configuration.Quorum.TwoNode
+        return _view?.Votes == VoteChange.HashOf(configuration) && (PairRules.HalfHasQuorum(configuration)
             ? !votes.IsMajority(mayHaveGranted)
             : votes.IsMajority(configuration.MemberNodes - mayHaveGranted));
     }

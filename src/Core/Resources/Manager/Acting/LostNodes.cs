@@ -67,6 +67,6 @@ internal sealed class LostNodes(ManagerView view)
     /// </summary>
     private bool MayStartElsewhere(Resource resource, View begun) =>
         (resource.MaxActive > 1 || !view.Configuration.RemoteNodes.IsEmpty)
-        && view.Configuration is { Quorum.TwoNode: true } or { Properties.NoQuorumPolicy: NoQuorumPolicy.Ignore }
+        && Authority.MayHaveRival(view.Configuration)
         && !begun.Nodes.Contains(view.Configuration.MemberNodes);
 }

@@ -13,7 +13,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
     public const string TooNew = "an earlier release does not know this order: have all nodes join with this one";
 
     private readonly List<WaitingCommand> _waiting = [];
-    private (ViewId View, NodeSet Nodes) _ended;
+    private NodeSet _detached;
     private long _lastRequestId;
     private bool _forwardArmed;
 
@@ -21,7 +21,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
 
     /// <summary>A client stops the cluster, and it is still open how another node ends.</summary>
     public bool AwaitsOthers => _waiting.Exists(each => each.Command is { StopsCluster: true, Node: var node }
-        && node != view.Self && (view.Members.Contains(node) || _ended.View != view.Id));
+        && node != view.Self && (view.Members.Contains(node) || !view.Standings.AreReported));
 
     public CommandCalls Calls => field ??= new CommandCalls(view, OnCommand);
 
@@ -103,7 +103,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
     public void OnFencingChanged(FencingChanged changed, Effects effects)
     {
         Invariant.That(!changed.KnownOff.Contains(view.Self));
-        _ended = (changed.View, changed.KnownOff | changed.Detached.Nodes);
+        _detached = changed.Detached.Nodes;
         Forward(effects);
     }
 
@@ -251,7 +251,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         var incarnation = view.Current?.IncarnationOf(node) ?? 0;
         if (node != view.Self && incarnation == 0)
         {
-            if (!_ended.Nodes.Contains(node)) return;
+            if (!(view.Standings.Current.Off | _detached).Contains(node)) return;
             waiting.WasSoAlready = !waiting.IsSent;
             End(waiting, OperatorOutcome.Done, "", effects);
             return;

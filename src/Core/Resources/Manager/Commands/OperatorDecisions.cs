@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Groups;
 using Ocf.Kernel;
 using Ocf.Nodes;
@@ -184,7 +185,7 @@ internal sealed class OperatorDecisions
     public bool TryKnowAllKeys(bool mayCountAsOff, Effects effects)
     {
         var cluster = _view.Configuration;
-        var mayLackKeys = cluster.Quorum.TwoNode
+        var mayLackKeys = PairRules.PeerMayWorkUnseen(cluster)
             ? cluster.Properties.FencingEnabled || mayCountAsOff
             : Electorate.IsUsedBy(cluster);
         if (!mayLackKeys || _holders.IsLevelOne || _view.Members.Contains(cluster.MemberNodes)) return true;

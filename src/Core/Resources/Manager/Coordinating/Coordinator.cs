@@ -22,6 +22,7 @@ internal sealed class Coordinator
     private NodeSet _condemned;
     private NodeSet _offWithQuorum;
     private bool _awaitsOrphans;
+    private bool _isPlanOutdated;
     private FormerOrder? _formerOrder;
 
     public Coordinator(ManagerView view, OperatorDecisions decisions)
@@ -104,9 +105,11 @@ internal sealed class Coordinator
 
     /// <summary>Everything that can run does, and nothing is under way.</summary>
     public bool IsStable => _view.IsCoordinator && Reports.AreComplete && Actions.Count == 0 && FencingWanted.IsEmpty
-        && Plan.IsSettled && !_awaitsOrphans && !Grants.Locked.IsUnderWay && !Reprobes.IsUnderWay;
+        && !_isPlanOutdated && Plan.IsSettled && !_awaitsOrphans && !Grants.Locked.IsUnderWay && !Reprobes.IsUnderWay;
 
     private StateCurrency Currency => State.Judge(_said.Tickets.AreKnown);
+
+    private Standings Standings => _view.Standings.Current;
 
     private ClusterConfiguration Configuration => _view.Configuration;
 
@@ -123,7 +126,7 @@ internal sealed class Coordinator
         _lastTargets.OnReconfigured(former, Configuration);
         (_said, Plan) = (new(Configuration, _said), new(Configuration.Groups.Count));
         Missing.OnReconfigured(former.AllNodes);
-        Replan(effects);
+        InvalidatePlan();
         Invariant.That(Actions.Count == 0 && !IsStable);
     }
 
@@ -170,8 +173,8 @@ internal sealed class Coordinator
         Invariant.That(!changed.KnownOff.Contains(_view.Self));
         Invariant.That(changed.View.CompareTo(_fencing.View) >= 0);
         _fencing = changed;
-        Missing.OnFencingChanged(now, changed, effects);
-        Replan(effects);
+        Missing.OnStandings(now, Standings, effects);
+        InvalidatePlan();
     }
 
     public void OnNodeReport(NodeId from, NodeReport report, Effects effects)
@@ -180,7 +183,7 @@ internal sealed class Coordinator
         if (Reports.HasAllResourcesOf(from) && !_view.Understands(report))
         {
             Regather(Configuration, effects);
-            Replan(effects);
+            InvalidatePlan();
         }
 
         if (!Reports.IsNextPart(from, report)) return;
@@ -191,7 +194,7 @@ internal sealed class Coordinator
         if (!Reports.TakePart(from, report)) return;
         if (Reports.AreComplete && !hadAll) Spread(effects);
         Requests.ConfirmKept(effects);
-        Replan(effects);
+        InvalidatePlan();
     }
 
     public void OnResourceReport(NodeId from, ResourceReport report, Effects effects)
@@ -204,8 +207,7 @@ internal sealed class Coordinator
         Absorb(from, resource, report.Status, report.Refused);
         Invariant.That(Reports.Table.In(resource, report.Status.State).Contains(from));
         if (!report.Refused && Plan.Scheduled?.TryGoOn(resource, from, before, report.Status) == true) Order(effects);
-        else Replan(effects);
-        Invariant.That(Actions.Count == 0 || _askAgain.IsArmed); // Else an order that is lost would be waited for.
+        else InvalidatePlan();
         Requests.ConfirmKept(effects);
     }
 
@@ -217,7 +219,7 @@ internal sealed class Coordinator
         var hadAll = Reports.AreComplete;
         Reports.TakeMember(from, report);
         if (Reports.AreComplete && !hadAll) Spread(effects);
-        Replan(effects);
+        InvalidatePlan();
     }
 
     public void OnAskAgainDue(AskAgainDue due, Effects effects)
@@ -229,7 +231,7 @@ internal sealed class Coordinator
         Actions.Repeat(effects);
         Reprobes.Ask(effects);
         Reports.Orphans.ForgetOrders();
-        if (Actions.Count == 0 || Plan.Scheduled?.IsAdvancing() != true) Replan(effects);
+        if (Actions.Count == 0 || Plan.Scheduled?.IsAdvancing() != true) InvalidatePlan();
         if (Actions.Count > 0 || !Reports.AreComplete || !_decisions.Behind.IsEmpty) _askAgain.Arm(effects);
     }
 
@@ -241,7 +243,7 @@ internal sealed class Coordinator
         Invariant.That(_view.IsCoordinator && Reports.AreComplete);
         if (isDecision) Spread(effects);
         Requests.ConfirmKept(effects);
-        if (!_decisions.IsBeingLogged) Replan(effects);
+        if (!_decisions.IsBeingLogged) InvalidatePlan();
     }
 
     public void OnLogged(DecisionsLogged logged, Effects effects)
@@ -249,14 +251,14 @@ internal sealed class Coordinator
         _decisions.OnLogged(logged, effects);
         if (Reports.AreComplete) Spread(effects);
         Requests.ConfirmKept(effects);
-        if (!_decisions.IsBeingLogged) Replan(effects);
+        if (!_decisions.IsBeingLogged) InvalidatePlan();
     }
 
     /// <summary>This node has changed the decisions without a command.</summary>
     public void OnDecided(Effects effects)
     {
         Spread(effects);
-        Replan(effects);
+        InvalidatePlan();
     }
 
     public void OnSettledWanted(NodeId from, ClusterSettledWanted wanted, Effects effects)
@@ -272,22 +274,33 @@ internal sealed class Coordinator
         var isNews = _said.Take(changed);
         Locks.ArmLimits(effects);
         Disks.Arm(effects);
-        if (isNews) Replan(effects);
+        if (isNews) InvalidatePlan();
     }
 
     public bool TakeLeases(TicketLeasesChanged changed) => _said.Tickets.Take(changed);
 
-    public void OnStateNews(Event news, Effects effects)
+    public void OnStateNews(Event news)
     {
         var before = (Currency, State.CatchingUp);
         State.Take(news);
-        if ((Currency, State.CatchingUp) != before) Replan(effects);
+        if ((Currency, State.CatchingUp) != before) InvalidatePlan();
     }
 
-    public void Replan(Effects effects)
+    /// <summary>Something that the plan depends on has changed.</summary>
+    public void InvalidatePlan() => _isPlanOutdated = true;
+
+    /// <summary>Called at the end of each step, so that one plan is made from all that the step has changed.</summary>
+    public void PlanIfOutdated(Effects effects)
+    {
+        if (!_isPlanOutdated) return;
+        _isPlanOutdated = false;
+        MakePlan(effects);
+    }
+
+    private void MakePlan(Effects effects)
     {
         Tickets.OnChanged(effects);
-        if (_view.Decided is { Quorate: true } && _fencing.View == _view.Id) _offWithQuorum = _fencing.KnownOff;
+        if (_view.Decided is { Quorate: true } && _view.Standings.AreReported) _offWithQuorum = Standings.Off;
         if (!_view.IsCoordinator || _view.Current is not { } view)
         {
             _condemned = NodeSet.Empty;
@@ -297,7 +310,7 @@ internal sealed class Coordinator
             return;
         }
 
-        if (Configuration.Properties.FencingEnabled && _fencing.View != view.Id)
+        if (Configuration.Properties.FencingEnabled && !_view.Standings.AreReported)
         {
             // What was known in another view may be wrong in this one; neither recover nor fence on it.
             Plan.Clear();
@@ -315,7 +328,7 @@ internal sealed class Coordinator
         // A node that was lost and is back is asked first what it runs.
         _condemned = Plan.Fence & view.Nodes;
         if (Plan.Fence != FencingWanted) Want(Plan.Fence, situation, effects);
-        Locks.Update(situation, _fencing.Fenced, effects);
+        Locks.Update(situation, Standings.Fenced, effects);
         Order(effects);
     }
 
@@ -407,8 +420,8 @@ internal sealed class Coordinator
     /// nothing from before its own start (a-restarted-minority-does-not-take-the-others-for-off).
     /// </summary>
     private NodeSet TrustedOff(MemberReports reports) => _view is { IsQuorate: true, Decided.Quorate: false }
-        ? _fencing.KnownOff & (reports.Seen | _offWithQuorum)
-        : _fencing.KnownOff;
+        ? Standings.Off & (reports.Seen | _offWithQuorum)
+        : Standings.Off;
 
     /// <summary>What this node tells the coordinator of a view about itself, beside its resources.</summary>
     public MemberReport Report(ViewId view) => new(

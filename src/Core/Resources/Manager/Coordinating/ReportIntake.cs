@@ -27,7 +27,7 @@ internal sealed class ReportIntake(
                 break;
             case OrphanReport report when view.IsFromMember(input.From, report.View):
                 picture.Reports.Orphans.Take(input.From, report);
-                if (report.IsChange && coordinator.Reports.AreComplete) coordinator.Replan(effects);
+                if (report.IsChange && coordinator.Reports.AreComplete) coordinator.InvalidatePlan();
                 break;
             case ResourceReport report:
                 coordinator.OnResourceReport(input.From, report, effects);
@@ -52,7 +52,7 @@ internal sealed class ReportIntake(
             case ProbesBegun begun when coordinator.Reprobes.Take(input.From, begun):
             case ConfinedNodes confined when coordinator.Confined.Take(input.From, confined):
             case HeldTooLong { Held: RunAction order } when coordinator.Peers.TakeBack(order):
-                coordinator.Replan(effects);
+                coordinator.InvalidatePlan();
                 break;
         }
     }

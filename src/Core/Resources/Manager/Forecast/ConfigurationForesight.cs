@@ -47,7 +47,7 @@ internal sealed class ConfigurationForesight(
     }
 
     /// <summary>The same rule as that by which such a change needs force.</summary>
-    private bool KeepsQuorum() => _present.Quorum.TwoNode || next.Quorum.TwoNode
+    private bool KeepsQuorum() => PairRules.IsChangeOfPair(_present, next)
         || !VoteChange.IsBetween(_present, next)
         || !QuorumForecast.IsLostByChange(_present, next, now.Quorum.Rules, now.Members);
 
@@ -160,6 +160,7 @@ internal sealed class ConfigurationForesight(
                 [.. known.Tickets.All, .. now.Tickets.Where(each => _present.FindArbitrated(each.Id) is not null)],
             Date = date,
             Locks = known.Locks.All,
+            FormerOrder = new FormerOrder(_present, next),
         };
     }
 

@@ -1,6 +1,7 @@
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Nodes;
 
 namespace Ocf.Resources;
 
@@ -62,7 +63,7 @@ internal sealed class Forecast(Situation initial)
                 ?? _now.Quorum.WouldWin(_configuration, _now.Members);
             if (Readiness is not null && ResetByWatchdog(isQuorate, Readiness) is { IsEmpty: false } reset) Lose(reset);
             if (!_now.Members.Overlaps(_configuration.MemberNodes)
-                || !(isQuorate || _configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore))
+                || !Authority.MayManage(isQuorate, _configuration))
             {
                 StopWithoutQuorum();
                 break;
@@ -125,8 +126,7 @@ internal sealed class Forecast(Situation initial)
     private NodeSet ResetByWatchdog(bool isQuorate, Readiness readiness)
     {
         var nodes = NodeSet.Empty;
-        if (isQuorate && (!_configuration.Quorum.TwoNode || _now.Members.Contains(_configuration.MemberNodes)))
-            return nodes;
+        if (isQuorate && !PairRules.IsHalf(_configuration, _now.Members)) return nodes;
         foreach (var node in _now.Members)
             if (_configuration.WatchdogOf(node) is { } device
                 && !(device.IsPoisonPill && readiness.UsersOf(device, _now.Members).Contains(node)))

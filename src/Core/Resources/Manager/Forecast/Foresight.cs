@@ -78,6 +78,7 @@ internal static class Foresight
 
             for (var i = 0; i < places.Length; i++) places[i] = plan.Targets[i] ?? places[i];
             if (isRefused is not null) plan.Actions.RemoveAll(isRefused);
+            next.FormerOrder?.Delay(plan.Actions, isEnding: static _ => false);
             if (plan.Actions.Count == 0) break;
             if (round < MaxRounds / 2) KeepBatch(next, plan.Actions);
             onOrdered(next, plan);

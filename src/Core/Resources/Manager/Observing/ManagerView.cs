@@ -22,6 +22,8 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
 
     public QuorumForecast Quorum { get; private set; }
 
+    public KnownStandings Standings { get; } = new();
+
     public ClusterConfiguration Configuration => configuration;
 
     public NodeId Self => self;
@@ -53,10 +55,11 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
         Invariant.That(decided.View.Contains(self));
         Invariant.That(!isNew || Current is null || decided.View.Id.CompareTo(Current.Id) > 0);
         (Decided, Current) = (decided, decided.View);
+        Standings.OnView(Current);
         if (isNew) Quorum = new(ViewQuorum.Of(Current, configuration), IsHead ? NodeSet.Empty : null);
         // Once told what all members run, an administrator may change the votes again.
         if (isNew) IsOutdated = Current.Votes != 0 && !HasVotesOf(Current);
-        IsQuorate = decided.Quorate || configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore;
+        IsQuorate = Authority.MayManage(decided.Quorate, configuration);
         return isNew;
     }
 

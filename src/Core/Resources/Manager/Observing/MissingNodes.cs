@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Nodes;
 
@@ -97,10 +98,10 @@ internal sealed class MissingNodes(ManagerView view)
     }
 
     /// <summary>The remote nodes of a fenced peer get the time to attach to the survivor of the pair.</summary>
-    public void OnFencingChanged(Instant now, FencingChanged changed, Effects effects)
+    public void OnStandings(Instant now, Standings standings, Effects effects)
     {
         var (cluster, wasPeerOff) = (view.Configuration, _isPeerOff);
-        _isPeerOff = cluster.Quorum.TwoNode && changed.KnownOff.Overlaps(cluster.MemberNodes);
+        _isPeerOff = PairRules.RemoteNodesFollowWinner(cluster) && standings.Off.Overlaps(cluster.MemberNodes);
         if (_isPeerOff && !wasPeerOff) AwaitRemoteNodes(now, effects);
     }
 

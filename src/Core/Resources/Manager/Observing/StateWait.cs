@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Groups;
 using Ocf.Kernel;
 using Ocf.Nodes;
@@ -28,8 +29,9 @@ internal sealed class StateWait(ManagerView view)
     public void OnQuorumDecided(QuorumDecided decided, Effects effects)
     {
         var cluster = view.Configuration;
-        _actsAlone = !decided.Quorate || (cluster.Quorum.TwoNode && !cluster.Properties.FencingEnabled
-            && view.Quorum.Rules is null && !view.Members.Contains(cluster.MemberNodes));
+        var isUnfencedHalf =
+            PairRules.IsHalf(cluster, view.Members) && !cluster.Properties.FencingEnabled && view.Quorum.Rules is null;
+        _actsAlone = !decided.Quorate || isUnfencedHalf;
         if (!view.IsCoordinator || _armedIn == view.Id || decided.View.Level < FeatureLevel.ReplicatedState) return;
         effects.After(cluster.Timing.Token * TimeoutTokens, new StateOverdue(_armedIn = view.Id));
     }

@@ -147,6 +147,9 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
 
     internal IReadOnlyCollection<Orphan> Orphans { get; init; } = [];
 
+    /// <summary>Null unless the configuration has changed since the cluster last settled.</summary>
+    internal FormerOrder? FormerOrder { get; init; }
+
     /// <summary>Members that run nothing because something failed there (<c>on-fail: standby</c>).</summary>
     public NodeSet StandbyByFailure
     {

@@ -1,0 +1,90 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Answers whether a partition may act for the cluster (paper 4.2.4 and 4.4.3). Quorum lets it fence, and manage what
+/// no lost node may run. To commit and to grant locks it must also hold the authority, which excludes a rival. Both
+/// halves of a split pair have quorum, and a half holds the authority once its peer is known to be off. Any other view
+/// holds it with its quorum. A component passes each event to it first.
+/// </summary>
+/// <remarks>
+/// Each component has its own copy, so what it does by the authority waits for the write that records the fencing.
+/// </remarks>
+internal sealed class Authority(ClusterConfiguration votes)
+{
+    private readonly KnownStandings _standings = new();
+    private MajorityRule _majority = new(votes.Nodes);
+    private QuorumDecided? _decided;
+    private NodeSet _gone;
+
+    /// <summary>What that component has to hear.</summary>
+    public static IReadOnlyList<Type> Events { get; } =
+        [typeof(QuorumDecided), typeof(NodesKnownOff), typeof(VotesChanged)];
+
+    /// <summary>The configuration whose votes are in force.</summary>
+    public ClusterConfiguration Votes => votes;
+
+    /// <summary>The electorates with which the view began, if it has any.</summary>
+    public ViewQuorum? Quorum { get; private set; }
+
+    /// <summary>A component that commits sets it on <see cref="LeaveBegun"/>.</summary>
+    public bool IsLeaving { get; set; }
+
+    /// <summary>The view has quorum, and no other one can act.</summary>
+    public bool IsHeld => _decided is { Quorate: true, View.Nodes: var members }
+        && (ExcludesRivals || (members | _gone).Contains(votes.MemberNodes));
+
+    /// <summary>The view has quorum, and so may the other half of its pair.</summary>
+    public bool IsContested => _decided is { Quorate: true } && !IsHeld;
+
+    /// <summary>The view is judged by a rule under which no disjoint one has quorum too.</summary>
+    public bool ExcludesRivals => _decided is { View: var view } && (Quorum is not null || IsMajority(view.Nodes));
+
+    /// <summary>Whether the coordinator of that view may fence.</summary>
+    public static bool MayFence(QuorumDecided decided) => decided.Quorate;
+
+    /// <summary>Whether the members of a view may start and stop resources.</summary>
+    public static bool MayManage(bool isQuorate, ClusterConfiguration cluster) => isQuorate || IgnoresQuorum(cluster);
+
+    /// <summary>Whether a view of just those members could manage resources.</summary>
+    public static bool WouldManage(NodeSet members, QuorumForecast quorum, ClusterConfiguration cluster) =>
+        IgnoresQuorum(cluster) ? members.Overlaps(cluster.MemberNodes) : quorum.WouldWin(cluster, members);
+
+    /// <summary>Whether a node that starts and reaches no other one acts at once.</summary>
+    public static bool MayStartAlone(ClusterConfiguration cluster) =>
+        PairRules.StartsAlone(cluster) || IgnoresQuorum(cluster);
+
+    /// <summary>Whether two disjoint partitions can manage resources at the same time.</summary>
+    public static bool MayHaveRival(ClusterConfiguration cluster) =>
+        PairRules.HalfHasQuorum(cluster) || IgnoresQuorum(cluster);
+
+    public void Take(Event happened)
+    {
+        switch (happened)
+        {
+            case QuorumDecided decided:
+                if (decided.View.Id != _decided?.View.Id) Quorum = ViewQuorum.Of(decided.View, votes);
+                _decided = decided;
+                _standings.OnView(decided.View);
+                _gone &= _standings.Current.Gone;
+                break;
+            case NodesKnownOff report:
+                _standings.OnReport(report);
+                // The peer may know that this node has left, and would go on without what it then commits alone.
+                var learnsNothing = IsLeaving && PairRules.SurvivorCommitsAlone(votes);
+                _gone = learnsNothing ? _gone & _standings.Current.Gone : _standings.Current.Gone;
+                break;
+            case VotesChanged changed:
+                votes = changed.Configuration;
+                _majority = new MajorityRule(votes.Nodes);
+                break;
+        }
+    }
+
+    public bool IsMajority(NodeSet nodes) => _majority.IsQuorate(nodes);
+
+    private static bool IgnoresQuorum(ClusterConfiguration cluster) =>
+        cluster.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore;
+}

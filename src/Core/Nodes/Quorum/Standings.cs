@@ -1,0 +1,55 @@
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// What fencing has proved of the nodes outside one view (paper 4.4.3). Fencing computes it, and every other component
+/// reads it from a <see cref="KnownStandings"/>. A node in none of the sets may still be working.
+/// </summary>
+/// <param name="Off">The nodes that were fenced or have left cleanly, and have been in no view since.</param>
+/// <param name="Fenced">Those of <paramref name="Off"/> that did not leave by themselves.</param>
+/// <param name="Ended">The detached nodes whose daemon is known to have ended. Their resources may still run.</param>
+internal readonly record struct Standings(ViewId View, NodeSet Off, NodeSet Fenced, NodeSet Ended)
+{
+    /// <summary>The nodes on which no daemon runs. They cannot vote, commit or grant anything.</summary>
+    public NodeSet Gone => Off | Ended;
+
+    /// <summary>What still holds in the next view: all that is known of nodes that have not returned since.</summary>
+    public Standings CarriedOver(View? last, View next)
+    {
+        var present = next.Nodes | next.Remotes;
+        var returned = Gone.Those(node => present.Contains(node) || next.LastLifeOf(node) != last?.LastLifeOf(node));
+        return new Standings(next.Id, Off - returned, Fenced - returned, Ended - returned);
+    }
+}
+
+/// <summary>
+/// A component's copy of the <see cref="Standings"/> of its present view, and the only rule for when they are stale.
+/// Each component has its own copy, so that what it does by a proof waits for the write of that proof.
+/// </summary>
+internal sealed class KnownStandings
+{
+    private View? _view;
+    private Standings _carriedOver;
+    private Standings _report;
+
+    public Standings Current => AreReported ? _report : _carriedOver;
+
+    /// <summary>False between a new view and the report of fencing on it, which comes in the same instant.</summary>
+    public bool AreReported => _report.View == _view?.Id;
+
+    /// <summary>The same view may be given again.</summary>
+    public void OnView(View view)
+    {
+        if (view.Id == _view?.Id) return;
+        _carriedOver = Current.CarriedOver(_view, view);
+        _view = view;
+    }
+
+    /// <summary>A report counts only in the view that it names.</summary>
+    public void OnReport(Standings report) => _report = report;
+
+    /// <summary>The fencing component of a plug-in names no view, and reports on the present one.</summary>
+    public void OnReport(NodesKnownOff report) =>
+        OnReport(report.Standings ?? new Standings(Current.View, report.Nodes, report.Fenced, NodeSet.Empty));
+}

@@ -1,0 +1,102 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>Whether a node may still run resources, and whether the coordinator has it fenced.</summary>
+internal enum NodeStanding
+{
+    Member,
+
+    /// <summary>It was fenced, or has left cleanly.</summary>
+    Off,
+
+    /// <summary>Nothing proves that it is off, but the configuration says not to fence it.</summary>
+    AssumedOff,
+
+    /// <summary>Its daemon has ended on purpose, and the resources that it has left running are left alone.</summary>
+    Detached,
+
+    /// <summary>It was never seen, and has <c>dc-deadtime</c> to show up.</summary>
+    AwaitedAtStartup,
+
+    /// <summary>It is not fenced before <c>maintenance-mode</c> ends.</summary>
+    AwaitedUnderMaintenance,
+
+    /// <summary>A remote node of a pair, until one of the two members has fenced the other.</summary>
+    AwaitedWithPeer,
+
+    /// <summary>It has just dropped out of the view, or is heard, so the next view may have it again.</summary>
+    AwaitedToRejoin,
+
+    /// <summary>It may still run resources, and is to be fenced.</summary>
+    Lost,
+}
+
+/// <summary>
+/// Decides the standing of each node, and so when a node outside the view is fenced (paper 4.4.3). The first row that
+/// fits decides. <c>docs/internals/standing.md</c> has the same table.
+/// </summary>
+internal static class StandingRules
+{
+    public static NodeStanding Of(NodeId node, in Situation situation)
+    {
+        var properties = situation.Configuration.Properties;
+        var isSeen = situation.Seen.Contains(node);
+        if (situation.Members.Contains(node)) return NodeStanding.Member;
+        if (situation.KnownOff.Contains(node)) return NodeStanding.Off;
+        if (IsLeftAlone(node, situation)) return NodeStanding.Detached;
+        if (!properties.FencingEnabled)
+        {
+            var isRejoining = isSeen && situation.Rejoining.Contains(node);
+            return isRejoining ? NodeStanding.AwaitedToRejoin : NodeStanding.AssumedOff;
+        }
+
+        if (!properties.StartupFencing && !HasWorked(node, situation) && !situation.Remembered.Contains(node))
+            return NodeStanding.AssumedOff;
+        if (!isSeen && !situation.DeadtimeOver) return NodeStanding.AwaitedAtStartup;
+        if (IsHeldByMaintenance(node, situation)) return NodeStanding.AwaitedUnderMaintenance;
+        if (AwaitsWinnerOfPair(node, situation)) return NodeStanding.AwaitedWithPeer;
+        return situation.Missed.Contains(node) ? NodeStanding.Lost : NodeStanding.AwaitedToRejoin;
+    }
+
+    /// <summary>Whether a member has seen the node in a view, or knows that it has detached.</summary>
+    private static bool HasWorked(NodeId node, in Situation situation) =>
+        (situation.Seen | situation.Away).Contains(node);
+
+    /// <summary>Until all members have reported, this node may not know of a maintenance.</summary>
+    private static bool IsLeftAlone(NodeId node, in Situation situation)
+    {
+        if (!situation.Away.Contains(node)) return false;
+        if (situation.Configuration.Properties is { MaintenanceMode: true } or { FencingEnabled: false }
+            || situation.Maintenance.Contains(node) || situation.Reported != situation.Members) return true;
+        foreach (var group in situation.Configuration.Groups)
+        foreach (var member in group.Members)
+            if (situation.IsManaged[group.Index] && situation.Detached.IsActiveOn(node, member.Id))
+                return false;
+        return situation.Detached.Described.Contains(node);
+    }
+
+    /// <summary>
+    /// Maintenance keeps the cluster from acting on a node, but no watchdog from resetting it. To confirm that is only
+    /// a wait, and passes its clients' locks on (an-election-fails-over-by-a-watchdog-in-maintenance-mode).
+    /// </summary>
+    private static bool IsHeldByMaintenance(NodeId node, in Situation situation) =>
+        situation.Configuration.Properties.MaintenanceMode
+        && !(HasWorked(node, situation) && ResetsItself(node, situation.Configuration));
+
+    private static bool ResetsItself(NodeId node, ClusterConfiguration cluster) =>
+        cluster.WatchdogOf(node) is not null
+        && !cluster.LevelsOf(node).Any(level => level.Devices.Any(device => device.IsShared));
+
+    private static bool AwaitsWinnerOfPair(NodeId node, in Situation situation)
+    {
+        var cluster = situation.Configuration;
+        if (!PairRules.RemoteNodesFollowWinner(cluster) || !cluster.RemoteNodes.Contains(node)) return false;
+        foreach (var peer in PairRules.UnfencedPeer(cluster, situation.Members, situation.KnownOff))
+            if (HasWorked(peer, situation) && !IsLeftAlone(peer, situation) && !IsHeldByMaintenance(peer, situation))
+                return true;
+        return false;
+    }
+}
