@@ -20,6 +20,9 @@ internal sealed class ServedDuringFaults(IServiceTruth truth) : IPeriodicChecker
     // By service: when its constraints last kept it from the survivors during an outage.
     private readonly Dictionary<string, long> _confinedAt = [];
 
+    // By service: when an exemption last excused an outage that had outlasted its bound.
+    private readonly Dictionary<string, long> _excusedAt = [];
+
     public Aspect Judges => Aspect.None;
 
     /// <summary>The invariant has not been shown if an outage was excused, or an operator has ended one.</summary>
@@ -42,7 +45,10 @@ internal sealed class ServedDuringFaults(IServiceTruth truth) : IPeriodicChecker
             var dueSince = Math.Max(Math.Max(downSince, _faults.LastAt), _confinedAt.GetValueOrDefault(service.Id));
             var waited = new TimeSpan(truth.Now - dueSince);
             var bound = RecoveryBound.Of(service, truth, _faults.SyncTime);
-            if (waited <= bound || !IsDemanded(service, Union(sides))) continue;
+            if (waited <= bound) continue;
+            // The cluster has its full time once it can act (a-dead-board-delays-recovery-until-the-power-returns).
+            if (!IsDemanded(service, Union(sides))) _excusedAt[service.Id] = truth.Now;
+            if (truth.Now - _excusedAt.GetValueOrDefault(service.Id) <= bound.Ticks) continue;
             _hasFailed = true;
             return $"{service.Id} has served no client for {(truth.Now - downSince) / TimeSpan.TicksPerSecond} s, "
                 + $"although {truth.Cluster.NamesOf(Union(sides))} could run it "
