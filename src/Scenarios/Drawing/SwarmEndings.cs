@@ -11,6 +11,6 @@ internal static class SwarmEndings
         "a return with an old file", "a hang that cannot be fenced", "a missed command", "a replaced witness",
         "a change of witness after a loss", "a reinstalled cluster", "a copy at the witness",
         "a store of a former cluster", "a pair that serves by turns", "an outdated coordinator",
-        "a primary that restarts without its address",
+        "a primary that restarts without its address", "a missed attribute",
     ];
 }

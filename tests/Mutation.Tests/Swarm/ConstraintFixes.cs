@@ -75,7 +75,10 @@ internal static class ConstraintFixes
             "|| endsWithOrphan)",
             "|| (endsWithOrphan && !ON))",
             "The orphan is stopped while its successor passes for running.")
-        { Breaks = ["S17"], Needs = Applies(AliasKind.Replace) },
+        {
+            Breaks = ["S17"], Needs = Applies(AliasKind.Replace),
+            Also = [new("Resources/Planning/Situation/OrphanRules.cs", "select user;", "where !ON select user;")],
+        },
         new("what-is-managed-again-is-not-probed", "instantiation", "Resources/Instantiation/Reconciler.cs",
             "if (!isDue || resource.State.IsChanging())",
             "if (!isDue || resource.State.IsChanging() || (resource.State == ResourceState.Stopped && ON))",

@@ -18,6 +18,7 @@ internal static class AbsenceFeatures
         Absence("a missed command", 12, _ => true, AddMissedCommand),
         Absence("work on the network", 10, _ => true, AddNetworkWork),
         Absence("an outdated coordinator", 4, MayLeadWithOldState, AddOutdatedCoordinator, "a pair"),
+        Absence("a missed attribute", 16, draft => draft.IsPair && WatchdogOf(draft) == "", AddMissedAttribute),
     ];
 
     private static Feature Absence(
@@ -47,6 +48,20 @@ internal static class AbsenceFeatures
         foreach (var device in Devices(draft).Where(each => !IsWatchdog(each)))
             draft.AddStep($"at: 160s, for: 110s, fail-device: {{device: {device.TextOf("id")}}}");
         draft.AddStep("at: 275s, power-on: all");
+    }
+
+    /// <summary>An attribute that a resource needs is removed while its node's disk stalls. The peer dies.</summary>
+    private static void AddMissedAttribute(Draft draft)
+    {
+        var survivor = draft.Members[0];
+        var peer = draft.Members[1];
+        draft.Add("resources", $"id: permitted, agent: 'ocf:heartbeat:Dummy', prefer: {{{peer}: 100}}");
+        draft.Add("constraints", "location: permitted if not_defined ready, score: -INFINITY");
+        draft.AddStep($"at: 145s, attribute: {{node: {peer}, name: ready}}");
+        draft.AddStep($"at: 148s, for: 2s, attribute: {{node: {survivor}, name: ready, dampen: 1ms}}");
+        draft.AddStep($"at: 150s, for: 5s, disk: {{node: {survivor}, how: stall}}");
+        draft.AddStep($"at: 150500ms, for: 30s, power-off: {peer}");
+        draft.AddStep("at: 210s, power-on: all");
     }
 
     private static void AddHang(Draft draft)
