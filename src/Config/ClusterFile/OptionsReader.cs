@@ -101,6 +101,7 @@ internal sealed class OptionsReader(ValueReader values)
             Routers = ReadRouters(properties.Take("routers")),
             AgentEnvironment = EnvironmentText.Read(values, properties.Take(EnvironmentText.Key)),
             SickNodeHandover = TimeOrZero("sick-node-handover"),
+            ImpairedNodeWaits = values.Flag(properties.Take("impaired-node-waits"), "'impaired-node-waits'", true),
             PriorityFencingDelay = TimeOrZero("priority-fencing-delay"),
             FenceLoopWindow = values.Time(
                 properties.Take("fence-loop-window"), "'fence-loop-window'", usual.FenceLoopWindow, zeroAllowed: true),

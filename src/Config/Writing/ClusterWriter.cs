@@ -132,6 +132,7 @@ internal sealed class ClusterWriter(
             .Add("routers", given.Routers.Count > 0 ? MappingBuilder.Words(given.Routers) : null)
             .AddUnlessEmpty(EnvironmentText.Key, ParameterText.Write(given.AgentEnvironment))
             .AddTime("sick-node-handover", given.SickNodeHandover)
+            .AddFlag("impaired-node-waits", given.ImpairedNodeWaits, usual.ImpairedNodeWaits)
             .AddTime("priority-fencing-delay", given.PriorityFencingDelay)
             .AddTime("fence-loop-window", given.FenceLoopWindow, usual.FenceLoopWindow)
             .AddUnless(given.ClientSessions == usual.ClientSessions, "client-sessions", $"{given.ClientSessions}")

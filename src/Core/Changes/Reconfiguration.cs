@@ -12,7 +12,7 @@ namespace Ocf.Changes;
 /// the other (<see cref="ChangeQueue"/>), and applies what any node has committed (<see cref="RevisionFollower"/>).
 /// It does not receive the end of a call, so the death of a client cannot affect a change.
 /// </summary>
-internal sealed class Reconfiguration : IComponent, IDescribed, IInspected
+internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRecoveryCheck
 {
     private const int MaxWaiting = ChangeQueue.MaxWaiting;
 
@@ -99,6 +99,8 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IInspected
             typeof(GetBackup), typeof(RunKeyStep), typeof(FileCompared), typeof(RunProcedure), typeof(OutsiderHeard),
         ],
     };
+
+    NodeSet IRecoveryCheck.AcceptingNodes => _recovery.AcceptingNodes;
 
     public void Step(in Input input, Effects effects)
     {

@@ -3,6 +3,7 @@ using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
+using Ocf.Resources;
 
 namespace Ocf.Changes;
 
@@ -60,7 +61,7 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
         if (_request is not { } request || follower is not { IsAtRest: true, Running.Cluster: var running }) return;
         if (!request.Lost.IsEmpty && _parsed is null) return;
         _request = null;
-        var plan = Plan();
+        var plan = PlanOn(context.Self);
         if (plan.Refusal == "" && _parsed is not null)
         {
             if (request.Lost != plan.Lost)
@@ -74,7 +75,10 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
         effects.Answer(request.Call, plan);
     }
 
-    private RecoveryPlan Plan()
+    /// <inheritdoc cref="IRecoveryCheck.AcceptingNodes"/>
+    public NodeSet AcceptingNodes => (context.View?.Nodes ?? NodeSet.Empty).Those(node => PlanOn(node).Refusal == "");
+
+    private RecoveryPlan PlanOn(NodeId node)
     {
         var cluster = context.Configuration;
         if (context.IsRemote) return new("a remote node only runs resources: ask on a member");
@@ -92,7 +96,7 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
 
         var survivors = view.Nodes - view.Newcomers;
         if (survivors.IsEmpty && context.Generation?.Role == GenerationRole.Founder) survivors += context.Self;
-        if (!survivors.Contains(context.Self))
+        if (!survivors.Contains(node))
             return new("this node has never had quorum with its data directory: recover on a node that has, or use "
                 + "'ocf cluster restore'");
         if (new Votes(cluster.Nodes).Of(survivors) == 0)

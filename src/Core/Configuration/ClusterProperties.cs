@@ -80,6 +80,9 @@ public sealed record ClusterProperties(
     /// <summary>How long a node has a slow disk or bad links before resources avoid it; zero for never.</summary>
     public TimeSpan SickNodeHandover { get; init; }
 
+    /// <summary>Whether a node that notices a fault of its own lets a healthy peer fence first.</summary>
+    internal bool ImpairedNodeWaits { get; init; } = true;
+
     /// <summary>The most actions under way in the cluster; zero for no limit.</summary>
     public int BatchLimit { get; init; }
 

@@ -152,6 +152,7 @@ public sealed class SettingList
             Lesser("properties.shutdown-lock-limit", Text(properties.ShutdownLockLimit));
         if (properties.SickNodeHandover > TimeSpan.Zero)
             Lesser("properties.sick-node-handover", Text(properties.SickNodeHandover));
+        if (!properties.ImpairedNodeWaits) Lesser("properties.impaired-node-waits", Text(false));
         if (properties.PriorityFencingDelay > TimeSpan.Zero)
             Lesser("properties.priority-fencing-delay", Text(properties.PriorityFencingDelay));
         if (properties.FenceLoopWindow != ClusterProperties.Default.FenceLoopWindow)

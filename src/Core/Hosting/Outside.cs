@@ -88,6 +88,9 @@ public sealed record PowerReply(long Id, PowerOutcome Outcome, string Reason) : 
     /// </summary>
     internal bool IsBareExitCode { get; init; }
 
+    /// <summary>A feed of the watchdog was left out, because its driver has yet to end an earlier call.</summary>
+    internal bool IsBusy { get; init; }
+
     /// <summary>To <see cref="PowerAction.Off"/>: a following <see cref="PowerAction.On"/> makes no reboot.</summary>
     public bool ForbidsOn { get; init; }
 }

@@ -109,4 +109,6 @@ internal static class FeatureLevel
     public const int VerifiedRestores = 6; // A restore has more kinds of target, shows its end, and can be undone
     public const int FullDatabaseDisks = 6; // A primary whose disk is full gives way to a standby with room
     public const int OrphanUsers = 6; // An orphan names the resources that must stop before it does
+    public const int RemoteWatchdogs = 6; // A member that hears a remote node vouches for the watchdog in its file
+    public const int IdleHolders = 6; // An arbiter says when the holder of a ticket cannot run its resources
 }

@@ -174,13 +174,14 @@ public sealed class StatusBuilder
     {
         if (_view is null) return [];
         var givenUp = (_manager as IPlanningManager)?.GivenUp ?? NodeSet.Empty;
-        var waits = new Waits(_cluster, _members, givenUp, _manager.Decisions);
+        var recoverers = Stack.Components.OfType<IRecoveryCheck>().FirstOrDefault()?.AcceptingNodes ?? NodeSet.Empty;
+        var waits = new Waits(_cluster, Self, _members, givenUp, _manager.Decisions, recoverers);
         if (_reported == _members && _manager is IPlanningManager { Picture: { Now: { } now } picture })
             return waits.In(now, picture);
         if (Stack.Context.IsRemote || _members.Contains(_cluster.MemberNodes)) return [];
         var quorum = Stack.Of<IQuorum>();
         // A second recovery would split the cluster. The warning of such a node has its remedy.
-        return quorum is { IsQuorate: true } or NodeQuorum { LacksHistory: true }
+        return quorum is { IsQuorate: true } or NodeQuorum { HasRivalHistory: true }
             ? []
             : [waits.ForQuorum(Stack.Of<IFencing>().KnownOff, quorum is NodeQuorum { IsWaiting: true })];
     }

@@ -13,7 +13,8 @@ namespace Ocf.Pacemaker;
 internal sealed class ClusterExport
 {
     private const string OwnProperties =
-        "client-sessions fence-loop-window fencing-disarmed initial-cluster-state routers sick-node-handover";
+        "client-sessions fence-loop-window fencing-disarmed impaired-node-waits initial-cluster-state routers "
+        + "sick-node-handover";
 
     private readonly List<string> _warnings = [];
 

@@ -78,7 +78,10 @@ internal sealed class WatchdogThread(Func<PowerCall, PowerReply> call, Action cl
     {
         using var hold = _done.Hold();
         if (asked.Action == PowerAction.KeepOn && _open > 0)
-            return new PowerReply(asked.Id, PowerOutcome.Failed, "its driver has yet to end the last request");
+            return new PowerReply(asked.Id, PowerOutcome.Failed, "its driver has yet to end the last request")
+            {
+                IsBusy = true,
+            };
         if (asked.Action == PowerAction.KeepOn && _wasSlow && _last is { } last)
         {
             _wasSlow = false;

@@ -33,7 +33,8 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
     {
         if (call.Action == PowerAction.KeepOn && _calls.Count > 0)
         {
-            Reply(component, new PowerReply(call.Id, PowerOutcome.Failed, "its driver has yet to end a request"));
+            var busy = new PowerReply(call.Id, PowerOutcome.Failed, "its driver has yet to end a request");
+            Reply(component, busy with { IsBusy = true });
         }
         else if (call.Action == PowerAction.KeepOn && _wasSlow && _lastFeed is { } last)
         {

@@ -83,7 +83,10 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
     internal Ruling? Ruling { get; private set; }
 
     /// <summary>Another history, or the lack of one, keeps this node from quorum. Its warning has the remedy.</summary>
-    internal bool LacksHistory => HasStoodDown || (!IsQuorate && (_rivals.BarsQuorum || OnlyJoins));
+    private bool LacksHistory => HasRivalHistory || (!IsQuorate && OnlyJoins);
+
+    /// <summary>Nodes with another history keep this one from quorum, so it is not enough to start them.</summary>
+    internal bool HasRivalHistory => HasStoodDown || (!IsQuorate && _rivals.BarsQuorum);
 
     public IEnumerable<string> Warnings => this.Texts();
 
@@ -103,7 +106,8 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
         && (view.OnlyJoins || (view.Newcomers == view.Nodes
             && _started?.Generation is null && _node?.Configuration.Properties.IsFounded == true));
 
-    private NodeSet Gone => _standings.Current.Gone & _configured;
+    /// <summary>The wait for all never begins again, so it ends only on the report for the present view.</summary>
+    private NodeSet Gone => _standings.AreReported ? _standings.Current.Gone & _configured : NodeSet.Empty;
 
     private IEnumerable<Finding> Waits =>
         IsWaiting ? [WaitsForAll.Of()]

@@ -27,8 +27,11 @@ public sealed record QuorumDecided(View View, bool Quorate) : Event
 /// <param name="Fenced">Those that did not leave by themselves.</param>
 public sealed record NodesKnownOff(NodeSet Nodes, NodeSet Fenced) : Event
 {
-    /// <summary>The same with its view, and with the remote nodes. Null from the fencing of a plug-in.</summary>
-    internal Standings? Standings { get; init; }
+    /// <summary>Null from the fencing component of a plug-in.</summary>
+    internal ViewId? View { get; init; }
+
+    /// <summary>Those of <see cref="Nodes"/> that have detached: see <see cref="Standings.Ended"/>.</summary>
+    internal NodeSet Ended { get; init; }
 }
 
 /// <summary>Sent to a view by a member that need not wait: it has seen every node.</summary>

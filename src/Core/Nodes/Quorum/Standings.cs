@@ -50,6 +50,6 @@ internal sealed class KnownStandings
     public void OnReport(Standings report) => _report = report;
 
     /// <summary>The fencing component of a plug-in names no view, and reports on the present one.</summary>
-    public void OnReport(NodesKnownOff report) =>
-        OnReport(report.Standings ?? new Standings(Current.View, report.Nodes, report.Fenced, NodeSet.Empty));
+    public void OnReport(NodesKnownOff report) => OnReport(new Standings(
+        report.View ?? Current.View, report.Nodes - report.Ended, report.Fenced, report.Nodes & report.Ended));
 }

@@ -14,6 +14,8 @@ namespace Ocf.Resources;
 /// it, and has not stopped that of its predecessor. So only an incarnation that may have had another watchdog is
 /// <see cref="WatchdogFact.Doubted"/>. A member stores that doubt before it agrees to a view with the incarnation, or
 /// when its own file changes. Each later quorum has such a member.
+/// A member may agree to a view with a remote node that it does not hear, and then sees no difference. So the rule is
+/// reversed there: an incarnation is in doubt until some member has compared the watchdog that its heartbeat names.
 /// </remarks>
 internal sealed class ArmedWatchdogs(OffKnowledge off)
 {
@@ -24,6 +26,7 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
 
     private readonly SortedDictionary<int, WatchdogFact> _facts = [];
     private readonly SortedDictionary<int, WatchdogNotice> _notices = [];
+    private ContactsChanged? _contacts;
     private NodeSet _unstored;
     private ulong _incarnation;
     private int _level;
@@ -41,10 +44,17 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
 
     private ClusterConfiguration Cluster => off.Configuration;
 
+    /// <summary>The remote nodes whose files this member compares.</summary>
+    private NodeSet WatchedRemoteNodes =>
+        _level >= FeatureLevel.RemoteWatchdogs && Cluster.MemberNodes.Contains(off.Self)
+            ? Cluster.RemoteNodes.Those(node => Cluster.WatchdogOf(node) is not null)
+            : NodeSet.Empty;
+
     public void OnStarted(Started started, Effects effects)
     {
         (_incarnation, _level) = (started.Incarnation, started.Level);
         foreach (var record in started.Records.OfType<WatchdogRecord>()) _facts[record.Fact.Node.Index] = record.Fact;
+        NoteRemoteIncarnations(started.History?.LastSeen ?? []);
         CompareFile(started.History?.LastSeen ?? [], effects);
     }
 
@@ -56,6 +66,16 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
     public void OnView(View view, Effects effects)
     {
         _level = view.Level;
+        NoteRemoteIncarnations(view.LastSeen);
+        CompareRemoteNodes();
+        Store(effects);
+        Notify(view.Nodes, effects);
+    }
+
+    public void OnContacts(ContactsChanged contacts, Effects effects)
+    {
+        _contacts = contacts;
+        if (!CompareRemoteNodes()) return;
         Store(effects);
         Notify(effects);
     }
@@ -90,9 +110,16 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
                 || (fact.Incarnation == known.Incarnation && known.Armed == default))
                 known = known with { Incarnation = fact.Incarnation, Armed = fact.Armed };
             Set(known with { Doubted = Math.Max(known.Doubted, fact.Doubted) });
+            if (fact.Configured == known.Configured) MarkCompared(fact.Node, fact.Compared);
         }
 
         Store(effects);
+    }
+
+    public void Notify(NodeSet nodes, Effects effects)
+    {
+        if (_facts.Count > 0 && off.View is { Level: >= FeatureLevel.ArmedWatchdogs } view)
+            effects.Send(nodes - off.Self, new WatchdogNotice(view.Id, [.. _facts.Values]));
     }
 
     /// <summary>Null if the wait proves a reset. It is valid once all members have sent their notices.</summary>
@@ -100,10 +127,10 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
     {
         if (off.View is not { Level: >= FeatureLevel.ArmedWatchdogs } view) return null;
         var (fact, last) = (Of(node), view.LastLifeOf(node));
-        // No heartbeat shows the file of a remote node. And the node may have had the file of a member that differs.
-        var doubted = Cluster.RemoteNodes.Contains(node) || !DoMembersAgree(view, fact)
-            ? last
-            : Math.Min(last, fact.Doubted);
+        var isFileKnown = !Cluster.RemoteNodes.Contains(node)
+            || (view.Level >= FeatureLevel.RemoteWatchdogs && fact.Compared >= last);
+        // The node may have had the file of a member that differs.
+        var doubted = isFileKnown && DoMembersAgree(view, fact) ? Math.Min(last, fact.Doubted) : last;
         var over = off.Facts.FirstOrDefault(each => each.Node == node).Life;
         if (over >= doubted && over >= fact.Incarnation) return null;
         if (fact.Incarnation < doubted) return $"the node has not reported that its watchdog is armed; {Remedy}";
@@ -143,6 +170,38 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
         return hasChanged;
     }
 
+    /// <summary>An incarnation that was replaced before any member had compared its file stays in doubt.</summary>
+    private void NoteRemoteIncarnations(IReadOnlyList<ulong> lastSeen)
+    {
+        foreach (var node in WatchedRemoteNodes)
+            if (lastSeen.ElementAtOrDefault(node.Index) is var last && last > Of(node).Seen)
+                Set(WithDoubtBefore(last, Of(node)) with { Seen = last });
+    }
+
+    /// <summary>Liveness reports a file that differs before it reports the contact.</summary>
+    /// <returns>True if this node has heard an incarnation that no member had compared.</returns>
+    private bool CompareRemoteNodes()
+    {
+        if (_contacts is not { } contacts) return false;
+        var heard = (WatchedRemoteNodes & contacts.Reachable).Those(node => contacts.LifeOf(node) > Of(node).Compared);
+        foreach (var node in heard) MarkCompared(node, contacts.LifeOf(node));
+        return !heard.IsEmpty;
+    }
+
+    private void MarkCompared(NodeId node, ulong incarnation)
+    {
+        var known = Of(node);
+        if (incarnation <= known.Compared) return;
+        // Nothing is known of the incarnations before the first comparison, so this one has to report.
+        var doubted = known.Compared == 0 ? Math.Max(known.Doubted, incarnation) : known.Doubted;
+        Set(WithDoubtBefore(incarnation, known with { Doubted = doubted }) with { Compared = incarnation });
+    }
+
+    private static WatchdogFact WithDoubtBefore(ulong incarnation, WatchdogFact fact) =>
+        fact.Compared < fact.Seen && fact.Seen < incarnation
+            ? fact with { Doubted = Math.Max(fact.Doubted, fact.Seen) }
+            : fact;
+
     private WatchdogFact Of(NodeId node) =>
         _facts.TryGetValue(node.Index, out var fact) ? fact : new WatchdogFact(node, default, 0, 0, default);
 
@@ -160,9 +219,5 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
         _unstored = NodeSet.Empty;
     }
 
-    private void Notify(Effects effects)
-    {
-        if (_facts.Count > 0 && off.View is { Level: >= FeatureLevel.ArmedWatchdogs } view)
-            effects.Send(view.Nodes - off.Self, new WatchdogNotice(view.Id, [.. _facts.Values]));
-    }
+    private void Notify(Effects effects) => Notify(off.View?.Nodes ?? NodeSet.Empty, effects);
 }

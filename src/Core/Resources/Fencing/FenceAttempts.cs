@@ -200,14 +200,17 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         if (!isNews && (Told.Pending, Told.Unsteady, Told.Members) == (pending, rate.Unsteady, inView)) return;
         Told = new FencingChanged(standings.View, standings.Off, pending)
         {
-            Standings = standings, Unsteady = rate.Unsteady, Detached = detached, Members = inView,
+            Fenced = standings.Fenced, Ended = standings.Ended, Unsteady = rate.Unsteady, Detached = detached,
+            Members = inView,
         };
         effects.Raise(Told);
         if (!isNews) return;
         var members = configuration.MemberNodes;
         if (PairRules.FencedNodeKeepsQuorum(configuration)) effects.Raise(new PeersFenced(standings.Fenced & members));
-        effects.Raise(
-            new NodesKnownOff(standings.Gone & members, standings.Fenced & members) { Standings = standings });
+        effects.Raise(new NodesKnownOff(standings.Gone & members, standings.Fenced & members)
+        {
+            View = standings.View, Ended = standings.Ended,
+        });
     }
 
     private bool IsToGo(NodeId target) =>

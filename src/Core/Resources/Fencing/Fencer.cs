@@ -35,6 +35,7 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
             typeof(DeviceDoubted), typeof(NodesKeptOut), typeof(LastingEventKept), typeof(Reconfigured),
             typeof(StorageChanged), typeof(ResourcesLeftRunning), typeof(LeaseChanged), typeof(WatchdogOpened),
             typeof(PeerDiffers), typeof(DevicesCorrected), typeof(SelfFencingChanged), typeof(ImpairmentChanged),
+            typeof(ContactsChanged),
         ],
         Raises =
         [
@@ -59,6 +60,7 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
     private readonly NodeAdmission _admission;
     private ClusterConfiguration _configuration;
     private ClusterConfiguration? _corrected;
+    private NodeSet _reachable;
     private ulong _incarnation;
 
     public Fencer(NodeId self, ClusterConfiguration configuration)
@@ -134,6 +136,9 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
                 break;
             case ImpairmentChanged changed:
                 _attempts.Impaired.OnChanged(input.Now, changed.Impairment);
+                break;
+            case ContactsChanged contacts:
+                OnContactsChanged(contacts, effects);
                 break;
             case DevicesCorrected corrected:
                 OnCorrected(input.Now, corrected.Cluster, effects);
@@ -276,6 +281,23 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
         _absences.OnView(decided.View, _off.KnownOff | _off.Detachments.Away.Nodes, effects);
         if (_off.IsQuorate) _absences.OnQuorate(_off.HaveAllNoticed, effects);
         _attempts.Reconcile(now, effects);
+    }
+
+    /// <summary>
+    /// The link repeats a message until it is acknowledged, but drops it while the peer is out of contact. No new view
+    /// need follow, least of all for a remote node. So a peer that returns gets all facts of this view again
+    /// (a-remote-node-that-reaches-a-member-late-gets-its-resource).
+    /// </summary>
+    private void OnContactsChanged(ContactsChanged contacts, Effects effects)
+    {
+        var returned = (contacts.Reachable - _reachable - _self) & (_off.View?.Nodes ?? NodeSet.Empty);
+        _reachable = contacts.Reachable;
+        _off.Watchdogs.OnContacts(contacts, effects);
+        returned = returned.Those(node => contacts.LifeOf(node) == _off.View?.IncarnationOf(node));
+        if (returned.IsEmpty) return;
+        _off.Watchdogs.Notify(returned, effects);
+        _off.Notify(returned, effects);
+        _admission.Repeat(returned, effects);
     }
 
     private void OnStarted(Started started, Effects effects)

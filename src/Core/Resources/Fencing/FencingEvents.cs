@@ -39,8 +39,14 @@ public sealed record FencingChanged(ViewId View, NodeSet KnownOff, NodeSet Pendi
     /// <summary>Nodes that were fenced so often of late that resources prefer others.</summary>
     public NodeSet Unsteady { get; init; }
 
-    /// <summary>The fencing of a plug-in reports only <see cref="KnownOff"/>.</summary>
-    internal Standings Standings { get; init; } = new(View, KnownOff, NodeSet.Empty, NodeSet.Empty);
+    /// <inheritdoc cref="Standings.Fenced"/>
+    internal NodeSet Fenced { get; init; }
+
+    /// <inheritdoc cref="Standings.Ended"/>
+    internal NodeSet Ended { get; init; }
+
+    /// <summary>It follows the public members, which a plug-in may replace.</summary>
+    internal Standings Standings => new(View, KnownOff, Fenced & KnownOff, Ended);
 
     internal FencedMembers Members { get; init; }
 

@@ -54,7 +54,7 @@ internal sealed class ImpairedWait(OffKnowledge off)
     public TimeSpan Defer(Instant now, NodeId peer)
     {
         _deferred -= peer;
-        if (!IsImpaired(now) || !MayWin(peer)) return TimeSpan.Zero;
+        if (!off.Configuration.Properties.ImpairedNodeWaits || !IsImpaired(now) || !MayWin(peer)) return TimeSpan.Zero;
         var endsAt = _endsAt[peer.Index] ??= now + Of(off.Configuration);
         if (endsAt <= now) return TimeSpan.Zero;
         _deferred += peer;

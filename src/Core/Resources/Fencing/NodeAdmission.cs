@@ -107,6 +107,16 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
         effects.Send(view.Nodes - off.Self, _sent = new AdmissionReport(view.Id, stage, isArmed, cutting));
     }
 
+    /// <summary>Sends this node's report again to those nodes, and its answers to theirs.</summary>
+    public void Repeat(NodeSet nodes, Effects effects)
+    {
+        if (off.View is not { Level: >= FeatureLevel.Admission } view || _sent.View != view.Id) return;
+        effects.Send(nodes, _sent);
+        foreach (var (from, report) in _reports)
+            if (nodes.Contains(from) && report.IsArmed)
+                _unanswered += from;
+    }
+
     /// <summary>The answer waits for the write of the <see cref="WatchdogNotice"/>, which has come before.</summary>
     private void Answer(View view, Effects effects)
     {

@@ -252,9 +252,10 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
         if (MayStoreAbout(fact.Node)) effects.Write(new OffRecord(fact, _boot));
     }
 
-    public void Notify(Effects effects)
+    public void Notify(Effects effects) => Notify(View?.Nodes ?? NodeSet.Empty, effects);
+
+    public void Notify(NodeSet nodes, Effects effects)
     {
-        if (View is { } view)
-            effects.Send(view.Nodes - self, new OffNotice(view.Id, _ledger.Facts, Detachments.Facts));
+        if (View is { } view) effects.Send(nodes - self, new OffNotice(view.Id, _ledger.Facts, Detachments.Facts));
     }
 }

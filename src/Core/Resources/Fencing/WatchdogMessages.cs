@@ -8,13 +8,18 @@ namespace Ocf.Resources;
 /// <param name="Doubted">The last incarnation that may have run with another watchdog than that, or with none.</param>
 /// <param name="Incarnation">The last one that has reported its watchdog; zero if none has.</param>
 /// <param name="Armed">What it has reported; the default if it could not open the device.</param>
+/// <param name="Seen">Of a remote node: its last incarnation in a view of the knowing node.</param>
+/// <param name="Compared">
+/// Of a remote node: the last incarnation whose heartbeat a member has compared with <paramref name="Configured"/>.
+/// </param>
 [Wire]
 internal readonly partial record struct WatchdogFact(
-    NodeId Node, WatchdogTerms Configured, ulong Doubted, ulong Incarnation, WatchdogTerms Armed);
+    NodeId Node, WatchdogTerms Configured, ulong Doubted, ulong Incarnation, WatchdogTerms Armed,
+    [Since(FeatureLevel.RemoteWatchdogs)] ulong Seen = 0, [Since(FeatureLevel.RemoteWatchdogs)] ulong Compared = 0);
 
 /// <summary>
-/// Sent to all nodes of a new view before the <see cref="OffNotice"/>, and when the sender has armed its watchdog.
-/// A cluster that has never had a watchdog sends none.
+/// Sent to all nodes of a new view before the <see cref="OffNotice"/>, when the sender has armed its watchdog, and
+/// to a node that comes back into contact. A cluster that has never had a watchdog sends none.
 /// </summary>
 [Wire(5, 12), Since(FeatureLevel.ArmedWatchdogs)]
 internal sealed partial record WatchdogNotice(

@@ -24,6 +24,10 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
         "peer-detached", "knows that {peer} has detached, and nothing monitors its resources; {remedy}",
         "start Ocf there") { Form = FindingForm.Shared };
 
+    private static readonly FindingKind PeerMayLackStorage = new(
+        "peer-may-lack-storage", "knows that {peer} runs resources, and may have been fenced from their storage",
+        "fix the fence device, so that {peer} can check its access") { Form = FindingForm.Shared };
+
     private static readonly FindingKind PeerLocked = new(
         "node-locked", "knows that {peer} is locked; 'ocf node unlock' ends that", "run: ocf node unlock {peer}")
     { Form = FindingForm.Shared };
@@ -140,6 +144,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
         .. _quorumLoss.Findings, .. _clocks.Findings,
         .. _coordinator.Grants.Awaited.Select(node => LeavesHeldBack.About(Configuration.NameOf(node))),
         .. _coordinator.Detached.Select(node => PeerDetached.About(Configuration.NameOf(node))),
+        .. UnsureOfStorage.Select(node => PeerMayLackStorage.About(Configuration.NameOf(node))),
         .. (_decisions.State.Locked & Configuration.AllNodes)
             .Select(node => PeerLocked.About(Configuration.NameOf(node))),
         .. (_coordinator.Degraded?.Nodes ?? NodeSet.Empty)
@@ -182,6 +187,12 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
     public Scheduling.SchedulerInput? Description => _picture.Now is { } now ? ClusterDescription.Of(now) : null;
 
     private ClusterConfiguration Configuration => _view.Configuration;
+
+    /// <summary>The other members whose instances count as running only because no device answers.</summary>
+    private NodeSet UnsureOfStorage => !Configuration.Fencing.Any(device => device.LeavesPower)
+        ? NodeSet.Empty
+        : ((_picture.Reports.Reported & _view.Members) - _view.Self)
+            .Those(node => Configuration.Resources.Any(each => StatusOf(node, each.Index).MayBeFenced));
 
     private NodeSet ShortOfSpace => (((_coordinator.Disks.Low | _coordinator.Disks.Full) & _view.Members) - _view.Self)
         | (_disk.Level == DiskLevel.Roomy ? NodeSet.Empty : NodeSet.Of(_view.Self));

@@ -16,7 +16,7 @@ internal sealed class Explanations(ClusterSchedule schedule, ResourceTable table
     /// <summary>Begins the reason of every placement that no operator has asked for.</summary>
     public const string BestScore = "no free node has a better score";
 
-    /// <summary>Limits the colocations that one explanation follows, since each group of a chain may need one.</summary>
+    /// <summary>Limits the colocations that an explanation follows, since each group of a chain needs one.</summary>
     private const int MaxChain = 32;
 
     public ClusterSchedule Schedule => schedule;
@@ -88,7 +88,7 @@ internal sealed class Explanations(ClusterSchedule schedule, ResourceTable table
         };
     }
 
-    /// <summary>The promoted roles with which the group must share a node, directly or through other resources.</summary>
+    /// <summary>The promoted roles with which the group must share a node, directly or through others.</summary>
     private IEnumerable<ResourceRole> FollowedPrimaries(ResourceGroup group)
     {
         var rules = schedule.Input.Model.PlacementRules;

@@ -109,7 +109,7 @@ internal sealed class OrphanPlan
         _ => !_promoted.Contains(orphan.Id),
     };
 
-    /// <summary>The scheduled demotions of that resource, or else its scheduled stops, whatever they wait for.</summary>
+    /// <summary>The scheduled demotions of that resource, or else its stops, whatever they wait for.</summary>
     private PlannedAction[] PlannedEndsOf(int resource)
     {
         var demotions = Planned(AgentAction.Demote, ResourceState.Promoted);
@@ -117,7 +117,8 @@ internal sealed class OrphanPlan
 
         PlannedAction[] Planned(AgentAction action, ResourceState state)
         {
-            var nodes = _plan.Scheduled!.NodesAwaiting(action, resource) & _situation.Table.In(resource, state);
+            var scheduled = _plan.Scheduled?.NodesAwaiting(action, resource) ?? NodeSet.Empty;
+            var nodes = scheduled & _situation.Table.In(resource, state);
             var steps = nodes.Select(node => new PlannedAction(resource, node, action));
             return [.. steps.Where(step => !Holds(step))];
         }

@@ -325,7 +325,7 @@ internal sealed class ScheduledPlan
         if (!blocked.IsEmpty) return After(ObstacleKind.Blocked, blocked, resource);
         var stuck = table.In(resource, ResourceState.StopFailed) & _situation.Members;
         if (!stuck.IsEmpty) return After(ObstacleKind.StopFailed, stuck, resource);
-        var heldBack = _rules.HeldBackBy(resource);
+        var heldBack = LostNodesHolding(resource);
         if (!heldBack.IsEmpty && _plan.Spared.Contains(heldBack)) return Obstacle.Of(ObstacleKind.Detached, heldBack);
         if (heldBack.Overlaps(_plan.AwaitedUnseen))
             return Obstacle.Of(ObstacleKind.WaitsForUnseen, _plan.AwaitedUnseen & heldBack);
@@ -338,6 +338,20 @@ internal sealed class ScheduledPlan
         return changing.IsEmpty
             ? Obstacle.Of(ObstacleKind.None)
             : Obstacle.Of(ObstacleKind.WaitsForAction, changing, resource);
+    }
+
+    /// <summary>The lost nodes that a step of the resource waits for, itself or behind a prerequisite.</summary>
+    private NodeSet LostNodesHolding(int resource)
+    {
+        var own = _rules.HeldBackBy(resource);
+        var related = _rules.RelatedHeldBackBy(resource);
+        if (!own.IsEmpty || related.IsEmpty || !BusyWith(resource).IsEmpty) return own;
+        foreach (var action in (ReadOnlySpan<AgentAction>)[AgentAction.Start, AgentAction.Promote])
+            foreach (var node in NodesAwaiting(action, resource))
+                if (_rules.Orders.FindWait(new PlannedAction(resource, node, action), _situation) is { } wait
+                    && BusyWith(wait.Other.Resource).IsEmpty)
+                    return related;
+        return NodeSet.Empty;
     }
 
     /// <summary>A wait of a planned step for another resource, with which nothing is planned or under way.</summary>

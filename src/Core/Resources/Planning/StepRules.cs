@@ -12,6 +12,9 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
     // By resource: the nodes that a step of the schedule waits for, until they are off.
     private readonly NodeSet[] _heldBack = new NodeSet[model.Related.Length];
 
+    // The same for all related resources, by the first of them.
+    private readonly NodeSet[] _relatedHeldBack = new NodeSet[model.Related.Length];
+
     private readonly NodeLoad _load = new();
 
     // For clones, by resource and by start or promotion: the nodes that get an order together with this step.
@@ -28,6 +31,7 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
         Invariant.That(next.Configuration.Resources.Count == _heldBack.Length);
         situation = next;
         Array.Clear(_heldBack);
+        Array.Clear(_relatedHeldBack);
     }
 
     /// <summary>The steps that are judged from now on are ordered together.</summary>
@@ -39,6 +43,9 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
     }
 
     public NodeSet HeldBackBy(int resource) => _heldBack[resource];
+
+    /// <summary>The lost nodes that hold back a step of any resource that constraints relate to that one.</summary>
+    public NodeSet RelatedHeldBackBy(int resource) => _relatedHeldBack[model.Related[resource]];
 
     public bool MayOrder(in PlannedAction step)
     {
@@ -160,7 +167,7 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
         others = (others | (_admitted?[place] ?? NodeSet.Empty)) - node;
         if (others.Count >= most) return false;
         var hasRoom = others.Count + lost.Count < most;
-        if (!hasRoom) _heldBack[resource] |= lost;
+        if (!hasRoom) HoldBack(resource, lost);
         else if (most > 1) (_admitted ??= new NodeSet[2 * _heldBack.Length])[place] += node;
         return hasRoom;
     }
@@ -197,8 +204,14 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
         if (certain >= clone.PromotedMax || here >= clone.PromotedNodeMax) return false;
         var hasRoom = certain + doubtful < clone.PromotedMax;
         if (hasRoom) admitted[2 * resource + 1] += node;
-        else _heldBack[resource] |= lost;
+        else HoldBack(resource, lost);
         return hasRoom;
+    }
+
+    private void HoldBack(int resource, NodeSet lost)
+    {
+        _heldBack[resource] |= lost;
+        _relatedHeldBack[model.Related[resource]] |= lost;
     }
 
     /// <summary>The lost nodes that may run the resource; of a unique group any of its members.</summary>

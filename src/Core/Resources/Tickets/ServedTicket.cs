@@ -27,6 +27,9 @@ internal sealed class ServedTicket(Instant since, TicketRecord stored)
     private Instant _heardAt = since;
     private (Instant From, Instant Until) _copy;
 
+    // The last holder, if its last request has said that it cannot use the ticket.
+    private string? _idleSite;
+
     public TicketRecord Record { get; private set; } = stored;
 
     public TicketRecord RecordAt(Instant now) =>
@@ -64,13 +67,16 @@ internal sealed class ServedTicket(Instant since, TicketRecord stored)
             _ => false,
         };
         if (isLeased) Reserve(now, site, request);
+        if (Record.Holder == site && request.Stance != TicketStance.Watches)
+            _idleSite = request.Shortfall >= TicketUse.Unusable ? site : null;
         if (Record != before && Record.Term != TicketTerm.None) effects.Write(Record);
         return new TicketAnswer(
             Record.Term, Record.Holder, Record.HeldIn, isLeased, MayAcquire(now, site, request),
             Record.IsQuarantined ? quarantine : TimeSpan.Zero,
             Record.Sites.FirstOrDefault(each => !_asked.ContainsKey(each), ""),
             _asked.Keys.FirstOrDefault(each => _asked[each] != request.Reservation, ""),
-            Record.Lessee, HasCopyAt(now), Record.IsQuarantined ? [] : _candidates.Beside(site, now));
+            Record.Lessee, HasCopyAt(now), Record.IsQuarantined ? [] : _candidates.Beside(site, now),
+            IsHolderIdle: Record.Holder == _idleSite);
     }
 
     private void ReleaseAt(Instant time)

@@ -25,6 +25,10 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
         + "in a failover; {remedy}",
         "'ocf arbiter status' shows its address");
 
+    private static readonly FindingKind HolderIdle = new(
+        "ticket-holder-idle", "knows that {site} holds the ticket {ticket}, and cannot run its resources",
+        "run 'ocf status' at {site}") { Form = FindingForm.Shared };
+
     // By node index: the last term in which that node was idle.
     private readonly SortedDictionary<int, TicketTerm> _idleIn = [];
     private Instant _graceUntil = graceUntil;
@@ -56,6 +60,9 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
                 yield return TimesDiffer.About(Id, other);
             if (Client.Answers.Any(each => each.HasCopy && each.Holder == site) && !Client.IsHeldByNamesake)
                 yield return AskedByClone.About(Id);
+            if (Client is { IsHeldElsewhere: true, Holder: { } holder }
+                && Client.Answers.Any(each => each.IsHolderIdle && each.Holder == holder))
+                yield return HolderIdle.Of(holder, Id) with { Subject = Id };
         }
     }
 

@@ -108,6 +108,7 @@ internal sealed partial record TicketRequest(
 /// <param name="Lessee">Of the reservation; zero from release 0.2.0.</param>
 /// <param name="HasCopy">Another lessee keeps asking under the name of the holder.</param>
 /// <param name="Candidates">The other sites that would take it now.</param>
+/// <param name="IsHolderIdle">The holder has last said that it cannot run the resources of the ticket.</param>
 [Wire(42, 1), Since(FeatureLevel.Tickets)]
 internal sealed partial record TicketAnswer(
     TicketTerm Term,
@@ -120,7 +121,8 @@ internal sealed partial record TicketAnswer(
     [Max(ArbitratedTicket.MaxName)] string Differing,
     [Since(FeatureLevel.TicketLessees), Fixed64] ulong Lessee,
     [Since(FeatureLevel.TicketLessees)] bool HasCopy,
-    [Since(FeatureLevel.TicketHandovers), Max(ArbitratedTicket.MaxSites)] IReadOnlyList<CandidateSite> Candidates)
+    [Since(FeatureLevel.TicketHandovers), Max(ArbitratedTicket.MaxSites)] IReadOnlyList<CandidateSite> Candidates,
+    [Since(FeatureLevel.IdleHolders)] bool IsHolderIdle = false)
     : Message, IWirePart<TicketAnswer>
 {
     internal override bool IsPlausible =>

@@ -37,6 +37,8 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
             if (Details.Fencing.Any(each => each.Outcome == FenceLine.Pending)
                 || snapshot.Facts.Members.Any(each => each.IsBusy && Details.IsQuorate)
                 || instances.Any(each => each.State.IsChanging())) return false;
+            // A member that is fenced from its storage reports its resources as stopped while it still stops them.
+            if (snapshot.Findings.Any(each => each.Is(Unfencing.Fenced))) return null;
             if (Details.IsCoordinator) return Details.IsStable;
             if (Details is not { IsQuorate: true, View: { } view }) return null;
             return FactsOf(view.Coordinator) is not null || Resources.AreAllRunning ? true : null;
@@ -66,8 +68,7 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
         { Condition: NodeCondition.Offline } when Details.View is not null && FencingOf(node) is not null =>
             snapshot.Facts.HasFindings ? null : true,
         // It has joined again, and no device has let it in yet.
-        var summary when snapshot.Reports(summary, Unfencing.Fenced) == true
-            || snapshot.Reports(summary, Unfencing.MayBeFenced) == true || MayBeCutOff(summary) => null,
+        var summary when snapshot.MayLackStorage(summary) => null,
         _ => KnowsCluster ? false : null,
     };
 
@@ -84,17 +85,14 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
         if (!summary.IsMember)
             return IsFenced(node) == true && devices.Contains(FencingOf(node)?.Device) ? false : null;
         // A member that knows of its fencing asks to be let in again, and hears of the result later.
-        return FactsOf(node) is not null && snapshot.Reports(summary, Unfencing.Fenced) == false
-            && snapshot.Reports(summary, Unfencing.MayBeFenced) == false && !MayBeCutOff(summary)
-                ? true
-                : null;
+        return FactsOf(node) is not null && !snapshot.MayLackStorage(summary) ? true : null;
     }
 
     /// <summary>Clients lose their locks with the quorum of their node.</summary>
     public int? LocksOn(NodeId node) =>
         IsQuorate(node) switch { true => Read(LockManager.LocksGauge, node), false => 0, null => null };
 
-    public int? ClientsAwaitedBy(NodeId node) => FactsOf(node) is null ? null : snapshot.Findings.Count(
+    public int? ClientsAwaitedBy(NodeId node) => FactsOf(node) is null ? null : snapshot.AllFindings.Count(
         each => each.Node == SummaryOf(node).Name
             && (each.Is(LeaveWatch.AsksClient) || each.Is(LeaveWatch.AwaitsClient)));
 
@@ -106,10 +104,6 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
             .Sum(each => each.Number);
         return number <= int.MaxValue ? (int)number : null;
     }
-
-    /// <summary>A device that has yet to answer may have acted already.</summary>
-    private bool MayBeCutOff(NodeSummary node) =>
-        snapshot.Findings.Any(each => each.Is(NodeAdmission.FencingOpen) && each.Subject == node.Name);
 
     private View? ViewOf(NodeId node) => Details.View is { } view && view.Contains(node) ? view : null;
 

@@ -14,6 +14,8 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
 
     private IReadOnlyList<ResourceSummary> All => snapshot.Status.Resources;
 
+    private string[] WithoutStorage => field ??= [.. Nodes.Where(snapshot.MayLackStorage).Select(node => node.Name)];
+
     public NodeBounds ActiveOn(int[] resources) => NodesWhere(node => Any(resources, one => IsActive(one, node)));
 
     public NodeBounds PromotedOn(int[] resources) =>
@@ -44,7 +46,7 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
     }
 
     private bool? IsActive(ResourceSummary resource, NodeSummary node) =>
-        InstanceOf(resource, node) is { } instance ? instance.IsActive
+        InstanceOf(resource, node) is { } instance ? IfWithStorage(instance.IsActive, node)
         : IsAccountedFor(node) || (resource.InClone is not { IsUnique: false } && HasReplaced(resource, node)) ? false
         : null;
 
@@ -53,12 +55,16 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
         // Release 0.1.0 names neither agents nor clones.
         if (resource is { InClone: not { IsPromotable: true }, Agent: not "" }) return false;
         if (InstanceOf(resource, node) is { } instance)
-            return instance.State == ResourceState.Promoted ? true
+            return instance.State == ResourceState.Promoted ? IfWithStorage(true, node)
                 : instance.State == ResourceState.Started || instance.IsActive == false ? false
                 : null;
         var most = snapshot.Facts.Targets.FirstOrDefault(each => each.Group == resource.Group)?.Promoted ?? 1;
         return IsAccountedFor(node) || (most <= 1 && HasReplaced(resource, node)) ? false : null;
     }
+
+    /// <summary>An agent does not notice that its node has lost the storage.</summary>
+    private bool? IfWithStorage(bool? isActive, NodeSummary node) =>
+        isActive == true && WithoutStorage.Contains(node.Name) ? null : isActive;
 
     /// <summary>
     /// The status lists all that is not stopped on such a node. Who disables fencing has declared that a lost node runs

@@ -8,7 +8,10 @@ namespace Ocf.Resources;
 /// <summary>What the cluster and its resources wait for, and the commands that end each wait.</summary>
 /// <param name="members">Of the view, with the remote nodes.</param>
 /// <param name="givenUp">See <see cref="Readiness.GivenUp"/>.</param>
-internal sealed class Waits(ClusterConfiguration cluster, NodeSet members, NodeSet givenUp, OperatorState decisions)
+/// <param name="recoverers">See <see cref="IRecoveryCheck.AcceptingNodes"/>.</param>
+internal sealed class Waits(
+    ClusterConfiguration cluster, NodeId self, NodeSet members, NodeSet givenUp, OperatorState decisions,
+    NodeSet recoverers)
 {
     private const string OfCluster = WaitSummary.OfCluster;
 
@@ -34,12 +37,16 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members, NodeS
             + "if the absent nodes are off and permanently lost",
     };
 
+    private Advice[] RecoverIfAccepted => recoverers.IsEmpty ? []
+        : recoverers.Contains(self) ? [Recover]
+        : [Recover with { Condition = $"on {cluster.NameOf(recoverers.Lowest)}, {Recover.Condition}" }];
+
     public AdvisedWait ForQuorum(NodeSet knownOff, bool waitsForAll)
     {
         var hasVotes = default(QuorumForecast).WouldWin(cluster, members);
         Advice[] without = waitsForAll && hasVotes && !(Absent - knownOff).IsEmpty
             ? (Absent - knownOff).Select(ConfirmWithLoss)
-            : [Recover];
+            : RecoverIfAccepted;
         var needed = givenUp.Contains(Absent) ? Absent : Absent - givenUp;
         var starts = needed.Select(Start).Take(WaitSummary.MaxRemedies / 2);
         return WaitOf(OfCluster, $"no quorum without {Names(needed)}", starts.Concat(without));
@@ -85,7 +92,8 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members, NodeS
         {
             ObstacleKind.None => [Order(OperatorAction.Unmove, group.Id) with { Condition = "to cancel the move" }],
             ObstacleKind.WaitsForFencing => ForFencing(obstacle.Nodes),
-            ObstacleKind.WaitsForState when now.IsStale && !Absent.IsEmpty => [.. Absent.Select(Start), Recover],
+            ObstacleKind.WaitsForState when now.IsStale && !Absent.IsEmpty =>
+                [.. Absent.Select(Start), .. RecoverIfAccepted],
             ObstacleKind.WaitsForProbe =>
                 from node in obstacle.Nodes.Select(each => each)
                 let reason = now.Table[node, obstacle.Resource].Reason

@@ -160,11 +160,15 @@ internal sealed class NodeCauses(IExactTruth truth)
         return fencings > 0 && !(truth.Now - truth.FaultlessSince(node) > term);
     }
 
+    /// <summary>
+    /// A node that starts beside a faulty device does not know whether it has its storage. That doubt lasts until the
+    /// fault has ended, and the last call that it has held up has timed out.
+    /// </summary>
     private void NoteUncheckedStart(NodeId node)
     {
-        if (_quorateIncarnation[node.Index] == truth.LifeOf(node)) return;
+        if (_quorateIncarnation[node.Index] == truth.LifeOf(node) && !Unchecked.Contains(node)) return;
         if (truth.IsUp(node) && !truth.AreSwitchesHealthy && truth.Cluster.Fencing.Any(each => each.LeavesPower))
-            _unchecked.Mark(NodeSet.Of(node));
+            _unchecked.Mark(NodeSet.Of(node), lingers: truth.Cluster.Fencing.Max(each => each.Timeout));
         if (truth.Quorate(node)) _quorateIncarnation[node.Index] = truth.LifeOf(node);
     }
 

@@ -83,10 +83,12 @@ public sealed class PlannerFailureTests
             group => group, 1, 1);
         cluster = cluster with
         {
-            Colocations = [new("c", "g1", Role.Unknown, "g0", Role.Promoted, Score.Infinity, null, Influence: false, [])],
+            Colocations =
+                [new("c", "g1", Role.Unknown, "g0", Role.Promoted, Score.Infinity, null, Influence: false, [])],
         };
         var table = new PlannerTable(cluster, "P.", "R.").Failed(0, 1, 1, ResourceBan.Here);
-        table.Situation = table.Situation with { PromotionScores = new int?[,] { { 1001, 1000 }, { null, null } } };
+        var scores = new int?[,] { { 1001, 1000 }, { null, null } };
+        table.Situation = table.Situation with { PromotionScores = scores };
         Assert.EndsWith(
             "; r0 has a lower promotion score on n1 (1000) than on n0 (1001), so it is not promoted there",
             Refusals.Describe(table.Situation, cluster.Groups[1]));

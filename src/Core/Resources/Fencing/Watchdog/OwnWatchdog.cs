@@ -17,6 +17,7 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     private WatchdogTerms? _reported;
     private string? _whyNotStopped = "the node has had no quorum since its daemon started";
     private bool _isStopping;
+    private Instant? _busySince;
 
     // Negative, so that they differ from those for the shared disk.
     private long _lastId;
@@ -109,11 +110,11 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     public bool IsAnsweredBy(PowerReply reply) => reply.Id == _awaited;
 
     /// <returns>True if the watchdog has been fed.</returns>
-    public bool OnReply(PowerReply reply, int level, Effects effects)
+    public bool OnReply(Instant now, PowerReply reply, int level, Effects effects)
     {
         var isFed = reply.Outcome == PowerOutcome.On;
         Problem = isFed ? "" : reply.Reason;
-        if (IsResetting) return false;
+        if (IsResetting || IsStillOpening(now, reply)) return false;
         // An armed watchdog counts on when a later call fails.
         if (isFed ? _reported != _own.Terms : _reported is null)
             effects.Raise(new WatchdogOpened((_reported = isFed ? _own.Terms : default).Value));
@@ -122,6 +123,14 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
         effects.Write(_stored = _own);
         return true;
     }
+
+    /// <summary>
+    /// A slow driver has not failed, and a report that it has would leave the node unfenceable if it is lost meanwhile
+    /// (a-node-that-is-lost-as-its-watchdog-opens-is-fenced). The node counts as armed without a report, so it waits
+    /// for the driver no longer than the watchdog would wait for a feed.
+    /// </summary>
+    private bool IsStillOpening(Instant now, PowerReply reply) => reply.IsBusy && _reported is null
+        && now - (_busySince ??= now) < new WatchdogTimes(_own.Terms.Timeout).Fires;
 
     private void Ask(PowerAction action, Effects effects)
     {

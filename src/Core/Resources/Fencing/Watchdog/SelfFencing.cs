@@ -162,7 +162,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
                 SendRequest(effects);
                 break;
             case PowerReply reply when _device.IsAnsweredBy(reply):
-                Hold(_device.OnReply(reply, _decided?.View.Level ?? 0, effects) && _isFed && _wasOpen, effects);
+                var isFed = _device.OnReply(input.Now, reply, _decided?.View.Level ?? 0, effects);
+                Hold(isFed && _isFed && _wasOpen, effects);
                 AskForSpare(effects);
                 break;
             case PowerReply reply when !_isArmed && _pill?.IsForLaterIncarnation(reply) == true:

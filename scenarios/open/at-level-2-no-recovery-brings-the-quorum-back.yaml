@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: the status offers `ocf cluster recover` wherever quorum is missing, and a recovery needs protocol level 3.
-# Remedy: as the refusal says, stop the other survivors and run one node without --max-protocol-level.
+# Cause: only `ocf cluster recover` could bring quorum back, and a recovery needs protocol level 3.
+# Remedy: as that command says, stop the other survivors and run one node without --max-protocol-level.
 ocf: 1
-name: at-level-2-the-status-advises-a-recovery-that-is-refused
-summary: At protocol level 2 one of three stores is damaged, and another node gets an empty disk. The remedy of the status does not bring quorum back.
+name: at-level-2-no-recovery-brings-the-quorum-back
+summary: At protocol level 2 one of three stores is damaged, and another node gets an empty disk. No command of that level brings quorum back.
 tags: [converges, disk]
 seeds: 1..50
 limit: 7m

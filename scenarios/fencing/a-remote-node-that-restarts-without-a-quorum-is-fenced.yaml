@@ -1,16 +1,11 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: a view without quorum already stores the new incarnation of a remote node, which arms its watchdog and reports
-# that only when a quorum attaches it. No heartbeat shows its cluster file, so the members doubt each incarnation that
-# has not reported (ArmedWatchdogs). A fix would send the watchdog's settings with the request for attachment, as
-# members do with their heartbeats.
-# Remedy: switch the node off and run `ocf fence confirm`.
+# A view without quorum already stores the new incarnation of a remote node, which reports its watchdog only to a quorum.
 ocf: 1
-name: a-remote-node-that-restarts-without-a-quorum-is-not-fenced
-summary: A remote node restarts while the cluster has no quorum, and is then lost. Its service stays down until an operator confirms that it is off.
+name: a-remote-node-that-restarts-without-a-quorum-is-fenced
+summary: A remote node restarts while the cluster has no quorum, and is then lost. Its poison pill counts, and its service is recovered.
 tags: [converges, fencing, watchdog]
 seeds: 1..50
 limit: 6m
-outcome: fail
 
 cluster:
   nodes:

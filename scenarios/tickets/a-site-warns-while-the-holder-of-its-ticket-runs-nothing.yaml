@@ -1,13 +1,11 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: a site knows the holder of a ticket only from the arbiters, and nothing of what runs there.
-# Remedy: watch the health of every site, since the holder reports the outage.
+# A site knows the holder of a ticket only from the arbiters, which pass on that it cannot run its resources.
 ocf: 1
-name: a-site-is-ok-while-the-holder-of-its-ticket-runs-nothing
-summary: The other site holds the ticket and runs nothing, and the arbiter is down. This site shows the ticket as held elsewhere, and its health stays OK.
+name: a-site-warns-while-the-holder-of-its-ticket-runs-nothing
+summary: The other site holds the ticket and runs nothing, and the arbiter is down for a while. The health of this site is not OK.
 tags: [no-false-ok, tickets]
 seeds: 1..50
 limit: 6m
-outcome: fail
 
 cluster:
   name: north

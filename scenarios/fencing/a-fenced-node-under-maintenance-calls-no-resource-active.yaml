@@ -1,12 +1,11 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: n1 has missed the end of the maintenance, so it leaves vg alone, and answers from the state of the agent.
+# n1 leaves vg alone, and its agent does not notice the loss of the storage.
 ocf: 1
-name: a-fenced-node-under-maintenance-calls-its-resource-active
-summary: A node that has missed the end of a maintenance is fenced from its storage. A query there still calls its resource active.
+name: a-fenced-node-under-maintenance-calls-no-resource-active
+summary: A node that has missed the end of a maintenance is fenced from its storage. A query there does not call its resource active.
 tags: [true-conditions, fencing]
 seeds: 1..50
 limit: 1m
-outcome: fail
 
 cluster:
   nodes: {n1: {}, n2: {}}
@@ -17,9 +16,9 @@ cluster:
     - {id: vg, agent: "ocf:heartbeat:LVM-activate"}
 
 steps:
-  - {at: 0s, for: 2s, maintenance-mode: true}
-  - {at: 1s, for: 1ms, leave: n1}
-  - {at: 2s, id: split, partition: [[n1], [n2]]}
+  - {at: 0s, for: 6s, maintenance-mode: true}
+  - {at: 5s, for: 1ms, leave: n1}
+  - {at: 6s, id: split, partition: [[n1], [n2]]}
 
 expect:
   eventually:

@@ -1,14 +1,11 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: nodes without data list no wait, because its remedy, a recovery, could split the cluster. Only their warning
-# says what to do, and the simulated operator follows waits alone.
-# Remedy: start a node that has the data.
+# The wait offers no recovery, which nodes without data would refuse.
 ocf: 1
-name: a-majority-with-empty-disks-lists-no-wait
-summary: Two of three nodes get empty disks while the third is fenced. They have no quorum, and the status names no node to start.
+name: a-majority-with-empty-disks-names-the-node-to-start
+summary: Two of three nodes get empty disks while the third is fenced. They have no quorum, and the status names the node to start.
 tags: [converges, disk]
 seeds: 1..50
 limit: 7m
-outcome: fail
 
 cluster:
   nodes: [n1, n2, n3]

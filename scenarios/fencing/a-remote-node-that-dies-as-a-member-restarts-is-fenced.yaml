@@ -1,13 +1,11 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: after the restart no member has the report of x1 that its watchdog is armed, so no wait proves that it is off.
-# Remedy: start Ocf on x1, or switch it off and run `ocf fence confirm x1`.
+# One member has heard the last incarnation of x1, which has not reported its watchdog. The other member takes its word.
 ocf: 1
-name: a-remote-node-that-dies-as-a-member-restarts-is-not-fenced
-summary: The process of a remote node dies while one of two members restarts. Its watchdog does not count, and recovery waits.
+name: a-remote-node-that-dies-as-a-member-restarts-is-fenced
+summary: The process of a remote node dies while one of two members restarts. Its watchdog counts, and its resources are recovered.
 tags: [converges, watchdog, fencing]
 seeds: 1..50
 limit: 4m
-outcome: fail
 
 cluster:
   nodes: {n1: {zone: east}, n2: {zone: west}, x1: {remote: true}}

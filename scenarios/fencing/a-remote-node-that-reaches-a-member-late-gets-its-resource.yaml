@@ -1,13 +1,11 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: x1 reports its armed watchdog once in a view. The link drops that report to n2, which x1 does not reach yet.
-# So no quorum stores it, and x1 is not admitted before the next view.
+# The link drops the report of the armed watchdog while n2 is out of contact, and no new view follows.
 ocf: 1
-name: a-remote-node-that-reached-a-member-late-gets-no-resource
-summary: A remote node with a watchdog boots while its link to one of two members is down. It gets no resource after that link is back.
+name: a-remote-node-that-reaches-a-member-late-gets-its-resource
+summary: A remote node with a watchdog boots while its link to one of two members is down. It gets its resource when that link is back.
 tags: [converges, fencing]
 seeds: 1..50
 limit: 6m
-outcome: fail
 
 cluster:
   nodes: {n1: {}, n2: {}, x1: {remote: true}}

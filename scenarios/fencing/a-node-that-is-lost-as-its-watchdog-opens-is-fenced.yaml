@@ -1,15 +1,11 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: a feed fails while the driver has yet to end the first call, and the node then reports that it cannot arm its
-# watchdog (OwnWatchdog.OnReply). It is lost before it can correct that, so the wait proves nothing to the others
-# (ArmedWatchdogs.WhyNoProof). A fix must tell a call that is still under way from one that has failed.
-# Remedy: start Ocf on n3, or make sure that it is off and run `ocf fence confirm n3`.
+# A feed is left out while the driver has yet to end the first call. That is no failure to arm the watchdog.
 ocf: 1
-name: a-node-that-is-lost-as-its-watchdog-opens-is-not-fenced
-summary: The driver of a watchdog is slow to open, and its node is lost meanwhile. The others take the watchdog for unarmed, and recovery waits for an operator.
+name: a-node-that-is-lost-as-its-watchdog-opens-is-fenced
+summary: The driver of a watchdog is slow to open, and its node is lost meanwhile. Recovery needs no operator.
 tags: [converges, fencing, watchdog]
 seeds: 1..50
 limit: 6m
-outcome: fail
 
 cluster:
   nodes: [n1, n2, n3]
