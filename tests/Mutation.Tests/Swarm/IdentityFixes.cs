@@ -50,10 +50,9 @@ internal static class IdentityFixes
             "if (_isArmed && ON) _device.Feed(effects); if (_isArmed) AskForLease(effects);",
             "Each start opens the watchdog, so a daemon that keeps restarting outlives its poison pill.")
             { Breaks = RunsTwice, Needs = run => HasPill(run) && run.Steps.Any(step => step.Repeat is not null) },
-        new("a-restart-forgets-who-was-seen", "manager", "Resources/Planning/FencingNeed.cs",
-            "lost -= unseen - situation.Remembered;",
-            "if (unseen.Overlaps(situation.Remembered) && ON) (lost, unseen) = (lost - unseen, NodeSet.Empty); "
-            + "lost -= unseen - situation.Remembered;",
+        new("a-restart-forgets-who-was-seen", "manager", "Resources/Planning/StandingRules.cs",
+            "!situation.Remembered.Contains(node))",
+            "(!situation.Remembered.Contains(node) || ON))",
             "Without startup fencing, a lost node counts as off once the other daemons have restarted.")
         {
             Breaks = RunsTwice,
