@@ -28,6 +28,9 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
             phase.Before[each.Resource] is { } former && phase.After[each.Resource]?.Id != former.Id
             && !phase.Ocf.Touches(each.Resource) && phase.After.Follows(it.Resource, each.Resource))),
         new("former-definition", HasFormerDefinition),
+        new("deleted-prerequisite", (it, phase) => it is { Kind: Actions, Pacemaker: "", Ocf: "stop start" }
+            && phase.Ocf.Actions.Any(call => call.Action == "stop" && phase.After[call.Resource] is null
+                && phase.Before.Follows(it.Resource, call.Resource))),
         new("surplus-instance", IsForSurplusInstance),
         new("behind-unmanaged", (it, phase) => phase.Verb == "unmanage" && !phase.Ocf.Touches(it.Resource)
             && it is { Kind: Placement, Pacemaker: "" } or { Kind: Actions, Pacemaker: "stop" }
