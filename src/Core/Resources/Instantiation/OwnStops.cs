@@ -97,7 +97,7 @@ internal sealed class OwnStops(LocalResources resources, AgentCalls calls, Stand
     private StopSubject SubjectOf(LocalResource resource) => new(
         resource.IsGone ? ResourceState.Stopped : resource.State,
         resource.State.HasRole() || resource.IsFailedPrimary
-            || resource is { State: ResourceState.Unknown, Definition.IsPromotable: true },
+            || resource is { State: ResourceState.Unknown, Instance.IsPromotable: true },
         resources.IsManaged(resource),
         resource is { State: ResourceState.StopFailed }
             or { State: ResourceState.Unknown, CallId: 0, Failed: not null });

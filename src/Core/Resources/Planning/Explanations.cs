@@ -40,7 +40,9 @@ internal sealed class Explanations(ClusterSchedule schedule, ResourceTable table
 
     public string WhyNowhere(ResourceGroup group)
     {
-        var clauses = BansOn(group, Cluster.AllNodes).Concat(FollowedPrimaries(group).SelectMany(LowerScoresOf));
+        var otherwiseFree = Cluster.AllNodes.Those(node => schedule.BanOn(group, node).Kind == ReasonKind.Colocation);
+        var scores = FollowedPrimaries(group).SelectMany(primary => LowerScoresOf(primary, otherwiseFree));
+        var clauses = BansOn(group, Cluster.AllNodes).Concat(scores);
         return $"no node may run it: {string.Join("; ", clauses)}".TrimEnd(':', ' ');
     }
 
@@ -104,13 +106,14 @@ internal sealed class Explanations(ClusterSchedule schedule, ResourceTable table
     }
 
     /// <summary>No placement overrules an agent's scores, so a lower one may be what keeps a service down.</summary>
-    private IEnumerable<string> LowerScoresOf(ResourceRole primary)
+    private IEnumerable<string> LowerScoresOf(ResourceRole primary, NodeSet nodes)
     {
         var promoted = schedule.NodesAfter(primary);
         if (promoted.IsEmpty) return [];
         var id = Cluster.Resources[primary.Resource].Id;
         var home = promoted.Lowest;
-        var weaker = (schedule.ActiveOn(primary.Resource) - promoted).Those(node => ScoreOn(node) < ScoreOn(home));
+        var replicas = (schedule.ActiveOn(primary.Resource) & nodes) - promoted;
+        var weaker = replicas.Those(node => ScoreOn(node) < ScoreOn(home));
         return weaker.Select(node => $"{id} has a lower promotion score on {Cluster.NameOf(node)} ({ScoreOn(node)}) "
             + $"than on {Cluster.NameOf(home)} ({ScoreOn(home)}), so it is not promoted there");
 

@@ -32,7 +32,10 @@ internal sealed class OrderGuard(SchedulerModel model)
     public OrderWait? FindWait(in PlannedAction step, in Situation situation)
     {
         if (model.Orders.All is []) return null;
-        var role = new ResourceRole(step.Resource, step.Action is AgentAction.Promote or AgentAction.Demote);
+        // No order can name the promoted role of a clone that has lost its roles, so its demotion counts as a stop.
+        var isOfRole =
+            step.Action is AgentAction.Promote or AgentAction.Demote && model.GroupOf(step.Resource).IsPromotable;
+        var role = new ResourceRole(step.Resource, isOfRole);
         if (step.Action is AgentAction.Start or AgentAction.Promote) return FindMissing(role, step.Node, situation);
         var state = situation.Table[step.Node, step.Resource].State;
         // After a live migration the users are served by the target.

@@ -99,6 +99,18 @@ public sealed class ReconcileTests
         Assert.Equal("Stop r1, Stop r0, Start r1", Actions(cluster.Run(3)));
     }
 
+    [Fact]
+    public void Resources_whose_former_orders_formed_a_cycle_both_stop()
+    {
+        var two = TestResources.Cluster(3, 1, 1);
+        var forth = OrderConstraint.AfterAny(["g0"], "start", "g1", "start", true);
+        var back = OrderConstraint.AfterAny(["g1"], "start", "g0", "start", true);
+        var cluster = Up(two);
+        Apply(cluster, two with { Orders = [forth with { Kind = OrderKind.Optional }, back] });
+        Apply(cluster, two with { Groups = [.. two.Groups.Select(group => group with { Started = false })] });
+        Assert.Matches("^Stop r[01], Stop r[01]$", Actions(cluster));
+    }
+
     [Theory]
     [InlineData("n0")]
     [InlineData("n1")]
@@ -160,6 +172,39 @@ public sealed class ReconcileTests
         static ClusterConfiguration Clone(int promoted) => TestResources.Cluster(
             3, ClusterProperties.Default, each => each with { CloneOptions = new(3, promoted, false, false) },
             group => group, 1);
+    }
+
+    [Fact]
+    public void The_primary_of_a_clone_that_loses_its_roles_outlasts_a_user_that_cannot_stop()
+    {
+        var cluster = Up(Stack(promoted: 1, "promote") with
+        {
+            Locations = [new("l", ["g0"], "n0", 100, Role.Promoted, LocationConstraint.Always, [])],
+        });
+        cluster.Agents.Fault = (_, call) => call is { Action: AgentAction.Stop, Resource: 1 } ? Exit(1) : null;
+        Assert.Equal("Stop r1", Actions(Apply(cluster, Stack(promoted: 0, "start")).Run(3)));
+
+        static ClusterConfiguration Stack(int promoted, string first) => Unfenced(TestResources.Cluster(
+            3, ClusterProperties.Default,
+            each => each.Index == 0 ? each with { CloneOptions = new(3, promoted, false, false) } : each,
+            group => group, 1, 1)) with
+        {
+            Orders = [OrderConstraint.AfterAny(["g0"], first, "g1", "start", true) with { RequireAll = true }],
+            Colocations = [new("c", "g1", Role.Unknown, "g0", RoleOf(promoted), Score.Infinity, null, null, [])],
+        };
+
+        static Role RoleOf(int promoted) => promoted > 0 ? Role.Promoted : Role.Unknown;
+    }
+
+    [Fact]
+    public void A_dry_run_restarts_the_user_of_an_orphan_once()
+    {
+        var cluster = Up(Group);
+        cluster.Agents.Duration = call => call.Action == AgentAction.Stop ? TimeSpan.FromSeconds(9) : AgentWorld.Span;
+        Apply(cluster, Without(Group, "r0"));
+        var steps = cluster.Coordinator().Foresee(OperatorActionKind.Of(OperatorAction.Enable), default, 0);
+        Assert.Equal(
+            "Stop 0, Start 0, Start 1", string.Join(", ", steps?.Select(it => $"{it.Action} {it.Resource}") ?? []));
     }
 
     [Fact]

@@ -39,7 +39,8 @@ internal sealed class ConfigurationForesight(
         });
         var settled = before.After.Table;
         var userStops = StopUsersOfDeleted(before.After);
-        var after = DryRun.Of(Describe(Carry(settled, toStop)), KeepsQuorum());
+        var after = DryRun.Of(
+            Describe(Carry(settled, toStop)) with { Orphans = before.After.Orphans }, KeepsQuorum());
         PlannedAction[] stops = [.. before.Actions, .. userStops, .. StopsOfDeleted(settled)];
         return new ForeseenChange(stops, after.Actions) { Run = after };
 

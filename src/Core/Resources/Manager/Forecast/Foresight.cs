@@ -64,7 +64,7 @@ internal static class Foresight
         next = next with
         {
             Pending = new PendingAction?[next.Pending.Count], LastTargets = places, PromotionScores = scores,
-            IsRegrouping = false,
+            IsRegrouping = false, Orphans = [.. next.Orphans.Where(each => !each.IsBusy)],
         };
         var isOnSchedule = false;
         for (var round = 0; round < MaxRounds; round++)
@@ -78,10 +78,11 @@ internal static class Foresight
 
             for (var i = 0; i < places.Length; i++) places[i] = plan.Targets[i] ?? places[i];
             if (isRefused is not null) plan.Actions.RemoveAll(isRefused);
+            var endedOrphans = EndOrphans(next, plan);
             next.FormerOrder?.Delay(plan.Actions, isEnding: static _ => false);
-            if (plan.Actions.Count == 0) break;
+            if (plan.Actions.Count == 0 && endedOrphans.Length == 0) break;
             if (round < MaxRounds / 2) KeepBatch(next, plan.Actions);
-            onOrdered(next, plan);
+            if (plan.Actions.Count > 0) onOrdered(next, plan);
             var done = plan.Actions.ToArray();
             foreach (var step in done)
             {
@@ -90,11 +91,23 @@ internal static class Foresight
                 if (step.Action == AgentAction.Promote) next = AfterElection(next, step.Resource);
             }
 
-            isOnSchedule = plan.Scheduled?.TryGoOn(done) == true;
+            isOnSchedule = next.Orphans.Count == 0 && plan.Scheduled?.TryGoOn(done) == true;
+            if (endedOrphans.Length > 0) next = next with { Orphans = [.. next.Orphans.Except(endedOrphans)] };
             yield return next;
         }
 
         yield return next;
+    }
+
+    /// <summary>Holds back the steps that wait for an orphan, as the coordinator does.</summary>
+    /// <returns>The orphans whose stop is due.</returns>
+    private static Orphan[] EndOrphans(in Situation now, Plan plan)
+    {
+        if (now.Orphans.Count == 0 || plan.Scheduled is null) return [];
+        var orphans = new OrphanPlan(now, plan);
+        orphans.HoldSteps();
+        orphans.BreakCycle();
+        return [.. orphans.Due()];
     }
 
     /// <summary>

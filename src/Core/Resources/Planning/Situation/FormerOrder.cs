@@ -18,8 +18,11 @@ internal sealed class FormerOrder(ClusterConfiguration former, ClusterConfigurat
     /// <param name="isEnding">Whether a stop or a demotion of that resource has been ordered or is under way.</param>
     public void Delay(List<PlannedAction> due, Func<int, bool> isEnding)
     {
-        if (!due.Exists(IsEnd)) return;
-        var dueToEnd = new SortedSet<int>(due.Where(IsEnd).Select(step => step.Resource));
+        var ends = due.FindAll(IsEnd);
+        if (ends.Count == 0) return;
+        var dueToEnd = new SortedSet<int>(ends.Select(step => step.Resource));
+        // Orders of different roles can make two resources each other's users. Then neither waits for the other.
+        if (ends.TrueForAll(step => FormerUsers(step).Any(dueToEnd.Contains))) dueToEnd.Clear();
         due.RemoveAll(step => IsEnd(step) && FormerUsers(step).Any(user => dueToEnd.Contains(user) || isEnding(user)));
     }
 
@@ -31,9 +34,7 @@ internal sealed class FormerOrder(ClusterConfiguration former, ClusterConfigurat
         var resource = present.Resources[step.Resource];
         if (former.FindResource(resource.Id) is not (>= 0 and var formerIndex)) return [];
         var dependents = Dependencies.Of(former.Resources[formerIndex], former).Dependents;
-        // No present order can name the promoted role of a resource that is no longer promotable.
-        var hasLostRole = step.Action == AgentAction.Demote && !resource.IsPromotable;
-        var stillOrdered = hasLostRole ? [] : Dependencies.Of(resource, present).Dependents;
+        var stillOrdered = Dependencies.Of(resource, present).Dependents;
         return dependents.Except(stillOrdered).Select(present.FindResource).Where(index => index >= 0);
     }
 }
