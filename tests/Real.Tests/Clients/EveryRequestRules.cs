@@ -239,9 +239,15 @@ public abstract class EveryRequestRules : AskedWorld
     [MemberData(nameof(Names))]
     public async Task Is_lost_if_its_client_does_not_read(string name)
     {
-        const int calls = 3000;
+        // A busy node writes many answers at once, and then the kernel's buffer can hold thousands of short ones.
+        Assert.True(await CountLostAsync(name, calls: 3000) > 0 || await CountLostAsync(name, calls: 100_000) > 0);
+    }
+
+    /// <summary>Sends that many calls without reading, and then reads until it knows of each.</summary>
+    private async Task<int> CountLostAsync(string name, int calls)
+    {
         using var client = await ConnectAsync(ClientAccess.Administer);
-        for (var call = 1UL; call <= calls; call++)
+        for (var call = 1UL; call <= (ulong)calls; call++)
         {
             await client.AskAsync(call, DeclaredRequests.Of(name));
             // As a real node does. Calls about locks that are open together all have room for their answers.
@@ -258,7 +264,7 @@ public abstract class EveryRequestRules : AskedWorld
             if (told.Status == ClientStatus.Lost) lost++;
         }
 
-        Assert.NotEqual(0, lost);
+        return lost;
     }
 
     /// <summary>The frame of call 1, with a field in its request that this release does not know.</summary>
