@@ -29,6 +29,8 @@ internal sealed class Draft
             _features.Add(feature);
             feature.Add(this);
         }
+
+        if (HasAllObjects && CutsStorage) RemoveAddressesOfBundles();
     }
 
     public YamlMapping File { get; private set; }
@@ -55,17 +57,14 @@ internal sealed class Draft
     public bool IsPair => Part(Cluster, "quorum").FlagOf("two-node") == true;
 
     /// <summary>Whether a fence device cuts the storage of a node, and leaves it running.</summary>
-    public bool CutsStorage => CutsStorageIn(Cluster);
+    public bool CutsStorage =>
+        FenceAgents.Any(agent => agent == "sim:unfencing" || FencingScopes.Of(agent) == FencingScope.Storage);
 
     /// <summary>Whether a fence device cuts only a shared disk, and so stops no copy of a database.</summary>
-    public bool UsesReservations => FenceAgentsOf(Cluster).Any(FencingScopes.UsesReservations);
+    public bool UsesReservations => FenceAgents.Any(FencingScopes.UsesReservations);
 
-    /// <inheritdoc cref="CutsStorage"/>
-    public static bool CutsStorageIn(YamlMapping cluster) => FenceAgentsOf(cluster)
-        .Any(agent => agent == "sim:unfencing" || FencingScopes.Of(agent) == FencingScope.Storage);
-
-    private static IEnumerable<string> FenceAgentsOf(YamlMapping cluster) =>
-        cluster.ItemsOf("fencing").OfType<YamlMapping>().Select(device => device.TextOf("agent"));
+    private IEnumerable<string> FenceAgents =>
+        Cluster.ItemsOf("fencing").OfType<YamlMapping>().Select(device => device.TextOf("agent"));
 
     /// <summary>
     /// That agent, unless reservations would leave its primary running on a local disk. Then one without data.
@@ -146,4 +145,16 @@ internal sealed class Draft
         return YamlTree.Read(source, new Diagnostics(source))
             ?? throw new InvariantViolation($"a feature adds what is no YAML: {yaml}");
     }
+
+    /// <summary>
+    /// They would run twice behind a device that cuts only the storage. A feature may add such a device after the
+    /// bundle has been drawn.
+    /// </summary>
+    private void RemoveAddressesOfBundles() =>
+        Cluster = Cluster.PutItems("resources", [.. Cluster.ItemsOf("resources").Select(WithoutAddresses)]);
+
+    private static YamlNode WithoutAddresses(YamlNode item) =>
+        item is YamlMapping resource && resource.Find("bundle") is not null
+            ? resource.Put("bundle", "network", "")
+            : item;
 }

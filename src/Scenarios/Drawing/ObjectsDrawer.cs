@@ -26,8 +26,7 @@ internal sealed class ObjectsDrawer
         string[] groups = [.. resources.OfType<YamlMapping>().Select(each => each.TextOf("id"))];
         // The earlier constraints could not name these: nothing may follow all instances to their nodes.
         if (OneIn(3)) resources.Add(options.UniqueClone("u"));
-        // The addresses of a bundle would run twice behind a device that cuts only the storage.
-        if (OneIn(4)) resources.Add(options.Bundle("b", hasAddresses: !Draft.CutsStorageIn(cluster)));
+        if (OneIn(4)) resources.Add(options.Bundle("b"));
         if (OneIn(4))
         {
             cluster = cluster.PutItems("templates", [Mapping(("id", "t"), ("agent", "ocf:heartbeat:Dummy"))]);

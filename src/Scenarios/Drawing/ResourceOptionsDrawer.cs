@@ -37,17 +37,15 @@ internal sealed class ResourceOptionsDrawer(Dice dice, int nodes)
             .Mapping)
         .Mapping;
 
-    public YamlMapping Bundle(string id, bool hasAddresses)
-    {
-        var member = new MappingBuilder().Add("id", $"in-{id}").Add("agent", Agent).Mapping;
-        var bundle = new MappingBuilder().Add("replicas", $"{dice.Between(1, 3)}");
-        if (hasAddresses) bundle.Add("network", new MappingBuilder().Add("ip-range-start", "192.0.2.10").Mapping);
-        return new MappingBuilder()
-            .Add("id", id)
-            .Add("group", new YamlSequence(default, [member]))
-            .Add("bundle", bundle.Mapping)
-            .Mapping;
-    }
+    public YamlMapping Bundle(string id) => new MappingBuilder()
+        .Add("id", id)
+        .Add("group", new YamlSequence(
+            default, [new MappingBuilder().Add("id", $"in-{id}").Add("agent", Agent).Mapping]))
+        .Add("bundle", new MappingBuilder()
+            .Add("replicas", $"{dice.Between(1, 3)}")
+            .Add("network", new MappingBuilder().Add("ip-range-start", "192.0.2.10").Mapping)
+            .Mapping)
+        .Mapping;
 
     private bool OneIn(int count) => dice.Below(count) == 0;
 }
