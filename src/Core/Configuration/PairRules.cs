@@ -17,7 +17,10 @@ internal static class PairRules
     /// <summary>Without <c>wait-for-all</c> a node may have started and served since it was known to be off.</summary>
     public static bool StartsAlone(ClusterConfiguration cluster) => cluster.Quorum is { TwoNode: true, Waits: false };
 
-    /// <summary>The same in a view at that level. An earlier release relies on its peer to wait.</summary>
+    /// <summary>
+    /// Whether a node of a pair may start without its peer at the given protocol level. The level matters because an
+    /// earlier release relies on its peer to wait.
+    /// </summary>
     public static bool StartsAlone(QuorumOptions? options, int level) =>
         options is { TwoNode: true, Waits: false } && level >= FeatureLevel.PairTransitions;
 
@@ -55,7 +58,7 @@ internal static class PairRules
         !cluster.Quorum.TwoNode || !(isLeaving || cluster.RemoteNodes.Contains(node));
 
     /// <summary>
-    /// The nodes about which the sender's word counts. A remote node can outlive both members, and would tell each
+    /// Whether the sender's report about a node counts. A remote node can outlive both members, and would tell each
     /// that the other has left.
     /// </summary>
     public static bool IsWitnessFor(ClusterConfiguration cluster, NodeId sender, NodeId node) =>

@@ -147,8 +147,8 @@ internal sealed class Draft
     }
 
     /// <summary>
-    /// They would run twice behind a device that cuts only the storage. A feature may add such a device after the
-    /// bundle has been drawn.
+    /// The addresses of bundles would run twice behind a device that cuts only the storage. A feature may add such a
+    /// device after the bundle has been drawn.
     /// </summary>
     private void RemoveAddressesOfBundles() =>
         Cluster = Cluster.PutItems("resources", [.. Cluster.ItemsOf("resources").Select(WithoutAddresses)]);

@@ -57,7 +57,8 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
 
     public void Step(in Input input, Effects effects)
     {
-        var (now, wasContested) = (input.Now, _authority.IsContested);
+        var now = input.Now;
+        var wasContested = _authority.IsContested;
         _authority.Take(input.Event);
         if (now >= _lease?.Until) End(effects);
         switch (input.Event)

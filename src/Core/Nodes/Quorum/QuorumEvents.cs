@@ -30,7 +30,7 @@ public sealed record NodesKnownOff(NodeSet Nodes, NodeSet Fenced) : Event
     /// <summary>Null from the fencing component of a plug-in.</summary>
     internal ViewId? View { get; init; }
 
-    /// <summary>Those of <see cref="Nodes"/> that have detached: see <see cref="Standings.Ended"/>.</summary>
+    /// <summary>The nodes in <see cref="Nodes"/> that have detached: see <see cref="Standings.Ended"/>.</summary>
     internal NodeSet Ended { get; init; }
 }
 

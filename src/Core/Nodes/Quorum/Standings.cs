@@ -38,7 +38,7 @@ internal sealed class KnownStandings
     /// <summary>False between a new view and the report of fencing on it, which comes in the same instant.</summary>
     public bool AreReported => _report.View == _view?.Id;
 
-    /// <summary>The same view may be given again.</summary>
+    /// <summary>Updates the standings for a view. Callers may pass the same view more than once.</summary>
     public void OnView(View view)
     {
         if (view.Id == _view?.Id) return;

@@ -45,7 +45,7 @@ public sealed record FencingChanged(ViewId View, NodeSet KnownOff, NodeSet Pendi
     /// <inheritdoc cref="Standings.Ended"/>
     internal NodeSet Ended { get; init; }
 
-    /// <summary>It follows the public members, which a plug-in may replace.</summary>
+    /// <summary>The standings are derived from the public members, which a plug-in may replace.</summary>
     internal Standings Standings => new(View, KnownOff, Fenced & KnownOff, Ended);
 
     internal FencedMembers Members { get; init; }

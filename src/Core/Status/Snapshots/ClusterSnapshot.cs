@@ -18,7 +18,7 @@ internal sealed class ClusterSnapshot(StatusTold status, HealthFacts facts)
     public IReadOnlyList<Finding> Findings =>
         field ??= [.. AllFindings.DistinctBy(each => each.Form == FindingForm.Shared ? each.Text : each.Sentence)];
 
-    /// <summary>With equal ones too, such as those about two clients with the same name.</summary>
+    /// <summary>All findings, including equal ones, such as those about two clients with the same name.</summary>
     public IEnumerable<Finding> AllFindings => facts.HasFindings ? facts.Findings : ReleasedTexts.Of(Details, facts);
 
     /// <summary>From all answers to one <see cref="GetHealthFacts"/>.</summary>

@@ -208,6 +208,7 @@ internal sealed class Coordinator
         Invariant.That(Reports.Table.In(resource, report.Status.State).Contains(from));
         if (!report.Refused && Plan.Scheduled?.TryGoOn(resource, from, before, report.Status) == true) Order(effects);
         else InvalidatePlan();
+        Invariant.That(Actions.Count == 0 || _askAgain.IsArmed); // Else an order that is lost would be waited for.
         Requests.ConfirmKept(effects);
     }
 
