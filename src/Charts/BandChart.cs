@@ -48,7 +48,8 @@ internal sealed class BandChart(long start, long end)
 
     public void AddAxis(string label, long zero)
     {
-        var (second, day) = (TimeSpan.TicksPerSecond, TimeSpan.TicksPerDay);
+        var second = TimeSpan.TicksPerSecond;
+        var day = TimeSpan.TicksPerDay;
         var least = (end - start) / MaxTicks;
         var step = StepSeconds.Select(one => one * second).FirstOrDefault(one => one >= least, (least / day + 1) * day);
         var (unit, name) = step switch

@@ -12,7 +12,9 @@ internal sealed class NamedSemaphore : IDistributedSemaphore
 
     public NamedSemaphore(ILockScope locks, string name, int maxCount, ProviderRules rules)
     {
-        (Name, MaxCount, _rules) = (NamedLock.SafeName(name, reserved: "#"), maxCount, rules);
+        Name = NamedLock.SafeName(name, reserved: "#");
+        MaxCount = maxCount;
+        _rules = rules;
         _semaphore = locks.Semaphore(Name, maxCount);
     }
 

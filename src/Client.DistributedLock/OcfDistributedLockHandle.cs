@@ -15,11 +15,20 @@ public sealed class OcfDistributedLockHandle : IDistributedLockUpgradeableHandle
     private readonly ProviderRules _rules;
     private bool _isDisposed;
 
-    internal OcfDistributedLockHandle(ILockHold hold, ProviderRules rules) =>
-        (_hold, _rules, _watch) = (hold, rules, hold.Lost.Register(_lost.Cancel));
+    internal OcfDistributedLockHandle(ILockHold hold, ProviderRules rules)
+    {
+        _hold = hold;
+        _rules = rules;
+        _watch = hold.Lost.Register(_lost.Cancel);
+    }
 
-    internal OcfDistributedLockHandle(IHold permit, ProviderRules rules) =>
-        (_hold, _rules, _permitToken, _watch) = (permit, rules, permit.Token, permit.Lost.Register(_lost.Cancel));
+    internal OcfDistributedLockHandle(IHold permit, ProviderRules rules)
+    {
+        _hold = permit;
+        _rules = rules;
+        _permitToken = permit.Token;
+        _watch = permit.Lost.Register(_lost.Cancel);
+    }
 
     /// <summary>
     /// Releases the lock, but only if <c>ReleaseOnCollection</c> is set. <c>HandleLostToken</c> reports such a release

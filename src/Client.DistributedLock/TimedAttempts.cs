@@ -19,7 +19,8 @@ internal static class TimedAttempts
         Func<TimeSpan?, Task<bool>> attempt, TimeSpan? timeout, CancellationToken cancellation)
     {
         cancellation.ThrowIfCancellationRequested();
-        var (began, rest) = (Stopwatch.GetTimestamp(), timeout);
+        var began = Stopwatch.GetTimestamp();
+        var rest = timeout;
         while (!await attempt(rest > TakeLock.MaxPatience ? TakeLock.MaxPatience : rest).ConfigureAwait(false))
         {
             rest = timeout - Stopwatch.GetElapsedTime(began) - Pause;

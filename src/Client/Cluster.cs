@@ -164,7 +164,8 @@ public sealed class Cluster : ICluster, INodeLink
     public Task<VotingGroup> JoinVotingAsync(
         string group, GroupOptions options, int weight = 1, CancellationToken cancellation = default)
     {
-        var (voters, sets) = (string.Join(',', options.Voters), options.TextOfQuorumSets());
+        var voters = string.Join(',', options.Voters);
+        var sets = options.TextOfQuorumSets();
         var quorum = (GroupQuorumRule)options.Quorum;
         var join = new JoinVoting(group, options.Text, weight, quorum, voters, sets, options.Admission);
         return VotingGroup.JoinAsync(this, join, cancellation);

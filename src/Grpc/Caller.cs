@@ -18,7 +18,8 @@ internal sealed class Caller
 
     public Caller(ClusterOptions node, RemoteClient? remote)
     {
-        (_remote, _limits) = (remote, new CallLimits(remote?.Access ?? ClientAccess.Administer));
+        _remote = remote;
+        _limits = new CallLimits(remote?.Access ?? ClientAccess.Administer);
         Cluster = new Cluster(node) { Dial = DialAsync };
     }
 

@@ -30,7 +30,8 @@ internal sealed partial class ClientCertificates
 
     public static string? WhyInvalid(X509Certificate2 certificate)
     {
-        var (from, until) = (certificate.NotBefore.ToUniversalTime(), certificate.NotAfter.ToUniversalTime());
+        var from = certificate.NotBefore.ToUniversalTime();
+        var until = certificate.NotAfter.ToUniversalTime();
         return DateTime.UtcNow > until ? $"the certificate expired at {until:u}"
             : DateTime.UtcNow < from ? $"the certificate is not valid before {from:u}"
             : null;

@@ -142,7 +142,8 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
         ServeAsync(context, CallKind.Change, async (cluster, stop) =>
         {
             var topic = cluster.Topic(Required(request.Topic, "topic"));
-            var (cursor, number) = (Required(request.Cursor, "cursor"), Required(request.Number, "number"));
+            var cursor = Required(request.Cursor, "cursor");
+            var number = Required(request.Number, "number");
             await topic.InsistAsync(Events.TopicAct.Acknowledge, cursor, number, stop);
         });
 
@@ -153,7 +154,8 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
         ServeAsync(context, CallKind.Change, async (cluster, stop) =>
         {
             var message = request.Message ?? new EnqueueRequest();
-            var (queue, rank) = (cluster.Queue(Required(message.Queue, "queue")), RankOf(message.Priority));
+            var queue = cluster.Queue(Required(message.Queue, "queue"));
+            var rank = RankOf(message.Priority);
             int? attempts = message.HasMaxAttempts ? Count(message.MaxAttempts, "max_attempts") : null;
             var number = await queue.PutAsync(message.Text, OrderOf(request.Order), rank, attempts, stop);
             return new Receipt { Number = number };

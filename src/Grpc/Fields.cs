@@ -81,7 +81,8 @@ internal static class Fields
 
     public static IEnumerable<V1.Update> PartsOf(StateUpdate update)
     {
-        var (part, bytes) = (new V1.Update { Revision = update.Revision, IsSnapshot = update.IsWhole }, 0);
+        var part = new V1.Update { Revision = update.Revision, IsSnapshot = update.IsWhole };
+        var bytes = 0;
         var changes = update.Removed.Select(key => new V1.Update { Deleted = { key } })
             .Concat(update.Entries.Select(entry => new V1.Update { Entries = { EntryOf(entry) } }));
         foreach (var change in changes)
@@ -90,7 +91,8 @@ internal static class Fields
             {
                 part.HasMore = true;
                 yield return part;
-                (part, bytes) = (new V1.Update { Revision = update.Revision }, 0);
+                part = new V1.Update { Revision = update.Revision };
+                bytes = 0;
             }
 
             part.MergeFrom(change);

@@ -51,7 +51,8 @@ internal sealed class CallLog(LabCluster lab)
     private void End((LabNode, string) key, int? code)
     {
         if (!_open.Remove(key, out var call)) return;
-        (call.End, call.ExitCode) = (Now, code);
+        call.End = Now;
+        call.ExitCode = code;
         IsBusy |= call.Action != "monitor"
             || (_last.GetValueOrDefault((call.Node, call.Resource)) is { Action: "monitor" } last
                 && last.ExitCode != code);

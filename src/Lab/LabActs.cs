@@ -93,7 +93,8 @@ internal sealed class LabActs(LabCluster lab) : IActs
     {
         if (!lab[node].HasPower) return;
         lab.Truth.Broke(resource);
-        var (file, active) = (lab.StateFileOf(resource), lab.Truth.ActiveOn(resource));
+        var file = lab.StateFileOf(resource);
+        var active = lab.Truth.ActiveOn(resource);
         foreach (var each in active)
             if (each == node ? action == HandAction.Stop : action == HandAction.Move)
             {

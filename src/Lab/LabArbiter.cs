@@ -15,7 +15,8 @@ internal sealed class LabArbiter
 
     public LabArbiter(LabShell shell, string folder, int port, ClusterKey key)
     {
-        (_shell, _folder) = (shell, folder);
+        _shell = shell;
+        _folder = folder;
         Directory.CreateDirectory(folder);
         new Admissions(Path.Combine(folder, "clusters")).Set(key.Name, TlsIdentity.Of(key).Fingerprint);
         Address = new ArbiterAddress(LabNetwork.ArbiterHost, port, ArbiterProcess.IdentityIn(folder).Fingerprint);
@@ -48,7 +49,8 @@ internal sealed class LabArbiter
 
     private void Start()
     {
-        var (pidFile, ended) = (Path.Combine(_folder, "pid"), new TaskCompletionSource());
+        var pidFile = Path.Combine(_folder, "pid");
+        var ended = new TaskCompletionSource();
         File.Delete(pidFile);
         _ended = ended.Task;
         _shell.Start(

@@ -95,7 +95,8 @@ internal sealed class LabNetwork
 
     private void Write(StringBuilder rules, NodeId from, NodeId to, int network)
     {
-        var (link, pair) = (Cables[from, to], $"ip saddr {AddressOf(from, network)} ip daddr {AddressOf(to, network)}");
+        var link = Cables[from, to];
+        var pair = $"ip saddr {AddressOf(from, network)} ip daddr {AddressOf(to, network)}";
         // Sizes count from the IP header on.
         if (link.Quality.DropLarger is > 0 and < ushort.MaxValue and var largest)
             rules.Append(pair).Append($" ip length > {largest} drop\n");

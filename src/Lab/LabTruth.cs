@@ -176,7 +176,8 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
 
     public int FailCount(int resource)
     {
-        var (count, id) = (0, Aliases.In(lab.Deployed, Cluster.Resources[resource].Id));
+        var count = 0;
+        var id = Aliases.In(lab.Deployed, Cluster.Resources[resource].Id);
         foreach (var status in _statuses)
             if (status is not null)
                 foreach (var entry in status.Resources)

@@ -30,14 +30,19 @@ internal sealed class PacemakerLog(string path)
     public void Reset()
     {
         _tail.ReadNew();
-        (_state, Members, IsQuorate) = ("", NodeSet.Empty, false);
+        _state = "";
+        Members = NodeSet.Empty;
+        IsQuorate = false;
     }
 
     public void ReadNew()
     {
         foreach (var line in _tail.ReadNew())
             if (WordsAfter("State transition ", line) is [_, "->", var state, ..])
-                (_state, HasGivenUp) = (state, HasGivenUp && state == "S_IDLE");
+            {
+                _state = state;
+                HasGivenUp = HasGivenUp && state == "S_IDLE";
+            }
             else if (line.Contains("Transition failed: terminated", StringComparison.Ordinal)) HasGivenUp = true;
             else if (WordsAfter("[QUORUM] This node is within the ", line) is [var kind, ..])
                 IsQuorate = kind == "primary";

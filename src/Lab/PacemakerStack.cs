@@ -16,7 +16,9 @@ internal sealed class PacemakerStack
 
     public PacemakerStack(LabCluster lab, LabShell shell, string folder)
     {
-        (_lab, _shell, _labFolder) = (lab, shell, folder);
+        _lab = lab;
+        _shell = shell;
+        _labFolder = folder;
         _folder = Directory.CreateDirectory(Path.Combine(folder, "pacemaker")).FullName;
         _logs = [.. lab.Nodes.Select(node => new PacemakerLog(node.Log))];
         Operator = new PacemakerOperator(lab, shell, $"{_folder}/stopping");
@@ -57,10 +59,12 @@ internal sealed class PacemakerStack
     public bool Check()
     {
         foreach (var log in _logs) log.ReadNew();
-        var (up, changed) = (_lab.Cluster.AllNodes.Those(_lab.Truth.IsUp), false);
+        var up = _lab.Cluster.AllNodes.Those(_lab.Truth.IsUp);
+        var changed = false;
         foreach (var node in up)
         {
-            var (log, last) = (_logs[node.Index], _lab.Truth.ReportOf(node));
+            var log = _logs[node.Index];
+            var last = _lab.Truth.ReportOf(node);
             var view = ViewOf(log, up);
             if ((view?.Id, view?.Nodes, log.IsQuorate, log.IsIdle)
                 == (last.View?.Id, last.View?.Nodes, last.IsQuorate, last.IsIdle))

@@ -47,7 +47,8 @@ internal sealed class LockFileSystem(ClusterLocks locks, FuseSession session, bo
 
     private async Task<byte[]> OpenAsync(FuseRequest request, CancellationToken signal)
     {
-        var (handle, flags) = (++_last, request.Word(0));
+        var handle = ++_last;
+        var flags = request.Word(0);
         var file = _files[handle] = new OpenLockFile(_tree[request], _tree, session, timeout);
         await _tree.CountOpensAsync(file.Inode, 1);
         try
@@ -66,7 +67,8 @@ internal sealed class LockFileSystem(ClusterLocks locks, FuseSession session, bo
 
     private async Task<byte[]> LockAsync(FuseRequest request, CancellationToken signal)
     {
-        var (file, mayWait) = (FileOf(request), request.Operation == FuseOperation.SetLockWaiting);
+        var file = FileOf(request);
+        var mayWait = request.Operation == FuseOperation.SetLockWaiting;
         var (range, mode, isFlock) = LockOf(request);
         var isDone = isFlock
             ? await file.LockWholeAsync(mode, mayWait, OptionsOf(request), signal)

@@ -37,8 +37,10 @@ internal sealed class LockTree(ClusterLocks locks)
 
     public async Task<byte[]> MakeAsync(FuseRequest request, CancellationToken signal)
     {
-        var (parent, isFolder) = (this[request], request.Operation == FuseOperation.MakeFolder);
-        var (mode, name) = (request.Word(0) | (isFolder ? LockInode.Folder : 0), request.Name(isFolder ? 8 : 16));
+        var parent = this[request];
+        var isFolder = request.Operation == FuseOperation.MakeFolder;
+        var mode = request.Word(0) | (isFolder ? LockInode.Folder : 0);
+        var name = request.Name(isFolder ? 8 : 16);
         if (isFolder ? parent.Number != Root : (mode & LockInode.TypeBits) != LockInode.File)
             throw new FuseError(Errno.NotPermitted);
         if (name.StartsWith('$') || name.Any(char.IsControl)) throw new FuseError(Errno.Invalid);
@@ -74,7 +76,8 @@ internal sealed class LockTree(ClusterLocks locks)
     /// </summary>
     public byte[] SetAttributes(FuseRequest request)
     {
-        var (inode, given) = (this[request], request.Word(0));
+        var inode = this[request];
+        var given = request.Word(0);
         if ((given & 1) != 0) inode.Mode = inode.Mode & LockInode.TypeBits | request.Word(68) & ~LockInode.TypeBits;
         if ((given & 2) != 0) inode.User = request.Word(76);
         if ((given & 4) != 0) inode.Group = request.Word(80);
@@ -87,12 +90,15 @@ internal sealed class LockTree(ClusterLocks locks)
     /// </summary>
     public byte[] List(FuseRequest request)
     {
-        var (after, room, all) = (request.Long(8), request.Word(16), new List<byte>());
+        var after = request.Long(8);
+        var room = request.Word(16);
+        var all = new List<byte>();
         var children = this[request].Children.Values.Where(each => each.Number > after);
         foreach (var child in children.OrderBy(each => each.Number))
         {
             var name = Encoding.UTF8.GetBytes(child.Name);
-            var (type, padding) = (child.Mode >> 12, new byte[-name.Length & 7]);
+            var type = child.Mode >> 12;
+            var padding = new byte[-name.Length & 7];
             byte[] one = [.. Longs(child.Number, child.Number), .. Words((uint)name.Length, type), .. name, .. padding];
             if (all.Count + one.Length > room) break;
             all.AddRange(one);

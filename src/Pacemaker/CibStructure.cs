@@ -83,7 +83,8 @@ internal static class CibStructure
 
     private static void CheckMembers(CibElement outer)
     {
-        var (members, named) = (outer.Content.Where(IsResource).ToList(), $"the {outer.Name} '{outer.Id}'");
+        var members = outer.Content.Where(IsResource).ToList();
+        var named = $"the {outer.Name} '{outer.Id}'";
         if (members is [] && outer.Name is "clone" or "master" or "group")
             throw outer.Fault($"{named} has no resource; add one, or remove it");
         // Ocf exports unique instances with roles as a clone that lists them.

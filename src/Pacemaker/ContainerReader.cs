@@ -9,7 +9,8 @@ internal static class ContainerReader
     {
         var engine = bundle.Children("docker", "podman", "rkt") is [var first, ..] ? first : null;
         var network = bundle.Child("network")?.Without("control-port", "add-host", "id");
-        var (promoted, address) = (Number("promoted-max", Number("masters", 0)), network?["ip-range-start"]);
+        var promoted = Number("promoted-max", Number("masters", 0));
+        var address = network?["ip-range-start"];
         var folders = bundle.Child("storage")?.Children("storage-mapping") ?? [];
         string?[] options =
         [

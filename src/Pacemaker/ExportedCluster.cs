@@ -51,7 +51,8 @@ internal static class ExportedCluster
             return cluster.Groups[cluster.FindGroup(definition.Children[0].Id)].CloneOptions is { } clone
                 ? ResourceOptions.Clone.Attributes(clone)
                 : [];
-        var (group, resource) = (cluster.FindGroup(definition.Id), cluster.FindResource(definition.Id));
+        var group = cluster.FindGroup(definition.Id);
+        var resource = cluster.FindResource(definition.Id);
         return
         [
             .. group < 0 ? [] : ResourceOptions.Group.Attributes(cluster.Groups[group]),

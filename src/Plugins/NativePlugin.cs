@@ -29,7 +29,8 @@ internal sealed unsafe class NativePlugin : IPlugin, ITieBreaker
             || found->BreakTie == 0)
             throw new PluginRefused($"{path} must set name, license and break_tie in its struct ocf_plugin");
         _breakTie = (delegate* unmanaged<ulong, ulong, int>)found->BreakTie;
-        (Kind, License) = (NodeQuorum.With(name, this), license);
+        Kind = NodeQuorum.With(name, this);
+        License = license;
     }
 
     public ComponentKind Kind { get; }

@@ -38,7 +38,8 @@ internal static partial class SharedObject
     {
         var descriptor = CreateMemoryFile("ocf-plugin", CloseOnExec);
         if (descriptor < 0) throw new IOException(Marshal.GetLastPInvokeErrorMessage());
-        var (copy, name) = (new SafeFileHandle(descriptor, ownsHandle: true), $"/proc/self/fd/{descriptor}");
+        var copy = new SafeFileHandle(descriptor, ownsHandle: true);
+        var name = $"/proc/self/fd/{descriptor}";
         RandomAccess.Write(copy, bytes, 0);
         // Call dlerror() once in advance. The runtime binds it at its first call, which would clear dlopen()'s error.
         LastError();

@@ -60,7 +60,8 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
             throw Refusal("pgBackRest is not installed: install it, or remove 'pgbackrest'");
         CheckOverriddenSettings([.. ConfigurationText.Parse(options.Settings)]);
         // Cache a successful trial, because it takes a second and runs for every change of any parameter.
-        var (tried, text) = (paths.InHome("tried"), string.Join('\n', [options.Settings, .. options.Rules]));
+        var tried = paths.InHome("tried");
+        var text = string.Join('\n', [options.Settings, .. options.Rules]);
         if (text == "" || ServerFiles.Peek(tried) == text) return;
         if (new SettingsTrial(paths).Run(TrialOfChange()) is { } fault) throw Refusal(fault);
         if (Directory.Exists(paths.Home)) ServerFiles.Keep(tried, text);

@@ -34,7 +34,9 @@ internal sealed class Keeper : IDisposable
 
     private Keeper(CopyContext context, NodeId self, ServerPaths paths, Cluster cluster)
     {
-        (_paths, _self, _resource) = (paths, self, context.Resource);
+        _paths = paths;
+        _self = self;
+        _resource = context.Resource;
         _goal = new KeeperGoal(context, Wake);
         _cluster = new ClusterLink(cluster, _resource, Wake);
         _server = new ManagedServer(paths, self, () => _goal.Context);
@@ -51,7 +53,8 @@ internal sealed class Keeper : IDisposable
         Libc.NameThread("ocf-postgresql");
         var user = ServiceUser.Become(context.Options.User);
         var paths = ServerPaths.Find(context);
-        var (process, cluster) = (new KeeperProcess(paths), new Cluster(context.NodeSocket) { Dial = user.DialAsync });
+        var process = new KeeperProcess(paths);
+        var cluster = new Cluster(context.NodeSocket) { Dial = user.DialAsync };
         try
         {
             Environment.CurrentDirectory = paths.Home;
@@ -116,9 +119,11 @@ internal sealed class Keeper : IDisposable
             _login = login;
         }
 
-        var (state, members) = (_login is null ? null : _cluster.State, _cluster.Membership.Members);
+        var state = _login is null ? null : _cluster.State;
+        var members = _cluster.Membership.Members;
         if (state is not null) TakeIn(state);
-        (var before, _reloads) = (_reloads, _goal.Reloads);
+        var before = _reloads;
+        _reloads = _goal.Reloads;
         _upkeep.IsDue |= _reloads != before;
         var ((local, details), context) = (Observe(), _goal.Context);
         var (attempt, age) = _goal.BeginRound(local.Server, _isSettled);

@@ -113,7 +113,8 @@ internal sealed class KeeperGoal(CopyContext first, Action wake)
                 WaitUntil(() => _round.IsSettled || waited.Elapsed > StartTimeout);
                 return 0;
             case "reload":
-                var (own, sinceThen) = (Interlocked.Increment(ref _reloads), Stopwatch.StartNew());
+                var own = Interlocked.Increment(ref _reloads);
+                var sinceThen = Stopwatch.StartNew();
                 WaitUntil(() => Published >= own || sinceThen.Elapsed > StartTimeout);
                 return 0;
             case "promote":

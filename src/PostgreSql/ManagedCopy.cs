@@ -52,8 +52,17 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
             ? (new LocalCopy([], CopyData.Partial, Job: job.Kind, Percent: job.Data.Percent), new CopyDetails())
             : server.IsStarted ? ObserveServer()
             : ObserveData();
-        if (copy.IsStreaming) (_jobFault, _hasStreamed, _hasFailedToStream) = ("", true, false);
-        if (copy.IsStreaming) (_failedFetches, _hasTriedBackup) = (0, false);
+        if (copy.IsStreaming)
+        {
+            _jobFault = "";
+            _hasStreamed = true;
+            _hasFailedToStream = false;
+        }
+        if (copy.IsStreaming)
+        {
+            _failedFetches = 0;
+            _hasTriedBackup = false;
+        }
         if (copy.IsStreaming || _primary is not null)
         {
             _kills = 0;
@@ -104,20 +113,27 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     {
         Detach();
         server.ShutDown(cleanly);
-        (_primary, _data, _canResume) = (null, new DataFolder(paths), null);
+        _primary = null;
+        _data = new DataFolder(paths);
+        _canResume = null;
     }
 
     public void Kill()
     {
         Detach();
         server.Stop(TimeSpan.Zero);
-        (_primary, _data, _canResume, _kills) = (null, new DataFolder(paths), null, _kills + 1);
+        _primary = null;
+        _data = new DataFolder(paths);
+        _canResume = null;
+        _kills++;
     }
 
     public void Follow(NodeId node)
     {
         Detach();
-        (_upstream, _obstacle, _divergence) = (node, FollowObstacle.None, null);
+        _upstream = node;
+        _obstacle = FollowObstacle.None;
+        _divergence = null;
     }
 
     public void Check(UpstreamServer upstream, WalPosition end)
@@ -129,14 +145,18 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     public void Attach(UpstreamServer upstream)
     {
         EndCheck();
-        (_checkFault, _hasStreamed) = ("", false);
+        _checkFault = "";
+        _hasStreamed = false;
         server.Attach(upstream.StreamFor(new(self, _stored.Id)));
     }
 
     public void Reattach(UpstreamServer upstream) => server.Reattach(upstream.StreamFor(new(self, _stored.Id)));
 
-    public void Reject(CopyStep.Reject step, WalPosition end) =>
-        (_obstacle, _divergence) = (step.Obstacle, step.Fork is { } fork ? (end, fork) : null);
+    public void Reject(CopyStep.Reject step, WalPosition end)
+    {
+        _obstacle = step.Obstacle;
+        _divergence = step.Fork is { } fork ? (end, fork) : null;
+    }
 
     public void Detach()
     {
@@ -146,7 +166,8 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         EndFetch();
         EndCheck();
         _hasFailedToStream |= server.IsAttached && !_hasStreamed;
-        (_upstream, _checkFault) = (null, "");
+        _upstream = null;
+        _checkFault = "";
         server.Detach();
     }
 
@@ -155,10 +176,12 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         CopyJob kind, NodeId node, UpstreamServer source, bool isFromBackup = false, ServerPlace? former = null)
     {
         Detach();
-        var (isWhole, divergence) = (_stored.Data == CopyData.Whole, _divergence);
+        var isWhole = _stored.Data == CopyData.Whole;
+        var divergence = _divergence;
         var isOnlyBehind = isWhole && divergence is null && _stored.System == source.System;
         if (isWhole) _data.RenewId();
-        (_upstream, _failedFetches) = (node, 0);
+        _upstream = node;
+        _failedFetches = 0;
         // If the copy has not streamed by the time of the next copy job, the backup was of no use.
         _hasTriedBackup |= isFromBackup;
         _job = Run(kind, work =>
@@ -204,7 +227,10 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     {
         if (isAdopted) ReplacementMark.Adopt(paths);
         else ReplacementMark.Read(paths)?.PutBack(paths);
-        (_data, _canResume, _obstacle, _divergence) = (new DataFolder(paths), null, FollowObstacle.None, null);
+        _data = new DataFolder(paths);
+        _canResume = null;
+        _obstacle = FollowObstacle.None;
+        _divergence = null;
     }
 
     public void Apply(SyncRule rule) => _primary?.Apply(rule);
@@ -219,7 +245,9 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         var history = _wal.HistoryUpTo(new(_wal.NewestTimeline, ulong.MaxValue));
         if (history.End.Timeline != timeline || history.Ends is not [.., var fork, _] || fork.Lsn < end.Lsn)
             throw new IOException($"the server has not begun timeline {timeline} at {CopyWords.Lsn(end.Lsn)}");
-        (_primary, _obstacle, _jobFault) = (new PrimaryRole(server, history), FollowObstacle.None, "");
+        _primary = new PrimaryRole(server, history);
+        _obstacle = FollowObstacle.None;
+        _jobFault = "";
         _hasFailedToStream = false;
     }
 
@@ -227,8 +255,9 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     {
         Detach();
         server.Resume(rule);
-        (_primary, _obstacle, _jobFault) =
-            (new PrimaryRole(server, _wal.HistoryUpTo(_stored.Position with { Lsn = ulong.MaxValue })), default, "");
+        _primary = new PrimaryRole(server, _wal.HistoryUpTo(_stored.Position with { Lsn = ulong.MaxValue }));
+        _obstacle = default;
+        _jobFault = "";
     }
 
     public void Dispose()
@@ -306,11 +335,17 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     {
         if (_job is not { } job) return;
         Task.WaitAny(job.Work);
-        (_job, _standby, _data, _canResume) = (null, null, new DataFolder(paths), null);
+        _job = null;
+        _standby = null;
+        _data = new DataFolder(paths);
+        _canResume = null;
         using var cancellation = job.Cancellation;
         if (job.Work.IsCompletedSuccessfully)
         {
-            (_obstacle, _divergence, _pause, _jobFault) = (FollowObstacle.None, null, TimeSpan.Zero, "");
+            _obstacle = FollowObstacle.None;
+            _divergence = null;
+            _pause = TimeSpan.Zero;
+            _jobFault = "";
         }
         else
         {
@@ -329,7 +364,12 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         using var cancellation = job.Cancellation;
         _fetch = null;
         _standby?.ForgetEnd();
-        if (job.Work.IsCompletedSuccessfully) (_failedFetches, _pause, _jobFault) = (0, TimeSpan.Zero, "");
+        if (job.Work.IsCompletedSuccessfully)
+        {
+            _failedFetches = 0;
+            _pause = TimeSpan.Zero;
+            _jobFault = "";
+        }
         if (job.Work.IsCompletedSuccessfully || cancellation.IsCancellationRequested) return;
         _failedFetches++;
         OnFailed(job);

@@ -86,7 +86,9 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
         _check.Cancel();
         if (_last is var (_, work)) Task.WaitAny([work], Postmaster.KillTimeout);
         _check.Dispose();
-        (_check, _last, server.IsInspected) = (null, null, false);
+        _check = null;
+        _last = null;
+        server.IsInspected = false;
     }
 
     private RestoreJob RestoreFor(ProcedureFacts facts, NewData work)

@@ -46,10 +46,13 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
         // Drop the differences that this copy found as a standby against the primary that it now replaces.
         if (local.Server == ServerState.Primary && Facts is { Differing: [_, ..] })
             Facts = Facts with { Differing = [] };
-        (_last, _compared, IsDue) = (local.Server, cluster.Settings, false);
+        _last = local.Server;
+        _compared = cluster.Settings;
+        IsDue = false;
         if (local.Server == ServerState.Down)
         {
-            (Fault, Facts) = ("", null);
+            Fault = "";
+            Facts = null;
             Dispose();
             return;
         }

@@ -32,7 +32,8 @@ internal sealed class GeneratedScenario(YamlMapping file, ClusterDraw draw, Sour
 
     private Scenario For(ulong seed)
     {
-        var (draft, diagnostics) = (DraftOf(seed), new Diagnostics(source));
+        var draft = DraftOf(seed);
+        var diagnostics = new Diagnostics(source);
         var scenario = ScenarioReader.ReadPlain(draft.File, new ValueReader(source, diagnostics), testbed);
         if (scenario is null || diagnostics.HasErrors)
         {

@@ -62,7 +62,8 @@ internal sealed class Exploration(CoyoteSearch search, ulong seed, Func<Operatio
         catch (Exception fault) when (fault is not ThreadInterruptedException)
         {
             // This exception is the caller's, such as a cancellation. Coyote would report it as a bug in the cluster.
-            (_fault, _isStopped) = (ExceptionDispatchInfo.Capture(fault), true);
+            _fault = ExceptionDispatchInfo.Capture(fault);
+            _isStopped = true;
             return;
         }
 

@@ -59,7 +59,9 @@ internal sealed class Operations(bool isExhaustive)
         if (isExhaustive) return Bisect(count);
         var picked = Generator.Create().NextInteger(count);
         if (_move is not { } move) return picked;
-        (_move, move.IsOver, move.IsEnabled) = (null, true, true);
+        _move = null;
+        move.IsOver = true;
+        move.IsEnabled = true;
         Operation.PauseUntil(() => !move.IsEnabled);
         return picked;
     }
@@ -69,7 +71,8 @@ internal sealed class Operations(bool isExhaustive)
     /// </summary>
     private int Bisect(int count)
     {
-        var (low, high) = (0, count);
+        var low = 0;
+        var high = count;
         while (high - low > 1)
             if (MoveComesFirst()) low = (low + high) / 2;
             else high = (low + high) / 2;

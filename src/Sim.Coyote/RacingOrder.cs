@@ -29,9 +29,13 @@ internal sealed class RacingOrder(Operations operations, RaceWindow window) : ID
 
     private static bool IsRace(IReadOnlyList<DueInput> due)
     {
-        var (hasRival, isRoutine) = (false, true);
+        var hasRival = false;
+        var isRoutine = true;
         for (var i = 0; i < due.Count && due[i].Node == due[0].Node; i++)
-            (hasRival, isRoutine) = (hasRival || due[i].Lane != due[0].Lane, isRoutine && due[i].IsRoutine);
+        {
+            hasRival = hasRival || due[i].Lane != due[0].Lane;
+            isRoutine = isRoutine && due[i].IsRoutine;
+        }
         return hasRival && !isRoutine;
     }
 }

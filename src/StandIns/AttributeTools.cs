@@ -44,7 +44,8 @@ internal sealed class AttributeTools(
 
     public async Task RunCrmAttributeAsync()
     {
-        var (key, scope) = (IsPromotion ? PromotionName() : call.Require("name"), Scope());
+        var key = IsPromotion ? PromotionName() : call.Require("name");
+        var scope = Scope();
         // A transient write depends on no other attribute, so it need not wait for the node to catch up.
         var isBlind = IsWrite && scope == AttributeName.Transient;
         var view = await store.ReadAttributesAsync(isBlind ? "" : key);

@@ -17,7 +17,8 @@ internal static class CibPatch
 
     public static int Diff(ToolCall call, TextWriter output)
     {
-        var (before, after) = (CibXml.Load(call.Require("original")), CibXml.Load(call.Require("new")));
+        var before = CibXml.Load(call.Require("original"));
+        var after = CibXml.Load(call.Require("new"));
         if (!OtherSections(before).SequenceEqual(OtherSections(after)))
             throw new UnsupportedCall("crm_diff of anything but constraints");
         var patch = CibXml.Create("diff", "format", 2);
@@ -41,7 +42,8 @@ internal static class CibPatch
         var constraints = cib.Section("constraints");
         foreach (var change in patch.Elements("change"))
         {
-            var (operation, path) = (change.Get("operation"), change.Get("path"));
+            var operation = change.Get("operation");
+            var path = change.Get("path");
             var known = constraints.Elements().FirstOrDefault(each => PathOf(each) == path);
             if (operation == "create" && path == Constraints) constraints.Add(change.Elements());
             else if (operation == "delete" && known is not null) known.Remove();

@@ -18,7 +18,8 @@ internal static class CibXml
 
     public static XElement Load(TextReader input)
     {
-        var (text, block) = (new System.Text.StringBuilder(), new char[4096]);
+        var text = new System.Text.StringBuilder();
+        var block = new char[4096];
         while (input.Read(block) is > 0 and var length)
             if (text.Append(block, 0, length).Length > MaxCharacters)
                 throw new XmlException($"the XML is longer than {MaxCharacters >> 20} MiB");

@@ -76,7 +76,8 @@ internal sealed class LiveCib(string? socket, ReadPolicy reads, CancellationToke
         var epoch = stored.FirstOrDefault(entry => entry.Key == Epoch.Key);
         var before = await ReadAsync();
         if (before.Get("epoch") != (epoch?.Value ?? "1")) return false;
-        var (after, writes) = (new XElement(before), new Dictionary<string, string?>());
+        var after = new XElement(before);
+        var writes = new Dictionary<string, string?>();
         edit(after);
         foreach (var id in CibPatch.OnlyIn(before, after).Select(removed => removed.Get("id")))
         {

@@ -89,7 +89,8 @@ internal sealed class ResourceTool(ToolCall call, ICibStore store, AgentCaller c
         if (Id != caller.Resource) FindIn(await store.ReadConfigurationAsync());
         var view = await store.ReadAttributesAsync(name);
         await store.SetAsync(view, UtilizationOf(name), value);
-        var (isNew, option) = (view.Attributes.Find(UtilizationOf(name)) is null, $"id={Id}-utilization-{name}");
+        var isNew = view.Attributes.Find(UtilizationOf(name)) is null;
+        var option = $"id={Id}-utilization-{name}";
         if (call.Has("quiet") || (isNew && value is null)) return;
         terminal.Output.WriteLine(value is null
             ? $"Deleted '{Id}' option: {option} name={name}"

@@ -22,7 +22,8 @@ internal static class StatusXml
     public static void Write(ClusterStatus status, DateTimeOffset now, Stream stream)
     {
         using var xml = XmlWriter.Create(stream, XmlOutput.Settings);
-        var (result, verdict) = (Build(status, now), status.Judge());
+        var result = Build(status, now);
+        var verdict = status.Judge();
         result.AddFirst(
             new XComment($" health: {verdict.Level.Word()} "),
             verdict.Findings.Where(each => !each.IsReported).Select(each => each.Text).Distinct()
@@ -32,7 +33,8 @@ internal static class StatusXml
 
     public static XElement Build(ClusterStatus status, DateTimeOffset now)
     {
-        var (rows, failures) = (ResourceRow.AllOf(status), ResourceRow.FailuresOf(status));
+        var rows = ResourceRow.AllOf(status);
+        var failures = ResourceRow.FailuresOf(status);
         return Element(
             "pacemaker-result", ("api-version", ApiVersion), ("request", "ocf status -o xml"),
             status.Warnings.Select(warning => new XComment($" warning: {Printable(warning)} ")),

@@ -61,7 +61,8 @@ internal static class MergeCommand
         foreach (var path in paths)
         {
             var part = read(path);
-            var (first, shard) = (shards.Values.FirstOrDefault(part), shardOf(part));
+            var first = shards.Values.FirstOrDefault(part);
+            var shard = shardOf(part);
             if (shard.Count != shardOf(first).Count)
                 throw Wrong(path, $"this is shard {shard}, and the others are of {shardOf(first).Count}");
             if (findDifference(first, part) is { } difference) throw Wrong(path, difference);

@@ -111,7 +111,11 @@ public sealed class ClusterTest
 /// <summary>What an exploration has covered without a failure.</summary>
 public sealed class ExplorationResult
 {
-    internal ExplorationResult(long runs, bool isExhausted) => (Runs, IsExhausted) = (runs, isExhausted);
+    internal ExplorationResult(long runs, bool isExhausted)
+    {
+        Runs = runs;
+        IsExhausted = isExhausted;
+    }
 
     /// <summary>The number of runs, over all seeds.</summary>
     public long Runs { get; }

@@ -14,7 +14,8 @@ internal static class DebugStartCommand
     public static Command Create(Terminal terminal)
     {
         var id = new Argument<string>("RESOURCE") { Description = "Its id" };
-        var (socket, agents) = (LocalNode.SocketOption(), AgentArguments.Root());
+        var socket = LocalNode.SocketOption();
+        var agents = AgentArguments.Root();
         id.CompleteResources();
         var dryRun = ChangeCommand.DryRunOption();
         var command = new Command("debug-start", "Start a resource by hand on this machine, to see why it fails")

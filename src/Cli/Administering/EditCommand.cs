@@ -22,7 +22,8 @@ internal static class EditCommand
         var socket = LocalNode.SocketOption();
         var timeout = SecondsOption.Create("--timeout", "Seconds to wait for the cluster");
         var dryRun = ChangeCommand.DryRunOption();
-        var (noWait, force) = (ConfigCommand.NoWaitOption(), ConfigCommand.ForceOption());
+        var noWait = ConfigCommand.NoWaitOption();
+        var force = ConfigCommand.ForceOption();
         var command = new Command(name, description) { socket, timeout, dryRun, noWait, force };
         foreach (var argument in arguments) command.Add(argument);
         command.SetAction((parsed, stop) => AppliedChange.RunAsync(

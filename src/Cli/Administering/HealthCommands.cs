@@ -30,7 +30,8 @@ internal static class HealthCommands
             {
                 var name = parsed.GetRequiredValue(id);
                 var how = Enum.Parse<ResourceHealth>(parsed.GetRequiredValue(health).Replace("-", ""), true);
-                var (why, proof) = (parsed.GetValue(reason) ?? "", parsed.GetValue(evidence) ?? "");
+                var why = parsed.GetValue(reason) ?? "";
+                var proof = parsed.GetValue(evidence) ?? "";
                 if (await cluster.Health.Of(name).ReportAsync(how, why, proof, stop)) return;
                 throw new CommandFailure(
                     ExitCode.Unsatisfied,
@@ -49,7 +50,8 @@ internal static class HealthCommands
             "trace", "Print the failures of a resource on this node, with what its agent printed", [id],
             async (parsed, cluster, stop) =>
             {
-                var (name, isEmpty) = (parsed.GetRequiredValue(id), true);
+                var name = parsed.GetRequiredValue(id);
+                var isEmpty = true;
                 await foreach (var entry in cluster.Health.TraceAsync(name, parsed.GetValue(follow), stop))
                 {
                     Print(entry, terminal.Output);

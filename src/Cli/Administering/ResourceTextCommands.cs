@@ -35,7 +35,9 @@ internal static class ResourceTextCommands
     {
         var id = new Argument<string>("RESOURCE") { Description = "Its id, or that of its group" };
         id.CompleteResources();
-        var (shown, edited, path) = ("", "", "");
+        var shown = "";
+        var edited = "";
+        var path = "";
         var command = EditCommand.Create(
             "edit", "Change a resource in $VISUAL, $EDITOR or vi", [id], terminal, parsed =>
                 new((new ReplaceResource(parsed.GetRequiredValue(id), shown, edited, path), parsed.GetValue(id))));
@@ -44,7 +46,8 @@ internal static class ResourceTextCommands
             edited = shown = await ReadAsync(parsed, parsed.GetValue(id), stop) + "# Comments here are not saved.\n";
             var editor = FindEditor();
             // Use a folder that only its owner can enter, because parameters may be passwords.
-            var (folder, isApplied) = (Directory.CreateTempSubdirectory("ocf-"), false);
+            var folder = Directory.CreateTempSubdirectory("ocf-");
+            var isApplied = false;
             path = Path.Combine(folder.FullName, "resource.yaml");
             try
             {

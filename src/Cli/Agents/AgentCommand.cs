@@ -21,7 +21,8 @@ internal static class AgentCommand
 
     private static Command List(Terminal terminal)
     {
-        var (root, format) = (AgentArguments.Root(), Format());
+        var root = AgentArguments.Root();
+        var format = Format();
         var command = new Command("list", "List the agents that are installed") { root, format };
         command.SetAction(async parsed =>
         {
@@ -37,7 +38,9 @@ internal static class AgentCommand
 
     public static Command Info(string name, Terminal terminal)
     {
-        var (agent, root, format) = (AgentArguments.Agent(), AgentArguments.Root(), Format());
+        var agent = AgentArguments.Agent();
+        var root = AgentArguments.Root();
+        var format = Format();
         var full = new Option<bool>("--full") { Description = "Explain every parameter" };
         var command = new Command(name, "Show the meta-data of an agent: its parameters and actions")
         {
@@ -60,7 +63,8 @@ internal static class AgentCommand
 
     private static Command Validate(Terminal terminal)
     {
-        var (agent, root) = (AgentArguments.Agent(), AgentArguments.Root());
+        var agent = AgentArguments.Agent();
+        var root = AgentArguments.Root();
         var parameters = AgentArguments.Parameters();
         var command = new Command("validate", "Check the parameters of a resource, and let its agent check them")
         {

@@ -13,7 +13,9 @@ internal static class AgentMeasureCommand
 
     public static Command Create(Terminal terminal)
     {
-        var (agent, parameters, root) = (AgentArguments.Agent(), AgentArguments.Parameters(), AgentArguments.Root());
+        var agent = AgentArguments.Agent();
+        var parameters = AgentArguments.Parameters();
+        var root = AgentArguments.Root();
         var times = NumberOption.Create("--times", "N", "How often the resource is started and stopped", UsualTimes);
         var to = new Option<string?>("--to")
         {

@@ -8,7 +8,9 @@ internal static class AgentTestCommand
 {
     public static Command Create(Terminal terminal)
     {
-        var (agent, parameters, root) = (AgentArguments.Agent(), AgentArguments.Parameters(), AgentArguments.Root());
+        var agent = AgentArguments.Agent();
+        var parameters = AgentArguments.Parameters();
+        var root = AgentArguments.Root();
         var other = new Option<string[]>("--other")
         {
             Description = "What a second resource beside the first one has instead",

@@ -9,7 +9,8 @@ internal static class RotateKeyCommand
 {
     public static Command Create(Terminal terminal)
     {
-        var (socket, dryRun) = (LocalNode.SocketOption(), ChangeCommand.DryRunOption());
+        var socket = LocalNode.SocketOption();
+        var dryRun = ChangeCommand.DryRunOption();
         var timeout = SecondsOption.Create("--timeout", "Seconds to wait for the cluster");
         var force = new Option<bool>("--force") { Description = "Go on without nodes and arbiters that are away" };
         var key = new Option<string?>("--key")
@@ -52,7 +53,8 @@ internal static class RotateKeyCommand
 
     private static void Foretell(ClusterFile file, string? given, string nodes, Terminal terminal)
     {
-        var (steps, old) = (new List<string>(), file.FormerKeyFile);
+        var steps = new List<string>();
+        var old = file.FormerKeyFile;
         if (old == "" && given != file.KeyFile)
         {
             if (given is null) steps.Add($"store a new key on {nodes}");

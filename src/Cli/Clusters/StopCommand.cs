@@ -14,7 +14,8 @@ internal static class StopCommand
 
     public static Command Create(Terminal terminal)
     {
-        var (socket, dryRun) = (LocalNode.SocketOption(), ChangeCommand.DryRunOption());
+        var socket = LocalNode.SocketOption();
+        var dryRun = ChangeCommand.DryRunOption();
         var all = new Option<bool>("--all") { Description = "Confirm that every node is meant, not only this one" };
         var timeout = NumberOption.Create(
             "--timeout", "SECONDS", "Seconds to wait", 600, most: (int)OrderGiven.MaxPatience.TotalSeconds);

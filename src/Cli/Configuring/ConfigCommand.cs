@@ -12,7 +12,8 @@ internal static class ConfigCommand
     {
         var file = new Argument<string>("FILE") { Description = "The cluster file as it is to be" };
         var number = new Argument<ulong>("CHANGE") { Description = "Its number, as 'ocf config history' lists it" };
-        var (force, noWait) = (ForceOption(), NoWaitOption());
+        var force = ForceOption();
+        var noWait = NoWaitOption();
         var dryRun = ChangeCommand.DryRunOption();
         var format = FormatOption.Create("yaml", "json", "xml");
         var check = new Command("check", "Find mistakes in a cluster file, without a cluster") { file };

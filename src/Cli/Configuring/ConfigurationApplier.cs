@@ -118,7 +118,8 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
     /// <returns>Null after a dry run.</returns>
     private async Task<AppliedChange?> ReportAsync(Sent sent)
     {
-        var (outcome, revision) = (sent.Decided.Outcome, sent.Decided.Revision);
+        var outcome = sent.Decided.Outcome;
+        var revision = sent.Decided.Revision;
         var isUnchanged = outcome == ChangeOutcome.Unchanged;
         if (isUnchanged) terminal.Output.WriteLine("no difference");
         else WriteDifference(sent);
@@ -146,7 +147,9 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
 
     private void WriteDifference(Sent sent)
     {
-        var (now, next, lines) = (sent.Now, sent.Next, sent.Difference.Lines.ToList());
+        var now = sent.Now;
+        var next = sent.Next;
+        var lines = sent.Difference.Lines.ToList();
         var keys = (Now: KeyChanges.Describe(now), Next: KeyChanges.Describe(next));
         if (keys.Now != keys.Next) lines.Add($"~ key-file: {keys.Now} -> {keys.Next}");
         if (now.Access != next.Access) lines.Add($"~ access: {Describe(now.Access)} -> {Describe(next.Access)}");

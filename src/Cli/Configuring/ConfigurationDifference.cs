@@ -46,7 +46,8 @@ internal sealed class ConfigurationDifference(ClusterConfiguration now, ClusterC
 
     private static string[] Compare(IReadOnlyList<Setting> now, IReadOnlyList<Setting> next)
     {
-        var (before, after) = (ByPath(now), ByPath(next));
+        var before = ByPath(now);
+        var after = ByPath(next);
         return
         [
             .. from path in before.Keys.Union(after.Keys).Order(StringComparer.Ordinal)

@@ -197,8 +197,10 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
     private async Task MoveAsync(string resource, ServerPlace place)
     {
         var cluster = new RunningCluster(socket, ChangeTimeout, stop);
-        var (output, mayAsk) = (terminal.Output, terminal.MayAsk);
-        (terminal.Output, terminal.MayAsk) = (terminal.Error, false);
+        var output = terminal.Output;
+        var mayAsk = terminal.MayAsk;
+        terminal.Output = terminal.Error;
+        terminal.MayAsk = false;
         try
         {
             await new ConfigurationApplier(cluster, terminal, new ChangeOptions())
@@ -212,7 +214,8 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
         }
         finally
         {
-            (terminal.Output, terminal.MayAsk) = (output, mayAsk);
+            terminal.Output = output;
+            terminal.MayAsk = mayAsk;
         }
     }
 

@@ -117,7 +117,8 @@ internal static partial class DatabaseCommand
     {
         var database = new Argument<string?>("DATABASE") { Description = "The id of its resource" };
         database.CompleteResources();
-        var (socket, dryRun) = (LocalNode.SocketOption(), ChangeCommand.DryRunOption());
+        var socket = LocalNode.SocketOption();
+        var dryRun = ChangeCommand.DryRunOption();
         var command = new Command(name, description) { database, socket, dryRun };
         foreach (var argument in arguments) command.Add(argument);
         var noWait = new Option<bool>("--no-wait") { Description = "End once the cluster needs this command no more" };

@@ -34,7 +34,8 @@ internal static class ConfirmCommand
 
     private static async Task PreviewAsync(string target, string? socket, Terminal terminal, CancellationToken stop)
     {
-        var (status, what) = (await LocalNode.StatusAsync(socket, stop), $"confirm {target}");
+        var status = await LocalNode.StatusAsync(socket, stop);
+        var what = $"confirm {target}";
         if (status.HasMember(status.Spell(target))) terminal.DryRun.Refusals.Add($"{target} is a member");
         else if (status is { IsQuorate: true, IsComplete: true, IsOfEarlierRelease: false })
             Previews.Print(

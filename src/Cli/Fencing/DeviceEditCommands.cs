@@ -66,7 +66,8 @@ internal sealed class DeviceEditCommands(Terminal terminal)
         string name, string description, Argument<string>[] leading, Func<ParseResult, string[], FileEdit> create) =>
         EditCommand.Create(name, description, [.. leading, _settings], terminal, async parsed =>
         {
-            var (id, words) = (parsed.GetRequiredValue(leading[0]), parsed.GetValue(_settings) ?? []);
+            var id = parsed.GetRequiredValue(leading[0]);
+            var words = parsed.GetValue(_settings) ?? [];
             var edit = create(parsed, words);
             var running = new RunningCluster(parsed.GetValue<string?>("--socket"), LocalNode.Timeout, default);
             var text = edit.Change(Encoding.UTF8.GetString((await running.ReadAsync()).File), out _);

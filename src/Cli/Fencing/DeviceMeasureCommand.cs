@@ -25,7 +25,8 @@ internal static class DeviceMeasureCommand
         };
         command.SetAction(async parsed =>
         {
-            var (id, path) = (parsed.GetRequiredValue(device), parsed.GetValue(to));
+            var id = parsed.GetRequiredValue(device);
+            var path = parsed.GetValue(to);
             var models = path is not null && File.Exists(path) ? ReadModels(path, terminal) : new DeviceModels();
             using var site = await options.OpenAsync(parsed, terminal);
             var cycle = await PowerCycle.PrepareAsync(site, id, options.Node(parsed), TextWriter.Null);
@@ -55,7 +56,8 @@ internal static class DeviceMeasureCommand
 
     private static DeviceModel Report(PowerCycle cycle, Terminal terminal)
     {
-        var (off, status) = (cycle.Off, cycle.Status);
+        var off = cycle.Off;
+        var status = cycle.Status;
         ActionTimes.WriteTable(status.Count == 0 ? [off] : [off, status], terminal.Output, withReasons: false);
         return new DeviceModel(off.Distribution)
         {

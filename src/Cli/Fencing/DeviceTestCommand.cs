@@ -57,7 +57,8 @@ internal static class DeviceTestCommand
             return;
         }
 
-        var (questions, failed) = (new DeviceQuestions(site, terminal.Output), 0);
+        var questions = new DeviceQuestions(site, terminal.Output);
+        var failed = 0;
         foreach (var device in site.Devices(id))
             if (!await (mode == "reach" ? questions.ReachAsync(device) : questions.DryAsync(device)))
                 failed++;

@@ -71,7 +71,8 @@ internal static class FenceCommand
         "history", "Print which nodes were fenced, when, by whom and why", [],
         async (_, cluster, stop) =>
         {
-            var (state, prefix) = (cluster.State, FenceHistoryLine.Prefix);
+            var state = cluster.State;
+            var prefix = FenceHistoryLine.Prefix;
             var isQuorate = (await cluster.GetMembershipAsync(stop)).IsQuorate;
             if (!isQuorate)
                 terminal.Error.WriteLine(

@@ -25,7 +25,10 @@ internal sealed class PowerCycle
 
     private PowerCycle(DeviceSite site, FencingDevice device, FencingLevel level, TextWriter output)
     {
-        (_site, _device, _level, _output) = (site, device, level, output);
+        _site = site;
+        _device = device;
+        _level = level;
+        _output = output;
         _node = site.Cluster.NameOf(level.Target);
     }
 

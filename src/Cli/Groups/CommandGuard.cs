@@ -73,7 +73,9 @@ internal sealed partial class CommandGuard
         const int setDescriptorFlags = 2, closeOnExec = 1, setName = 15;
         if (args.Count < 7 || !args.Skip(1).Take(5).All(each => int.TryParse(each, out _))) return ExitCode.Usage;
         int[] numbers = [.. args.Skip(1).Take(5).Select(each => int.Parse(each, CultureInfo.InvariantCulture))];
-        var (lostGraceMs, graceMs, jobTimeoutMs) = (numbers[2], numbers[3], numbers[4]);
+        var lostGraceMs = numbers[2];
+        var graceMs = numbers[3];
+        var jobTimeoutMs = numbers[4];
         // The command may drop its privileges, and must not keep those of the connection.
         foreach (var descriptor in numbers[..2]) _ = Libc.SetFlags(descriptor, setDescriptorFlags, closeOnExec);
         Libc.AdoptOrphans();
@@ -180,7 +182,8 @@ internal sealed partial class CommandGuard
     {
         lock (_lock)
         {
-            var (isFirst, killAt) = (_killAt is null, Environment.TickCount64 + graceMs);
+            var isFirst = _killAt is null;
+            var killAt = Environment.TickCount64 + graceMs;
             if (killAt >= _killAt) return;
             _killAt = killAt;
             // Also send SIGCONT, because a stopped process handles SIGTERM only when it continues.

@@ -47,7 +47,8 @@ internal static class GroupCommand
             "join", "Be a member until the command is stopped, and print what happens", [group, about],
             async (parsed, cluster, stop) =>
             {
-                var (name, text) = (parsed.GetRequiredValue(group), parsed.GetRequiredValue(about));
+                var name = parsed.GetRequiredValue(group);
+                var text = parsed.GetRequiredValue(about);
                 var place = await cluster.JoinAsync(name, text, stop);
                 await ExpelOption.WatchAsync(PrintAsync(place, terminal, stop), parsed.GetValue(onExpel), stop);
                 return ExitCode.Success;

@@ -32,7 +32,8 @@ internal static class QueueCommand
         {
             ClientCommand.Create("put", "Add a message to a queue", [queue, text], (parsed, cluster, stop) =>
             {
-                var (to, message) = (cluster.Queue(parsed.GetRequiredValue(queue)), parsed.GetRequiredValue(text));
+                var to = cluster.Queue(parsed.GetRequiredValue(queue));
+                var message = parsed.GetRequiredValue(text);
                 var rank = parsed.GetValue(priority) ?? PutInQueue.LowestPriority;
                 var passing = Enum.Parse<QueueOrder>(parsed.GetValue(order) ?? "default", ignoreCase: true);
                 return to.PutAsync(message, passing, rank, parsed.GetValue(attempts), stop);
@@ -85,7 +86,8 @@ internal static class QueueCommand
         var failed = new Option<bool>("--failed") { Description = "All failed messages instead; prints how many" };
         return ClientCommand.Create(verb, summary, [name, number], async (parsed, cluster, stop) =>
         {
-            var (queue, given) = (cluster.Queue(parsed.GetRequiredValue(name)), parsed.GetValue(number));
+            var queue = cluster.Queue(parsed.GetRequiredValue(name));
+            var given = parsed.GetValue(number);
             if (parsed.GetValue(failed) && given is null)
                 terminal.Output.WriteLine(await (await queue.ListAsync(stop)).ToAsyncEnumerable().CountAsync(
                     async (item, _) => item.State == QueueItemState.Failed && await EditAsync(item.Number), stop));

@@ -44,7 +44,8 @@ internal static class StateCommand
             Remove(key, terminal),
             ClientCommand.Create("list", "Print all entries", [prefix], async (parsed, cluster, stop) =>
             {
-                var (state, below) = (cluster.State, parsed.GetRequiredValue(prefix));
+                var state = cluster.State;
+                var below = parsed.GetRequiredValue(prefix);
                 var entries = parsed.GetValue(known) ? state.ListKnownAsync(below, stop) : state.ListAsync(below, stop);
                 foreach (var entry in await entries) terminal.Output.WriteLine(Text(entry));
                 if (below + "/" != ClusterEntry.Prefix || (await entries).Count > 0) return;
@@ -61,10 +62,12 @@ internal static class StateCommand
         var value = new Argument<string>("VALUE") { Description = "The value; bytes in base64" };
         var type = new Option<string>("--type") { Description = "What the value is (default: text)" };
         type.AcceptOnlyFromAmong("text", "integer", "bytes");
-        var (condition, timeToLive) = (new EntryCondition(), TimeToLive());
+        var condition = new EntryCondition();
+        var timeToLive = TimeToLive();
         return ClientCommand.Create("set", "Set an entry", [key, value], (parsed, cluster, stop) =>
         {
-            var (name, text) = (parsed.GetRequiredValue(key), parsed.GetRequiredValue(value));
+            var name = parsed.GetRequiredValue(key);
+            var text = parsed.GetRequiredValue(value);
             // The parser takes an unknown option for the value, and the write would lose its condition.
             if (text.StartsWith("--if", StringComparison.Ordinal) && !parsed.Tokens.Any(each => each.Value == "--"))
                 throw new CommandFailure(ExitCode.Usage, $"unknown option '{text}'; as a value it follows '--'");
@@ -150,8 +153,10 @@ internal static class StateCommand
         const string description = "Print all entries, and then each change with its revision";
         return ClientCommand.CreateEndless("watch", description, [prefix], async (parsed, cluster, stop) =>
         {
-            var (below, known) = (parsed.GetRequiredValue(prefix), parsed.GetValue(after));
-            var (hasBegun, goesOn) = (known > 0, known is null || parsed.GetValue(resync));
+            var below = parsed.GetRequiredValue(prefix);
+            var known = parsed.GetValue(after);
+            var hasBegun = known > 0;
+            var goesOn = known is null || parsed.GetValue(resync);
             try
             {
                 await foreach (var update in cluster.State.WatchAsync(below, known ?? 0, goesOn, stop))

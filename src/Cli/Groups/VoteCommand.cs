@@ -65,7 +65,8 @@ internal static class VoteCommand
 
     private static Command Propose(Terminal terminal)
     {
-        var (group, text) = (GroupName, new Argument<string>("TEXT") { Description = "What is to be decided" });
+        var group = GroupName;
+        var text = new Argument<string>("TEXT") { Description = "What is to be decided" };
         var state = new Option<string>("--state") { Description = "The state value if approved", HelpName = "TEXT" };
         var limit = SecondsOption.Create("--timeout", "Seconds to wait for the voters, and for each phase");
         var voters = Number("--voters", "Wait until voters of this weight have joined (default: 1)");

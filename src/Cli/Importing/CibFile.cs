@@ -34,7 +34,9 @@ internal sealed partial class CibFile
             throw new CommandFailure(ExitCode.Usage, $"{path}:{fault.Message}");
         }
 
-        (_files, Path, Xml) = (files, path, _text?.Xml ?? Paste.Xml(text));
+        _files = files;
+        Path = path;
+        Xml = _text?.Xml ?? Paste.Xml(text);
         var bare = BeforeBareConfiguration().Match(Xml);
         if (bare.Success) Xml = Xml.Insert(bare.Length, "<cib>") + "</cib>";
         HasStatus = _text is null && !bare.Success;

@@ -18,7 +18,9 @@ internal static class ClusterText
         {
             using var file = path == "-" ? null : File.OpenText(path);
             var size = file?.BaseStream is { CanSeek: true } stream ? stream.Length : 0;
-            var (reader, text, block) = (file ?? terminal.Input, new StringBuilder(), new char[InputFormat.HeadLength]);
+            var reader = file ?? terminal.Input;
+            var text = new StringBuilder();
+            var block = new char[InputFormat.HeadLength];
             text.Append(block.AsSpan(0, reader.ReadBlock(block)).TrimStart('\uFEFF'));
             if (isCluster) ForeignFormat.RefuseBinary(path, text.ToString());
             while (Math.Max(size, text.Length) <= MaxLength && reader.Read(block) is > 0 and var count)

@@ -40,7 +40,8 @@ internal static class LockCommand
             "run", "Wait for a lock, and run a command with it; OCF_TOKEN is its fencing token", [name, program],
             async (parsed, cluster, stop) =>
             {
-                var (wanted, words) = (parsed.GetRequiredValue(name), parsed.GetRequiredValue(program));
+                var wanted = parsed.GetRequiredValue(name);
+                var words = parsed.GetRequiredValue(program);
                 var seconds = parsed.GetValue(wait);
                 var how = LockText.ModeOf(parsed.GetRequiredValue(mode));
                 var options = new LockOptions { Program = $"{words[0]} (process {Environment.ProcessId})" };

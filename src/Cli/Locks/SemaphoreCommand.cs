@@ -29,7 +29,8 @@ internal static class SemaphoreCommand
                 "run", "Wait for a permit, and run a command with it", [name, program], [limit, wait, .. guard.All],
                 async (parsed, cluster, stop) =>
                 {
-                    var (wanted, words) = (parsed.GetRequiredValue(name), parsed.GetRequiredValue(program));
+                    var wanted = parsed.GetRequiredValue(name);
+                    var words = parsed.GetRequiredValue(program);
                     var semaphore = cluster.Locks.Semaphore(wanted, parsed.GetValue(limit).GetValueOrDefault());
                     await using var permit = parsed.GetValue(wait) is { } seconds
                         ? await semaphore.TryAcquireAsync(TimeSpan.FromSeconds(seconds), stop)

@@ -13,9 +13,11 @@ internal static class RemoveNodeCommand
     {
         var node = new Argument<string>("NODE") { Description = "Another node than this one" };
         node.CompleteNodes();
-        var (socket, dryRun) = (LocalNode.SocketOption(), ChangeCommand.DryRunOption());
+        var socket = LocalNode.SocketOption();
+        var dryRun = ChangeCommand.DryRunOption();
         var timeout = SecondsOption.Create("--timeout", "Seconds to wait for the cluster");
-        var (noWait, force) = (ConfigCommand.NoWaitOption(), ConfigCommand.ForceOption());
+        var noWait = ConfigCommand.NoWaitOption();
+        var force = ConfigCommand.ForceOption();
         var wiped = new Option<bool>("--wiped")
         {
             Description = "Record that a node which was removed before has lost its key, cluster file and data",
@@ -50,7 +52,8 @@ internal static class RemoveNodeCommand
 
     private static async Task RunAsync(RunningCluster cluster, string given, ParseResult parsed, Terminal terminal)
     {
-        var (status, running) = (await cluster.StatusAsync(), await cluster.ReadAsync());
+        var status = await cluster.StatusAsync();
+        var running = await cluster.ReadAsync();
         var name = status.Spell(given);
         if (name == status.Details.Node)
             throw new CommandFailure(

@@ -43,15 +43,18 @@ internal static class TicketCommand
     private static Command Change(string word, string? state, string description, Terminal terminal)
     {
         var name = new Argument<string>("TICKET") { Description = "As constraints of the cluster name it" };
-        var (dryRun, isGrant) = (ChangeCommand.DryRunOption(), state == AttributeName.Granted);
+        var dryRun = ChangeCommand.DryRunOption();
+        var isGrant = state == AttributeName.Granted;
         var noWait = new Option<bool>("--no-wait") { Description = "End when the arbiters have stored the command" };
         var force = new Option<bool>("--force") { Description = "Do not check other sites before the first grant" };
         return ClientCommand.Create(word, description, [name], async (parsed, cluster, stop) =>
         {
-            var (ticket, tickets) = (AttributeName.Ticket(parsed.GetValue(name) ?? ""), cluster.Tickets);
+            var ticket = AttributeName.Ticket(parsed.GetValue(name) ?? "");
+            var tickets = cluster.Tickets;
             if (!ticket.IsValid)
                 throw new CommandFailure(ExitCode.Usage, "the name of a ticket is not empty, and has no '/'");
-            var (what, socket) = ($"{word} {ticket.Owner}", parsed.GetValue<string?>("--socket"));
+            var what = $"{word} {ticket.Owner}";
+            var socket = parsed.GetValue<string?>("--socket");
             var isArbitrated = (await tickets.ListAsync(stop)).Any(each => each.Ticket == ticket.Owner);
             if (isArbitrated && !isGrant && state is not null)
                 throw new CommandFailure(

@@ -14,7 +14,10 @@ internal static class ChangeCommand
     {
         var resource = new Argument<string?>("RESOURCE") { Description = "Its id, or that of its group" };
         if (ImpliedCommands.MayOmitResource(kind.Action))
-            (resource.Arity, resource.Description) = (ArgumentArity.ZeroOrOne, "Its id or group (default: all)");
+        {
+            resource.Arity = ArgumentArity.ZeroOrOne;
+            resource.Description = "Its id or group (default: all)";
+        }
         var usual = kind.Subject == OperatorSubject.Node ? "the one asked"
             : kind.Action == OperatorAction.Move ? "any other, by a ban where it runs"
             : kind.IsSwitchover ? "the standby with the least lag"
@@ -25,7 +28,10 @@ internal static class ChangeCommand
             Arity = ArgumentArity.ZeroOrOne,
         };
         if (kind.Action == OperatorAction.ForcePromote)
-            (node.Arity, node.Description) = (ArgumentArity.ExactlyOne, "The node of that copy");
+        {
+            node.Arity = ArgumentArity.ExactlyOne;
+            node.Description = "The node of that copy";
+        }
         Argument<string?>[] arguments = kind.Subject switch
         {
             OperatorSubject.Node => [node],

@@ -30,8 +30,11 @@ internal static class DryRunOptions
         if (parsed.GetValue(format) != "json") return await parsed.InvokeAsync(configuration);
         if (IsOff(DryRun)) throw new CommandFailure(ExitCode.Usage, "only a dry run has JSON; add --dry-run");
         using var text = new StringWriter();
-        var (output, code) = (terminal.Output, (int?)null);
-        (terminal.Output, terminal.DryRun, terminal.UseColor) = (text, new DryRunReport(), false);
+        var output = terminal.Output;
+        var code = (int?)null;
+        terminal.Output = text;
+        terminal.DryRun = new DryRunReport();
+        terminal.UseColor = false;
         try
         {
             return (code = await parsed.InvokeAsync(configuration)).Value;
@@ -60,7 +63,8 @@ internal static class DryRunOptions
         public Format()
             : base("--output-as", "-o")
         {
-            (Description, HelpName) = ("Of a dry run: text or json", "FORMAT");
+            Description = "Of a dry run: text or json";
+            HelpName = "FORMAT";
             this.AcceptOnlyFromAmong("text", "json");
         }
     }

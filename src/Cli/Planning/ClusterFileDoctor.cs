@@ -21,7 +21,8 @@ internal sealed class ClusterFileDoctor(string path, YamlMapping file, ClusterCo
     /// </param>
     public static IReadOnlyList<Finding> Examine(string path, string text, IDoctorTools? tools = null)
     {
-        var (read, source) = (ClusterFileReader.Read(Encoding.UTF8.GetBytes(text), path), new SourceText(path, text));
+        var read = ClusterFileReader.Read(Encoding.UTF8.GetBytes(text), path);
+        var source = new SourceText(path, text);
         var findings = read.Diagnostics.Select(each => new Finding(
             path, each.Line, each.Column, each.Code, each.Severity == Severity.Error, each.Message, ""));
         if (read.Value is { } valid && YamlTree.Read(source, new Diagnostics(source)) is YamlMapping file)

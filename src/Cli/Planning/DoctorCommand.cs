@@ -58,7 +58,8 @@ internal static class DoctorCommand
         var files = ClusterSource.Texts(paths, terminal);
         if (files is [var (path, text)] && InputFormat.MayBeYaml(text) && IsYaml(path, text))
             return ClusterFileDoctor.Examine(path, text);
-        var (cib, corosync) = (CibFile.Among(files), InputFormat.Find(files, InputKind.Corosync));
+        var cib = CibFile.Among(files);
+        var corosync = InputFormat.Find(files, InputKind.Corosync);
         try
         {
             var found = ClusterDoctor.Examine((cib.Path, cib.Xml), corosync, new InstalledAgents());

@@ -75,7 +75,8 @@ internal static class TransitionCommand
         SchedulerInput input, Func<SupposedCluster> make, TransitionOptions options, ParseResult parsed,
         EventSimulator? overTime)
     {
-        var (events, cluster) = (options.Events(parsed).For(input), default(SupposedCluster));
+        var events = options.Events(parsed).For(input);
+        var cluster = default(SupposedCluster);
         if (parsed.GetValue(options.Constraints) is [_, ..] added) (cluster, input) = make().With(added, input);
         var schedule = events.Plan(input, () => (cluster ??= make()).Configured);
         return (schedule, overTime?.Invoke(cluster ?? make(), input, events));

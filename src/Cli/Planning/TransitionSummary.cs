@@ -22,8 +22,10 @@ internal static class TransitionSummary
 
     private static IEnumerable<(string Verb, string Where)> Describe(InstanceChange change)
     {
-        var (before, after) = (change.Before, change.After);
-        var (from, to) = (string.Join(' ', before.Nodes), string.Join(' ', after.Nodes));
+        var before = change.Before;
+        var after = change.After;
+        var from = string.Join(' ', before.Nodes);
+        var to = string.Join(' ', after.Nodes);
         var role = before.Role is Role.Promoted or Role.Unpromoted ? $"{before.Role} " : "";
         if (from == "")
             return to == "" ? []
@@ -48,7 +50,8 @@ internal static class TransitionSummary
     /// </summary>
     private static string? VerbOf(InstanceChange change)
     {
-        var (before, after) = (change.Before, change.After);
+        var before = change.Before;
+        var after = change.After;
         if (after.Nodes.Count == 0) return null;
         if (Has("migrate_to") || Has("migrate_from")) return "Migrate";
         if (Has("start") && change.HasFailed) return "Recover";

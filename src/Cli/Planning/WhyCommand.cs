@@ -34,7 +34,8 @@ internal static class WhyCommand
             var place = parsed.GetValue(node) ?? [];
             if (place is [not "on", _])
                 throw new CommandFailure(ExitCode.Usage, "name one node, as in 'ocf why vip on alice'");
-            var (id, only) = (parsed.GetRequiredValue(resource), place.LastOrDefault());
+            var id = parsed.GetRequiredValue(resource);
+            var only = place.LastOrDefault();
             var explained = parsed.GetValue(history) ? "" : id;
             var status = await LocalNode.StatusWithFactsAsync(parsed.GetValue(socket), explained, stop);
             if (status.Resolve(id) is var resolved && resolved != id)
@@ -60,7 +61,8 @@ internal static class WhyCommand
     public static void Write(ClusterStatus status, string subject, string? only, TextWriter writer)
     {
         var known = status.Resources.First(each => each.IsPartOf(subject));
-        var (id, self) = (known.Group, status.Details.Node);
+        var id = known.Group;
+        var self = status.Details.Node;
         var members = status.Resources.Where(each => each.Group == id).ToList();
         var disabled = status.Facts.Disabled.Intersect(members.Select(each => each.Id).Prepend(id)).ToList();
         foreach (var name in disabled)

@@ -13,7 +13,8 @@ internal static class QuorumCommand
 
     public static Command Create(Terminal terminal)
     {
-        var (socket, format) = (LocalNode.SocketOption(), FormatOption.Create("text", "json"));
+        var socket = LocalNode.SocketOption();
+        var format = FormatOption.Create("text", "json");
         var command = new Command("quorum", "Show the votes, the rule that decided, and which loss would end quorum")
         {
             socket,

@@ -57,7 +57,8 @@ internal sealed class ClusterReport(SupportReport local, TextWriter warnings)
     /// </summary>
     public void Add(string node, IEnumerable<ReportFile> files, int share)
     {
-        var (kept, room) = (_nodes[node] = [], share);
+        var kept = _nodes[node] = [];
+        var room = share;
         var fitted = files.Select(each => each.Name == SupportReport.Log ? each with { Text = Tail(each.Text) } : each);
         foreach (var file in fitted.OrderBy(each => each.Name != SupportReport.Log).ThenBy(each => each.Text.Length))
             if ((room -= file.Text.Length) >= 0) kept.Add(file);

@@ -30,7 +30,8 @@ internal static class ReportArchive
     {
         const int headerBytes = 512;
         using var archive = new TarReader(new GZipStream(stream, CompressionMode.Decompress));
-        var (files, total) = (new List<ReportFile>(), 0L);
+        var files = new List<ReportFile>();
+        var total = 0L;
         while (archive.GetNextEntry() is { } entry)
         {
             if ((total += headerBytes + entry.Length) > MaxBytes)

@@ -36,12 +36,15 @@ internal static class ReportCommand
         command.SetAction((parsed, stop) => ClientCommand.RunAsync(
             async () =>
             {
-                var (logFile, login, path) = (parsed.GetValue(log), parsed.GetValue(ssh), parsed.GetValue(file));
+                var logFile = parsed.GetValue(log);
+                var login = parsed.GetValue(ssh);
+                var path = parsed.GetValue(file);
                 if (logFile is not null && parsed.GetValue(since) is not null)
                     throw new CommandFailure(ExitCode.Usage, "--since applies to the journal only: omit it or --log");
                 if (login is not null && !(parsed.GetValue(all) && NamesNode(login)))
                     throw new CommandFailure(ExitCode.Usage, "--ssh needs --all, and {node} or {address} in it");
-                var (clusterFile, start) = (parsed.GetRequiredValue(config), parsed.GetValue(since) ?? "yesterday");
+                var clusterFile = parsed.GetRequiredValue(config);
+                var start = parsed.GetValue(since) ?? "yesterday";
                 var report = new SupportReport(run, stop);
                 await report.AddNodeAsync(parsed.GetValue(socket));
                 report.AddClusterFile(clusterFile);

@@ -130,13 +130,17 @@ internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<i
     private void AddConfiguration(string name, byte[] file, string header = "")
     {
         if (_redactor.RedactClusterFile(Encoding.UTF8.GetString(file).TrimStart('\ufeff')) is { } text)
-            (_files[name], ClusterFile) = (header + text, ClusterFile ?? file);
+        {
+            _files[name] = header + text;
+            ClusterFile ??= file;
+        }
         else Gaps.Add($"{name}: it is not valid YAML; see 'ocf config check'");
     }
 
     private async Task AddOutputAsync(string name, params string[] command)
     {
-        var (output, error) = (new StringWriter(), new StringWriter());
+        var output = new StringWriter();
+        var error = new StringWriter();
         if (await run(command, new Terminal(output, error)) == ExitCode.Success) _files[name] = $"{output}";
         else Gaps.Add($"{name}: {error}".TrimEnd());
     }

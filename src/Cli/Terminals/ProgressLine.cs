@@ -81,7 +81,8 @@ internal sealed class ProgressLine(Terminal terminal, long total) : IDisposable
         if (_width == 0) return;
         Draw("");
         terminal.Error.Write('\r');
-        (_width, _next) = (0, TimeSpan.Zero);
+        _width = 0;
+        _next = TimeSpan.Zero;
     }
 
     private void Draw(string text)

@@ -28,7 +28,11 @@ public sealed class Orders : IOrders
 
     private readonly INodeLink _link;
 
-    internal Orders(INodeLink link) => (_link, Patience) = (link, link.Options.CommandTimeout);
+    internal Orders(INodeLink link)
+    {
+        _link = link;
+        Patience = link.Options.CommandTimeout;
+    }
 
     /// <summary>The timeout of a command, at most an hour.</summary>
     public TimeSpan Patience { get; init; }

@@ -18,8 +18,13 @@ public sealed class ClusterBarrier : IClusterBarrier
     private readonly string _name;
     private readonly BarrierOptions _options;
 
-    private ClusterBarrier(INodeLink link, ServiceSession session, string name, BarrierOptions options) =>
-        (_link, _session, _name, _options) = (link, session, name, options);
+    private ClusterBarrier(INodeLink link, ServiceSession session, string name, BarrierOptions options)
+    {
+        _link = link;
+        _session = session;
+        _name = name;
+        _options = options;
+    }
 
     /// <summary>Waits until all parties have entered.</summary>
     /// <param name="text">What the other parties are told, at most 256 bytes.</param>

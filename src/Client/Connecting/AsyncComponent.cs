@@ -31,7 +31,9 @@ public abstract class AsyncComponent : IComponent
         // Clear the context: that of a test framework would resume the method later, on another thread.
         var context = SynchronizationContext.Current;
         SynchronizationContext.SetSynchronizationContext(null);
-        (_stepping, _effects, Now) = (this, effects, input.Now);
+        _stepping = this;
+        _effects = effects;
+        Now = input.Now;
         try
         {
             Dispatch(input);

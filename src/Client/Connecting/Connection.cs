@@ -23,8 +23,12 @@ internal sealed class Connection : IDisposable
     private int _begin;
     private int _end;
 
-    private Connection(ITransport transport, string path, Codec codec) =>
-        (_transport, _path, _codec) = (transport, path, codec);
+    private Connection(ITransport transport, string path, Codec codec)
+    {
+        _transport = transport;
+        _path = path;
+        _codec = codec;
+    }
 
     /// <summary>Whether the client has closed the connection because the node did not answer in time.</summary>
     public bool IsFrozen => _isFrozen;

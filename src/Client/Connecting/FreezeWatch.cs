@@ -31,7 +31,8 @@ internal sealed class FreezeWatch : IDisposable
     private void Check()
     {
         var progress = _probe.Progress;
-        (_silentChecks, _progress) = (progress == _progress ? _silentChecks + 1 : 0, progress);
+        _silentChecks = progress == _progress ? _silentChecks + 1 : 0;
+        _progress = progress;
         if (_silentChecks == Checks)
         {
             _probe.OnFrozen();

@@ -40,7 +40,8 @@ internal sealed class ReaderLoan(ITransport transport)
     {
         lock (_gate)
         {
-            (_borrowed, _watched) = (_watched, null);
+            _borrowed = _watched;
+            _watched = null;
             if (_borrowed is not null) transport.TryWatch(null);
             return _borrowed is not null;
         }

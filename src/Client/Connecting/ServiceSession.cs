@@ -32,7 +32,9 @@ internal sealed class ServiceSession : IAsyncDisposable
 
     private ServiceSession(Connection connection, Message first)
     {
-        (_connection, First, _news) = (connection, first, Open(Place));
+        _connection = connection;
+        First = first;
+        _news = Open(Place);
         _hearing = ReceiveAsync();
     }
 

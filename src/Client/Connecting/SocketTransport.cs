@@ -11,8 +11,11 @@ internal sealed class SocketTransport : ITransport
     private readonly NetworkStream _stream;
     private readonly SocketWatch _watch;
 
-    public SocketTransport(Socket socket) =>
-        (_stream, _watch) = (new NetworkStream(socket, ownsSocket: true), new SocketWatch(socket.SafeHandle));
+    public SocketTransport(Socket socket)
+    {
+        _stream = new NetworkStream(socket, ownsSocket: true);
+        _watch = new SocketWatch(socket.SafeHandle);
+    }
 
     public SafeSocketHandle Descriptor => _stream.Socket.SafeHandle;
 

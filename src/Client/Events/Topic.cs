@@ -21,7 +21,9 @@ public sealed class Topic : ITopic
     internal Topic(ClusterState state, string name, ulong? generation = null)
     {
         TextLimit.Check(name, Topics.MaxName, "the name of a topic");
-        (_state, _name, _generation) = (state, name, generation);
+        _state = state;
+        _name = name;
+        _generation = generation;
     }
 
     /// <summary>
@@ -119,7 +121,8 @@ public sealed class Topic : ITopic
             throw new RequestRefusedException($"a reader has at most {ReadEvents.MaxSubjects} filters");
         if (wanted.OtherTopics.Count > OtherTopics.MaxTopics)
             throw new RequestRefusedException($"a reader has at most {OtherTopics.MaxTopics} other topics");
-        var (topics, places) = (new List<Topic>(), new List<TopicPlace>());
+        var topics = new List<Topic>();
+        var places = new List<TopicPlace>();
         foreach (var topic in wanted.OtherTopics.Except([_name]).Select(name => new Topic(_state, name)).Prepend(this))
         {
             var open = await topic.OpenAsync(cancellation).ConfigureAwait(false);
@@ -153,7 +156,8 @@ public sealed class Topic : ITopic
                 if (told.IsLeaving && wanted.EndsWithNode) yield break;
                 if (told.IsLeaving) break;
                 var i = told.Place;
-                (places[i], missed[i]) = (places[i] with { After = told.Last }, missed[i] + told.Lost);
+                places[i] = places[i] with { After = told.Last };
+                missed[i] = missed[i] + told.Lost;
                 foreach (var next in told.Events.Where(each => each.Id > begin))
                 {
                     var (number, text, subject, priority, publisher, node, at, id, reference, bytes) = next;
@@ -197,7 +201,11 @@ public sealed class Topic : ITopic
             {
                 // Retry, because a reader survives restarts of its node, and its requests are idempotent.
                 await ClientEnvironment.DelayAsync(Pause, cancellation).ConfigureAwait(false);
-                if (node.Answers != answers) (answers, silentSince) = (node.Answers, ClientEnvironment.Timestamp);
+                if (node.Answers != answers)
+                {
+                    answers = node.Answers;
+                    silentSince = ClientEnvironment.Timestamp;
+                }
                 else if (ClientEnvironment.Since(silentSince) / ChangeSender.NodeShare >= node.WaitLimit)
                     throw fault as NodeUnavailableException ?? new(_state.Link.WhyUnanswered);
             }

@@ -14,7 +14,11 @@ public sealed class ClusterFencing : IClusterFencing
 {
     private readonly INodeLink _link;
 
-    internal ClusterFencing(INodeLink link) => (_link, Patience) = (link, link.Options.FenceTimeout);
+    internal ClusterFencing(INodeLink link)
+    {
+        _link = link;
+        Patience = link.Options.FenceTimeout;
+    }
 
     /// <summary>The timeout of a fencing request, at most an hour.</summary>
     public TimeSpan Patience { get; init; }

@@ -41,7 +41,8 @@ internal sealed class GatheredFrame
         var frame = LengthOfField(call) + LengthOfField((ulong)length) + length;
         if (_own.Length < ClientFrames.HeaderLength + frame) _own = new byte[2 * frame];
         BinaryPrimitives.WriteInt32BigEndian(_own, frame);
-        (_begin, _end) = (0, ClientFrames.HeaderLength);
+        _begin = 0;
+        _end = ClientFrames.HeaderLength;
         _buffers.Clear();
         AddField(CallKey, call);
         AddField(RequestKey, (ulong)length);

@@ -28,9 +28,13 @@ public sealed class Group : IGroup
 
     private Group(GroupPlace place, string name, GroupOptions? options, TimeSpan timeout)
     {
-        (_place, _name, _state, _handler) = (place, name, options?.State, options?.Handler);
+        _place = place;
+        _name = name;
+        _state = options?.State;
+        _handler = options?.Handler;
         _reader = new GroupReader(name, options?.SkipsOwnMessages ?? false, isMember: options is not null);
-        (_inbox, _isSendOnly) = (new GroupInbox(timeout), options is { IsSendOnly: true });
+        _inbox = new GroupInbox(timeout);
+        _isSendOnly = options is { IsSendOnly: true };
         _sender = new GroupSender(place, name, _inbox.Wake);
         _stateWait = options?.State is null ? null : new StateWait(_reader, options, GiveUp);
         if (_handler is null)

@@ -25,7 +25,8 @@ internal sealed class GroupLine
     /// <summary>Creates the connection with its first membership already reserved.</summary>
     public GroupLine(Connection connection, bool isShared)
     {
-        (Connection, IsShared) = (connection, isShared);
+        Connection = connection;
+        IsShared = isShared;
         if (isShared) _ = Task.Run(PassAnswersAsync);
     }
 

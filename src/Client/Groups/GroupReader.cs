@@ -106,7 +106,8 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
 
     private GroupMembers Change(GroupChanged changed)
     {
-        var (listed, gone) = (_members.ToBuilder(), new List<GoneMember>());
+        var listed = _members.ToBuilder();
+        var gone = new List<GoneMember>();
         foreach (var (id, reason) in changed.Gone)
             if (Find(id) is { } member && listed.Remove(member))
                 gone.Add(new GoneMember(member, (GoneBecause)reason));
@@ -115,7 +116,8 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
                 _expelled.Enqueue(member);
         while (_expelled.Count > GroupChanged.MaxMembers) _expelled.Dequeue();
 
-        var (joined, met) = (new List<GroupMember>(), new List<GroupMember>());
+        var joined = new List<GroupMember>();
+        var met = new List<GroupMember>();
         foreach (var each in changed.Joined)
         {
             var member = MemberOf(each);
@@ -138,7 +140,8 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
             case GroupStateStep.Coming or GroupStateStep.Begins:
                 // Drop the messages held so far, because the state will include their effects.
                 var before = TakeEarly().Where(happened => happened is not GroupMessage);
-                (_early, Donor) = ([], Find(told.Member));
+                _early = [];
+                Donor = Find(told.Member);
                 _state.Clear();
                 return before;
             case GroupStateStep.Lost:
@@ -152,7 +155,8 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
     private List<GroupEvent> TakeEarly()
     {
         var early = _early ?? [];
-        (_early, Backlog) = (null, 0);
+        _early = null;
+        Backlog = 0;
         return early;
     }
 

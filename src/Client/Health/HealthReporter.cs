@@ -10,8 +10,13 @@ public sealed class HealthReporter : IHealthReporter
     private readonly ulong _token;
     private readonly ulong? _instance;
 
-    internal HealthReporter(INodeLink link, string resource, ulong token, ulong? instance = null) =>
-        (_link, _resource, _token, _instance) = (link, resource, token, instance);
+    internal HealthReporter(INodeLink link, string resource, ulong token, ulong? instance = null)
+    {
+        _link = link;
+        _resource = resource;
+        _token = token;
+        _instance = instance;
+    }
 
     /// <summary>
     /// Sends a heartbeat, which reports the resource as healthy. Call it from the loop that does the work, not from a

@@ -119,7 +119,8 @@ public sealed class EventFeed : IDisposable
             lock (_inbox.Gate)
             {
                 if (_handler is null || !IsReady) return false;
-                (handler, next) = (_handler, Take());
+                handler = _handler;
+                next = Take();
             }
 
             handler(this, next);
@@ -135,7 +136,8 @@ public sealed class EventFeed : IDisposable
             throw _fault ?? new UnreachableException();
         }
 
-        (_given, _pending) = (next, null);
+        _given = next;
+        _pending = null;
         OnChanged();
         return next;
     }
@@ -167,7 +169,9 @@ public sealed class EventFeed : IDisposable
                 var acknowledged = AcknowledgeAsync(done.Task, next);
                 lock (_inbox.Gate)
                 {
-                    (_pending, _done, _acknowledged) = (next, done, acknowledged);
+                    _pending = next;
+                    _done = done;
+                    _acknowledged = acknowledged;
                     OnChanged();
                 }
 

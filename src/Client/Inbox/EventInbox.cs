@@ -71,7 +71,11 @@ public sealed class EventInbox(Cluster cluster) : IDisposable
         lock (Handling)
         {
             EventFeed[] feeds;
-            lock (Gate) (feeds, _isDisposed) = ([.. _feeds], true);
+            lock (Gate)
+            {
+                feeds = [.. _feeds];
+                _isDisposed = true;
+            }
             // Dispose outside the gate: a feed may wait for its cursor to advance, which needs the gate.
             foreach (var feed in feeds) feed.Dispose();
             lock (Gate) _ready.Dispose();

@@ -12,7 +12,11 @@ public sealed class ClusterLocks : LockScope, IClusterLocks
     private readonly SemaphoreSlim _connecting = new(1);
     private LockLine? _line;
 
-    internal ClusterLocks(INodeLink link, ElectionLines lines) => (Link, Lines) = (link, lines);
+    internal ClusterLocks(INodeLink link, ElectionLines lines)
+    {
+        Link = link;
+        Lines = lines;
+    }
 
     private protected override INodeLink Link { get; }
 

@@ -30,8 +30,13 @@ public sealed class Hold : IHold
     private Task _renewing = Task.CompletedTask;
     private Func<Task>? _giveBack;
 
-    private Hold(ElectionLines lines, LockLine line, string key) =>
-        (_lines, _line, _key, _lost) = (lines, line, key, new(Timeout.InfiniteTimeSpan, lines.Link.Time));
+    private Hold(ElectionLines lines, LockLine line, string key)
+    {
+        _lines = lines;
+        _line = line;
+        _key = key;
+        _lost = new(Timeout.InfiniteTimeSpan, lines.Link.Time);
+    }
 
     /// <summary>
     /// The fencing token, which is greater than that of every earlier holder. Storage that has seen a greater token can

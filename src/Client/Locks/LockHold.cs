@@ -30,8 +30,13 @@ public sealed class LockHold : ILockHold
     private volatile LockCall? _conversion;
     private Task? _released;
 
-    internal LockHold(LockLine line, string name, LockOptions options) =>
-        (Line, Name, _options, OnBlocking) = (line, name, options, options.OnBlocking);
+    internal LockHold(LockLine line, string name, LockOptions options)
+    {
+        Line = line;
+        Name = name;
+        _options = options;
+        OnBlocking = options.OnBlocking;
+    }
 
     /// <summary>The name of the lock.</summary>
     public string Name { get; }
@@ -255,7 +260,8 @@ public sealed class LockHold : ILockHold
         switch (told?.Answer)
         {
             case LockTold { Outcome: LockOutcome.Granted } granted:
-                (Call, _told) = (told.Call, granted);
+                Call = told.Call;
+                _told = granted;
                 break;
             case LockTold { Outcome: LockOutcome.Wanted } wanted:
                 _ = ClientEnvironment.WatchCallbacks(_wanted.CancelAsync());

@@ -187,7 +187,11 @@ internal sealed class LockLine
         while (!_isOver)
         {
             await ClientEnvironment.DelayAsync(Rest).ConfigureAwait(false);
-            lock (_calls) (_isOver, _isUsed) = (_isOver || _calls.Count == 0 && !_isUsed, false);
+            lock (_calls)
+            {
+                _isOver = _isOver || _calls.Count == 0 && !_isUsed;
+                _isUsed = false;
+            }
         }
 
         _connection.Dispose();

@@ -10,8 +10,12 @@ public sealed class Lockspace : LockScope, ILockspace
 {
     private readonly LockHold _hold;
 
-    internal Lockspace(INodeLink link, ElectionLines lines, LockHold hold) =>
-        (Link, Lines, _hold) = (link, lines, hold);
+    internal Lockspace(INodeLink link, ElectionLines lines, LockHold hold)
+    {
+        Link = link;
+        Lines = lines;
+        _hold = hold;
+    }
 
     /// <summary>The name of the lockspace.</summary>
     public string Name => _hold.Name;

@@ -60,7 +60,8 @@ public static class MembershipChanges
     public static async IAsyncEnumerable<MembershipChange> ChangesAsync(
         this IAsyncEnumerable<Membership> watch, [EnumeratorCancellation] CancellationToken cancellation = default)
     {
-        var (primary, sequence) = (Membership.Unknown, 0L);
+        var primary = Membership.Unknown;
+        var sequence = 0L;
         MembershipEvent? outage = MembershipEvent.Evicted;
         await foreach (var now in watch.WithCancellation(cancellation).ConfigureAwait(false))
         {
@@ -72,7 +73,8 @@ public static class MembershipChanges
                     yield return new(MembershipEvent.NewMembership, ++sequence, now, joined, left);
                 else if (outage is not null)
                     yield return new(MembershipEvent.PrimaryRestored, sequence, now, [], []);
-                (primary, outage) = (now, null);
+                primary = now;
+                outage = null;
                 continue;
             }
 

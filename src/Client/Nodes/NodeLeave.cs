@@ -12,7 +12,11 @@ public sealed class NodeLeave
 
     private string _veto = "";
 
-    private NodeLeave(LeaveStep step, string node) => (Step, OtherNode) = (step, node == "" ? null : node);
+    private NodeLeave(LeaveStep step, string node)
+    {
+        Step = step;
+        OtherNode = node == "" ? null : node;
+    }
 
     /// <summary>How far the procedure has progressed.</summary>
     public LeaveStep Step { get; }

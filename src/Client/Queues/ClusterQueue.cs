@@ -15,7 +15,8 @@ public sealed class ClusterQueue : IClusterQueue
     internal ClusterQueue(ClusterState state, string name)
     {
         TextLimit.Check(name, SessionLimits.Name, "the name of a queue");
-        (_state, _name) = (state, name);
+        _state = state;
+        _name = name;
     }
 
     /// <summary>

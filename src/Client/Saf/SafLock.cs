@@ -5,7 +5,11 @@ public sealed class SafLock : IAsyncDisposable
 {
     private readonly LockHold? _hold;
 
-    internal SafLock(SafLockStatus status, LockHold? hold = null) => (Status, _hold) = (status, hold);
+    internal SafLock(SafLockStatus status, LockHold? hold = null)
+    {
+        Status = status;
+        _hold = hold;
+    }
 
     /// <summary>Whether the client has the lock, or why not.</summary>
     public SafLockStatus Status { get; }

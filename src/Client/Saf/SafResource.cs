@@ -13,7 +13,11 @@ public sealed class SafResource : IAsyncDisposable
     private readonly SafLockService _service;
     private readonly Lockspace _space;
 
-    internal SafResource(SafLockService service, Lockspace space) => (_service, _space) = (service, space);
+    internal SafResource(SafLockService service, Lockspace space)
+    {
+        _service = service;
+        _space = space;
+    }
 
     /// <summary><c>saLckResourceLock</c> and <c>saLckResourceLockAsync</c>.</summary>
     /// <param name="mode">What the client does with the resource.</param>
@@ -40,7 +44,8 @@ public sealed class SafResource : IAsyncDisposable
         var mayWait = !flags.HasFlag(SafLockFlags.NoQueue);
         if (mode == SafLockMode.ProtectedRead)
             return await TakeAsync(LockMode.ProtectedRead, mayWait, options, cancellation).ConfigureAwait(false);
-        var (all, key) = (_service.Exclusive, _space.Name);
+        var all = _service.Exclusive;
+        var key = _space.Name;
         if (all.GetValueOrDefault(key) is { Lost.IsCancellationRequested: true } old) all.TryRemove(new(key, old));
         if (!all.TryAdd(key, null)) return new SafLock(SafLockStatus.DuplicateExclusive);
         try

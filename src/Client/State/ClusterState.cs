@@ -182,7 +182,8 @@ public sealed class ClusterState : IClusterState
         [EnumeratorCancellation] CancellationToken cancellation = default)
     {
         TextLimit.Check(prefix, StateLimits.Key, "a key");
-        var (last, hasBegun) = (after, after > 0);
+        var last = after;
+        var hasBegun = after > 0;
         while (true)
         {
             using var connection = await Link.WaitForNodeAsync(cancellation).ConfigureAwait(false);
@@ -198,7 +199,8 @@ public sealed class ClusterState : IClusterState
                 if (told.IsMore) continue;
                 var update = UpdateOf(parts);
                 parts.Clear();
-                (last, hasBegun) = (update.IsWhole ? told.Revision : Math.Max(last, told.Revision), true);
+                last = update.IsWhole ? told.Revision : Math.Max(last, told.Revision);
+                hasBegun = true;
                 if (update.IsWhole || update.Entries.Count + update.Removed.Count > 0) yield return update;
             }
 

@@ -25,7 +25,11 @@ public sealed class ClusterTransaction : IClusterTransaction
     private BranchReport[] _prepared = [];
     private string? _refusal;
 
-    internal ClusterTransaction(Connection connection, string id) => (_connection, Id) = (connection, id);
+    internal ClusterTransaction(Connection connection, string id)
+    {
+        _connection = connection;
+        Id = id;
+    }
 
     /// <summary>The id of the transaction, which is the prefix of its branch names.</summary>
     public string Id { get; }

@@ -17,7 +17,11 @@ public sealed class ClusterTransactions : IClusterTransactions
     private readonly ClusterState _state;
     private readonly string _quorumOf;
 
-    internal ClusterTransactions(ClusterState state, string quorumOf = "") => (_state, _quorumOf) = (state, quorumOf);
+    internal ClusterTransactions(ClusterState state, string quorumOf = "")
+    {
+        _state = state;
+        _quorumOf = quorumOf;
+    }
 
     /// <summary>
     /// Returns an instance whose transactions roll back unless a voting group has quorum at the time of the decision.

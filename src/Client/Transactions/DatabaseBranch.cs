@@ -10,8 +10,12 @@ public sealed class DatabaseBranch : ITransactionBranch
     private bool _isPrepared;
     private bool _isOver;
 
-    internal DatabaseBranch(DatabaseStore store, DbConnection connection, string name) =>
-        (_store, Connection, _name) = (store, connection, name);
+    internal DatabaseBranch(DatabaseStore store, DbConnection connection, string name)
+    {
+        _store = store;
+        Connection = connection;
+        _name = name;
+    }
 
     /// <summary>The connection. All work done on it belongs to the transaction.</summary>
     public DbConnection Connection { get; }

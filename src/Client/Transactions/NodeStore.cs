@@ -11,7 +11,11 @@ public sealed class NodeStore : ITransactionStore
 {
     private readonly INodeLink _link;
 
-    internal NodeStore(INodeLink link, string node) => (_link, Name) = (link, $"node:{node}");
+    internal NodeStore(INodeLink link, string node)
+    {
+        _link = link;
+        Name = $"node:{node}";
+    }
 
     /// <inheritdoc/>
     public string Name { get; }

@@ -17,7 +17,11 @@ public sealed class NodeStoreBranch : ITransactionBranch
     private readonly SortedDictionary<string, string?> _writes = new(StringComparer.Ordinal);
     private bool _mayBeCommitted;
 
-    internal NodeStoreBranch(NodeStore store, string branch) => (_store, _branch) = (store, branch);
+    internal NodeStoreBranch(NodeStore store, string branch)
+    {
+        _store = store;
+        _branch = branch;
+    }
 
     /// <summary>The value of an entry, as this transaction has read or written it; null if there is none.</summary>
     public async Task<string?> GetAsync(string key, CancellationToken cancellation = default)

@@ -10,7 +10,9 @@ public sealed class SubordinateBranch : ITransactionBranch
 
     internal SubordinateBranch(SubordinateStore store, string branch, ClusterTransaction transaction)
     {
-        (_store, _branch, Transaction) = (store, branch, transaction);
+        _store = store;
+        _branch = branch;
+        Transaction = transaction;
         transaction.IsSubordinate = true;
     }
 

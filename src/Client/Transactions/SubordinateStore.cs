@@ -11,7 +11,11 @@ public sealed class SubordinateStore : ITransactionStore
 {
     private readonly ClusterState _state;
 
-    internal SubordinateStore(ClusterState state, string name) => (_state, Name) = (state, name);
+    internal SubordinateStore(ClusterState state, string name)
+    {
+        _state = state;
+        Name = name;
+    }
 
     /// <inheritdoc/>
     public string Name { get; }

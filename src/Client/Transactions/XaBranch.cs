@@ -140,7 +140,8 @@ public sealed class XaBranch : ITransactionBranch
     private async Task ChangeAsync(string call, Func<Task<XaCode>> ask)
     {
         // Set the flag before the call, so that an exception invalidates the branch just as an error code does.
-        (var wasSpoilt, _isSpoilt) = (_isSpoilt, true);
+        var wasSpoilt = _isSpoilt;
+        _isSpoilt = true;
         if (await ask().ConfigureAwait(false) is not XaCode.Ok and var code) throw FaultOf(call, code);
         _isSpoilt = wasSpoilt;
     }

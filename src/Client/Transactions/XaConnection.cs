@@ -71,7 +71,10 @@ public sealed class XaConnection : IXaResource
     {
         lock (_manager.Gate)
             foreach (var work in _suspended.Append(_active).OfType<XaWork>())
-                (work.Connections, work.IsRollbackOnly) = (work.Connections - 1, true);
+            {
+                work.Connections--;
+                work.IsRollbackOnly = true;
+            }
         _suspended.Clear();
         _active = null;
         return ValueTask.CompletedTask;

@@ -45,7 +45,11 @@ public sealed class XaResourceManager(ITransactionStore store)
         {
             if (await IsPreparedAsync(xid, cancellation).ConfigureAwait(false)) return XaCode.DuplicateXid;
             var branch = await store.BeginAsync(NameOf(xid), cancellation).ConfigureAwait(false);
-            lock (Gate) (work.Branch, work.Connections) = (branch, 1);
+            lock (Gate)
+            {
+                work.Branch = branch;
+                work.Connections = 1;
+            }
             return XaCode.Ok;
         }
         finally
@@ -67,7 +71,8 @@ public sealed class XaResourceManager(ITransactionStore store)
         {
             if (!Unprepared.TryGetValue(xid, out work)) return null;
             if (work.Branch is null || work.Connections > 0) return XaCode.ProtocolError;
-            (branch, work.Branch) = (work.Branch, null);
+            branch = work.Branch;
+            work.Branch = null;
         }
 
         try

@@ -59,7 +59,8 @@ internal sealed class AlertsText(ValueReader values)
 
     private Alert? ReadAlert(MappingReader given)
     {
-        var (id, path) = (values.Scalar(given.Require("id"), "'id'"), ReadText(given.Require("path"), "'path'"));
+        var id = values.Scalar(given.Require("id"), "'id'");
+        var path = ReadText(given.Require("path"), "'path'");
         if (id is not null && Names.Check(id.Value, "name of an alert") is { } wrong) Error(id, Codes.BadName, wrong);
         if (path is { Value: not ['/', ..] })
             Error(path, Codes.BadName, "'path' must be absolute, such as /usr/local/bin/alert_smtp.sh");
@@ -95,14 +96,16 @@ internal sealed class AlertsText(ValueReader values)
         if (values.Mapping(node as YamlMapping, "a recipient") is not { } given)
             return new(
                 ReadText(node, "a recipient")?.Value ?? "", inherited with { IsEnabled = true, Parameters = [] });
-        var (value, options) = (ReadText(given.Require("value"), "'value'"), ReadOptions(given, inherited));
+        var value = ReadText(given.Require("value"), "'value'");
+        var options = ReadOptions(given, inherited);
         given.Finish();
         return new(value?.Value ?? "", options);
     }
 
     private AlertOptions ReadOptions(MappingReader given, AlertOptions inherited)
     {
-        var (timeout, parameters) = (given.Take("timeout"), given.Take("params"));
+        var timeout = given.Take("timeout");
+        var parameters = given.Take("params");
         var options = new AlertOptions(
             values.Flag(given.Take("enabled"), "'enabled'", otherwise: true),
             values.Time(timeout, "'timeout'", inherited.Timeout),

@@ -49,7 +49,8 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
         var topology = new TopologyReader(values, names, devices).Read(cluster.Take("fencing-topology"));
         var (groups, constraints) = ReadResources(cluster, names, properties);
         var plugins = options.ReadPlugins(cluster.Take("plugins"), out var mayLoad);
-        var (components, tickets) = (cluster.Take("components"), cluster.Take("tickets"));
+        var components = cluster.Take("components");
+        var tickets = cluster.Take("tickets");
         var alerts = new AlertsText(values).Read(cluster.Take("alerts"));
         cluster.NotYet("dlm");
         cluster.Finish();

@@ -37,8 +37,10 @@ internal sealed class ConstraintsReader(
         foreach (var item in values.List(node, "'constraints'"))
         {
             if (values.Mapping(item, "a constraint") is not { } constraint) continue;
-            var (location, ticket) = (constraint.Take("location"), constraint.Take("ticket"));
-            var (colocation, order) = (constraint.Take("colocation"), constraint.Take("order"));
+            var location = constraint.Take("location");
+            var ticket = constraint.Take("ticket");
+            var colocation = constraint.Take("colocation");
+            var order = constraint.Take("order");
             if (new[] { location, ticket, colocation, order }.Count(each => each is not null) != 1)
                 values.Diagnostics.Error(
                     item.Place, Codes.NotOneVerb,

@@ -58,7 +58,8 @@ internal sealed class FencingReader(
         var agentNode = device.Require("agent");
         var agent = ReadAgent(agentNode);
         var targets = ReadTargets(device.Take("targets"));
-        var (cutsNode, usualScope) = (device.Take("cuts"), FencingScopes.Of(agent));
+        var cutsNode = device.Take("cuts");
+        var usualScope = FencingScopes.Of(agent);
         var cuts = values.Word(
             cutsNode, "'cuts'", usualScope,
             ("power", FencingScope.Power), ("network", FencingScope.Network), ("storage", FencingScope.Storage));

@@ -12,7 +12,8 @@ internal sealed class LocationReader(ValueReader values, GroupIndex groups, Subj
 
     public List<LocationConstraint> Read(MappingReader constraint, YamlNode node)
     {
-        var (given, attribute) = (constraint.Take("score"), constraint.Take("score-attribute"));
+        var given = constraint.Take("score");
+        var attribute = constraint.Take("score-attribute");
         if (given is null == attribute is null)
             values.Diagnostics.Error(
                 node.Place, Codes.Contradiction, "a location needs 'score' or 'score-attribute', such as -INFINITY");
@@ -59,7 +60,8 @@ internal sealed class LocationReader(ValueReader values, GroupIndex groups, Subj
     /// </summary>
     private void CheckDiscovery(List<LocationConstraint> read, Place place)
     {
-        var (first, id) = (read[0], read[0].Resources[0]);
+        var first = read[0];
+        var id = read[0].Resources[0];
         var rule = first.Rules.SingleOrDefault();
         var wrong = first.Role > Role.Started
             ? "'resource-discovery' is about all roles; remove the role"

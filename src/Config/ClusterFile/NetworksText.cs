@@ -8,7 +8,8 @@ internal static class NetworksText
 {
     public static IReadOnlyList<string> ReadNames(ValueReader values, YamlNode? networks)
     {
-        var (names, items) = (new List<string>(), values.List(networks, "'networks'"));
+        var names = new List<string>();
+        var items = values.List(networks, "'networks'");
         foreach (var item in items)
         {
             if (values.Scalar(item, "a network's name") is not { } name) continue;
@@ -32,7 +33,8 @@ internal static class NetworksText
         ValueReader values, YamlNode? address, IReadOnlyList<string> networks)
     {
         if (address is null) return [];
-        var (addresses, items) = (new List<string>(), address is YamlSequence list ? list.Items : [address]);
+        var addresses = new List<string>();
+        var items = address is YamlSequence list ? list.Items : [address];
         foreach (var item in items)
         {
             if (values.Scalar(item, "'address'") is not { } text) continue;

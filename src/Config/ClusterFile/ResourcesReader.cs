@@ -74,7 +74,8 @@ internal sealed class ResourcesReader(
     /// <summary>Adds the group, or its instances.</summary>
     private void Add(MappingReader reader, bool isUnique, ResourceGroup group)
     {
-        var (where, bundle) = ($"resource '{group.Id}'", reader.Take("bundle"));
+        var where = $"resource '{group.Id}'";
+        var bundle = reader.Take("bundle");
         if (bundle is not null && (reader.Take("group") is null || reader.Take("clone") is not null))
             values.Diagnostics.Error(
                 bundle.Place, Codes.Contradiction, "a bundle has its resources under 'group', and has no 'clone'");

@@ -36,7 +36,8 @@ internal static class ScopeCheck
         // Use a hash set, because a device may list thousands of resources, and Covers would search that list for each.
         IEnumerable<int> CoveredBy(FencingDevice device)
         {
-            var (listed, unlimited) = (device.Resources.ToHashSet(), device with { Resources = [] });
+            var listed = device.Resources.ToHashSet();
+            var unlimited = device with { Resources = [] };
             return from each in cluster.Resources
                    where (listed.Count == 0 || listed.Contains(each.Id)) && unlimited.Covers(each)
                    select each.Index;

@@ -58,7 +58,8 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
     private ArbitratedTicket? ReadTicket(MappingReader given)
     {
         var id = ReadName(given.Require("id"), "ticket's name");
-        var (sites, arbiters) = (ReadSites(given.Require("sites")), ReadArbiters(given.Require("arbiters")));
+        var sites = ReadSites(given.Require("sites"));
+        var arbiters = ReadArbiters(given.Require("arbiters"));
         var expire = ReadTime(given, "expire", ArbitratedTicket.DefaultTime);
         var acquireAfter = ReadTime(given, "acquire-after", ArbitratedTicket.DefaultTime);
         var renewal = ReadTime(given, "renewal-freq", expire / 2);
@@ -96,7 +97,8 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
 
     private List<ArbiterAddress> ReadArbiters(YamlNode? node)
     {
-        var (arbiters, items) = (new List<ArbiterAddress>(), values.List(node, "'arbiters'"));
+        var arbiters = new List<ArbiterAddress>();
+        var items = values.List(node, "'arbiters'");
         if (node is not null && items.Count is not (1 or 3 or 5))
             Error(node, Codes.OutOfBounds, "a ticket needs a majority of its 'arbiters'; list 1, 3 or 5");
         foreach (var item in items)
@@ -162,7 +164,8 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
     private static IEnumerable<TicketBinding> Unreached(
         IEnumerable<TicketBinding> bindings, ClusterConfiguration cluster)
     {
-        var (reached, open) = (new HashSet<string>(), new Stack<Resource>());
+        var reached = new HashSet<string>();
+        var open = new Stack<Resource>();
         foreach (var binding in bindings)
         {
             if (!reached.Add(binding.Resource.Id)) continue;

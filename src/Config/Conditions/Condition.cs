@@ -76,7 +76,8 @@ public sealed class Condition
     /// </summary>
     internal ulong Digest(IFacts facts)
     {
-        var (scope, digest) = (new Scope(facts, default), 0UL);
+        var scope = new Scope(facts, default);
+        var digest = 0UL;
         foreach (var part in _parts)
         {
             var value = part switch

@@ -22,7 +22,8 @@ internal sealed class NodePredicate(Func<IFacts, NodeId, bool?> ask, Quantifier 
     public override bool? Holds(in Scope scope)
     {
         if (nodes.Value(scope) is not { } meant) return HoldsWithinBounds(scope);
-        var (trueOf, unknown) = (0, 0);
+        var trueOf = 0;
+        var unknown = 0;
         foreach (var node in meant)
         {
             var answer = ask(scope.Facts, node);

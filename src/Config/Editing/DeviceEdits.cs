@@ -31,7 +31,9 @@ internal sealed record UpdateDevice(string Id, IReadOnlyList<string> Words) : Fi
     internal override EditFault? Change(ref YamlMapping file)
     {
         if (DeviceTree.Find(file, Id) is not { } former) return DeviceTree.Unknown(file, Id);
-        var (device, isMeta, delay) = (former, false, default(string));
+        var device = former;
+        var isMeta = false;
+        var delay = default(string);
         foreach (var word in Words)
         {
             if (word == "meta") isMeta = true;

@@ -10,7 +10,8 @@ internal static class NodeEdits
 {
     public static FileEdited Answer(EditFile call)
     {
-        var (text, fault) = (Encoding.UTF8.GetString(call.Content.Bytes.Span), default(EditFault));
+        var text = Encoding.UTF8.GetString(call.Content.Bytes.Span);
+        var fault = default(EditFault);
         var edited = call switch
         {
             EditInNode add => new AddNode(NodeOf(add), add.Node.Id.Index).Change(text, out fault),

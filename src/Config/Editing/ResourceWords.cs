@@ -52,7 +52,8 @@ internal sealed class ResourceWords(YamlMapping resource)
 
         if (word is not ("op" or "meta" or "clone" or "promotable" or "group"))
             return $"'{word}' is no setting; write NAME=VALUE, or begin with one of op, meta, clone, promotable, group";
-        (_part, _action) = (word == "promotable" ? "clone" : word, "");
+        _part = word == "promotable" ? "clone" : word;
+        _action = "";
         if (_part == "clone" && Resource.Find("clone") is null)
             Resource = Resource.Put("clone", new YamlMapping(default, []));
         if (word == "promotable") Resource = Resource.Put("clone", "promotable", "true");

@@ -35,7 +35,8 @@ internal static class QuorumWriter
 
     private static YamlMapping? Heuristics(HeuristicsOptions heuristics)
     {
-        var (defaults, commands) = (new HeuristicsOptions(), new MappingBuilder());
+        var defaults = new HeuristicsOptions();
+        var commands = new MappingBuilder();
         if (heuristics == defaults) return null;
         foreach (var (name, line) in heuristics.Commands) commands.Add(name, line);
         return new MappingBuilder()

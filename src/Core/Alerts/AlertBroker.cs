@@ -105,7 +105,8 @@ internal sealed class AlertBroker(ComponentContext node) : IComponent, IInspecte
         }
         else
         {
-            (_monitor, _results) = (offer.Call, []);
+            _monitor = offer.Call;
+            _results = [];
             Assign(effects);
             Supervise(now, effects);
         }
@@ -170,7 +171,8 @@ internal sealed class AlertBroker(ComponentContext node) : IComponent, IInspecte
     private void Assign(Effects effects)
     {
         if (_monitor is not { } call) return;
-        var (cluster, self) = (node.Configuration, node.Self);
+        var cluster = node.Configuration;
+        var self = node.Self;
         var assigned = new AlertsAssigned(cluster.Name, cluster.NameOf(self), self.Index, node.IsRemote, [.. Targets]);
         effects.Answer(call, assigned, isLast: false);
     }

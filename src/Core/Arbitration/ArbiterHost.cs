@@ -47,7 +47,8 @@ internal sealed class ArbiterHost
     /// <param name="records">The records that the previous incarnation stored. They must be durable.</param>
     public ArbiterHost(IArbiterPorts ports, IDisk disk, IReadOnlyList<Record> records)
     {
-        (_ports, _disk) = (ports, disk);
+        _ports = ports;
+        _disk = disk;
         disk.Level = ProtocolLevel.Newest;
         _votes = new VoteService(ports.NewIdentity);
         _services = [_votes, _tickets];

@@ -39,7 +39,8 @@ internal sealed class Allegiance(ChangeContext context)
             case not null when IsRestarting:
                 return;
             case Started started:
-                (_started, _hasHistory) = (started with { Records = [] }, started.History is { IsNew: false });
+                _started = started with { Records = [] };
+                _hasHistory = started.History is { IsNew: false };
                 if (started is { Cluster: { } stored, HasStoodDown: false }) KeepEvidence(stored, effects);
                 return;
             case ClusterIdentified identified:
@@ -95,7 +96,8 @@ internal sealed class Allegiance(ChangeContext context)
 
     private void KeepEvidence(ClusterIdentity cluster, Effects effects)
     {
-        var (former, evidence) = (_started.Evidence.Cluster, new Evidence(cluster.Id, context.GenerationNumber));
+        var former = _started.Evidence.Cluster;
+        var evidence = new Evidence(cluster.Id, context.GenerationNumber);
         if (evidence == _started.Evidence) return;
         _evidence.Keep(evidence, dropsRevision: false, effects);
         if (cluster.IsOriginal && former != 0 && former != cluster.Id)

@@ -42,14 +42,16 @@ internal sealed class BackupSource(ChangeContext context)
 
     private static IEnumerable<List<T>> Split<T>(IReadOnlyList<T> items, Func<T, int> sizeOf)
     {
-        var (some, bytes) = (new List<T>(), 0);
+        var some = new List<T>();
+        var bytes = 0;
         foreach (var item in items)
         {
             some.Add(item);
             Invariant.That(some.Count <= BackupPart.MaxItems);
             if ((bytes += sizeOf(item)) < PartBytes) continue;
             yield return some;
-            (some, bytes) = ([], 0);
+            some = [];
+            bytes = 0;
         }
 
         yield return some;

@@ -35,7 +35,8 @@ internal sealed class EvidenceKeeper(ChangeContext context)
     public void Keep(Evidence evidence, bool dropsRevision, Effects effects)
     {
         var call = new KeepEvidence(context.NextId(), evidence) { DropsRevision = dropsRevision };
-        (_open, _timer) = ((call, context.Revision), 0);
+        _open = (call, context.Revision);
+        _timer = 0;
         effects.Ask(call);
     }
 

@@ -41,7 +41,8 @@ internal static class FileDrift
     /// <returns>Null if the file does not differ.</returns>
     public static Finding? Of(FileCompared file, AgreedText runs)
     {
-        var (path, number) = (file.Path, $"{runs.Number}");
+        var path = file.Path;
+        var number = $"{runs.Number}";
         if (runs.VotesBeforeEdit != 0) return StartedEdited.Of(path, number);
         if (runs is { Number: > 0, Text: "" }) return StartedBefore.Of(number);
         return file.State switch

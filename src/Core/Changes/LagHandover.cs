@@ -29,7 +29,8 @@ internal sealed class LagHandover(ChangeContext context, RevisionFollower follow
 
     public void Check(Instant now, NodeSet lagging, Effects effects)
     {
-        var (cluster, lags) = (context.Configuration, lagging.Contains(context.Self));
+        var cluster = context.Configuration;
+        var lags = lagging.Contains(context.Self);
         // The other nodes will use the previous addresses only for a moment longer.
         var losesContact = lags && follower.ChangesAddresses;
         var others = FindDiffering(lags ? context.Present - lagging : context.Present & lagging, losesContact);
@@ -52,7 +53,8 @@ internal sealed class LagHandover(ChangeContext context, RevisionFollower follow
     private NodeSet FindDiffering(NodeSet nodes, bool inAnySetting)
     {
         if (Picture is not { } picture) return NodeSet.Empty;
-        var (heard, own) = (nodes & picture.Hears, context.Configuration);
+        var heard = nodes & picture.Hears;
+        var own = context.Configuration;
         return inAnySetting
             ? heard.Those(node => picture.Said[node.Index].Configuration != SettingList.Of(own).Hash)
             : picture.Differing(heard, own);

@@ -64,7 +64,8 @@ internal sealed class LaggingNodes(ChangeContext context, RevisionFollower follo
     public bool TryCheck(Instant now, ChangeTimer timer, Effects effects)
     {
         if (timer.Id != _timer) return false;
-        (_timer, var cluster) = (0, context.Configuration);
+        _timer = 0;
+        var cluster = context.Configuration;
         var hangs = _call.Id != 0 && now - _call.Since > cluster.Timing.Token + CallTimeout;
         var own = new RevisionFailed(
             follower.Newest, hangs ? "the access to its cluster file or key hangs" : follower.Failure ?? "");
@@ -83,7 +84,8 @@ internal sealed class LaggingNodes(ChangeContext context, RevisionFollower follo
     /// </summary>
     private void Avoid(Instant now, Effects effects)
     {
-        var (token, avoided) = (context.Configuration.Timing.Token, NodeSet.Empty);
+        var token = context.Configuration.Timing.Token;
+        var avoided = NodeSet.Empty;
         if (context.IsQuorate && Nodes.Contains(context.Present))
             _calmUntil = now + RevisionFollower.RetryInterval + token + CallTimeout;
         foreach (var lag in _lags)

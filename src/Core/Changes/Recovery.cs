@@ -49,7 +49,9 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
                 effects.Answer(request.Call, new RecoveryPlan("another recovery is under way on this node"));
                 break;
             case RecoverCluster request:
-                (_request, _parsed, _parsing) = (request, null, context.NextId());
+                _request = request;
+                _parsed = null;
+                _parsing = context.NextId();
                 if (!request.Lost.IsEmpty) effects.Ask(new ParseFile(_parsing, request.File, request.By));
                 break;
             case FileParsed parsed when parsed.Id == _parsing:

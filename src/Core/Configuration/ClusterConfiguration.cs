@@ -149,7 +149,8 @@ public sealed record ClusterConfiguration(
     /// </summary>
     public NodeSet UnprobedBy(ResourceGroup group)
     {
-        var (never, exclusive) = (NodeSet.Empty, NodeSet.Empty);
+        var never = NodeSet.Empty;
+        var exclusive = NodeSet.Empty;
         foreach (var each in DiscoveryById?[group.Id] ?? [])
         foreach (var node in AllNodes)
         {

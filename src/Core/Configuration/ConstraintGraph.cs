@@ -12,12 +12,14 @@ internal sealed class ConstraintGraph
     {
         foreach (var edge in edges)
         {
-            var (from, to) = (At(edge.From), At(edge.To));
+            var from = At(edge.From);
+            var to = At(edge.To);
             from.After.Add(to);
             to.Before.Add((from, edge.Cause));
         }
 
-        var (open, placed) = (new Stack<Vertex>(), new bool[_vertices.Count]);
+        var open = new Stack<Vertex>();
+        var placed = new bool[_vertices.Count];
         foreach (var root in ReversePostorder())
             for (open.Push(root); open.TryPop(out var vertex);)
             {
@@ -33,7 +35,8 @@ internal sealed class ConstraintGraph
     /// <summary>Returns a name with paths to both names, which may be one of them; else null.</summary>
     public string? FindCommonSource(string one, string other)
     {
-        var (few, many) = (SourcesOf(one), SourcesOf(other));
+        var few = SourcesOf(one);
+        var many = SourcesOf(other);
         if (few.Contains(At(other).Root.Name)) return other;
         if (many.Contains(At(one).Root.Name)) return one;
         if (few.Count > many.Count) (few, many) = (many, few);
@@ -66,7 +69,8 @@ internal sealed class ConstraintGraph
 
     private Stack<Vertex> ReversePostorder()
     {
-        var (finished, seen) = (new Stack<Vertex>(), new bool[_vertices.Count]);
+        var finished = new Stack<Vertex>();
+        var seen = new bool[_vertices.Count];
         var open = new Stack<(Vertex Vertex, bool IsFinished)>(_vertices.Values.Select(each => (each, false)));
         while (open.TryPop(out var next))
         {

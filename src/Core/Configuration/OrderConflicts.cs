@@ -14,7 +14,8 @@ internal sealed class OrderConflicts(ClusterConfiguration cluster, SortedDiction
     public IEnumerable<ConstraintConflict> Find()
     {
         if (cluster.Orders.Count == 0) yield break;
-        var (possible, certain) = (GraphOf(isCertain: false), default(ConstraintGraph));
+        var possible = GraphOf(isCertain: false);
+        var certain = default(ConstraintGraph);
         foreach (var order in cluster.Orders)
         {
             if (Find(order, possible, isCertain: false) is not { } found) continue;
@@ -48,7 +49,8 @@ internal sealed class OrderConflicts(ClusterConfiguration cluster, SortedDiction
     private ConstraintConflict? Find(OrderConstraint order, ConstraintGraph graph, bool isCertain)
     {
         if (EdgesOf(order).FirstOrDefault(each => graph.AreConnected(each.From, each.To)) is not { } edge) return null;
-        var (others, when) = (graph.CausesBetween(edge.To, edge.From), isCertain ? "" : " whenever they act together");
+        var others = graph.CausesBetween(edge.To, edge.From);
+        var when = isCertain ? "" : " whenever they act together";
         return new(edge.Cause, isCertain, () =>
             $"{edge.Cause} forms a cycle with {ConstraintConflict.List(others, edge.Cause)}, so its resources would "
             + $"wait for each other{when}, and could not stop or fail over; remove or reverse one order");

@@ -73,7 +73,8 @@ public sealed class SettingList
     /// <summary>The settings that the other list lacks, in one pass over both.</summary>
     internal IEnumerable<Setting> Except(SettingList other)
     {
-        var (theirs, at) = (other._settings, 0);
+        var theirs = other._settings;
+        var at = 0;
         foreach (var setting in _settings)
         {
             while (at < theirs.Count && theirs[at].CompareTo(setting) < 0) at++;
@@ -125,7 +126,9 @@ public sealed class SettingList
 
     private void AddOptions()
     {
-        var (quorum, timing, properties) = (_configuration.Quorum, _configuration.Timing, _configuration.Properties);
+        var quorum = _configuration.Quorum;
+        var timing = _configuration.Timing;
+        var properties = _configuration.Properties;
         Vital("name", _configuration.Name);
         foreach (var (role, name) in _configuration.Components) Vital($"components.{role}", name);
         Vital("quorum.two-node", Text(quorum.TwoNode));

@@ -27,7 +27,8 @@ public static class VoteChange
         var votes = Math.Max(now.Nodes.Count, next.Nodes.Count);
         int Old(int index) => index < now.Nodes.Count ? now.Nodes[index].Votes : 0;
         int New(int index) => index < next.Nodes.Count ? next.Nodes[index].Votes : 0;
-        var (allOld, allNew) = (Enumerable.Range(0, votes).Sum(Old), Enumerable.Range(0, votes).Sum(New));
+        var allOld = Enumerable.Range(0, votes).Sum(Old);
+        var allNew = Enumerable.Range(0, votes).Sum(New);
 
         // Knapsack: if the nodes still on the old configuration have n old votes, most[n] is the largest number of new
         // votes that the remaining nodes can have.

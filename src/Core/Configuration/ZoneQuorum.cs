@@ -15,7 +15,8 @@ internal sealed class ZoneQuorum
 
     private ZoneQuorum(ClusterConfiguration cluster)
     {
-        (_tree, _votesOf) = (ZoneTree.Of(cluster.Nodes), new Votes(cluster.Nodes).Of);
+        _tree = ZoneTree.Of(cluster.Nodes);
+        _votesOf = new Votes(cluster.Nodes).Of;
         _nodes[""] = cluster.AllNodes;
         foreach (var path in ZoneTree.PathsOf(cluster.Nodes)) _nodes[path] = ZoneTree.NodesIn(path, cluster.Nodes);
         ScopedGroups = [.. cluster.Groups.Where(group => group.IsScoped)];

@@ -48,7 +48,8 @@ internal static class ZoneTree
     /// <param name="scope">The nodes of one zone, or all voters.</param>
     public static int Weigh(IReadOnlyList<NodeSet> zones, NodeSet scope, NodeSet members, Func<NodeSet, int> votesOf)
     {
-        var (sum, rest) = (0, scope);
+        var sum = 0;
+        var rest = scope;
         for (var i = 0; i < zones.Count; i++)
         {
             var child = zones[i] & scope;

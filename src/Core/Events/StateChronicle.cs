@@ -45,7 +45,8 @@ internal static class StateChronicle
     private static void Audit(StateEditor state, StateAuthor author)
     {
         Invariant.That(state.Caller.Life > 0);
-        var (keys, isAdministrative) = (new List<AuditedKey>(state.Changes.Count), false);
+        var keys = new List<AuditedKey>(state.Changes.Count);
+        var isAdministrative = false;
         for (var i = 0; i < state.Changes.Count; i++)
         {
             var (key, _, after, _) = state.Changes[i];

@@ -38,7 +38,10 @@ internal sealed class TopicCopy(ComponentContext context)
     /// </summary>
     public EventsTold Next(ReadEvents read, TopicPlace place)
     {
-        var (told, lost, last, size) = (new List<EventTold>(), 0UL, place.After, 0);
+        var told = new List<EventTold>();
+        var lost = 0UL;
+        var last = place.After;
+        var size = 0;
         using var kept = After(last).GetEnumerator();
         while (last < Last && size < MaxAnswer)
         {
@@ -47,7 +50,8 @@ internal sealed class TopicCopy(ComponentContext context)
             Invariant.That(number > last && number <= Last);
             var gap = (isKept ? number - 1 : number) - last;
             if (gap > 0 && told.Count > 0) break;
-            (lost, last) = (lost + gap, number);
+            lost += gap;
+            last = number;
             if (!isKept) continue;
             var header = HeaderOf(kept.Current);
             if (header.Priority > read.Priority || header.Generation != (place.Generation ?? Head.Generation)) continue;
@@ -63,7 +67,9 @@ internal sealed class TopicCopy(ComponentContext context)
 
     private IEnumerable<KeptEvent> After(ulong last)
     {
-        var (records, next, index) = (Trail?.After(last) ?? [], 0, Events.Count);
+        var records = Trail?.After(last) ?? [];
+        var next = 0;
+        var index = Events.Count;
         while (index > 0 && Events.GetKeyAtIndex(index - 1) > last) index--;
         while (index < Events.Count || next < records.Count)
             yield return next == records.Count

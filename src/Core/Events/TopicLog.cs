@@ -25,8 +25,11 @@ internal sealed class TopicLog
     public TopicLog(StateEditor state, string key)
     {
         var head = state.Find(key)?.Data.Unpack<TopicHead>() ?? new TopicHead(0, new int[Topics.LowestPriority + 1]);
-        (_state, _key, _last) = (state, key, LastOf(state, key, head.Last));
-        (_isRemoved, _generation) = (head.IsRemoved, head.Generation);
+        _state = state;
+        _key = key;
+        _last = LastOf(state, key, head.Last);
+        _isRemoved = head.IsRemoved;
+        _generation = head.Generation;
         _kept = [.. head.Kept];
         if (!head.Oldest.Bytes.IsEmpty) _oldest = [.. head.Oldest.Unpack<OldestEvents>().Numbers];
         Invariant.That(_kept.Length == Topics.LowestPriority + 1 && (ulong)_kept.Sum() <= _last);
@@ -74,7 +77,8 @@ internal sealed class TopicLog
 
     public StateResult Take(TopicCall call)
     {
-        var (cursor, number) = (_key + Topics.Cursor + call.Cursor, call.Number ?? _last);
+        var cursor = _key + Topics.Cursor + call.Cursor;
+        var number = call.Number ?? _last;
         if (number > _last) return new StateResult(StateOutcome.Conflict, _last);
         if (call.Generation > _generation) return new StateResult(StateOutcome.Invalid, 0);
         if (call.Act == TopicAct.Bind) return new StateResult(StateOutcome.Done, _generation);
@@ -87,7 +91,8 @@ internal sealed class TopicLog
             case TopicAct.Open when call.Cursor != "" && read is null && _state.Room < Overhead:
                 return new StateResult(StateOutcome.Full, 0);
             case TopicAct.Open:
-                (_isRemoved, number) = (false, read ?? number);
+                _isRemoved = false;
+                number = read ?? number;
                 if (call.Cursor != "" && read is null) PutNumber(cursor, number, default);
                 break;
             case TopicAct.Acknowledge when number > read:

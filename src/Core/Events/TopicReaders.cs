@@ -128,7 +128,8 @@ internal sealed class TopicReaders(ComponentContext context)
     {
         if (entry.Key.Contains(Topics.Cursor)) return;
         if (!Topics.TopicOf(entry.Key).SequenceEqual(_lastKey)) _lastKey = Topics.TopicOf(entry.Key).ToString();
-        var (key, topic) = (_lastKey, CopyOf(_lastKey));
+        var key = _lastKey;
+        var topic = CopyOf(_lastKey);
         if (key == entry.Key)
         {
             Invariant.That(isThere);

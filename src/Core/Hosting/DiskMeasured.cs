@@ -40,7 +40,8 @@ internal sealed record DiskMeasured(long Bytes, long FreeBytes, long Files, long
     /// </summary>
     public DiskLevel After(DiskLevel before)
     {
-        var (full, low) = (before == DiskLevel.Full ? 4 : 1, before == DiskLevel.Roomy ? 4 : 5);
+        var full = before == DiskLevel.Full ? 4 : 1;
+        var low = before == DiskLevel.Roomy ? 4 : 5;
         return !HasReserve || IsBelow(full * Math.Min(Bytes / 64, 16 << 20), full * Math.Min(Files / 64, 64))
             ? DiskLevel.Full
             : IsBelow(low * Math.Min(Bytes / 10, 2L << 30) / 4, low * Math.Min(Files / 10, 10_000) / 4)

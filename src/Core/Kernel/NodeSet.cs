@@ -69,7 +69,8 @@ public readonly record struct NodeSet(ulong Bits) : IPacked<NodeSet>
     /// <summary>One value for each node, such as its name, in the order of their numbers.</summary>
     public T[] Select<T>(Func<NodeId, T> valueOf)
     {
-        var (values, count) = (new T[Count], 0);
+        var values = new T[Count];
+        var count = 0;
         foreach (var node in this) values[count++] = valueOf(node);
         return values;
     }

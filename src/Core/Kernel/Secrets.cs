@@ -53,7 +53,8 @@ internal static class Secrets
     /// <summary>The text without the passwords <see cref="Within"/> it.</summary>
     public static string Mask(string text, string mask = Masked)
     {
-        var (masked, end) = (new StringBuilder(), 0);
+        var masked = new StringBuilder();
+        var end = 0;
         foreach (var secret in Find(text))
         {
             masked.Append(text[end..secret.Start]).Append(mask);
@@ -82,7 +83,8 @@ internal static class Secrets
         if (!text.AsSpan(at).StartsWith("://")) return null;
         var start = at + "://".Length;
         var authority = text.AsSpan(start..EndOf(text, start, " \t\n\""));
-        var (colon, host) = (authority.IndexOfAny(':', '/'), authority.LastIndexOf('@'));
+        var colon = authority.IndexOfAny(':', '/');
+        var host = authority.LastIndexOf('@');
         return colon >= 0 && authority[colon] == ':' && colon + 1 < host ? (start + colon + 1)..(start + host) : null;
     }
 

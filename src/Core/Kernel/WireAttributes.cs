@@ -66,7 +66,11 @@ public sealed class MaxAttribute : Attribute
     public MaxAttribute(long value) => Value = value;
 
     /// <param name="each">The most that one element of the list may hold.</param>
-    public MaxAttribute(long value, long each) => (Value, Each) = (value, each);
+    public MaxAttribute(long value, long each)
+    {
+        Value = value;
+        Each = each;
+    }
 
     public long Value { get; }
 

@@ -31,7 +31,11 @@ public sealed class WireWriter(int capacity = 256)
 
     public ReadOnlySpan<byte> Written => _buffer.AsSpan(0, Length);
 
-    public void Clear() => (Length, _depth) = (0, 0);
+    public void Clear()
+    {
+        Length = 0;
+        _depth = 0;
+    }
 
     /// <summary>An unsigned number in groups of seven bits, lowest first.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -102,7 +106,8 @@ public sealed class WireWriter(int capacity = 256)
     /// </summary>
     public WirePart Begin(uint key)
     {
-        var (start, place) = (Length, (int)((key / 8 + 11 * _depth++) % Places));
+        var start = Length;
+        var place = (int)((key / 8 + 11 * _depth++) % Places);
         UInt(key);
         var prefix = Length;
         Reserve(1 + _wider[place]);
@@ -112,7 +117,11 @@ public sealed class WireWriter(int capacity = 256)
     /// <summary>Ends a field that is left out if nothing was written into it.</summary>
     public void End(WirePart part)
     {
-        if (Length == part.Body) (Length, _depth) = (part.Start, _depth - 1);
+        if (Length == part.Body)
+        {
+            Length = part.Start;
+            _depth--;
+        }
         else EndAlways(part);
     }
 
@@ -123,7 +132,8 @@ public sealed class WireWriter(int capacity = 256)
         if (length < 0x80 && part.Body == part.Prefix + 1)
         {
             // Most parts are short.
-            (_buffer[part.Prefix], _depth) = ((byte)length, _depth - 1);
+            _buffer[part.Prefix] = (byte)length;
+            _depth--;
             return;
         }
 
@@ -138,13 +148,15 @@ public sealed class WireWriter(int capacity = 256)
 
         Length = part.Prefix;
         UInt((ulong)length);
-        (Length, _depth) = (body + length, _depth - 1);
+        Length = body + length;
+        _depth--;
     }
 
     private static string Fitting(string value, int max)
     {
         if (value.Length * 3L <= max || Encoding.UTF8.GetByteCount(value) <= max) return value;
-        var (kept, bytes) = (0, 0);
+        var kept = 0;
+        var bytes = 0;
         foreach (var rune in value.EnumerateRunes())
         {
             bytes += rune.Utf8SequenceLength;

@@ -55,7 +55,8 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
 
     public LockManager(NodeId self, ClusterConfiguration configuration)
     {
-        (_self, _node) = (self, new ComponentContext(self, configuration));
+        _self = self;
+        _node = new ComponentContext(self, configuration);
         _tenure = new Tenure(_node);
         _post = new LockPost(self);
         _search = new MasterSearch();
@@ -161,7 +162,8 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
                 _clients.Leave(effects);
                 break;
             case QuorumDecided { View.Level: >= FeatureLevel.Locks } decided:
-                (_isQuorate, _isTooEarly) = (decided.Quorate, false);
+                _isQuorate = decided.Quorate;
+                _isTooEarly = false;
                 if (decided.View.Id != _term?.View.Id) Begin(input.Now, decided.View, effects);
                 break;
             case QuorumDecided:

@@ -11,7 +11,8 @@ internal static class ConfiguredLocations
     {
         foreach (var node in cluster.AllNodes)
         {
-            var (name, score) = (cluster.NameOf(node), group.Scores[node.Index]);
+            var name = cluster.NameOf(node);
+            var score = group.Scores[node.Index];
             if (Math.Sign(score) == sign) yield return new($"location-{group.Id}-{name}", group.Id, name, score);
         }
     }

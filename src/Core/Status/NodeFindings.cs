@@ -105,10 +105,14 @@ internal sealed class NodeFindings(HostFacts host)
         Finding[] all = [.. Own, .. AboutPeers(members)];
         var ranked = all.Index().GroupBy(each => each.Item.Code).SelectMany(same => same.Take(MaxPerCode).Index())
             .OrderBy(each => each.Index).Select(each => each.Item);
-        var (chosen, room) = (new SortedDictionary<int, Finding>(), MaxReport);
+        var chosen = new SortedDictionary<int, Finding>();
+        var room = MaxReport;
         foreach (var (place, finding) in ranked.Take(all.Length <= most ? most : most - 1))
             if (SizeOf(finding) is var size && size <= room)
-                (chosen[place], room) = (finding, room - size);
+            {
+                chosen[place] = finding;
+                room -= size;
+            }
         return chosen.Count == all.Length
             ? all
             : [.. chosen.Values, MoreFindings.Of($"{all.Length - chosen.Count}") with { Node = Name }];

@@ -29,8 +29,11 @@ public sealed class StatusBuilder
     /// <param name="reported">The nodes for which the manager has a current report.</param>
     internal StatusBuilder(HostFacts host, ClusterConfiguration cluster, NodeSet reported)
     {
-        (_host, _cluster, _findings) = (host, cluster, new NodeFindings(host));
-        (_manager, _executor) = (Stack.Of<IManager>(), Stack.Of<IInstantiation>());
+        _host = host;
+        _cluster = cluster;
+        _findings = new NodeFindings(host);
+        _manager = Stack.Of<IManager>();
+        _executor = Stack.Of<IInstantiation>();
         _view = Stack.Context.IsRemote ? Stack.Of<RemoteAttachment>().View : Stack.Of<IMembership>().View;
         _members = _view is null ? NodeSet.Empty : _view.Nodes | _view.Remotes;
         _reported = reported & _members;
@@ -62,7 +65,8 @@ public sealed class StatusBuilder
     /// <param name="reports">The reports of the other members.</param>
     internal HealthFacts ReadFacts(IReadOnlyList<MemberExchange.Report> reports, NodeSet silent)
     {
-        var (targets, schedule) = (new ServiceTargets(_cluster), default(ClusterSchedule));
+        var targets = new ServiceTargets(_cluster);
+        var schedule = default(ClusterSchedule);
         if (_reported == _members && _manager is IPlanningManager { Picture: { Now: { } now } picture })
         {
             targets.MarkIdle(now.Tickets, [.. Stack.Components.OfType<ITicketStates>().SelectMany(it => it.Tickets)]);
@@ -164,7 +168,8 @@ public sealed class StatusBuilder
 
     private StatusDetails Details(string explained, Instant now)
     {
-        var (name, fencer) = (_cluster.NameOf(Self), Stack.Of<IFencing>());
+        var name = _cluster.NameOf(Self);
+        var fencer = Stack.Of<IFencing>();
         var pending = fencer.Pending.Select(
             node => new FenceLine(_cluster.NameOf(node), name, "", "", 0, FenceLine.Pending, fencer.Reason));
         var places = _cluster.FindGroupWith(explained) is >= 0 and var group ? _manager.WeighPlaces(group) : [];
@@ -233,7 +238,8 @@ public sealed class StatusBuilder
             var banned = _manager.Decisions.WordOn(group.Id).Banned;
             foreach (var node in _cluster.AllNodes)
             {
-                var (id, name) = (group.Id, _cluster.NameOf(node));
+                var id = group.Id;
+                var name = _cluster.NameOf(node);
                 if (banned.Contains(node))
                     yield return new($"cli-ban-{id}-on-{name}", id, name, Score.MinusInfinity, EndOf(id, node));
             }

@@ -40,7 +40,8 @@ internal static class AgentProcess
 
     private static async Task<string> ReadAsync(StreamReader pipe, CancellationToken end)
     {
-        var (kept, block) = (new StringBuilder(), new char[MaxOutput]);
+        var kept = new StringBuilder();
+        var block = new char[MaxOutput];
         try
         {
             using (pipe)

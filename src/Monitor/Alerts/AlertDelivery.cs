@@ -46,7 +46,8 @@ internal sealed class AlertDelivery(
     /// </param>
     public async Task AssignAsync(AlertsAssigned? assigned)
     {
-        var (former, next) = (_recipients, new Dictionary<string, Recipient>());
+        var former = _recipients;
+        var next = new Dictionary<string, Recipient>();
         if (assigned is { Targets.Count: > 0 })
         {
             var agent = new AlertAgent(Path.Combine(Folder, "tools"), socket, time);
@@ -56,7 +57,8 @@ internal sealed class AlertDelivery(
                 var key = KeyOf(target);
                 while (next.ContainsKey(key)) key += "+";
                 var queue = (next[key] = former.GetValueOrDefault(key) ?? Start(key, assigned, target, agent)).Queue;
-                (queue.Node, queue.Target) = (assigned, target);
+                queue.Node = assigned;
+                queue.Target = target;
             }
         }
 
@@ -66,7 +68,9 @@ internal sealed class AlertDelivery(
         foreach (var count in counts.Where(each => each.Queued > 0))
             log.WriteLine($"alert {count.Alert}: {count.Queued} alerts of a removed recipient are dropped");
         _removed = Sum(_removed.Concat(counts.Select(it => it with { Dropped = it.Dropped + it.Queued, Queued = 0 })));
-        (_recipients, _start, IsDelivering) = (next, null, assigned is not null);
+        _recipients = next;
+        _start = null;
+        IsDelivering = assigned is not null;
         TryFiles(DeleteUnusedCursors);
     }
 
@@ -100,7 +104,8 @@ internal sealed class AlertDelivery(
         var cursor = new FeedCursor(Path.Combine(Folder, key), position, since, log);
         log.WriteLine($"alert {target.Name}: the next number is {cursor.Sequence + 1}"
             + (stateDirectory is null ? "; without --state-dir, events during a restart are missed" : ""));
-        var (queue, stop) = (new AlertQueue(node, target, cursor, agent, log), new CancellationTokenSource());
+        var queue = new AlertQueue(node, target, cursor, agent, log);
+        var stop = new CancellationTokenSource();
         return new Recipient(queue, stop, RunAsync(queue, stop.Token));
     }
 

@@ -34,7 +34,11 @@ internal sealed class AlertQueue
 
     public AlertQueue(AlertsAssigned node, AlertTarget target, FeedCursor cursor, AlertAgent agent, TextWriter log)
     {
-        (Node, Target, _cursor, _agent, _log) = (node, target, cursor, agent, log);
+        Node = node;
+        Target = target;
+        _cursor = cursor;
+        _agent = agent;
+        _log = log;
         _read = (cursor.Sequence, cursor.Position);
         _waiting = Channel.CreateBounded<PendingAlert>(
             new BoundedChannelOptions(Capacity) { FullMode = BoundedChannelFullMode.DropOldest }, OnDropped);
@@ -68,7 +72,8 @@ internal sealed class AlertQueue
         string? coordinator = null;
         await foreach (var entry in observer.FollowAsync(_read.Position, stop))
         {
-            var (change, isNews) = (entry.Change, _cursor.IsNews(entry, time.GetUtcNow()));
+            var change = entry.Change;
+            var isNews = _cursor.IsNews(entry, time.GetUtcNow());
             var variables = isNews ? AlertVariables.Of(change, Node, Target) : null;
             if (change.Kind == ChangeKind.ViewInstalled) coordinator = change.Node;
             if (variables is not null && change.Kind == ChangeKind.AttributeChanged)
@@ -149,7 +154,9 @@ internal sealed class AlertQueue
     private void OnDropped(PendingAlert alert)
     {
         if (!_overflows) Log($"{Capacity} alerts wait, so the oldest are dropped, from number {alert.Sequence} on");
-        (_overflows, _dropped, _unfinished) = (true, _dropped + 1, _unfinished - 1);
+        _overflows = true;
+        _dropped++;
+        _unfinished--;
     }
 
     private void Log(string text) => _log.WriteLine($"alert {Target.Name}: {text}");

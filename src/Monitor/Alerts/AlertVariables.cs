@@ -74,7 +74,8 @@ internal static class AlertVariables
 
     private static Variables OfFencing(Change change)
     {
-        var (line, isConfirmed) = (change.Fencing, change.Kind == ChangeKind.FenceConfirmed);
+        var line = change.Fencing;
+        var isConfirmed = change.Kind == ChangeKind.FenceConfirmed;
         var origin = Part(" by ", line?.Executor) + Part(" for ", line?.Coordinator) + Part(" with ", change.Subject);
         // The summary becomes the subject of a mail, so it is one line.
         var result = isConfirmed ? "OK" : "Error" + Part(": ", line?.Text.ReplaceLineEndings(" "));

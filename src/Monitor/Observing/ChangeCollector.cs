@@ -34,8 +34,13 @@ internal sealed class ChangeCollector
 
     public ChangeCollector(Cluster cluster, ChangeFeed feed, FeedJournal? journal, TimeSpan timeout, TextWriter log)
     {
-        (_cluster, _feed, _journal, _timeout, _log) = (cluster, feed, journal, timeout, log);
-        (_position, _waitingSince) = (new HistoryPosition(cluster.Time), cluster.Time.GetTimestamp());
+        _cluster = cluster;
+        _feed = feed;
+        _journal = journal;
+        _timeout = timeout;
+        _log = log;
+        _position = new HistoryPosition(cluster.Time);
+        _waitingSince = cluster.Time.GetTimestamp();
         foreach (var entry in journal?.Entries ?? [])
         {
             feed.Add(entry);
@@ -119,7 +124,8 @@ internal sealed class ChangeCollector
         _isOfEarlierRelease = told.Status == ClientStatus.Invalid;
         if (_isOfEarlierRelease)
         {
-            (_problem, _waitingSince) = ("", null);
+            _problem = "";
+            _waitingSince = null;
             await AddAsync(_position.OnAnswered());
             if (!wasOfEarlierRelease)
                 await AddAsync([_position.Gap("runs an earlier release, and reports no changes")]);
@@ -129,7 +135,8 @@ internal sealed class ChangeCollector
         var batches = 0;
         for (; Connection.Accept(told) is { Answer: ChangeBatch batch, IsLast: var isLast }; batches++)
         {
-            (_problem, _waitingSince) = ("", null);
+            _problem = "";
+            _waitingSince = null;
             await AddAsync(_position.OnBatch(batch));
             if (isLast) return false;
             using var silence = new CancellationTokenSource(_timeout, _cluster.Time);
@@ -168,7 +175,8 @@ internal sealed class ChangeCollector
 
     private async Task OnUnresponsiveAsync(string problem)
     {
-        (var before, _problem) = (_problem, problem);
+        var before = _problem;
+        _problem = problem;
         if (_waitingSince is not { } since || _cluster.Time.GetElapsedTime(since) >= StartGrace)
             await AddAsync(_position.OnUnresponsive(problem));
         else if (problem != before) await _log.WriteLineAsync($"waiting for the node: {problem}");

@@ -26,7 +26,8 @@ internal sealed class ChangeFeed
         {
             if (_count > 0) ArgumentOutOfRangeException.ThrowIfNotEqual(entry.Sequence, _last + 1);
             _ring[entry.Sequence % Capacity] = entry;
-            (_last, _count) = (entry.Sequence, Math.Min(Capacity, _count + 1));
+            _last = entry.Sequence;
+            _count = Math.Min(Capacity, _count + 1);
             _grown.SetResult();
             _grown = new(TaskCreationOptions.RunContinuationsAsynchronously);
         }
@@ -60,7 +61,8 @@ internal sealed class ChangeFeed
             if (_count == 0 || after == _last) return null;
             var dropped = _last - _count;
             if (after >= dropped && after < _last) return _ring[(after + 1) % Capacity];
-            var (oldest, missed) = (_ring[(dropped + 1) % Capacity].Change, Math.Max(0, dropped - after));
+            var oldest = _ring[(dropped + 1) % Capacity].Change;
+            var missed = Math.Max(0, dropped - after);
             var text = missed > 0 ? $"{missed} changes are no longer kept" : "the sequence numbers have begun anew";
             return new(dropped, new Change(ChangeKind.Gap, "", "", "", text, oldest.At, Count: missed));
         }

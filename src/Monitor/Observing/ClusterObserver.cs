@@ -31,7 +31,8 @@ internal sealed class ClusterObserver : IClusterObserver
     {
         var limit = timeout ?? TimeSpan.FromSeconds(3);
         var journal = stateDirectory is null ? null : new FeedJournal(stateDirectory, log);
-        (_time, _verdicts) = (cluster.Time, new VerdictChanges(cluster.Time));
+        _time = cluster.Time;
+        _verdicts = new VerdictChanges(cluster.Time);
         foreach (var entry in journal?.Entries ?? []) _verdicts.Restore(entry.Change);
         _collector = new ChangeCollector(cluster, _feed, journal, limit, log);
         _explanations = new Explanations(cluster, limit);
@@ -53,7 +54,8 @@ internal sealed class ClusterObserver : IClusterObserver
     {
         while (true)
         {
-            var (sequence, began) = (LastSequence, _time.GetTimestamp());
+            var sequence = LastSequence;
+            var began = _time.GetTimestamp();
             await _collector.AddAsync(_verdicts.Observe(await GetAsync(stop)));
             var isSettling = _verdicts.IsSettling;
             do await Task.Delay(BusyInterval, _time, stop);

@@ -18,7 +18,8 @@ internal sealed class FeedCursor
     /// <param name="since">If nothing is stored, changes before this time are not reported.</param>
     public FeedCursor(string? path, long position, DateTimeOffset since, TextWriter log)
     {
-        (_path, _log) = (path, log);
+        _path = path;
+        _log = log;
         (Sequence, Position, _since) = Load(position) ?? (0, position, since.ToUnixTimeMilliseconds());
         Save(Sequence, Position);
     }
@@ -41,7 +42,8 @@ internal sealed class FeedCursor
     /// </summary>
     public void Save(long sequence, long position)
     {
-        (Sequence, Position) = (sequence, position);
+        Sequence = sequence;
+        Position = position;
         var line = Encoding.ASCII.GetBytes($"{sequence:D19} {position:D19} {_since:D19}\n");
         Write(FileMode.OpenOrCreate, file =>
         {

@@ -37,7 +37,8 @@ internal sealed class FeedJournal : IDisposable
     /// <exception cref="MonitorFailure">The directory cannot be used.</exception>
     public FeedJournal(string directory, TextWriter log)
     {
-        (_path, _log) = (Path.Combine(directory, "events"), log);
+        _path = Path.Combine(directory, "events");
+        _log = log;
         try
         {
             Directory.CreateDirectory(directory);
@@ -158,12 +159,14 @@ internal sealed class FeedJournal : IDisposable
                     FileSync.Entry(_path);
                 }
 
-                (_recordsInFile, _isFailing) = ((appends ? _recordsInFile : 0) + entries.Length, false);
+                _recordsInFile = (appends ? _recordsInFile : 0) + entries.Length;
+                _isFailing = false;
             }
             catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
             {
                 if (!_isFailing) _log.WriteLine($"{_path}: {fault.Message}; a restart would repeat events");
-                (_recordsInFile, _isFailing) = (null, true);
+                _recordsInFile = null;
+                _isFailing = true;
             }
         }
     }
@@ -176,7 +179,8 @@ internal sealed class FeedJournal : IDisposable
     {
         lock (_entries)
         {
-            (var count, _unwritten) = (_unwritten, 0);
+            var count = _unwritten;
+            _unwritten = 0;
             if (count == 0)
             {
                 _writer = null;

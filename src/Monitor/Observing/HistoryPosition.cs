@@ -25,7 +25,8 @@ internal sealed class HistoryPosition(TimeProvider time)
             _node = (change.Node, change.NodeNumber);
         _hasStopped = change.Kind == ChangeKind.DaemonStopped
             || (_hasStopped && change.Incarnation == Next.Incarnation);
-        (Next, _standing) = (new(change.Incarnation, change.NodeSequence), (change.View, change.IsQuorate));
+        Next = new(change.Incarnation, change.NodeSequence);
+        _standing = (change.View, change.IsQuorate);
     }
 
     /// <summary>
@@ -36,7 +37,8 @@ internal sealed class HistoryPosition(TimeProvider time)
         var isOther = Next.Incarnation != 0 && batch.Incarnation != Next.Incarnation;
         var hasMissedEnd = isOther && !(_hasStopped && batch.PreviousIncarnation == Next.Incarnation);
         foreach (var change in batch.Changes) Pass(change);
-        (Next, _node) = (new WatchChanges(batch.Incarnation, batch.Last), (batch.Node, batch.NodeNumber));
+        Next = new WatchChanges(batch.Incarnation, batch.Last);
+        _node = (batch.Node, batch.NodeNumber);
         List<Change> changes = [.. OnAnswered()];
         if (hasMissedEnd) changes.Add(Gap("has restarted, and its last changes before that may be missing"));
         if (batch.Missed > 0) changes.Add(Gap($"no longer has {batch.Missed} changes") with { Count = batch.Missed });

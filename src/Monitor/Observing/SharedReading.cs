@@ -66,7 +66,8 @@ internal sealed class SharedReading(
     private async Task<Reading> ReadAsync(TimeSpan pause)
     {
         await Task.Delay(pause, time);
-        var (sequence, began) = (feed.LastSequence, time.GetTimestamp());
+        var sequence = feed.LastSequence;
+        var began = time.GetTimestamp();
         using var timeout = new CancellationTokenSource(limit, time);
         try
         {

@@ -48,7 +48,8 @@ internal sealed class VerdictChanges(TimeProvider time)
             return [];
         }
 
-        var (verdict, isForeseen) = (snapshot.Judge(), snapshot.Forecast != SurvivalVerdict.Unknown);
+        var verdict = snapshot.Judge();
+        var isForeseen = snapshot.Forecast != SurvivalVerdict.Unknown;
         var health = Make(
             snapshot, ChangeKind.HealthChanged, verdict.Level, verdict.Findings.Count,
             $"the cluster's health is {verdict.Level.Word()}{(verdict.Summary == "" ? "" : ": ")}{verdict.Summary}");
@@ -108,7 +109,8 @@ internal sealed class VerdictChanges(TimeProvider time)
     {
         topic.DiffersSince = GistOf(change) == topic.Reported ? null : topic.DiffersSince ?? time.GetTimestamp();
         if (topic.DiffersSince is not { } since || time.GetElapsedTime(since) < lasting) return [];
-        (topic.Reported, topic.DiffersSince) = (GistOf(change), null);
+        topic.Reported = GistOf(change);
+        topic.DiffersSince = null;
         return [change];
     }
 

@@ -48,7 +48,8 @@ internal sealed class LivePage(IClusterObserver observer, TimeProvider time)
 
     private async Task ServeAsync(HttpContext context)
     {
-        var (asked, aborted) = (context.Request.Query, context.RequestAborted);
+        var asked = context.Request.Query;
+        var aborted = context.RequestAborted;
         if (asked["open"].Count > MaxOpened)
         {
             await context.AnswerAsync(400, $"at most {MaxOpened} resources can be open at once");

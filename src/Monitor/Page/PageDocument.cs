@@ -9,7 +9,8 @@ internal static class PageDocument
     /// <param name="assets">A checksum of the script and the styles. An open page reloads when it changes.</param>
     public static Html Render(Assessment cluster, RecentHistory history, ResourceQuery query, uint assets)
     {
-        var (snapshot, details) = (cluster.Snapshot, cluster.Status.Details);
+        var snapshot = cluster.Snapshot;
+        var details = cluster.Status.Details;
         var hasData = cluster.Status.Nodes.Count > 0;
         var name = details.Cluster == "" ? "Ocf" : details.Cluster;
         var health = cluster.Health == HealthLevel.Ok ? "Healthy" : cluster.Health.ToString();

@@ -82,7 +82,8 @@ internal sealed class NotificationQueue(long sequence, long position, TimeProvid
             var victim = _waiting.FindIndex(1, each => each.Type.IsBulk);
             if (victim < 0) victim = _waiting.FindIndex(1, each => each.Type != NotificationType.Dropped);
             _waiting.RemoveAt(victim);
-            (_dropped, _unreported) = (_dropped + 1, _unreported + 1);
+            _dropped++;
+            _unreported++;
         }
 
         var notification = new Notification(++sequence, position, type, change);

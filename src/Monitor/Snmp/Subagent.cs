@@ -39,7 +39,10 @@ internal sealed class Subagent
     public Subagent(
         MasterAddress master, IClusterObserver observer, string? stateDirectory, TimeProvider time, TextWriter log)
     {
-        (_master, _observer, _time, _log) = (master, observer, time, log);
+        _master = master;
+        _observer = observer;
+        _time = time;
+        _log = log;
         var path = stateDirectory is null ? null : Path.Combine(stateDirectory, "snmp-cursor");
         _cursor = new(path, observer.LastSequence, time.GetUtcNow() - RecentHistory, log);
         _queue = new(_cursor.Sequence, _cursor.Position, time);

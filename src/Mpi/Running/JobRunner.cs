@@ -27,8 +27,11 @@ internal sealed class JobRunner
 
     public JobRunner(Group group, MpiJob job)
     {
-        (_group, _job, _channel) = (group, job, new JobChannel(group, job));
-        (_streams, _outcome) = (new JobStreams(_channel), new JobOutcome(job));
+        _group = group;
+        _job = job;
+        _channel = new JobChannel(group, job);
+        _streams = new JobStreams(_channel);
+        _outcome = new JobOutcome(job);
         _awaitedNodes = [.. job.Hosts.Select(host => host.Node)];
     }
 

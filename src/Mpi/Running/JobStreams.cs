@@ -39,7 +39,8 @@ internal sealed class JobStreams(JobChannel channel)
 
     public async Task SendInputAsync(CancellationToken ending)
     {
-        var (buffer, count) = (new byte[InputChunk], 0);
+        var buffer = new byte[InputChunk];
+        var count = 0;
         do
         {
             await OnOwnThread(() => count = Read(buffer));

@@ -42,7 +42,8 @@ internal sealed class RankProcess
     {
         const int unix = 1, stream = 1;
         Rank = rank;
-        var (theirs, sockets) = (new int[4], new int[2]);
+        var theirs = new int[4];
+        var sockets = new int[2];
         _pipes =
         [
             OpenPipe(PipeDirection.Out, user, out theirs[0]),
@@ -50,7 +51,8 @@ internal sealed class RankProcess
             OpenPipe(PipeDirection.In, user, out theirs[2]),
         ];
         Check(Libc.SocketPair(unix, stream | Libc.CloseOnExec, 0, sockets));
-        (Pmi, theirs[3]) = (new Socket(new SafeSocketHandle(sockets[0], ownsHandle: true)), sockets[1]);
+        Pmi = new Socket(new SafeSocketHandle(sockets[0], ownsHandle: true));
+        theirs[3] = sockets[1];
         _id = Spawn.Detached(SpecOf(job, rank, user), theirs);
         foreach (var descriptor in theirs) Libc.Close(descriptor);
         if (_id < 0) throw new IOException(Marshal.GetPInvokeErrorMessage(-_id));
@@ -105,7 +107,8 @@ internal sealed class RankProcess
     /// <summary>What the rank writes to a descriptor. A chunk is valid until the next one.</summary>
     public async IAsyncEnumerable<ReadOnlyMemory<byte>> ReadAsync(int descriptor)
     {
-        var (pipe, buffer) = (_pipes[descriptor], new byte[ChunkSize]);
+        var pipe = _pipes[descriptor];
+        var buffer = new byte[ChunkSize];
         while (await ReadUntilKilledAsync(pipe, buffer) is > 0 and var count) yield return buffer.AsMemory(..count);
 
         // A daemon of the rank may keep the pipe open, so only what is there now is read.

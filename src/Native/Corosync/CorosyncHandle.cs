@@ -228,7 +228,8 @@ internal abstract class CorosyncHandle : IDisposable
     {
         lock (_running)
         {
-            var (count, most) = (0, isSingle ? 1 : Math.Max(1, _pending.Count));
+            var count = 0;
+            var most = isSingle ? 1 : Math.Max(1, _pending.Count);
             for (; count < most && Take() is { } callback; count++) callback();
             return count > 0;
         }

@@ -74,7 +74,8 @@ internal sealed class PolledSocket : IDisposable
         if (count == known) _socket.Send(ReadOnlySpan<byte>.Empty, SocketFlags.None, out error);
         if (error is not (SocketError.Success or SocketError.WouldBlock)) throw Ended();
         for (var taken = 0; taken < count - 1;) taken += _socket.Receive(room[taken..(count - 1)]);
-        (_end, IsHeld) = (_end + count - known, true);
+        _end = _end + count - known;
+        IsHeld = true;
         return count > known;
     }
 

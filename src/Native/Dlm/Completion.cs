@@ -38,7 +38,8 @@ internal sealed unsafe class Completion(DlmRequest request, bool readsValue)
         foreach (var address in _blocks)
         {
             var block = (StatusBlock*)address;
-            (block->LockId, block->Flags) = (id, (byte)flags);
+            block->LockId = id;
+            block->Flags = (byte)flags;
             // Write the status last, because clients poll it.
             Volatile.Write(ref block->Status, status);
         }

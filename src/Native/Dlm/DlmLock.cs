@@ -16,7 +16,9 @@ internal sealed unsafe class DlmLock
 
     public DlmLock(DlmLockspace space, uint id, string name, DlmRequest first)
     {
-        (_space, _id, _last) = (space, id, first);
+        _space = space;
+        _id = id;
+        _last = first;
         _lock = new AsyncLock(space.Client, name, first.Owner, PostBast);
     }
 
@@ -37,7 +39,9 @@ internal sealed unsafe class DlmLock
         });
         if (request.Has(DlmFlags.Convert)) Convert(request, operation);
         else _lock.Acquire(operation);
-        (_last, request.Block->LockId, request.Block->Status) = (request, _id, StatusBlock.InProgress);
+        _last = request;
+        request.Block->LockId = _id;
+        request.Block->Status = StatusBlock.InProgress;
         return _pending = completion;
     }
 

@@ -18,9 +18,11 @@ internal sealed unsafe class DlmLockspace : IDisposable
     /// <param name="open">Opens or creates it.</param>
     public DlmLockspace(string name, Func<NodeLockspace, Task> open)
     {
-        var (grace, cluster) = (LossGuard.ReadGrace(), new Cluster(NodeSocket.Find()));
+        var grace = LossGuard.ReadGrace();
+        var cluster = new Cluster(NodeSocket.Find());
         Client = new LockspaceClient(cluster.ConnectAsync(default).GetAwaiter().GetResult(), name);
-        (Guard, _node) = (new LossGuard(Client, grace), new NodeLockspace(cluster, Client));
+        Guard = new LossGuard(Client, grace);
+        _node = new NodeLockspace(cluster, Client);
         try
         {
             Asts = new AstQueue(Client.Gate);

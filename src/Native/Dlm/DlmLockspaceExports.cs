@@ -71,7 +71,9 @@ internal static unsafe class DlmLockspaceExports
         Arguments.Require(major);
         Arguments.Require(minor);
         Arguments.Require(patch);
-        (*major, *minor, *patch) = (6, 0, 2);
+        *major = 6;
+        *minor = 0;
+        *patch = 2;
     }
 
     private static nint Add(byte* name, Func<NodeLockspace, Task> open) =>

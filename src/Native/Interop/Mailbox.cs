@@ -92,7 +92,8 @@ internal sealed class Mailbox : IDisposable
         lock (_gate)
         {
             if (_isDisposed) return;
-            (_isDisposed, _failure) = (true, Closed());
+            _isDisposed = true;
+            _failure = Closed();
             _pending.Clear();
             _room?.TrySetResult();
             Libc.EventFdWrite(Fd, 1);

@@ -108,7 +108,8 @@ internal sealed class AsyncLock(LockspaceClient space, string name, string owner
 
     private void Begin(LockOperation operation)
     {
-        (_pending, _withdrawal) = (operation, null);
+        _pending = operation;
+        _withdrawal = null;
         if (operation.Wait > TimeSpan.Zero) _timer = new(OnTimeout, operation, operation.Wait, TimeSpan.Zero);
     }
 
@@ -145,7 +146,8 @@ internal sealed class AsyncLock(LockspaceClient space, string name, string owner
         space.Channel.Ask(new ReleaseLock(isWanted ? _call : told.Call, ReleaseScope.All));
         if (isWanted)
         {
-            (_call, _isPersistent) = (told.Call, true);
+            _call = told.Call;
+            _isPersistent = true;
             SendConversion(operation, answer => OnAnswer(operation, answer));
         }
         else if (_pending == operation)
@@ -188,7 +190,8 @@ internal sealed class AsyncLock(LockspaceClient space, string name, string owner
 
     private void End(ErrnoException? fault)
     {
-        (IsEnding, Grant) = (true, null);
+        IsEnding = true;
+        Grant = null;
         space.Remove(this);
         Finish(fault);
     }
@@ -196,7 +199,9 @@ internal sealed class AsyncLock(LockspaceClient space, string name, string owner
     private void Finish(ErrnoException? fault)
     {
         _timer?.Dispose();
-        (var finished, _pending, _timer) = (_pending, null, null);
+        var finished = _pending;
+        _pending = null;
+        _timer = null;
         finished?.Complete(fault);
     }
 

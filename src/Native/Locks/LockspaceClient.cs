@@ -21,7 +21,8 @@ internal sealed class LockspaceClient : IDisposable
     /// <param name="name">Empty for the default lockspace.</param>
     public LockspaceClient(Connection connection, string name)
     {
-        (Channel, Name) = (new LockChannel(connection, Gate), name);
+        Channel = new LockChannel(connection, Gate);
+        Name = name;
         // Only the default lockspace needs this. For a named one, the call that opens it keeps the connection open.
         if (name == "")
             foreach (var request in LastingConnection.Requests())

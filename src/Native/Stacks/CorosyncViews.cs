@@ -71,7 +71,11 @@ internal sealed class CorosyncViews : CorosyncConnection
         if (_last == (ring, quorate)) return;
         ViewNode[] members = [.. ids.Order().Select(id => new ViewNode(id, $"{id}", 0))];
         var view = new NodeView(ring.Sequence, ring.Node, 0, quorate != 0, members);
-        if (_last.Ring != ring) (view, _rejoined) = (view with { Rejoined = [.. _rejoined.Intersect(ids)] }, []);
+        if (_last.Ring != ring)
+        {
+            view = view with { Rejoined = [.. _rejoined.Intersect(ids)] };
+            _rejoined = [];
+        }
         _last = (ring, quorate);
         if (!_views.Writer.TryWrite(view))
             _views.Writer.TryComplete(new ErrnoException(Errno.ENOBUFS, $"{Capacity} views were left unread"));

@@ -9,7 +9,8 @@ internal sealed partial class BoothFile
 
     public BoothFile(string text)
     {
-        var (defaults, current) = (new List<BoothSetting>(), Others);
+        var defaults = new List<BoothSetting>();
+        var current = Others;
         foreach (var (index, line) in text.Split('\n').Select(each => each.Split('#')[0].Trim()).Index())
         {
             if (line == "") continue;

@@ -36,7 +36,8 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
             return;
         }
 
-        var (names, arbiters) = (NamesOf(sites), ArbitersOf(members));
+        var names = NamesOf(sites);
+        var arbiters = ArbitersOf(members);
         foreach (var (name, options) in file.Tickets)
             Add(new ArbitratedTicket(name.Value, names, arbiters, default, default, default), name, options);
         foreach (var each in _cluster.Resources.Where(each => each.Agent == "ocf:pacemaker:booth-site"))
@@ -91,7 +92,8 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
         {
             Tickets = [.. _cluster.Tickets.Select(each => CannotKeep(each) ? each with { LossPolicy = "stop" } : each)],
         };
-        var (second, handover) = (TimeSpan.FromSeconds(1), 2 * (next.Timing.Token + next.Timing.Consensus));
+        var second = TimeSpan.FromSeconds(1);
+        var handover = 2 * (next.Timing.Token + next.Timing.Consensus);
         var given = Time("expire", DefaultExpire, default, "");
         var renewal = Time("renewal-freq", given / 2, second, "that is the least");
         var expire = Time("expire", DefaultExpire, renewal + handover, "a lease must outlast a change of coordinator");

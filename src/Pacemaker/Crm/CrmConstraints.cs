@@ -110,11 +110,20 @@ internal static partial class CrmConstraints
     /// </summary>
     private static void AddSets(XElement constraint, List<CibWord> named, string qualifier)
     {
-        var (open, set) = (default(CibWord), default(XElement));
+        var open = default(CibWord);
+        var set = default(XElement);
         foreach (var word in named.Where(each => !each.Is(SetMark)))
         {
-            if (word.Is("(", "[") && open is null) (open, set) = (word, null);
-            else if (set is not null && (open?.Text, word.Text) is ("(", ")") or ("[", "]")) (open, set) = (null, null);
+            if (word.Is("(", "[") && open is null)
+            {
+                open = word;
+                set = null;
+            }
+            else if (set is not null && (open?.Text, word.Text) is ("(", ")") or ("[", "]"))
+            {
+                open = null;
+                set = null;
+            }
             else if (word.IsPair && set is not null)
                 set.SetAttributeValue(word.Name, word.Value == "true" ? null : word.Value);
             else if (word.IsPair || word.Is("(", "[", ")", "]"))

@@ -24,7 +24,8 @@ internal sealed partial class CrmLexer(string text, int firstLine = 1)
 
     public IEnumerable<CibStatement> Read()
     {
-        var (words, continues) = (new List<CibWord>(), false);
+        var words = new List<CibWord>();
+        var continues = false;
         for (_line = 0; _line < _lines.Length; _line++)
         {
             _at = (continues ? SecondaryPrompt() : Prompt()).Match(_lines[_line]).Length;
@@ -66,7 +67,10 @@ internal sealed partial class CrmLexer(string text, int firstLine = 1)
 
     private CibWord ReadWord()
     {
-        var (word, line, column, unquoted) = (new StringBuilder(), _line + firstLine, _at + 1, int.MaxValue);
+        var word = new StringBuilder();
+        var line = _line + firstLine;
+        var column = _at + 1;
+        var unquoted = int.MaxValue;
         while (Rest is [var next, ..] && !char.IsWhiteSpace(next) && !IsAtContinuation)
         {
             _at++;
@@ -85,12 +89,14 @@ internal sealed partial class CrmLexer(string text, int firstLine = 1)
 
     private void ReadQuoted(StringBuilder word, char quote)
     {
-        var (line, column) = (_line + firstLine, _at);
+        var line = _line + firstLine;
+        var column = _at;
         while (Rest is [var next, ..])
         {
             if (IsAtContinuation && _line + 1 < _lines.Length)
             {
-                (_line, _at) = (_line + 1, 0);
+                _line++;
+                _at = 0;
                 continue;
             }
 

@@ -38,7 +38,9 @@ internal static class CrmLinker
         resources.RemoveNodes();
         foreach (var reference in references)
         {
-            var (word, id, outer) = (CibWord.Of(reference), IdOf(reference), reference.Parent?.Name.LocalName);
+            var word = CibWord.Of(reference);
+            var id = IdOf(reference);
+            var outer = reference.Parent?.Name.LocalName;
             var member = byId[id].FirstOrDefault() ?? throw word.Fault($"no statement defines the resource '{id}'");
             if (member.Parent is { } other) throw word.Fault($"'{id}' is part of '{IdOf(other)}' already");
             if ((outer, $"{member.Name}") is not ((not "primitive", "primitive") or ("clone" or "master", "group")))
@@ -78,7 +80,8 @@ internal static class CrmLinker
     /// </summary>
     public static void AddIds(XElement configuration)
     {
-        var (used, count) = (configuration.Descendants().Select(IdOf).ToHashSet(), 0);
+        var used = configuration.Descendants().Select(IdOf).ToHashSet();
+        var count = 0;
         foreach (var element in configuration.Descendants().Where(each => NeedIds.Contains(each.Name.LocalName)))
         {
             if ((element.Attribute("id") ?? element.Attribute("id-ref")) is not null) continue;

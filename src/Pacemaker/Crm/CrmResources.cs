@@ -66,7 +66,8 @@ internal static class CrmResources
     public static void Monitor(CibStatement words, Func<string, XElement?> find)
     {
         var word = words.TakeName("a resource");
-        var (named, times) = (word.Text.Split(':', 2), words.TakeName("an interval").Text.Split(':', 2));
+        var named = word.Text.Split(':', 2);
+        var times = words.TakeName("an interval").Text.Split(':', 2);
         words.RequireEnd();
         if (find(named[0]) is not { Name.LocalName: "primitive" } primitive)
             throw word.Fault($"no primitive {word.Shown} is defined before this line");

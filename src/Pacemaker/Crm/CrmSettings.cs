@@ -76,7 +76,8 @@ internal static class CrmSettings
     /// </summary>
     public static XElement Access(CibStatement words, string kind)
     {
-        var (element, rules) = (words.Begin(kind), new List<string>());
+        var element = words.Begin(kind);
+        var rules = new List<string>();
         while (words.TakeIf(_ => true) is { } word) rules.Add(word.Text);
         element.SetAttributeValue("description", string.Join(' ', rules));
         return element;

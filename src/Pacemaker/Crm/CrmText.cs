@@ -15,7 +15,8 @@ internal static partial class CrmText
     public static CibText Read(string text, CorosyncFile? corosync)
     {
         CibText.Check(text);
-        var (parser, remarks) = (new CrmParser(), new List<ImportRemark>());
+        var parser = new CrmParser();
+        var remarks = new List<ImportRemark>();
         var script = new CrmScript(parser, remarks);
         if (CrmScript.IsMeant(text)) script.Read(text);
         else foreach (var words in new CrmLexer(text).Read()) parser.Apply(words);

@@ -25,7 +25,8 @@ internal sealed class ClusterExport
         cluster = ids.RenameDevicesAndAlerts();
         var fencing = new FencingExport(cluster);
         var cib = Describe(fencing);
-        (Corosync, Sbd) = (CorosyncWriter.Write(cluster), fencing.SbdFile());
+        Corosync = CorosyncWriter.Write(cluster);
+        Sbd = fencing.SbdFile();
         var back = ImportedCluster.Read(("", cib.ToString()), ("", Corosync), ("", Sbd ?? "")).Cluster;
         _warnings.AddRange(ExportLosses.Between(cluster, back));
         ids.RenameResources(cib);

@@ -37,7 +37,8 @@ internal static class ExportLosses
 
     public static IEnumerable<string> Between(ClusterConfiguration cluster, ClusterConfiguration back)
     {
-        var (before, after) = (Meaning(cluster), Meaning(back));
+        var before = Meaning(cluster);
+        var after = Meaning(back);
         var lost = before.Except(after).ToLookup(each => each.Path);
         var added = after.Except(before).ToLookup(each => each.Path);
         foreach (var path in lost.Concat(added).Select(same => same.Key).Distinct().Order(StringComparer.Ordinal))

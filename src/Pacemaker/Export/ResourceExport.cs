@@ -71,7 +71,8 @@ internal static class ResourceExport
     private static int? StickinessOf(string id, ClusterConfiguration cluster)
     {
         var group = cluster.Groups[cluster.FindGroupWith(id)];
-        var (usual, heirs) = (cluster.Properties.Stickiness, group.Members.Count(each => each.Stickiness == 0));
+        var usual = cluster.Properties.Stickiness;
+        var heirs = group.Members.Count(each => each.Stickiness == 0);
         var isShared = group.Members.All(each => each.Started && each.Stickiness != usual)
             && (long)usual * heirs == group.Stickiness;
         if (id == group.Id) return isShared || group.Stickiness == usual ? null : group.Stickiness;
@@ -111,7 +112,8 @@ internal static class ResourceExport
 
     private static OperationDefinition Monitor(Resource resource, RecurringMonitor monitor, long intervalMs, Role role)
     {
-        var (response, grace) = (resource.OnFail.Monitor, intervalMs > 0 ? resource.Watch.StartGrace : default);
+        var response = resource.OnFail.Monitor;
+        var grace = intervalMs > 0 ? resource.Watch.StartGrace : default;
         var isUsual = response == OnFail.Restart || (response == OnFail.Demote && role != Role.Promoted);
         return new OperationDefinition(
             "", "monitor", intervalMs, role, true, isUsual ? null : $"{response}".ToLowerInvariant(),

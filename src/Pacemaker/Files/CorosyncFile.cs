@@ -73,7 +73,8 @@ internal sealed record CorosyncSection(string File, string Name, int Line)
     public void Set(string key, string value, int line)
     {
         if (this[key] is { } former && former != value) Skipped.Add(Lines[key]);
-        (Values[key], Lines[key]) = (value, line);
+        Values[key] = value;
+        Lines[key] = line;
     }
 
     /// <summary>

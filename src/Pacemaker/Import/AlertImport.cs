@@ -15,7 +15,8 @@ internal sealed class AlertImport(ImportLedger ledger)
     {
         foreach (var each in given)
         {
-            var (element, alert) = (each.Settings.Element, Translate(each));
+            var element = each.Settings.Element;
+            var alert = Translate(each);
             var obstacle = alert.Path is not ['/', ..] ? "its path is not absolute"
                 : _alerts.Exists(other => other.Id == alert.Id) ? "another alert has that name"
                 : AlertsText.ExceededLimit(alert, _alerts);

@@ -36,7 +36,8 @@ internal sealed class ClusterImport(
 
     public ClusterConfiguration Make()
     {
-        var (name, members) = (Name(), _nodes.All.Where(node => !node.IsRemote).ToList());
+        var name = Name();
+        var members = _nodes.All.Where(node => !node.IsRemote).ToList();
         var properties = PropertyImport.Of(_options, new Attributes(ledger, input.ResourceDefaults));
         var operations = new OperationImport(
             input.OperationDefaults, _options.Take("default-action-timeout", CibValue.Timeout), properties, ledger);

@@ -119,7 +119,8 @@ internal sealed class ConstraintImport(
     /// </summary>
     private void AddNode(LocationConstraint location, ResourceGroup group, int node)
     {
-        var (name, sum) = (nodes.All[node].Name, Score.Add(group.Scores[node], location.Score));
+        var name = nodes.All[node].Name;
+        var sum = Score.Add(group.Scores[node], location.Score);
         var role = location.Role > Role.Started ? location.Role : Role.Unknown;
         if (role == Role.Unknown && location.Discovery == LocationConstraint.Always && (isSymmetric || sum != 0)
             && group.Scores is int[] scores)

@@ -148,7 +148,8 @@ internal sealed class DeviceImport(
     /// </summary>
     private FencingDevice WithDelays(FencingDevice device)
     {
-        var (byTarget, most) = (new TimeSpan[nodes.All.Count], _parameters.Time("pcmk_delay_max"));
+        var byTarget = new TimeSpan[nodes.All.Count];
+        var most = _parameters.Time("pcmk_delay_max");
         var text = _parameters.Take(DelayBase) ?? "0";
         foreach (var (name, value) in text.Contains(':') ? HostMap.Read(text) : [("", text)])
         {

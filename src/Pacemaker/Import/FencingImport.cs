@@ -42,7 +42,8 @@ internal sealed class FencingImport(
         // The path lists a resource and then its containers, from the innermost to the outermost.
         NodeSet Collect(ResourceDefinition[] path)
         {
-            var (resource, targets) = (path[0], NodeSet.Empty);
+            var resource = path[0];
+            var targets = NodeSet.Empty;
             foreach (var child in resource.Children) targets |= Collect([child, .. path]);
             if (WithoutDevices(resource) is not null) return targets;
             if (resource.Kind != ResourceKind.Primitive)
@@ -80,7 +81,8 @@ internal sealed class FencingImport(
     /// <param name="watchdog">Becomes the last level. Pacemaker uses it only for a node without a device.</param>
     private List<FencingLevel> Topology(FencingDevice? watchdog)
     {
-        var (topology, unused) = (new List<FencingLevel>(), levels.ToList());
+        var topology = new List<FencingLevel>();
+        var unused = levels.ToList();
         foreach (var node in nodes.Ids)
         {
             // A node uses the levels of only one target. Its own name takes precedence over patterns and attributes.

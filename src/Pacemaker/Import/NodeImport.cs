@@ -112,7 +112,8 @@ internal sealed class NodeImport
 
     private void AddListed(CorosyncSection section, NodeDefinition? node, CorosyncSection? quorum)
     {
-        var (given, address) = (section.Take("name"), section.Take("ring0_addr") ?? "");
+        var given = section.Take("name");
+        var address = section.Take("ring0_addr") ?? "";
         var name = node?.Name ?? given ?? address;
         if (uint.TryParse(section.Take("nodeid") ?? node?.Id, out var id)) CorosyncIds[PlainName.Of(name)] = id;
         if (!AddressText.IsHost(address))
@@ -140,7 +141,8 @@ internal sealed class NodeImport
 
     private void AddRemote(ResourceDefinition connection, NodeDefinition? node)
     {
-        var (name, parameters) = (connection.Id, new Attributes(_ledger, connection.Parameters));
+        var name = connection.Id;
+        var parameters = new Attributes(_ledger, connection.Parameters);
         var address = parameters.Take("server|addr") ?? name;
         foreach (var key in (string[])["port", "reconnect_interval"])
             parameters.Remark(key, ImportImpact.Operation, "is left out: a remote node connects by itself here");
@@ -159,7 +161,8 @@ internal sealed class NodeImport
     private void Add(NodeDefinition? source, NodeConfiguration node)
     {
         CheckCount(_nodes.Count + 1);
-        var (name, attributes) = (PlainName.Of(node.Name), new Attributes(_ledger, source?.Attributes ?? []));
+        var name = PlainName.Of(node.Name);
+        var attributes = new Attributes(_ledger, source?.Attributes ?? []);
         if (name != node.Name)
             _ledger.Add(
                 source, ImportImpact.Setup, $"{node.Name} is called {name} here: {PlainName.WhyChanged(node.Name)}");

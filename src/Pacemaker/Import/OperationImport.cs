@@ -80,7 +80,8 @@ internal sealed class OperationImport(
         var used = new List<Operation>();
         foreach (var each in definition.Operations)
         {
-            var (operation, name) = (Read(each, definition), $"the operation {each.Name} of {definition.Id}");
+            var operation = Read(each, definition);
+            var name = $"the operation {each.Name} of {definition.Id}";
             if (!each.Enabled || !operation.Meta.Flag("enabled", true))
                 ledger.Omit(each, ImportImpact.Cosmetic, $"{name} is left out: it is disabled");
             else if (each.IntervalMs > 0 && each.Name != "monitor")

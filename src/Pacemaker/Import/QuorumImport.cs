@@ -24,7 +24,8 @@ internal sealed partial class QuorumImport(
 
     public QuorumOptions Make()
     {
-        var (tieBreaker, lastMan) = (AutoTieBreaker(), LastManStanding());
+        var tieBreaker = AutoTieBreaker();
+        var lastMan = LastManStanding();
         var device = Device(isDisabled: tieBreaker is not null || lastMan is not null);
         var twoNode = Flag("two_node");
         if (twoNode && (members.Count != 2 || tieBreaker is not null || device is not null))

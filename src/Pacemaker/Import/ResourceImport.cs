@@ -111,7 +111,8 @@ internal sealed class ResourceImport(
         foreach (var other in clone.Children.Skip(1))
             ledger.Omit(other.Id, ImportImpact.Placement, $"{other.Id} is left out: a clone has one resource");
         var meta = MetaOf([clone]);
-        var (isPromotable, isUnique) = (meta.Flag("promotable", false), meta.Flag("globally-unique", false));
+        var isPromotable = meta.Flag("promotable", false);
+        var isUnique = meta.Flag("globally-unique", false);
         if (Group([inner, clone], isUnique ? null : Anonymous(meta, isPromotable), isPromotable) is not { } group)
             return;
         if (meta.Score("clone-max", 1) == 0) group = group with { Started = false, StaysUnpromoted = false };
@@ -149,7 +150,8 @@ internal sealed class ResourceImport(
     /// <returns>Null if it is left out.</returns>
     private ResourceGroup? Group(ResourceDefinition[] path, CloneOptions? clone, bool isPromotable = false)
     {
-        var (definition, outer) = (path[0], path[^1].Id);
+        var definition = path[0];
+        var outer = path[^1].Id;
         var isAlone = definition.Kind == ResourceKind.Primitive;
         var parts = isAlone ? [path] : definition.Children.Select(member => path.Prepend(member).ToArray()).ToList();
         var other = parts.Find(part => part[0].Class is not ("ocf" or "systemd" or "lsb" or "service"))?[0].Class;
@@ -177,7 +179,8 @@ internal sealed class ResourceImport(
 
     private Resource Member(ResourceDefinition[] path, CloneOptions? clone, bool isPromotable)
     {
-        var (definition, parameters) = (path[0], new Attributes(ledger, path.Select(each => each.Parameters)));
+        var definition = path[0];
+        var parameters = new Attributes(ledger, path.Select(each => each.Parameters));
         if (definition.Class != "ocf") ledger.ElementOf(definition.Id)?.Without("provider");
         if (definition.Type is "o2cb" or "clvm" or "clvmd")
             ledger.Add(

@@ -65,7 +65,8 @@ internal sealed class SbdImport(
     /// <summary>Sets the parameters and the timeout of a watchdog or poison pill device.</summary>
     public FencingDevice Complete(FencingDevice device, ResourceDefinition resource, Attributes parameters)
     {
-        var (id, hasDisk) = (resource.Id, HasDisk(resource));
+        var id = resource.Id;
+        var hasDisk = HasDisk(resource);
         var wait = hasDisk ? MessageWait(device) : device.IsPoisonPill ? device.Timeout : Wait() ?? device.Timeout;
         var own = hasDisk ? [new("disk", Disk(id, parameters))] : parameters.TakeAll(["disk", "device"]);
         var timeout = Sufficient(

@@ -9,7 +9,8 @@ internal static partial class PcsCommands
     public static bool Apply(List<CibWord> all, PcsDraft draft)
     {
         var (plain, flags) = PcsFlags.Split(all);
-        var (words, text) = (new CibStatement(plain), string.Join(' ', plain.Skip(1).Select(each => each.Text)));
+        var words = new CibStatement(plain);
+        var text = string.Join(' ', plain.Skip(1).Select(each => each.Text));
         if (ChangesNothing().IsMatch(text) || (flags.Take("--help") ?? flags.Take("--simulate")) is not null)
             return false;
         var subject = words.Take("a command");

@@ -117,7 +117,8 @@ internal sealed partial class PcsConfig
         foreach (var target in section.Take("Node", "Target", "Target (node)", "Target (regexp)", "Target (attribute)"))
         foreach (var level in target.Take(each => Level().IsMatch(each.Whole.Text)))
         {
-            var (name, parts) = (target.Rest.Text, Level().Match(level.Whole.Text).Groups);
+            var name = target.Rest.Text;
+            var parts = Level().Match(level.Whole.Text).Groups;
             // Before pcs 0.11, a pattern can be told from a name only by its characters.
             var kind = target.Label == "Target (regexp)" ? "regexp"
                 : target.Rest.IsPair ? "attrib"

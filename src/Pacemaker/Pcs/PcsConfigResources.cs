@@ -15,7 +15,8 @@ internal sealed class PcsConfigResources(PcsDraft draft)
                 again.Children.Clear();
         foreach (var line in parent.Take("Resource", "Group", "Clone", "Master", "Bundle"))
         {
-            var (words, kind) = (line.Words(), line.Label == "Resource" ? "primitive" : line.Label.ToLowerInvariant());
+            var words = line.Words();
+            var kind = line.Label == "Resource" ? "primitive" : line.Label.ToLowerInvariant();
             var resource = draft.Add(outer, words.TakeOptions(words.Begin(kind)));
             if (words.Next is not null) throw words.Expected("the end of the line");
             ReadSets(line, resource);

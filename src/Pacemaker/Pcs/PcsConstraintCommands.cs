@@ -100,7 +100,8 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
     private XElement Colocation(CibWord place)
     {
         var (role, name, _) = (words.TakeRole(), Name(), words.TakeKeyword("with"));
-        var (otherRole, other) = (words.TakeRole(), Name());
+        var otherRole = words.TakeRole();
+        var other = Name();
         var usual = (role ?? otherRole) is null ? null : "Started";
         return words.TakeOptions(place.Element(
             "rsc_colocation", ("rsc", name), ("rsc-role", role ?? usual), ("with-rsc", other),

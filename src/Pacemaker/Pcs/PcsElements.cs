@@ -89,7 +89,8 @@ internal static class PcsElements
     {
         while (words.TakeKeyword("set") is { } keyword)
         {
-            var (set, members) = (keyword.Element("resource_set"), words.TakeAll(it => !it.Is("set", "setoptions")));
+            var set = keyword.Element("resource_set");
+            var members = words.TakeAll(it => !it.Is("set", "setoptions"));
             if (members.TrueForAll(each => each.IsPair)) throw words.Expected("a resource");
             // Without options pcs prints no 'setoptions', so the id of the constraint follows that of its last set.
             if (members is [.., { IsPair: true, Name: "id" }, { IsPair: true, Name: "id" } own] && words.Next is null)

@@ -29,7 +29,8 @@ internal sealed class PcsFlags
 
     public static (List<CibWord> Words, PcsFlags Flags) Split(List<CibWord> all)
     {
-        var (words, flags) = (new List<CibWord>(), new PcsFlags());
+        var words = new List<CibWord>();
+        var flags = new PcsFlags();
         for (var i = 0; i < all.Count; i++)
         {
             var word = all[i];

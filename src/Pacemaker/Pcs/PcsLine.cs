@@ -10,7 +10,9 @@ internal sealed partial class PcsLine
     private PcsLine(CibWord whole)
     {
         var match = Labelled().Match(whole.Text);
-        (Whole, Label, Rest) = (whole, match.Groups[1].Value, whole.From(match.Length));
+        Whole = whole;
+        Label = match.Groups[1].Value;
+        Rest = whole.From(match.Length);
     }
 
     public CibWord Whole { get; }
@@ -29,7 +31,8 @@ internal sealed partial class PcsLine
     /// <param name="assume">Called where a wrapped line could be joined in two ways.</param>
     public static List<PcsLine> Parse(string text, Func<PcsLine, bool> isHeading, Action<CibWord, string> assume)
     {
-        var (sections, open) = (new List<PcsLine>(), new Stack<PcsLine>());
+        var sections = new List<PcsLine>();
+        var open = new Stack<PcsLine>();
         foreach (var line in PcsWrapping.Join(text, assume).Select(each => new PcsLine(each)))
         {
             // The output of 'pcs resource config' has no heading.
@@ -88,7 +91,8 @@ internal sealed partial class PcsLine
         var id = hasId ? LastId().Match(Rest.Text) : Match.Empty;
         var text = id.Success ? Rest.Text[..id.Index] : Rest.Text;
         var name = LeadingName().Match(text);
-        var (pairs, end) = (new List<CibWord>(), name.Length);
+        var pairs = new List<CibWord>();
+        var end = name.Length;
         for (var pair = Pair().Match(text, end); pair.Success; pair = pair.NextMatch())
         {
             pairs.Add(Rest.From(pair.Index).With($"{pair.Groups["name"]}={pair.Groups["value"]}"));

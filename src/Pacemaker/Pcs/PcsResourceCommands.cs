@@ -40,7 +40,8 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         else if (words.TakePhrase("clear")) Clear(TakeResource(Kinds).Text("id"), words.TakeIf(_ => true));
         else if (words.TakeKeyword("clone", "promotable", "master") is { } kind)
         {
-            var (first, second) = (words.TakeName("a resource"), TakeId());
+            var first = words.TakeName("a resource");
+            var second = TakeId();
             var (inner, id) = kind.Is("master") && second is not null ? (second, first) : (first, second);
             Clone(draft.Get(inner, "primitive", "group"), TakeClone(kind, id));
         }
@@ -52,7 +53,8 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
     public XElement Create(CibWord id, CibWord agent, bool isDevice)
     {
         var primitive = id.Element("primitive", ("id", id.Text));
-        var (clone, bundle) = (default(XElement), default(XElement));
+        var clone = default(XElement);
+        var bundle = default(XElement);
         var prefix = agent.Text.Contains(':') ? ""
             : isDevice ? "stonith:" : OfPacemaker.Contains(agent.Text) ? "ocf:pacemaker:" : "";
         CrmResources.SetAgent(primitive, agent.With(prefix + agent.Text));
@@ -119,7 +121,8 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
 
     private void RemoveOperation(XElement primitive)
     {
-        var (action, pairs) = (words.TakeName("an action"), words.TakePairs());
+        var action = words.TakeName("an action");
+        var pairs = words.TakePairs();
         var found = primitive.Part("operations").Elements()
             .Where(each => each.Text("name") == action.Text && pairs.All(it => Has(each, it.Name, it.Value)));
         if (!found.Any())
@@ -180,7 +183,8 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
 
     private void Group(CibWord id, List<XElement> members)
     {
-        var (before, after) = (Neighbour("before"), Neighbour("after"));
+        var before = Neighbour("before");
+        var after = Neighbour("after");
         if (members is [] || members.Exists(each => each.Parent?.Name.LocalName is not ("resources" or "group")))
             throw id.Fault("a group needs primitives that are in no clone or bundle");
         var group = draft.Find(id.Text) is null
@@ -203,7 +207,8 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
 
     private void Ungroup()
     {
-        var (group, named) = (TakeResource("group"), TakeResources("primitive"));
+        var group = TakeResource("group");
+        var named = TakeResources("primitive");
         if (named.Find(each => each.Parent != group) is { } other)
             throw words.Keyword.Fault($"'{other.Text("id")}' is no member of '{group.Text("id")}'");
         foreach (var member in named is [] ? [.. group.Elements("primitive")] : named) Move(member, Resources.Add);

@@ -58,7 +58,8 @@ internal static partial class PcsRules
             {
                 var outer = joint.Element("rule", ("boolean-op", joint.Text), ("score", "0"));
                 outer.Add(left);
-                (left, depth) = (outer, depth + 1);
+                left = outer;
+                depth++;
             }
 
             left.Add(Operand(words, depth));

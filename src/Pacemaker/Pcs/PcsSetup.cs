@@ -32,7 +32,8 @@ internal sealed class PcsSetup
     /// <summary>Generates <c>corosync.conf</c>. The file is empty if the text has no Corosync settings.</summary>
     public ImpliedFile Corosync(IEnumerable<XElement> members)
     {
-        var (file, nodes) = (new ImpliedFile(), members.Select(CibWord.Of).ToList());
+        var file = new ImpliedFile();
+        var nodes = members.Select(CibWord.Of).ToList();
         if (_settings is not [var (_, first), ..]) return file;
         // pcs adds these by itself, and does not print two_node.
         if (!_settings.Exists(each => each.Section == "device" || each.Pair.Text == "auto_tie_breaker=1"))

@@ -50,7 +50,8 @@ internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDr
     {
         while (words.TakeIf(word => !word.IsPair && !word.Is(Sections)) is { } node)
         {
-            var (names, given) = (node.Text.Split(','), words.TakeAll(word => word is { IsPair: true, Name: "addr" }));
+            var names = node.Text.Split(',');
+            var given = words.TakeAll(word => word is { IsPair: true, Name: "addr" });
             _setup.Nodes[names[0]] = given is [] ? [.. names] : given.ConvertAll(each => each.Value);
             draft.Node(node.With(names[0]));
         }

@@ -19,7 +19,8 @@ internal static partial class PcsWrapping
     /// <exception cref="CibFault">A value could be read in two ways, and neither is much likelier.</exception>
     public static List<CibWord> Join(string text, Action<CibWord, string> assume)
     {
-        var (lines, indents) = (new List<List<CibWord>>(), new Stack<int>());
+        var lines = new List<List<CibWord>>();
+        var indents = new Stack<int>();
         foreach (var (index, line) in Paste.WithoutPrompts(text).Split('\n').Index())
         {
             var word = new CibWord(line.Trim(), index + 1, line.Length - line.TrimStart().Length + 1, int.MaxValue);

@@ -91,7 +91,8 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
         foreach (var resource in _configuration.Resources)
         {
             var failed = initial.Table.In(resource.Index, ResourceState.Failed).Select(_configuration.NameOf);
-            var (before, after) = (Places(resource, initial).ToList(), Places(resource, end).ToList());
+            var before = Places(resource, initial).ToList();
+            var after = Places(resource, end).ToList();
             // An instance that stays on its node is matched first. The others move, start or stop.
             var arrivals = new Queue<PlacedResource>(
                 after.Where(each => each.Nodes.Count > 0 && !before.Exists(other => Share(each, other))));

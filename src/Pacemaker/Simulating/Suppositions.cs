@@ -38,7 +38,8 @@ internal static class Suppositions
     internal static ResourceStatus StatusAfter(
         ClusterConfiguration configuration, int index, ResourceStatus status, AgentAction action, AgentReply reply)
     {
-        var (resource, ban) = (configuration.Resources[index], AgentVerdict.BanFor(reply));
+        var resource = configuration.Resources[index];
+        var ban = AgentVerdict.BanFor(reply);
         var isFound = action == AgentAction.Monitor && AgentVerdict.IsRunning(reply);
         var isPromoted = resource.IsPromotable && action == AgentAction.Monitor
             && (AgentVerdict.IsPromoted(reply) || AgentVerdict.Exited(reply, AgentVerdict.FailedPromoted));

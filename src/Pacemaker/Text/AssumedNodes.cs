@@ -35,7 +35,8 @@ internal static class AssumedNodes
     /// <returns>Remarks if the nodes were guessed, and otherwise none.</returns>
     public static ImportRemark[] AddTo(XElement configuration, CorosyncFile? corosync)
     {
-        var (start, nodes) = (CibWord.Of(configuration), configuration.Part("nodes").Elements());
+        var start = CibWord.Of(configuration);
+        var nodes = configuration.Part("nodes").Elements();
         var listed = corosync?.Nodes.Select(each => each["name"] ?? each["ring0_addr"]).OfType<string>().ToList();
         var named =
             from element in configuration.Descendants()

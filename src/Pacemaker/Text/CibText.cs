@@ -20,7 +20,8 @@ internal sealed class CibText
             if (element.Attributes().Any(each => CibParser.IsMisdecoded(each.Name.LocalName, each.Value)))
                 throw CibWord.Of(element).Fault($"a name or value here {CibParser.NotUtf8}");
         var cib = new XElement("cib", configuration);
-        (Xml, Remarks) = (cib.ToString(), [.. remarks.Distinct().OrderBy(each => each.Line)]);
+        Xml = cib.ToString();
+        Remarks = [.. remarks.Distinct().OrderBy(each => each.Line)];
         AddPlaces(cib);
     }
 

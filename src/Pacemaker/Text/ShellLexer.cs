@@ -20,9 +20,15 @@ internal static partial class ShellLexer
     /// <exception cref="CibFault">A quote is not closed.</exception>
     public static List<ShellCommand> Read(string text)
     {
-        var (commands, current) = (new List<ShellCommand>(), new ShellCommand([], ""));
-        var (line, lineStart, redirection, document) = (1, 0, "", default(Regex));
-        var (depth, arithmeticAt, isLiteral) = (0, int.MaxValue, false);
+        var commands = new List<ShellCommand>();
+        var current = new ShellCommand([], "");
+        var line = 1;
+        var lineStart = 0;
+        var redirection = "";
+        var document = default(Regex);
+        var depth = 0;
+        var arithmeticAt = int.MaxValue;
+        var isLiteral = false;
         var documentReader = current;
         for (var at = 0; at < text.Length;)
         {
@@ -57,14 +63,19 @@ internal static partial class ShellLexer
                     // Attach the here-document to its command as a word, so that any pcs commands in it get reported.
                     (documentReader.Words.Count > 0 ? documentReader : commands.LastOrDefault())?.Words.Add(
                         word with { Text = text[at..last.Index], Unquoted = isLiteral ? 0 : int.MaxValue });
-                    (end, document) = (last.Index + last.Length, null);
+                    end = last.Index + last.Length;
+                    document = null;
                 }
 
                 redirection = "";
             }
 
             for (; at < end; at++)
-                if (text[at] == '\n') (line, lineStart) = (line + 1, at + 1);
+                if (text[at] == '\n')
+                {
+                    line++;
+                    lineStart = at + 1;
+                }
         }
 
         return current.Words.Count > 0 ? [.. commands, current] : commands;

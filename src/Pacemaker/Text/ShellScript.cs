@@ -63,13 +63,16 @@ internal sealed partial class ShellScript(
     {
         var lines = Array.ConvertAll(Paste.Lines(text), line => line.TrimEnd());
         var isCopy = isGuide || lines.Any(line => PromptOf(line) > 0 || line is ['`', '`', '`', ..]);
-        var (continues, isReported) = (false, false);
+        var continues = false;
+        var isReported = false;
         for (var i = 0; isCopy && i < lines.Length; i++)
         {
-            var (line, prompt) = (lines[i], continues ? Continuation().Match(lines[i]).Length : PromptOf(lines[i]));
+            var line = lines[i];
+            var prompt = continues ? Continuation().Match(lines[i]).Length : PromptOf(lines[i]);
             var isCommand = continues || prompt > 0 || Command().IsMatch(line);
             lines[i] = isCommand ? line[prompt..].PadLeft(line.Length) : "";
-            (continues, isReported) = (lines[i] is [.., '\\'], isReported && !isCommand);
+            continues = lines[i] is [.., '\\'];
+            isReported = isReported && !isCommand;
             if (isCommand) i = KeepDocument(lines, i);
             if (isCommand || line is "" or ['`', '`', '`', ..]) continue;
             var matters = Tool().IsMatch(line) || mayConfigure(line);
@@ -150,7 +153,8 @@ internal sealed partial class ShellScript(
     /// <returns>The index of the last command that was read.</returns>
     private int Loop(List<CibWord> head, List<ShellCommand> commands, int at, int loops)
     {
-        var (unknown, end) = (new List<CibWord>(), at);
+        var unknown = new List<CibWord>();
+        var end = at;
         if (head is not [_, var name, { Text: "in" }, .. var list]) return at;
         var values = list.SelectMany(word => _variables.Expand(word, unknown)).SelectMany(Counted).ToList();
         _variables.Set(name.Text, null);

@@ -52,7 +52,8 @@ internal sealed partial class ShellVariables
     /// </param>
     public void Assign(CibWord word, bool isCertain)
     {
-        var (name, unknown) = (word.Name.TrimEnd('+'), new List<CibWord>());
+        var name = word.Name.TrimEnd('+');
+        var unknown = new List<CibWord>();
         var value = Expand(word, unknown, splits: false)[0].Value;
         var isKnown = unknown is [] && name == word.Name && word.Value is not ['(', ..]
             && (isCertain || _values.GetValueOrDefault(name, value) == value);
@@ -63,7 +64,9 @@ internal sealed partial class ShellVariables
     /// <param name="splits">Whether the value of a variable outside quotes is split at its blanks.</param>
     public List<CibWord> Expand(CibWord word, List<CibWord> unknown, bool splits = true)
     {
-        var (text, isQuoted, hasQuotes) = (new StringBuilder(), false, false);
+        var text = new StringBuilder();
+        var isQuoted = false;
+        var hasQuotes = false;
         for (var at = 0; at < word.Text.Length;)
         {
             var match = Part().Match(word.Text, at);
@@ -97,10 +100,12 @@ internal sealed partial class ShellVariables
     /// </summary>
     public CibWord ExpandDocument(CibWord document, List<CibWord> unknown)
     {
-        var (line, counted) = (document.Line, 0);
+        var line = document.Line;
+        var counted = 0;
         return document.Unquoted == 0 ? document : document.With(Expansion().Replace(document.Text, match =>
         {
-            (line, counted) = (line + document.Text.AsSpan(counted..match.Index).Count('\n'), match.Index);
+            line += document.Text.AsSpan(counted..match.Index).Count('\n');
+            counted = match.Index;
             var value = match.Value is ['\\', var sign] ? $"{sign}" : ValueOf(match);
             if (value is null) unknown.Add(document.With(match.Value) with { Line = line });
             return Counted(value ?? match.Value, document);
@@ -114,7 +119,8 @@ internal sealed partial class ShellVariables
     private string? ValueOf(Match match)
     {
         if (SideEffect().IsMatch(match.Value)) ForgetNamesIn(new CibWord(match.Value, 0, 0, 0));
-        var (name, otherwise) = (match.Groups["name"].Value, match.Groups["default"]);
+        var name = match.Groups["name"].Value;
+        var otherwise = match.Groups["default"];
         Used.Add(name);
         return otherwise.Success && _values.GetValueOrDefault(name, "") == ""
             ? otherwise.Value

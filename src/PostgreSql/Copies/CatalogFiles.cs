@@ -70,7 +70,8 @@ internal sealed class CatalogFiles(ServerPaths paths, int pageSize)
         for (var at = FirstItemAt; at + sizeof(uint) <= end; at += sizeof(uint))
         {
             var item = BitConverter.ToInt32(page, at);
-            var (start, length) = (item & 0x7fff, item >>> 17);
+            var start = item & 0x7fff;
+            var length = item >>> 17;
             if (length == 0) continue;
             if (length <= RowHeaderSizeAt || start + length > page.Length) return false;
             var header = page[start + RowHeaderSizeAt];

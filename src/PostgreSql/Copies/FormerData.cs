@@ -77,7 +77,8 @@ internal sealed class FormerData(ServerPaths paths, ServerPrograms programs)
     /// <param name="place">Where the data is moved to; null for a <see cref="NewPlace"/>.</param>
     public RebuildMark Clear(bool isOnlyBehind, string? place = null)
     {
-        var (mark, aside) = (RebuildMark.Read(paths), place ?? NewPlace);
+        var mark = RebuildMark.Read(paths);
+        var aside = place ?? NewPlace;
         aside = mark switch
         {
             null => isOnlyBehind ? paths.InHome($"{Outdated}/{Now}") : aside,

@@ -64,7 +64,8 @@ internal sealed partial class NewData(ServerPaths paths, ManagedServer server, C
     /// <param name="onOutOfWal">Called when replay has run out of WAL. It may fetch more.</param>
     public bool TryReplayUntil(Func<bool> isDone, Action? onOutOfWal = null)
     {
-        var (segments, stall) = (new HashSet<string>(), Stopwatch.StartNew());
+        var segments = new HashSet<string>();
+        var stall = Stopwatch.StartNew();
         while (!Postmaster.WaitFor(isDone, Pause))
         {
             cancellation.ThrowIfCancellationRequested();
@@ -129,7 +130,8 @@ internal sealed partial class NewData(ServerPaths paths, ManagedServer server, C
             watch.Stop();
             if (isTooLarge?.Invoke(now) == true) limit.Cancel();
             else if (now != written) limit.CancelAfter(SilenceTimeout);
-            (written, Percent) = (now, Math.Max(Percent, (int)Math.Min(99, now * 100 / Math.Max(1, expected))));
+            written = now;
+            Percent = Math.Max(Percent, (int)Math.Min(99, now * 100 / Math.Max(1, expected)));
         }
 
         cancellation.ThrowIfCancellationRequested();

@@ -24,13 +24,19 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
     public void Apply(SyncRule rule)
     {
         _wasAlone |= server.Rule.IsAlone;
-        (server.Rule, _barrier) = (rule, null);
+        server.Rule = rule;
+        _barrier = null;
     }
 
     /// <param name="isApplied">See <see cref="ManagedServer.TryApply"/>.</param>
     public LocalCopy Observe(LocalCopy copy, bool isApplied)
     {
-        if (_overrides != server.Overrides) (_overrides, _barrier, _wasAlone) = (server.Overrides, null, true);
+        if (_overrides != server.Overrides)
+        {
+            _overrides = server.Overrides;
+            _barrier = null;
+            _wasAlone = true;
+        }
         // The view pg_stat_replication would wait for a lock on pg_authid.
         var senders = server.Query($"""
             select application_name, flush_lsn, sync_priority > 0,
@@ -40,8 +46,13 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
             from pg_stat_get_wal_senders() sender join pg_stat_get_activity(null) using (pid)
             """);
         var isInForce = _barrier is null && isApplied && (server.Rule.IsAlone || IsObeyedBy(senders));
-        var (flushed, timeline) = (ReadFlushed(), history.End.Timeline);
-        if (isInForce) (_barrier, _wasAlone) = (flushed, false);
+        var flushed = ReadFlushed();
+        var timeline = history.End.Timeline;
+        if (isInForce)
+        {
+            _barrier = flushed;
+            _wasAlone = false;
+        }
         if (_barrier is not null && _withoutCheckpoint.Elapsed > CheckpointDelay) HurryCheckpoint();
         var streams =
             from sender in senders

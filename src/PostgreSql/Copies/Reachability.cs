@@ -27,7 +27,8 @@ internal sealed class Reachability(NodeId self)
             : copy.Streams.Aggregate(NodeSet.Of(self), (all, each) => all + each.Copy.Node);
         if (nodes != _probed || _sinceProbe.Elapsed > Pause)
         {
-            (_probed, _unreached) = (nodes, Array.FindAll(_unreached, each => nodes.Contains(each.Id)));
+            _probed = nodes;
+            _unreached = Array.FindAll(_unreached, each => nodes.Contains(each.Id));
             _probe = FindUnreachedAsync(
                 Array.FindAll(context.Nodes, each => nodes.Contains(each.Id)),
                 ServerOptions.NumberOf(context.Options.Port) ?? 0);

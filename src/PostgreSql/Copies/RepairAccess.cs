@@ -22,7 +22,8 @@ internal sealed class RepairAccess(ServerPaths paths, LocalCopy[] copies)
     /// </summary>
     public void KeepLostAndFound(bool isPrimary)
     {
-        var (usual, hidden) = (paths.InData(LostAndFound), paths.InData(Disks.NotCopied + LostAndFound));
+        var usual = paths.InData(LostAndFound);
+        var hidden = paths.InData(Disks.NotCopied + LostAndFound);
         var isWanted = isPrimary && copies.Any(each => each is { Data: not CopyData.Whole, IsIncomplete: false });
         var (from, to) = isWanted ? (usual, hidden) : (hidden, usual);
         if (Directory.Exists(from) && !Path.Exists(to)) Disks.Rename(from, to);

@@ -39,7 +39,8 @@ internal sealed record ReplacementMark(Replacement Data, string Aside, bool IsRe
     /// <param name="result">Null for an upgrade.</param>
     public void Complete(ServerPaths paths, RestoreResult? result = null)
     {
-        var (data, control) = (new DataFolder(paths), ControlFile.Read(paths));
+        var data = new DataFolder(paths);
+        var control = ControlFile.Read(paths);
         if (control.State != "shut down") throw new IOException($"the server does not stop cleanly; see {paths.Log}");
         ServerFiles.Keep(paths.InData("standby.signal"), "");
         data.RenewId();

@@ -33,7 +33,8 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     /// <param name="isFetching">A job adds WAL from the archive.</param>
     public LocalCopy Observe(LocalCopy copy, bool isFetching)
     {
-        var (isAttached, replay) = (server.IsAttached, ReadReplay());
+        var isAttached = server.IsAttached;
+        var replay = ReadReplay();
         // A query that blocks replay is cancelled after a detach, so restart the stall timer to allow for that.
         if (isAttached != _wasAttached) _stall.Reset();
         _wasAttached = isAttached;
@@ -54,13 +55,15 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
         Time(_stall, (!isAttached && !isFetching && _end is null) || (hasWork && startup is not null && !isBusy));
         Time(_silence, isAttached && !isStreaming && !isBusy);
 
-        var (newest, history) = (_wal.NewestTimeline, _wal.HistoryUpTo(_position));
+        var newest = _wal.NewestTimeline;
+        var history = _wal.HistoryUpTo(_position);
         Details = new CopyDetails
         {
             History = history, Stall = _stall.Elapsed, Silence = _silence.Elapsed, IsAttached = isAttached,
             IsMisled = newest > _end?.Target,
         };
-        var (isPaused, isStuck) = (IsPaused(replay), _stall.Elapsed > StuckReplay);
+        var isPaused = IsPaused(replay);
+        var isStuck = _stall.Elapsed > StuckReplay;
         return copy with
         {
             Server = server.Sessions.IsOpen ? ServerState.Standby : ServerState.Starting, Position = _position,
@@ -88,7 +91,8 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
         if (replayed > _position.Lsn && _position.Timeline == _wal.NewestTimeline)
             _position = _position with { Lsn = replayed };
         else if (replayed > _position.Lsn) ReadWal();
-        (var before, _replayed) = (_replayed, replayed);
+        var before = _replayed;
+        _replayed = replayed;
         return replayed != before;
     }
 
@@ -98,7 +102,8 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     /// </summary>
     private bool HasWorked(ServerProcess? startup)
     {
-        (var before, _traffic) = (_traffic, startup?.Traffic);
+        var before = _traffic;
+        _traffic = startup?.Traffic;
         return before is not null && _traffic != before;
     }
 
@@ -111,7 +116,8 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     private bool IsReceiving()
     {
         if (_sinceRead.Elapsed < ReadPause) return _isReceiving;
-        (var before, _receiver) = (_receiver, server.Processes[ServerProcess.Receiver].FirstOrDefault());
+        var before = _receiver;
+        _receiver = server.Processes[ServerProcess.Receiver].FirstOrDefault();
         ReadWal();
         _sinceRead.Restart();
         return _isReceiving = _receiver is not null && _receiver == before;

@@ -100,7 +100,8 @@ internal sealed class UpgradeJob(
         if (source.Observe() is var copy
             && (copy.Id != record.Primary?.Id || copy.Position.Timeline != record.Timeline))
             throw new IOException($"{old.Data} does not have the data of the last primary");
-        var (sizes, staged) = (source.Sizes(paths.Data), new StagedData(paths, []));
+        var sizes = source.Sizes(paths.Data);
+        var staged = new StagedData(paths, []);
         var spaces = OwnedFiles.TablespacesOf(old.Data).Values;
         var mark = ReplacementMark.Begin(paths, work, procedure.Id);
         work.Mark(RebuildStage.Copying, spaces);
@@ -179,7 +180,8 @@ internal sealed class UpgradeJob(
     private void CheckDatabase(ServerPaths next, string settings)
     {
         const string freePort = "50433";
-        var (data, programs) = (paths.InHome("upgrade-check"), new ServerPrograms(next, work.Cancellation));
+        var data = paths.InHome("upgrade-check");
+        var programs = new ServerPrograms(next, work.Cancellation);
         var upgrade = new PgUpgrade(paths, paths, next, _context.Options.User);
         if (Directory.Exists(data)) ServerFiles.Remove(data);
         try

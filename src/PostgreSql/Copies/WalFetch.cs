@@ -22,9 +22,13 @@ internal sealed class WalFetch(
     /// <exception cref="IOException">The archive lacks the first segment.</exception>
     public ulong? Run(ulong from, bool isNeeded = false)
     {
-        var (control, history, kept) = (ControlFile.Read(paths), source.History, source.WalNames().ToHashSet());
-        var (size, timeline) = (control.SegmentSize, 0);
-        var (first, known) = (from - from % size, history.Ends.FirstOrDefault(end => end.Lsn >= from).Timeline - 1);
+        var control = ControlFile.Read(paths);
+        var history = source.History;
+        var kept = source.WalNames().ToHashSet();
+        var size = control.SegmentSize;
+        var timeline = 0;
+        var first = from - from % size;
+        var known = history.Ends.FirstOrDefault(end => end.Lsn >= from).Timeline - 1;
         for (var at = first; ; at += size)
         {
             // The segment with a fork is completed on the next timeline.

@@ -18,7 +18,8 @@ internal sealed record ArchivedRange(string From, string To, string[] Refused)
     {
         for (var index = history.Ends.Count - 2; index >= 0; index--)
         {
-            var (end, start) = (history.Ends[index], index == 0 ? 0 : history.Ends[index - 1].Lsn);
+            var end = history.Ends[index];
+            var start = index == 0 ? 0 : history.Ends[index - 1].Lsn;
             // The segment with the fork is completed on the next timeline.
             for (var number = end.Lsn / segmentSize; number > start / segmentSize; number--)
                 yield return NameOf(end with { Lsn = (number - 1) * segmentSize }, segmentSize);

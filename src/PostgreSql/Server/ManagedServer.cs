@@ -93,7 +93,8 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         var isReady = Postmaster.WaitFor(() => HasEnded || _postmaster.IsReady, context().ActionTimeout) && !HasEnded;
         KeepStandbySignal();
         if (!isReady) throw new IOException($"the server does not start: {_postmaster.LastWords}");
-        (_raised, _wasReady) = ([], true);
+        _raised = [];
+        _wasReady = true;
     }
 
     /// <summary>Starts the recovery of a restore, which replays all WAL that the command gives.</summary>
@@ -153,7 +154,8 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     public void Attach(string upstream)
     {
         Array.ForEach(Directory.GetFiles(paths.Home, PasswordLink + "*"), File.Delete);
-        (_upstream, _passwordFile) = (upstream, paths.InHome($"{PasswordLink}{Guid.NewGuid():N}"));
+        _upstream = upstream;
+        _passwordFile = paths.InHome($"{PasswordLink}{Guid.NewGuid():N}");
         if (IsAttached) File.CreateSymbolicLink(_passwordFile, "pgpass");
     }
 
@@ -230,7 +232,8 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     /// <summary>Restarts a standby whose primary has had higher limits.</summary>
     public bool TryRaiseLimits()
     {
-        var (raised, upstream) = (ServerLimits.Raised(paths), _upstream);
+        var raised = ServerLimits.Raised(paths);
+        var upstream = _upstream;
         if (!raised.Except(_raised).Any()) return false;
         // Of two arguments for one setting the last counts.
         _raised = [.. _raised, .. raised];
@@ -287,7 +290,9 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     private void Prepare(SyncRule rule, string upstream)
     {
         if (_process != 0) Stop(TimeSpan.Zero);
-        (Rule, _wasReady, IgnoresReloads) = (rule, false, false);
+        Rule = rule;
+        _wasReady = false;
+        IgnoresReloads = false;
         Attach(upstream);
         KeepStandbySignal();
         new WalFolder(paths.Wal).ForgetTimelinesAfter(null);
@@ -320,7 +325,8 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     {
         var wanted = Wanted;
         if (wanted != _written) _stamp = $"{Guid.NewGuid():N}";
-        (_written, _isInForce) = (null, false);
+        _written = null;
+        _isInForce = false;
         if (wanted.Included != OwnSettings.SavedFile) OwnSettings.Write();
         wanted.Write(paths, _stamp);
         _written = wanted;

@@ -62,7 +62,8 @@ internal sealed class Postmaster(ServerPaths paths)
     {
         using var nothing = File.OpenHandle("/dev/null", share: FileShare.ReadWrite);
         using var log = OpenLog();
-        var (launch, output) = (new ServerPrograms(paths).LaunchOf(["postgres", .. arguments]), NumberOf(log));
+        var launch = new ServerPrograms(paths).LaunchOf(["postgres", .. arguments]);
+        var output = NumberOf(log);
         var id = Spawn.Detached(launch, NumberOf(nothing), output, output);
         if (id < 0) throw new IOException($"{launch.Path} cannot be run: {Marshal.GetPInvokeErrorMessage(-id)}");
         WaitFor(() => ProcessEntry.Find(id) is null || Id == id, TimeSpan.MaxValue);

@@ -21,7 +21,8 @@ internal static partial class ServerLimits
     /// <summary>The arguments without which this standby refuses to replay the WAL that it has.</summary>
     public static string[] Raised(ServerPaths paths)
     {
-        var (programs, control) = (new ServerPrograms(paths), ControlFile.Read(paths));
+        var programs = new ServerPrograms(paths);
+        var control = ControlFile.Read(paths);
         return
         [
             .. from limit in Limits

@@ -33,7 +33,8 @@ internal sealed class ServerPrograms(ServerPaths paths, CancellationToken cancel
         cancellation.ThrowIfCancellationRequested();
         var (read, written) = ChildProcess.OpenPipe();
         using var output = new StreamReader(new AnonymousPipeClientStream(PipeDirection.In, read));
-        var (pipe, lines) = (ChildProcess.NumberOf(written), new List<string>());
+        var pipe = ChildProcess.NumberOf(written);
+        var lines = new List<string>();
         int child;
         using (written) child = ChildProcess.Start(LaunchOf(command), (pipe, 1), (pipe, 2));
         var kill = cancellation.Register(

@@ -39,7 +39,8 @@ internal sealed class ServerSessions(Postmaster postmaster, Func<TimeSpan, bool,
     {
         if (_probe is { IsCompleted: true } probe)
         {
-            (_probe, _lastRefusal) = (null, probe.Exception?.InnerException?.Message ?? "");
+            _probe = null;
+            _lastRefusal = probe.Exception?.InnerException?.Message ?? "";
             if (probe.Exception?.InnerException is ServerEnded ended) throw ended;
             // The older session has its catalogs cached, and so outlasts more locks.
             if (probe.IsCompletedSuccessfully && (_session ??= probe.Result) != probe.Result) probe.Result.Dispose();
@@ -108,7 +109,9 @@ internal sealed class ServerSessions(Postmaster postmaster, Func<TimeSpan, bool,
         _ = _probe?.ContinueWith(
             late => late.Result.Dispose(), CancellationToken.None, TaskContinuationOptions.OnlyOnRanToCompletion,
             TaskScheduler.Default);
-        (_probe, _lastRefusal, _silentSince) = (null, "", null);
+        _probe = null;
+        _lastRefusal = "";
+        _silentSince = null;
         _sinceProbe.Reset();
     }
 

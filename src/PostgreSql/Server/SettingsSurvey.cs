@@ -63,7 +63,8 @@ internal sealed class SettingsSurvey
     /// <summary>Returns the names of the settings whose values differ in another <see cref="Digest"/>.</summary>
     public IEnumerable<string> DifferFrom(string digest)
     {
-        var (own, theirs) = (Digest.Split(' '), digest.Split(' '));
+        var own = Digest.Split(' ');
+        var theirs = digest.Split(' ');
         return digest == ""
             ? []
             : own.Except(theirs).Concat(theirs.Except(own)).Select(each => each.Split('=')[0]).Distinct()

@@ -92,7 +92,8 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
             System = local.System, Archive = reader,
         };
         var cancellation = (_cancellation ??= new()).Token;
-        (_pass, _atPass) = (Background.Run(() => pass.Run(cancellation)), archiver);
+        _pass = Background.Run(() => pass.Run(cancellation));
+        _atPass = archiver;
     }
 
     /// <summary>Cancels the running archive command. The next <see cref="Advance"/> starts over.</summary>
@@ -100,11 +101,13 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     {
         _cancellation?.Cancel();
         _cancellation?.Dispose();
-        (_cancellation, _passFault) = (null, null);
+        _cancellation = null;
+        _passFault = null;
         _doubts.Clear();
         _readBack.ForgetFailures();
         _waiting.Reset();
-        (_oldest, Unarchived) = (default, 0);
+        _oldest = default;
+        Unarchived = 0;
     }
 
     private string? FindUnconfirmed() => ServerFiles.EntriesOf(_queue.Refused) is [var file, ..]

@@ -58,7 +58,8 @@ internal sealed class WalFolder(string path)
     /// <summary>The files that have the WAL between two positions; null if some of it is gone.</summary>
     public string[]? FilesBetween(ulong from, ulong to, ulong segmentSize)
     {
-        var (files, found) = (Segments.ToLookup(name => name[8..]), Names("????????.history").ToList());
+        var files = Segments.ToLookup(name => name[8..]);
+        var found = Names("????????.history").ToList();
         for (var at = from - from % segmentSize; at < to; at += segmentSize)
         {
             if (!files.Contains(SegmentOf(at, segmentSize))) return null;

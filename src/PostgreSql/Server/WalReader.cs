@@ -43,10 +43,15 @@ internal sealed class WalReader(
     /// <param name="start">The last checkpoint, or the end of a record.</param>
     public WalEnd ReadFrom(WalPosition start)
     {
-        var (end, last, checkpoint) = (start, (ulong?)null, control.Checkpoint);
+        var end = start;
+        var last = (ulong?)null;
+        var checkpoint = control.Checkpoint;
         while (ReadRecord(end.Lsn) is { } record
             && (last is null ? start == checkpoint || EndsAt(record.Previous, start.Lsn) : record.Previous == last))
-            (end, last) = (new WalPosition(TimelineAt(record.Start), record.End), record.Start);
+        {
+            end = new WalPosition(TimelineAt(record.Start), record.End);
+            last = record.Start;
+        }
         return new WalEnd(end, Math.Max(_reach, end.Lsn) - end.Lsn, target.End.Timeline);
     }
 
@@ -89,7 +94,8 @@ internal sealed class WalReader(
         if (!TryLoadPage(at) || _file?.Timeline < TimelineAt(at)) return null;
         if (at == _pageAt && HasFlag(Continues)) return null;
         var start = at = Math.Max(at, FirstByte);
-        var (length, checksum) = (BitConverter.ToUInt32(_page, (int)(at - _pageAt)), uint.MaxValue);
+        var length = BitConverter.ToUInt32(_page, (int)(at - _pageAt));
+        var checksum = uint.MaxValue;
         if (length < RecordHeader) return null;
         for (var done = 0L; done < length;)
         {
@@ -107,7 +113,8 @@ internal sealed class WalReader(
             part = part[..(int)Math.Min(part.Length, (done < RecordHeader ? RecordHeader : length) - done)];
             if (done < RecordHeader) part.CopyTo(_header.AsSpan((int)done));
             else checksum = ReadBodyPart(checksum, part);
-            (done, at) = (done + part.Length, at + (ulong)part.Length);
+            done += part.Length;
+            at += (ulong)part.Length;
         }
 
         if (~Checksum(checksum, _header.AsSpan(0, ChecksumAt)) != BitConverter.ToUInt32(_header, ChecksumAt))
@@ -160,7 +167,8 @@ internal sealed class WalReader(
         Dispose();
         provide?.Invoke(segment);
         var at = segment * _segmentSize;
-        var (oldest, newest) = (TimelineAt(at), TimelineAt(at + _segmentSize - 1));
+        var oldest = TimelineAt(at);
+        var newest = TimelineAt(at + _segmentSize - 1);
         foreach (var (timeline, _) in target.Ends.Reverse())
         {
             var path = Path.Combine(folder, $"{timeline:X8}{WalFolder.SegmentOf(at, _segmentSize)}");

@@ -92,7 +92,8 @@ internal sealed class AgentHost(
 
     private void Start(AgentInvocation call, ResolvedParameters parameters, Action<AgentRun> done)
     {
-        var (path, isUrgent) = (PathOf(call.Agent), call.Action is "stop" or "demote");
+        var path = PathOf(call.Agent);
+        var isUrgent = call.Action is "stop" or "demote";
         var environment = AgentEnvironment.Override(_environment.For(call), Variables);
         if (call.Agent.IsService) environment.Add($"OCF_SERVICE_RESOURCES={_serviceResources}");
         var spec = new ChildSpec(path, [call.Action], environment, "", call.EndAfter ?? call.Timeout, isUrgent);

@@ -26,7 +26,9 @@ internal sealed class ParameterValidator(AgentHost host)
 
     public async Task<ChangeInspected> InspectAsync(InspectChange inspect)
     {
-        var (errors, reloadable, calls) = (new List<string>(), new List<string>(), new List<AgentInvocation>());
+        var errors = new List<string>();
+        var reloadable = new List<string>();
+        var calls = new List<AgentInvocation>();
         foreach (var users in inspect.Resources.GroupBy(change => change.Next.Agent))
         {
             if (AgentName.TryParse(users.Key) is not { IsService: false } name) continue;

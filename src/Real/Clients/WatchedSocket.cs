@@ -26,7 +26,8 @@ internal sealed class WatchedSocket : IDisposable
     /// <param name="ending">Cancels all waits. Closing the socket does not.</param>
     public WatchedSocket(Poller poller, Socket socket, CancellationToken ending)
     {
-        (_poller, _socket) = (poller, socket);
+        _poller = poller;
+        _socket = socket;
         _id = poller.Watch(socket.SafeHandle, OnReady);
         _ending = ending.Register(Dispose);
     }
@@ -44,7 +45,11 @@ internal sealed class WatchedSocket : IDisposable
         using (_gate.Hold())
         {
             if (_isOver) return;
-            (reader, writer, _reader, _writer, _isOver) = (_reader, _writer, null, null, true);
+            reader = _reader;
+            writer = _writer;
+            _reader = null;
+            _writer = null;
+            _isOver = true;
             _poller.Forget(_socket.SafeHandle, _id);
         }
 
@@ -80,8 +85,16 @@ internal sealed class WatchedSocket : IDisposable
                 // Disarm events that nobody awaits any more, which would otherwise keep waking the node's thread.
                 Arm();
                 // An error or a hang-up wakes both the reader and the writer.
-                if (events != Libc.Writable) (reader, _reader) = (_reader, null);
-                if (events != Libc.Readable) (writer, _writer) = (_writer, null);
+                if (events != Libc.Writable)
+                {
+                    reader = _reader;
+                    _reader = null;
+                }
+                if (events != Libc.Readable)
+                {
+                    writer = _writer;
+                    _writer = null;
+                }
             }
         }
         catch (ObjectDisposedException)

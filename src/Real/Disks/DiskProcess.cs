@@ -91,7 +91,11 @@ internal sealed class DiskProcess(string program, string path, string lockFile) 
     private void Disconnect()
     {
         Socket? child;
-        lock (_lock) (child, _child) = (_child, null);
+        lock (_lock)
+        {
+            child = _child;
+            _child = null;
+        }
         child?.Dispose();
     }
 

@@ -37,13 +37,16 @@ internal static class DiskServer
         using var writer = new BinaryWriter(answer);
         Libc.NameThread("ocf-disk");
         if (locksMemory) _ = MemoryLock.Lock();
-        var (isLocked, idle) = (lockFile == "", new Libc.PollEntry { Wanted = Libc.Readable });
+        var isLocked = lockFile == "";
+        var idle = new Libc.PollEntry { Wanted = Libc.Readable };
         try
         {
             while (true)
             {
                 if (Libc.Poll([idle], 1, IdleMilliseconds) == 0) disk.Dispose();
-                var (request, at, length) = ((DiskRequest)reader.ReadByte(), reader.ReadInt64(), reader.ReadInt32());
+                var request = (DiskRequest)reader.ReadByte();
+                var at = reader.ReadInt64();
+                var length = reader.ReadInt32();
                 using var blocks = new AlignedBlocks(length / DirectFile.BlockLength);
                 if (request == DiskRequest.Write) node.ReadExactly(blocks.Bytes);
                 answer.SetLength(0);

@@ -81,7 +81,8 @@ public sealed class FenceBench(ClusterConfiguration cluster, string? folder) : I
         Invariant.That(!device.IsWatchdog && device.Targets.Contains(target));
         var answered = new TaskCompletionSource<PowerReply>(TaskCreationOptions.RunContinuationsAsynchronously);
         using var runner = Runner((_, reply) => answered.SetResult(reply));
-        var (began, abilities) = (Stopwatch.GetTimestamp(), FenceAbilities.Unknown);
+        var began = Stopwatch.GetTimestamp();
+        var abilities = FenceAbilities.Unknown;
         var call = new PowerCall(1, device, target, action, device.Timeout)
         {
             SharesLevel = SharesLevel(device, target),
@@ -89,7 +90,8 @@ public sealed class FenceBench(ClusterConfiguration cluster, string? folder) : I
         runner.RunAgent(0, call, agent =>
         {
             // Restart the timing here: a node has the meta-data before it fences, so reading them does not count.
-            (began, abilities) = (Stopwatch.GetTimestamp(), agent.Abilities);
+            began = Stopwatch.GetTimestamp();
+            abilities = agent.Abilities;
             return choose(agent, call);
         });
         var reply = await answered.Task.ConfigureAwait(false);

@@ -56,7 +56,8 @@ internal sealed class WatchdogThread(Func<PowerCall, PowerReply> call, Action cl
         if (_thread is null) (_thread = new Thread(Loop) { Name = "watchdog", IsBackground = true }).Start();
         using (_done.Hold())
         {
-            var (began, limit) = (Environment.TickCount64, (long)Timeout.TotalMilliseconds);
+            var began = Environment.TickCount64;
+            var limit = (long)Timeout.TotalMilliseconds;
             for (var rest = limit; _open > 0 && rest > 0; rest = limit - (Environment.TickCount64 - began))
                 _done.Wait((int)rest);
             _wasSlow = _open > 0;
@@ -101,7 +102,8 @@ internal sealed class WatchdogThread(Func<PowerCall, PowerReply> call, Action cl
             var reply = call(asked);
             answer(reply);
             using var hold = _done.Hold();
-            (_open, _last) = (_open - 1, asked.Action == PowerAction.KeepOn ? reply : null);
+            _open--;
+            _last = asked.Action == PowerAction.KeepOn ? reply : null;
             _done.Pulse();
         }
 

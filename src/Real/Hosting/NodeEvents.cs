@@ -57,7 +57,11 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
     /// </summary>
     public void ExpectDifferences() => _differUntil = Environment.TickCount64 + Changeover;
 
-    public void Take(ClusterConfiguration next) => (configuration, _strangers) = (next, new StrangerText(next));
+    public void Take(ClusterConfiguration next)
+    {
+        configuration = next;
+        _strangers = new StrangerText(next);
+    }
 
     public void OnStep(NodeId node, int component, in Input input)
     {
@@ -237,7 +241,8 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
 
     private void OnContactsChanged(NodeSet reachable)
     {
-        var (lost, found) = (_reachable - reachable, reachable - _reachable);
+        var lost = _reachable - reachable;
+        var found = reachable - _reachable;
         if (!lost.IsEmpty)
             log.Notice("contact", $"lost contact with {Names(lost)}", new LogFact(LogEvent.ContactLost, List(lost)));
         if (!found.IsEmpty) log.Notice("contact", $"in contact with {Names(found)}");

@@ -83,7 +83,8 @@ internal sealed class NodeLog : IDisposable
             {
                 while (_lines.Count == 0 && !_isClosed) _gate.Wait(Timeout.Infinite);
                 if (!_lines.TryDequeue(out line)) return;
-                (dropped, _dropped) = (_dropped, 0);
+                dropped = _dropped;
+                _dropped = 0;
             }
 
             if (dropped > 0) Write(line with { Kind = "log", Text = $"{dropped} lines dropped", Fact = null });

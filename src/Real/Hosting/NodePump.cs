@@ -74,7 +74,8 @@ internal sealed class NodePump : IDisposable
     /// <param name="start">Runs first on the node's thread; it starts the host.</param>
     public void Start(NodeHost host, IGathering[] ports, Action start)
     {
-        (_host, _ports) = (host, ports);
+        _host = host;
+        _ports = ports;
         Enqueue(new Work(WorkKind.Call, 0, default, null, start));
         _thread.Start();
     }

@@ -41,7 +41,11 @@ internal sealed partial class PriorityGuard : IDisposable
     private readonly SafePipeHandle _input;
     private readonly nint _deadline;
 
-    private PriorityGuard(SafePipeHandle input, nint deadline) => (_input, _deadline) = (input, deadline);
+    private PriorityGuard(SafePipeHandle input, nint deadline)
+    {
+        _input = input;
+        _deadline = deadline;
+    }
 
     /// <summary>Starts the guard of this process.</summary>
     /// <param name="program">The file of <c>ocf</c>.</param>

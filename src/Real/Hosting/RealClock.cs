@@ -28,7 +28,11 @@ public sealed class RealClock : IClock
     {
     }
 
-    internal RealClock(TimeProvider time) => (_time, _began) = (time, time.GetTimestamp());
+    internal RealClock(TimeProvider time)
+    {
+        _time = time;
+        _began = time.GetTimestamp();
+    }
 
     public Instant Now => new(_time.GetElapsedTime(_began).Ticks);
 

@@ -98,7 +98,9 @@ internal sealed class RealNode : IClusterFile, IDisposable
         RealNodePlace place,
         NodeEvents? events = null)
     {
-        (Self, _events, _endPoints) = (self, events, place.EndPoints);
+        Self = self;
+        _events = events;
+        _endPoints = place.EndPoints;
         var name = configuration.NameOf(self);
         Clock = new RealClock(place.Time);
         Pump = new NodePump(Clock, name) { Guard = place.Guard };

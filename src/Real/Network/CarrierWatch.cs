@@ -67,7 +67,9 @@ internal sealed partial class CarrierWatch(IReadOnlyList<IPAddress> addresses, A
     {
         if (List(out var first) != 0) return true;
         var (family, offset) = own.AddressFamily == AddressFamily.InterNetworkV6 ? (10, 8) : (2, 4);
-        var (wanted, isFound, isUp) = (own.GetAddressBytes(), false, false);
+        var wanted = own.GetAddressBytes();
+        var isFound = false;
+        var isUp = false;
         for (var each = first; each is not null; each = each->Next)
         {
             if (each->Address is null || *(ushort*)each->Address != family) continue;

@@ -54,7 +54,11 @@ internal sealed unsafe partial class DatagramBatch(Socket socket, int maxCount, 
 
     public int LengthOf(int index) => (int)_details[index].Length;
 
-    public void Clear() => (Count, _used) = (0, 0);
+    public void Clear()
+    {
+        Count = 0;
+        _used = 0;
+    }
 
     /// <summary>Receives the waiting datagrams without blocking. Each gets an equal share of the buffer.</summary>
     /// <returns>

@@ -37,7 +37,11 @@ internal sealed class HostNames
         {
             if (line.Split(' ') is not [var name, .. [_, ..] addresses] || addresses.Any(IsName)) continue;
             if (name.Contains(':')) _arbiters = [.. _arbiters, (name, IPAddress.Parse(addresses[0]))];
-            else (_known[name], _ofNodes) = ([.. addresses.Select(IPAddress.Parse)], $"{_ofNodes}{line}\n");
+            else
+            {
+                _known[name] = [.. addresses.Select(IPAddress.Parse)];
+                _ofNodes = $"{_ofNodes}{line}\n";
+            }
         }
     }
 

@@ -70,14 +70,17 @@ internal sealed class MessageBundles(MessageBundles.Sender send)
         open.Bytes ??= new byte[SecureChannel.MaxPiece];
         BinaryPrimitives.WriteUInt16LittleEndian(open.Bytes.AsSpan(at), (ushort)message.Length);
         message.CopyTo(open.Bytes.AsSpan(at + LengthBytes));
-        (open.Length, open.Count, Peers) = (at + LengthBytes + message.Length, open.Count + 1, Peers + to);
+        open.Length = at + LengthBytes + message.Length;
+        open.Count++;
+        Peers += to;
     }
 
     private void Release(NodeId to)
     {
         var (bytes, length, count) = _open[to.Index];
         if (count == 0) return;
-        (_open[to.Index], Peers) = ((bytes, 0, 0), Peers - to);
+        _open[to.Index] = (bytes, 0, 0);
+        Peers -= to;
         send(to, bytes.AsSpan((count == 1 ? 1 + LengthBytes : 0)..length));
     }
 }

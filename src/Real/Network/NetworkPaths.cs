@@ -87,7 +87,8 @@ internal sealed class NetworkPaths : IDisposable
         NodeSocket[] sockets = [.. next.Bound, .. Sockets];
         var own = next.EndPoints.Of(_self).Select(at => sockets.First(socket => socket.Own.Equals(at)));
         Path[] paths = [.. own.Zip(next.EndPoints.Networks, (socket, to) => new Path(socket, Serialized(to)))];
-        (_formerUntil, _nodes) = (until, next.EndPoints.Nodes);
+        _formerUntil = until;
+        _nodes = next.EndPoints.Nodes;
         next.Release();
         Keep(paths, [.. _current.Select((path, i) => path.Without(paths.ElementAtOrDefault(i)))]);
     }
@@ -140,7 +141,8 @@ internal sealed class NetworkPaths : IDisposable
 
     private NodeAddresses Bind(EndPoints next)
     {
-        var (own, bound) = (next.Of(_self), new List<NodeSocket>());
+        var own = next.Of(_self);
+        var bound = new List<NodeSocket>();
         // An interface that is down may have no address. The node must go on with its other networks then.
         var mayBeAbsent = own.Length > 1 && own.Any(each => NodeSocket.IsLocal(each.Address));
         Interlocked.Increment(ref _prepared);
@@ -162,7 +164,9 @@ internal sealed class NetworkPaths : IDisposable
     {
         NodeSocket[] used = [.. current.Concat(former).Select(path => path.From).Distinct()];
         foreach (var socket in Sockets.Except(used)) socket.Dispose();
-        (_current, _former, Sockets) = (current, former, used);
+        _current = current;
+        _former = former;
+        Sockets = used;
     }
 
     /// <param name="To">By node; null where nothing is sent.</param>

@@ -21,7 +21,8 @@ internal sealed class PacketDigest : IDisposable
     public PacketDigest()
     {
         using var aes = Aes.Create();
-        (aes.Mode, aes.Padding) = (CipherMode.ECB, PaddingMode.None);
+        aes.Mode = CipherMode.ECB;
+        aes.Padding = PaddingMode.None;
         _blockCipher = aes.CreateEncryptor();
     }
 

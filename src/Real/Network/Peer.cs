@@ -73,7 +73,8 @@ internal sealed class Peer : IDisposable
         if (isRenewed)
         {
             Own = NewId();
-            (Handshake, _greeted) = (new Handshake(_key, _self, Node.Index, Own), 0);
+            Handshake = new Handshake(_key, _self, Node.Index, Own);
+            _greeted = 0;
             _paired.Clear();
         }
 
@@ -85,7 +86,8 @@ internal sealed class Peer : IDisposable
 
     public void Replace(ClusterKey key)
     {
-        (_key, Handshake) = (key, new Handshake(key, _self, Node.Index, Own));
+        _key = key;
+        Handshake = new Handshake(key, _self, Node.Index, Own);
         Session?.Replace(key);
     }
 

@@ -32,10 +32,13 @@ internal sealed class PeerSession : IDisposable
     public PeerSession(
         ClusterKey key, int known, byte self, byte peer, byte[] own, ReadOnlySpan<byte> theirs, FrameKind kind)
     {
-        (_own, Theirs, _last) = (own, theirs.ToArray(), new FrameHeader(kind, self, peer, 0));
+        _own = own;
+        Theirs = theirs.ToArray();
+        _last = new FrameHeader(kind, self, peer, 0);
         _outward = [self, peer, .. own, .. theirs];
         _inward = [peer, self, .. theirs, .. own];
-        (_key, _sendingKey) = (key, key.Known[known]);
+        _key = key;
+        _sendingKey = key.Known[known];
         HasShown = [.. key.Known.Select((_, index) => index == known)];
         _sending = CipherOf(_sendingKey, _outward);
         _receiving = [.. key.Known.Select(each => CipherOf(each, _inward))];
@@ -80,7 +83,8 @@ internal sealed class PeerSession : IDisposable
     {
         if (ReferenceEquals(key, _sendingKey)) return;
         _sending.Dispose();
-        (_sendingKey, _sending) = (key, CipherOf(key, _outward));
+        _sendingKey = key;
+        _sending = CipherOf(key, _outward);
     }
 
     /// <summary>From now on the session knows these keys only.</summary>
@@ -89,7 +93,8 @@ internal sealed class PeerSession : IDisposable
         HasShown = [.. key.Known.Select(each => _key.IndexOf(each) is >= 0 and var index && HasShown[index])];
         if (key.IndexOf(_sendingKey) < 0) SendWith(key.Known[^1]);
         foreach (var cipher in _receiving) cipher.Dispose();
-        (_key, _receiving) = (key, [.. key.Known.Select(each => CipherOf(each, _inward))]);
+        _key = key;
+        _receiving = [.. key.Known.Select(each => CipherOf(each, _inward))];
     }
 
     public void Dispose()

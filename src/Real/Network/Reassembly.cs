@@ -75,7 +75,9 @@ internal sealed class Reassembly(int pieceLength)
 
         public void Begin(uint message, int count, int length)
         {
-            (Message, Count, Length) = (message, count, 0);
+            Message = message;
+            Count = count;
+            Length = 0;
             Missing = ulong.MaxValue >> (MaxPieces - count);
             if (Bytes.Length < length) Bytes = new byte[length];
         }

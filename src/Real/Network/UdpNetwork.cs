@@ -130,7 +130,8 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
     {
         lock (_gate)
         {
-            (var heard, _heard) = (_heard, NodeSet.Empty);
+            var heard = _heard;
+            _heard = NodeSet.Empty;
             return heard;
         }
     }
@@ -196,7 +197,8 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
         lock (_gate)
         {
             if (_closed || version < _outsidersVersion) return;
-            (_outsidersVersion, _paths.Outsiders) = (version, outsiders);
+            _outsidersVersion = version;
+            _paths.Outsiders = outsiders;
             _acceptsStrangers = acceptsStrangers;
             _channel.TalkTo(_paths.Peers);
             _retired.Replace(retiredKeys);
@@ -270,7 +272,9 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
     private void Receive(NodeSocket socket)
     {
         const int full = NodeSocket.BatchSize;
-        var (received, delivered, count) = (socket.Received, 0, full);
+        var received = socket.Received;
+        var delivered = 0;
+        var count = full;
         for (var taken = 0; count == full && delivered < MaxInTurn && taken < MaxWithRefused; taken += count)
         {
             count = received.Receive();

@@ -43,7 +43,8 @@ internal sealed class AddressWait(NodeLog log, Task stopped)
     public async Task<NodeId?> IdentifyAsync(ClusterConfiguration cluster, NodeProcessOptions options)
     {
         if (options.Node is not null) return Identity.Of(cluster, options.Node, options.ConfigPath);
-        var (resolved, found) = (new HostNames(null), NodeSet.Empty);
+        var resolved = new HostNames(null);
+        var found = NodeSet.Empty;
         if (!await UntilAsync(FindAsync).ConfigureAwait(false)) return null;
         return found.Count == 1
             ? found.Lowest

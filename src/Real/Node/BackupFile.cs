@@ -39,7 +39,8 @@ internal sealed record BackupFile(byte[] ClusterFile, IReadOnlyList<BackupPart> 
         if (end < Format.Length || !file[end..].SequenceEqual(SHA256.HashData(file[..end]))) throw damaged;
 
         const int header = ClientFrames.HeaderLength;
-        var (cluster, parts) = (default(byte[]), new List<BackupPart>());
+        var cluster = default(byte[]);
+        var parts = new List<BackupPart>();
         for (var rest = file[Format.Length..end]; rest.Length >= header;)
         {
             var frame = rest.Slice(header, ClientFrames.LengthOf(rest, rest.Length - header) ?? throw damaged);

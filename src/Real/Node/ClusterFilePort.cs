@@ -165,7 +165,8 @@ internal sealed class ClusterFilePort(
             // Read outside the serial queue, because the read may hang. Discard the result if a revision is installed
             // meanwhile.
             var running = Running;
-            var (state, keyFault) = (files.Compare(running.File), FindKeyFault());
+            var state = files.Compare(running.File);
+            var keyFault = FindKeyFault();
             var history = await node.AskAsync(stack => stack.Components.OfType<ConfigurationChanges>()
                 .FirstOrDefault()?.HistoryAfter(_remembered) ?? []).ConfigureAwait(false);
             await _inTurn.StartNew(() =>
@@ -449,7 +450,9 @@ internal sealed class ClusterFilePort(
         node.Network.Replace(_preparedKey);
         node.Witnesses.Replace(_preparedKey);
         node.Take(next, addresses);
-        (_settings, _installed, Running) = (file.Settings, next, kept);
+        _settings = file.Settings;
+        _installed = next;
+        Running = kept;
         Report(_export.IsPending ? FileState.Unwritten : files.Compare(kept.File));
         Installed?.Invoke(file.Settings.Access);
     }

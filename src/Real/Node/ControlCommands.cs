@@ -126,7 +126,8 @@ internal sealed class ControlCommands
 
         // In a declared request these values mean that the field is absent.
         if (request.Node == "" || request.Lifetime == 0) return Refuse("a node has a name, and a lifetime is not zero");
-        var (node, id) = (request.Node ?? "", request.Resource ?? "");
+        var node = request.Node ?? "";
+        var id = request.Resource ?? "";
         if (isForeseen) return PreviewAsync(new PreviewCommand(kind.Action, node, id));
         return RunAsync(new OrderGiven(
             kind.Action, node, id, TimeSpan.FromSeconds(request.Seconds ?? UsualSeconds), !request.NoWait,
@@ -186,7 +187,8 @@ internal sealed class ControlCommands
         var date = DateTimeOffset.UtcNow.ToUnixTimeSeconds();
         return await _node.AskAsync(stack =>
         {
-            var (said, stopped) = (stack.Of<IAttributes>().All, request.Stopped ?? []);
+            var said = stack.Of<IAttributes>().All;
+            var stopped = request.Stopped ?? [];
             if (stack.Of<IManager>().Foresee(next, said, date, stopped) is not { } change) return NotKnown;
             var steps = change.Before.Select(step => PreviewStep.Of(step, _node.Configuration))
                 .Concat(change.After.Select(step => PreviewStep.Of(step, next)));

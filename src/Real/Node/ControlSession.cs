@@ -86,7 +86,11 @@ internal sealed class ControlSession(
         return client.Receive(first, SocketFlags.Peek) == 1 && first[0] == 0;
     }
 
-    private void OnAsked(ProgramCalls? calls) => (_calls, LastAsked) = (calls, Environment.TickCount64);
+    private void OnAsked(ProgramCalls? calls)
+    {
+        _calls = calls;
+        LastAsked = Environment.TickCount64;
+    }
 
     private async Task HandleAsync(Stream stream, ControlRequest? request)
     {

@@ -20,7 +20,8 @@ internal static class KeyEnvelope
     {
         using var own = CreatePair();
         using var cipher = CipherOf(own, publicKey, out _);
-        var (tag, encrypted) = (new byte[TagLength], new byte[secret.Length]);
+        var tag = new byte[TagLength];
+        var encrypted = new byte[secret.Length];
         cipher.Encrypt(Nonce, secret, encrypted, tag);
         return [.. own.ExportSubjectPublicKeyInfo(), .. tag, .. encrypted];
     }

@@ -87,7 +87,8 @@ internal sealed class NodeIncarnation(
         var port = new ClusterFilePort(options, read, node, files, hosts, log, (file, settings));
         node.ClusterFile = port;
         var commands = new ControlCommands(node, events, () => port.Shown, read);
-        (node.Clients.WriteCib, node.Clients.WriteConfiguredCib) = (options.WriteCib, options.WriteConfiguredCib);
+        node.Clients.WriteCib = options.WriteCib;
+        node.Clients.WriteConfiguredCib = options.WriteConfiguredCib;
         using var control = new ControlServer(
             place.Socket, commands, RulesOf(settings.Access, log), why => log.Warning("clients", why));
         Listen(node, events, port, log);

@@ -36,8 +36,11 @@ public static class NodeProcess
         using var guard = options.Realtime ? StartGuard(early) : null;
         try
         {
-            var (file, end, hasRun) = (ReadFile(options.ConfigPath), default(IncarnationEnd), false);
-            var (agreed, last) = (default(AgreedText), default(byte[]));
+            var file = ReadFile(options.ConfigPath);
+            var end = default(IncarnationEnd);
+            var hasRun = false;
+            var agreed = default(AgreedText);
+            var last = default(byte[]);
             while (true)
             {
                 var settings = read(file, options.ConfigPath);
@@ -57,14 +60,18 @@ public static class NodeProcess
                     if (end.Next is not { } next) return end.Code;
                     if (end.Awaited is { } reserve && !await AwaitSpaceAsync(reserve, signals.Asked, early))
                         return NodeExitCode.Left;
-                    (file, agreed, last) = (next.File, next.Agreed, next.Fallback);
+                    file = next.File;
+                    agreed = next.Agreed;
+                    last = next.Fallback;
                 }
                 catch (ConfigurationFault fault) when (last is not null && agreed is not null)
                 {
                     // The resources still run, so a node that exited here would be fenced, and perhaps all would.
                     early.Error("config", $"this node cannot run change {agreed.Number} of the configuration, and " +
                         $"goes on with the last one: {fault.Message}");
-                    (file, agreed, last) = (last, agreed with { Text = "" }, null);
+                    file = last;
+                    agreed = agreed with { Text = "" };
+                    last = null;
                 }
             }
         }

@@ -54,7 +54,8 @@ internal sealed class DirectFile(string path) : ISharedDisk
     {
         var identity = Libc.IdentityOf(path);
         if (identity is null || identity != _identity) Dispose();
-        (_file, _identity) = (_file ?? OpenAnew(), identity);
+        _file ??= OpenAnew();
+        _identity = identity;
         return Libc.Seek(_file, 0, SeekOrigin.End);
     }
 

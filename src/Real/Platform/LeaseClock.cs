@@ -30,7 +30,8 @@ internal sealed partial class LeaseClock(Func<int, long> read) : TimeProvider
     {
         // The difference is the suspended time, as both clocks are slewed alike. In this order a delay between the
         // readings can only make it too small.
-        var (seen, known) = (read(Boot) - read(Monotonic), Volatile.Read(ref _slept));
+        var seen = read(Boot) - read(Monotonic);
+        var known = Volatile.Read(ref _slept);
         while (seen > known && Interlocked.CompareExchange(ref _slept, seen, known) != known)
             known = Volatile.Read(ref _slept);
         return read(Raw) + Math.Max(seen, known);

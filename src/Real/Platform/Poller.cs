@@ -107,7 +107,8 @@ internal sealed partial class Poller : IDisposable
     public void Serve()
     {
         if (_ready < 0) Wait(0);
-        (var ready, _ready) = (_ready, -1);
+        var ready = _ready;
+        _ready = -1;
         // If the list is full, the priority socket may be ready without being in it.
         var isFirstDue = ready == MaxReady;
         for (var i = 0; i < ready; i++) isFirstDue |= IdAt(i) == FirstId;

@@ -61,7 +61,8 @@ internal sealed class SporadicPriority : IDisposable
             Scheduling.Lower();
         }
 
-        (_since, _used) = (_time.GetTimestamp(), used);
+        _since = _time.GetTimestamp();
+        _used = used;
     }
 
     /// <summary>

@@ -25,7 +25,8 @@ internal static class TemporaryFile
     /// <param name="create">Makes the file, and throws if the name is taken.</param>
     public static T Create<T>(string path, Func<string, T> create)
     {
-        var (folder, name) = (Path.GetDirectoryName(Path.GetFullPath(path)) ?? "/", Path.GetFileName(path));
+        var folder = Path.GetDirectoryName(Path.GetFullPath(path)) ?? "/";
+        var name = Path.GetFileName(path);
         var prefix = $".{string.Concat(name.EnumerateRunes().Take(MaxLetters))}.ocf-";
         RemoveLeftovers(folder, prefix);
         for (var number = 0; ; number++)

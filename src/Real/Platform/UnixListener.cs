@@ -28,7 +28,9 @@ internal sealed partial class UnixListener : IDisposable
     /// <param name="makesFolder">Whether to create a missing folder. Pass false if the folder's mode matters.</param>
     public UnixListener(string path, UnixFileMode? mode = null, bool makesFolder = false)
     {
-        (_path, _mode, _makesFolder) = (path, mode, makesFolder);
+        _path = path;
+        _mode = mode;
+        _makesFolder = makesFolder;
         _socket = Bind();
         _ = CheckAsync();
     }

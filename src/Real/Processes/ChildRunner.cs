@@ -50,7 +50,8 @@ internal sealed class ChildRunner : IDisposable
         Span<int> ends = stackalloc int[2];
         if (Libc.Pipe(ends, Libc.CloseOnExec | Libc.NonBlocking) != 0)
             throw new IOException(Marshal.GetLastPInvokeErrorMessage());
-        (_wakeRead, _wakeWrite) = (ends[0], ends[1]);
+        _wakeRead = ends[0];
+        _wakeWrite = ends[1];
         _thread = new Thread(Loop) { Name = "children", IsBackground = true };
         _thread.Start();
     }

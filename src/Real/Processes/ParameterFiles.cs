@@ -65,7 +65,8 @@ internal sealed class ParameterFiles
 
     private async Task<ResolvedParameters> ResolveAsync(IReadOnlyList<KeyValuePair<string, string>> given)
     {
-        var (all, secrets) = (given.Where(each => !ParameterName.IsFromFile(each.Key)).ToList(), new List<string>());
+        var all = given.Where(each => !ParameterName.IsFromFile(each.Key)).ToList();
+        var secrets = new List<string>();
         foreach (var (name, path) in given.Where(each => ParameterName.IsFromFile(each.Key)))
         {
             try

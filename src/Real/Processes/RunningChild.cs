@@ -77,7 +77,9 @@ internal sealed class RunningChild
             return null;
         }
 
-        var (input, output, error) = (ends[0], ends[3], ends[5]);
+        var input = ends[0];
+        var output = ends[3];
+        var error = ends[5];
         var process = RetryWhileBusy(() => Spawn.Detached(spec.Launch, input, output, error));
         var handle = process > 0 ? Libc.OpenProcess(process, 0) : -1;
         if (process > 0 && handle < 0)
@@ -212,7 +214,9 @@ internal sealed class RunningChild
         if (Output >= 0) OnOutput(buffer);
         if (Error >= 0) OnError(buffer);
         CloseAll([Input, Output, Error]);
-        (Input, Output, Error) = (-1, -1, -1);
+        Input = -1;
+        Output = -1;
+        Error = -1;
     }
 
     /// <summary>Reads what is there; false at the end of the file.</summary>

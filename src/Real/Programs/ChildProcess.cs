@@ -24,7 +24,8 @@ internal sealed partial class ChildProcess
 
     private ChildProcess(int id)
     {
-        (_id, StartedAt) = (id, ProcessEntry.Find(id)?.Start ?? ulong.MaxValue);
+        _id = id;
+        StartedAt = ProcessEntry.Find(id)?.Start ?? ulong.MaxValue;
         _status = Task.Factory.StartNew(
             () => Collect(id).Status, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
     }
@@ -62,7 +63,8 @@ internal sealed partial class ChildProcess
     public static ChildProcess Detached(Launch launch, out Stream output, out Stream error)
     {
         using var nothing = File.OpenHandle("/dev/null", share: FileShare.ReadWrite);
-        var (outputs, errors) = (OpenPipe(), OpenPipe());
+        var outputs = OpenPipe();
+        var errors = OpenPipe();
         output = new AnonymousPipeClientStream(PipeDirection.In, outputs.Read);
         error = new AnonymousPipeClientStream(PipeDirection.In, errors.Read);
         int[] theirs = [NumberOf(nothing), NumberOf(outputs.Written), NumberOf(errors.Written)];

@@ -35,7 +35,8 @@ internal sealed partial record ProcessEntry(int Id, int Parent, int Session, ulo
     /// <summary>Reads a line of <c>stat</c>, whose second field is a name in brackets with anything inside.</summary>
     public static ProcessEntry? Parse(string line)
     {
-        var (open, close) = (line.IndexOf('('), line.LastIndexOf(')'));
+        var open = line.IndexOf('(');
+        var close = line.LastIndexOf(')');
         if (open < 1 || close < open) return null;
         var fields = line[(close + 1)..].Split(' ', StringSplitOptions.RemoveEmptyEntries);
         // A process whose first thread has ended looks dead, while its other threads run.

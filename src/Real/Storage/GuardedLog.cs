@@ -18,7 +18,8 @@ internal sealed class GuardedLog(string path) : IDisposable
     public async Task RecoverAsync()
     {
         if (OperatingSystem.IsLinux()) _file.Lock(0, 0);
-        var (lines, length) = (new LineReader(_file, MaxLine), 0L);
+        var lines = new LineReader(_file, MaxLine);
+        var length = 0L;
         byte[] last = [];
         while (await lines.ReadAsync(default).ConfigureAwait(false) is { } line)
         {
@@ -49,7 +50,8 @@ internal sealed class GuardedLog(string path) : IDisposable
             if (_guard.Judge(request, out var next) is { } why) return $"refused: {why}";
             _isBroken = true;
             DurableFile.Write(_file, [.. line, (byte)'\n']);
-            (_guard, _isBroken) = (next, false);
+            _guard = next;
+            _isBroken = false;
             return $"ok {_guard}";
         }
     }

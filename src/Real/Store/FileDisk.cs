@@ -155,7 +155,8 @@ public sealed class FileDisk : IDisk, IDisposable
                 while (!_isSubmitted && !_stopping) _gate.Wait(Timeout.Infinite);
                 if (_waiting.Count == 0 || _failed) return;
                 (_waiting, _writing) = (_writing, _waiting);
-                (_waitingBytes, _isSubmitted) = (0, false);
+                _waitingBytes = 0;
+                _isSubmitted = false;
                 sequence = _sequence;
             }
 

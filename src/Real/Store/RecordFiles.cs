@@ -181,7 +181,8 @@ internal sealed class RecordFiles : IDisposable
         }
 
         DurableFile.Replace(Log, content, ahead);
-        (_allocated, _foldAt) = (content.Length + ahead, 0);
+        _allocated = content.Length + ahead;
+        _foldAt = 0;
         OpenJournal();
     }
 

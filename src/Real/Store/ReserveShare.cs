@@ -19,7 +19,11 @@ internal sealed class ReserveShare(string folder, int first)
     public void Take(long wanted)
     {
         // An operator who needed space may have deleted the file.
-        if (!File.Exists(FileOf(0))) (_bytes, _inodes) = (0, 0);
+        if (!File.Exists(FileOf(0)))
+        {
+            _bytes = 0;
+            _inodes = 0;
+        }
         if (_inodes == Inodes && _bytes >= wanted) return;
         Directory.CreateDirectory(folder);
         using var file = File.OpenHandle(FileOf(0), FileMode.OpenOrCreate, FileAccess.Write, FileShare.ReadWrite);
@@ -34,7 +38,8 @@ internal sealed class ReserveShare(string folder, int first)
 
     public void Release()
     {
-        (_bytes, _inodes) = (0, 0);
+        _bytes = 0;
+        _inodes = 0;
         if (!File.Exists(FileOf(0))) return;
         for (var i = 0; i < Inodes; i++) File.Delete(FileOf(i));
         DurableFile.SyncEntry(FileOf(0)); // Otherwise ext4 reuses the blocks only after its next commit.

@@ -30,7 +30,8 @@ internal sealed class StoreMigration(ClusterConfiguration configuration, NodeId 
     /// <exception cref="StoreFault">A record is not one of format 1.</exception>
     public StoredRecords Convert(string directory, StoredRecords old)
     {
-        var (records, writer) = (new StoredRecords(), new WireWriter { Level = 1 });
+        var records = new StoredRecords();
+        var writer = new WireWriter { Level = 1 };
         _report.Add($"migrated {directory} from store format 1; the old files are kept as *.format-1");
         foreach (var stored in old.Changes)
         {

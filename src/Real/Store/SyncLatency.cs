@@ -22,7 +22,8 @@ internal sealed class SyncLatency
 
     public LatencySummary Read()
     {
-        var (count, buckets) = (0L, new LatencyBucket[BoundsMilliseconds.Length]);
+        var count = 0L;
+        var buckets = new LatencyBucket[BoundsMilliseconds.Length];
         for (var i = 0; i < _counts.Length; i++)
         {
             count += Volatile.Read(ref _counts[i]);

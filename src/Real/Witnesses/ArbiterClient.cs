@@ -67,7 +67,8 @@ internal sealed class ArbiterClient(
             _open?.Idle.Change(MaxIdle, Timeout.InfiniteTimeSpan);
             if (_open is { } open && !ReferenceEquals(open.Key, key()))
             {
-                (_open, _reconnects) = (null, _pending.Count == 1);
+                _open = null;
+                _reconnects = _pending.Count == 1;
                 open.Connection.Close("the cluster key has changed");
             }
 
@@ -96,7 +97,9 @@ internal sealed class ArbiterClient(
 
         lock (_lock)
         {
-            (_open, _isRunning, _reconnects) = (null, _reconnects, false);
+            _open = null;
+            _isRunning = _reconnects;
+            _reconnects = false;
             if (_isRunning) _ = Task.Run(RunAsync);
             while (!_isRunning && _pending.TryDequeue(out var lost))
                 lost.Answer.SetResult(ArbiterFrames.Encode(null, reason));
@@ -145,7 +148,8 @@ internal sealed class ArbiterClient(
         }
 
         if (connection is null) throw new IOException(refusal);
-        (_accepted, _introduced) = (own, present);
+        _accepted = own;
+        _introduced = present;
         if ((_proven = _connected) is { } address) _ = Task.Run(() => memory.Remember(arbiter, address));
         return connection;
     }

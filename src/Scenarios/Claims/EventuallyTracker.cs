@@ -73,7 +73,10 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
             _wasAffected = true;
             if (now >= deadline) Miss(deadline, Claim.That.Explain(facts));
             else if (Claim.That.Digest(facts) is var digest && digest != _lastDigest)
-                (_last, _lastDigest) = (Claim.That.Explain(facts), digest);
+            {
+                _last = Claim.That.Explain(facts);
+                _lastDigest = digest;
+            }
             return;
         }
 
@@ -130,7 +133,8 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
     {
         if (_isUnknown)
         {
-            (_unknown, _openSince) = (values, null);
+            _unknown = values;
+            _openSince = null;
             return;
         }
 

@@ -130,8 +130,16 @@ public sealed class LimitJudge(Scenario scenario)
             Values.AddRange(values);
             foreach (var value in values)
             {
-                if (value < _least) (_least, SeedOfLeast) = (value, seed);
-                if (value > _greatest) (_greatest, SeedOfGreatest) = (value, seed);
+                if (value < _least)
+                {
+                    _least = value;
+                    SeedOfLeast = seed;
+                }
+                if (value > _greatest)
+                {
+                    _greatest = value;
+                    SeedOfGreatest = seed;
+                }
             }
         }
     }

@@ -48,7 +48,8 @@ internal sealed class BarrierWorkload(IClientStage stage, Workload workload) : C
         protected override void Receive(ClientAnswer answer)
         {
             if (answer is WithdrawalTaken) return;
-            (_hasJoined, IsWaiting) = (true, false);
+            _hasJoined = true;
+            IsWaiting = false;
             if (answer is ProgramRefused) Ended();
             if (answer is BarrierTold { Outcome: BarrierOutcome.PartyLost or BarrierOutcome.TimedOut }) Ended();
         }

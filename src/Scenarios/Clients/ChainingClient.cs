@@ -15,7 +15,8 @@ internal abstract class ChainingClient(ClientWorkload workload, NodeId node, Dic
     {
         if (_next is null) return;
         Ask(_next);
-        (_next, IsWaiting) = (null, true);
+        _next = null;
+        IsWaiting = true;
     }
 
     protected sealed override void Receive(ClientAnswer answer) => (IsWaiting, _next) = (false, After(answer));

@@ -57,12 +57,14 @@ internal sealed class EventWorkload(IClientStage stage, Workload workload) : Cli
         {
             if (!_isAnswered) return;
             Ask(first with { After = _places[0].After, Others = new OtherTopics(_places[1..]) });
-            (_isAnswered, IsWaiting) = (false, true);
+            _isAnswered = false;
+            IsWaiting = true;
         }
 
         protected override void Receive(ClientAnswer answer)
         {
-            (_isAnswered, IsWaiting) = (true, false);
+            _isAnswered = true;
+            IsWaiting = false;
             if (answer is EventsTold told) _places[told.Place] = _places[told.Place] with { After = told.Last };
         }
     }

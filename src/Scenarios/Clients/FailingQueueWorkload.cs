@@ -32,7 +32,9 @@ internal sealed class FailingQueueWorkload(IClientStage stage, Workload workload
 
     private ClientRequest NextMessage(Dice dice)
     {
-        var (text, priority, attempts) = ($"{Id}/{++_put}", (int)dice.Below(4), (int)dice.Between(1, 3));
+        var text = $"{Id}/{++_put}";
+        var priority = (int)dice.Below(4);
+        var attempts = (int)dice.Between(1, 3);
         if (dice.Below(2) == 0) return new PutWithLimit(Id, text, priority, attempts, "", Timeout);
         var order = (QueueOrder)dice.Below(3);
         return new PutWithOrder(Id, text + Ordered, priority, order, dice.Below(3) == 0 ? null : attempts, "", Timeout);

@@ -15,7 +15,8 @@ internal sealed class HolderWorkload(IClientStage stage, Workload workload) : Cl
 
     protected override void BeginOn(NodeId node, Dice dice)
     {
-        var (client, name) = (new Client(this, node, dice), $"e{dice.Below(Keys)}");
+        var client = new Client(this, node, dice);
+        var name = $"e{dice.Below(Keys)}";
         var permit = _usesSemaphores ? new HoldPermit($"{Id}/{name}", HeldKeys.Permits, ++_requests, "") : null;
         if (permit is null) client.Begin(name, new HoldEntry(name, "", IsExclusive: true));
         else client.Begin(HeldKeys.KeyOf(permit), permit);

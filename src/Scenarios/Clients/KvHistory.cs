@@ -45,7 +45,8 @@ internal sealed class KvHistory(IClientStage stage, string workload, bool keepsL
     {
         var now = stage.Now;
         var process = request.Client.Process;
-        var (function, key) = (Name(request.Function), $"k{request.Key}");
+        var function = Name(request.Function);
+        var key = $"k{request.Key}";
         var wrong = History.Add(
             new HistoryEntry(now * TimeSpan.NanosecondsPerTick, process, type, function, key, value, error));
         Invariant.That(wrong is null);

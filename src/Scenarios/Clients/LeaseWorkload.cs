@@ -103,7 +103,8 @@ internal sealed class LeaseWorkload(IClientStage stage, Workload workload) : Cli
         private void StopLeading()
         {
             if (_leadsUntil > 0) _stage.HoldersOf(terms.LeadKey).Remove(new EntryHolder(node, _token));
-            (_leadsUntil, _renewals) = (0, 0);
+            _leadsUntil = 0;
+            _renewals = 0;
         }
 
         private void Read(string key, Action<EntryTold> then) => Ask(

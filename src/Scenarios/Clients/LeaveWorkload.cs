@@ -53,7 +53,12 @@ internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : Cli
         private long _worksUntil;
 
         public Watcher(LeaveWorkload workload, NodeId node, Dice dice)
-            : base(workload, node, dice) => (_stage, _node, _hangs) = (workload.Stage, node, dice.Below(6) == 0);
+            : base(workload, node, dice)
+        {
+            _stage = workload.Stage;
+            _node = node;
+            _hangs = dice.Below(6) == 0;
+        }
 
         protected override void TakeTurn()
         {

@@ -39,7 +39,8 @@ internal sealed class LongMessageJudge(Action<string> blame)
         if (isKnown && !told.IsRest) blame("a long message has neither ended nor been abandoned");
         if (!told.IsPart && !told.IsRest) return true;
         if (told.IsRest && !isKnown) return false;
-        var (message, place) = (BitConverter.ToInt32(told.Content.Bytes.Span), told.Content.Bytes.Span[^1]);
+        var message = BitConverter.ToInt32(told.Content.Bytes.Span);
+        var place = told.Content.Bytes.Span[^1];
         if ((isKnown ? begun : (message, 0)) != (message, place)) blame("a client hears a long message with a gap");
         if (told.IsPart) _begun.Add(told.From, (message, place + 1));
         return !told.IsPart;

@@ -55,8 +55,17 @@ internal sealed class VoterWorkload(IClientStage stage, Workload workload) : Cli
 
         protected override void Receive(ClientAnswer answer)
         {
-            if (answer is VotersTold told) (_voters, IsWaiting, _isIn) = (told.Voters, IsWaiting && _isIn, true);
-            else if (answer is VoteAsked asked) (_asked, IsWaiting) = (asked, true);
+            if (answer is VotersTold told)
+            {
+                _voters = told.Voters;
+                IsWaiting = IsWaiting && _isIn;
+                _isIn = true;
+            }
+            else if (answer is VoteAsked asked)
+            {
+                _asked = asked;
+                IsWaiting = true;
+            }
             else if (answer is VoteDecided) IsWaiting = false;
             else if (answer is ProgramRefused { Reason: RefusalReason.Lost or RefusalReason.TryAgain }) Ended();
             else if (answer is ProgramRefused { Reason: RefusalReason.Expelled or RefusalReason.NotAdmitted })

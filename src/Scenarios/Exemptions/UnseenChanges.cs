@@ -49,11 +49,14 @@ internal sealed class UnseenChanges(IServiceTruth truth)
 
     private void Check(int resource, ref Known known)
     {
-        var (running, promoted) = (truth.Resource(resource), truth.Promotion(resource));
+        var running = truth.Resource(resource);
+        var promoted = truth.Promotion(resource);
         var ended = ((known.Active - running.ActiveOn) | (known.Promoted - promoted.ActiveOn)) - known.Ending;
         var differing = running.Unnoticed | promoted.Unnoticed | (running.PresentOn - running.ActiveOn);
         foreach (var node in ended | (known.Differing - differing)) _until[(resource, node)] = truth.Now;
-        (known.Active, known.Promoted, known.Differing) = (running.ActiveOn, promoted.ActiveOn, differing);
+        known.Active = running.ActiveOn;
+        known.Promoted = promoted.ActiveOn;
+        known.Differing = differing;
     }
 
     /// <summary>What is tracked for one resource, as sets of nodes.</summary>

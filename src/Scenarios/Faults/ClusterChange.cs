@@ -150,7 +150,8 @@ public sealed record ClusterChange
 
     private NodeConfiguration[] NodesOf(ClusterConfiguration cluster)
     {
-        var (nodes, place) = (cluster.Nodes.ToArray(), 0);
+        var nodes = cluster.Nodes.ToArray();
+        var place = 0;
         foreach (var node in Votes.Count > 0 ? cluster.MemberNodes : NodeSet.Empty)
             nodes[node.Index] = nodes[node.Index] with { Votes = Votes[place++] };
         foreach (var (i, node) in cluster.MemberNodes.Select(each => each.Index).Index())
@@ -164,7 +165,8 @@ public sealed record ClusterChange
         var kept = cluster.Groups.Where(group => group.Index != Removed);
         // The instances of a globally unique clone stay together, and in their order.
         if (IsReversed) kept = kept.OrderByDescending(group => group.Index - (group.Instance?.Number ?? 0));
-        var (groups, resources) = (new List<ResourceGroup>(), 0);
+        var groups = new List<ResourceGroup>();
+        var resources = 0;
         foreach (var group in kept)
             groups.Add(group with
             {

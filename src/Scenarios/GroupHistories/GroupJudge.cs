@@ -84,7 +84,9 @@ public sealed class GroupJudge(params IReadOnlyList<GroupRule> except)
         }
 
         view.Arrivals.Add((process, process.View, told.Together));
-        (process.View, process.IsEnding, process.Place) = (view, false, 0);
+        process.View = view;
+        process.IsEnding = false;
+        process.Place = 0;
         ForgetViews(told.Line);
     }
 

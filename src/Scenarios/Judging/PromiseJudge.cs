@@ -129,7 +129,8 @@ public sealed class PromiseJudge
             if (isOn && waited > ConvergenceBound && checker.Overdue(waited) is { } missing) Record(invariant, missing);
         }
 
-        (_exemptions.IsProvisional, _exemptions.Judging) = (false, null);
+        _exemptions.IsProvisional = false;
+        _exemptions.Judging = null;
         return isComplete;
     }
 
@@ -141,9 +142,11 @@ public sealed class PromiseJudge
     {
         var (_, checker, isOn) = _checkers.Find(each => each.Invariant == invariant);
         if (!isOn) return false;
-        (_exemptions.IsProvisional, _exemptions.Judging) = (true, invariant.Id);
+        _exemptions.IsProvisional = true;
+        _exemptions.Judging = invariant.Id;
         var missing = checker.Missing();
-        (_exemptions.IsProvisional, _exemptions.Judging) = (false, null);
+        _exemptions.IsProvisional = false;
+        _exemptions.Judging = null;
         return missing is not null;
     }
 
@@ -160,7 +163,8 @@ public sealed class PromiseJudge
     internal void RestartDeadlines()
     {
         _completeAt.Clear();
-        (_bootTook, _booted) = (TimeSpan.Zero, NodeSet.Empty);
+        _bootTook = TimeSpan.Zero;
+        _booted = NodeSet.Empty;
     }
 
     /// <summary>Whether a fault that no cluster can detect may have left a false status.</summary>
@@ -219,7 +223,10 @@ public sealed class PromiseJudge
         var isPending = isCutShort && missing is not null;
         var exemptions = _exemptions.GrantedTo(invariant.Id, invariant.Exemptions);
         if ((isPending ? ExcuseOf(invariant) : _excusedBy.GetValueOrDefault(invariant.Id)) is { } excuse)
-            (exemptions, isPending) = (exemptions.Append(excuse), false);
+        {
+            exemptions = exemptions.Append(excuse);
+            isPending = false;
+        }
         return new PromiseResult(invariant, violation)
         {
             Pending = isPending ? $"the run reached its 'limit' too early for a verdict: {missing}" : null,

@@ -49,6 +49,8 @@ public static class ClusterFileSchema
         foreach (var (_, value) in schema) WidenFlags(value);
         if (schema["type"] is not JsonValue type || $"{type}" != "boolean") return;
         schema["type"] = new JsonArray("boolean", "string", "integer");
-        (schema["pattern"], schema["minimum"], schema["maximum"]) = (FlagPattern, 0, 1);
+        schema["pattern"] = FlagPattern;
+        schema["minimum"] = 0;
+        schema["maximum"] = 1;
     }
 }

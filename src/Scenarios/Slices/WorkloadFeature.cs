@@ -15,7 +15,8 @@ internal static class WorkloadFeature
 
     public static Feature Of(WorkloadKind kind) => new($"workload {kind.Name}", 8, draft =>
     {
-        var (id, isBusy) = ($"drawn-{kind.Name}", draft.Has(Busy));
+        var id = $"drawn-{kind.Name}";
+        var isBusy = draft.Has(Busy);
         // With more keys than clients, some keys are used on one node only.
         var keys = isBusy ? draft.OneOf("2", "4") : draft.OneOf("1", "2", "4");
         var more = kind.Command is null ? $", keys: {keys}" : "";

@@ -107,7 +107,8 @@ internal sealed class StepReader(ReadContext context)
                 step.Mapping.Place,
                 Codes.NoTrigger,
                 $"{step.Where} does not say when it runs; give it at, after, when, or during with every");
-        var (from, until) = (ReadEdge(step, "from"), ReadEdge(step, "until"));
+        var from = ReadEdge(step, "from");
+        var until = ReadEdge(step, "until");
         if (from is { Kind: DistributionKind.Fixed or DistributionKind.Uniform } && from.First >= until?.High)
             context.Error(
                 step.Mapping.Place, Codes.Contradiction, $"{step.Where} can never run: 'from' must be before 'until'");

@@ -123,12 +123,16 @@ internal sealed class DueWinners(ITruth truth)
     private void BeginAnew()
     {
         _views.Clear();
-        (_settled, _calm, Survivors, _formerGrants) = (null, null, NodeSet.Empty, Witness?.Grants.Count ?? 0);
+        _settled = null;
+        _calm = null;
+        Survivors = NodeSet.Empty;
+        _formerGrants = Witness?.Grants.Count ?? 0;
     }
 
     private void Settle((View View, long Since) calm)
     {
-        (_settled, Survivors) = (calm, calm.View.Nodes);
+        _settled = calm;
+        Survivors = calm.View.Nodes;
         _views.RemoveAll(each => !ReferenceEquals(each, calm.View));
         foreach (var member in calm.View.Members)
             _settledDisks[member.Node.Index] = truth.DiskOf(member.Node, member.Incarnation);
@@ -168,7 +172,8 @@ internal sealed class DueWinners(ITruth truth)
 
     private bool Win(NodeSet nodes, ClusterConfiguration file)
     {
-        var (rules, keepers) = (file.Quorum, Keepers(nodes));
+        var rules = file.Quorum;
+        var keepers = Keepers(nodes);
         if (rules.TwoNode) return nodes.Contains(file.MemberNodes);
         if (IsFounding && MostVotes.HasZones(file) && MostVotes.Lead(nodes, file.AllNodes, file) <= 0) return false;
         if (rules.LastManStanding is not null) return StandLast(_settled is null ? nodes : keepers, file);

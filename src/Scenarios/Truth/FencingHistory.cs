@@ -30,7 +30,11 @@ public sealed class FencingHistory(int nodes)
     public bool IsConfirmed(NodeId target) => _confirmed.Contains(target);
 
     /// <summary>Records that an operator has correctly confirmed the node as off.</summary>
-    internal void Confirm(NodeId target) => (_confirmed, ByOperator) = (_confirmed + target, ByOperator + target);
+    internal void Confirm(NodeId target)
+    {
+        _confirmed += target;
+        ByOperator += target;
+    }
 
     public void Add(FencingEntry entry)
     {

@@ -55,7 +55,8 @@ internal sealed class Handovers
 
     private static bool Has(NodeSet nodes, NodeSet heirs, ClusterConfiguration file)
     {
-        var (voters, named) = (VotersAmong(heirs, file), MostVotes.TieBreaker(heirs, file) & heirs);
+        var voters = VotersAmong(heirs, file);
+        var named = MostVotes.TieBreaker(heirs, file) & heirs;
         return !voters.IsEmpty
             && nodes.Contains(IsLms(file) ? voters : named.IsEmpty ? NodeSet.Of(voters.Lowest) : named);
     }

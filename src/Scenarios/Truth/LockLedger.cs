@@ -193,7 +193,9 @@ public sealed class LockLedger(ClusterConfiguration cluster)
         public void Write(long value)
         {
             if (value < Value) return; // The confirmation arrived after the next writer had written.
-            (Value, IsSpoilt, MayBeGone) = (value, false, false);
+            Value = value;
+            IsSpoilt = false;
+            MayBeGone = false;
             Left.RemoveWhere(left => left <= value);
         }
 

@@ -113,8 +113,10 @@ internal sealed class QuorumHistory(StateCopies copies)
     public void OnNewDisk(NodeId node, bool isRolledBack)
     {
         _witnesses.OnNewDisk(node);
-        (_rolledBack, _lost) = (isRolledBack ? _rolledBack + node : _rolledBack - node, _lost - node);
-        (_withData, _foreign) = (_withData - node, _foreign - node);
+        _rolledBack = isRolledBack ? _rolledBack + node : _rolledBack - node;
+        _lost -= node;
+        _withData -= node;
+        _foreign -= node;
         _withOldPrimaries -= node;
         copies.OnNewDisk(node);
     }

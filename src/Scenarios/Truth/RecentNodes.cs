@@ -38,5 +38,9 @@ internal sealed class RecentNodes(Settling settling)
         _ended |= nodes;
     }
 
-    public void Forget(NodeId node) => (InForce, _ended) = (InForce - node, _ended - node);
+    public void Forget(NodeId node)
+    {
+        InForce -= node;
+        _ended -= node;
+    }
 }

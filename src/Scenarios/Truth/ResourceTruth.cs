@@ -231,14 +231,19 @@ public sealed class ResourceTruth(int nodes)
 
     public void Released(NodeId node)
     {
-        (_mayRunOn, Unordered, Probed) = (_mayRunOn - node, Unordered - node, Probed - node);
+        _mayRunOn -= node;
+        Unordered -= node;
+        Probed -= node;
         ForgetDemotion(node);
     }
 
     internal void RecordDemotion(NodeId node) => DemotedOnRecord += node;
 
-    internal void ForgetDemotion(NodeId node) =>
-        (DemotedOnRecord, SwitchedOver) = (DemotedOnRecord - node, SwitchedOver - node);
+    internal void ForgetDemotion(NodeId node)
+    {
+        DemotedOnRecord -= node;
+        SwitchedOver -= node;
+    }
 
     /// <summary>Records that the resource no longer runs on the node, for whatever reason.</summary>
     public void Lost(NodeId node, long now)

@@ -19,7 +19,8 @@ internal sealed class RollbackWitnesses
 
     public void OnSnapshot(NodeId node)
     {
-        (_snapshots[node], _met[node]) = (null, NodeSet.Empty);
+        _snapshots[node] = null;
+        _met[node] = NodeSet.Empty;
         _meetings.RemoveAll(each => each.Node == node);
     }
 

@@ -45,7 +45,8 @@ internal sealed class Settling
     {
         if (now == Now) return;
         Now = now;
-        var (busyUntil, spent) = (_busyUntil, OldestOpenDecision(now) - _memory);
+        var busyUntil = _busyUntil;
+        var spent = OldestOpenDecision(now) - _memory;
         foreach (var action in _actions) busyUntil = Math.Max(busyUntil, action.Deadline);
         if (busyUntil >= spent) return;
         if (_calmSince < spent) Horizon = Math.Max(Horizon, spent);
@@ -90,7 +91,11 @@ internal sealed class Settling
         Advance(truth.Now);
         if ((changed & ~(Aspect.Raised | Aspect.Operators)) == 0) return;
         _memory = Memory * (truth.Cluster.Timing.Token + truth.Cluster.Timing.Consensus).Ticks;
-        if (_fencingSeen != truth.Fencing.Count) (_fencingSeen, _busyUntil) = (truth.Fencing.Count, Now);
+        if (_fencingSeen != truth.Fencing.Count)
+        {
+            _fencingSeen = truth.Fencing.Count;
+            _busyUntil = Now;
+        }
         if (IsAgentBroken) AgentBrokenAt = Now;
         IsAgentBroken = truth is IExactTruth exact && exact.IsAnyAgentBroken();
         var nodes = truth.Cluster.AllNodes - truth.RemovedNodes;
@@ -139,7 +144,8 @@ internal sealed class Settling
     /// </summary>
     private static bool IsCalm(ITruth truth, NodeSet up, NodeSet absent)
     {
-        var (exact, properties) = (truth as IExactTruth, truth.Cluster.Properties);
+        var exact = truth as IExactTruth;
+        var properties = truth.Cluster.Properties;
         if ((up - truth.RemoteNodes).IsEmpty || properties.MaintenanceMode) return false;
         foreach (var node in up)
         {

@@ -50,7 +50,11 @@ internal sealed class StateCopies(Settling settling)
     /// </summary>
     public bool IsDamaged { get; set; }
 
-    public void OnNewDisk(NodeId node) => (Replaced, _justReplaced) = (Replaced + node, _justReplaced + node);
+    public void OnNewDisk(NodeId node)
+    {
+        Replaced += node;
+        _justReplaced += node;
+    }
 
     public void OnAlone(NodeId node) => WereAlone += node;
 
@@ -69,8 +73,14 @@ internal sealed class StateCopies(Settling settling)
         if (hasRested && truth is not IExactTruth) _behind = NodeSet.Empty;
         var isIntact = hasRested && IsLogComplete && !IsDamaged;
         if (isIntact)
-            (Replaced, WereAlone, HasLostMajority, HasUnnoticedRollback) = (_justReplaced, default, false, false);
-        (_wholeHorizon, _justReplaced) = (settling.WholeHorizon, NodeSet.Empty);
+        {
+            Replaced = _justReplaced;
+            WereAlone = default;
+            HasLostMajority = false;
+            HasUnnoticedRollback = false;
+        }
+        _wholeHorizon = settling.WholeHorizon;
+        _justReplaced = NodeSet.Empty;
         for (var i = 0; i < truth.NewlyInstalled.Count; i++) Take(truth.NewlyInstalled[i], truth);
         if (truth is IExactTruth exact) FollowCatchUps(exact);
         return isIntact;
@@ -91,7 +101,8 @@ internal sealed class StateCopies(Settling settling)
     public bool WaitsForAbsent(ITruth truth, NodeId node)
     {
         if (truth.ViewOf(node) is not { } view) return false;
-        var (nodes, due) = (view.Nodes, truth.Exemptions.Quorums.Winners);
+        var nodes = view.Nodes;
+        var due = truth.Exemptions.Quorums.Winners;
         if (nodes.Contains(truth.Cluster.MemberNodes - truth.RemovedNodes) || due?.Include(due.Keepers(nodes)) == true)
             return false;
         var behind = nodes.Those(each => IsBehind(truth, each));

@@ -55,17 +55,28 @@ internal sealed class UnseenNodes
 
         public void Check(IExactTruth truth, NodeId node)
         {
-            if (truth.Now - _healthySince > Stored) (_afterRestart, _afterReboot) = (Seen, Seen - _view);
+            if (truth.Now - _healthySince > Stored)
+            {
+                _afterRestart = Seen;
+                _afterReboot = Seen - _view;
+            }
             if (!truth.HasPower(node) || truth.IsLetGo(node)) _afterRestart = _afterReboot;
             if (truth.ViewOf(node) is not { } view)
             {
-                (Seen, _view, _healthySince) = (_afterRestart, NodeSet.Empty, null);
+                Seen = _afterRestart;
+                _view = NodeSet.Empty;
+                _healthySince = null;
                 return;
             }
 
             var nodes = view.Nodes | view.Remotes;
-            if (nodes != _view) (_view, _viewAt) = (nodes, truth.Now);
-            (Seen, _afterReboot) = (Seen | nodes, _afterReboot - nodes);
+            if (nodes != _view)
+            {
+                _view = nodes;
+                _viewAt = truth.Now;
+            }
+            Seen |= nodes;
+            _afterReboot -= nodes;
             _healthySince = truth.SoundSince(node) is { } since ? Math.Max(since, _viewAt) : null;
         }
     }

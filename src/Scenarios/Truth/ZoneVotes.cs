@@ -14,10 +14,12 @@ internal static class ZoneVotes
     /// </summary>
     public static int Weigh(NodeSet nodes, ClusterConfiguration cluster, string zone = "")
     {
-        var (lead, counted) = (0, NodeSet.Empty);
+        var lead = 0;
+        var counted = NodeSet.Empty;
         foreach (var node in NodesIn(zone, cluster))
         {
-            var (path, votes) = (cluster.Nodes[node.Index].Zone, cluster.Nodes[node.Index].Votes);
+            var path = cluster.Nodes[node.Index].Zone;
+            var votes = cluster.Nodes[node.Index].Votes;
             if (path == zone) lead += nodes.Contains(node) ? votes : -votes;
             if (path == zone || counted.Contains(node)) continue;
             var child = path.IndexOf('/', zone.Length + 1) is > 0 and var end ? path[..end] : path;

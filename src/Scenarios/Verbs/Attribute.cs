@@ -88,7 +88,8 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
     private Action BanPeers(IStage stage, string group, NodeId node)
     {
         var owner = stage.Cluster.NameOf(node);
-        var (ban, command) = (new PromotionBan(group, $"ban-by-{owner}", [owner], ""), $"attribute {Name}");
+        var ban = new PromotionBan(group, $"ban-by-{owner}", [owner], "");
+        var command = $"attribute {Name}";
         if (stage.Facts.ViewOf(node) is not { Level: >= FeatureLevel.PromotionBans })
         {
             stage.Report(null,

@@ -66,7 +66,8 @@ public sealed record ChangeLink(LinkRule Rule) : DirectVerb
     {
         var fault = new LinkFault { Change = Rule.Change };
         var cables = stage.Acts.Cables;
-        var (from, to) = (Rule.From.Named, Rule.To.Named);
+        var from = Rule.From.Named;
+        var to = Rule.To.Named;
         cables.Add(fault, from, to, Rule.BothWays);
         var links = $"links from {stage.Cluster.NamesOf(from)} to {stage.Cluster.NamesOf(to)}";
         stage.Report("link", null, $"{links} change");

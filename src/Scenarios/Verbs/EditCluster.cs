@@ -52,7 +52,8 @@ internal sealed record EditCluster(string Command) : DirectVerb
 
     private static EditCluster Draw(ChaosDraw draw)
     {
-        var (group, node) = (draw.Cluster.Groups[draw.Group], draw.OneOf<string>([.. draw.Cluster.Names]));
+        var group = draw.Cluster.Groups[draw.Group];
+        var node = draw.OneOf<string>([.. draw.Cluster.Names]);
         var property = draw.OneOf("stop-all-resources=true", "batch-limit=1", "node-action-limit=1");
         // A single instance of a globally unique clone has no entry in the file, so set a property instead.
         return new EditCluster(group.Instance is not null ? $"property set {property}" : draw.OneOf(

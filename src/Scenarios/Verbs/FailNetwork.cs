@@ -60,7 +60,8 @@ public sealed record FailNetwork(string Network, NodeSelector Nodes, Probability
         var fault = new LinkFault { OfOneNetwork = (stage.Cluster.Networks.ToList().IndexOf(Network), Loss) };
         var cables = stage.Acts.Cables;
         cables.Add(fault, Nodes.Named, stage.Cluster.AllNodes, bothWays: true);
-        var (share, nodes) = (Loss == Probability.Always ? "all" : "some", stage.Cluster.NamesOf(Nodes.Named));
+        var share = Loss == Probability.Always ? "all" : "some";
+        var nodes = stage.Cluster.NamesOf(Nodes.Named);
         stage.Report("fail-network", null, $"the network {Network} loses {share} packets of {nodes}");
         return () =>
         {

@@ -15,11 +15,13 @@ internal static class GroupChangeText
 
     public static List<GroupChange> Read(VerbReading reading, YamlNode? value)
     {
-        var (values, changes) = (reading.Values, new List<GroupChange>());
+        var values = reading.Values;
+        var changes = new List<GroupChange>();
         foreach (var item in values.List(value, "'groups'"))
         {
             if (values.Mapping(item, "a group") is not { } given) continue;
-            var (index, listed) = (reading.Group(given.Require("id")), given.Take("members"));
+            var index = reading.Group(given.Require("id"));
+            var listed = given.Take("members");
             var max = values.Number(given.Take("clone-max"), "'clone-max'", 0, 1, NodeSet.Capacity);
             string[] members =
                 [.. values.List(listed, "'members'").Select(it => values.Scalar(it, "an id")?.Value ?? "")];

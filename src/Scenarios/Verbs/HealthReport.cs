@@ -58,7 +58,8 @@ internal sealed record HealthReport(int Resource, NodeSelector Nodes, ResourceHe
 
     internal override Action Do(IStage stage)
     {
-        var (id, health) = (stage.Cluster.Resources[Resource].Id, Words.Of(Healths, Health));
+        var id = stage.Cluster.Resources[Resource].Id;
+        var health = Words.Of(Healths, Health);
         var command = $"report {id} {health}";
         foreach (var node in stage.Targets(Nodes, command))
         {

@@ -28,7 +28,8 @@ public sealed record LoseRoute(NodeSelector Nodes) : DirectVerb
 
     internal override Action Do(IStage stage)
     {
-        var (fix, names) = (stage.Acts.Cables.CutRoutes(Nodes.Named), stage.Cluster.NamesOf(Nodes.Named));
+        var fix = stage.Acts.Cables.CutRoutes(Nodes.Named);
+        var names = stage.Cluster.NamesOf(Nodes.Named);
         stage.Report(Kind.Name, null, $"no router answers {names}");
         return () =>
         {

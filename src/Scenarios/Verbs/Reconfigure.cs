@@ -125,7 +125,8 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
 
     internal override YamlNode Write(StepWriter steps)
     {
-        var (cluster, text) = (steps.Cluster, new MappingBuilder());
+        var cluster = steps.Cluster;
+        var text = new MappingBuilder();
         if (Change.Removed is { } removed) text.Add("remove", cluster.Groups[removed].Id);
         if (Change.Alias is var (kind, aliased)) text.Add(Words.Of(AliasKinds, kind), cluster.Groups[aliased].Id);
         if (Change.Preferred is var (group, node))
@@ -172,7 +173,8 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
 
     private static ClusterChange Draw(ChaosDraw draw)
     {
-        var (cluster, group) = (draw.Cluster, draw.Group);
+        var cluster = draw.Cluster;
+        var group = draw.Group;
         var members = cluster.MemberNodes.Count;
         var heavy = draw.Between(0, members - 1);
         var node = cluster.FindNode(draw.OneOf<string>([.. cluster.Names])) ?? default;
@@ -193,7 +195,9 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
     private static Reconfigure? Read(VerbReading reading, YamlNode value)
     {
         if (reading.Mapping(value) is not { } given) return null;
-        var (values, removed, votes) = (reading.Values, given.Take("remove"), given.Take("votes"));
+        var values = reading.Values;
+        var removed = given.Take("remove");
+        var votes = given.Take("votes");
         var change = new ClusterChange
         {
             Removed = removed is null ? null : reading.Group(removed),
@@ -251,7 +255,8 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
     private static DeviceChange? ReadDevice(VerbReading reading, YamlNode value, ClusterChange change)
     {
         if (reading.Values.Mapping(value, "a fencing device") is not { } given) return null;
-        var (index, listed) = (FailDevice.FindDevice(reading, given.Require("id")), given.Take("targets"));
+        var index = FailDevice.FindDevice(reading, given.Require("id"));
+        var listed = given.Take("targets");
         var timeout = reading.Values.Time(given.Take("timeout"), "'timeout'", TimeSpan.Zero);
         var targets = NodeSet.Empty;
         foreach (var each in reading.Values.List(listed, "'targets'"))
@@ -291,7 +296,8 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
 
     private static bool ReadPair(VerbReading reading, YamlNode value, ClusterChange change)
     {
-        var (cluster, isPair) = (reading.Cluster, reading.Values.Flag(value, "'two-node'", false));
+        var cluster = reading.Cluster;
+        var isPair = reading.Values.Flag(value, "'two-node'", false);
         var votes = (cluster.MemberNodes - change.Absent).Select(node => cluster.Nodes[node.Index].Votes);
         if (isPair && (!votes.SequenceEqual([1, 1]) || change.Votes.Count > 0
                 || cluster.Fencing.Any(device => !device.IsShared)))
@@ -304,7 +310,8 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
     private static string[]? ReadZones(VerbReading reading, YamlNode? value)
     {
         if (value is null) return null;
-        var (values, members) = (reading.Values, reading.Cluster.MemberNodes.Count);
+        var values = reading.Values;
+        var members = reading.Cluster.MemberNodes.Count;
         string[] zones = [.. values.List(value, "'zones'").Select(each => ZoneCheck.Read(values, each))];
         if (zones.Length > 0 && (zones.Length != members || reading.Cluster.Quorum.TwoNode))
             reading.Error(
@@ -324,7 +331,8 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
 
     private static NodeSet ReadAbsent(VerbReading reading, YamlNode? value)
     {
-        var (cluster, nodes) = (reading.Cluster, NodeSet.Empty);
+        var cluster = reading.Cluster;
+        var nodes = NodeSet.Empty;
         foreach (var each in reading.Values.List(value, "'without'"))
             if (ReadNode(reading, each, "a node") is { } node)
                 nodes += node;

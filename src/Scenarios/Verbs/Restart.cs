@@ -108,7 +108,8 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
 
     private void StartAgain(IStage stage, NodeId node, TimeSpan downFor, Action done)
     {
-        var (isOver, offFor) = (false, OffAfterFencing);
+        var isOver = false;
+        var offFor = OffAfterFencing;
         stage.After(downFor, Start);
         if (JoinTimeout > TimeSpan.Zero) stage.After(downFor + JoinTimeout, End);
 

@@ -66,7 +66,11 @@ public sealed record Rolling(NodeSelector Nodes, IReadOnlyList<NodeSelector> Ord
 
         void Next(int turn, int index)
         {
-            if (index == Each.Count) (turn, index) = (turn + 1, 0);
+            if (index == Each.Count)
+            {
+                turn++;
+                index = 0;
+            }
             if (turn >= nodes.Count || Each.Count == 0)
             {
                 done();

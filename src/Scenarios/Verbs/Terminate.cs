@@ -37,7 +37,8 @@ internal sealed record Terminate(NodeSelector Nodes) : DirectVerb
         var undo = Nothing;
         foreach (var node in stage.Targets(Nodes, Word.Name))
         {
-            var (incarnation, isRefused) = (stage.Acts.IncarnationOf(node), false);
+            var incarnation = stage.Acts.IncarnationOf(node);
+            var isRefused = false;
             stage.Report("command", node, "is to be fenced, as an agent there has asked");
             stage.Acts.Ask(node, new TerminateNode("an agent"), answer =>
             {

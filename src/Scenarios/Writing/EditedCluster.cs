@@ -32,7 +32,8 @@ internal sealed class EditedCluster(
         if ((change.Removed is { } group && !ClusterChange.CanRemove(edited, group))
             || (!change.Absent.IsEmpty && edited.Locations.Count > 0))
             return "a scenario cannot have an added constraint while a resource or node is removed";
-        (_edits, _change) = (edits, change);
+        _edits = edits;
+        _change = change;
         apply(SimulatedCluster.AsWired(edited), change);
         return null;
     }

@@ -73,7 +73,8 @@ internal sealed class RecordedRun(Scenario scenario, RunResult run)
     /// </summary>
     private static int FirstWhere<T>(IReadOnlyList<T> list, Predicate<T> holds)
     {
-        var (low, high) = (0, list.Count);
+        var low = 0;
+        var high = list.Count;
         while (low < high)
         {
             var middle = low + (high - low) / 2;

@@ -38,7 +38,8 @@ internal sealed class AppliedFiles(World world, OperatorWishes wishes)
             world.Edited.Add(edited);
         }
 
-        (world.Files[number], world.Edited[number]) = (next, edited);
+        world.Files[number] = next;
+        world.Edited[number] = edited;
         if (number < world.Files.Count - 1) return;
         // The ground truth keeps the scenario's indexes, so a removed group counts as disabled.
         if (Removed is { } back && back != change.Removed && edited.Groups[back].Started)

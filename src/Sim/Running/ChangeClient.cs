@@ -80,7 +80,8 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
     /// </summary>
     private SimFile KeepingRecovery(SimFile file)
     {
-        var (last, recipe) = (world.Files[^1], file.Recipe);
+        var last = world.Files[^1];
+        var recipe = file.Recipe;
         var voteless = (last.MemberNodes & file.Cluster.MemberNodes)
             .Those(node => last.Nodes[node.Index].Votes == 0 && file.Cluster.Nodes[node.Index].Votes > 0);
         return voteless.IsEmpty

@@ -18,7 +18,10 @@ internal sealed class ConditionPoll
 
     public ConditionPoll(World world, ConditionComparison checker)
     {
-        (_world, _checker, _before, _deadline) = (world, checker, checker.ReadTruth(), world.Simulation.Now + Timeout);
+        _world = world;
+        _checker = checker;
+        _before = checker.ReadTruth();
+        _deadline = world.Simulation.Now + Timeout;
         foreach (var node in world.Nodes.Where(each => each.HasManager && !each.StandsStill))
         {
             var call = node.Clients.Connect(new Call(this, node));

@@ -111,7 +111,8 @@ internal sealed class ProcedureClients(World world, Script script)
 
     private void OnAnswer(Client client, RunProcedure request, ChangeDecided? decided)
     {
-        var (outcome, command) = (decided?.Outcome ?? ChangeOutcome.Unknown, request.Goal.Command);
+        var outcome = decided?.Outcome ?? ChangeOutcome.Unknown;
+        var command = request.Goal.Command;
         var why = decided?.Objections is [var first, ..] ? first.Why : "there is no answer";
         client.Call = null;
         if (client.Kind == ProcedureKind.RemoveNode)

@@ -34,7 +34,8 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     public RivalCluster(World home, ClusterParts parts, Func<ClusterConfiguration, NodeId, Stack> build, DeedLog deeds)
     {
         (_home, _arbiters) = (home, new SharedArbiters(home, this));
-        var (cluster, testbed) = (parts.Configuration, home.Options.Testbed);
+        var cluster = parts.Configuration;
+        var testbed = home.Options.Testbed;
         var options = new WorldOptions
         {
             Devices = parts.Devices, Clocks = parts.Clocks, Agents = home.Options.Agents, Testbed = testbed,
@@ -42,7 +43,8 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
         };
         World = new World(
             cluster, build, new CodecFormat(Composition.CodecOf(cluster)), new OwnChoices(home.Choices), options);
-        (_facts, _script) = (new WorldFacts(World, _ => false), new Script(World.Simulation));
+        _facts = new WorldFacts(World, _ => false);
+        _script = new Script(World.Simulation);
         _story = new ComponentStory(_facts, testbed.Story, World.Report);
         var own = new DeedLog
         {

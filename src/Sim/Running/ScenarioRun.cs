@@ -277,7 +277,8 @@ internal sealed class ScenarioRun
         var administrator = _options.HasOperator ? new SimAdministrator(_world, _stage, _invariants.Excuse) : null;
         _epilogue = new Epilogue(_world, _facts, _invariants, administrator, isAtRest: now - _calmSince >= Calm);
         if (_epilogue.IsOver(new TimeSpan(now), isCalm: true)) return false;
-        (_limit, _nextGlance) = (new TimeSpan(now) + Epilogue.Limit, now);
+        _limit = new TimeSpan(now) + Epilogue.Limit;
+        _nextGlance = now;
         return true;
     }
 

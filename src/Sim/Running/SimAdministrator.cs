@@ -70,7 +70,8 @@ internal sealed class SimAdministrator(World world, IStage stage, Action<Verb> e
     {
         var stores = HistoryAdvice.StoresToDrop(world, reader) - _dropped;
         if (stores.IsEmpty) return false;
-        (_dropped, _rounds) = (_dropped | stores, _rounds + 1);
+        _dropped |= stores;
+        _rounds++;
         var names = Cluster.NamesOf(stores);
         stage.Report("remedy", reader.Id, $"advises an empty data directory for {names}, and an operator follows");
         world.Truth.FaultChanged();

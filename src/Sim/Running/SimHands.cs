@@ -11,7 +11,8 @@ internal sealed class SimHands(World world, WorldFacts facts)
 {
     public void Do(NodeId node, int resource, HandAction action)
     {
-        var (truth, file) = (world.Truth, world.Nodes[node.Index].Program.File);
+        var truth = world.Truth;
+        var file = world.Nodes[node.Index].Program.File;
         var known = file.FindResource(Aliases.In(file, world.Configuration.Resources[resource].Id));
         var from = truth.Resource(resource).PresentOn;
         if (known < 0 || !facts.HasPower(node)

@@ -53,7 +53,8 @@ internal sealed class SimOperator(World world, WorldFacts facts, Script script)
         () => !order.IsWanted || FindListener(order) is not null,
         () =>
         {
-            var (command, matter) = (order.Command, order.Matter);
+            var command = order.Command;
+            var matter = order.Matter;
             if (!order.IsWanted || FindListener(order) is not { } listener) return;
             // Since the first attempt the resource may have been removed and added again, which enables it.
             if (command.Action == OperatorAction.Disable && facts.Wishes.IsWanted(command.Resource))
@@ -62,7 +63,8 @@ internal sealed class SimOperator(World world, WorldFacts facts, Script script)
             // Only the first attempt is a plain move; the operator forces a retry.
             var isMove = command.Action == OperatorAction.Move && order.Last is null;
             var given = world.Operators.Give(listener, command with { IsMove = isMove });
-            (given.IsRetry, order.Last) = (order.Last is not null, given);
+            given.IsRetry = order.Last is not null;
+            order.Last = given;
             matter.Open.Add(given);
             // A switchover is never repeated: it applies only to this moment, and leaves no lasting setting to restore.
             if (OperatorActionKind.Of(command.Action).IsSwitchover) return;

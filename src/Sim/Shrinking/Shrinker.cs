@@ -43,9 +43,14 @@ public static class Shrinker
         var found = SearchedRun.First(
             search.For(scenario), scenario, seed, options, run => Failure.FirstOf(run) is not null);
         if (found is null || Failure.FirstOf(found) is not { } failure) return null;
-        var (start, first) = (seed, found);
+        var start = seed;
+        var first = found;
         if (search != ShrinkSearch.None && InUsualOrder(scenario, seed, options, failure, budget) is { } usual)
-            (start, first, search) = (usual.Seed, usual.Run, ShrinkSearch.None);
+        {
+            start = usual.Seed;
+            first = usual.Run;
+            search = ShrinkSearch.None;
+        }
         var trials = new Trials(failure, options, budget, search, scenario.ReadWith)
         {
             LeastNodes = scenario.Testbed.Slices.Any(slice => slice.Programs is not null)

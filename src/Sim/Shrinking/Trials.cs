@@ -78,7 +78,10 @@ internal sealed class Trials(
             return failure.IsIn(run);
         });
         if (found is null) return false;
-        (File, Seed, Run, _verbs) = (file, seed, found, scenario.Testbed.Verbs);
+        File = file;
+        Seed = seed;
+        Run = found;
+        _verbs = scenario.Testbed.Verbs;
         budget.Progress?.Invoke(new ShrinkProgress(Runs, scenario.Steps.Count));
         return true;
     }

@@ -30,7 +30,11 @@ internal sealed record AppendPart(SimNode Store, IReadOnlyList<(string Key, bool
 
     public IEnumerable<string> Appends => Keys.Where(each => each.IsAppended).Select(each => ListOf(each.Key));
 
-    public void Learn(StoreTold told) => (_told, _disk) = (told, Disk);
+    public void Learn(StoreTold told)
+    {
+        _told = told;
+        _disk = Disk;
+    }
 
     public PrepareBranch Prepare(string branch, string value, bool isAlone) => new(
         branch,

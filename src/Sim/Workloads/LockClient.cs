@@ -42,7 +42,11 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
     public void Begin()
     {
         _call = node.Clients.Connect(this);
-        if (plan.IsPersistent && _willDie) (_sentinel, _text) = (new Sentinel(this, node), $"{workload.NextValue()}");
+        if (plan.IsPersistent && _willDie)
+        {
+            _sentinel = new Sentinel(this, node);
+            _text = $"{workload.NextValue()}";
+        }
         // Wait until the sentinel is granted, because an expiring lease does not affect a request that still waits.
         if (_sentinel is not null && !_isOrphan && HolderExemptions.HasLeases(workload.World.Configuration))
             _sentinel.OnGranted = Take;
@@ -86,7 +90,8 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
                 Ledger.Blame($"a sound request for '{plan.Path}' is refused: {told.Why}");
                 break;
             case LockTold { Outcome: not LockOutcome.Lost } told when _conversion is not null:
-                (_conversion, _mode) = (null, told.Mode);
+                _conversion = null;
+                _mode = told.Mode;
                 Ledger.Kept(plan.Path, this, node.Id, told.Mode, plan.Range);
                 workload.Work(this, dice);
                 break;
@@ -126,7 +131,9 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
         if (_conversion is { Value: { } value }) Ledger.Wrote(plan.Path, value);
         if (_isOrphan) Ledger.Kept(plan.Path, this, node.Id, told.Mode, plan.Range);
         else Ledger.Granted(plan.Path, this, node.Id, told, plan.Range);
-        (_conversion, _mode, _isOrphan) = (null, told.Mode, false);
+        _conversion = null;
+        _mode = told.Mode;
+        _isOrphan = false;
         workload.Work(this, dice, times: dice.Below(10) == 0 || plan.IsCalm && _mode == LockMode.Null ? 10 : 1);
     }
 
@@ -134,7 +141,8 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
     {
         // A writer that converts down stores a new value. Converting up from a writing mode lets no one in, so it
         // stores none.
-        var (old, next) = (LockRights.Of(_mode ?? LockMode.Null), LockRights.Of(mode));
+        var old = LockRights.Of(_mode ?? LockMode.Null);
+        var next = LockRights.Of(mode);
         var isDown = (old & next) == next;
         var flags = isDown || old.WritesAlone ? LockFlags.None : Draw(ConvertFlags);
         _conversion = new Conversion(old.WritesAlone && isDown && plan.Range is null ? workload.NextValue() : null);
@@ -154,7 +162,8 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
 
     private void LeaveOrphan()
     {
-        (_isOrphan, _willDie) = (true, false);
+        _isOrphan = true;
+        _willDie = false;
         Disconnect(hasDied: true);
         workload.Work(this, dice, times: 3);
     }

@@ -21,7 +21,11 @@ internal sealed class LockTransaction(LockWorkload workload, SimNode node, Dice 
     public void Begin()
     {
         _call = node.Clients.Connect(this);
-        if (workload.Favourite is null) (workload.Favourite, _priority) = (this, workload.NextPriority());
+        if (workload.Favourite is null)
+        {
+            workload.Favourite = this;
+            _priority = workload.NextPriority();
+        }
         TakeNext();
     }
 

@@ -98,7 +98,11 @@ internal sealed class AcknowledgedWrites(World world, int resource)
                 _beforeUpgrades[i] = (wal.UpTo(end), Math.Min(safe, end));
     }
 
-    private void Limit(long end) => (_acknowledged, _protected) = (_acknowledged?.UpTo(end), Math.Min(_protected, end));
+    private void Limit(long end)
+    {
+        _acknowledged = _acknowledged?.UpTo(end);
+        _protected = Math.Min(_protected, end);
+    }
 
     private void Report(long acknowledged, long safe, long kept)
     {

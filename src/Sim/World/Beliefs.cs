@@ -125,7 +125,8 @@ internal sealed class Beliefs(World world)
     {
         if (_pending[node.Index] == pending) return;
         _pending[node.Index] = pending;
-        var (now, all) = (world.Simulation.Now, _pending.Aggregate((one, other) => one | other));
+        var now = world.Simulation.Now;
+        var all = _pending.Aggregate((one, other) => one | other);
         foreach (var target in _allPending - all) _decided[target.Index].Until = now;
         foreach (var target in all - _allPending)
             if (_decided[target.Index] is var last
@@ -137,7 +138,8 @@ internal sealed class Beliefs(World world)
     private void OnAttachmentChanged(NodeId node, QuorumDecided decided)
     {
         if (!decided.Quorate && !_quorate[node.Index]) return;
-        (_quorate[node.Index], _attachedIn[node.Index]) = (decided.Quorate, decided.View.Id);
+        _quorate[node.Index] = decided.Quorate;
+        _attachedIn[node.Index] = decided.View.Id;
         world.Truth.Changed |= Aspect.Views;
         var member = world.Configuration.NameOf(decided.View.Coordinator);
         world.Report(node, new Told("attachment", decided.Quorate ? $"is attached to {member}" : $"has lost {member}"));

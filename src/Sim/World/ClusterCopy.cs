@@ -51,8 +51,10 @@ internal sealed class ClusterCopy(World world, NodeId self, ClusterConfiguration
 
     private void Clone(Stack original)
     {
-        var (stored, quorum) = (original.Of<WitnessClient>().Stored, original.Of<NodeQuorum>());
-        (_view, _enrolled) = (quorum.View?.Id ?? default, quorum.Quorum?.InForce[0].Identity ?? 0);
+        var stored = original.Of<WitnessClient>().Stored;
+        var quorum = original.Of<NodeQuorum>();
+        _view = quorum.View?.Id ?? default;
+        _enrolled = quorum.Quorum?.InForce[0].Identity ?? 0;
         Step(stored with { Incarnation = stored.Incarnation + 1, Entropy = Witnesses.NewIdentity() });
         Claim();
     }

@@ -69,7 +69,8 @@ internal sealed class CommandsGiven(World world)
     public void Add(OperatorAction action, NodeId node, int subject, long until = 0)
     {
         world.Truth.DryRuns.OnDisturbed();
-        var (cluster, about) = (world.Configuration, OperatorActionKind.Of(action).Subject);
+        var cluster = world.Configuration;
+        var about = OperatorActionKind.Of(action).Subject;
         if (about == OperatorSubject.Resource) subject = cluster.FindGroupWith(cluster.Resources[subject].Id);
         if (action == OperatorAction.Unmanage) Unmanaged.Add(subject);
         if (about == OperatorSubject.Node)

@@ -29,7 +29,8 @@ internal sealed class CommittedAttributes(World world)
     {
         if (rule is not { Score: Score.MinusInfinity, ScoreAttribute: null, Role: Role.Unknown or Role.Started })
             return null;
-        var (cluster, conditions) = (world.Configuration, AttributeRules.ConditionsOf(rule));
+        var cluster = world.Configuration;
+        var conditions = AttributeRules.ConditionsOf(rule);
         var read = _writes.Keys.Where(name => name.Owner == cluster.NameOf(node)
             && conditions.Any(each => (each as AttributeCondition)?.Attribute == name.Name)).ToList();
         var values = read.Select(name => new AttributeValue(name, ValueOf(name))).Where(each => each.Value is not null);

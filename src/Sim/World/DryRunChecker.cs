@@ -60,7 +60,8 @@ internal sealed class DryRunChecker(World world) : IChecker
     public void OnGiven(GivenCommand given, bool isCalm)
     {
         if (Coordinator is not { Stack: { } stack } head) return;
-        var (command, node) = (given.Command, world.Configuration.NameOf(given.Command.Node));
+        var command = given.Command;
+        var node = world.Configuration.NameOf(given.Command.Node);
         var request = new PreviewCommand(command.Action, node, command.Subject ?? "")
         {
             Host = new HostFacts(stack, head.Date, MachineFacts.Simulated),
@@ -104,8 +105,14 @@ internal sealed class DryRunChecker(World world) : IChecker
     public void OnDisturbed()
     {
         ConcludeLasting();
-        if (_disturbedAt != Now) (_disturbedBefore, _disturbedAt, _disturbancesNow) = (_disturbedAt, Now, 0);
-        (_open, _disturbancesNow) = (null, _disturbancesNow + 1);
+        if (_disturbedAt != Now)
+        {
+            _disturbedBefore = _disturbedAt;
+            _disturbedAt = Now;
+            _disturbancesNow = 0;
+        }
+        _open = null;
+        _disturbancesNow++;
     }
 
     public string? Look()
@@ -114,7 +121,11 @@ internal sealed class DryRunChecker(World world) : IChecker
         if (_open is not { Given.IsOver: true } open) return _offence;
         var isBusy = world.Nodes.Any(node => node.Agents.IsMoving);
         var difference = isBusy ? null : open.Foreseen.Difference();
-        if (isBusy || difference != open.Difference) (open.Difference, open.ChangedAt) = (difference, Now);
+        if (isBusy || difference != open.Difference)
+        {
+            open.Difference = difference;
+            open.ChangedAt = Now;
+        }
         IsExercised |= !isBusy && difference is null;
         return _offence;
     }

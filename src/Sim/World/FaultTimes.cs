@@ -62,7 +62,11 @@ internal sealed class FaultTimes(int nodes)
     /// </summary>
     public void OnMachineChanged(NodeId node, long now)
     {
-        if (now == _lastNew) (_hit, LastOfAnyMachine) = (_hit + node, now);
+        if (now == _lastNew)
+        {
+            _hit += node;
+            LastOfAnyMachine = now;
+        }
     }
 
     private void OnNewFault(long now)

@@ -24,7 +24,9 @@ internal sealed class ForeseenState
         _world = world;
         _active = [.. world.Configuration.Resources.Select(each => world.Truth.Resource(each.Index).PresentOn)];
         _promoted = [.. world.Configuration.Resources.Select(each => world.Truth.Promotion(each.Index).PresentOn)];
-        (_untouched, _up, IsRefused) = ([.. _active], Running, answer[0].Objection != "");
+        _untouched = [.. _active];
+        _up = Running;
+        IsRefused = answer[0].Objection != "";
         if (IsRefused) return;
         _losesQuorum = answer[0].Consequences.Any(each => each.Kind == Consequence.Quorum);
         foreach (var step in answer.SelectMany(part => part.Steps))

@@ -60,7 +60,11 @@ internal sealed class KeeperLink(SimNode node, string resource, Action onNews) :
         onNews();
     }
 
-    public void Ended() => (HasEnded, State) = (true, null);
+    public void Ended()
+    {
+        HasEnded = true;
+        State = null;
+    }
 
     /// <summary>
     /// Starts a write; false if the connection has ended or a write of that key is pending. A write that has timed out

@@ -61,7 +61,8 @@ internal sealed class NodeInbox(World world, SimNode node)
     public void Clear()
     {
         _waiting.Clear();
-        (_working, _isWorked) = (null, false);
+        _working = null;
+        _isWorked = false;
         IsOpen = !node.StandsStill && _takes is null;
     }
 

@@ -79,7 +79,8 @@ internal sealed class PhysicalTruth
     {
         get
         {
-            var (quorums, copies) = (_world.Exemptions.Quorums, _world.Exemptions.Copies);
+            var quorums = _world.Exemptions.Quorums;
+            var copies = _world.Exemptions.Copies;
             var cluster = _world.Configuration;
             if (quorums.IsFoundedAnew || quorums.HasLostWriteQuorum(cluster)) return true;
             if (quorums is { HasRules: true, IsRevived: false } && !_world.Files.Exists(file => file.Quorum.TwoNode))

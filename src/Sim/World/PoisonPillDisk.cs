@@ -36,7 +36,8 @@ internal sealed class PoisonPillDisk(World world, int device, Dice dice) : IWorl
 
     public void Ask(PowerSession session, DeviceFault? fault)
     {
-        var (call, how) = (session.Call, fault?.How);
+        var call = session.Call;
+        var how = fault?.How;
         if (CountUnderWay(session.Requester, fault) == MaxUnderWay)
         {
             var refusal = new PowerReply(call.Id, PowerOutcome.Unknown, "the disk has not ended earlier requests");
@@ -70,7 +71,10 @@ internal sealed class PoisonPillDisk(World world, int device, Dice dice) : IWorl
         else if (how != DeviceFaultKind.Lie && call.Action == PowerAction.Condemn && how != DeviceFaultKind.Hang)
             world.Simulation.Schedule(takes, new Occurrence(this, 0, Number: call.Target.Index, Content: (call, slot)));
         if (how == DeviceFaultKind.Hang || takes > call.Timeout.Ticks)
-            (takes, reply) = (call.Timeout.Ticks, new PowerReply(call.Id, PowerOutcome.Unknown, "no answer in time"));
+        {
+            takes = call.Timeout.Ticks;
+            reply = new PowerReply(call.Id, PowerOutcome.Unknown, "no answer in time");
+        }
         world.Simulation.Schedule(takes, new Occurrence(
             session.Requester, NodeInput.Reply, session.Incarnation, session.Component, reply, (ulong)reply.Outcome));
     }

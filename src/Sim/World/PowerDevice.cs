@@ -164,7 +164,8 @@ internal sealed class PowerDevice : IWorldPart
     /// </summary>
     private void Check(PowerSession session)
     {
-        var (id, target) = (session.Call.Id, session.Call.Target);
+        var id = session.Call.Id;
+        var target = session.Call.Target;
         var fault = FaultFor(session.Requester.Id)?.How;
         var isSilent = fault == DeviceFaultKind.Hang
             || (fault == DeviceFaultKind.BoardDead && !_world.Nodes[target.Index].HasPower && !HasCut(target));

@@ -128,7 +128,8 @@ internal sealed class Prohibitions(World world)
     /// </summary>
     private IEnumerable<Prohibition> Against(AgentCall call, NodeId place, IssuedOrder order)
     {
-        var (cluster, commands) = (world.Configuration, world.Operators.Confirmed);
+        var cluster = world.Configuration;
+        var commands = world.Operators.Confirmed;
         var id = cluster.Resources[call.Resource].Id;
         var group = cluster.Groups[cluster.FindGroupWith(id)];
         foreach (var each in cluster.Tickets)

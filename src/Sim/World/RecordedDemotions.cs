@@ -33,8 +33,8 @@ internal sealed class RecordedDemotions(World world)
 
     public void OnSent(NodeId to, RunAction order)
     {
-        var (instance, sent) =
-            ((to, Aliases.Original(order.Resource, world.Configuration)), (order.View, world.Simulation.Now));
+        var instance = (to, Aliases.Original(order.Resource, world.Configuration));
+        var sent = (order.View, world.Simulation.Now);
         if (order.Action == AgentAction.Demote) _announced.Remove(instance);
         if (order is { Action: AgentAction.Demote, News.Transition.Stop: var stops } && stops.Contains(to))
             _announced[instance] = sent;

@@ -52,7 +52,12 @@ internal sealed class RivalSite(World world, string name, ArbitratedTicket ticke
             _faults.Add(act);
         }
 
-        if (act == RivalAct.Crash) (_client, _change, _stoppedAt) = (NewClient(world, name, ticket), null, default);
+        if (act == RivalAct.Crash)
+        {
+            _client = NewClient(world, name, ticket);
+            _change = null;
+            _stoppedAt = default;
+        }
         Advance();
         return () =>
         {
@@ -62,7 +67,8 @@ internal sealed class RivalSite(World world, string name, ArbitratedTicket ticke
 
     public void Advance()
     {
-        var (now, cleanStop) = (Now, Now + TimeSpan.FromSeconds(1));
+        var now = Now;
+        var cleanStop = Now + TimeSpan.FromSeconds(1);
         if (_client.StateAt(now) == LeaseState.Held) _stoppedAt = _client.Lease.Until + ticket.AcquireAfter;
         else if (_client.StateAt(now) == LeaseState.Draining && cleanStop < _stoppedAt) _stoppedAt = cleanStop;
         if (IsActive != now < _stoppedAt)
@@ -101,7 +107,9 @@ internal sealed class RivalSite(World world, string name, ArbitratedTicket ticke
 
     private void Ask(ArbiterCall call)
     {
-        var (witnesses, host, isOpen) = (world.Witnesses, call.Arbiter.Host, true);
+        var witnesses = world.Witnesses;
+        var host = call.Arbiter.Host;
+        var isOpen = true;
         witnesses.After(call.Timeout.Ticks, () => Reply(null, "timed out"));
         witnesses.After(witnesses.DelayOf(host), Arrive);
 

@@ -16,7 +16,9 @@ internal sealed class SharedArbiters(World home, IOtherCluster rival)
 
     public void Ask(ArbiterCall call, WitnessExchange exchange)
     {
-        var (host, node, site) = (call.Arbiter.Host, exchange.Node, rival.World.Configuration.Name);
+        var host = call.Arbiter.Host;
+        var node = exchange.Node;
+        var site = rival.World.Configuration.Name;
         exchange.StartTimer();
         exchange.Travel(host, () => home.Witnesses.After(SlownessOf(host), Arrive));
 

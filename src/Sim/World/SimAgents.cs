@@ -399,7 +399,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     /// </summary>
     private void SetAttributes(int resource)
     {
-        var (definition, owner) = (_world.Configuration.Resources[resource], _world.Configuration.NameOf(_node.Id));
+        var definition = _world.Configuration.Resources[resource];
+        var owner = _world.Configuration.NameOf(_node.Id);
         foreach (var attribute in ModelOf(resource).Attributes)
         {
             var name = new AttributeName(AttributeName.Transient, owner, attribute.Name);

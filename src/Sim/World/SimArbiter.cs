@@ -143,7 +143,8 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
 
     private void Persist(long sequence, StoreChange change, Record? record)
     {
-        var (host, now) = (_host, world.Simulation.Now);
+        var host = _host;
+        var now = world.Simulation.Now;
         _unsynced.Enqueue((change, record));
         _syncedAt = Math.Max(_syncedAt + 1, now + Witnesses.DelayOf(name));
         Witnesses.After(_syncedAt - now, () =>

@@ -94,7 +94,8 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
 
     private void Install(InstallRevision install, in Occurrence occurrence)
     {
-        var (id, next) = (install.Id, install.Next);
+        var id = install.Id;
+        var next = install.Next;
         if (node.StandsStill)
         {
             world.Simulation.Schedule(next.Timing.Heartbeat.Ticks, occurrence);

@@ -76,7 +76,8 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
     /// <summary>Returns and resets the time for which agents have hung since the last call.</summary>
     public long TakeDelay()
     {
-        (var delay, _delay) = (_delay, 0);
+        var delay = _delay;
+        _delay = 0;
         return delay;
     }
 

@@ -61,7 +61,9 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
     public void Begin()
     {
         all.Refresh();
-        (Settings, _startEndsAtMs, _kills) = (DatabaseSettings.Of(Definition), all.NowMs + StartMs, 0);
+        Settings = DatabaseSettings.Of(Definition);
+        _startEndsAtMs = all.NowMs + StartMs;
+        _kills = 0;
         Sleep(1);
     }
 
@@ -75,7 +77,9 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
         Server.Worker.Forget();
         if (isClean && _link?.State?.ReportOf(id) is { } last) _link.TryPublish(last.AfterStop());
         _link?.Close();
-        (Settings, _link, _step) = (null, null, null);
+        Settings = null;
+        _link = null;
+        _step = null;
         Answer(AgentVerdict.NotRunning);
     }
 
@@ -85,20 +89,29 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
         _onPromoted = then;
         if (Settings is null) Answer(AgentVerdict.NotRunning);
         else if (Server.IsPrimary) Answer(AgentVerdict.Success);
-        else (_attempt, _since) = (all.NextId(), Node.Now);
+        else
+        {
+            _attempt = all.NextId();
+            _since = Node.Now;
+        }
         Wake();
     }
 
     /// <summary>Abandons a promotion whose agent action has been killed.</summary>
     public void AbandonPromotion()
     {
-        if (_onPromoted is not null) (_attempt, _onPromoted) = (0, null);
+        if (_onPromoted is not null)
+        {
+            _attempt = 0;
+            _onPromoted = null;
+        }
     }
 
     public void Demote()
     {
         if (!Server.IsPrimary) return;
-        (_attempt, _step) = (0, null);
+        _attempt = 0;
+        _step = null;
         StopServer(isClean: true);
         Wake();
     }
@@ -181,7 +194,8 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
     private void Commit(DatabaseState known, DatabaseRecord next)
     {
         if (_link?.TryCommit(next, known.Revision) != true) return;
-        (_isCommitting, _revision) = (true, known.Revision);
+        _isCommitting = true;
+        _revision = known.Revision;
         if (next.Procedure?.Stage != known.Record.Procedure?.Stage) all.OnAdvancing();
         _isForced = known.Record.Forced == id;
     }
@@ -326,7 +340,8 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
 
     private void Answer(int exitCode)
     {
-        (var then, _onPromoted) = (_onPromoted, null);
+        var then = _onPromoted;
+        _onPromoted = null;
         then?.Invoke(exitCode);
     }
 

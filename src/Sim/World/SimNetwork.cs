@@ -169,7 +169,8 @@ internal sealed class SimNetwork
     private int PoorLinks(NodeId node, NodeId peer)
     {
         var shared = Math.Max(Cables[node, peer].Quality.Missing, Cables[peer, node].Quality.Missing);
-        var (many, count) = (Math.Clamp(shared, 100_000, 250_000), 0);
+        var many = Math.Clamp(shared, 100_000, 250_000);
+        var count = 0;
         foreach (var other in BadLinks(node))
             if (IsPoor(node, other, many))
                 count++;
@@ -223,7 +224,8 @@ internal sealed class SimNetwork
     {
         Sent++;
         var link = _links[from.Index * _width + to.Index];
-        var (dice, quality) = (link.DiceFor(sent.Original), link.Quality);
+        var dice = link.DiceFor(sent.Original);
+        var quality = link.Quality;
         long waits = 0;
         if (link.IsCut || (link.Wire is { } wire && !Carries(from, wire, quality, sent.Original, out waits))
             || (sent.Original is NetworkBeat beat

@@ -160,7 +160,8 @@ internal sealed class SimNode : IWorldPart, IClock
                 return;
             }
 
-            (HasBooted, _isRestarting) = (true, false);
+            HasBooted = true;
+            _isRestarting = false;
             StartDaemon();
             return;
         }
@@ -231,7 +232,8 @@ internal sealed class SimNode : IWorldPart, IClock
             BootNotes = _notes.In(Boots),
             Witnesses = new SimWitnessPort(_world, this),
         };
-        var (now, stack) = (_world.Simulation.Now, _world.BuildStack(Id));
+        var now = _world.Simulation.Now;
+        var stack = _world.BuildStack(Id);
         var host = _host = new NodeHost(Id, stack, ports, _world)
         {
             Speaks = Program.Start(), Evidence = Program.Evidence, RefusedUpTo = _refusedUpTo,
@@ -379,7 +381,8 @@ internal sealed class SimNode : IWorldPart, IClock
         if (_host != host) return;
         if (HasLeft)
         {
-            var (detaches, endsBoot) = (Departure is { Detaches: true }, Departure is not { EndsBoot: false });
+            var detaches = Departure is { Detaches: true };
+            var endsBoot = Departure is not { EndsBoot: false };
             EndIncarnation(detaches ? "detaches, and leaves its resources running" : "leaves the cluster");
             _world.Watcher.Coverage.Count(HostingProbes.Left);
             LeftCleanly = true;

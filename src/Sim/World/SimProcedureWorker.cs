@@ -49,7 +49,8 @@ internal sealed class SimProcedureWorker(SimReplication all, Dice dice)
             _walAside = keptWal;
         }
 
-        (Replacement, Work) = (new(procedure.Id), new(procedure.Round, null));
+        Replacement = new(procedure.Id);
+        Work = new(procedure.Round, null);
         Job = procedure.From is null ? CopyJob.Restore : CopyJob.Upgrade;
         _endsAtMs = all.NowMs + dice.Between(500, 6000);
         _goal = procedure.Goal;
@@ -76,13 +77,18 @@ internal sealed class SimProcedureWorker(SimReplication all, Dice dice)
                     : new(source.Position, source.Timeline.Number,
                         EndOfWal: _goal?.TakesAllWal == true ? source.Position : null),
             };
-        (Work, Job) = (work with { Failure = hasFailed ? "a program has failed" : "" }, CopyJob.None);
+        Work = work with { Failure = hasFailed ? "a program has failed" : "" };
+        Job = CopyJob.None;
     }
 
     /// <summary>Ends the job, if one runs.</summary>
     public void Cancel()
     {
-        if (Job != CopyJob.None) (Job, Work) = (CopyJob.None, null);
+        if (Job != CopyJob.None)
+        {
+            Job = CopyJob.None;
+            Work = null;
+        }
     }
 
     /// <summary>Discards the in-memory state when the keeper ends.</summary>

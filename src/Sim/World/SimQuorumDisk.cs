@@ -22,7 +22,12 @@ internal sealed class SimQuorumDisk(World world, string path)
     /// </summary>
     public bool IsUsedByCopy { get; set; }
 
-    public void Wipe() => (_identity, _sectors, IsUsedByCopy) = (world.Witnesses.NewIdentity(), [], false);
+    public void Wipe()
+    {
+        _identity = world.Witnesses.NewIdentity();
+        _sectors = [];
+        IsUsedByCopy = false;
+    }
 
     /// <param name="mayTake">
     /// Whether the copy may legitimately take the disk over. If not, its write grants no exemption, and the cluster
@@ -75,7 +80,8 @@ internal sealed class SimQuorumDisk(World world, string path)
 
     private void Write(QuorumDiskCall call, WitnessExchange exchange)
     {
-        var (witnesses, node) = (world.Witnesses, exchange.Node);
+        var witnesses = world.Witnesses;
+        var node = exchange.Node;
         _writing -= node;
         if (call.Identity == _identity && !Has(WitnessFaultKind.Cut) && !Has(WitnessFaultKind.Down))
             Store(node, call);

@@ -28,14 +28,17 @@ internal sealed class SimReplication : IDatabaseTruth
 
     public SimReplication(World world, int resource)
     {
-        (_world, _resource, Writes) = (world, resource, new AcknowledgedWrites(world, resource));
+        _world = world;
+        _resource = resource;
+        Writes = new AcknowledgedWrites(world, resource);
         var nodes = NodeSet.FirstNodes(world.Configuration.Nodes.Count);
         _dice = nodes.Select(node => new Dice(world.Choices, "database", $"{resource}/{node.Index}"));
         _faults = nodes.Select(_ => new List<DatabaseFault>());
         Servers = nodes.Select(node => ServerOf(node, FirstVersion));
         Keepers = nodes.Select(node => new SimKeeper(world, this, node, resource, _dice[node.Index]));
         var settings = DatabaseSettings.ParametersOf(world.Configuration.Resources[resource])("settings");
-        (HasSettings, LowersLimit) = (settings is not null, settings?.Contains("max_connections") == true);
+        HasSettings = settings is not null;
+        LowersLimit = settings?.Contains("max_connections") == true;
     }
 
     /// <summary>MODEL: a database with the parameter <c>settings</c> has rows in unlogged tables.</summary>
@@ -193,7 +196,8 @@ internal sealed class SimReplication : IDatabaseTruth
             if (server.IsArchiving) server.Archiver.Archive(server.IsPrimary ? server.Wal : null);
         }
 
-        var (nodes, before) = (NodeSet.FirstNodes(Servers.Length), (Acknowledging, Streaming, Repairing));
+        var nodes = NodeSet.FirstNodes(Servers.Length);
+        var before = (Acknowledging, Streaming, Repairing);
         _writing = nodes.Those(node => Servers[node.Index].IsWriting && IsAwake(node));
         Acknowledging = _writing.Those(node => Servers[node.Index].IsAcknowledging);
         Streaming = nodes.Those(node => Servers[node.Index].IsStreaming);

@@ -148,7 +148,9 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
         var source = procedure.From is { } from ? all.ServerOf(node, from.Version) : null;
         Stop(isClean: false);
         Worker.Begin(record, procedure, (Wal, _shown), KeptWal, source?.Name == record.Primary ? source?.Wal : null);
-        (Wal, _shown, _isAtRest) = (null, LocalCopy.Empty with { Data = CopyData.Partial }, false);
+        Wal = null;
+        _shown = LocalCopy.Empty with { Data = CopyData.Partial };
+        _isAtRest = false;
     }
 
     /// <summary>
@@ -166,7 +168,8 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
     public void Adopt()
     {
         var (wal, id) = Worker.Adopt(node);
-        (_shown, _isAtRest) = (LocalCopy.Empty with { Id = id }, true);
+        _shown = LocalCopy.Empty with { Id = id };
+        _isAtRest = true;
         Fill(wal);
     }
 
@@ -179,12 +182,17 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
             throw new InvariantViolation("a copy resumes that was not stopped cleanly as a primary");
         if (all.Servers.Any(each => each.Wal?.Timeline == wal.Timeline && each.Wal?.End > wal.End))
             all.OnForked(node);
-        (_isAtRest, _isRaised, all.IsLimitLowered) = (false, false, true);
+        _isAtRest = false;
+        _isRaised = false;
+        all.IsLimitLowered = true;
         return Lead(wal, rule);
     }
 
-    public void BeginFetch() =>
-        (_shown, _jobEndsAtMs) = (_shown with { Job = CopyJob.Fetch }, Now + dice.Between(50, 800));
+    public void BeginFetch()
+    {
+        _shown = _shown with { Job = CopyJob.Fetch };
+        _jobEndsAtMs = Now + dice.Between(50, 800);
+    }
 
     private LocalCopy ObserveData()
     {
@@ -205,7 +213,9 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
     {
         if (fault != DatabaseFault.RolledBack) faults.Add(fault);
         if (fault != DatabaseFault.RolledBack || Wal is null) return;
-        (Wal, _oldest, _isRolledBack) = (_backup, 0, true);
+        Wal = _backup;
+        _oldest = 0;
+        _isRolledBack = true;
         all.OnDataLost();
     }
 
@@ -230,13 +240,17 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
     {
         Stop(isClean: false);
         Worker.Erase();
-        (Wal, _shown, _isAtRest) = (null, LocalCopy.Empty with { Id = all.NextId() }, false);
+        Wal = null;
+        _shown = LocalCopy.Empty with { Id = all.NextId() };
+        _isAtRest = false;
     }
 
     /// <param name="round">See <see cref="LocalCopy.StartedIn"/>.</param>
     public void Start(ulong round)
     {
-        (_startedIn, _isAtRest, _isRaised) = (round, false, all.LowersLimit && !all.IsLimitLowered);
+        _startedIn = round;
+        _isAtRest = false;
+        _isRaised = all.LowersLimit && !all.IsLimitLowered;
         Invariant.That(Wal is not null && _shown.Server == ServerState.Down);
         Detach();
         _shown = _shown with { Server = ServerState.Starting };
@@ -248,7 +262,10 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
     public void Stop(bool isClean)
     {
         foreach (var standby in all.Servers.Where(each => isClean && each._source == this && each.IsStreaming))
-            (standby.Wal, standby._streamEndsAtMs) = (Wal, 0);
+        {
+            standby.Wal = Wal;
+            standby._streamEndsAtMs = 0;
+        }
         if (_shown.Server != ServerState.Down) _unreplayed = isClean && IsPrimary ? 0 : dice.Between(0, 2000);
         if (!isClean) _source = null;
         _isAtRest |= isClean && IsPrimary;
@@ -259,7 +276,9 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
         _target = null;
         Fix(DatabaseFault.ReplayHangs);
         if (!_hasGaps) return;
-        (Wal, _hasGaps, _shown) = (null, false, _shown with { Data = CopyData.Partial });
+        Wal = null;
+        _hasGaps = false;
+        _shown = _shown with { Data = CopyData.Partial };
         all.OnDataLost();
     }
 
@@ -273,7 +292,9 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
     public void Detach()
     {
         _source?._senders.Remove(node.Index);
-        (_source, _deceived, _streamEndsAtMs) = (null, null, 0);
+        _source = null;
+        _deceived = null;
+        _streamEndsAtMs = 0;
         Link.Detach();
         Worker.Cancel();
         _shown = _shown with { Upstream = null, Job = CopyJob.None };
@@ -287,7 +308,9 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
     public bool TryBegin(CopyJob job, NodeId from, bool isFromBackup)
     {
         if (Reach(from) is not { } source || source.Version != version) return false;
-        (_isFromBackup, _hasTriedBackup, _hasFetchFailed) = (isFromBackup, _hasTriedBackup || isFromBackup, false);
+        _isFromBackup = isFromBackup;
+        _hasTriedBackup = _hasTriedBackup || isFromBackup;
+        _hasFetchFailed = false;
         if (job == CopyJob.Rewind && source.Wal?.Timeline.Number == Wal?.Timeline.Number) return false;
         Erase();
         _shown = _shown with { Data = CopyData.Partial, Job = job, Upstream = from };
@@ -320,7 +343,8 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
         var end = Math.Min(own.End + elapsedMs * Speed, sent.End - (source.IsPrimary ? _lag : 0));
         if (end > own.End && !Has(DatabaseFault.CannotFlush)) Wal = own = sent.UpTo(end);
         Link.OnStreamed();
-        (_hasTriedBackup, _hasFetchFailed) = (false, false);
+        _hasTriedBackup = false;
+        _hasFetchFailed = false;
         _streamEndsAtMs = Now + StreamTimeoutMs;
         if (source.IsPrimary && own.End + KeptWrites / 10 >= sent.End)
             source._senders[node.Index] = (new WalStream(Name, own.Position.Lsn), Now);
@@ -338,8 +362,10 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
             _shown = _shown with { Server = ServerState.Standby };
         if (!Has(DatabaseFault.IgnoresReload)) Reload();
         Worker.Proceed();
-        var (source, before) = (_shown.Upstream is { } upstream ? Reach(upstream) : null, _source);
-        (_source, _deceived) = (null, null);
+        var source = _shown.Upstream is { } upstream ? Reach(upstream) : null;
+        var before = _source;
+        _source = null;
+        _deceived = null;
         if (source?.Wal?.Timeline.System != (Wal ?? source?.Wal)?.Timeline.System) source = null;
         if (Link.IsCheckDue) Link.EndCheck(source?.Wal is { } wal ? new(wal.History, source.Keeps(Wal)) : null);
         if (IsRepairing) ProceedWithJob(source);
@@ -356,7 +382,8 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
         {
             Server = ServerState.Primary, Obstacle = FollowObstacle.None, NewestTimeline = wal.Timeline.Number,
         };
-        (Wal, _unreplayed) = (wal, 0);
+        Wal = wal;
+        _unreplayed = 0;
         Archiver.OnPromoted(OldestKept);
         return wal;
     }
@@ -369,7 +396,10 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
     {
         Link.Reload();
         if (_shown is { Rule: { } rule, Barrier: null } && Now >= _ruleAtMs)
-            (_rule, _shown) = (rule, _shown with { Barrier = Wal?.Position.Lsn });
+        {
+            _rule = rule;
+            _shown = _shown with { Barrier = Wal?.Position.Lsn };
+        }
     }
 
     private void Connect(SimServer source)
@@ -377,7 +407,8 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
         if (Wal is not { } own || source.Wal is not { } theirs) return;
         if (own.SharedWith(theirs) < own.End)
         {
-            (_deceived, _streamEndsAtMs) = (source, 0);
+            _deceived = source;
+            _streamEndsAtMs = 0;
             return;
         }
 
@@ -410,14 +441,18 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
         if (Wal is not { } own || archived is not { } history || own.SharedWith(history) < own.End) return;
         _hasFetchFailed = dice.Below(8) == 7 || Has(DatabaseFault.CannotFlush);
         if (_hasFetchFailed) return;
-        (Wal, _replayedAtMs) = (history.UpTo(own.End + FetchedWrites), Now + dice.Between(0, 500));
+        Wal = history.UpTo(own.End + FetchedWrites);
+        _replayedAtMs = Now + dice.Between(0, 500);
         _shown = _shown with { NewestTimeline = Math.Max(_shown.NewestTimeline, Wal.Value.Timeline.Number) };
     }
 
     private void Fill(SimWal wal)
     {
-        (Wal, _oldest, _unreplayed) = (wal, wal.End, 0);
-        (_backup, _isRolledBack) = (wal.UpTo(wal.End * 3 / 4), false);
+        Wal = wal;
+        _oldest = wal.End;
+        _unreplayed = 0;
+        _backup = wal.UpTo(wal.End * 3 / 4);
+        _isRolledBack = false;
         _shown = _shown with { Data = CopyData.Whole, NewestTimeline = wal.Timeline.Number };
     }
 

@@ -34,21 +34,47 @@ internal sealed class SimUpstreamLink(SimReplication all, Dice dice)
         SinceCheck = _checkEndsAtMs is { } end ? Since(end) : null,
     };
 
-    public void BeginCheck() => (IsChecking, _checked, _checkEndsAtMs) = (true, null, Now + dice.Between(5, 40));
+    public void BeginCheck()
+    {
+        IsChecking = true;
+        _checked = null;
+        _checkEndsAtMs = Now + dice.Between(5, 40);
+    }
 
-    public void EndCheck(UpstreamWal? result) => (IsChecking, _checked) = (false, result);
+    public void EndCheck(UpstreamWal? result)
+    {
+        IsChecking = false;
+        _checked = result;
+    }
 
-    public void Attach() => (IsAttached, _hasStreamed, _attachedAtMs) = (true, false, Now + dice.Between(5, 50));
+    public void Attach()
+    {
+        IsAttached = true;
+        _hasStreamed = false;
+        _attachedAtMs = Now + dice.Between(5, 50);
+    }
 
     /// <summary>Called when the server reloads its settings.</summary>
     public void Reload() => _isLoaded = IsAttached && Now >= _attachedAtMs;
 
-    public void OnStreamed() => (_hasStreamed, _hasFailed) = (true, false);
+    public void OnStreamed()
+    {
+        _hasStreamed = true;
+        _hasFailed = false;
+    }
 
     public void Detach()
     {
-        if (IsAttached) (_hasFailed, _receiverEndsAtMs) = (!_hasStreamed, Now + dice.Between(0, 20));
-        (IsAttached, _isLoaded, IsChecking, _checked, _checkEndsAtMs) = (false, false, false, null, null);
+        if (IsAttached)
+        {
+            _hasFailed = !_hasStreamed;
+            _receiverEndsAtMs = Now + dice.Between(0, 20);
+        }
+        IsAttached = false;
+        _isLoaded = false;
+        IsChecking = false;
+        _checked = null;
+        _checkEndsAtMs = null;
     }
 
     private TimeSpan Since(long atMs) => TimeSpan.FromMilliseconds(Math.Max(0, Now - atMs));

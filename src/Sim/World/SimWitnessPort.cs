@@ -97,7 +97,11 @@ internal sealed class WitnessExchange(World world, SimNode node, int component, 
     {
         if (_isReplied) return;
         _isReplied = true;
-        if (delay > Left) (delay, reply) = (Left, timedOut);
+        if (delay > Left)
+        {
+            delay = Left;
+            reply = timedOut;
+        }
         world.Simulation.Schedule(delay, new Occurrence(node, NodeInput.Reply, _incarnation, component, reply));
     }
 }

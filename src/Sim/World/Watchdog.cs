@@ -56,9 +56,11 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
     {
         while (hasLeft && _calls.TryDequeue(out var last)) CarryOut(last.Call);
         _calls.Clear();
-        (_lastFeed, _wasSlow) = (null, false);
+        _lastFeed = null;
+        _wasSlow = false;
         if (_isOpen) Feed();
-        (_isOpen, _isResetting) = (false, false);
+        _isOpen = false;
+        _isResetting = false;
     }
 
     /// <summary>
@@ -125,7 +127,8 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
         _number++;
         var seconds = call.Action == PowerAction.Off ? 1 : Math.Max(1, call.Timeout.Ticks / TimeSpan.TicksPerSecond);
         _timeout = seconds * TimeSpan.TicksPerSecond;
-        (_isOpen, _isResetting) = (call.Action != PowerAction.On, call.Action == PowerAction.Off);
+        _isOpen = call.Action != PowerAction.On;
+        _isResetting = call.Action == PowerAction.Off;
         if (_isOpen) Feed();
         return _isResetting ? PowerOutcome.Off : PowerOutcome.On;
     }

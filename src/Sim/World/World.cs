@@ -24,10 +24,13 @@ internal sealed class World : IHostObserver
         WorldOptions options,
         ITraceWindow? window = null)
     {
-        (Configuration, Files, Edited) = (configuration, [configuration], [configuration]);
+        Configuration = configuration;
+        Files = [configuration];
+        Edited = [configuration];
         _buildStack = buildStack;
         Drafts = new SimFiles(configuration);
-        (Format, Records) = (format, new DecodedRecords(format));
+        Format = format;
+        Records = new DecodedRecords(format);
         Choices = choices;
         Options = options;
         Simulation = new Simulation(OrderOf(options.Reordering, choices));
@@ -154,7 +157,8 @@ internal sealed class World : IHostObserver
 
     public void JudgeBy(ClusterConfiguration agreed)
     {
-        (Added, Removed) = (Added | (Removed & agreed.AllNodes), Configuration.AllNodes - agreed.AllNodes);
+        Added |= Removed & agreed.AllNodes;
+        Removed = Configuration.AllNodes - agreed.AllNodes;
         var nodes = Configuration.Nodes.Select((node, i) =>
             agreed.AllNodes.Contains(new NodeId((byte)i)) ? agreed.Nodes[i] : node with { Votes = 0 });
         var edited = Edited[(int)agreed.Agreed.Number];

@@ -27,8 +27,11 @@ internal sealed class AgedState
     private readonly ClusterConfiguration _cluster;
     private readonly StateEditor _editor;
 
-    private AgedState(ClusterConfiguration cluster) =>
-        (_cluster, _editor) = (cluster, new StateEditor(_machine, new ComponentContext(default, cluster)));
+    private AgedState(ClusterConfiguration cluster)
+    {
+        _cluster = cluster;
+        _editor = new StateEditor(_machine, new ComponentContext(default, cluster));
+    }
 
     /// <summary>Restores the aged state into the stores of the given nodes, before their first start.</summary>
     /// <param name="file">Their cluster file. Each node reads a copy of it, which it may change.</param>
@@ -66,7 +69,8 @@ internal sealed class AgedState
     /// </summary>
     private void FillTables()
     {
-        var (author, sessions) = (new StateAuthor("uid=0 pid=4711", _date), _cluster.Properties.ClientSessions);
+        var author = new StateAuthor("uid=0 pid=4711", _date);
+        var sessions = _cluster.Properties.ClientSessions;
         for (var i = 0; i < Results; i++) Apply(Change(ClusterEntry.Prefix + "aged") with { Once = $"aged-{i:D32}" });
         for (var i = 0UL; i <= (ulong)sessions; i++)
             Apply(Change("aged") with { Session = new(i, _machine.At.Position, 1), MaxSessions = sessions });
@@ -76,7 +80,8 @@ internal sealed class AgedState
 
     private string LineOf(string topic, int number)
     {
-        var (node, other) = (_cluster.Names.ElementAt(number % _cluster.Nodes.Count), _cluster.Names.First());
+        var node = _cluster.Names.ElementAt(number % _cluster.Nodes.Count);
+        var other = _cluster.Names.First();
         var resource = _cluster.Resources.Count == 0 ? "app" : _cluster.Resources[0].Id;
         var date = (_date - Topics.MaxEvents + number).ToString(CultureInfo.InvariantCulture);
         return topic switch

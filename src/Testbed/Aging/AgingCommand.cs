@@ -46,7 +46,8 @@ internal static class AgingCommand
     /// </summary>
     public static Command Backup()
     {
-        var (file, backup) = (new Argument<FileInfo>("FILE").AcceptExistingOnly(), new Argument<string>("BACKUP"));
+        var file = new Argument<FileInfo>("FILE").AcceptExistingOnly();
+        var backup = new Argument<string>("BACKUP");
         var command = new Command("aged-backup", "Write a backup of a cluster file with full histories")
         {
             file, backup,
@@ -82,7 +83,8 @@ internal static class AgingCommand
             var taken = times.ToLookup(each => (each.Name, each.Cluster), each => each.Milliseconds);
             foreach (var (name, _) in steps)
             {
-                var (before, after) = (Median(taken[(name, young)]), Median(taken[(name, aged)]));
+                var before = Median(taken[(name, young)]);
+                var after = Median(taken[(name, aged)]);
                 await output.WriteLineAsync(string.Create(
                     CultureInfo.InvariantCulture,
                     $"| {name} | {before:F2} ms | {after:F2} ms | {after / before:F2} |"));
@@ -98,7 +100,8 @@ internal static class AgingCommand
     /// </summary>
     private static async Task<TimeSpan> RepeatAsync(Func<int, Task> work)
     {
-        var (clock, count) = (Stopwatch.StartNew(), 0);
+        var clock = Stopwatch.StartNew();
+        var count = 0;
         for (; clock.Elapsed < Round; count++) await work(count % ServiceCluster.Members);
         return clock.Elapsed / count;
     }

@@ -29,7 +29,8 @@ internal static class AgingWork
     {
         var parallel = new ParallelOptions { MaxDegreeOfParallelism = 32, CancellationToken = stop };
         var status = await WhenFormedAsync(nodes, stop);
-        var (node, last) = (nodes[0], status.Nodes[^1].Name);
+        var node = nodes[0];
+        var last = status.Nodes[^1].Name;
         var file = (await node.Configuration.GetAsync(stop)).File;
         for (var i = 0; i < Revisions; i++)
             await node.Configuration.ChangeAsync(file = [.. file, .. "\n# aged\n"u8], null, null, stop);

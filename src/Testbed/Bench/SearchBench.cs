@@ -31,7 +31,8 @@ internal static class SearchBench
     private static BenchRow Explore(TimeSpan enough)
     {
         var scenario = EmbeddedScenario.Read("Bench.swarm.yaml");
-        var (runs, events) = (0L, 0L);
+        var runs = 0L;
+        var events = 0L;
         var virtualTime = TimeSpan.Zero;
         var clock = Stopwatch.StartNew();
         OrderedWork<ulong, RunResult>.Run(
@@ -58,7 +59,8 @@ internal static class SearchBench
 
     private static BenchRow Coyote(uint schedules)
     {
-        var (seed, events) = (0UL, 0L);
+        var seed = 0UL;
+        var events = 0L;
         var clock = Stopwatch.StartNew();
         CoyoteEngine.Run(1, schedules, choose => events += ScheduleBench.Run(++seed, choose));
         return new BenchRow("coyote", 3, TimeSpan.Zero, clock.Elapsed, events, 0, schedules);

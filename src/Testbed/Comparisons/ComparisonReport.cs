@@ -87,7 +87,8 @@ internal sealed class ComparisonReport(TextWriter output, bool showsAll)
 
     private static string Describe(Difference it)
     {
-        var (place, only) = ($"{it.Resource}@{it.Node}", it.Ocf == "" ? "only Pacemaker" : "only Ocf");
+        var place = $"{it.Resource}@{it.Node}";
+        var only = it.Ocf == "" ? "only Pacemaker" : "only Ocf";
         return it.Kind switch
         {
             DifferenceKind.Placement => $"placement of {place}: {Both("stopped")}",

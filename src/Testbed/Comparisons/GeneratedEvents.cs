@@ -47,12 +47,14 @@ internal static class GeneratedEvents
 
     private static (string Summary, string[] Steps) Draw(Dice dice, GeneratedResources.Item item)
     {
-        var (id, node) = (dice.OneOf<string>(item.Members), dice.OneOf("n1", "n1", "n2", "n3"));
+        var id = dice.OneOf<string>(item.Members);
+        var node = dice.OneOf("n1", "n1", "n2", "n3");
         var others = string.Join(", ", ((string[])["n1", "n2", "n3"]).Where(each => each != node));
         var hasRoles = item.Shape == GeneratedResources.Shape.Promotable;
         var host = hasRoles ? $"primary({id})" : item.IsClone ? node : $"owner({id})";
         var how = dice.OneOf("hang", "fail");
-        var (cleanup, die) = ($"config: {{cleanup: {id}}}", $"fail-resource: {{id: {id}, node: {host}, how: die}}");
+        var cleanup = $"config: {{cleanup: {id}}}";
+        var die = $"fail-resource: {{id: {id}, node: {host}, how: die}}";
         var (up, down) = hasRoles && dice.CoinFlip() ? ("promote", "demote") : ("start", "stop");
         return dice.Below(14) switch
         {

@@ -18,7 +18,8 @@ internal sealed record StackComparison(Recording Pacemaker, Recording Ocf)
             yield return new ComparedPhase(
                 ours?.Line ?? 0, ours?.Verb ?? "", new Reaction(Pacemaker, theirs, same), new Reaction(Ocf, ours, next),
                 new Dependencies((ours ?? next).ClusterFile), new Dependencies(next.ClusterFile));
-            (theirs, ours) = (same, next);
+            theirs = same;
+            ours = next;
         }
     }
 }

@@ -74,7 +74,8 @@ internal static class CampaignFile
         }
         catch (JsonException fault)
         {
-            var (line, column) = (fault.LineNumber + 1 ?? 1, fault.BytePositionInLine + 1 ?? 1);
+            var line = fault.LineNumber + 1 ?? 1;
+            var column = fault.BytePositionInLine + 1 ?? 1;
             throw new CommandFailure(ExitCode.Usage, $"{path}:{line}:{column}: this is no JSON, or not all of it");
         }
         catch (Exception fault) when (
@@ -102,7 +103,8 @@ internal static class CampaignFile
             Number(json, "seeds"), Number(json, "exhausted"), Number(json, "runs"), Number(json, "failed"),
             Number(json, "undecided"), Number(json, "bugs"), Number(json, "events"), Span(json, "virtualSeconds"),
             ulong.Parse(Text(json, "traceHash"), NumberStyles.HexNumber, CultureInfo.InvariantCulture));
-        (tally.WithoutChoice, tally.ChoicePoints) = (Number(json, "withoutChoice"), Number(json, "choicePoints"));
+        tally.WithoutChoice = Number(json, "withoutChoice");
+        tally.ChoicePoints = Number(json, "choicePoints");
         tally.Excused.Add(json);
         foreach (var claim in json.GetProperty("claims").EnumerateArray())
         {

@@ -24,7 +24,8 @@ internal static class CampaignText
 
     private static void Write(Tally tally, CampaignReport report, Terminal terminal)
     {
-        var (writer, wall) = (terminal.Output, report.WallTime);
+        var writer = terminal.Output;
+        var wall = report.WallTime;
         writer.WriteLine();
         writer.WriteLine(tally.Name);
         writer.WriteLine(

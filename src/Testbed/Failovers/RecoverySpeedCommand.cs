@@ -26,7 +26,8 @@ internal static class RecoverySpeedCommand
             var count = parsed.GetValue(times);
             using var cluster = new TimedCluster();
             await cluster.StartAsync(stop);
-            var (moves, restarts) = (new List<TimeSpan>(), new List<TimeSpan>());
+            var moves = new List<TimeSpan>();
+            var restarts = new List<TimeSpan>();
             for (var i = 0; i < count; i++) moves.Add(await cluster.MoveAsync(stop));
             for (var i = 0; i < count; i++) restarts.Add(await cluster.FailAsync(stop));
             var table = $"""

@@ -29,7 +29,8 @@ internal static class GroupPlot
             double[] places = [.. stack.Select(each => loads.IndexOf(LoadOf(each)) + (index - 1) * 0.12)];
             double[] heights = [.. stack.Select(each => Math.Log10(Math.Max(1, value(each))))];
             var points = plot.Add.ScatterPoints(places, heights, Color.FromHex(Colors[index % Colors.Length]));
-            (points.MarkerSize, points.LegendText) = (12, stack.Key);
+            points.MarkerSize = 12;
+            points.LegendText = stack.Key;
         }
 
         plot.Axes.Bottom.TickGenerator = new NumericManual([.. loads.Select((load, at) => new Tick(at, load))]);

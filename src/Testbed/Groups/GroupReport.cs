@@ -34,7 +34,8 @@ internal static class GroupReport
         var command = new Command("report", "Write table and plot of what 'bench' has measured") { file, to };
         command.SetAction(parsed =>
         {
-            var (figures, folder) = (Read(parsed.GetRequiredValue(file).FullName), parsed.GetRequiredValue(to));
+            var figures = Read(parsed.GetRequiredValue(file).FullName);
+            var folder = parsed.GetRequiredValue(to);
             string[] page = [.. PageOf(figures)];
             Directory.CreateDirectory(folder);
             File.WriteAllLines(Path.Combine(folder, "groups.md"), page);

@@ -59,7 +59,8 @@ internal static class CompareCommand
     {
         var folder = new Argument<string>("DIR") { Description = "The folder for the files, generated-SEED.yaml" };
         var seeds = SeedOptions.Many();
-        (seeds.Description, seeds.Required) = ("A scenario for each of these seeds, such as 1..100", true);
+        seeds.Description = "A scenario for each of these seeds, such as 1..100";
+        seeds.Required = true;
         var command = new Command("generate", "Write scenarios with random resources and events, for 'compare'")
         {
             folder, seeds,
@@ -78,8 +79,11 @@ internal static class CompareCommand
 
     public static Command Record()
     {
-        var (file, target) = (new Argument<string>("FILE"), new Argument<string>("RECORDING"));
-        var (seed, folder, stack) = (new Argument<ulong>("SEED"), new Argument<string>("FOLDER"), LabStacks.Option());
+        var file = new Argument<string>("FILE");
+        var target = new Argument<string>("RECORDING");
+        var seed = new Argument<ulong>("SEED");
+        var folder = new Argument<string>("FOLDER");
+        var stack = LabStacks.Option();
         var command = new Command("record", "One lab of a comparison, within its namespaces")
         {
             file, seed, target, folder, stack,

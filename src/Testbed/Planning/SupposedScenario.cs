@@ -50,7 +50,8 @@ internal sealed class SupposedScenario(SupposedCluster supposed, SchedulerInput 
     {
         foreach (var node in input.Nodes.Where(each => each.Kind == NodeKind.Member))
         {
-            var (name, record) = (Name(node.Name), input.Status.FirstOrDefault(each => each.Id == node.Id));
+            var name = Name(node.Name);
+            var record = input.Status.FirstOrDefault(each => each.Id == node.Id);
             var said = node.Attributes.Concat(record?.Attributes ?? []).SelectMany(block => block.Values);
             foreach (var (key, value) in said.DistinctBy(each => each.Key))
                 if (key is "standby" or "maintenance")

@@ -49,8 +49,10 @@ internal sealed record DoctorFinding(Finding Finding, Attribution? Whose, IReadO
     /// </summary>
     private static IReadOnlyList<string> CommandsOf(string kind, XElement place, PacemakerOrigin origin)
     {
-        var (script, cluster) = (new PacemakerScript(origin), origin.Cluster);
-        var (owner, first) = (place.Parent?.Parent ?? place, cluster.MemberNodes.Lowest);
+        var script = new PacemakerScript(origin);
+        var cluster = origin.Cluster;
+        var owner = place.Parent?.Parent ?? place;
+        var first = cluster.MemberNodes.Lowest;
         switch (kind)
         {
             case "no-fencing":

@@ -21,7 +21,8 @@ internal sealed record FailureLine(string Subject, string Fault, string Outcome)
     /// </summary>
     public static IEnumerable<FailureLine> Of(RehearsalRow row)
     {
-        var (service, fault) = (row.Service.Id, row.Fault.Name);
+        var service = row.Service.Id;
+        var fault = row.Fault.Name;
         if (row.Shown is null || row.IdleSeeds is not []) yield return new(service, AnyFault, NeverRan);
         if (row.Shown?.Broken is not null) yield return new(service, fault, Unsafe);
         if (row.Lost > row.IdleSeeds.Length)

@@ -162,7 +162,8 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
     /// </summary>
     private Attribution OfPlacement(Outage outage)
     {
-        var (service, isConfined) = (outage.Service, outage.Cause == OutageCause.Confined);
+        var service = outage.Service;
+        var isConfined = outage.Cause == OutageCause.Confined;
         var change = origin.ChangeOf(service.Needs);
         var mayStart = _placement.MayStart(service, outage.Remaining);
         if (!mayStart && (_placement.Starts(service, _given.AllNodes) || (isConfined && change is null)))

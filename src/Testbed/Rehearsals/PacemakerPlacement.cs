@@ -35,7 +35,9 @@ internal sealed class PacemakerPlacement(PacemakerOrigin origin, RehearsedCluste
 
     private SchedulerInput InputFor(NodeSet nodes, NodeSet scored)
     {
-        var (input, rules, names) = (origin.Input, new RuleAttributes(cluster.Given), nodes.Select(origin.NameOf));
+        var input = origin.Input;
+        var rules = new RuleAttributes(cluster.Given);
+        var names = nodes.Select(origin.NameOf);
         KeyValuePair<string, string>[] attributes =
         [
             .. cluster.Assumed,

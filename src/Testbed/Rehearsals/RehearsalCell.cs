@@ -46,7 +46,8 @@ internal sealed class RehearsalCell(
         var hold = cluster.Cluster.Quorum is { TwoNode: true, Waits: false } ? Timeout : Hold;
         var name = $"{service.Id}-{fault.Name}";
         var title = fault.Title[..Math.Min(fault.Title.Length, LongestTitle)];
-        var (from, until) = (TimeText.Write(cluster.AtRest), TimeText.Write(cluster.AtRest + Window));
+        var from = TimeText.Write(cluster.AtRest);
+        var until = TimeText.Write(cluster.AtRest + Window);
         string[] steps =
         [
             .. fault.Before.SelectMany(Fill).Select(verb => $"at: {from}, {verb}"),

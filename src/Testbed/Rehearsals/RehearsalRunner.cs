@@ -94,7 +94,9 @@ internal sealed class RehearsalRunner(Terminal terminal, SeedSet seeds, int reso
     private List<Outage> Measure(Batch batch, ulong seed)
     {
         var (cluster, fault, services) = batch;
-        var (measured, open, untried) = (new List<Outage>(), services.ToHashSet(), fault.Nodes);
+        var measured = new List<Outage>();
+        var open = services.ToHashSet();
+        var untried = fault.Nodes;
         var homes = services.Select(cluster.HomeOf);
         while (homes.Select(each => each & untried).Where(each => !each.IsEmpty).OrderBy(each => each.Count)
                    .FirstOrDefault() is { IsEmpty: false } next)

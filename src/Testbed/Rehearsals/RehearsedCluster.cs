@@ -21,7 +21,9 @@ internal sealed class RehearsedCluster
     /// <exception cref="CommandFailure">The cluster has a setting that Ocf refuses.</exception>
     private RehearsedCluster(ClusterConfiguration given, KnownTimes known)
     {
-        (Given, _known, Models) = (given, known, new RehearsalModels(given, known));
+        Given = given;
+        _known = known;
+        Models = new RehearsalModels(given, known);
         Baseline = Read($$"""
             ocf: 1
             name: baseline

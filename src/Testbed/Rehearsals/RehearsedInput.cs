@@ -23,7 +23,8 @@ internal sealed record RehearsedInput(
         }
 
         var source = ClusterSource.Import(files, terminal);
-        var (cib, corosync) = (CibFile.Among(files), InputFormat.Find(files, InputKind.Corosync));
+        var cib = CibFile.Among(files);
+        var corosync = InputFormat.Find(files, InputKind.Corosync);
         var origin = new PacemakerOrigin(cib, corosync, source);
         return new(source, origin, [.. DoctorFinding.In(cib, corosync, origin)]);
     }

@@ -59,7 +59,8 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     /// <param name="rows">The rows of one fault, all with the same cause.</param>
     public IEnumerable<Remedy> For(IReadOnlyList<RehearsalRow> rows)
     {
-        var (fault, services) = (rows[0].Fault, rows.Select(row => row.Service).ToList());
+        var fault = rows[0].Fault;
+        var services = rows.Select(row => row.Service).ToList();
         if (rows[0].IsGood)
             return fault.IsDeath
                 ? ShorterMonitors(services.FindAll(IsSlow))
@@ -211,7 +212,8 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
             $"add {device} '{PowerAgent}', as the last fencing level", PowerAgent,
             _cluster.Properties.FencingTimeout, new Fix.AddPowerSwitch());
         if (origin is null || !CanRace(_cluster)) return added;
-        var (node, delays) = (_cluster.MemberNodes.Select(each => each)[^1], new TimeSpan[_cluster.Nodes.Count]);
+        var node = _cluster.MemberNodes.Select(each => each)[^1];
+        var delays = new TimeSpan[_cluster.Nodes.Count];
         delays[node.Index] = UsualDelay;
         return new(
             $"{added.Text}, with 'delay: {{{_cluster.NameOf(node)}: {TimeText.Write(UsualDelay)}}}'", added.Fixes,
@@ -250,7 +252,8 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
 
     private Remedy Delay(FencingDevice device, TimeSpan least)
     {
-        var (node, delays) = (_cluster.MemberNodes.Select(each => each)[^1], new TimeSpan[_cluster.Nodes.Count]);
+        var node = _cluster.MemberNodes.Select(each => each)[^1];
+        var delays = new TimeSpan[_cluster.Nodes.Count];
         var time = delays[node.Index] = TimeSpan.FromSeconds(Math.Ceiling(least.TotalSeconds));
         return OfDevices(
             $"give {device.Id} 'delay: {{{_cluster.NameOf(node)}: {TimeText.Write(time)}}}' as its only delay",
@@ -363,7 +366,8 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     private IEnumerable<Remedy> MoreNodes(IReadOnlyList<RehearsedService> services)
     {
         const string Proviso = "if the other nodes can run it";
-        var (bans, needs) = (new Bans(rehearsed.Cluster), services.SelectMany(each => each.Needs).Distinct().ToList());
+        var bans = new Bans(rehearsed.Cluster);
+        var needs = services.SelectMany(each => each.Needs).Distinct().ToList();
         Remedy[] all =
         [
             .. Open(ids => $"remove the ban that a move of {ids} has left behind",

@@ -34,7 +34,11 @@ internal sealed class ExcusedRuns(long runs = 0, long excused = 0)
         if (invariants.Any(each => each is { Exemptions.Count: > 0 })) Excused++;
     }
 
-    public void Add(ExcusedRuns other) => (Runs, Excused) = (Runs + other.Runs, Excused + other.Excused);
+    public void Add(ExcusedRuns other)
+    {
+        Runs += other.Runs;
+        Excused += other.Excused;
+    }
 
     /// <summary>
     /// Adds the counts that <see cref="Write"/> stored in a JSON object. Files of earlier releases lack them.

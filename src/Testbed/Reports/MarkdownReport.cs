@@ -99,7 +99,8 @@ internal static class MarkdownReport
         foreach (var (index, node) in nodes.Index()) page.AppendLine($"  participant n{index} as {node}");
         foreach (var each in why.Messages)
         {
-            var (from, to) = (Array.IndexOf(nodes, each.From), Array.IndexOf(nodes, each.To));
+            var from = Array.IndexOf(nodes, each.From);
+            var to = Array.IndexOf(nodes, each.To);
             var lost = each.IsLost ? " (lost)" : "";
             page.AppendLine($"  n{from}{(each.IsLost ? "-x" : "->>")}n{to}: {Words.Moment(each.At)} {each.Name}{lost}");
         }

@@ -12,7 +12,9 @@ internal sealed record MessageRates(
     public static MessageRates Of(Recording recording, TimeSpan virtualTime)
     {
         var seconds = (int)(virtualTime.Ticks / TimeSpan.TicksPerSecond) + 1;
-        var (beats, others, lost) = (new long[seconds], new long[seconds], new long[seconds]);
+        var beats = new long[seconds];
+        var others = new long[seconds];
+        var lost = new long[seconds];
         foreach (var happened in recording.Events)
             if (happened.Content is Message)
                 (happened.Content is Nodes.Heartbeat ? beats : others)[happened.Time / TimeSpan.TicksPerSecond]++;

@@ -126,7 +126,10 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
         /// <param name="complete">True if all of the scenario's own seeds were run.</param>
         public ClaimReport Finish(bool complete)
         {
-            var (id, kind, text, line) = (claim.Id, claim.Kind, claim.Text, claim.Line);
+            var id = claim.Id;
+            var kind = claim.Kind;
+            var text = claim.Text;
+            var line = claim.Line;
             if (kind != ClaimReport.Sometimes)
                 return new ClaimReport(id, kind, text, line, _worst, _count, _failures) { Judgements = _judgements };
             if (_seen) return new ClaimReport(id, kind, text, line, Verdict.Held, 0, []);

@@ -26,7 +26,8 @@ internal sealed class InProcessLocks
     /// <returns>How many ticks it took to take and release a lock.</returns>
     public long Turn()
     {
-        var (began, call) = (Stopwatch.GetTimestamp(), new ClientCall(1, ++_calls));
+        var began = Stopwatch.GetTimestamp();
+        var call = new ClientCall(1, ++_calls);
         var told = Run(new TakeLock("own", LockMode.Exclusive, Timeout.InfiniteTimeSpan, "", "") { Call = call });
         Invariant.That(told is LockTold { Outcome: LockOutcome.Granted });
         Run(new CallEnded(call));

@@ -32,12 +32,14 @@ internal static class LockRecoveryTime
         await using var views = nodes[0].WatchMembershipAsync(stop).GetAsyncEnumerator(stop);
         await views.MoveNextAsync();
         TimeSpan Used() => processes[0].ProcessorTime + processes[1].ProcessorTime;
-        var (before, clock) = (Used(), Stopwatch.StartNew());
+        var before = Used();
+        var clock = Stopwatch.StartNew();
         processes[^1].Kill();
         while (views.Current.Members.Count == nodes.Length) await views.MoveNextAsync();
         var noticed = clock.Elapsed;
         await waiting;
-        var (granted, used) = (clock.Elapsed, Used() - before);
+        var granted = clock.Elapsed;
+        var used = Used() - before;
         foreach (var some in held.Chunk(1000))
         {
             var stolen = await Task.WhenAll(some.Select(hold => spaces[0].TryAcquireAsync(hold.Name)));

@@ -35,7 +35,8 @@ internal static class LockSpeedCommand
         };
         command.SetAction(async (parsed, stop) =>
         {
-            var (times, many) = (parsed.GetValue(rounds), parsed.GetValue(locks));
+            var times = parsed.GetValue(rounds);
+            var many = parsed.GetValue(locks);
             var (rows, recovery) = await MeasureAsync(times, many, stop);
             WriteResults(rows, recovery, terminal.Output);
             TextFile.Save(

@@ -12,7 +12,8 @@ internal static class GenerateCommand
     {
         var file = new Argument<string>("FILE") { Description = "A scenario whose cluster is 'drawn'" };
         var seed = SeedOptions.One();
-        (seed.Description, seed.Required) = ("The seed of the run", true);
+        seed.Description = "The seed of the run";
+        seed.Required = true;
         var command = new Command("generate", "Print the scenario that a seed generates") { file, seed };
         command.SetAction(parsed =>
         {

@@ -16,7 +16,9 @@ internal sealed record SimulatedSeeds(int Jobs, bool Measures, bool KeepsGoing =
         var clock = Stopwatch.StartNew();
         var command = new CommandText(KeepsGoing ? $"sim run {ReproText.KeepGoing}" : "sim run", scenario.FileName);
         var builder = new ReportBuilder(scenario, ScenarioReport.Simulated, seeds, command);
-        var (metrics, groups, failed) = (new MetricTable(scenario.Testbed), new FailureGroups(), 0L);
+        var metrics = new MetricTable(scenario.Testbed);
+        var groups = new FailureGroups();
+        var failed = 0L;
         ulong? firstFailed = null;
         var sweep = SeedSweep.Run(
             scenario,

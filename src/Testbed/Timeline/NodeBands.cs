@@ -42,14 +42,20 @@ internal sealed class NodeBands
     private void Take(Change change)
     {
         var state = _states[change.Node.Index];
-        if (change.Decided is { } decided) (state.View, state.Quorate) = (decided.View, decided.Quorate);
+        if (change.Decided is { } decided)
+        {
+            state.View = decided.View;
+            state.Quorate = decided.Quorate;
+        }
         else Take(state, change);
         for (var i = 0; i < _states.Length; i++)
         {
             var shown = _states[i].Describe(Array.Exists(_states, _states[i].Contradicts));
             if (shown == _shown[i]) continue;
             Close(i, change.Time);
-            (_shown[i], _since[i], _number[i]) = (shown, change.Time, change.Number);
+            _shown[i] = shown;
+            _since[i] = change.Time;
+            _number[i] = change.Number;
         }
     }
 
@@ -58,13 +64,19 @@ internal sealed class NodeBands
         switch (change.What)
         {
             case PowerChanged { IsOn: var isOn }:
-                (state.HasPower, state.WasFenced) = (isOn, !isOn && change.IsFenced);
+                state.HasPower = isOn;
+                state.WasFenced = !isOn && change.IsFenced;
                 break;
             case DaemonChanged { IsRunning: true }:
-                (state.IsRunning, state.IsFrozen, state.View, state.Quorate) = (true, false, null, false);
+                state.IsRunning = true;
+                state.IsFrozen = false;
+                state.View = null;
+                state.Quorate = false;
                 break;
             case DaemonChanged:
-                (state.IsRunning, state.View, state.Quorate) = (false, null, false);
+                state.IsRunning = false;
+                state.View = null;
+                state.Quorate = false;
                 break;
             case DaemonFrozen { IsFrozen: var isFrozen }:
                 state.IsFrozen = isFrozen;

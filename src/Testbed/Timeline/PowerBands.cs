@@ -34,7 +34,8 @@ internal static class PowerBands
             if (asked.Kind != FencingKind.Asked) continue;
             var end = entries.Skip(i + 1).FirstOrDefault(
                 later => later.Kind == FencingKind.Answered && later.By == asked.By && later.Target == asked.Target);
-            var (by, target) = (run.Scenario.Cluster.NameOf(asked.By), run.Scenario.Cluster.NameOf(asked.Target));
+            var by = run.Scenario.Cluster.NameOf(asked.By);
+            var target = run.Scenario.Cluster.NameOf(asked.Target);
             var number = run.Result.Story.FirstOrDefault(
                 told => told.Time == asked.Time && told.Node == asked.By && told.What is FenceAsked)?.Number ?? 0;
             var died = run.Result.Story.FirstOrDefault(

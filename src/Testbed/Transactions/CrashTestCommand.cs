@@ -74,7 +74,8 @@ internal static class CrashTestCommand
     {
         var scenario = ScenarioReader.Read(Cluster, "crash-test", StandardTestbed.Testbed).Value
             ?? throw new InvariantViolation("the scenario of the crash test cannot be read");
-        var (crashes, steps) = (0, 0);
+        var crashes = 0;
+        var steps = 0;
         foreach (var node in scenario.Cluster.AllNodes)
             for (var step = (long)every; ; step += every, steps++)
             {

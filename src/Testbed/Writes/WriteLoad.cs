@@ -60,7 +60,9 @@ internal sealed class WriteLoad(MeasuredStore store, int clients)
 
     public async Task MeasureAsync(TimeSpan span, CancellationToken stop)
     {
-        var (servers, own, clock) = (store.ProcessorTime, Environment.CpuUsage.TotalTime, Stopwatch.StartNew());
+        var servers = store.ProcessorTime;
+        var own = Environment.CpuUsage.TotalTime;
+        var clock = Stopwatch.StartNew();
         var latencies = await RunAsync(span, stop);
         _rates.Add((long)(latencies.Sum(each => each.Count) / clock.Elapsed.TotalSeconds));
         _serverTime += store.ProcessorTime - servers;
@@ -87,10 +89,12 @@ internal sealed class WriteLoad(MeasuredStore store, int clients)
 
     private async Task<List<long>> WriteAsync(int client, TimeSpan span, CancellationToken stop)
     {
-        var (latencies, clock) = (new List<long>(), Stopwatch.StartNew());
+        var latencies = new List<long>();
+        var clock = Stopwatch.StartNew();
         do
         {
-            var (began, count) = (clock.Elapsed, latencies.Count);
+            var began = clock.Elapsed;
+            var count = latencies.Count;
             await _writers[client]($"bench/{client}/{count % KeysOfClient}", $"{count,ValueBytes}", stop);
             latencies.Add((clock.Elapsed - began).Ticks);
         }

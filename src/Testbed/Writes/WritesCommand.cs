@@ -29,7 +29,8 @@ internal static class WritesCommand
         };
         command.SetAction(async parsed =>
         {
-            var (count, span) = (parsed.GetValue(clients), TimeSpan.FromSeconds(parsed.GetValue(seconds)));
+            var count = parsed.GetValue(clients);
+            var span = TimeSpan.FromSeconds(parsed.GetValue(seconds));
             using var signals = new HeldSignals(terminal, "stopping the servers");
             var stop = signals.First;
             using var ours = new OcfStore();

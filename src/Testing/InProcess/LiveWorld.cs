@@ -32,7 +32,8 @@ internal sealed class LiveWorld : IDisposable
     /// <param name="headStart">This time passes at once, before any client can connect.</param>
     public LiveWorld(World world, TimeSpan headStart)
     {
-        (_world, _codec) = (world, Composition.CodecOf(world.Configuration));
+        _world = world;
+        _codec = Composition.CodecOf(world.Configuration);
         world.Begin();
         RunFor(headStart.Ticks);
         _thread = new Thread(Loop) { Name = "test cluster", IsBackground = true };
@@ -79,7 +80,8 @@ internal sealed class LiveWorld : IDisposable
         if (cancellation.IsCancellationRequested) return Task.FromCanceled<ITransport>(cancellation);
         lock (_gate)
         {
-            var (node, name) = (_world.Nodes[id.Index], _world.Configuration.NameOf(id));
+            var node = _world.Nodes[id.Index];
+            var name = _world.Configuration.NameOf(id);
             // Report a refusal, because clients would wait for an unavailable node until the process ends.
             if (_isDisposed || _bug is not null)
                 return Task.FromException<ITransport>(

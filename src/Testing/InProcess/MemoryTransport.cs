@@ -21,7 +21,11 @@ internal sealed class MemoryTransport : ITransport
         _peer = new MemoryTransport(this);
     }
 
-    private MemoryTransport(MemoryTransport peer) => (_gate, _peer) = (peer._gate, peer);
+    private MemoryTransport(MemoryTransport peer)
+    {
+        _gate = peer._gate;
+        _peer = peer;
+    }
 
     public MemoryTransport Peer => _peer;
 
@@ -163,7 +167,10 @@ internal sealed class MemoryTransport : ITransport
 
     private void Wake()
     {
-        (var arrival, var onReadable, _arrival, _onReadable) = (_arrival, _onReadable, null, null);
+        var arrival = _arrival;
+        var onReadable = _onReadable;
+        _arrival = null;
+        _onReadable = null;
         arrival?.SetResult();
         if (onReadable is not null) _ = Task.Run(onReadable);
     }

@@ -81,7 +81,8 @@ public sealed class TestCluster : IDisposable
     {
         if (options?.Socket is not null)
             throw new ArgumentException("a test cluster has no sockets: leave Socket null", nameof(options));
-        var (id, owner) = (Find(node), new object());
+        var id = Find(node);
+        var owner = new object();
         var client = new Cluster((options ?? new ClusterOptions()) with { Socket = node })
         {
             Dial = (_, cancellation) => _live.ConnectAsync(id, owner, cancellation),

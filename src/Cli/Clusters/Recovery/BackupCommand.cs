@@ -19,7 +19,8 @@ internal static class BackupCommand
             {
                 using var limit = ClientCommand.Limited(TimeSpan.FromSeconds(parsed.GetValue(timeout)), stop);
                 if (!parsed.GetValue(local)) await CatchUpAsync(cluster, limit.Token);
-                var (backup, path) = (await FetchAsync(cluster, limit.Token), parsed.GetRequiredValue(file));
+                var backup = await FetchAsync(cluster, limit.Token);
+                var path = parsed.GetRequiredValue(file);
                 try
                 {
                     backup.Write(path);
@@ -49,7 +50,9 @@ internal static class BackupCommand
 
     private static async Task<BackupFile> FetchAsync(Cluster cluster, CancellationToken stop)
     {
-        var (running, parts, next) = (await cluster.Configuration.GetAsync(stop), new List<BackupPart>(), 0UL);
+        var running = await cluster.Configuration.GetAsync(stop);
+        var parts = new List<BackupPart>();
+        var next = 0UL;
         do
         {
             var told = (await cluster.CallAsync<BackupTold>(new GetBackup(next), stop)).Parts[0];

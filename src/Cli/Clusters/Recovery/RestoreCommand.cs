@@ -27,7 +27,8 @@ internal static class RestoreCommand
     private static void Restore(BackupFile backup, ulong afterEpoch, Installation here, Terminal terminal)
     {
         var file = ConfigurationApplier.Read(backup.ClusterFile, "the cluster file of the backup");
-        var (cluster, self) = (file.Cluster, here.SelfIn(file.Cluster));
+        var cluster = file.Cluster;
+        var self = here.SelfIn(file.Cluster);
         var restoration = new Restoration(backup.Parts, DateTimeOffset.UtcNow.ToUnixTimeSeconds(), afterEpoch);
         if (restoration.Objection is { } why) throw new CommandFailure(ExitCode.Unsatisfied, why);
         var data = here.DataOf(cluster.Name, cluster.NameOf(self));

@@ -23,7 +23,8 @@ internal static class DestroyCommand
         return Installation.Complete(command, terminal, async (parsed, here) =>
         {
             var file = ConfigurationApplier.Read(here.Read(), here.Config);
-            var (cluster, node) = (file.Cluster.Name, file.Cluster.Nodes[here.SelfIn(file.Cluster).Index]);
+            var cluster = file.Cluster.Name;
+            var node = file.Cluster.Nodes[here.SelfIn(file.Cluster).Index];
             var data = here.DataOf(cluster, node.Name);
             CheckOwner(data, node.Name);
             // The cluster file goes last, so that an interrupted command can be repeated.

@@ -34,8 +34,10 @@ internal static class InitCommand
                 return;
             }
 
-            var (cluster, self) = (file.Cluster, here.SelfIn(file.Cluster));
-            var (own, key) = (cluster.Nodes[self.Index], RandomNumberGenerator.GetBytes(ClusterKey.MinBytes));
+            var cluster = file.Cluster;
+            var self = here.SelfIn(file.Cluster);
+            var own = cluster.Nodes[self.Index];
+            var key = RandomNumberGenerator.GetBytes(ClusterKey.MinBytes);
             await here.CheckVacantAsync(cluster.Name, own.Name, own.Address);
             var endPoint = await here.EndPointOfAsync(cluster, self);
             here.Write(text, here.KeysOf(file).Zip([key]));

@@ -77,7 +77,8 @@ internal sealed class Invitation(ClusterConfiguration cluster, byte[][] files, T
 
     private async Task TalkAsync(Socket socket, X509Certificate2 certificate, CancellationToken stop)
     {
-        var (peer, node) = (socket.RemoteEndPoint, default(string));
+        var peer = socket.RemoteEndPoint;
+        var node = default(string);
         try
         {
             using var channel = new JoinChannel(socket, stop);

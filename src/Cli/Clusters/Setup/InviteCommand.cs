@@ -33,12 +33,15 @@ internal static class InviteCommand
         };
         return Installation.Complete(command, terminal, async (parsed, here) =>
         {
-            var (nodes, text) = (NodeWords.Read(parsed.GetRequiredValue(words)), here.Read());
+            var nodes = NodeWords.Read(parsed.GetRequiredValue(words));
+            var text = here.Read();
             var now = ConfigurationApplier.Read(text, here.Config).Cluster;
-            var (self, admit) = (here.SelfIn(now), default(Func<Task>));
+            var self = here.SelfIn(now);
+            var admit = default(Func<Task>);
             if (NewAmong(nodes, parsed.GetValue(zone) ?? "", now) is { } added)
             {
-                var (socket, isForced) = (here.SocketOf(now.NameOf(self)), parsed.GetValue(force));
+                var socket = here.SocketOf(now.NameOf(self));
+                var isForced = parsed.GetValue(force);
                 await RunAsync(socket, async cluster =>
                 {
                     var edit = new AddNode(added, parsed.GetValue(number) ?? await NextNumberAsync(cluster, now));

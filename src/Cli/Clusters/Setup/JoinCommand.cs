@@ -19,7 +19,8 @@ internal static class JoinCommand
         };
         return Installation.Complete(command.With(Installation.StartOptions()), terminal, async (parsed, here) =>
         {
-            var (inviter, text) = (parsed.GetRequiredValue(address), parsed.GetRequiredValue(secret));
+            var inviter = parsed.GetRequiredValue(address);
+            var text = parsed.GetRequiredValue(secret);
             var token = JoinToken.Parse(text == "-" ? terminal.Input.ReadLine()?.Trim() ?? "" : text);
             var (host, port) = NodeWords.Split(inviter);
             if (!Scenarios.AddressText.IsHost(host))
@@ -49,7 +50,8 @@ internal static class JoinCommand
         var offer = JoinOffer.Parse(await channel.ReceiveAsync());
         await here.CheckVacantAsync(offer.Cluster, offer.Node, offer.Address);
         await channel.SendAsync([]);
-        var (text, keys) = (await channel.ReceiveAsync(), new List<(string, byte[])>());
+        var text = await channel.ReceiveAsync();
+        var keys = new List<(string, byte[])>();
         foreach (var path in here.KeysOf(ConfigurationApplier.Read(text, "the received configuration")))
             keys.Add((path, await channel.ReceiveAsync()));
         here.Write(text, keys, offer.Id);

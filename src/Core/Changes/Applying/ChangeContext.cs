@@ -79,7 +79,11 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
 
     public void Identify(Event happened)
     {
-        if (happened is Started started) (Cluster, Generation) = (started.Cluster, started.Generation);
+        if (happened is Started started)
+        {
+            Cluster = started.Cluster;
+            Generation = started.Generation;
+        }
         else if (happened is ClusterIdentified identified) Cluster = identified.Cluster;
         else if (happened is RivalsChanged rivals) Rivals = rivals;
         else if (happened is StateCurrent current) _currentIn = current.View;

@@ -79,7 +79,8 @@ internal sealed class RemovalGuard(ChangeContext context)
         var absent = PairRules.PeerMayWorkUnseen(context.Configuration) ? off : off | context.AbsentSinceOff;
         Dismiss(absent.Contains(removed) || AreForgotten(removed) ? removed : NodeSet.Empty, effects);
         if (_dismissed != removed || context.Present.Overlaps(removed)) return false;
-        (_asked, _answered) = (NodeSet.Empty, NodeSet.Empty);
+        _asked = NodeSet.Empty;
+        _answered = NodeSet.Empty;
         if (UsesProofs && context.View is { } view)
             foreach (var node in off)
                 effects.Write(new RemovalRecord(node, Learn(node, view.LastLifeOf(node))));

@@ -114,7 +114,8 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
                 break;
             case (RevisionInstalled { Error: "" }, { } current):
                 Invariant.That(context.Revision == current.Revision.Number);
-                (Running, RunningRevision) = (current.File, current.Revision);
+                Running = current.File;
+                RunningRevision = current.Revision;
                 _pending.RemoveRange(0, _pending.IndexOf(current) + 1);
                 break;
             case (RevisionInstalled failed, { } current):
@@ -151,7 +152,9 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
         }
         else if (_phase == Phase.Idle || target != _current)
         {
-            (_current, _phase, _awaited) = (target, Phase.Idle, 0);
+            _current = target;
+            _phase = Phase.Idle;
+            _awaited = 0;
             if (target is not null) Begin(target, effects);
         }
         else if (_phase == Phase.AwaitingRemoval && target is { File: { } file })
@@ -251,7 +254,8 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
     private void Fail(Pending failed, string why, Effects effects)
     {
         var isNews = why != failed.Cause;
-        (failed.Cause, failed.IsSkipped) = (why, true);
+        failed.Cause = why;
+        failed.IsSkipped = true;
         if (isNews) effects.Raise(new RevisionProgress($"{failed.Error}", IsError: true));
         if (failed.File is not null) effects.After(RetryInterval, new ChangeTimer(_retry = context.NextId()));
     }

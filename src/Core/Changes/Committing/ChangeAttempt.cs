@@ -97,7 +97,8 @@ internal sealed class ChangeAttempt(
                 _unapplied[^1] = (_unapplied[^1].Number, parsed.File);
                 break;
             case FileParsed parsed:
-                (_file, _objections) = (parsed.File, [.. parsed.Errors.Select(error => new Objection(error))]);
+                _file = parsed.File;
+                _objections = [.. parsed.Errors.Select(error => new Objection(error))];
                 if (_file is null) Decide(ChangeOutcome.Invalid);
                 break;
         }
@@ -154,7 +155,8 @@ internal sealed class ChangeAttempt(
     private bool AwaitsModes(ParsedFile running, ParsedFile file, Effects effects)
     {
         if (_keepsModes || !(running.HasCommandedModes || file.HasCommandedModes)) return false;
-        (_keepsModes, _base) = (true, context.Configuration);
+        _keepsModes = true;
+        _base = context.Configuration;
         Ask(new KeepModes(context.NextId(), file.Content, running.Content), effects);
         return true;
     }
@@ -308,7 +310,8 @@ internal sealed class ChangeAttempt(
     /// </summary>
     private void ReadHistory(Effects effects)
     {
-        (_history, _writer) = (null, null);
+        _history = null;
+        _writer = null;
         effects.Raise(new ComponentCommand(StateCommand.Nothing, this, ConfigurationChanges.Prefix));
     }
 

@@ -123,7 +123,11 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
     {
         _changes[index].Answer(answer, effects);
         _changes.RemoveAt(index);
-        if (index == 0) (_attempt, _isInDoubt) = (null, false);
+        if (index == 0)
+        {
+            _attempt = null;
+            _isInDoubt = false;
+        }
     }
 
     private sealed record Waiting(long Timer, ViewId? View, ChangeConfiguration Request, Action<ChangeDecided>? Then)

@@ -275,7 +275,8 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     {
         foreach (var node in (_now.AllNodes & next.AllNodes) - context.KnownOff)
         {
-            var (now, then) = (ArmedBoot.Of("", _now.WatchdogOf(node)), ArmedBoot.Of("", next.WatchdogOf(node)));
+            var now = ArmedBoot.Of("", _now.WatchdogOf(node));
+            var then = ArmedBoot.Of("", next.WatchdogOf(node));
             if (now != then && context.View?.LastLifeOf(node) > 0 && JudgeWatchdog(node, now, then) is { } objection)
                 yield return objection;
         }
@@ -287,7 +288,8 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     /// </summary>
     private Objection? JudgeWatchdog(NodeId node, ArmedBoot now, ArmedBoot then)
     {
-        var (name, isPresent) = (_now.NameOf(node), context.Present.Contains(node));
+        var name = _now.NameOf(node);
+        var isPresent = context.Present.Contains(node);
         if (context.Level >= FeatureLevel.ArmedWatchdogs)
             return isPresent && now.Terms != default && PairRules.StartsAlone(_now)
                 && !context.Present.Contains(_now.MemberNodes)

@@ -66,7 +66,11 @@ internal sealed class MemberTrial(ChangeContext context, ParsedFile file)
         }
     }
 
-    private void Take(NodeId node, TrialResult result) => (_results[node.Index], _awaited) = (result, _awaited - node);
+    private void Take(NodeId node, TrialResult result)
+    {
+        _results[node.Index] = result;
+        _awaited -= node;
+    }
 
     private void Repeat(Effects effects)
     {

@@ -58,7 +58,8 @@ internal sealed class ProcedureCalls(ChangeContext context, ProcedureDriver driv
 
     private ChangeDecided? Serve(Call call, Effects effects)
     {
-        var (request, last) = (call.Request, driver.Last);
+        var request = call.Request;
+        var last = driver.Last;
         var isSame = last?.Goal == request.Goal && (call.Follows || !last.IsCancelled)
             && !request.IsDryRun && (last.IsForced || !request.IsForced);
         call.Follows = isSame && (call.Follows || last?.State == ProcedureState.Running);
@@ -71,7 +72,10 @@ internal sealed class ProcedureCalls(ChangeContext context, ProcedureDriver driv
             request.Goal, new TimeSpan(request.Timeout.Ticks - request.Timeout.Ticks / 8), request.IsForced, request.By,
             request.Author, context.Self, context.GenerationNumber, context.Revision, ProcedureState.Running, []);
         if (call.Check is null or { IsOutdated: true } || !ReferenceEquals(call.CheckedAfter, last))
-            (call.Check, call.CheckedAfter) = (driver.RoundOf(procedure, request.Host.Stack), last);
+        {
+            call.Check = driver.RoundOf(procedure, request.Host.Stack);
+            call.CheckedAfter = last;
+        }
         if (call.Check.End is not null) return null;
         call.Check.Advance(effects);
         if (call.Check.End is not { } end) return null;
@@ -82,7 +86,9 @@ internal sealed class ProcedureCalls(ChangeContext context, ProcedureDriver driv
             return Answer(call.MayHaveBegun ? ChangeOutcome.Unknown : ChangeOutcome.Refused, call.Remarks);
         if (request.IsDryRun) return Answer(ChangeOutcome.Acceptable, call.Remarks);
         driver.Store(procedure, effects);
-        (call.IsStored, call.Follows, call.Remarks) = (true, !driver.IsStoring, []);
+        call.IsStored = true;
+        call.Follows = !driver.IsStoring;
+        call.Remarks = [];
         return null;
     }
 

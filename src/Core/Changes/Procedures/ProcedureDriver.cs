@@ -117,7 +117,8 @@ internal sealed class ProcedureDriver(ProcedureTools tools)
                 IsStoring = false;
                 break;
             case ChangeTimer timer when timer.Id == _timer:
-                (_timer, _round) = (0, _round?.End is null ? _round : null);
+                _timer = 0;
+                _round = _round?.End is null ? _round : null;
                 break;
         }
     }

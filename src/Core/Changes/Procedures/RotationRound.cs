@@ -34,7 +34,8 @@ internal sealed class RotationRound(ProcedureTools tools, Procedure procedure, b
     protected override RoundEnd? Run(ParsedFile running, Effects effects)
     {
         if (running.KeyFiles is not [var key, ..]) return Because(RoundEnd.Refused, "the cluster file names no key");
-        var (isFirst, hasBoth) = (key == Goal.OldKey && key != Goal.NewKey, running.KeyFiles.Count > 1);
+        var isFirst = key == Goal.OldKey && key != Goal.NewKey;
+        var hasBoth = running.KeyFiles.Count > 1;
         if (hasBoth && (isFirst || (Goal.NewKey != "" && Goal.NewKey != key)))
             return Because(
                 RoundEnd.Refused, $"the rotation to {key} is unfinished; first run it again without --key");

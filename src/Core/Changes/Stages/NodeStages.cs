@@ -107,7 +107,8 @@ internal sealed class NodeStages(ChangeContext context, RevisionFollower followe
                 _isSettling = false;
                 break;
             case ChangeTimer timer when timer.Id == _timer:
-                (_timer, _isDue) = (0, true);
+                _timer = 0;
+                _isDue = true;
                 foreach (var each in _entries.Values) Probe(each, effects);
                 break;
         }
@@ -116,7 +117,8 @@ internal sealed class NodeStages(ChangeContext context, RevisionFollower followe
     /// <param name="isChanging">A change is under way at this node, and may have written entries.</param>
     public void Advance(bool isChanging, Effects effects)
     {
-        (var isDue, _isDue) = (_isDue, false);
+        var isDue = _isDue;
+        _isDue = false;
         if (_timer != 0 || !context.IsCurrent || _entries.Values.All(each => each.Entry.Awaits == 0)) return;
         effects.After(context.Configuration.Timing.Heartbeat, new ChangeTimer(_timer = context.NextId()));
         if (!isDue || isChanging || _isSettling || follower.Newest != context.Revision) return;
@@ -186,7 +188,8 @@ internal sealed class NodeStages(ChangeContext context, RevisionFollower followe
     {
         if (known.Entry.Stage == NodeStage.Removed && message is Heartbeat) Report(known, effects);
         if (message is not LearnerReport report || report.Position != known.Position) return;
-        (var isFirst, known.Reached) = (known.Reached is null, report.Members | (known.Reached ?? NodeSet.Empty));
+        var isFirst = known.Reached is null;
+        known.Reached = report.Members | (known.Reached ?? NodeSet.Empty);
         if (isFirst) Probe(known, effects);
     }
 
@@ -207,7 +210,8 @@ internal sealed class NodeStages(ChangeContext context, RevisionFollower followe
     /// </summary>
     private void Settle(Known known, Effects effects)
     {
-        var (entry, cluster) = (known.Entry, context.Configuration);
+        var entry = known.Entry;
+        var cluster = context.Configuration;
         var stage = cluster.AllNodes.Contains(entry.Node.Id) ? NodeStage.Voter : NodeStage.Removed;
         var isCommitted = (stage == NodeStage.Removed) == (entry.Stage == NodeStage.Removed);
         var settled = new StageEntry(stage, entry.Node, Revision: isCommitted ? entry.Awaits : entry.Revision);

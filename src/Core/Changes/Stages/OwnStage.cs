@@ -32,7 +32,8 @@ internal sealed class OwnStage(ChangeContext context, RevisionFollower follower,
         switch (input.Event)
         {
             case Started started:
-                (_isSpoken, _hasStoodDown) = (started.Speaks.Contains(FeatureLevel.Stages), started.IsRemoved);
+                _isSpoken = started.Speaks.Contains(FeatureLevel.Stages);
+                _hasStoodDown = started.IsRemoved;
                 _last = started.Records.OfType<StageRecord>()
                     .FirstOrDefault(each => each.Generation == context.GenerationNumber, _last);
                 if (_hasStoodDown) AskMembers(effects);
@@ -90,7 +91,8 @@ internal sealed class OwnStage(ChangeContext context, RevisionFollower follower,
         var isOutdated = report.Stage == NodeStage.Removed && !(isComparable && context.IsCurrent)
             && (report.Revision <= context.Revision || report.Revision < follower.Newest);
         if (isOutdated || (report.Revision, report.Position).CompareTo((_last.Revision, _last.Position)) < 0) return;
-        var (former, wasRemoved) = (_last, IsRemoved);
+        var former = _last;
+        var wasRemoved = IsRemoved;
         _last = new StageRecord(report.Stage, context.GenerationNumber, report.Revision, report.Position);
         if (_last != former && (IsRemoved || wasRemoved))
         {

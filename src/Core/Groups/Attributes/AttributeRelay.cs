@@ -128,13 +128,15 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
     private void Send(NodeId node, IEnumerable<RelayedEntry> entries, bool isWhole, Effects effects)
     {
         Invariant.That(_headed is not null && _readers.Contains(node));
-        var (page, bytes) = (new List<RelayedEntry>(), 0);
+        var page = new List<RelayedEntry>();
+        var bytes = 0;
         foreach (var entry in entries)
         {
             if (bytes >= PageBytes)
             {
                 effects.Send(node, new AttributesRelayed(_headed.Id, ++_sent[node.Index], isWhole, false, page));
-                (page, bytes) = ([], 0);
+                page = [];
+                bytes = 0;
             }
 
             page.Add(entry);

@@ -115,13 +115,16 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
                 break;
             case QuorumDecided decided:
                 if (decided.IsLost || decided.View.Id != _view?.Id) _changes.MarkAllLate();
-                (_view, _isQuorate, _hasVotes) = (decided.View, !decided.IsLost, decided.Quorate);
+                _view = decided.View;
+                _isQuorate = !decided.IsLost;
+                _hasVotes = decided.Quorate;
                 _isCatchingUp = configuration.MemberNodes.Contains(self);
                 _held?.ReleaseAll(Find, effects);
                 if (!_isQuorate) _changes.AnswerAll(StateOutcome.Unavailable, effects);
                 break;
             case StateCurrent current:
-                (_isCatchingUp, _currentIn) = (false, current.View);
+                _isCatchingUp = false;
+                _currentIn = current.View;
                 if (_view?.Coordinator == self) ReportCurrent(current, effects);
                 break;
             case Reconfigured reconfigured:
@@ -310,7 +313,9 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         StateCondition[] conditions = change.Name.Owner == _self && change.Name.Scope != AttributeName.Permanent
             ? []
             : [new(key, expected)];
-        (change.IsUnderWay, change.Expected, change.IsRemoving) = (true, expected, change.Value is null);
+        change.IsUnderWay = true;
+        change.Expected = expected;
+        change.IsRemoving = change.Value is null;
         // A remote node may write before it has a copy. Renew the boot first, or a later renewal would remove the
         // write.
         if (!_isBootTold) RenewBoot(effects);
@@ -366,7 +371,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         }
 
         if (!_isBootTold && (_knownBoot != _boot || configuration.RemoteNodes.Contains(self))) RenewBoot(effects);
-        (_isBootTold, _wasCurrent) = (true, _wasCurrent || changed.IsCurrent);
+        _isBootTold = true;
+        _wasCurrent = _wasCurrent || changed.IsCurrent;
         if (values.Count > 0 || changed.IsWhole)
             effects.Raise(
                 new AttributesChanged(values, changed.IsWhole, changed.IsCurrent) { Generation = _generation });

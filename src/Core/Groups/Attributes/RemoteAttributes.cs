@@ -30,7 +30,9 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
         switch (input.Event)
         {
             case QuorumDecided decided:
-                (_view, _received, _parts) = (decided.Quorate ? decided.View : null, 0, []);
+                _view = decided.Quorate ? decided.View : null;
+                _received = 0;
+                _parts = [];
                 if (_view is not null) Ask(_view, effects);
                 break;
             case Reconfigured changed:
@@ -89,7 +91,8 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
         if (!told.IsLast) return;
         effects.Raise(new ClusterEntriesChanged(_parts, told.IsWhole, IsCurrent: !_wasCurrent));
         ReportDecisions(told.IsWhole, effects);
-        (_parts, _wasCurrent) = ([], true);
+        _parts = [];
+        _wasCurrent = true;
     }
 
     private void ReportDecisions(bool isWhole, Effects effects)

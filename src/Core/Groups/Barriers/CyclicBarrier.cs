@@ -70,7 +70,8 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
     protected override void OnTimer(Party member, bool areNodesOff)
     {
         Invariant.That(member.Data.Arrival is not null && (!areNodesOff || member.Id == Head.Accuser));
-        var (wish, stragglers) = (member.Data.Arrival.OnTimeout, Stragglers);
+        var wish = member.Data.Arrival.OnTimeout;
+        var stragglers = Stragglers;
         if (areNodesOff) OnFenced(member);
         else if (wish == BarrierTimeout.Withdraw) EndWait(member, Told(BarrierOutcome.Withdrawn, member, stragglers));
         else if (wish == BarrierTimeout.Break || member.Id == Head.Accuser) Break(BarrierOutcome.TimedOut, stragglers);

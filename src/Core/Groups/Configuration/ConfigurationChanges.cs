@@ -253,7 +253,9 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
 
     private void Give(NodeId to, AgreedText revision, int part, Effects effects)
     {
-        var (number, text, parts) = (revision.Number, revision.Text, RevisionEntries.CountParts(revision.Text));
+        var number = revision.Number;
+        var text = revision.Text;
+        var parts = RevisionEntries.CountParts(revision.Text);
         if (part >= parts || _givesNothing || _leftover?.Trusted.Contains(to) == false) return;
         effects.Send(to, parts == 1
             ? new ChangeGiven(number, text)
@@ -279,7 +281,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     /// </summary>
     private void Settle(View view, Effects effects)
     {
-        (var number, _unsettled) = (configuration.Agreed.Number, null);
+        var number = configuration.Agreed.Number;
+        _unsettled = null;
         if (isRemote || number <= _written || view.Votes != VoteChange.HashOf(configuration)) return;
         if (ViewQuorum.Of(view, configuration) is { } quorum
                 ? quorum.Ruling.Outcome != QuorumOutcome.Won
@@ -301,13 +304,15 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         _cannotAsk += to;
         if (now < _nextOffer) return;
         foreach (var node in _cannotAsk) GiveNewer(node, 0, effects);
-        (_cannotAsk, _nextOffer) = (NodeSet.Empty, now + BetweenOffers);
+        _cannotAsk = NodeSet.Empty;
+        _nextOffer = now + BetweenOffers;
     }
 
     private void Learn(AgreedText revision, Effects effects)
     {
         Invariant.That(revision.Number >= _newest.Number);
-        (_newest, _dropsEdit) = (revision, false);
+        _newest = revision;
+        _dropsEdit = false;
         foreach (var remote in _remotes) Give(remote, revision, 0, effects);
         effects.Raise(new ConfigurationAgreed(revision.Number, revision.Text));
     }

@@ -55,7 +55,9 @@ internal sealed class RevisionEntries
     /// <summary>The entries of a revision. The last one commits it.</summary>
     public static IEnumerable<StateAction> WritesOf(AgreedText revision)
     {
-        var (number, text, parts) = (revision.Number, revision.Text, CountParts(revision.Text));
+        var number = revision.Number;
+        var text = revision.Text;
+        var parts = CountParts(revision.Text);
         for (var i = 0; parts > 1 && i < parts; i++)
             yield return new(StateActionKind.Set, KeyOf(number, i), PartOf(text, i));
         var head = parts > 1 ? InParts + parts.ToString(CultureInfo.InvariantCulture) : text;
@@ -107,7 +109,9 @@ internal sealed class RevisionEntries
     /// </summary>
     public IEnumerable<string> ExpiredBy(AgreedText next)
     {
-        var (expired, count, bytes) = (new List<string>(), 1, next.Text.Length);
+        var expired = new List<string>();
+        var count = 1;
+        var bytes = next.Text.Length;
         foreach (var number in Numbers.Reverse())
         {
             string[] keys =

@@ -28,7 +28,9 @@ internal sealed class GroupClients
 
     public GroupClients(ComponentContext node, GroupTable table, OwnItems own)
     {
-        (_node, _table, _own) = (node, table, own);
+        _node = node;
+        _table = table;
+        _own = own;
         Quorum = new QuorumRules(table, _seats);
         News = new SeatNews(_seats, Quorum);
         _long = new LongMessages(_seats);
@@ -86,7 +88,9 @@ internal sealed class GroupClients
         Invariant.That(view.Nodes.Contains(together) && view.Id.Packed > _view);
         var lost = _table.Keep(together);
         foreach (var (group, _) in lost) ReportEnds(group, effects);
-        (_view, _begun, _ends) = (view.Id.Packed, view, null);
+        _view = view.Id.Packed;
+        _begun = view;
+        _ends = null;
         foreach (var seat in _seats.All) seat.ReportView(view, effects);
         _own.EndView(effects);
         _introductions.Begin(view.Nodes, together);

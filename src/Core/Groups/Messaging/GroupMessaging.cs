@@ -41,7 +41,8 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
 
     public GroupMessaging(ComponentContext node)
     {
-        (_self, _node) = (node.Self, node);
+        _self = node.Self;
+        _node = node;
         _own = new OwnItems(_self);
         _keys = new SpeechKeys(node.Configuration.NameOf(_self));
         _clients = new GroupClients(_node, _table, _own);
@@ -207,13 +208,16 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
 
     private void Begin(OrderChange change, Effects effects)
     {
-        var (view, last, together) = (change.View, _stream, change.Together);
+        var view = change.View;
+        var last = _stream;
+        var together = change.Together;
         Invariant.That(view.Id.CompareTo(last.Id.View) > 0 && together.Contains(_self));
         Invariant.That(change.HasEnded);
         _clients.EndView(together);
         if (_stream.Delivered < _stream.Received) _clients.News.Hold();
         Deliver(isEnding: true, effects);
-        (_change, _stream) = (null, new ItemStream(OrderId.Of(view)));
+        _change = null;
+        _stream = new ItemStream(OrderId.Of(view));
         _turns = new Turns(_self, view, _stream, _own);
         effects.Raise(new OrderBegun(view, last.Id, last.Delivered, together));
         _clients.Begin(view, together, effects);

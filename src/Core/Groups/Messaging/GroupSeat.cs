@@ -96,13 +96,15 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
     public void DeliverReceived(Effects effects)
     {
         Invariant.That(IsIn || _heard.Count == 0);
-        var (first, bytes) = (0, 0);
+        var first = 0;
+        var bytes = 0;
         for (var i = 0; i < _heard.Count; i++)
         {
             bytes += _heard[i].Content.Bytes.Length;
             if (bytes < MaxAnswer && i - first + 1 < ItemsOrdered.MaxItems && i + 1 < _heard.Count) continue;
             Answer(new GroupSaid(_heard.GetRange(first, i + 1 - first)), effects);
-            (first, bytes) = (i + 1, 0);
+            first = i + 1;
+            bytes = 0;
         }
 
         _heard.Clear();
@@ -182,8 +184,10 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
     public void Release(bool isQuorate, Effects effects)
     {
         Invariant.That(_held is not null);
-        (var held, _held) = (_held, null);
-        var (message, loss) = (held.FindIndex(answer => answer is GroupSaid), held.IndexOf(Loss));
+        var held = _held;
+        _held = null;
+        var message = held.FindIndex(answer => answer is GroupSaid);
+        var loss = held.IndexOf(Loss);
         if (message >= 0 && (loss < 0 ? !isQuorate : loss > message))
         {
             held.Remove(Loss);

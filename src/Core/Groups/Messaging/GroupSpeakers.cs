@@ -33,7 +33,8 @@ internal sealed class GroupSpeakers(GroupTable table, SeatList seats, OwnItems o
         var process = seat is { IsMember: true, IsIn: true } ? null : seat?.Process ?? say.Process;
         for (var i = 0; i < say.Messages.Count; i++)
         {
-            var (content, isRest) = (say.Messages[i], seat is { IsWithinMessage: true });
+            var content = say.Messages[i];
+            var isRest = seat is { IsWithinMessage: true };
             var isPart = say.IsPart && i == say.Messages.Count - 1;
             var item = new GroupItem(
                 GroupItemKind.Said, say.Group, from, 0, content, say.IsSafe, isPart, IsRest: isRest, Process: process,
@@ -109,7 +110,8 @@ internal sealed class GroupSpeakers(GroupTable table, SeatList seats, OwnItems o
     {
         Invariant.That(refusal != GroupOutcome.Done);
         if (seat.IsWithinMessage) own.Add(new GroupItem(GroupItemKind.Abandoned, seat.Group, seat.Id, 0, default));
-        (seat.Unfinished, seat.Refusal) = (null, refusal);
+        seat.Unfinished = null;
+        seat.Refusal = refusal;
     }
 
     /// <returns>Null if the message needs quorum, and the group has none.</returns>

@@ -27,7 +27,8 @@ internal sealed class Introductions(GroupTable table, OwnItems own, LongMessages
             return;
         }
 
-        (_unannounced, _haveBegun) = (nodes, true);
+        _unannounced = nodes;
+        _haveBegun = true;
         own.HoldBack();
         Announce();
     }

@@ -64,7 +64,8 @@ internal sealed class MemberChanges(
         if (seats.Find(item.Group, item.To) is not { Deciders: not null } seat) return;
         Invariant.That(seat is { IsMember: true, IsIn: false });
         // Only the first answer counts, because a later refusal would leave a member without a client.
-        (seat.Deciders, seat.IsAllowed) = (null, item.Kind == GroupItemKind.Allowed);
+        seat.Deciders = null;
+        seat.IsAllowed = item.Kind == GroupItemKind.Allowed;
         if (item.Kind == GroupItemKind.Refused) Refuse(seat, GroupOutcome.Refused, effects);
         else own.Add(seat.Joins(GroupItemKind.Admitted));
     }
@@ -130,7 +131,8 @@ internal sealed class MemberChanges(
     public void AskAgain(GroupSeat seat)
     {
         Invariant.That(seat is { IsMember: true, IsIn: false });
-        (seat.Deciders, seat.IsAllowed) = (null, false);
+        seat.Deciders = null;
+        seat.IsAllowed = false;
         own.Add(seat.Joins(GroupItemKind.Joined));
     }
 

@@ -59,7 +59,8 @@ internal sealed class OwnItems(NodeId self)
     public IReadOnlyList<GroupItem> NextBatch()
     {
         Invariant.That(HasNew); // No item is dropped between the request for a turn and that turn.
-        var (items, bytes) = (new List<GroupItem>(), 0);
+        var items = new List<GroupItem>();
+        var bytes = 0;
         while (_new.TryPeek(out var own) && ItemsOrdered.TryAdd(items, ref bytes, own.Content))
             _sent.Enqueue(_new.Dequeue());
         return items;

@@ -61,7 +61,8 @@ internal sealed class QuorumRules(GroupTable table, SeatList seats)
             if (member.Rules == rules && member.Rules.Quorum != GroupQuorumRule.None)
                 nodes += id.Node;
         Invariant.That(rules is not null || nodes.IsEmpty);
-        var (now, isKnown) = (new GroupNodes(view, place, nodes), _nodes.TryGetValue(group, out var known));
+        var now = new GroupNodes(view, place, nodes);
+        var isKnown = _nodes.TryGetValue(group, out var known);
         if (!isAnew && known.Now == nodes) return;
         if (nodes.IsEmpty) Forget(group, effects);
         else _nodes[group] = (nodes, isKnown ? known.First : now);

@@ -100,7 +100,8 @@ internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems 
     {
         Invariant.That(MustConfirm);
         var confirmed = new OrderConfirmed(view.Id, stream.Received, WantsTurn);
-        (_hasAsked, _unconfirmed) = (_hasAsked || WantsTurn, 0);
+        _hasAsked = _hasAsked || WantsTurn;
+        _unconfirmed = 0;
         if (_sequencer is null) effects.Send(view.Coordinator, confirmed);
         else _sequencer.Take(self, confirmed);
     }

@@ -89,7 +89,8 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
 
     public QueueListed List(ulong after)
     {
-        var (listed, bytes) = (new List<ListedMessage>(), 0);
+        var listed = new List<ListedMessage>();
+        var bytes = 0;
         var later = State.Below(_messages).Where(each => each.Created > after);
         foreach (var message in later.OrderBy(each => each.Created))
         {
@@ -174,7 +175,8 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
     /// </summary>
     private void TakeBack(Worker worker, WorkerEntry next)
     {
-        var (message, isNodeLost) = (CountedFor(worker), State.Caller == default);
+        var message = CountedFor(worker);
+        var isNodeLost = State.Caller == default;
         worker.Data = next;
         if (message is null) return;
         var entry = message.Data.Unpack<QueuedEntry>();

@@ -39,7 +39,8 @@ public sealed class GroupQuorum : IComponent
 
     private GroupQuorum(NodeId self, ClusterConfiguration configuration)
     {
-        (_self, _configuration) = (self, configuration);
+        _self = self;
+        _configuration = configuration;
         _forgotten = new ForgottenGroups(self, configuration.MemberNodes);
     }
 
@@ -196,7 +197,8 @@ public sealed class GroupQuorum : IComponent
                 break;
             case GroupQuorumRule.LastView:
                 if (!goesOn) Decide(changed.Group, false, effects);
-                var (vote, voters) = (VoteOf(changed.Group), VotersOf(changed.Rules));
+                var vote = VoteOf(changed.Group);
+                var voters = VotersOf(changed.Rules);
                 // All nodes must number primaries alike, and the last changes of a view arrive after the next one is
                 // installed. A node that is alone needs no protocol level for that, and with an empty disk it knows
                 // none.
@@ -242,7 +244,8 @@ public sealed class GroupQuorum : IComponent
     {
         Invariant.That(group.Rules.Quorum == GroupQuorumRule.Majority, group.Rules.Quorum);
         // The old view's last changes arrive when the new view's votes already apply, so count only current members.
-        var (nodes, named) = (group.Nodes.Nodes & (_view?.Nodes ?? NodeSet.Empty), group.Rules.Voters);
+        var nodes = group.Nodes.Nodes & (_view?.Nodes ?? NodeSet.Empty);
+        var named = group.Rules.Voters;
         return named.IsEmpty
             ? new Votes(_configuration.Nodes).IsMajority(nodes)
             : 2 * (nodes & named).Count > named.Count;

@@ -37,7 +37,9 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
         GroupNodes now, NodeSet voters, Forgetting forgetting, Effects effects, NodeSet guarding = default)
     {
         Invariant.That(now.IsAfter(_now), now, _now);
-        (_now, _attempt, _guarding) = (now, null, guarding);
+        _now = now;
+        _attempt = null;
+        _guarding = guarding;
         if (known.Last.Number == 0 && !voters.IsEmpty) known = known with { Last = new GroupPrimary(0, voters) };
         Send(forgetting, effects);
         return GoOn(effects);

@@ -138,7 +138,8 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
     private static Session<TMember> Read(StateEntry entry)
     {
         var (call, timer, packed) = entry.Data.Unpack<SessionEntry>();
-        var (data, isOpen) = (packed.Unpack<TMember>(), entry.Holder is not null);
+        var data = packed.Unpack<TMember>();
+        var isOpen = entry.Holder is not null;
         Invariant.That(!isOpen || entry.Holder == call);
         return new Session<TMember>(StateTopic.NumberOf(entry.Key), call, data)
         {

@@ -44,11 +44,13 @@ internal sealed class CatchUp(NodeId self, ReplicatedLog log, StateMachine machi
         foreach (var member in view.Id != _view?.Id && view.Level >= FeatureLevel.CatchUpMarkers ? view.Members : [])
         {
             if (!HasJoined(member, view)) continue;
-            (_joiners, _joinedIn[member.Node.Index]) = (_joiners + member.Node, view.Id.Packed);
+            _joiners += member.Node;
+            _joinedIn[member.Node.Index] = view.Id.Packed;
             if (member.Born == view.Id.Epoch) _returned += member.Node;
         }
 
-        (_view, _isQuorate) = (view, decided.Quorate);
+        _view = view;
+        _isQuorate = decided.Quorate;
     }
 
     public void OnApplied(LogEntry entry)

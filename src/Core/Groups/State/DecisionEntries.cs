@@ -36,7 +36,11 @@ internal sealed class DecisionEntries(ReplicatedLog log, StateMachine machine)
     private ViewId _wantedIn;
     private bool _isAsked;
 
-    public void OnWanted(DecisionsWanted wanted) => (_wantedIn, _isAsked) = (wanted.View, true);
+    public void OnWanted(DecisionsWanted wanted)
+    {
+        _wantedIn = wanted.View;
+        _isAsked = true;
+    }
 
     /// <summary>
     /// Reports the entries. Unless they were requested, it reports only changes, because a component that receives an

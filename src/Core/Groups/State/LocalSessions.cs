@@ -96,13 +96,15 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
                     break;
                 case SessionTimer timer:
                     Invariant.That(call.IsSession);
-                    (call.Timer, call.UntilOff) = (timer.Revision, timer.UntilOff);
+                    call.Timer = timer.Revision;
+                    call.UntilOff = timer.UntilOff;
                     if (timer.Revision > 0) effects.After(timer.Delay, new SessionDue(number, timer.Revision));
                     CheckForOff(call, effects);
                     break;
                 case SessionWatch watch:
                     Invariant.That(call.IsSession);
-                    (call.Watched, _checkedIn) = (watch.Nodes, ViewId.None);
+                    call.Watched = watch.Nodes;
+                    _checkedIn = ViewId.None;
                     break;
             }
         }

@@ -43,7 +43,8 @@ internal sealed class LocalState(ComponentContext node)
         switch (happened)
         {
             case Started started:
-                (_incarnation, _level) = (started.Incarnation, started.Level);
+                _incarnation = started.Incarnation;
+                _level = started.Level;
                 for (var i = 0; i < started.Records.Count; i++)
                     if (started.Records[i] is LocalRecord(var head, var piece))
                         Restore(new StateSnapshot(head, [piece]));

@@ -59,7 +59,8 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
 
     public ReplicatedState(NodeId self, ClusterConfiguration configuration, IReadOnlyList<StateProcedure> procedures)
     {
-        (_self, _node) = (self, new ComponentContext(self, configuration));
+        _self = self;
+        _node = new ComponentContext(self, configuration);
         _machine = new StateMachine(procedures);
         _editor = new StateEditor(_machine, _node);
         _authority = new Authority(configuration);
@@ -235,7 +236,8 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
         switch (happened)
         {
             case Started started:
-                (_requests.Incarnation, _level) = (started.Incarnation, started.Level);
+                _requests.Incarnation = started.Incarnation;
+                _level = started.Level;
                 _identity.Restore(_member.Now, started);
                 _member.Restore(started, effects);
                 _readers.Restore(_log.Snapshot.Head);

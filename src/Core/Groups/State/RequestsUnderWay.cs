@@ -201,7 +201,12 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     {
         if (Leader is not var (view, node, here)) return;
         Invariant.That(number <= _last, number, _last);
-        if (!command.IsGiven) (command.IsGiven, command.Previous, _lastGiven) = (true, _lastGiven, number);
+        if (!command.IsGiven)
+        {
+            command.IsGiven = true;
+            command.Previous = _lastGiven;
+            _lastGiven = number;
+        }
         Invariant.That(command.Previous < number, command.Previous, number);
         // The next command refers to this number, so a command bound to another view is still sent, but empty.
         var content = command.OnlyIn == ViewId.None || command.OnlyIn == view ? command.Content : StateCommand.Nothing;

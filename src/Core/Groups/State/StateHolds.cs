@@ -130,7 +130,8 @@ internal sealed class StateHolds(
     public void EndLost(LogLeader leading, View view, Effects effects)
     {
         Invariant.That(!tenure.Fenced.Contains(self), tenure.Fenced, self);
-        var (actions, afterwards) = (new List<StateAction>(), new List<StateAction>());
+        var actions = new List<StateAction>();
+        var afterwards = new List<StateAction>();
         foreach (var (node, oldest, newest, isOnlyExclusive) in machine.Holders())
         {
             var incarnation = view.IncarnationOf(node);

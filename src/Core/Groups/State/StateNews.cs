@@ -24,13 +24,15 @@ internal sealed class StateNews(StateMachine machine)
     public void ReportChanges(Effects effects)
     {
         for (var i = 0; i < machine.Audited.Count; i++) _audited.Add(machine.Audited[i]);
-        var (changes, others) = (machine.Changes, machine.Changes.Count);
+        var changes = machine.Changes;
+        var others = machine.Changes.Count;
         // Mirrored entries, such as the events that report a change, come last in the list.
         while (others > 0 && IsMirrored(machine, changes[others - 1].Key)) others--;
         if (others < changes.Count)
         {
             Invariant.That(others == 0 || !IsMirrored(machine, changes[0].Key), others);
-            var (written, removed) = (new List<StateEntry>(changes.Count), new List<StateEntry>());
+            var written = new List<StateEntry>(changes.Count);
+            var removed = new List<StateEntry>();
             for (var i = others; i < changes.Count; i++)
                 if (changes[i].After is { } after) written.Add(after);
                 else if (changes[i].Before is { } before) removed.Add(before);
@@ -57,7 +59,8 @@ internal sealed class StateNews(StateMachine machine)
     /// </param>
     public static void ReportAll(StateMachine machine, bool isCurrent, Effects effects, bool isReplaced = false)
     {
-        var (entries, mirrored) = (new List<ClusterEntry>(), new List<StateEntry>());
+        var entries = new List<ClusterEntry>();
+        var mirrored = new List<StateEntry>();
         foreach (var entry in machine.Select("", isPrefix: true))
             if (IsMirrored(machine, entry.Key)) mirrored.Add(entry);
             else if (ClusterEntry.IsMeant(entry.Key)) entries.Add(new(entry.Key, entry.Value, entry.Changed));

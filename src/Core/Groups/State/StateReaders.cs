@@ -41,7 +41,8 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     {
         _recent.Clear();
         _recentAfter = _applied = head.At.Position;
-        (_removedEarlier, _removed) = (new(_applied, head.Removals), new(_applied, head.Removals));
+        _removedEarlier = new(_applied, head.Removals);
+        _removed = new(_applied, head.Removals);
     }
 
     public void Answer(ReadState read, Effects effects)
@@ -178,7 +179,9 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         ReadState read, ulong revision, bool isWhole, IEnumerable<StateEntry> entries, IEnumerable<EntryGone> gone,
         Effects effects)
     {
-        var (there, away, bytes) = (new List<EntryTold>(), new List<EntryGone>(), 0);
+        var there = new List<EntryTold>();
+        var away = new List<EntryGone>();
+        var bytes = 0;
         foreach (var entry in entries)
         {
             MakeRoom(entry.CountBytes());
@@ -199,7 +202,8 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
             if (bytes >= StatePiece.Length || there.Count + away.Count == StatePiece.MaxParts)
             {
                 effects.Answer(read.Call, new StateTold(revision, isWhole, true, [.. there], [.. away]), false);
-                (isWhole, bytes) = (false, 0);
+                isWhole = false;
+                bytes = 0;
                 there.Clear();
                 away.Clear();
             }

@@ -29,7 +29,8 @@ internal sealed class DoubtfulTransactions
 
     public void OnChanged(ClusterEntriesChanged changed)
     {
-        (_status, _all) = (null, null);
+        _status = null;
+        _all = null;
         if (changed.IsWhole) _entries.Clear();
         foreach (var (key, value, _) in changed.Entries)
         {

@@ -37,7 +37,8 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
     {
         if (Phase != TransactionPhase.Beginning) return;
         Invariant.That(_id == "" && _branches.Count == 0);
-        (Phase, _revision) = (TransactionPhase.Working, revision);
+        Phase = TransactionPhase.Working;
+        _revision = revision;
         _id = TransactionEntries.BranchPrefixOf(domain) + name;
         effects.Answer(Call, new TransactionTold(TransactionOutcome.Open, _id, []), isLast: false);
     }
@@ -83,11 +84,13 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
         switch (outcome)
         {
             case StateOutcome.Done when _superior is not null:
-                (Phase, _outcome) = (TransactionPhase.Over, TransactionOutcome.Prepared);
+                Phase = TransactionPhase.Over;
+                _outcome = TransactionOutcome.Prepared;
                 Send(null, effects);
                 break;
             case StateOutcome.Done:
-                (Phase, _outcome) = (TransactionPhase.Over, TransactionOutcome.Committed);
+                Phase = TransactionPhase.Over;
+                _outcome = TransactionOutcome.Committed;
                 Send(BranchAction.Commit, effects);
                 break;
             case StateOutcome.Unknown:

@@ -27,7 +27,8 @@ internal static class TransactionCommands
         ulong number, string name, ulong revision, IReadOnlyList<BranchReport> branches, BeginTransaction begun,
         SuperiorBranch? superior)
     {
-        var (open, text) = (TransactionEntries.Open(name), begun.Text);
+        var open = TransactionEntries.Open(name);
+        var text = begun.Text;
         Invariant.That(branches.All(branch => branch.State == BranchState.Prepared));
         var commits = branches.Select(branch => new StateAction(
             StateActionKind.Set, TransactionEntries.Commit(branch.Participant, branch.Branch), text));

@@ -45,7 +45,11 @@ public sealed class LeaseTerms(string election, TimeSpan length)
     /// <returns>The change that deposes the leader if its lease has expired; otherwise null.</returns>
     public LeaseChange? Look(string leader, ulong lead, ulong renewal, TimeSpan now)
     {
-        if ((lead, renewal) != _seen) (_seen, _since) = ((lead, renewal), now);
+        if ((lead, renewal) != _seen)
+        {
+            _seen = (lead, renewal);
+            _since = now;
+        }
         return (now - _since).Ticks / TimeSpan.TicksPerMillisecond > MillisecondsOf(leader)
             ? Removal([new(LeadKey, lead), new(RenewalKey, renewal)])
             : null;

@@ -51,7 +51,8 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
             return;
         }
 
-        var (admission, applies) = ((first ?? voter).Admission, first?.Admission is not null);
+        var admission = (first ?? voter).Admission;
+        var applies = first?.Admission is not null;
         var member = Add(voter with { Quorum = null, Admission = admission, IsApplicant = applies });
         Invariant.That(!Electorate.Contains(member));
         if (!applies) NotifyVoters(member.Data.Weight > 0 ? Admitted : new[] { member });

@@ -47,7 +47,9 @@ public sealed partial record VotingQuorum(
     {
         if (Own is not null) return Own.Sets.Any(nodes.Contains);
         Invariant.That(Votes.Count == 0 || (Rule == GroupQuorumRule.Majority && Votes.Count == Voters.Count));
-        var (lead, index, hasFirst) = (0L, 0, default(bool?));
+        var lead = 0L;
+        var index = 0;
+        var hasFirst = default(bool?);
         foreach (var node in Last.IsEmpty ? Voters : Last)
         {
             hasFirst ??= nodes.Contains(node);

@@ -74,7 +74,8 @@ internal sealed class LockClients(
 
         var parent = take.Parent == 0 ? null : locks.TakenBy(take, take.Parent);
         if (take.Parent != 0 && parent?.Mode is null) return LockTold.Of(LockOutcome.ParentNotGranted);
-        var (key, flags) = (LockKey.Below(parent?.Stem, take.Name), (LockFlags)take.Flags);
+        var key = LockKey.Below(parent?.Stem, take.Name);
+        var flags = (LockFlags)take.Flags;
         if (LockRules.FaultOf(take, key) is { } fault) return LockTold.Of(LockOutcome.Invalid, fault);
         if (flags.HasAny(LockFlags.Adopt)) return Adopt(take, key, parent, effects);
         if (!locks.HasRoomFor(key)) return LockTold.Of(LockOutcome.Full);
@@ -90,7 +91,8 @@ internal sealed class LockClients(
             return LockTold.Of(orphans.Length == 0 ? LockOutcome.NotFound : LockOutcome.Busy);
         Invariant.That(own.Token > 0 && !own.IsSpace);
         var former = own.Parent;
-        (own.Taken, own.IsOrphan) = (take, false);
+        own.Taken = take;
+        own.IsOrphan = false;
         own.MoveBelow(parent);
         locks.Bind(take.Call, own);
         wishes.DropIfUnneeded(former, effects);

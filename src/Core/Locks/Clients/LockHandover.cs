@@ -48,7 +48,8 @@ internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> values
 
         public LocksBrought Part(ViewId view, int from, ulong lastSpoilt)
         {
-            var (brought, known) = (new List<BroughtLock>(), new List<BroughtValue>());
+            var brought = new List<BroughtLock>();
+            var known = new List<BroughtValue>();
             var end = locks.Length + values.Length;
             var next = Math.Min(from, end);
             for (var bytes = 0; next < end && bytes < Length && brought.Count + known.Count < LockLimits.Parts; next++)

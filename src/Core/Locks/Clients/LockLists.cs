@@ -99,7 +99,8 @@ internal sealed class LockLists
         public void Ask(View view, Effects effects)
         {
             _found.Clear();
-            (_missing, _upTo) = (view.Nodes, null);
+            _missing = view.Nodes;
+            _upTo = null;
             effects.Send(view.Nodes, In(view.Id));
         }
 

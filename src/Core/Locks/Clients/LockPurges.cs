@@ -65,7 +65,8 @@ internal sealed class LockPurges(OwnLocks locks, LockWishes wishes, PendingRelea
     {
         var purge = _open.Find(each => each.Number == done.Number);
         Invariant.That(purge is not null && purge.Missing.Contains(from));
-        (purge.Missing, purge.Count) = (purge.Missing - from, purge.Count + done.Count);
+        purge.Missing -= from;
+        purge.Count += done.Count;
         if (!purge.Missing.IsEmpty) return;
         _open.Remove(purge);
         effects.Answer(purge.Call, new LocksPurged(purge.Count));

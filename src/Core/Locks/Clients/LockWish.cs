@@ -59,6 +59,7 @@ internal sealed record LockWish(LockMode Mode, LockFlags Flags, TimeSpan Timeout
     public void Resume(Instant now)
     {
         Invariant.That(_pausedSince is not null && Withdrawn is null);
-        (_paused, _pausedSince) = (_paused + (now - _pausedSince.Value), null);
+        _paused += now - _pausedSince.Value;
+        _pausedSince = null;
     }
 }

@@ -23,7 +23,10 @@ internal sealed class MasterSearch
     public void Begin(ViewId view, TimeSpan pause)
     {
         Invariant.That(view.CompareTo(_view) > 0);
-        (_view, _pause, _open, _wanted) = (view, pause, NodeSet.Empty, NodeSet.Empty);
+        _view = view;
+        _pause = pause;
+        _open = NodeSet.Empty;
+        _wanted = NodeSet.Empty;
     }
 
     public void Want(NodeId master, Effects effects)

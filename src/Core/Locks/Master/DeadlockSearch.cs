@@ -41,7 +41,9 @@ internal sealed class DeadlockSearch(View view, TimeSpan timeout)
 
     private void Ask(Instant now, Effects effects)
     {
-        (_graph, _missing, _since) = (new WaitGraph(), view.Nodes, now);
+        _graph = new WaitGraph();
+        _missing = view.Nodes;
+        _since = now;
         effects.Send(view.Nodes, new WaitsWanted(view.Id, ++_round));
     }
 

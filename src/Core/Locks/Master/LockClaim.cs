@@ -78,7 +78,11 @@ internal sealed class LockClaim(ProgramCall id, LockRange? range = null)
     public void Grant(LockMode mode, ulong token)
     {
         Invariant.That(token > Token);
-        (Mode, Wanted, Token, _told, HeardUpTo) = (mode, null, token, 0, 0);
+        Mode = mode;
+        Wanted = null;
+        Token = token;
+        _told = 0;
+        HeardUpTo = 0;
     }
 
     public void Demote()

@@ -73,7 +73,8 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
             Invariant.That(LockPlace.MasterOf(known.Name, view) == post.Self);
             var claim = new LockClaim(IdOf(from, known.Number), known.Range);
             claim.Grant(known.Mode, known.Token);
-            (claim.IsWitness, claim.Flags) = (known.IsWitness, (LockFlags)known.Flags & LockFlags.NotifyOfEach);
+            claim.IsWitness = known.IsWitness;
+            claim.Flags = (LockFlags)known.Flags & LockFlags.NotifyOfEach;
             foreach (var lost in NameOf(known.Name).Restore(claim, known.Value))
                 _notices.Send(lost, LockOutcome.Lost, effects);
         }
@@ -208,7 +209,9 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
     private void Ask(MasteredLock name, LockClaim claim, LockOrder order, Effects effects)
     {
         Invariant.That(claim.Wanted is null && name.Held is null);
-        (claim.Flags, claim.Signal, claim.Asked) = ((LockFlags)order.Flags, order.Signal, NextToken());
+        claim.Flags = (LockFlags)order.Flags;
+        claim.Signal = order.Signal;
+        claim.Asked = NextToken();
         if (LockKey.IsSpace(name.Name) && name.Admit(order, claim.Asked) is { } refusal)
         {
             _notices.Send(claim, refusal, effects);

@@ -31,7 +31,11 @@ internal sealed class SharedNames(ViewId view)
     public void OnAsked(string name, NodeId user)
     {
         Invariant.That(_isDue || _names.Count == 0);
-        if (_names.TryGetValue(name, out var use) && use.Last != user) (use.Last, use.IsMixed) = (user, true);
+        if (_names.TryGetValue(name, out var use) && use.Last != user)
+        {
+            use.Last = user;
+            use.IsMixed = true;
+        }
     }
 
     public void OnDue(Effects effects)

@@ -42,7 +42,8 @@ internal static class LockKey
     /// <summary>The lockspace, or empty; and the names from the topmost parent down.</summary>
     public static (string Space, string[] Path) Split(string key)
     {
-        var (end, parts) = (key.IndexOf(AfterSpace), key.Split(BeforeChild));
+        var end = key.IndexOf(AfterSpace);
+        var parts = key.Split(BeforeChild);
         return end < 0 ? ("", parts) : (key[..end], parts[1..]);
     }
 

@@ -59,18 +59,25 @@ internal sealed class LockPost(NodeId self)
     /// <returns>False if there is nothing.</returns>
     public bool TryTakeOwn(out LockOrder[] orders, out LockNews[] news)
     {
-        (orders, news) = ([], []);
+        orders = [];
+        news = [];
         if (!_to.Contains(self)) return false;
         _to -= self;
         var box = BoxOf(self);
         Invariant.That(box.Others.Count == 0 && box.Sent == 0);
-        (orders, news) = ([.. box.Orders], [.. box.News]);
+        orders = [.. box.Orders];
+        news = [.. box.News];
         box.Clear();
         return true;
     }
 
     /// <summary>Discards everything at the start of a new view, whose recovery makes up for the unsent items.</summary>
-    public void Clear() => (_boxes, _to, _unconfirmed) = (null, NodeSet.Empty, NodeSet.Empty);
+    public void Clear()
+    {
+        _boxes = null;
+        _to = NodeSet.Empty;
+        _unconfirmed = NodeSet.Empty;
+    }
 
     /// <param name="last">See <see cref="LocksOrdered.Last"/>.</param>
     public void Send(ViewId view, ulong last, Effects effects)
@@ -86,12 +93,16 @@ internal sealed class LockPost(NodeId self)
             foreach (var some in box.Orders.Chunk(LockLimits.Parts))
                 box.Ready.Enqueue(new LocksOrdered(view, some, last));
             if (box.Orders.Exists(order => order.Kind is LockOrderKind.Release or LockOrderKind.Abandon))
-                (box.LastRelease, _unconfirmed) = (box.Sent + (ulong)box.Ready.Count, _unconfirmed + node);
+            {
+                box.LastRelease = box.Sent + (ulong)box.Ready.Count;
+                _unconfirmed += node;
+            }
             box.Clear();
             Transmit(node, effects);
         }
 
-        (_isDue, _to) = (false, NodeSet.Empty);
+        _isDue = false;
+        _to = NodeSet.Empty;
     }
 
     /// <summary>

@@ -44,7 +44,8 @@ internal sealed class AttributeRecorder(ChangeHistory history)
         if (!_wasCurrent) return;
         foreach (var node in ((before - now) | (now - before)) & history.Configuration.AllNodes)
         {
-            var (name, value) = (history.Configuration.NameOf(node), now.Contains(node) ? "on" : "off");
+            var name = history.Configuration.NameOf(node);
+            var value = now.Contains(node) ? "on" : "off";
             history.Add(new(
                 ChangeKind.AttributeChanged, name, mode, "set", $"{mode} of {name} is {value}", Value: value));
         }

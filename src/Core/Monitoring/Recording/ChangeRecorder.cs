@@ -33,9 +33,16 @@ internal sealed class ChangeRecorder : IHostObserver
     /// <param name="next">Receives all events too.</param>
     public ChangeRecorder(Stack stack, ChangeHistory history, IAgentRunner agents, IClock clock, IHostObserver? next)
     {
-        (_stack, History, _next, _revision) = (stack, history, next, history.Configuration.Agreed.Number);
-        (_links, _attributes, _manager) = (new(history), new(history), stack.Of<IManager>());
-        (Views, Fencing, Actions) = (new(history), new(history), new(history));
+        _stack = stack;
+        History = history;
+        _next = next;
+        _revision = history.Configuration.Agreed.Number;
+        _links = new(history);
+        _attributes = new(history);
+        _manager = stack.Of<IManager>();
+        Views = new(history);
+        Fencing = new(history);
+        Actions = new(history);
         Instances = new InstanceRecorder(history, agents, clock);
         foreach (var executor in stack.Components.OfType<Executor>()) executor.ReportInstanceChanges();
     }
@@ -58,11 +65,14 @@ internal sealed class ChangeRecorder : IHostObserver
     {
         _next?.OnStep(node, component, input);
         if (_hasManagerStepped) _attributes.OnModes(_manager.Standby, _manager.Decisions.Maintenance);
-        (_now, _hasManagerStepped) = (input.Now, ReferenceEquals(_stack.Components[component], _manager));
+        _now = input.Now;
+        _hasManagerStepped = ReferenceEquals(_stack.Components[component], _manager);
         switch (input.Event)
         {
             case Started started when History.Incarnation == 0:
-                (History.Incarnation, StartedAt, Views.Began) = (started.Incarnation, History.Date, _now);
+                History.Incarnation = started.Incarnation;
+                StartedAt = History.Date;
+                Views.Began = _now;
                 History.Add(new(ChangeKind.DaemonStarted, History.Self, "", "started", $"{History.Self} has started"));
                 break;
             case AgentReply reply:

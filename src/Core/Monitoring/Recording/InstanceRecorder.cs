@@ -32,7 +32,8 @@ internal sealed class InstanceRecorder(ChangeHistory history, IAgentRunner agent
     {
         if (!_running.Remove(reply.Id, out var run) || !IsNews(run.Call, reply, run.Expected)) return;
         var (call, began, expected) = run;
-        var (id, isProbe) = (call.Definition.Id, call is { Action: AgentAction.Monitor, Interval.Ticks: 0 });
+        var id = call.Definition.Id;
+        var isProbe = call is { Action: AgentAction.Monitor, Interval.Ticks: 0 };
         var isOk = AgentVerdict.Exited(reply, expected) || (isProbe && AgentVerdict.IsRunning(reply));
         var result = isOk && !isProbe ? $"{call.Action.Word()} succeeded"
             : isOk || AgentVerdict.Exited(reply, AgentVerdict.Success) ? "monitor found it running"

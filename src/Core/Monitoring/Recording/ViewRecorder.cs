@@ -69,7 +69,8 @@ internal sealed class ViewRecorder(ChangeHistory history)
         foreach (var (place, member) in (_view?.Members ?? []).Index())
         {
             if (view.IncarnationOf(member.Node) == member.Incarnation) continue;
-            var (name, isClean) = (_recent[^1].Members[place], _departed[member.Node.Index] == member.Incarnation);
+            var name = _recent[^1].Members[place];
+            var isClean = _departed[member.Node.Index] == member.Incarnation;
             history.Add(new(
                 ChangeKind.NodeLeft, name, "", isClean ? "left" : "lost", name + (isClean ? " has left" : " is lost")));
         }

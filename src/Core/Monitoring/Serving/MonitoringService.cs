@@ -95,7 +95,8 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
         }
 
         var after = request.Incarnation == history.Incarnation ? Math.Clamp(request.After, 0, history.Last) : 0;
-        var (watcher, isFull) = (new Watcher(request) { After = after }, _watchers.Count == MaxWatchers);
+        var watcher = new Watcher(request) { After = after };
+        var isFull = _watchers.Count == MaxWatchers;
         if (!isFull) _watchers.Add(watcher);
         Send(watcher, ends: isFull, effects);
     }

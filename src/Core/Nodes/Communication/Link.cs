@@ -61,8 +61,10 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
                 break;
             case Reconfigured changed:
                 // The streams of a removed node are kept, because it may be added again in the same incarnation.
-                (timing, members) = (changed.Next.Timing, members | changed.Next.AllNodes);
-                (_out, _in) = (Filled(_out, members), Filled(_in, members));
+                timing = changed.Next.Timing;
+                members |= changed.Next.AllNodes;
+                _out = Filled(_out, members);
+                _in = Filled(_in, members);
                 break;
             case Started started:
                 Invariant.That(_incarnation == 0 && started.Incarnation > 0);

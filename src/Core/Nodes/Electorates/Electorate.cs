@@ -50,7 +50,8 @@ public sealed partial record Electorate(
     /// </summary>
     internal static Electorate Of(ClusterConfiguration cluster, NodeSet members)
     {
-        var (plain, options) = (PlainOf(cluster), cluster.Quorum);
+        var plain = PlainOf(cluster);
+        var options = cluster.Quorum;
         var tieBreaker = options.AutoTieBreaker?.Among(members & plain.Voters, cluster)
             ?? options.AutoTieBreaker?.Among(cluster.MemberNodes, cluster);
         return plain with

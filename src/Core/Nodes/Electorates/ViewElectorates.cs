@@ -28,12 +28,16 @@ public sealed partial record ViewElectorates(
     internal static ViewElectorates Of(
         NodeSet members, ClusterConfiguration votes, Func<NodeId, ElectorateReport?> reportOf, bool inherits)
     {
-        var (plain, history, known) = (Electorate.PlainOf(votes), ElectorateHistory.Initial, 0UL);
-        var (keepers, informed) = (NodeSet.Empty, NodeSet.Empty);
+        var plain = Electorate.PlainOf(votes);
+        var history = ElectorateHistory.Initial;
+        var known = 0UL;
+        var keepers = NodeSet.Empty;
+        var informed = NodeSet.Empty;
         foreach (var node in members)
         {
             if (reportOf(node) is not { } report) continue;
-            (history, known) = (history.Merge(report.History), Math.Max(known, report.Known));
+            history = history.Merge(report.History);
+            known = Math.Max(known, report.Known);
             if (report.Known > 0) keepers += node;
             if (!report.History.HasPlain) informed += node;
         }

@@ -95,7 +95,9 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
                 if (_lease is { Until.Ticks: long.MaxValue } endless) Renew(now, endless.View, now + Length, effects);
                 break;
             case Reconfigured changed:
-                (configuration, var wasNeeded, _isNeeded) = (changed.Next, _isNeeded, IsNeededIn(changed.Next));
+                configuration = changed.Next;
+                var wasNeeded = _isNeeded;
+                _isNeeded = IsNeededIn(changed.Next);
                 _waitingForFencing = NodeSet.Empty;
                 if (_isNeeded && !wasNeeded) Begin(now, effects);
                 break;
@@ -114,17 +116,20 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         if (_decided is { Quorate: true, View.Id: var view }) Renew(now, _confirmedIn = view, now + Length, effects);
         else effects.Raise(new ClientLeaseEnded());
         if (!_isTimerSet) effects.After(TimeSpan.Zero, new LeaseRenewalDue());
-        (_isInUse, _isTimerSet) = (true, true);
+        _isInUse = true;
+        _isTimerSet = true;
     }
 
     private void OnQuorumDecided(Instant now, QuorumDecided decided, Effects effects)
     {
-        var (view, before) = (decided.View, _decided?.View);
+        var view = decided.View;
+        var before = _decided?.View;
         _decided = decided;
         if (view.Id != before?.Id)
         {
             if (view.Electorates is not null) PromiseUnknownLeases(now, view, before);
-            (_expired, _waitingForFencing) = (NodeSet.Empty, NodeSet.Empty);
+            _expired = NodeSet.Empty;
+            _waitingForFencing = NodeSet.Empty;
             foreach (var node in view.Nodes) _peers[node.Index].GrantedUntil = null;
             // In these cases a lost node may have renewed its lease without this node's grant.
             if (before is not null && (IsOldLevel(before) || !_authority.ExcludesRivals))
@@ -160,7 +165,8 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         if (IsOldLevel(view) && !IsBackedByContacts(view)) return;
         if (!_isNeeded && IsWriteQuorum(_waitingForFencing + self, view))
         {
-            (_isInUse, _lease) = (false, null);
+            _isInUse = false;
+            _lease = null;
             effects.Raise(new ClientLeaseWaived());
             return;
         }
@@ -213,7 +219,8 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     private void OnGranted(Instant now, NodeId by, Instant until, Effects effects)
     {
         Invariant.That(_decided is not null);
-        var (view, grantors) = (_decided.View, NodeSet.Empty);
+        var view = _decided.View;
+        var grantors = NodeSet.Empty;
         if (until <= now || until <= _peers[by.Index].GrantedUntil) return;
         _peers[by.Index].GrantedUntil = until;
         if (_lease?.View == view.Id && until <= _lease.Until) return;

@@ -58,7 +58,8 @@ internal sealed class Tenure(ComponentContext context)
         switch (input.Event)
         {
             case ClientLeaseEnded when IsValid:
-                (_lease, _needsLease) = (null, true);
+                _lease = null;
+                _needsLease = true;
                 return TenureChange.Ended;
             case QuorumDecided { View: var view } when view.Id != _view:
                 _view = view.Id;
@@ -73,11 +74,13 @@ internal sealed class Tenure(ComponentContext context)
                 break;
             case ClientLeaseWaived:
                 var wasConfirmed = IsConfirmed;
-                (_lease, _needsLease) = (null, false);
+                _lease = null;
+                _needsLease = false;
                 if (!hasEnded && !wasConfirmed) return TenureChange.Confirmed;
                 break;
             case ClientLeaseRenewed first when !_needsLease:
-                (_lease, _needsLease) = (first, true);
+                _lease = first;
+                _needsLease = true;
                 break;
             case ClientLeaseRenewed renewed when !hasEnded && input.Now < renewed.Until:
                 var isNew = renewed.View != _lease?.View;

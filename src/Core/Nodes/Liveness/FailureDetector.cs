@@ -57,7 +57,10 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
     {
         others = next;
         next.MakeRoomIn(ref _peers);
-        (Hears, Returning, Suspects, Lossy) = (Hears & next, Returning & next, Suspects & next, Lossy & next);
+        Hears &= next;
+        Returning &= next;
+        Suspects &= next;
+        Lossy &= next;
         Invariant.That(!Hears.Overlaps(Returning));
     }
 
@@ -73,7 +76,8 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
     {
         ref var peer = ref this[from];
         Invariant.That(peer.Incarnation == heartbeat.Incarnation);
-        var (wasHeard, before) = (peer.IsHeard, peer.LastHeard);
+        var wasHeard = peer.IsHeard;
+        var before = peer.LastHeard;
         Invariant.That(wasHeard || peer.Detector is null); // Each incarnation of a peer gets a new detector.
         if (!peer.Receive(now, heartbeat.Round, Pace.Token, forgivesOutage: !IsFast)) return false;
         peer.HasSlowProcessor = heartbeat.HasSlowProcessor;
@@ -136,7 +140,8 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
         foreach (var peer in Returning)
             if (now - this[peer].LastHeard > Pace.Token)
                 Returning -= peer;
-        var (silent, late) = (NodeSet.Empty, NodeSet.Empty);
+        var silent = NodeSet.Empty;
+        var late = NodeSet.Empty;
         foreach (var peer in Hears)
         {
             if (now - this[peer].SilentSince > LimitOf(peer)) silent += peer;
@@ -182,7 +187,8 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
     {
         Invariant.That(Pace.IsUneven);
         Pace.GoOn(now);
-        (Processor.Heartbeat, Lossy) = (Pace.Heartbeat, NodeSet.Empty);
+        Processor.Heartbeat = Pace.Heartbeat;
+        Lossy = NodeSet.Empty;
         foreach (var peer in others)
         {
             this[peer].ForgetLosses();

@@ -29,7 +29,8 @@ internal sealed class Fitness(ulong configuration, TimingOptions timing)
     public Instant Take(Instant now, ClusterConfiguration next)
     {
         BearDifferences(now);
-        (configuration, timing) = (SettingList.Of(next).Hash, next.Timing);
+        configuration = SettingList.Of(next).Hash;
+        timing = next.Timing;
         BearDifferences(now);
         Invariant.That(_changingUntil > now);
         return _changingUntil;

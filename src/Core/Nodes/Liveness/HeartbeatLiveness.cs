@@ -103,7 +103,8 @@ public sealed class HeartbeatLiveness(
                 OnHint(input.Now, closed.Node, effects);
                 break;
             case CarrierChanged carrier:
-                (_peers.HasCarrier, Reports.HasNews) = (carrier.IsUp, true);
+                _peers.HasCarrier = carrier.IsUp;
+                Reports.HasNews = true;
                 _impairment.Judge(new Connectivity(self, [.. _heard]), carrier.IsUp, effects);
                 foreach (var peer in _others) _peers[peer].IsCutOff = !carrier.IsUp && !MayActAlone;
                 foreach (var peer in Hears) OnHint(input.Now, peer, effects);
@@ -180,7 +181,8 @@ public sealed class HeartbeatLiveness(
     private void OnReconfigured(Instant now, ClusterConfiguration next, Effects effects)
     {
         Invariant.That(next.AllNodes.Contains(self));
-        (var before, _others) = (_others, next.AllNodes - self);
+        var before = _others;
+        _others = next.AllNodes - self;
         _heard = Heartbeat.Among(_heard, next.AllNodes);
         _peers.Take(_others);
         _trips.Take(next.AllNodes);
@@ -189,7 +191,8 @@ public sealed class HeartbeatLiveness(
         _peers.IsFast = next.Timing.DetectsFast;
         _disk.Take(next.Timing);
         _farewell.Take(next.Timing);
-        (MayActAlone, _told) = (LivenessKinds.LetsActAlone(next), null);
+        MayActAlone = LivenessKinds.LetsActAlone(next);
+        _told = null;
         Beat(now, effects);
         if (_others != before && !_farewell.HasBegun) Report(effects);
     }
@@ -219,7 +222,8 @@ public sealed class HeartbeatLiveness(
 
         // Drop invalid heartbeats. Incarnations start at one, and only a peer with a different configuration can hear
         // nodes that ours lacks.
-        var (isSame, nodes) = (heartbeat.Configuration == _fitness.Configuration, _others + self);
+        var isSame = heartbeat.Configuration == _fitness.Configuration;
+        var nodes = _others + self;
         if (heartbeat.Incarnation == 0 || (isSame && !nodes.Contains(heartbeat.Hears))) return;
         heartbeat = heartbeat.Among(nodes);
         if (heartbeat.Incarnation > peer.Incarnation)
@@ -378,7 +382,9 @@ public sealed class HeartbeatLiveness(
         if (_farewell.HasBegun) return;
         Invariant.That(_incarnation > 0);
         var round = 1 + _beats / BeatHistory.BeatsInRound;
-        var (said, isSlow, narrow) = (_heard[self.Index], _peers.Processor.IsSlow, _probes.Settled & Doubts);
+        var said = _heard[self.Index];
+        var isSlow = _peers.Processor.IsSlow;
+        var narrow = _probes.Settled & Doubts;
         var history = _beacon.Level >= FeatureLevel.Identity ? _histories.Report : null;
         if (!ReferenceEquals(said.History, history) || said.Round != round
             || said.Hears != Hears || said.Doubts != Doubts || said.HasSlowProcessor != isSlow

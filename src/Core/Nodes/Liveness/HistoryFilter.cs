@@ -52,7 +52,9 @@ internal sealed class HistoryFilter
 
     public void Restore(Started started)
     {
-        (Generation, _yieldsTo, _hasStoodDown) = (started.Generation, started.YieldsTo, started.HasStoodDown);
+        Generation = started.Generation;
+        _yieldsTo = started.YieldsTo;
+        _hasStoodDown = started.HasStoodDown;
         _predatesIdentities = started is { Level: < FeatureLevel.Identity, History.IsNew: false };
         var state = !_yieldsTo.IsEmpty || started.IsRemoved ? ServiceState.Yielded
             : started.History is null || _hasStoodDown ? ServiceState.Idle
@@ -90,7 +92,8 @@ internal sealed class HistoryFilter
         peer.Kinship = isRefused || peer.ForeignIn == theirs.Incarnation
             ? Kinship.Foreign
             : new Lineage(Report.Cluster, Generation, own.Level).To(Lineage.Of(theirs));
-        (peer.HeardAt, peer.Generation) = (now, theirs.Generation);
+        peer.HeardAt = now;
+        peer.Generation = theirs.Generation;
         peer.State = theirs.History?.State ?? ServiceState.Idle;
 
         // A node that has stood down stores the generation of the survivors, and has other data.
@@ -112,7 +115,10 @@ internal sealed class HistoryFilter
     public void Review(Instant now, NodeSet others, TimeSpan timeout, Effects effects)
     {
         if (_unrelated.IsEmpty && _yieldsTo.IsEmpty && ReferenceEquals(_rivals, RivalsChanged.None)) return;
-        var (serving, contending, gaveUp, isOwnServed) = (NodeSet.Empty, NodeSet.Empty, NodeSet.Empty, false);
+        var serving = NodeSet.Empty;
+        var contending = NodeSet.Empty;
+        var gaveUp = NodeSet.Empty;
+        var isOwnServed = false;
         foreach (var node in others)
         {
             if (_peers.ElementAtOrDefault(node.Index) is not { } peer || now - peer.HeardAt > timeout) continue;

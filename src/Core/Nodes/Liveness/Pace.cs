@@ -31,7 +31,10 @@ internal sealed class Pace(TimingOptions timing)
         Invariant.That(allHaveIt > now);
         if (next.Token == _next.Token) return;
         // The last node may apply the change, and so switch, one such period later than the first node.
-        (_next, _switchAt, _evenAt, IsUneven) = (next, allHaveIt, allHaveIt + (allHaveIt - now), true);
+        _next = next;
+        _switchAt = allHaveIt;
+        _evenAt = allHaveIt + (allHaveIt - now);
+        IsUneven = true;
         if (next.Token > Token) Token = next.Token;
         if (next.Heartbeat < Heartbeat) Heartbeat = next.Heartbeat;
     }
@@ -40,7 +43,11 @@ internal sealed class Pace(TimingOptions timing)
     public void GoOn(Instant now)
     {
         Invariant.That(IsUneven && _switchAt < _evenAt);
-        if (now >= _switchAt) (Token, Heartbeat) = (_next.Token, _next.Heartbeat);
+        if (now >= _switchAt)
+        {
+            Token = _next.Token;
+            Heartbeat = _next.Heartbeat;
+        }
         IsUneven = now < _evenAt;
     }
 }

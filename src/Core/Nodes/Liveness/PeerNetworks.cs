@@ -33,7 +33,12 @@ internal sealed class PeerNetworks(NodeId self, int count)
         var hasChanged = order > 0 && BeginBeat(now, beat, heartbeat);
         Invariant.That(_newestAt <= now);
         ref var link = ref _links[beat.Network];
-        if (!link.HasNewest) (link.HasNewest, link.LastHeard, link.Lag) = (true, now, now - _newestAt);
+        if (!link.HasNewest)
+        {
+            link.HasNewest = true;
+            link.LastHeard = now;
+            link.Lag = now - _newestAt;
+        }
         return hasChanged;
     }
 
@@ -52,7 +57,8 @@ internal sealed class PeerNetworks(NodeId self, int count)
     private static NetworkCondition Judge(NetworkCondition last, uint missed)
     {
         Invariant.That(missed <= Kept);
-        var (lost, hasCome) = (BitOperations.PopCount(missed), (missed & 1) == 0);
+        var lost = BitOperations.PopCount(missed);
+        var hasCome = (missed & 1) == 0;
         return last switch
         {
             NetworkCondition.Up when (missed & LastFive) == LastFive => NetworkCondition.Down,
@@ -76,12 +82,14 @@ internal sealed class PeerNetworks(NodeId self, int count)
             ref var link = ref _links[network];
             var before = (link.Condition, link.IsImpairedThere);
             if (hadTime) link.Missed = (link.Missed << 1 | (link.HasNewest ? 0U : 1U)) & Kept;
-            (link.HasNewest, link.Condition) = (false, Judge(link.Condition, link.Missed));
+            link.HasNewest = false;
+            link.Condition = Judge(link.Condition, link.Missed);
             link.IsImpairedThere = network < beat.Impaired.Count && beat.Impaired[network].Contains(self);
             hasChanged |= before != (link.Condition, link.IsImpairedThere);
         }
 
-        (_newest, _newestAt) = ((beat.Incarnation, beat.Number), now);
+        _newest = (beat.Incarnation, beat.Number);
+        _newestAt = now;
         return hasChanged;
     }
 

@@ -57,17 +57,23 @@ internal sealed class PeerReports(
     {
         Invariant.That(said.Length >= peers.IndexLimit && !peers.Contains(self));
         Networks?.Forget(others - peers);
-        (others, heard) = (peers, said);
+        others = peers;
+        heard = said;
         peers.MakeRoomIn(ref _told);
         if (next.SequenceEqual(Networks?.Names ?? [])) return;
-        (Networks, HasNews, _withOtherNetworks) = (next.Count > 1 ? new(self, next) : null, true, detector.Hears);
+        Networks = next.Count > 1 ? new(self, next) : null;
+        HasNews = true;
+        _withOtherNetworks = detector.Hears;
     }
 
     public void Receive(Instant now, NodeId from, NetworkBeat beat)
     {
         Invariant.That(others.Contains(detector.Hears));
         if (detector.Hears.Contains(from) && Networks?.Receive(now, from, beat, detector.Pace.Heartbeat) == true)
-            (HasNews, _withOtherNetworks) = (true, _withOtherNetworks + from);
+        {
+            HasNews = true;
+            _withOtherNetworks += from;
+        }
     }
 
     /// <summary>
@@ -78,7 +84,8 @@ internal sealed class PeerReports(
     {
         if (!HasNews && _sets == (detector.Suspects, detector.Returning)) return;
         Invariant.That(others.Contains(detector.Suspects | detector.Returning));
-        (HasNews, _sets) = (false, (detector.Suspects, detector.Returning));
+        HasNews = false;
+        _sets = (detector.Suspects, detector.Returning);
         foreach (var peer in others)
         {
             var judgement = Judge(peer);
@@ -134,7 +141,9 @@ internal sealed class PeerReports(
 
     private PeerEvidence EvidenceOf(NodeId peer, Instant now)
     {
-        var (state, judged, isHeard) = (detector[peer], Judge(peer), detector.Hears.Contains(peer));
+        var state = detector[peer];
+        var judged = Judge(peer);
+        var isHeard = detector.Hears.Contains(peer);
         Invariant.That(state.IsHeard == (judged.Condition != PeerCondition.Unknown));
         var silence = state.IsHeard && state.SilentSince < now ? now - state.SilentSince : TimeSpan.Zero;
         return new PeerEvidence(
@@ -150,7 +159,8 @@ internal sealed class PeerReports(
     private Judgement Judge(NodeId peer)
     {
         Invariant.That(others.Contains(peer));
-        var (said, isHeard) = (heard[peer.Index], detector.Hears.Contains(peer));
+        var said = heard[peer.Index];
+        var isHeard = detector.Hears.Contains(peer);
         return new Judgement(
             detector.ConditionOf(peer), detector.Lossy.Contains(peer), isHeard && said.Doubts.Contains(self),
             isHeard && !said.Hears.Contains(self), isHeard && said.Doubts.Contains(peer),

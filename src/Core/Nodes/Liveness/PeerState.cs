@@ -83,7 +83,8 @@ internal struct PeerState
             if (IsHeard) _flaps = Math.Min(_flaps + 1, MaxFlaps);
         }
 
-        (LastHeard, _keptAlive) = (now, TimeSpan.Zero);
+        LastHeard = now;
+        _keptAlive = TimeSpan.Zero;
         IsHeard = true;
         IsClosed = IsCutOff = false;
         Invariant.That(_heardSince <= now);
@@ -133,6 +134,7 @@ internal struct PeerState
         var without = _beats;
         without.ForgetSilence();
         if (without.Missed > MissedToTrust || now - _forgivenAt < TokensBetweenOutages * token) return;
-        (_beats, _forgivenAt) = (without, now);
+        _beats = without;
+        _forgivenAt = now;
     }
 }

@@ -29,7 +29,11 @@ internal sealed class RhythmDetector(TimingOptions timing) : ILinkDetector
         if (gap > _longest) _longest = gap;
         _restOfPeriod -= gap;
         if (_restOfPeriod <= TimeSpan.Zero)
-            (_longestBefore, _longest, _restOfPeriod) = (_longest, timing.Heartbeat, TokensInPeriod * timing.Token);
+        {
+            _longestBefore = _longest;
+            _longest = timing.Heartbeat;
+            _restOfPeriod = TokensInPeriod * timing.Token;
+        }
         Limit = 2 * (_longest > _longestBefore ? _longest : _longestBefore) + timing.Heartbeat / 4;
     }
 }

@@ -32,7 +32,8 @@ internal sealed class RoundTrips(NodeId self, NodeSet nodes)
     public void Take(NodeSet next)
     {
         Invariant.That(next.Contains(self));
-        (nodes, _asking) = (next, _asking & next);
+        nodes = next;
+        _asking &= next;
         next.MakeRoomIn(ref _questions);
         next.MakeRoomIn(ref _last);
     }
@@ -44,7 +45,8 @@ internal sealed class RoundTrips(NodeId self, NodeSet nodes)
         if (_asking.IsEmpty) return new Echo(self, 0, 0);
         if (_answered.Contains(_asking)) _answered = NodeSet.Empty;
         var peer = (_asking - _answered).Lowest;
-        (_asking, _answered) = (_asking - peer, _answered + peer);
+        _asking -= peer;
+        _answered += peer;
         var (asked, at) = _questions[peer.Index];
         Invariant.That(at <= now); // No peer could read a negative time.
         return new Echo(peer, asked, (int)Math.Min((now - at).Ticks / TimeSpan.TicksPerMicrosecond, int.MaxValue));

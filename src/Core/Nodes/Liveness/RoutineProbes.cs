@@ -53,13 +53,15 @@ internal sealed class RoutineProbes(NodeId self)
     public NodeSet BesideNewBreaks(NodeSet peers, Heartbeat[] heard)
     {
         Invariant.That(heard[self.Index].Hears.Contains(peers));
-        var (alive, ends) = (peers + self, NodeSet.Empty);
+        var alive = peers + self;
+        var ends = NodeSet.Empty;
         foreach (var peer in peers) alive |= heard[peer.Index].Hears;
         foreach (var node in peers + self)
             if (alive - heard[node.Index].Hears - node is { IsEmpty: false } missed)
                 ends |= missed + node;
         var due = (ends & _lastEnds) - _probedEnds;
-        (_lastEnds, _probedEnds) = (ends, _probedEnds | due);
+        _lastEnds = ends;
+        _probedEnds |= due;
         return due.Contains(self) ? peers : due & peers;
     }
 }

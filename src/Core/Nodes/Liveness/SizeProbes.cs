@@ -86,10 +86,18 @@ internal sealed class SizeProbes(NodeId self)
         _steadyBeats = Math.Min(_steadyBeats + 1, BeatsInToken);
         Narrow = _steadyBeats == BeatsInToken ? _losing : Narrow | _losing;
         _beats = (_beats + 1) % BeatsOfProof;
-        if (_beats == 0) (_proven, _stalled) = (NodeSet.Empty, _stalled & (_tested | Narrow));
+        if (_beats == 0)
+        {
+            _proven = NodeSet.Empty;
+            _stalled &= _tested | Narrow;
+        }
         if (_beats % BeatsInToken == 0) _awaited = NodeSet.Empty; // The request or reply may have been lost.
         foreach (var peer in _routine.TakeIncomplete())
-            (MissedOf(peer), _tested, _proven) = (Math.Max(1, MissedOf(peer)), _tested + peer, _proven - peer);
+        {
+            MissedOf(peer) = Math.Max(1, MissedOf(peer));
+            _tested += peer;
+            _proven -= peer;
+        }
         _tested = AbleToAnswer((_tested | _losing) & peers, heard);
         foreach (var peer in _tested - _awaited) effects.Send(peer, new ProbesAsked(false, _stalled.Contains(peer)));
         _awaited |= _tested;
@@ -111,7 +119,9 @@ internal sealed class SizeProbes(NodeId self)
     public void Forget(NodeId peer)
     {
         Invariant.That(!_losing.Contains(peer) || peer.Index < _missed.Length);
-        (MissedOf(peer), _losing, Narrow) = (0, _losing - peer, Narrow - peer);
+        MissedOf(peer) = 0;
+        _losing -= peer;
+        Narrow -= peer;
     }
 
     private ref int MissedOf(NodeId peer)
@@ -137,16 +147,30 @@ internal sealed class SizeProbes(NodeId self)
     private void OnStalled(NodeSet peers)
     {
         _proven -= peers - _stalled;
-        (_tested, _stalled) = (_tested | (peers - _proven), _stalled | peers);
+        _tested |= peers - _proven;
+        _stalled |= peers;
     }
 
     private void Receive(NodeId from, SizeProbe probe, Effects effects)
     {
         ref var missed = ref MissedOf(from);
-        if (probe.Padding.Bytes.IsEmpty) (missed, _awaited) = (Math.Min(missed + 1, MissedToDoubt), _awaited - from);
-        else (missed, _tested, _proven) = (-1, _tested - from, _proven + from); // The small probe of its pair follows.
+        if (probe.Padding.Bytes.IsEmpty)
+        {
+            missed = Math.Min(missed + 1, MissedToDoubt);
+            _awaited -= from;
+        }
+        else
+        {
+            missed = -1;
+            _tested -= from;
+            _proven += from;
+        } // The small probe of its pair follows.
         var losing = missed == MissedToDoubt ? _losing + from : _losing - from;
-        if (losing != _losing) (_losing, _steadyBeats) = (losing, 0);
+        if (losing != _losing)
+        {
+            _losing = losing;
+            _steadyBeats = 0;
+        }
         Invariant.That(missed >= 0 || !_losing.Contains(from));
         if (missed == MissedToDoubt) _proven -= from;
         if (missed is < MissedToTestAll or MissedToDoubt) return;
@@ -154,7 +178,11 @@ internal sealed class SizeProbes(NodeId self)
         effects.Send(from, new ProbesAsked(IsForAll: true));
     }
 
-    private void TestAll() => (_tested, _proven) = (NodeSet.FirstNodes(NodeSet.Capacity), NodeSet.Empty);
+    private void TestAll()
+    {
+        _tested = NodeSet.FirstNodes(NodeSet.Capacity);
+        _proven = NodeSet.Empty;
+    }
 }
 
 /// <summary>Asks for a large and a small <see cref="SizeProbe"/>.</summary>

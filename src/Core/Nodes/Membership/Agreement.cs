@@ -158,7 +158,9 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         Invariant.That(promise.IsFor(propose, from), propose.Epoch, from, promise.Epoch, promise.Founder);
         state.Report(promise.Level, effects);
         state.Phase = MembershipPhase.Promised;
-        (_promised, _promisedAt, _viewDueFrom) = (propose.Members, now, now);
+        _promised = propose.Members;
+        _promisedAt = now;
+        _viewDueFrom = now;
         _timeout = state.Deadline(propose.Members) + state.Timing.Heartbeat;
         SendAccept(NodeSet.Of(from), effects);
         effects.After(state.Timing.Repetition, new RepeatDue(promise.Epoch));

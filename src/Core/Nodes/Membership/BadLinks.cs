@@ -17,7 +17,8 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Majoritie
     public NodeSet Lossy(NodeSet members)
     {
         Invariant.That(heard.Contains(members), heard, members);
-        var (peers, lossy) = (members.IsEmpty ? heard : members, NodeSet.Empty);
+        var peers = members.IsEmpty ? heard : members;
+        var lossy = NodeSet.Empty;
         foreach (var node in heard & Ends)
             if (picture.BadLinksOf(node, peers, peers & picture.Reachable).Count > 1)
                 lossy += node;
@@ -42,7 +43,8 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Majoritie
         var members = view.Nodes;
         if (Ends.IsEmpty || !votes.WinsOutright(members)) return NodeSet.Empty;
         // A new incarnation does not hear the others yet (a-restarted-member-is-no-witness-against-a-well-node).
-        var (staying, bad) = (view.InSameLifeAs(picture), NodeSet.Empty);
+        var staying = view.InSameLifeAs(picture);
+        var bad = NodeSet.Empty;
         foreach (var node in picture.Reachable | members)
             if (IsBad(node, members, staying))
                 bad += node;
@@ -63,7 +65,8 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Majoritie
     {
         Invariant.That(heard.Contains(ends), heard, ends);
         if (ends.Count != 2 || !(members & (picture.Hears + picture.Self)).Contains(ends)) return NodeSet.Empty;
-        var (one, other) = (ends.Lowest, (ends - ends.Lowest).Lowest);
+        var one = ends.Lowest;
+        var other = (ends - ends.Lowest).Lowest;
         var more = (picture.Said[one.Index].Hears - members).Count - (picture.Said[other.Index].Hears - members).Count;
         return more == 0 ? NodeSet.Empty : NodeSet.Of(more > 0 ? other : one);
     }

@@ -59,7 +59,8 @@ internal sealed class BrokenLinks
         var twoBeats = timing.Heartbeat + timing.Heartbeat;
         if (!GivenUp.IsEmpty && _overdueAt is null) effects.After(twoBeats, LookDue.Instance);
         _overdueAt = GivenUp.IsEmpty ? null : _overdueAt ?? now + twoBeats;
-        (IsOverdue, Open) = (_overdueAt <= now, NodeSet.Empty);
+        IsOverdue = _overdueAt <= now;
+        Open = NodeSet.Empty;
         foreach (var (one, other, _) in _breaks)
         {
             // Once one of a node's links is given up, its other broken links get no more time.

@@ -96,7 +96,8 @@ internal sealed class Complaints(MembershipState state)
         if (_isRenewalWanted && now >= _renewFrom && state.Phase == MembershipPhase.Stable)
         {
             var pause = new TimeSpan(state.Timing.Consensus.Ticks << Math.Min(_renewals++, MaxDoublings));
-            (_isRenewalWanted, _renewFrom) = (false, now + pause);
+            _isRenewalWanted = false;
+            _renewFrom = now + pause;
             state.Outdate();
             effects.After(pause, LookDue.Instance);
         }

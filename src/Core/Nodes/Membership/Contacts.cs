@@ -118,7 +118,10 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         _nodes -= _spared;
         // A node that is heard may not be ready to join (a-slow-disk-is-kept-while-a-rebooted-member-cannot-vote).
         if (!_spared.IsEmpty && !WinsOutright(OwnGroup(out var isLeftOver) - _newDisks) && !isLeftOver)
-            (_nodes, _spared) = (_nodes | _spared, NodeSet.Empty);
+        {
+            _nodes |= _spared;
+            _spared = NodeSet.Empty;
+        }
         Invariant.That(_nodes.Contains(self) && _heard.Contains(_nodes), _nodes, self, _heard);
     }
 
@@ -180,7 +183,8 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         if (view is null) return false;
         if (view.Id != _latest.View)
         {
-            (_latest, _newDisks) = ((view.Id, now), NodeSet.Empty);
+            _latest = (view.Id, now);
+            _newDisks = NodeSet.Empty;
             effects.After(configuration.Timing.Consensus, LookDue.Instance);
         }
 
@@ -219,8 +223,11 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         return isNews && !_spared.IsEmpty;
     }
 
-    public void Take(ClusterConfiguration next) =>
-        (configuration, _votes) = (next, _votes with { Zones = ZoneTree.Of(next.Nodes) });
+    public void Take(ClusterConfiguration next)
+    {
+        configuration = next;
+        _votes = _votes with { Zones = ZoneTree.Of(next.Nodes) };
+    }
 
     public void CountBy(ClusterConfiguration votes) => _votes = _votes with { Votes = new Votes(votes.Nodes) };
 
@@ -255,7 +262,8 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         foreach (var chosen in group) candidates &= _of[chosen.Index];
         while (!AreAllInContact(candidates))
         {
-            var (best, most) = (candidates.Lowest, -1L);
+            var best = candidates.Lowest;
+            var most = -1L;
             var sound = candidates - _lossy;
             foreach (var node in sound.IsEmpty ? candidates : sound)
             {
@@ -263,7 +271,11 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
                 var contacts = (_of[node.Index] & among) + node;
                 long count = _votes.Of(contacts) * (among.Count + 1) + contacts.Count;
                 count += (long)_votes.RankOf(contacts | group) * int.MaxValue;
-                if (count > most || (count == most && IsPreferred(node, best))) (best, most) = (node, count);
+                if (count > most || (count == most && IsPreferred(node, best)))
+                {
+                    best = node;
+                    most = count;
+                }
             }
 
             group += best;
@@ -317,7 +329,8 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     /// </summary>
     private NodeSet Refused(Connectivity picture, NodeSet own, NodeSet judges)
     {
-        var (named, refused) = (own, NodeSet.Empty);
+        var named = own;
+        var refused = NodeSet.Empty;
         foreach (var judge in judges) named |= picture.Said[judge.Index].Refuses;
         foreach (var node in _nodes & named)
         {

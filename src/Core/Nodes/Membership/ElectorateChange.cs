@@ -48,8 +48,13 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
         _stored = started.Records.OfType<ElectorateRecord>().SingleOrDefault(each => each.Generation == _generation);
     }
 
-    public void OnPromised(ViewId view, NodeSet members, ClusterConfiguration votes, int level) =>
-        (_promised, _promisedMembers, configuration, _level) = (view, members, votes, level);
+    public void OnPromised(ViewId view, NodeSet members, ClusterConfiguration votes, int level)
+    {
+        _promised = view;
+        _promisedMembers = members;
+        configuration = votes;
+        _level = level;
+    }
 
     /// <summary>
     /// Whether the given configuration has the promised votes but different quorum rules. Different votes cause a new
@@ -62,7 +67,10 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
 
     public void OnInstalled(View view)
     {
-        (_view, Quorum, _ready, NeedsNewView) = (view, ViewQuorum.Of(view, configuration), null, false);
+        _view = view;
+        Quorum = ViewQuorum.Of(view, configuration);
+        _ready = null;
+        NeedsNewView = false;
         _proposer = Quorum is not null && view.Coordinator == self ? new ElectorateProposer(view) : null;
         HasWon = view.Electorates?.Inherits == true && Quorum?.Ruling.IsLost == false;
     }

@@ -58,7 +58,8 @@ internal sealed class ElectorateProposer(View view)
         if (wanted.Witness != WitnessScope.None) wanted = Enrol(wanted, history.Newest);
         if (wanted.HandedTo(_heirs, cluster) is { } handed) wanted = handed with { HandedOverIn = view.Id.Packed };
         if (wanted.Decide(view.Nodes, cluster).IsLost || history.NextTowards(wanted) is not { } next) return;
-        (_isUnderWay, _awaited) = (true, view.Nodes);
+        _isUnderWay = true;
+        _awaited = view.Nodes;
         var attempt = new ElectorateProposed(view.Id, ++_attempt, next);
 
         // A node that has stored a handover can never win without its heirs, so they must first prove that they are

@@ -27,7 +27,8 @@ internal sealed class LossyNodes(BrokenLinks broken)
         var lossy = links.Lossy(members);
 
         // Forget the suspects when a member joins, because it has not seen the past and would choose the other end.
-        (_suspects, _witnesses) = (_witnesses.Contains(witnesses) ? _suspects : NodeSet.Empty, witnesses);
+        _suspects = _witnesses.Contains(witnesses) ? _suspects : NodeSet.Empty;
+        _witnesses = witnesses;
         Remember(now, lossy, links.Ends, token);
         if (lossy.Overlaps(broken.GivenUp)) return lossy;
 

@@ -150,7 +150,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         _added |= next.AllNodes - last.AllNodes;
         IsOutdated |= View is { } view && (view.Level < FeatureLevel.ChangesInView || next.Quorum != last.Quorum
             || next.AllNodes != last.AllNodes || VoteChange.IsBetween(last, next) || Electorates.IsOutdatedBy(next));
-        (_next, _members) = (next, next.MemberNodes);
+        _next = next;
+        _members = next.MemberNodes;
         Votes.Take(next);
         Refusals.MakeRoomFor(_members);
         if (_withRemotes is { } seen) See(seen);
@@ -177,7 +178,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         Invariant.That(Latest.RemoteNodes.Contains(wanted.Nodes), Latest.RemoteNodes, wanted.Nodes);
         // This node is the one that asks, so it yields too.
         Invariant.That(wanted.Yielding.IsEmpty || wanted.Yielding.Contains(self), wanted.Yielding, self);
-        (_remotes, Yielding) = (wanted.Nodes, wanted.Yielding);
+        _remotes = wanted.Nodes;
+        Yielding = wanted.Yielding;
         IsSpent |= wanted.Outdated == View?.Id;
     }
 

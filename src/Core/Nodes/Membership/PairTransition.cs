@@ -52,7 +52,11 @@ internal sealed class PairTransition
         // A new generation starts with the same joint phase, because any of its founders may have the longest log.
         if (started.Generation is { Role: GenerationRole.Founder } generation
             && (started.Recovering() is not null || started.History is { IsNew: true }))
-            (_pair, Required, LastPairView) = (PairOf(configuration), generation.Founders, 0);
+        {
+            _pair = PairOf(configuration);
+            Required = generation.Founders;
+            LastPairView = 0;
+        }
     }
 
     public void OnReconfigured(ClusterConfiguration former, ClusterConfiguration next)
@@ -72,7 +76,8 @@ internal sealed class PairTransition
         if (!endsPlainPair && (PairOf(votes) != _pair || halfHasQuorum != _halfHasQuorum))
         {
             var endsPair = level >= FeatureLevel.PairProofs && Required.IsEmpty && PairOf(votes).IsEmpty;
-            (LastPairView, _inStep) = (endsPair ? _inStep : 0, 0);
+            LastPairView = endsPair ? _inStep : 0;
+            _inStep = 0;
             Required |= _pair | PairOf(votes);
         }
 
@@ -105,7 +110,8 @@ internal sealed class PairTransition
 
     private void Complete(Effects effects)
     {
-        (Required, LastPairView) = (NodeSet.Empty, 0);
+        Required = NodeSet.Empty;
+        LastPairView = 0;
         Store(effects);
     }
 

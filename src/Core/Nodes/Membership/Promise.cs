@@ -65,7 +65,8 @@ internal sealed class Promise(NodeSet configured)
     {
         Invariant.That(Epoch == 0, Epoch);
         Level = HighestLevel = started.Level;
-        (_incarnation, _store) = (started.Incarnation, started.Store);
+        _incarnation = started.Incarnation;
+        _store = started.Store;
 
         // A generation has its own rule: its first quorum needs all founders.
         _hasEvidence = started.Generation is null
@@ -76,7 +77,9 @@ internal sealed class Promise(NodeSet configured)
             Epoch = promise.Epoch;
             Founder = promise.Founder;
             Before = View;
-            (IsNew, Memory, _hasMetCluster) = (promise.IsNew, promise.Memory, promise.HasMetCluster);
+            IsNew = promise.IsNew;
+            Memory = promise.Memory;
+            _hasMetCluster = promise.HasMetCluster;
             IncarnationList.Merge(_lastSeen, promise.LastSeen);
         }
 
@@ -130,7 +133,8 @@ internal sealed class Promise(NodeSet configured)
     public void CatchUp(Effects effects)
     {
         Invariant.That(IsNew && Epoch > 0, IsNew, Epoch);
-        (IsNew, Memory) = (false, Memory?.Since(new PromiseMark(_incarnation, Epoch)));
+        IsNew = false;
+        Memory = Memory?.Since(new PromiseMark(_incarnation, Epoch));
         Write(effects);
     }
 
@@ -155,7 +159,11 @@ internal sealed class Promise(NodeSet configured)
         Memory = Memory?.With(view);
         var before = (IsNew, _hasMetCluster);
         var wentBack = view.WentBack.Contains(self);
-        if (wentBack) (IsNew, Memory) = (true, Memory?.Since(new PromiseMark(_incarnation, Epoch)));
+        if (wentBack)
+        {
+            IsNew = true;
+            Memory = Memory?.Since(new PromiseMark(_incarnation, Epoch));
+        }
         _hasMetCluster |= IsNew && view.Newcomers != view.Nodes;
         if (wentBack || (IsNew, _hasMetCluster) != before) Write(effects);
     }

@@ -41,7 +41,9 @@ internal sealed class Proposal(Propose propose)
         Invariant.That(Missing.IsEmpty && propose.Members.Contains(founder), Missing, propose.Members, founder);
         var kept = _accepts[founder.Index]?.View ?? 0;
         if (kept == 0) kept = _accepts.Max(accept => accept?.View ?? 0);
-        var (isNext, required, wentBack) = (true, NodeSet.Empty, FindWentBack());
+        var isNext = true;
+        var required = NodeSet.Empty;
+        var wentBack = FindWentBack();
         var lastSeen = new ulong[_accepts[founder.Index]?.LastSeen.Count ?? 0];
         // A view that lacks the last incarnation of a node would let an old confirmation that it is off count again.
         Invariant.That(lastSeen.Length >= propose.Members.IndexLimit, lastSeen.Length, propose.Members.IndexLimit);

@@ -59,7 +59,11 @@ internal sealed class Refusals(NodeSet configured, TimeSpan first)
     {
         foreach (var peer in picture.Reachable - picture.Self)
             if (picture.Said[peer.Index].Refuses.Contains(picture.Self)) _refusing += peer;
-            else if (_refusing.Contains(peer)) (_refusing, Nodes) = (_refusing - peer, Nodes - peer);
+            else if (_refusing.Contains(peer))
+            {
+                _refusing -= peer;
+                Nodes -= peer;
+            }
     }
 
     /// <summary>Ends the refusals whose time is over.</summary>

@@ -14,7 +14,9 @@ internal sealed class ViewQuorum
 
     private ViewQuorum(View view, ViewElectorates given, ClusterConfiguration cluster)
     {
-        (_view, _given, _cluster) = (view, given, cluster);
+        _view = view;
+        _given = given;
+        _cluster = cluster;
         InForce = [.. given.History.Attempts.Select(attempt => attempt.Electorate)];
     }
 

@@ -88,8 +88,11 @@ internal sealed class VotesInForce(ClusterConfiguration first)
     public ClusterConfiguration? Install()
     {
         Invariant.That(_promised is not null);
-        var (before, promised) = (_inForce, _promised.Value);
-        (var wasPair, _isPair, _passed) = (_isPair, promised.IsPair, null);
+        var before = _inForce;
+        var promised = _promised.Value;
+        var wasPair = _isPair;
+        _isPair = promised.IsPair;
+        _passed = null;
         if (promised.Hash == before.Hash) return wasPair == _isPair ? null : promised.Configuration;
         // The node may have gone back to the old votes since its promise.
         var newest = _next ?? before;

@@ -41,7 +41,8 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
                 _picture = changed.Connectivity;
                 break;
             case Reconfigured { Next: var next }:
-                (configuration, _refusals.First) = (next, next.Timing.Consensus);
+                configuration = next;
+                _refusals.First = next.Timing.Consensus;
                 _refusals.MakeRoomFor(next.AllNodes);
                 _reach.Take(next);
                 break;
@@ -79,7 +80,11 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
     {
         var view = decided.View;
         Invariant.That(view.Contains(self) && configuration.RemoteNodes.Contains(view.Remotes));
-        if (view.Id != _decided?.View.Id) (_isSpent, _deadline) = (false, null);
+        if (view.Id != _decided?.View.Id)
+        {
+            _isSpent = false;
+            _deadline = null;
+        }
         _decided = decided;
         // Send to this node too. Our disk may delay the message, and the timeout must start only once it has left.
         if (decided.Quorate && view.Coordinator == self && !view.Remotes.IsEmpty)

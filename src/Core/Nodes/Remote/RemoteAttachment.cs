@@ -121,7 +121,8 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
     private void OnStarted(Started started, Effects effects)
     {
         Invariant.That(configuration.RemoteNodes.Contains(self) && _started is null);
-        (_started, _level) = (started, started.Level);
+        _started = started;
+        _level = started.Level;
         var alone = new View(new ViewId(0, self), [new Member(self, started.Incarnation, 0)], [], _level);
         effects.Raise(new QuorumDecided(alone, false));
     }
@@ -136,7 +137,10 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
     private void OnAttach(View view, Effects effects)
     {
         Invariant.That(view.Id.CompareTo(Last) > 0 && !view.Contains(self));
-        (View, Last, _isOver, _level) = (view, view.Id, false, Math.Max(_level, view.Level));
+        View = view;
+        Last = view.Id;
+        _isOver = false;
+        _level = Math.Max(_level, view.Level);
         // Write for every view, so that a node with a stalled disk fails to report and is dropped instead of awaited.
         effects.Write(new AttachedRecord(_level));
         Report(isSpent: false, effects);

@@ -48,7 +48,9 @@ internal sealed class RemoteReach(ClusterConfiguration configuration)
         var members = headed.Nodes & picture.Reachable;
         Invariant.That(members.Contains(picture.Self));
         if (picture.Reachable.Contains(configuration.RemoteNodes)) return NodeSet.Empty;
-        var (best, votes, quorum) = (members, new Votes(configuration.Nodes), ViewQuorum.Of(headed, configuration));
+        var best = members;
+        var votes = new Votes(configuration.Nodes);
+        var quorum = ViewQuorum.Of(headed, configuration);
         foreach (var remote in configuration.RemoteNodes)
         {
             var contacts = picture.Hears.Contains(remote) ? members & picture.Said[remote.Index].Hears : members;

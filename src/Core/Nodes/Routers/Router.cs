@@ -45,8 +45,13 @@ internal sealed class Router(string address, Instant heardAt)
     {
         if (_asked is not { } asked || asked.Id != reply.Id) return;
         Invariant.That(!reply.IsAnswered || reply.Fault == "");
-        (_asked, Fault) = (null, reply.Fault);
-        if (reply.IsAnswered) (heardAt, _roundTrip) = (now, now - asked.At);
+        _asked = null;
+        Fault = reply.Fault;
+        if (reply.IsAnswered)
+        {
+            heardAt = now;
+            _roundTrip = now - asked.At;
+        }
         Count(reply.IsAnswered);
     }
 

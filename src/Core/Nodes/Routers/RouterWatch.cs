@@ -87,7 +87,8 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
 
     private void Take(Instant now, ClusterConfiguration cluster, Effects effects)
     {
-        var (addresses, timing) = (cluster.Properties.Routers, cluster.Timing);
+        var addresses = cluster.Properties.Routers;
+        var timing = cluster.Timing;
         Invariant.That(addresses.Count <= ClusterProperties.MaxRouters);
         _routers = [.. addresses.Select(each => Array.Find(_routers, old => old.Address == each) ?? new(each, now))];
         // Outlast a long token, so that an outage that it tolerates moves no resources through the routers either.

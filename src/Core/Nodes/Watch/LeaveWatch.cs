@@ -125,7 +125,10 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
     private void OnView(View next, Effects effects)
     {
         Invariant.That(_view is null || next.Id.CompareTo(_view.Id) > 0);
-        (var last, var early, _view, _early) = (_view, _early, next, null);
+        var last = _view;
+        var early = _early;
+        _view = next;
+        _early = null;
         if (_others is null && early is null && _watchers.Count == 0) return;
         var gone = NodeSet.Empty;
         foreach (var member in last?.Members ?? [])

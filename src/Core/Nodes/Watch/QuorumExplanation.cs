@@ -43,7 +43,8 @@ internal sealed class QuorumExplanation(Stack stack, QuorumDecided? decided)
 
     public QuorumReport Report()
     {
-        var (zones, witness) = (ZoneQuorum.Of(_cluster), Witness());
+        var zones = ZoneQuorum.Of(_cluster);
+        var witness = Witness();
         return new QuorumReport(
             _cluster.NameOf(stack.Context.Self), IsQuorate, IsChanging, Rule,
             _cluster.MemberNodes.Select(node => new VoterReport(
@@ -63,7 +64,8 @@ internal sealed class QuorumExplanation(Stack stack, QuorumDecided? decided)
     private WitnessReport? Witness()
     {
         if (stack.Components.OfType<WitnessClient>().FirstOrDefault()?.Link is not { } link) return null;
-        var (device, disk) = (_cluster.Quorum.Device, _cluster.Quorum.Disk);
+        var device = _cluster.Quorum.Device;
+        var disk = _cluster.Quorum.Disk;
         var isEnrolled = _builtIn?.Quorum?.InForce.All(each => link.Serves(each.Identity)) == true;
         return new WitnessReport(
             disk is not null, Truncated(device?.Arbiter.Host ?? string.Join(", ", disk?.Devices ?? [])),

@@ -36,7 +36,12 @@ internal sealed class DiskTenancy(NodeId self)
 
     public void OnRead(Instant now, QuorumSector?[] sectors, VotePoll poll)
     {
-        if (_last is null) (_last, _ownChangedAt, _anyChangedAt) = (sectors, now, now);
+        if (_last is null)
+        {
+            _last = sectors;
+            _ownChangedAt = now;
+            _anyChangedAt = now;
+        }
         var changed = sectors.Where((each, i) => each?.Beat != _last.ElementAtOrDefault(i)?.Beat)
             .OfType<QuorumSector>().ToArray();
         var own = sectors.ElementAtOrDefault(self.Index);

@@ -48,14 +48,17 @@ internal sealed class HeuristicsRuns(Func<long> nextCall)
             return;
         }
 
-        (Result, Fault) = (reply.Fault == "" ? HeuristicsResult.Passed : HeuristicsResult.Failed, reply.Fault);
+        Result = reply.Fault == "" ? HeuristicsResult.Passed : HeuristicsResult.Failed;
+        Fault = reply.Fault;
         if (_options.Mode == HeuristicsMode.On) effects.After(_options.Interval, new HeuristicsDue(_call));
     }
 
     private void Run(Effects effects)
     {
         if (_isRunning || _options.Mode == HeuristicsMode.Off) return;
-        (_call, _isRunning, _isOutdated) = (nextCall(), true, false);
+        _call = nextCall();
+        _isRunning = true;
+        _isOutdated = false;
         effects.Ask(new HeuristicsCall(_call, _options.Commands, _options.Timeout));
     }
 }

@@ -31,7 +31,8 @@ internal sealed class Incumbents
         if (poll.Report.Provenance is not { Process: not 0 and var id }) return (null, 0);
         var own = _processes.Find(each => each.Node == node && each.Id == id)
             ?? Add(new Process(node, id, now - TimeSpan.FromMilliseconds(poll.AgeMs)));
-        (own.Report, own.HeardAt) = (poll.Report, now);
+        own.Report = poll.Report;
+        own.HeardAt = now;
         own.ExpiresAt = now + TimeSpan.FromMilliseconds(poll.Terms.LeaseMs);
         if (own.IsCopy && IsStillCopy(now, own, poll.Terms)) return (VoteOutcome.Copy, 0);
         own.IsCopy = false;

@@ -78,7 +78,8 @@ internal sealed class QuorumDisk(NodeId self, string path, Func<long> nextCall)
             && _readAs == poll.Report.Cluster && !poll.Report.IsAnonymous && !IsTwin;
         var erases = mayWrite && _tenancy.IsAbandoned && poll.Report.State == PartitionState.Quorate;
         _isWriting = mayWrite && IsReached && _tenancy.Tenant == Tenant.Own;
-        var (identity, sector) = (_isWriting || erases ? _identity : 0, new Payload(_writer.Written.ToArray()));
+        var identity = _isWriting || erases ? _identity : 0;
+        var sector = new Payload(_writer.Written.ToArray());
         var timeout = TimeSpan.FromMilliseconds(poll.Terms.TimeoutMs);
         effects.Ask(new QuorumDiskCall(_call, path, identity, sector, timeout) { Erases = erases });
     }
@@ -87,19 +88,27 @@ internal sealed class QuorumDisk(NodeId self, string path, Func<long> nextCall)
     public bool OnReply(Instant now, QuorumDiskReply reply, VotePoll poll)
     {
         if (reply.Id != _call) return false;
-        (_call, Fault) = (0, reply.Fault);
+        _call = 0;
+        Fault = reply.Fault;
         var sectors = reply.Sectors.Take(NodeSet.Capacity).Select(Decode).ToArray();
         for (var i = 0; i < sectors.Length; i++)
             if (sectors[i] is null && !reply.Sectors[i].Bytes.IsEmpty)
                 Fault = $"sector {i} is unreadable; initialise the disk again with 'ocf quorum disk init --force'";
         if (Fault != "") return true;
 
-        if (reply.Identity != _identity) (_identity, _tenancy, _isWriting) = (reply.Identity, new(self), false);
+        if (reply.Identity != _identity)
+        {
+            _identity = reply.Identity;
+            _tenancy = new(self);
+            _isWriting = false;
+        }
         _tenancy.OnRead(now, sectors, poll);
         _readAs = poll.Report.Cluster;
         var took = now - _askedAt;
         RoundTrip = _lastTook is { } last && took.Ticks > HangFactor * last.Ticks ? last : took;
-        (Sectors, _lastTook, _readAt) = (Tag == 0 ? [] : sectors, took, now);
+        Sectors = Tag == 0 ? [] : sectors;
+        _lastTook = took;
+        _readAt = now;
         Fault = _tenancy.Tenant switch
         {
             Tenant.Foreign => "another cluster of this name, or another generation, has written it; this cluster takes "

@@ -67,7 +67,8 @@ internal sealed class QuorumDisks(NodeId self, ulong incarnation, IReadOnlyList<
         {
             // Members of one view would outbid each other, so they take turns.
             var before = poll.Report.Members & _contest.LiveAt(now) & NodeSet.FirstNodes(self.Index);
-            (_attempt, _notBefore) = (null, now + TimeSpan.FromMilliseconds((long)before.Count * poll.Terms.LeaseMs));
+            _attempt = null;
+            _notBefore = now + TimeSpan.FromMilliseconds((long)before.Count * poll.Terms.LeaseMs);
         }
 
         _poll = poll;
@@ -151,7 +152,8 @@ internal sealed class QuorumDisks(NodeId self, ulong incarnation, IReadOnlyList<
         {
             // Back off long enough for both phases of the higher ballot, and by a different time on each outbid node.
             var roundTrip = devices.Max(device => device.RoundTrip.Ticks);
-            (_attempt, _notBefore) = (null, now + new TimeSpan(roundTrip * (3 + self.Index % 8)));
+            _attempt = null;
+            _notBefore = now + new TimeSpan(roundTrip * (3 + self.Index % 8));
         }
 
         if (_attempt is { Proposal: not null } proposed)
@@ -193,7 +195,11 @@ internal sealed class QuorumDisks(NodeId self, ulong incarnation, IReadOnlyList<
             {
                 var next = device.Wanted with { Promised = Ballot };
                 if (Proposal is not null) next = next.Accept(identity, Proposal);
-                if (next != device.Wanted) (device.Wanted, device.IsDue) = (next, true);
+                if (next != device.Wanted)
+                {
+                    device.Wanted = next;
+                    device.IsDue = true;
+                }
             }
         }
     }

@@ -31,7 +31,8 @@ internal sealed class ServedHistory(Instant since, ArbiterVotesRecord stored)
 
     public VoteVerdict Answer(Instant now, NodeId node, VotePoll poll, Effects effects)
     {
-        var (report, next) = (poll.Report, Record);
+        var report = poll.Report;
+        var next = Record;
         HeardAt = now;
         var (refusal, rival) = _incumbents.OnPoll(now, node, poll);
         if (refusal is { } outcome) return new VoteVerdict(report.View, next.Identity, outcome);
@@ -55,7 +56,8 @@ internal sealed class ServedHistory(Instant since, ArbiterVotesRecord stored)
     /// </summary>
     public void OnFounded(PartitionReport other, Effects effects)
     {
-        var (generation, parent) = (Record.Ledger.Generation, other.Provenance?.Parent);
+        var generation = Record.Ledger.Generation;
+        var parent = other.Provenance?.Parent;
 
         // Release 0.2.0 reports neither whether it is a restore or a recovery, nor which generation it recovered.
         var isKin = other.Provenance is null ? Record.Owner == 0 && generation < other.Generation

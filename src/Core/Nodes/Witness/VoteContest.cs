@@ -18,7 +18,8 @@ internal sealed class VoteContest
     public void OnReport(Instant now, NodeId node, PartitionReport report, VoteTerms terms)
     {
         NodeSet.Of(node).MakeRoomIn(ref _reporters);
-        var (last, expiresAt) = (_reporters[node.Index], now + TimeSpan.FromMilliseconds(terms.LeaseMs));
+        var last = _reporters[node.Index];
+        var expiresAt = now + TimeSpan.FromMilliseconds(terms.LeaseMs);
         var isKnown = _connected.Contains(node);
         var isSameClaim = isKnown && last.Report.Claim is not null && last.Report.View == report.View;
 

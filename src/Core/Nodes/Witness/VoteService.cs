@@ -36,7 +36,8 @@ internal sealed class VoteService(Func<ulong> newIdentity) : IArbiterService
     {
         if (request is not VotePoll poll) return null;
         if (!poll.Report.Members.Contains(caller.Node)) poll = poll with { Report = poll.Report with { Claim = null } };
-        var (report, all) = (poll.Report, _clusters.GetValueOrDefault(caller.Cluster) ?? []);
+        var report = poll.Report;
+        var all = _clusters.GetValueOrDefault(caller.Cluster) ?? [];
         var history = all.Find(each => each.Record.Identity == report.Claim?.Identity);
         if (history is null && report.Provenance is { IsAwaited: true })
         {

@@ -160,7 +160,8 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
                 _wanted = wanted;
                 break;
             case VoteWanted wanted:
-                (_wanted, _missedAt) = (wanted, input.Now + Timeout);
+                _wanted = wanted;
+                _missedAt = input.Now + Timeout;
                 _wantedSince ??= input.Now;
                 Aim();
                 PollAfter(TimeSpan.Zero, effects);
@@ -218,7 +219,9 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
 
     private void OnStarted(Instant now, Started started, Effects effects)
     {
-        (_started, _startedAt, _cluster) = (started, now, started.Cluster);
+        _started = started;
+        _startedAt = now;
+        _cluster = started.Cluster;
         _isNameless = started is { Level: < FeatureLevel.Provenance, History.IsNew: false };
         Configure(now, effects);
     }
@@ -237,7 +240,8 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         var next = node.Configuration.Quorum.Witness;
         if (next == _options) return;
         if (Links.Configure(next)) Report(new WitnessSeen(0), effects);
-        (_options, _verdict) = (next, null);
+        _options = next;
+        _verdict = null;
         Aim();
         Heuristics.Configure(next?.Heuristics ?? new HeuristicsOptions(), effects);
         if (!_isPollArmed) Poll(now, effects);
@@ -245,7 +249,10 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
 
     private void OnView(View view, Effects effects)
     {
-        (_view, _isQuorate, _verdict, _missedAt) = (view, false, null, null);
+        _view = view;
+        _isQuorate = false;
+        _verdict = null;
+        _missedAt = null;
         _votes.RemoveAll(vote => vote.View.Packed < ViewId.Packed);
         foreach (var vote in _votes)
             if (vote.View == ViewId)

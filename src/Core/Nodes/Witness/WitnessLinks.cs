@@ -36,7 +36,12 @@ internal sealed class WitnessLinks(NodeId self, Func<ulong> incarnation, Func<lo
             _ => false,
         };
         _options = next;
-        if (!isSame) (Configured, Address, _former) = (LinkTo(next), WitnessAddress.Of(next), null);
+        if (!isSame)
+        {
+            Configured = LinkTo(next);
+            Address = WitnessAddress.Of(next);
+            _former = null;
+        }
         return !isSame;
     }
 

@@ -34,7 +34,8 @@ public static class Scheduler
             if (each.Target is { } node && each.RunningOn.Contains(node))
                 each.Change = changes.Of(each, node);
         var transition = TransitionOf(state);
-        var (ordered, outcome) = (ExecutionOrder.Of(transition.Graph), new Outcome(state, transition));
+        var ordered = ExecutionOrder.Of(transition.Graph);
+        var outcome = new Outcome(state, transition);
         var actions = Array.ConvertAll(ordered, action => new PlannedAction(
             action.Task, action.RecordId ?? action.Instance?.ActionId(action.Node), action.Node?.Name,
             action.IntervalMs, action.IsPseudo, action.Reason, action.PlacesBefore()));
@@ -58,7 +59,8 @@ public static class Scheduler
     private static Transition TransitionOf(ClusterState state)
     {
         var transition = new Transition(state);
-        var (graph, table) = (transition.Graph, transition.Steps);
+        var graph = transition.Graph;
+        var table = transition.Steps;
         new UnfencingSteps(state, graph).Add();
         AddShutdowns(state, graph, table);
         transition.Settle();

@@ -32,7 +32,8 @@ internal static class CopyRules
 
     public static CopyStep Decide(CopyInput input)
     {
-        var (local, isPrimary) = (input.Local, input.Local.Server == ServerState.Primary);
+        var local = input.Local;
+        var isPrimary = input.Local.Server == ServerState.Primary;
         if (isPrimary && local.IsIncomplete) return new CopyStep.Resign(Resignation.Incomplete);
         if (isPrimary && input.Attempt == 0) return new CopyStep.Stop();
         if (!isPrimary && MustBeKilled(input)) return new CopyStep.Kill();

@@ -53,7 +53,8 @@ internal sealed record DatabaseSettings(ReplicationMode Mode, ulong MaxLagBytes,
     /// <param name="fault">The first invalid parameter, whose default is used instead.</param>
     public static DatabaseSettings Read(Func<string, string?> parameter, out (string Key, string Message)? fault)
     {
-        var (word, size) = (parameter(ModeKey), parameter(MaxLagKey));
+        var word = parameter(ModeKey);
+        var size = parameter(MaxLagKey);
         ReplicationMode? mode = word switch
         {
             null or "sync" => ReplicationMode.Sync,

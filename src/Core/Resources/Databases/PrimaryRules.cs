@@ -18,7 +18,8 @@ internal static class PrimaryRules
 
     public static CopyStep Decide(CopyInput input, DatabaseState state)
     {
-        var (local, record) = (input.Local, state.Record);
+        var local = input.Local;
+        var record = state.Record;
         if (record.IsElecting || record.Attempt != input.Attempt) return new CopyStep.Resign(Resignation.Replaced);
         // Keep the rule while the disk hangs. Streams may break for the same reason, and dropped standbys could not
         // replace this primary.

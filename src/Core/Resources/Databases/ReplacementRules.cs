@@ -17,7 +17,9 @@ internal static class ReplacementRules
     /// </summary>
     public static CopyStep? Decide(CopyInput input, DatabaseState state)
     {
-        var (local, record, made) = (input.Local, state.Record, input.Details.Replacement);
+        var local = input.Local;
+        var record = state.Record;
+        var made = input.Details.Replacement;
         var own = record.Procedure is { Stage: DatabaseStage.Working, Failure: "" } working
             && working.Node == input.Self && working.Concerns(local)
                 ? working

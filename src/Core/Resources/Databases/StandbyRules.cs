@@ -10,7 +10,8 @@ internal static class StandbyRules
 {
     public static CopyStep Decide(CopyInput input, DatabaseState state)
     {
-        var (local, record) = (input.Local, state.Record);
+        var local = input.Local;
+        var record = state.Record;
         if (record.IsForeign(local) && record.Forced != input.Self)
             return local.Server != ServerState.Down ? new CopyStep.Stop()
                 : IsSuperseded(record, local) && state.Serving is { } serving ? Repair(input, record, serving.Node)

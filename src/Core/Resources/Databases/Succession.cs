@@ -67,7 +67,8 @@ internal static class Succession
     /// </param>
     public static int ScoreOf(DatabaseState state, NodeSet nodes, NodeSet present, NodeId node, bool isSound = false)
     {
-        var (record, own) = (state.Record, state.ReportOf(node)?.Copy ?? LocalCopy.Empty);
+        var record = state.Record;
+        var own = state.ReportOf(node)?.Copy ?? LocalCopy.Empty;
         var hasData = own.Data == CopyData.Whole || state.ReportsOf(present).All(it => it.Copy.Data == CopyData.None);
         if (!hasData || !nodes.Contains(node) || record.Procedure is { HoldsElections: true })
             return Score.MinusInfinity;

@@ -17,7 +17,8 @@ internal static class UpstreamRules
     /// <summary>The next step towards a stream from that node; null if there is none to take now.</summary>
     public static CopyStep? Follow(CopyInput input, DatabaseState state, NodeId upstream)
     {
-        var (local, details) = (input.Local, input.Details);
+        var local = input.Local;
+        var details = input.Details;
         if (local.Upstream != upstream) return new CopyStep.Follow(upstream);
         // Detach after a silence, because the upstream may have removed WAL or changed its address, and only a final
         // position can be checked again.

@@ -54,7 +54,8 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
 
     public void OnStarted(Started started, Effects effects)
     {
-        (_incarnation, _level) = (started.Incarnation, started.Level);
+        _incarnation = started.Incarnation;
+        _level = started.Level;
         foreach (var record in started.Records.OfType<WatchdogRecord>()) _facts[record.Fact.Node.Index] = record.Fact;
         NoteRemoteIncarnations(started.History?.LastSeen ?? []);
         CompareFile(started.History?.LastSeen ?? [], effects);
@@ -132,7 +133,8 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
     public string? WhyNoProof(NodeId node, FencingDevice device)
     {
         if (off.View is not { Level: >= FeatureLevel.ArmedWatchdogs } view) return null;
-        var (fact, last) = (Of(node), view.LastLifeOf(node));
+        var fact = Of(node);
+        var last = view.LastLifeOf(node);
         var isFileKnown = !Cluster.RemoteNodes.Contains(node)
             || (view.Level >= FeatureLevel.RemoteWatchdogs && fact.Compared >= last);
         // The node may have had the file of a member that differs.
@@ -168,7 +170,8 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
         var hasChanged = false;
         foreach (var node in _facts.Values.Aggregate(Cluster.AllNodes, (all, each) => all + each.Node))
         {
-            var (known, terms) = (Of(node), WatchdogTerms.Of(Cluster.WatchdogOf(node)));
+            var known = Of(node);
+            var terms = WatchdogTerms.Of(Cluster.WatchdogOf(node));
             if (known.Configured == terms) continue;
             var doubted = Math.Max(known.Doubted, lastSeen.ElementAtOrDefault(node.Index));
             Set(known with { Configured = terms, Doubted = doubted });

@@ -12,7 +12,9 @@ internal sealed class DetachedNodes
     /// <param name="records">The detach records of the nodes that have not started since.</param>
     public DetachedNodes(NodeSet nodes, IReadOnlyList<DetachRecord> records)
     {
-        (Nodes, Records, _states) = (nodes, records, new SortedDictionary<string, ResourceState>?[nodes.IndexLimit]);
+        Nodes = nodes;
+        Records = records;
+        _states = new SortedDictionary<string, ResourceState>?[nodes.IndexLimit];
         foreach (var (fact, instances) in records.Where(each => each.Instances.Count > 0))
         {
             Described += fact.Node;

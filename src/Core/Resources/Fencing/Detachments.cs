@@ -31,7 +31,8 @@ internal sealed class Detachments(OffKnowledge off)
         get
         {
             if (_records.Count == 0 || off.View is not { } view) return _away;
-            var (nodes, current) = (NodeSet.Empty, new List<DetachRecord>());
+            var nodes = NodeSet.Empty;
+            var current = new List<DetachRecord>();
             foreach (var record in _records.Values)
             {
                 var (node, incarnation, isDetached) = record.Fact;

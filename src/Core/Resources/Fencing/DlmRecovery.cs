@@ -28,7 +28,8 @@ internal static class DlmRecovery
         // that is requested here.
         var members = (view.Nodes - off.Self).Those(node => (ulong)node.Index == request.Number);
         if (members.IsEmpty) return told;
-        var (target, incarnation) = (members.Lowest, view.IncarnationOf(members.Lowest));
+        var target = members.Lowest;
+        var incarnation = view.IncarnationOf(members.Lowest);
         if (request.Fence == incarnation && off.IsQuorate && !cluster.Properties.MaintenanceMode
             && view.Level >= FeatureLevel.FenceCommands)
             effects.Send(view.Coordinator, new FenceOrdered(view.Id, target, incarnation, "dlm_controld"));

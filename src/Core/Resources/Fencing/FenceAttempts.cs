@@ -56,7 +56,9 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
 
     public void Take(ClusterConfiguration next)
     {
-        (configuration, _doubters, Wanted) = (next, new NodeSet[next.Fencing.Count], Wanted & next.AllNodes);
+        configuration = next;
+        _doubters = new NodeSet[next.Fencing.Count];
+        Wanted &= next.AllNodes;
         next.AllNodes.MakeRoomIn(ref _attempts);
         next.AllNodes.MakeRoomIn(ref _ordered);
         next.AllNodes.MakeRoomIn(ref _orderedAt);
@@ -108,7 +110,8 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     {
         if (!off.IsInCharge || off.View?.Id != ordered.View || !configuration.AllNodes.Contains(ordered.Target)) return;
         Invariant.That(off.IsQuorate);
-        (_ordered[ordered.Target.Index], _orderedAt[ordered.Target.Index]) = (ordered, now);
+        _ordered[ordered.Target.Index] = ordered;
+        _orderedAt[ordered.Target.Index] = now;
         _terminating = from == ordered.Target ? _terminating + from : _terminating - ordered.Target;
         Reconcile(now, effects);
     }

@@ -211,7 +211,8 @@ internal sealed class FenceExecution(
     {
         if (!_calls.TryGetValue(due.Call, out var call)) return null;
         Invariant.That(call.Device.IsWatchdog && due.Steps >= 0);
-        var (order, view) = (call.Running.Order, off.View);
+        var order = call.Running.Order;
+        var view = off.View;
         if (view is null || !call.Running.IsStillOrdered(off, now))
             return Reply(PowerOutcome.Unknown, "the members changed before its watchdog had certainly reset it");
         if (view.Contains(order.Target))

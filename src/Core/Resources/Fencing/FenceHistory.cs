@@ -15,7 +15,8 @@ public static class FenceHistory
     /// </summary>
     public static IReadOnlyList<FenceLine> Of(Stack stack)
     {
-        var (events, backlog) = (stack.Of<IEvents>(), stack.Of<IFencing>().Backlog);
+        var events = stack.Of<IEvents>();
+        var backlog = stack.Of<IFencing>().Backlog;
         // This runs for every status request, so fetch older events only when needed to detect duplicates of backlog
         // entries.
         var entered = events.LastEventsOf(Topics.Fencing, backlog.Any() ? Topics.MaxEvents : Shown);

@@ -42,10 +42,15 @@ public sealed class FenceLedger(NodeSet configured)
     internal void Restore(OffFact fact)
     {
         NodeSet.Of(fact.Node).MakeRoomIn(ref _facts);
-        (_facts[fact.Node.Index], _known) = (fact, null);
+        _facts[fact.Node.Index] = fact;
+        _known = null;
     }
 
-    internal void Forget(NodeId node) => (_facts[node.Index], _known) = (null, null);
+    internal void Forget(NodeId node)
+    {
+        _facts[node.Index] = null;
+        _known = null;
+    }
 
     /// <summary>Records a fact if it is newer than the known one, and returns whether it did.</summary>
     public bool Learn(OffFact fact)

@@ -22,7 +22,8 @@ internal readonly record struct FencedMembers(NodeSet Unaware, NodeSet Suspected
 {
     public static FencedMembers In(View view, IReadOnlyList<OffFact> facts, ClusterConfiguration cluster)
     {
-        var (unaware, youngest) = (NodeSet.Empty, NodeSet.Empty);
+        var unaware = NodeSet.Empty;
+        var youngest = NodeSet.Empty;
         for (var i = 0; i < facts.Count; i++)
         {
             var (node, incarnation, reason) = facts[i];

@@ -74,7 +74,8 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
 
     public Fencer(NodeId self, ClusterConfiguration configuration)
     {
-        (_self, _configuration) = (self, configuration);
+        _self = self;
+        _configuration = configuration;
         _off = new OffKnowledge(self, configuration);
         _rate = new FenceRate(configuration.Nodes.Count);
         _attempts = new FenceAttempts(_off, _rate, configuration);
@@ -338,7 +339,8 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
     private void OnReconfigured(ClusterConfiguration next, Effects effects)
     {
         Invariant.That(next.AllNodes.Contains(_self));
-        (_configuration, _corrected) = (next, null);
+        _configuration = next;
+        _corrected = null;
         _off.Take(next, effects);
         _rate.Take(next.AllNodes);
         _attempts.Take(next);

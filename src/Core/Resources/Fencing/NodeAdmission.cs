@@ -94,7 +94,10 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
         if (off.View is not { } view) return;
         var isShared = view.Level >= FeatureLevel.Admission;
         if (view.Id != _sent.View)
-            (_sent, _holders) = (new(view.Id, NodeStage.Admitted, false, default), NodeSet.Of(off.Self));
+        {
+            _sent = new(view.Id, NodeStage.Admitted, false, default);
+            _holders = NodeSet.Of(off.Self);
+        }
         Answer(view, effects);
         _isStored = _isStored || (_own is { IsReady: true } && off.IsQuorate && (!isShared || IsStoredIn(view)));
         if (_own is not null && off.IsQuorate && !_hasTimer)
@@ -105,7 +108,8 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
 
         Tell(effects);
         var stage = _told.IsAdmitted && !_lacksStorage ? NodeStage.Admitted : NodeStage.Voter;
-        var (isArmed, cutting) = (_own is { IsReady: true } && !_isStored, execution.Cutting & view.Nodes);
+        var isArmed = _own is { IsReady: true } && !_isStored;
+        var cutting = execution.Cutting & view.Nodes;
         if (!isShared || (stage, isArmed, cutting) == (_sent.Stage, _sent.IsArmed, _sent.Cutting)) return;
         effects.Send(view.Nodes - off.Self, _sent = new AdmissionReport(view.Id, stage, isArmed, cutting));
     }
@@ -136,7 +140,8 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
 
     private bool IsStoredIn(View view)
     {
-        var (members, cluster) = (view.Nodes - view.Remotes, off.Configuration);
+        var members = view.Nodes - view.Remotes;
+        var cluster = off.Configuration;
         return _holders.Contains(members) || (ViewQuorum.Of(view, cluster)?.IsWriteQuorum(_holders & members)
             ?? new MajorityRule(cluster.Nodes).IsQuorate(_holders & members));
     }

@@ -100,7 +100,8 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
         foreach (var detach in started.Records.OfType<DetachRecord>()) Detachments.Restore(detach);
         Watchdogs.OnStarted(started, effects);
         _takeover.OnStarted(started);
-        (_boot, _seenBeforeStart) = (started.Boot, started.History?.LastSeen ?? []);
+        _boot = started.Boot;
+        _seenBeforeStart = started.History?.LastSeen ?? [];
         if (started.Recovering() is not { } generation)
         {
             foreach (var record in started.Records)
@@ -157,7 +158,8 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
         View = decided.View;
         IsQuorate = Authority.MayFence(decided);
         if (!isNew) return;
-        (_noticesOverdue, _met) = (false, _met | View.Nodes);
+        _noticesOverdue = false;
+        _met |= View.Nodes;
         if (Stale.OnView(View) is { } stale) _ledger.Learn(stale);
         if (_takeover.OnView(View, effects) is { } held) Remember(held, effects);
         foreach (var notice in _early)

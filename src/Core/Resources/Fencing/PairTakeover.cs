@@ -43,7 +43,8 @@ internal sealed class PairTakeover
             return null;
         }
 
-        (_held, _mayLackHistory) = (null, false);
+        _held = null;
+        _mayLackHistory = false;
         return fact;
     }
 }

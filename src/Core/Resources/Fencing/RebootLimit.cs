@@ -48,7 +48,8 @@ internal sealed class RebootLimit(OffKnowledge off)
     {
         if (off is not { IsQuorate: true, View: { Level: >= FeatureLevel.RebootLimits } view }) return;
         if (view.Id != _checked) OnView(now, view, effects);
-        (_checked, _fenced) = (view.Id, _fenced | off.Fenced);
+        _checked = view.Id;
+        _fenced |= off.Fenced;
     }
 
     /// <summary>
@@ -82,7 +83,8 @@ internal sealed class RebootLimit(OffKnowledge off)
         foreach (var node in _fenced & view.Nodes)
             if (Cluster.Fencing.Any(device => device.Reboots && device.Targets.Contains(node)))
                 Note(new Return(node, view.IncarnationOf(node), now, TimeSpan.Zero));
-        (_fenced, _leftOff) = (_fenced - view.Nodes, _leftOff - view.Nodes);
+        _fenced -= view.Nodes;
+        _leftOff -= view.Nodes;
         var others = view.Nodes - view.Remotes - off.Self;
         foreach (var each in _returns.Where(each => Counts(each, now)))
             effects.Send(others, new ReturnNotice(each.Node, each.Incarnation, each.AgeAt(now), WasReset: false));

@@ -79,11 +79,13 @@ internal sealed class AgentCalls(LocalResources resources)
     /// <param name="order">The request to start it, or to take it over from another node in a live migration.</param>
     public void BeginStart(LocalResource resource, RunAction order, Effects effects)
     {
-        var (how, news) = (order.Action, order.News);
+        var how = order.Action;
+        var news = order.News;
         resource.OwnNotices = null;
         resource.Obey(order);
         resources.Enter(resource, ResourceState.Starting, effects);
-        var (start, migrate) = (resource.Definition.StartTimeout, resource.Definition.MigrateTimeout);
+        var start = resource.Definition.StartTimeout;
+        var migrate = resource.Definition.MigrateTimeout;
         Call(resource, how, TimeSpan.Zero, how == AgentAction.Start ? start : migrate, effects, news);
         Invariant.That(resource.State == ResourceState.Starting);
     }
@@ -356,7 +358,8 @@ internal sealed class AgentCalls(LocalResources resources)
     private void CallChange(LocalResource resource, Effects effects)
     {
         Invariant.That(resource.State.IsChanging());
-        var (definition, own) = (resource.Definition, resource.OwnNotices);
+        var definition = resource.Definition;
+        var own = resource.OwnNotices;
         if (own is { IsAnnounced: false })
         {
             Notify(resource, own, isBefore: true, effects);

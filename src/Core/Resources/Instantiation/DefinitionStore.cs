@@ -38,8 +38,12 @@ internal sealed class DefinitionStore
     {
         Invariant.That(!IsOpen && _stored.Count == 0);
         foreach (var record in started.Records.OfType<DefinitionRecord>())
-            (_stored[record.Resource], _nextSlot) = (record, Math.Max(_nextSlot, record.Slot + 1));
-        (_boot, _storedBoot) = (started.Boot, started.Records.OfType<DefinitionBootRecord>().SingleOrDefault()?.Boot);
+        {
+            _stored[record.Resource] = record;
+            _nextSlot = Math.Max(_nextSlot, record.Slot + 1);
+        }
+        _boot = started.Boot;
+        _storedBoot = started.Records.OfType<DefinitionBootRecord>().SingleOrDefault()?.Boot;
         if (started.BootNotes.Count == 0) return _boot == _storedBoot ? _stored.Values : [];
         var noted = new SortedDictionary<string, DefinitionRecord>(StringComparer.Ordinal);
         foreach (var record in started.BootNotes.OfType<DefinitionRecord>()) noted[record.Resource] = record;

@@ -47,7 +47,8 @@ internal sealed class DetachCheck(LocalResources resources, AgentCalls calls, St
     private void Report(InstanceState[]? instances, Effects effects)
     {
         if (!_isAnswerDue && (instances ?? []).SequenceEqual(_reported ?? [])) return;
-        (_reported, _isAnswerDue) = (instances, false);
+        _reported = instances;
+        _isAnswerDue = false;
         effects.Raise(new ResourcesLeftRunning(instances));
     }
 }

@@ -28,7 +28,8 @@ internal abstract class KnownResources
 
     protected KnownResources(ClusterConfiguration configuration, NodeId self)
     {
-        (Configuration, Self) = (configuration, self);
+        Configuration = configuration;
+        Self = self;
         Care = new CareChanged(
             [.. configuration.Groups.Select(group => group.IsLookedAfter)], configuration.Properties.MaintenanceMode);
         Arrange(configuration, (member, _, isUnprobed) => Create(member, isUnprobed));
@@ -154,7 +155,8 @@ internal abstract class KnownResources
     public void Take(CareChanged care, Effects effects)
     {
         Invariant.That(care.IsManaged.Count == Configuration.Groups.Count);
-        (var last, Care) = (Care, care);
+        var last = Care;
+        Care = care;
         if (!care.IsManaged.SequenceEqual(last.IsManaged)) StoreAll(effects);
     }
 
@@ -332,15 +334,21 @@ internal abstract class KnownResources
 
     private void Arrange(ClusterConfiguration next, Func<Resource, ResourceGroup, bool, LocalResource> get)
     {
-        var (all, groupOf) = (new LocalResource[next.Resources.Count], new int[next.Resources.Count]);
+        var all = new LocalResource[next.Resources.Count];
+        var groupOf = new int[next.Resources.Count];
         foreach (var group in next.Groups)
         {
             var isUnprobed = next.UnprobedBy(group).Contains(Self);
             foreach (var member in group.Members)
-                (all[member.Index], groupOf[member.Index]) = (get(member, group, isUnprobed), group.Index);
+            {
+                all[member.Index] = get(member, group, isUnprobed);
+                groupOf[member.Index] = group.Index;
+            }
         }
 
-        (Configuration, _all, _groupOf) = (next, all, groupOf);
+        Configuration = next;
+        _all = all;
+        _groupOf = groupOf;
         Invariant.That(_byNumber.Count == Count + _orphans.Count);
     }
 }

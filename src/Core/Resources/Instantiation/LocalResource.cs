@@ -220,7 +220,10 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         var stored = record.ToResource();
         Apply(stored);
         _lastPromotable = stored.IsPromotable && !Definition.IsPromotable ? stored : null;
-        (State, IsInDoubt, _mayHaveRun, MayBeAlias) = (ResourceState.Unknown, record.IsInDoubt, true, false);
+        State = ResourceState.Unknown;
+        IsInDoubt = record.IsInDoubt;
+        _mayHaveRun = true;
+        MayBeAlias = false;
     }
 
     /// <summary>Restores that the resource was migrating here when the previous incarnation ended.</summary>
@@ -245,7 +248,10 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         _lastPromotable = mayHaveRole && !next.IsPromotable ? Instance : null;
         if (IsOrphan || !next.HasSameDefinition(last)) RetireDefinition();
         PassOn(null);
-        (Definition, IsUnprobed, OrphanDependencies, IsReleased) = (next, isNowUnprobed, null, false);
+        Definition = next;
+        IsUnprobed = isNowUnprobed;
+        OrphanDependencies = null;
+        IsReleased = false;
         Apply(Applied);
         if (next.FailureTimeout == last.FailureTimeout || FailCount == 0) return;
         _failure++; // The timer of the old timeout becomes stale.
@@ -256,7 +262,10 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     public void Orphan(Dependencies dependencies, bool isReleased)
     {
         Invariant.That(!IsOrphan);
-        (OrphanDependencies, IsReleased, _deferred, Notice) = (dependencies, isReleased, null, null);
+        OrphanDependencies = dependencies;
+        IsReleased = isReleased;
+        _deferred = null;
+        Notice = null;
         RetireDefinition();
     }
 
@@ -274,9 +283,13 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     {
         former.PassOn(null);
         (Predecessor, former.Successor) = (former, this);
-        (Token, StartToken) = (Math.Max(Token, former.Token), former.StartToken);
+        Token = Math.Max(Token, former.Token);
+        StartToken = former.StartToken;
         if (effects is null || former is { FailCount: 0, Ban: ResourceBan.None }) return;
-        (FailCount, Ban, Reason, Demands) = (former.FailCount, former.Ban, former.Reason, former.Demands);
+        FailCount = former.FailCount;
+        Ban = former.Ban;
+        Reason = former.Reason;
+        Demands = former.Demands;
         (Failed, FailedAt) = (former.Failed, former.FailedAt);
         _failure++;
         ArmExpiry(effects);
@@ -294,10 +307,12 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     /// </summary>
     public bool TryAdopt()
     {
-        (var orphan, Predecessor) = (Predecessor, null);
+        var orphan = Predecessor;
+        Predecessor = null;
         if (orphan is not { CallId: 0, IsOutdated: false } || !State.IsRunning() || orphan.State != State
             || !orphan.Applied.HasSameDefinition(Applied) || Renames.Restart(orphan.Applied)) return false;
-        (orphan.State, MayBeAlias) = (ResourceState.Stopped, false);
+        orphan.State = ResourceState.Stopped;
+        MayBeAlias = false;
         return true;
     }
 
@@ -321,7 +336,11 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     public void ApplyDefinition()
     {
         Invariant.That(IsGone && !IsOrphan && CallId == 0);
-        (Applied, IsInDoubt, _isRejected, _isDoubted, MayBeAlias) = (Definition, false, false, true, true);
+        Applied = Definition;
+        IsInDoubt = false;
+        _isRejected = false;
+        _isDoubted = true;
+        MayBeAlias = true;
         Forgive();
     }
 
@@ -361,7 +380,8 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     {
         _hasWorked |= state.IsRunning();
         var before = State;
-        (State, MayRetry) = (state, false);
+        State = state;
+        MayRetry = false;
         Generation++;
         if (state is ResourceState.Started or ResourceState.Stopped) _lastPromotable = null;
         IsFailedPrimary = state == ResourceState.Demoting ? IsFailedPrimary
@@ -369,7 +389,11 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
                 && (before.HasRole() || _wasFoundPromoted);
         WasRunning = state == ResourceState.Unknown && (before.IsRunning() || WasRunning);
         if (before == ResourceState.Expected || state.IsRunning()) MayBeForgotten = false;
-        if (state == ResourceState.Stopped && before != state) (_mayHaveRun, MayBeAlias) = (false, false);
+        if (state == ResourceState.Stopped && before != state)
+        {
+            _mayHaveRun = false;
+            MayBeAlias = false;
+        }
         // The agent has accepted this definition before, so a probe that fails now proves nothing, and an operator may
         // have started it by hand (a-service-that-was-moved-by-hand-outlasts-a-failed-probe).
         var isReprobed = (before, state, MayBeAlias) is (ResourceState.Stopped, ResourceState.Unknown, false);
@@ -399,7 +423,9 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     {
         Invariant.That(CallId == 0 && id > _lastCall);
         Invariant.That(action != AgentAction.Start || !(IsOutdated || IsOrphan));
-        (CallId, _lastCall, CallAction) = (id, id, action);
+        CallId = id;
+        _lastCall = id;
+        CallAction = action;
         if (action != AgentAction.Monitor) LastChange = id;
         return new AgentCall(id, _reloadingTo ?? Instance, action, interval, timeout)
         {
@@ -415,13 +441,18 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     public void EndCall(AgentReply reply)
     {
         Invariant.That(CallId == reply.Id);
-        (CallId, _isRejected) = (0, AgentVerdict.RejectsDefinition(reply));
+        CallId = 0;
+        _isRejected = AgentVerdict.RejectsDefinition(reply);
         _mayHaveRun |= CallAction == AgentAction.Start && !_isRejected;
         _wasFoundPromoted = CallAction == AgentAction.Monitor && Instance.IsPromotable
             && (AgentVerdict.IsPromoted(reply) || AgentVerdict.Exited(reply, AgentVerdict.FailedPromoted));
         if (CallAction == AgentAction.Reload) EndReload(reply);
         if (!AgentVerdict.Exited(reply, AgentVerdict.Success)) return;
-        if (CallAction == AgentAction.Start && FailCount == 0) (Reason, Failed) = ("", null);
+        if (CallAction == AgentAction.Start && FailCount == 0)
+        {
+            Reason = "";
+            Failed = null;
+        }
         Demands = AgentVerdict.DemandAfter(CallAction, Demands);
     }
 
@@ -458,7 +489,8 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     /// </summary>
     public void Obey(RunAction? order)
     {
-        (NewsOfChange, Peer) = (order?.News, order?.Peer);
+        NewsOfChange = order?.News;
+        Peer = order?.Peer;
         if (order is { Action: AgentAction.Start or AgentAction.Promote or AgentAction.MigrateFrom })
             Token = order.Token;
     }
@@ -476,7 +508,8 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
 
     public (NodeId From, RunAction Order)? TakeDeferred()
     {
-        (var deferred, _deferred) = (_deferred, null);
+        var deferred = _deferred;
+        _deferred = null;
         return deferred;
     }
 
@@ -528,7 +561,11 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         var isDue = State.IsRunning() && !IsOrphan && !MustRestart && (_isReloadWanted || (IsOutdated && mayApply));
         isDropped = _isReloadWanted && !isDue;
         _isReloadWanted &= MayBeFoundRunning;
-        if (isDue && IsOutdated) (_reloadingTo, IsInDoubt) = (Definition, true);
+        if (isDue && IsOutdated)
+        {
+            _reloadingTo = Definition;
+            IsInDoubt = true;
+        }
         return isDue;
     }
 
@@ -565,7 +602,10 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     public void Recall(FailuresRecalled recalled, Effects effects)
     {
         Invariant.That(FailCount == 0 && Ban == ResourceBan.None);
-        (FailCount, Ban, Reason, Demands) = (recalled.FailCount, recalled.Ban, recalled.Reason, recalled.Demands);
+        FailCount = recalled.FailCount;
+        Ban = recalled.Ban;
+        Reason = recalled.Reason;
+        Demands = recalled.Demands;
         (Failed, FailedAt) = (recalled.Failed, recalled.At);
         _keptFailure = ++_failure;
         ArmExpiry(effects);
@@ -653,7 +693,8 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
 
     private void EndReload(AgentReply reply)
     {
-        (var target, _reloadingTo) = (_reloadingTo, null);
+        var target = _reloadingTo;
+        _reloadingTo = null;
         if (AgentVerdict.Exited(reply, AgentVerdict.Success))
         {
             IsInDoubt = false;
@@ -661,7 +702,8 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         }
         else if (target is not null && AgentVerdict.Exited(reply, AgentVerdict.Unimplemented))
         {
-            (IsInDoubt, _cannotReload) = (false, target.HasSameDefinition(Definition));
+            IsInDoubt = false;
+            _cannotReload = target.HasSameDefinition(Definition);
         }
         else if (State.IsRunning())
         {
@@ -672,7 +714,11 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
 
     private void Forgive()
     {
-        (FailCount, Ban, Reason, Failed, Demands) = (0, ResourceBan.None, "", null, OnFail.Ignore);
+        FailCount = 0;
+        Ban = ResourceBan.None;
+        Reason = "";
+        Failed = null;
+        Demands = OnFail.Ignore;
         _failure++;
     }
 

@@ -93,7 +93,10 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         View = decided.View;
         _hasQuorum = decided.Quorate;
         if (!isNew) return;
-        (_heard, _isOutdated, _revokedUpTo, _reportedTo) = (0, false, 0, NodeSet.Empty);
+        _heard = 0;
+        _isOutdated = false;
+        _revokedUpTo = 0;
+        _reportedTo = NodeSet.Empty;
         foreach (var resource in All)
             if (resource is { State: ResourceState.Stopped, CallId: 0 } && StateOfAbsent(resource) != resource.State)
                 Enter(resource, ResourceState.Expected, effects);
@@ -105,7 +108,8 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     {
         Rearrange(next, effects);
         Tickets.OnReconfigured();
-        (_settings, _isOutdated) = (SettingList.Of(next).Hash, true);
+        _settings = SettingList.Of(next).Hash;
+        _isOutdated = true;
         ReportWeight(effects);
     }
 
@@ -147,7 +151,8 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
 
     public void Take(Groups.ScoresOverdue overdue, Effects effects)
     {
-        (var last, OverdueScores) = (OverdueScores, overdue.Resources);
+        var last = OverdueScores;
+        OverdueScores = overdue.Resources;
         foreach (var id in last.Union(OverdueScores))
             if (Find(id) is { } resource)
                 Report(resource, effects);
@@ -250,7 +255,8 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         Invariant.That(state != ResourceState.Failed || resource.State != ResourceState.Stopped);
         if (resource.State == ResourceState.Stopping) Stopping--;
         if (state == ResourceState.Stopping) Stopping++;
-        var (wasExpected, isSuspicion) = (resource.State == ResourceState.Expected, resource.MayBeForgotten);
+        var wasExpected = resource.State == ResourceState.Expected;
+        var isSuspicion = resource.MayBeForgotten;
         resource.Become(state, effects);
         // Without a record, the next incarnation again suspects every resource of migrating here. Writing one early
         // would turn the remaining suspicions into real migrations, which keep a node fenced
@@ -384,7 +390,8 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         Invariant.That(View is not null && View.Contains(to));
         if (_isOutdated) return;
         _reportedTo += to;
-        var (first, orphans) = (0, ReportOrphans(to, View, effects));
+        var first = 0;
+        var orphans = ReportOrphans(to, View, effects);
         do
         {
             // Reuse the last array if nothing changed: the coordinator often asks for what was just sent, and most

@@ -74,7 +74,9 @@ internal sealed class LocalTickets(KnownResources resources)
         var running = _leases.Where(each => each.State == LeaseState.Pending).Select(each => each.Ticket)
             .Where(ticket => _bindings.Any(each => each.Ticket == ticket && IsRunning(each)));
         if (idle.SequenceEqual(_idle) && running.SequenceEqual(_running) && stopped.SequenceEqual(_stopped)) return;
-        (_idle, _running, _stopped) = ([.. idle], [.. running], [.. stopped]);
+        _idle = [.. idle];
+        _running = [.. running];
+        _stopped = [.. stopped];
         effects.Raise(new TicketsIdle(_idle) { Running = _running, Stopped = _stopped });
     }
 

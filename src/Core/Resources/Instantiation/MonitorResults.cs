@@ -11,7 +11,8 @@ internal static class MonitorResults
     public static void Take(LocalResources resources, LocalResource resource, AgentReply reply, Effects effects)
     {
         Invariant.That(resource.State.IsRunning() && resource.Health is not null);
-        var (health, generation) = (resource.Health, resource.Generation);
+        var health = resource.Health;
+        var generation = resource.Generation;
         var isRunning = AgentVerdict.IsRunning(reply);
         if (isRunning && resource.RoleIn(reply) != resource.State)
         {
@@ -75,7 +76,8 @@ internal static class MonitorResults
     /// </summary>
     private static void OnWrongRole(LocalResources resources, LocalResource resource, AgentReply reply, Effects effects)
     {
-        var (found, definition) = (resource.RoleIn(reply), resource.Definition);
+        var found = resource.RoleIn(reply);
+        var definition = resource.Definition;
         if (!resources.IsManaged(resource) || resource.IsOrphan || AcceptsAnyRole(definition))
         {
             resources.Enter(resource, found, effects);

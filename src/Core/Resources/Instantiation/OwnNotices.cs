@@ -29,13 +29,16 @@ internal sealed class OwnNotices(NodeSet self, NodeSet nodes)
     public void Begin(AgentAction action, bool isUrgent)
     {
         _news = new PeerNews(true, action, self, nodes, action == AgentAction.Demote ? self : NodeSet.Empty, null);
-        (IsAnnounced, IsUrgent) = (false, isUrgent);
+        IsAnnounced = false;
+        IsUrgent = isUrgent;
     }
 
     /// <summary>Returns the timeout of the notification that begins now.</summary>
     public TimeSpan Notify(Resource resource, Instant now, bool isBefore)
     {
-        (_news, _since, IsAnnounced) = (_news with { IsBefore = isBefore }, _since ?? now, true);
+        _news = _news with { IsBefore = isBefore };
+        _since ??= now;
+        IsAnnounced = true;
         return IsUrgent ? new TimeSpan(resource.StopTimeout.Ticks / 4) : resource.MonitorTimeout;
     }
 
@@ -44,7 +47,8 @@ internal sealed class OwnNotices(NodeSet self, NodeSet nodes)
     /// </summary>
     public TimeSpan Remaining(TimeSpan timeout, Instant now)
     {
-        (var spent, _since) = (IsUrgent ? (now - _since)?.Ticks ?? 0 : 0, null);
+        var spent = IsUrgent ? (now - _since)?.Ticks ?? 0 : 0;
+        _since = null;
         return timeout - new TimeSpan(Math.Min(spent, timeout.Ticks / 2));
     }
 }

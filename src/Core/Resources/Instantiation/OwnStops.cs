@@ -43,7 +43,8 @@ internal sealed class OwnStops(LocalResources resources, AgentCalls calls, Stand
     private void Advance((LocalResource Resource, bool IsPromotedOnly)[] expired, Effects effects)
     {
         LocalResource[] all = [.. resources.All.Skip(resources.Orphans.Count), .. resources.Orphans];
-        var (order, former) = (StopOrder.Of(resources.Configuration), FormerEdges().ToLookup(each => each.Then.Index));
+        var order = StopOrder.Of(resources.Configuration);
+        var former = FormerEdges().ToLookup(each => each.Then.Index);
         var plan =
             new StopPlan(all.Length, i => SubjectOf(all[i]), step => order.Before(step).Concat(former[step.Index]));
         foreach (var (resource, isPromotedOnly) in expired)

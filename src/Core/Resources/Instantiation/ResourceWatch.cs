@@ -22,8 +22,11 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
 
     private ResourceTraces Traces => _traces ??= new ResourceTraces();
 
-    public void Begin(Instant now, Started started) =>
-        (_started, _lastInstance) = ((now, started.Date), started.Incarnation << InstanceBits);
+    public void Begin(Instant now, Started started)
+    {
+        _started = (now, started.Date);
+        _lastInstance = started.Incarnation << InstanceBits;
+    }
 
     public long SecondsAt(Instant now) => _started.Date == 0 ? 0 : DateOf(now) / 1000;
 
@@ -179,7 +182,8 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
 
     private void Notice(Instant now, FailureNoticed failure, Effects effects)
     {
-        var (number, health) = (resources[failure.Resource].Number, resources[failure.Resource].Health);
+        var number = resources[failure.Resource].Number;
+        var health = resources[failure.Resource].Health;
         Invariant.That(health is not null);
         Invariant.That(resources.IsWatched(failure.Resource));
         health.Failure ??= failure;

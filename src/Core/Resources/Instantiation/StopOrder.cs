@@ -55,7 +55,8 @@ internal sealed class StopOrder
     /// <summary>Returns the edges of an order constraint. A group stops from its last member to its first.</summary>
     private IEnumerable<StopEdge> EdgesOf(OrderConstraint order)
     {
-        var (earlier, later) = (order.FirstAction, order.ThenAction);
+        var earlier = order.FirstAction;
+        var later = order.ThenAction;
         var isMandatory = order is { Kind: OrderKind.Mandatory, Symmetrical: true };
         foreach (var first in order.Firsts)
             if (Ends(earlier) && Ends(later))

@@ -39,7 +39,8 @@ internal sealed class StopPlan(int count, Func<int, StopSubject> subject, Func<S
     /// </param>
     public void Add(StopStep step, bool isUrgent = false)
     {
-        var (now, urgency) = (subject(step.Resource), isUrgent ? Urgency.Urgent : Urgency.Usual);
+        var now = subject(step.Resource);
+        var urgency = isUrgent ? Urgency.Urgent : Urgency.Usual;
         if (_due[step.Index] >= urgency || !(now.IsManaged || isUrgent)) return;
         _due[step.Index] = urgency;
         // Only a stop proves that a failed instance has given up its role.

@@ -24,7 +24,8 @@ internal sealed record TicketBinding(string Ticket, Resource Resource, bool IsPr
     /// <summary>The resource, and then all that stop before it by groups and order constraints.</summary>
     public static List<Resource> WithDependents(Resource resource, ClusterConfiguration cluster)
     {
-        var (found, seen) = (new List<Resource> { resource }, new SortedSet<int> { resource.Index });
+        var found = new List<Resource> { resource };
+        var seen = new SortedSet<int> { resource.Index };
         for (var i = 0; i < found.Count; i++)
             foreach (var id in Dependencies.Of(found[i], cluster).Dependents)
                 if (cluster.FindResource(id) is var index && seen.Add(index))

@@ -66,7 +66,8 @@ internal sealed class Explanations(ClusterSchedule schedule, ResourceTable table
     /// <summary>Why the step is planned, as a clause.</summary>
     public string Of(in PlannedAction step)
     {
-        var (group, node) = (schedule.Input.Model.GroupOf(step.Resource), step.Node);
+        var group = schedule.Input.Model.GroupOf(step.Resource);
+        var node = step.Node;
         if (step.Action is AgentAction.Start or AgentAction.Promote or AgentAction.MigrateFrom)
             return schedule.Attracts(ReasonKind.Move, group, node)
                 ? "an operator moved it there"

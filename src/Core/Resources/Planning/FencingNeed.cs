@@ -117,7 +117,9 @@ public static class FencingNeed
     {
         if (ticket.LossPolicy != TicketConstraint.Fences || !situation.KnowsState) return NodeSet.Empty;
         if (situation.Tickets.Any(held => held.Id == ticket.Ticket)) return NodeSet.Empty;
-        var (configuration, table, nodes) = (situation.Configuration, situation.Table, NodeSet.Empty);
+        var configuration = situation.Configuration;
+        var table = situation.Table;
+        var nodes = NodeSet.Empty;
         foreach (var member in configuration.Groups[configuration.FindGroupWith(ticket.Resource)].Members)
             nodes |= ticket.Role == Role.Promoted
                 ? table.In(member.Index, ResourceState.Promoted)

@@ -39,7 +39,8 @@ internal static class LiveMigration
     /// </summary>
     private static bool IsItsTurn(in PlannedAction step, in Situation situation, StepsAhead steps)
     {
-        var (table, resource) = (situation.Table, step.Resource);
+        var table = situation.Table;
+        var resource = step.Resource;
         if (table[step.Node, resource].State is not (ResourceState.Started or ResourceState.Stopped)) return true;
         var remains = table.In(resource, ResourceState.Departed) | table.In(resource, ResourceState.Stopping);
         if (step.Action != AgentAction.MigrateTo) return remains.IsEmpty;

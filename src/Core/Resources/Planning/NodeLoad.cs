@@ -16,7 +16,8 @@ internal sealed class NodeLoad
 
     public bool Fits(in PlannedAction step, in Situation situation)
     {
-        var (cluster, node) = (situation.Configuration, step.Node);
+        var cluster = situation.Configuration;
+        var node = step.Node;
         var needs = cluster.Resources[step.Resource].Utilization;
         if (needs.Count == 0 || cluster.Properties.PlacementStrategy == PlacementStrategy.Default
             || situation.Table[node, step.Resource].State != ResourceState.Stopped) return true;

@@ -22,7 +22,8 @@ internal sealed class OrphanPlan
     public OrphanPlan(Situation situation, Plan plan)
     {
         Invariant.That(situation.Reported == situation.Members);
-        (_situation, _plan) = (situation, plan);
+        _situation = situation;
+        _plan = plan;
         var all = OrphanRules.Managed(situation).ToArray();
         _needed = OrphanRules.NeededBy(all, all);
         _promoted = In(ResourceState.Promoting, ResourceState.Promoted, ResourceState.Demoting);
@@ -98,7 +99,8 @@ internal sealed class OrphanPlan
             each => !_needed.Contains(each.Id) && !OrphanRules.DependentsOf(each, _situation).Any(MayStop));
         // Orphans of different revisions can each be ordered before the other.
         if (due.Count == 0 && IsIdle()) return ready.OrderBy(each => _needed.Contains(each.Id)).Take(1);
-        var (limits, busy) = (_situation.Configuration.Properties, Array.FindAll(_ending, each => each.IsBusy));
+        var limits = _situation.Configuration.Properties;
+        var busy = Array.FindAll(_ending, each => each.IsBusy);
         return due.GroupBy(each => each.Node)
             .SelectMany(here => here.Take(limits.NodeActionLimit - busy.Count(each => each.Node == here.Key)))
             .Take(limits.BatchLimit > 0 ? limits.BatchLimit - busy.Length : due.Count);

@@ -21,7 +21,8 @@ internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan pla
     /// </param>
     public void Delay(in Situation situation, bool awaitsOthers)
     {
-        (var actions, _situation) = (plan.Actions, situation);
+        var actions = plan.Actions;
+        _situation = situation;
         // A node that is to be fenced gets no stop; its instance ends when the node is powered off.
         var awaitsNodes = awaitsOthers || !(plan.Fence | (plan.NotKnownOff - plan.Spared)).IsEmpty;
         for (var i = actions.Count - 1; i >= 0; i--)

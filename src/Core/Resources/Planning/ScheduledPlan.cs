@@ -41,12 +41,16 @@ internal sealed class ScheduledPlan
 
     public ScheduledPlan(in Situation situation, Plan plan)
     {
-        (_situation, _plan, _model) = (situation, plan, SchedulerModel.Of(situation.Configuration));
-        (_rules, _steps) = (new StepRules(_model, situation, plan), new StepsAhead(_model));
+        _situation = situation;
+        _plan = plan;
+        _model = SchedulerModel.Of(situation.Configuration);
+        _rules = new StepRules(_model, situation, plan);
+        _steps = new StepsAhead(_model);
         _roles = new RoleOrder(_model, _steps, plan);
         _isUnderWay = step => _situation.UnderWay(step.Resource, step.Node) is not null;
         _mustWait = step => !MayOrder(step);
-        (_isOvertaken, _unprobed) = (new bool[_model.Related.Length], new int[_model.Related.Length]);
+        _isOvertaken = new bool[_model.Related.Length];
+        _unprobed = new int[_model.Related.Length];
     }
 
     /// <summary>The current schedule. It stays the same object as long as its input does not change.</summary>
@@ -60,7 +64,8 @@ internal sealed class ScheduledPlan
         // Planning needs the reports of all members, and quorum.
         Invariant.That(situation.Quorate && situation.Reported == situation.Members);
         Invariant.That(ReferenceEquals(situation.Configuration, _situation.Configuration));
-        (_situation, _awaitsProbes) = (situation, LastTargets.AreProvisional(situation));
+        _situation = situation;
+        _awaitsProbes = LastTargets.AreProvisional(situation);
         _rules.Take(situation);
         // Most reports change nothing that a schedule depends on: under faults, two thirds of the plans keep theirs.
         var input = new PlanningInput(_model, situation, _plan.Losses);
@@ -98,7 +103,8 @@ internal sealed class ScheduledPlan
     /// </summary>
     public bool IsAdvancing()
     {
-        (var hasProgressed, _hasProgressed) = (_hasProgressed, false);
+        var hasProgressed = _hasProgressed;
+        _hasProgressed = false;
         return hasProgressed && Schedule.Steps.Length > ManySteps && _situation.Orphans.Count == 0;
     }
 
@@ -224,7 +230,8 @@ internal sealed class ScheduledPlan
     /// </summary>
     private int QueueOf(PlannedAction step)
     {
-        var (group, isStop) = (_model.GroupOf(step.Resource), step.Action == AgentAction.Stop);
+        var group = _model.GroupOf(step.Resource);
+        var isStop = step.Action == AgentAction.Stop;
         if (group.CloneOptions is not null) return 0;
         if (isStop ? _model.Restarts.Concerns(group) : step.Action != AgentAction.Start) return 0;
         foreach (var member in group.Members)
@@ -261,7 +268,8 @@ internal sealed class ScheduledPlan
     /// </summary>
     private bool MakesRoomForUnprobed(in PlannedAction step)
     {
-        var (cluster, table) = (_situation.Configuration, _situation.Table);
+        var cluster = _situation.Configuration;
+        var table = _situation.Table;
         if (cluster.Properties.PlacementStrategy == PlacementStrategy.Default
             || cluster.Resources[step.Resource].Utilization.Count == 0) return false;
         foreach (var other in table.HasAny(ResourceState.Unknown) ? cluster.Resources : [])
@@ -396,7 +404,8 @@ internal sealed class ScheduledPlan
     /// </summary>
     private Obstacle ObstacleOf(OrderWait wait)
     {
-        var (table, other) = (_situation.Table, wait.Other.Resource);
+        var table = _situation.Table;
+        var other = wait.Other.Resource;
         var nodes = wait.Nodes.IsEmpty ? _situation.Members : wait.Nodes;
         if ((table.In(other, ResourceState.Unknown) & nodes) is { IsEmpty: false } unknown)
             return Obstacle.Of(ObstacleKind.WaitsForProbe, unknown, other);

@@ -39,7 +39,8 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
     /// <summary>Begins a batch: the steps that are checked from now on are sent together.</summary>
     public void BeginBatch()
     {
-        (_admitted, _instances) = (null, null);
+        _admitted = null;
+        _instances = null;
         _load.Clear();
         Orders.BeginBatch();
     }
@@ -211,7 +212,10 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
     {
         var group = model.GroupOf(resource);
         if (group.Instance is not { Owner: var clone }) return true;
-        var (certain, doubtful, here, lost) = (0, 0, 0, NodeSet.Empty);
+        var certain = 0;
+        var doubtful = 0;
+        var here = 0;
+        var lost = NodeSet.Empty;
         var admitted = _admitted ??= new NodeSet[2 * _heldBack.Length];
         foreach (var other in group.SiblingsIn(situation.Configuration.Groups).Where(each => each != group))
         {

@@ -35,7 +35,11 @@ internal sealed class StepsAhead(SchedulerModel model)
         for (var i = 0; i < steps.Length; i++)
         {
             foreach (var first in steps[i].After) (_steps[first].Successors ??= []).Add(i);
-            if (steps[i].Resource is >= 0 and var own) (_steps[i].Previous, _lastOf[own]) = (_lastOf[own], i);
+            if (steps[i].Resource is >= 0 and var own)
+            {
+                _steps[i].Previous = _lastOf[own];
+                _lastOf[own] = i;
+            }
         }
     }
 
@@ -47,7 +51,8 @@ internal sealed class StepsAhead(SchedulerModel model)
     {
         Array.Clear(_open);
         _queues.ForEach(queue => queue.Clear());
-        (_count, _stops) = (0, 0);
+        _count = 0;
+        _stops = 0;
         foreach (ref var step in _steps.AsSpan())
         {
             step.Awaited = step.After.Length;

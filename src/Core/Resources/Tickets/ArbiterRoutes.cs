@@ -82,7 +82,8 @@ internal sealed class ArbiterRoutes(TicketClient client)
         if (_open.Find(each => each.Call.Id == reply.Id) is not { } open) return;
         if (reply.Answer is null)
         {
-            (open.Failure, _faults[NameOf(open.Call.Arbiter)]) = (reply, reply.Fault);
+            open.Failure = reply;
+            _faults[NameOf(open.Call.Arbiter)] = reply.Fault;
             return;
         }
 

@@ -53,8 +53,15 @@ internal sealed class ServedTicket(Instant since, TicketRecord stored)
         _candidates.Note(now, site, request);
         var quarantine = _since + _asked.Values.Max() - now;
         if (Record.IsQuarantined && quarantine <= TimeSpan.Zero)
-            (Record, _openedAt) = (Record with { IsQuarantined = false }, now);
-        if (Record.Term.Precedes(request.Newest)) (Record, _openedAt) = (Record with { Term = request.Newest }, now);
+        {
+            Record = Record with { IsQuarantined = false };
+            _openedAt = now;
+        }
+        if (Record.Term.Precedes(request.Newest))
+        {
+            Record = Record with { Term = request.Newest };
+            _openedAt = now;
+        }
         if (request.Action == TicketAction.Release && IsHeldBy(site, request) && Record.HeldIn.Precedes(request.Term))
             ReleaseAt(request.Term.IsHandover && request.Term.Site == site ? now + RestartTime : now);
         Record = RecordAt(now);
@@ -125,7 +132,11 @@ internal sealed class ServedTicket(Instant since, TicketRecord stored)
     private void Reserve(Instant now, string site, TicketRequest request)
     {
         if (now + request.Reservation > _reservedUntil) _reservedUntil = now + request.Reservation;
-        if (!IsHeldBy(site, request)) (_heardAt, _copy) = (now, default);
+        if (!IsHeldBy(site, request))
+        {
+            _heardAt = now;
+            _copy = default;
+        }
         Record = Record with
         {
             Holder = site,

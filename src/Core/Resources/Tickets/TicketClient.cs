@@ -122,7 +122,10 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     public ulong EndLessee()
     {
         var ended = Lessees.Present;
-        (Lease, Lessees, _round, _hasReserved) = ((Lease.Term, default), new SiteLessees(~lessee), null, false);
+        Lease = (Lease.Term, default);
+        Lessees = new SiteLessees(~lessee);
+        _round = null;
+        _hasReserved = false;
         _hasEnded = true;
         return ended;
     }
@@ -136,7 +139,8 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     /// <param name="askedAt">A time before the peer measured its lease; null if none is known.</param>
     public void Adopt(SharedTicket shared, Instant? askedAt)
     {
-        (Term, Newest) = (Term.OrLater(shared.Term), Newest.OrLater(shared.Term));
+        Term = Term.OrLater(shared.Term);
+        Newest = Newest.OrLater(shared.Term);
         Lessees.Learn(shared.Lessee);
         if (askedAt is { } start && shared.Remaining > TimeSpan.Zero)
             Extend(shared.LeaseTerm, start + shared.Remaining, shared.Lessee);
@@ -168,7 +172,9 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
 
         // Poll faster when inheriting running resources, because they must be stopped soon without a lease.
         var pause = new TimeSpan(Ticket.PollInterval.Ticks / (stance == TicketStance.Inherits ? 4 : 1));
-        (_lastAction, NextPoll, lastCall) = (action, now + pause, lastCall + Ticket.Arbiters.Count);
+        _lastAction = action;
+        NextPoll = now + pause;
+        lastCall += Ticket.Arbiters.Count;
         return [.. Ticket.Arbiters.Select((each, i) => new ArbiterCall(first + i, each, request, Ticket.PollInterval))];
     }
 
@@ -192,7 +198,9 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         }
 
         if (round.Answers.Count + round.Faults.Count < round.Asked.Count) return;
-        (Answers, Faults, _round) = (round.Answers, round.Faults, null);
+        Answers = round.Answers;
+        Faults = round.Faults;
+        _round = null;
         if (round.Request.Action == TicketAction.Release) ReleasedIn = round.Request.Term;
 
         // The lease was released, or a clock has stood still. In the second case this limits the harm.
@@ -257,7 +265,8 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     private void Extend(TicketTerm term, Instant until, ulong holder)
     {
         if (!Lease.Term.Precedes(term) && !(Lease.Term == term && until > Lease.Until)) return;
-        (Lease, _hasReserved) = ((term, until), true);
+        Lease = (term, until);
+        _hasReserved = true;
         Lessees.Become(holder);
     }
 

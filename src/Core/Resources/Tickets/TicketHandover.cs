@@ -38,7 +38,8 @@ internal sealed class TicketHandover(string site, TicketClient client)
 
     public Finding? FindingAt(Instant now)
     {
-        var (id, state) = (client.Ticket.Id, client.StateAt(now));
+        var id = client.Ticket.Id;
+        var state = client.StateAt(now);
         if (state == LeaseState.None && client.Term.IsGrant
             && _use is { Shortfall: TicketUse.Unusable, Missing: not "" })
             return WouldNotTake.About(id, _use.Missing);
@@ -58,7 +59,8 @@ internal sealed class TicketHandover(string site, TicketClient client)
     /// <param name="mayAct">This node coordinates a view with quorum, whose nodes all support handovers.</param>
     public void Advance(Instant now, TicketUse use, bool mayAct)
     {
-        (_use, client.Shortfall) = (use, use.Shortfall);
+        _use = use;
+        client.Shortfall = use.Shortfall;
         var isHeld = client.StateAt(now) == LeaseState.Held;
         _servingSince = isHeld && use.IsServing ? _servingSince ?? now : null;
         if (now - _servingSince >= ProvingTime) _servedIn = client.Term;

@@ -124,7 +124,9 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
                 _detached = changed.Detached.Nodes;
                 break;
             case TicketsIdle idle:
-                (_idle, _running, _stopped) = (idle.Tickets, idle.Running, idle.Stopped);
+                _idle = idle.Tickets;
+                _running = idle.Running;
+                _stopped = idle.Stopped;
                 if (_decided is { Quorate: false }) EndLessees(effects);
                 break;
             case TicketUsesChanged changed:
@@ -194,7 +196,10 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
         var isNew = decided.View.Id != _decided?.View.Id;
         _decided = decided;
         if (!isNew) return;
-        (_answered, _shared, _closing, _isClosed) = (NodeSet.Empty, [], null, false);
+        _answered = NodeSet.Empty;
+        _shared = [];
+        _closing = null;
+        _isClosed = false;
         foreach (var each in _tickets) each.OnViewChanged();
     }
 
@@ -204,7 +209,9 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     private void OnReconfigured(ClusterConfiguration next, Effects effects)
     {
         var former = _tickets;
-        (cluster, _tickets, _shared) = (next, [], []);
+        cluster = next;
+        _tickets = [];
+        _shared = [];
         foreach (var ticket in next.ArbitratedTickets)
         {
             var kept = former.Find(each => each.Client.Ticket.IsSameAs(ticket))
@@ -234,7 +241,11 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
                 ticket.OnShared(from, each, IsCoordinator && ticket.Client.IsHeldElsewhere ? null : askedAt);
         }
 
-        if (askedAt is not null) (_answered, _responsive) = (_answered + from, _responsive + from);
+        if (askedAt is not null)
+        {
+            _answered += from;
+            _responsive += from;
+        }
         if (!shared.IsLast) effects.Send(from, Share(shared.View, shared.SentAt, isLast: askedAt is not null));
     }
 
@@ -275,7 +286,8 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
             each.Client.Lessees.Present, each.Inherits, Relays.IsEmpty ? 0 : each.Routes.Unreached));
         if (_decided is not null && !state.SequenceEqual(_shared))
         {
-            (_shared, _responsive) = ([.. state], NodeSet.Empty);
+            _shared = [.. state];
+            _responsive = NodeSet.Empty;
             effects.Send(Peers, Share(_decided.View.Id, echo: null, isLast: false));
         }
 

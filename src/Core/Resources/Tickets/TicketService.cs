@@ -20,13 +20,17 @@ internal sealed class TicketService : IArbiterService
     public void Start(Instant now, IReadOnlyList<Record> records)
     {
         foreach (var record in records.OfType<TicketRecord>())
-            (_tickets[record.Ticket], _lastSlot) = (new ServedTicket(now, record), Math.Max(_lastSlot, record.Slot));
+        {
+            _tickets[record.Ticket] = new ServedTicket(now, record);
+            _lastSlot = Math.Max(_lastSlot, record.Slot);
+        }
     }
 
     public Message? Answer(Instant now, ArbiterCaller caller, Message request, Effects effects)
     {
         if (request is not TicketRequest asked) return null;
-        var (site, known) = (caller.Cluster, _tickets.GetValueOrDefault(asked.Ticket));
+        var site = caller.Cluster;
+        var known = _tickets.GetValueOrDefault(asked.Ticket);
         if (asked.Reservation <= TimeSpan.Zero || asked.Reservation > 3 * ArbitratedTicket.MaxTime
             || asked.Silence < TimeSpan.Zero || asked.Silence > ArbitratedTicket.MaxTime
             || asked.Newest.Precedes(asked.Term)) return new TicketRefused("the request is invalid");

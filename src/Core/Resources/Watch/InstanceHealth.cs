@@ -54,7 +54,9 @@ internal sealed class InstanceHealth(Resource resource, int number)
     public void Take(Resource next)
     {
         Invariant.That(next.Id == resource.Id);
-        (resource, _monitors, _silentChecks) = (next, new (uint, string?)[next.Watch.Monitors.Count + 1], 0);
+        resource = next;
+        _monitors = new (uint, string?)[next.Watch.Monitors.Count + 1];
+        _silentChecks = 0;
         if (!next.Watch.TakesReports) _reported = null;
     }
 
@@ -81,7 +83,11 @@ internal sealed class InstanceHealth(Resource resource, int number)
         return counts && BitOperations.PopCount(bad) >= resource.Watch.Failures;
     }
 
-    public void NoteHeartbeat(string? concern) => (_silentChecks, _reported) = (0, concern);
+    public void NoteHeartbeat(string? concern)
+    {
+        _silentChecks = 0;
+        _reported = concern;
+    }
 
     /// <summary>
     /// Records a heartbeat check. Returns true once, when the silence has become a failure. It counts checks rather

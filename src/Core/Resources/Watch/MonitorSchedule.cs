@@ -40,7 +40,8 @@ internal sealed class MonitorSchedule(Resource resource, NodeId self, int number
     {
         Invariant.That(generation > _generation);
         Invariant.That(role != MonitorRole.Started); // The state says in which role it runs.
-        (_generation, _due) = (generation, isDue ? 1u : 0);
+        _generation = generation;
+        _due = isDue ? 1u : 0;
         if (role is null) return;
         for (var i = isDue ? 1 : 0; i <= resource.Watch.Monitors.Count; i++)
         {
@@ -53,7 +54,12 @@ internal sealed class MonitorSchedule(Resource resource, NodeId self, int number
     }
 
     /// <summary>Applies a changed definition. Its monitors take effect with the next state.</summary>
-    public void Take(Resource next) => (resource, Current, _due) = (next, 0, 0);
+    public void Take(Resource next)
+    {
+        resource = next;
+        Current = 0;
+        _due = 0;
+    }
 
     public void Take(MonitorDue due)
     {

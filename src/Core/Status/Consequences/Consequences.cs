@@ -16,7 +16,8 @@ internal static class Consequences
     /// <param name="heldOn">Describes what the clients on the given nodes hold, such as locks and leads.</param>
     public static IEnumerable<Consequence> Of(DryRun run, Func<NodeSet, IEnumerable<string>> heldOn)
     {
-        var (cluster, after) = (run.Before.Configuration, run.After);
+        var cluster = run.Before.Configuration;
+        var after = run.After;
         if (!run.KeepsQuorum && !(after.Members | run.Restarted | run.Fenced).IsEmpty)
             yield return OfLostQuorum(cluster);
         if (!run.Fenced.IsEmpty) yield return OfFencing(run.Fenced, cluster);

@@ -44,7 +44,8 @@ public abstract record PreviewRequest : HostedRequest
     /// </summary>
     private protected IEnumerable<string> HeldOn(NodeSet nodes)
     {
-        var (stack, gauge) = (Host.Stack, LockManager.LocksGauge);
+        var stack = Host.Stack;
+        var gauge = LockManager.LocksGauge;
         var held = stack.Components.OfType<ReplicatedState>().SelectMany(state => state.HeldOn(nodes)).Concat(
             from messaging in stack.Components.OfType<GroupMessaging>()
             from name in messaging.Table.Names
@@ -120,7 +121,8 @@ public sealed partial record PreviewCommand(
 
     private bool IsSoAlready(Situation now, NodeId node, string subject)
     {
-        var (kind, before) = (OperatorActionKind.Of(Action), Manager.Decisions);
+        var kind = OperatorActionKind.Of(Action);
+        var before = Manager.Decisions;
         if (kind.Change is null) return Action == OperatorAction.Leave && !now.Members.Contains(node);
         var after = before.After(before.Epoch, Action, node, subject);
         return (after.Pruned(now.Configuration) ?? after).DecidesAs(before, subject);

@@ -92,7 +92,9 @@ internal sealed class HealthVerdict
 
     public HealthVerdict(ClusterSnapshot snapshot, IReadOnlyList<NodeSurvival> forecast)
     {
-        (_status, _details, _facts) = (snapshot.Status, snapshot.Details, snapshot.Facts);
+        _status = snapshot.Status;
+        _details = snapshot.Details;
+        _facts = snapshot.Facts;
         Resources = [.. _status.Resources.Select(new ResourceJudge(_status, _facts).Judge)];
         Findings =
         [

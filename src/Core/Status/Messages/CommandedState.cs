@@ -21,7 +21,8 @@ internal sealed class CommandedState
     public CommandedState(StatusTold status, OrderGiven command)
     {
         var name = command.Node == "" ? status.Details?.Node : command.Node;
-        (_status, _action) = (status, command.Action);
+        _status = status;
+        _action = command.Action;
         _node = status.Nodes.FirstOrDefault(each => NodeName.Same(each.Name, name));
         _meant =
         [

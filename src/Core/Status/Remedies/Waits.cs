@@ -109,7 +109,8 @@ internal sealed class Waits(
     private IEnumerable<Advice> RemediesFor(Obstacle obstacle, ResourceGroup group, Situation now, Plan plan)
     {
         var id = obstacle.Resource >= 0 ? cluster.Resources[obstacle.Resource].Id : group.Id;
-        var (where, refresh) = (Names(obstacle.Nodes), Order(OperatorAction.Refresh, id));
+        var where = Names(obstacle.Nodes);
+        var refresh = Order(OperatorAction.Refresh, id);
         var surplus = obstacle.Nodes.IsEmpty ? NodeSet.Empty : obstacle.Nodes - obstacle.Nodes.Lowest;
         return obstacle.Kind switch
         {

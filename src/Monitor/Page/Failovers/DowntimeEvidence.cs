@@ -22,7 +22,8 @@ internal sealed class DowntimeEvidence(Snapshot snapshot, bool wasBlind)
     /// </summary>
     public Downtime? Find(Sighting last, Service service)
     {
-        var (source, now) = (last.Service.Nodes[0], snapshot.TakenAt);
+        var source = last.Service.Nodes[0];
+        var now = snapshot.TakenAt;
         // A group that gains a member is incomplete for a while, but has lost nothing.
         if (service.IsMigrating || service.Members.Length > last.Service.Members.Length) return null;
         var orders = OrdersFor(service, source, last.At - Precision);
@@ -65,7 +66,8 @@ internal sealed class DowntimeEvidence(Snapshot snapshot, bool wasBlind)
 
     public string ReasonFor(Downtime downtime, Service service)
     {
-        var (source, latest) = (downtime.Source, (downtime.DiscoveredAt ?? downtime.Until) + Precision);
+        var source = downtime.Source;
+        var latest = (downtime.DiscoveredAt ?? downtime.Until) + Precision;
         if (NodeHistory.WasFenced(snapshot, source, downtime.From.UtcTicks, latest.UtcTicks))
             return $"{source} was fenced";
         // If the downtime began unobserved, a stop need not be its cause: it may only have cleaned up afterwards.

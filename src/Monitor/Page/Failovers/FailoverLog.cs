@@ -40,8 +40,10 @@ internal sealed class FailoverLog
         var isConfirmed = !_wasBlind || snapshot.Status.View != _confirmedView
             || (snapshot.TakenAt - _answeringSince)?.Duration() >= Probation;
         if (isConfirmed) _confirmedView = snapshot.Status.View;
-        var (services, evidence) = (Service.AllOf(snapshot), new DowntimeEvidence(snapshot, _wasBlind));
-        var (now, running) = (snapshot.TakenAt, new Dictionary<string, Sighting>());
+        var services = Service.AllOf(snapshot);
+        var evidence = new DowntimeEvidence(snapshot, _wasBlind);
+        var now = snapshot.TakenAt;
+        var running = new Dictionary<string, Sighting>();
         foreach (var service in services.Values)
         {
             var last = _running.GetValueOrDefault(service.Id);
@@ -72,7 +74,9 @@ internal sealed class FailoverLog
                     downtimes[i] = downtimes[i] with { Cause = evidence.ReasonFor(downtimes[i], service) };
             }
 
-        (_running, _wasBlind, _lackedQuorum) = (running, !isConfirmed, !snapshot.Status.Details.IsQuorate);
+        _running = running;
+        _wasBlind = !isConfirmed;
+        _lackedQuorum = !snapshot.Status.Details.IsQuorate;
         Failovers = [.. _failovers.Select(each => new Failover(each.Number, [.. each.Downtimes]))];
     }
 

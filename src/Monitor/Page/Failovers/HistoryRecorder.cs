@@ -42,7 +42,8 @@ internal sealed class HistoryRecorder(IClusterObserver observer, TimeProvider ti
             if (!ReferenceEquals(snapshot.Status, _last.Status) || snapshot.IsAnswering != _last.IsAnswering)
             {
                 _log.Observe(snapshot);
-                (_nodes, _last) = (_nodes.After(snapshot), snapshot);
+                _nodes = _nodes.After(snapshot);
+                _last = snapshot;
                 if (snapshot.IsAnswering) _since ??= snapshot.TakenAt;
             }
 

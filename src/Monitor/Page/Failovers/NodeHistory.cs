@@ -26,7 +26,8 @@ internal sealed class NodeHistory(Dictionary<string, Band[]> bands)
 
     private Band[] After(Snapshot snapshot, NodeSummary node)
     {
-        var (known, now) = (Of(node.Name), snapshot.TakenAt.UtcTicks);
+        var known = Of(node.Name);
+        var now = snapshot.TakenAt.UtcTicks;
         if (!snapshot.IsAnswering || snapshot.Status.Details.View is null || snapshot.MayBeOutdated())
             return Append(known, now + snapshot.Age.Ticks, "unobserved", "not observed");
         if (known is [.., { Style: "member" }] && LastHeard(snapshot, node.Name) is { } heard)

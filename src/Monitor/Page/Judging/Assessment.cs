@@ -11,7 +11,8 @@ internal sealed class Assessment
     public Assessment(Snapshot snapshot)
     {
         var verdict = snapshot.Judge();
-        (Snapshot, Health) = (snapshot, snapshot.IsAnswering ? verdict.Level : HealthLevel.Unknown);
+        Snapshot = snapshot;
+        Health = snapshot.IsAnswering ? verdict.Level : HealthLevel.Unknown;
         Resources = [.. verdict.Resources.OrderByDescending(each => each.Level)];
         Survival =
         [

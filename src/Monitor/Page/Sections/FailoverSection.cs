@@ -35,7 +35,8 @@ internal sealed class FailoverSection(RecentHistory history, DateTimeOffset now)
 
     private BandChart Chart(Failover failover, Downtime[] shown)
     {
-        var (start, end) = (failover.From.UtcTicks, failover.Until.UtcTicks);
+        var start = failover.From.UtcTicks;
+        var end = failover.Until.UtcTicks;
         var margin = BandChart.MarginOf(end - start);
         var chart = new BandChart(start - margin, failover.IsOpen ? end : Math.Clamp(now.UtcTicks, end, end + margin));
         foreach (var each in shown) chart.AddRow(each.Service, Bands(each));
@@ -57,7 +58,8 @@ internal sealed class FailoverSection(RecentHistory history, DateTimeOffset now)
     /// </summary>
     private IEnumerable<Band> Bands(Downtime downtime)
     {
-        var (start, end) = (downtime.From.UtcTicks, downtime.Until.UtcTicks);
+        var start = downtime.From.UtcTicks;
+        var end = downtime.Until.UtcTicks;
         Downtime[] all =
             [.. history.Failovers.SelectMany(each => each.Downtimes).Where(each => each.Service == downtime.Service)];
         var place = Array.IndexOf(all, downtime);

@@ -26,7 +26,8 @@ internal sealed class FencingSection(Assessment cluster)
 
     private static Html Device(DeviceSummary device)
     {
-        var (level, isUsable) = (Assessment.LevelOf(device), device.IsUsable);
+        var level = Assessment.LevelOf(device);
+        var isUsable = device.IsUsable;
         var answered = device.AnsweredSecondsAgo is { } ago
             ? $"answered {Duration(TimeSpan.FromSeconds(ago))} ago" : "has not answered yet";
         return $"""

@@ -32,7 +32,8 @@ internal sealed class NodeSection(Assessment cluster)
 
     private Html Card(NodeSummary node)
     {
-        var (name, survives) = (node.Name, Survives(node));
+        var name = node.Name;
+        var survives = Survives(node);
         var state = Spelled(node.Condition) + (cluster.ComplaintAbout(node) is null ? "" : ", degraded");
         var role = name == cluster.Status.Coordinator ? "coordinator" : node.IsRemote ? "remote" : "";
         var load = _resources[name].Count() switch

@@ -47,7 +47,8 @@ internal sealed class OverviewSection(Assessment cluster)
 
     private Html Quorum()
     {
-        var (report, isQuorate) = (cluster.Snapshot.Quorum, cluster.Status.Details.IsQuorate);
+        var report = cluster.Snapshot.Quorum;
+        var isQuorate = cluster.Status.Details.IsQuorate;
         var note = report is null ? "votes unknown"
             : $"{report.PresentVotes} of {Count(report.ExpectedVotes, "vote")}";
         if (report?.Witness is { } witness)

@@ -46,7 +46,8 @@ internal sealed class ResourceSection(Assessment cluster, ResourceQuery query)
 
     private Html Row(ResourceVerdict health)
     {
-        var (resource, id) = (health.Resource, health.Resource.Id);
+        var resource = health.Resource;
+        var id = health.Resource.Id;
         var nodes = resource.Instances.Where(each => each.State is not (ResourceState.Stopped or ResourceState.Unknown))
             .OrderBy(each => each.State == ResourceState.Started)
             .Select(each => each.State == ResourceState.Promoted ? $"{each.Node} (primary)" : each.Node);

@@ -21,7 +21,10 @@ internal sealed record Pdu(PduType Type, byte Flags, uint Session, uint Transact
         await stream.ReadExactlyAsync(header, cancellation);
         if (header[0] != Version) throw new InvalidDataException("the peer does not speak AgentX version 1");
         var fields = new PduReader(header[4..], (header[2] & NetworkByteOrder) != 0);
-        var (session, transaction, packet, size) = (fields.UInt32(), fields.UInt32(), fields.UInt32(), fields.UInt32());
+        var session = fields.UInt32();
+        var transaction = fields.UInt32();
+        var packet = fields.UInt32();
+        var size = fields.UInt32();
         if (size > MaxPayloadBytes || size % 4 != 0)
             throw new InvalidDataException($"a PDU has {size} bytes, not a multiple of 4 up to {MaxPayloadBytes}");
         var payload = new byte[size];

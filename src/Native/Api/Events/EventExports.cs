@@ -38,7 +38,8 @@ internal static unsafe class EventExports
     [UnmanagedCallersOnly(EntryPoint = "oc_ev_subscribe")]
     public static int Subscribe(byte* topic, delegate* unmanaged<nint, void> fn) => DraftCall(() =>
     {
-        var (name, session) = (Arguments.Text(topic), new Session(null));
+        var name = Arguments.Text(topic);
+        var session = new Session(null);
         try
         {
             var source = OpenSource(session, name, null, SubscribeTimeout);
@@ -75,7 +76,8 @@ internal static unsafe class EventExports
     public static int GetVersion(int* ver) => Posix.Do(() =>
     {
         Arguments.Require(ver);
-        (ver[0], ver[1]) = (0, 4);
+        ver[0] = 0;
+        ver[1] = 4;
     });
 
     private static IEventSource OpenSource(Session session, string topic, Subscription? wanted, TimeSpan timeout)

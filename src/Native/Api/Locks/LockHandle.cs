@@ -16,7 +16,9 @@ internal sealed unsafe class LockHandle
 
     public LockHandle(LockspaceHandle space, string name, LockCallbacks callbacks, nint context)
     {
-        (_space, _callbacks, _context) = (space, callbacks, context);
+        _space = space;
+        _callbacks = callbacks;
+        _context = context;
         _lock = new AsyncLock(space.Client, name, "", OnBlocking);
     }
 

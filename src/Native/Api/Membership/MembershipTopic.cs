@@ -24,15 +24,27 @@ internal sealed class MembershipTopic(Session session)
         using var done = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         await using var views = session.Stack.WatchAsync(done.Token).GetAsyncEnumerator(done.Token);
         await views.MoveNextAsync();
-        var (history, view, detail, sequence) = (new ViewHistory(), views.Current, MembershipDetail.None, 0UL);
-        var (change, request) = (views.MoveNextAsync().AsTask(), _requests.Reader.ReadAsync(done.Token).AsTask());
+        var history = new ViewHistory();
+        var view = views.Current;
+        var detail = MembershipDetail.None;
+        var sequence = 0UL;
+        var change = views.MoveNextAsync().AsTask();
+        var request = _requests.Reader.ReadAsync(done.Token).AsTask();
         try
         {
             while (true)
             {
                 var isRequest = await Task.WhenAny(request, change) == request;
-                if (isRequest) (detail, request) = (await request, _requests.Reader.ReadAsync(done.Token).AsTask());
-                else if (await change) (view, change) = (views.Current, views.MoveNextAsync().AsTask());
+                if (isRequest)
+                {
+                    detail = await request;
+                    request = _requests.Reader.ReadAsync(done.Token).AsTask();
+                }
+                else if (await change)
+                {
+                    view = views.Current;
+                    change = views.MoveNextAsync().AsTask();
+                }
                 else yield break;
                 if (detail == MembershipDetail.None) continue;
                 var body = MembershipBody.Encode(history.Add(view), isRequest ? MembershipDetail.Full : detail);

@@ -8,8 +8,10 @@ internal static unsafe class BarrierExports
     [UnmanagedCallersOnly(EntryPoint = "ocf_barrier_join")]
     public static int Join(int handle, byte* name, CBarrierOptions* options, int timeout) => Posix.Call(() =>
     {
-        var (session, limit) = (Handles.Get<Session>(handle), Arguments.Timeout(timeout));
-        var (barrier, rules) = (Arguments.Text(name), ServiceArguments.Sized(options).Read());
+        var session = Handles.Get<Session>(handle);
+        var limit = Arguments.Timeout(timeout);
+        var barrier = Arguments.Text(name);
+        var rules = ServiceArguments.Sized(options).Read();
         var joined = session.Ask(stop => session.Cluster.JoinBarrierAsync(barrier, rules, stop), limit);
         return new BarrierHandle(session, joined).Open();
     });

@@ -11,7 +11,9 @@ internal static unsafe class ElectionExports
     [UnmanagedCallersOnly(EntryPoint = "ocf_election_join")]
     public static int Join(int handle, byte* name, CElectionOptions* options, nint context) => Posix.Call(() =>
     {
-        var (session, election, given) = (Handles.Get<Session>(handle), Arguments.Text(name), Sized(options));
+        var session = Handles.Get<Session>(handle);
+        var election = Arguments.Text(name);
+        var given = Sized(options);
         var text = OptionalText(given.Text, "text") ?? "";
         // Validate here, because the .NET client would report these errors only later, in the background.
         Check(election != "", "an election needs a name");

@@ -11,7 +11,8 @@ internal static unsafe class StateExports
     [UnmanagedCallersOnly(EntryPoint = "ocf_state_get")]
     public static int Get(int handle, byte* key, CStateEntry** entry, int timeout) => Posix.Do(() =>
     {
-        var (session, name) = (Handles.Get<Session>(handle), Arguments.Text(key));
+        var session = Handles.Get<Session>(handle);
+        var name = Arguments.Text(key);
         Arguments.Require(entry);
         var found = session.Wait(stop => session.Cluster.State.GetAsync(name, stop), Arguments.Timeout(timeout))
             ?? throw new ErrnoException(Errno.ENOENT, $"there is no entry '{name}'");
@@ -21,7 +22,8 @@ internal static unsafe class StateExports
     [UnmanagedCallersOnly(EntryPoint = "ocf_state_list")]
     public static int List(int handle, byte* prefix, CStateEntry** entries, int timeout) => Posix.Call(() =>
     {
-        var (session, start) = (Handles.Get<Session>(handle), Arguments.Text(prefix));
+        var session = Handles.Get<Session>(handle);
+        var start = Arguments.Text(prefix);
         Arguments.Require(entries);
         var found = session.Wait(stop => session.Cluster.State.ListAsync(start, stop), Arguments.Timeout(timeout));
         *entries = Results.Give(arena => CStateEntry.Of(found, arena));
@@ -46,7 +48,8 @@ internal static unsafe class StateExports
         int handle, byte* prefix, ulong after, delegate* unmanaged<int, CStateUpdate*, nint, void> changed,
         delegate* unmanaged<int, Errno, nint, void> lost, nint context) => Posix.Call(() =>
     {
-        var (session, start) = (Handles.Get<Session>(handle), Arguments.Text(prefix));
+        var session = Handles.Get<Session>(handle);
+        var start = Arguments.Text(prefix);
         TextLimit.Check(start, StateLimits.Key, "a prefix");
         Arguments.Require(changed);
         Arguments.Require(lost);
@@ -66,7 +69,8 @@ internal static unsafe class StateExports
 
     private static void Change(int handle, StateWrite write, ulong? expected, ulong* revision, int timeout)
     {
-        var (session, limit) = (Handles.Get<Session>(handle), Arguments.Timeout(timeout));
+        var session = Handles.Get<Session>(handle);
+        var limit = Arguments.Timeout(timeout);
         var conditions = new Dictionary<string, ulong>();
         if (expected is { } wanted) conditions[write.Key] = wanted;
         var made = session.Change(stop => session.Cluster.State.TryChangeAsync(conditions, [write], stop), limit)

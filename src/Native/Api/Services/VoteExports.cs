@@ -10,8 +10,11 @@ internal static unsafe class VoteExports
     [UnmanagedCallersOnly(EntryPoint = "ocf_vote_join")]
     public static int Join(int handle, byte* name, CVoteOptions* options, nint context, int timeout) => Posix.Call(() =>
     {
-        var (session, group, given) = (Handles.Get<Session>(handle), Arguments.Text(name), Sized(options));
-        var (text, limit) = (OptionalText(given.Text, "text") ?? "", Arguments.Timeout(timeout));
+        var session = Handles.Get<Session>(handle);
+        var group = Arguments.Text(name);
+        var given = Sized(options);
+        var text = OptionalText(given.Text, "text") ?? "";
+        var limit = Arguments.Timeout(timeout);
         Arguments.Require(given.Lost, "on_lost");
         Check(given.Weight is >= 0 and <= JoinVoting.MaxWeight, "a weight is from zero to a million");
         Check(given.Asked is null == (given.Weight == 0), "set weight and on_asked to vote, or neither to subscribe");

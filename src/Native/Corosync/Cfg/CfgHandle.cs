@@ -30,7 +30,8 @@ internal sealed unsafe class CfgHandle(nint onShutdown) : NodeHandle
     public CfgNodeStatus GetStatus(uint id, int version)
     {
         if (version != 1) throw new CsException(CsError.NotSupported, "only CFG_NODE_STATUS_V1 is known");
-        var (nodes, configured) = (ReadNodes(), ReadConfiguration().Nodes);
+        var nodes = ReadNodes();
+        var configured = ReadConfiguration().Nodes;
         var node = nodes.Get(id);
         var peer = Ask<LivenessTold>(new GetLiveness()).Peers.FirstOrDefault(each => each.Node == node.Name);
         var isHeard = node == nodes.Self || peer?.Condition is PeerCondition.Alive or PeerCondition.Suspect;

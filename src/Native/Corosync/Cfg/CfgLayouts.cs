@@ -36,7 +36,8 @@ internal unsafe struct CfgLink
     public CfgLink(bool isConnected, string source, string destination)
     {
         this = default;
-        (_isEnabled, _isConnected) = (true, isConnected);
+        _isEnabled = true;
+        _isConnected = isConnected;
         fixed (byte* target = _source) Encoding.UTF8.GetBytes(source, new(target, HostLength - 1));
         fixed (byte* target = _destination) Encoding.UTF8.GetBytes(destination, new(target, HostLength - 1));
     }

@@ -14,7 +14,8 @@ internal sealed unsafe class CpgCallbacks(CorosyncHandle handle, CpgModel model)
     {
         var call = (delegate* unmanaged<long, CpgName*, int, int, byte*, nint, void>)model.Functions.Deliver;
         if (call is null) return;
-        var (node, process) = (message.Call.Node.Index + 1, message.Sender?.Process?.Id ?? 0);
+        var node = message.Call.Node.Index + 1;
+        var process = message.Sender?.Process?.Id ?? 0;
         // Never pass NULL, not even for an empty message.
         fixed (byte* content = message.Content.IsEmpty ? stackalloc byte[1] : message.Content.Span)
             call(handle.Id, &group, node, process, content, message.Content.Length);

@@ -97,7 +97,8 @@ internal sealed class CpgHandle : CorosyncHandle
             if (_member is { Outbox.IsFull: true, IsBacklogged: false }) Receive();
             var outbox = RequireMember().Outbox;
             if (IsCongested) return CsError.TryAgain;
-            var (content, end) = (GC.AllocateUninitializedArray<byte>((int)length), 0);
+            var content = GC.AllocateUninitializedArray<byte>((int)length);
+            var end = 0;
             foreach (var part in parts)
             {
                 Arguments.Bytes((void*)part.Start, part.Length).CopyTo(content.AsSpan(end));

@@ -32,7 +32,10 @@ internal sealed class CpgMember
 
     public CpgMember(CorosyncHandle handle, CpgCallbacks callbacks, CpgRings rings, string group)
     {
-        (_handle, _callbacks, _rings, Group) = (handle, callbacks, rings, group);
+        _handle = handle;
+        _callbacks = callbacks;
+        _rings = rings;
+        Group = group;
         _name = CpgName.Of(group).GetValueOrDefault();
         _reader = new GroupReader(group, skipsOwn: false);
         // Ask for views too, because a long member list arrives in parts and the view marks its end.
@@ -73,7 +76,8 @@ internal sealed class CpgMember
     private void OnAnswer(ClientTold told)
     {
         Answers++;
-        (IsOver, Outbox.IsDeliveryDue) = (told.IsLast, false);
+        IsOver = told.IsLast;
+        Outbox.IsDeliveryDue = false;
         if (HasJoined && told is { IsLast: true, Answer: not SaidInGroup { Outcome: GroupOutcome.Expelled } })
             throw new CsException(CsError.Library, $"the node has removed this process from '{Group}'");
         foreach (var happened in _reader.Read(told.Answer))
@@ -105,7 +109,11 @@ internal sealed class CpgMember
     /// </summary>
     private void OrderRings(Message? answer)
     {
-        if (answer is GroupViewEnds ends) (_staying, _hasViewBegun) = (ends.Together, false);
+        if (answer is GroupViewEnds ends)
+        {
+            _staying = ends.Together;
+            _hasViewBegun = false;
+        }
         _hasViewBegun |= answer is GroupViewBegins;
         if (_staying is not { } staying) return;
         if (IsOver || (_hasViewBegun && _members.All(each => staying.Contains(each.Call.Node)))) _staying = null;

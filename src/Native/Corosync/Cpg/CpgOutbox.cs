@@ -48,13 +48,15 @@ internal sealed class CpgOutbox(CorosyncHandle handle, string group, ulong membe
         var isPart = rest.Length > GroupItem.MaxContent;
         var messages = isPart ? [new(rest[..GroupItem.MaxContent])] : _offset > 0 ? [new(rest)] : Batch(first.IsSafe);
         var request = new SayInGroup(group, member, messages, first.IsSafe, isPart);
-        (_isAsking, _wasRefused) = (true, false);
+        _isAsking = true;
+        _wasRefused = false;
         handle.Begin(request, told => OnAnswer(request, (Connection.Accept(told)?.Answer as SaidInGroup)?.Outcome));
     }
 
     private List<Payload> Batch(bool isSafe)
     {
-        var (batch, bytes) = (new List<Payload>(Math.Min(_waiting.Count, SayInGroup.MaxMessages)), 0);
+        var batch = new List<Payload>(Math.Min(_waiting.Count, SayInGroup.MaxMessages));
+        var bytes = 0;
         foreach (var next in _waiting)
         {
             bytes += next.Content.Length;
@@ -79,7 +81,8 @@ internal sealed class CpgOutbox(CorosyncHandle handle, string group, ulong membe
         }
         else
         {
-            (_offset, _wasRefused) = (0, outcome != GroupOutcome.Done);
+            _offset = 0;
+            _wasRefused = outcome != GroupOutcome.Done;
             if (_wasRefused) return;
             for (var left = request.Messages.Count; left > 0; left--) _bytes -= _waiting.Dequeue().Content.Length;
             IsDeliveryDue = true;

@@ -8,7 +8,9 @@ internal sealed unsafe class QuorumHandle(int model, nint onQuorum, nint onMembe
     protected override void NotifyMembers(QuorumView view, QuorumView before, ulong context)
     {
         using var arena = new Arena();
-        var (members, joined, left) = (view.Ids, view.Without(before), before.Without(view));
+        var members = view.Ids;
+        var joined = view.Without(before);
+        var left = before.Without(view);
         ((delegate* unmanaged<long, RingId, int, uint*, int, uint*, int, uint*, void>)onMembers)(
             Id, view.Ring, members.Length, arena.Copy(members), joined.Length, arena.Copy(joined), left.Length,
             arena.Copy(left));
@@ -17,7 +19,8 @@ internal sealed unsafe class QuorumHandle(int model, nint onQuorum, nint onMembe
     protected override void NotifyQuorum(QuorumView view, NodeList nodes, ulong context)
     {
         if (onQuorum == 0) return;
-        var (quorate, count) = (view.IsQuorate ? 1 : 0, view.Members.Length);
+        var quorate = view.IsQuorate ? 1 : 0;
+        var count = view.Members.Length;
         fixed (uint* ids = view.Ids)
         {
             if (model == 0)

@@ -69,7 +69,9 @@ internal abstract class TrackingHandle : NodeHandle
 
         public Track(TrackingHandle handle, ulong context)
         {
-            (_handle, _context, _nodes) = (handle, context, handle.ReadNodes());
+            _handle = handle;
+            _context = context;
+            _nodes = handle.ReadNodes();
             _view = QuorumView.Of(_nodes);
             _posted = (_view.Id.Packed, _view.IsQuorate);
         }

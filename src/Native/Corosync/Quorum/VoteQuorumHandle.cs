@@ -24,8 +24,10 @@ internal sealed unsafe class VoteQuorumHandle(VoteCallbacks callbacks) : Trackin
 
     public VoteInfo GetInfo(uint id)
     {
-        var (nodes, cluster) = (ReadNodes(), ReadConfiguration());
-        var (node, expected) = (nodes.Get(id), cluster.Nodes.Sum(each => each.Votes));
+        var nodes = ReadNodes();
+        var cluster = ReadConfiguration();
+        var node = nodes.Get(id);
+        var expected = cluster.Nodes.Sum(each => each.Votes);
         var total = nodes.All.Where(each => each.IsMember).Sum(each => cluster.Nodes[each.Number].Votes);
         var majority = cluster.Quorum.TwoNode ? 1 : expected / 2 + 1;
         var flags = (cluster.Quorum.TwoNode ? TwoNode : 0) | (nodes.IsQuorate ? Quorate : 0)

@@ -27,7 +27,8 @@ internal sealed class BarrierAgreement(IProgramTruth truth) : ClientChecker<Barr
                 _entered.Add((client.Id, client.Text = text));
                 return null;
             case BarrierTold { Outcome: BarrierOutcome.Joined } told:
-                (client.Id, client.Barrier) = (told.Party, told.Barrier);
+                client.Id = told.Party;
+                client.Barrier = told.Barrier;
                 return null;
             case BarrierTold told:
                 var arrival = (client.Id, client.Text ?? "");

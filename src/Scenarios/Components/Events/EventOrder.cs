@@ -76,7 +76,8 @@ internal sealed class EventOrder(IProgramTruth truth) : ClientChecker<EventOrder
 
     private string? Judge(ReadEvents read, EventsTold told)
     {
-        var (next, skipped) = (0, 0UL);
+        var next = 0;
+        var skipped = 0UL;
         for (var number = read.After + 1; number <= told.Last; number++)
         {
             var isTold = next < told.Events.Count && told.Events[next].Number == number;

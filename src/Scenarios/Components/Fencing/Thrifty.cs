@@ -138,7 +138,8 @@ internal sealed class Thrifty(IServiceTruth truth) : IChecker
 
     private string? OnCut(FencingEntry entry)
     {
-        var (by, target) = (entry.By.Index, entry.Target.Index);
+        var by = entry.By.Index;
+        var target = entry.Target.Index;
         // The fencing is mutual only if the requester was fenced in its current incarnation, since otherwise it lost
         // power for another reason. Nor does a request of an earlier incarnation count, which a slow device executes
         // now.

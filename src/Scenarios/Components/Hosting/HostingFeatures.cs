@@ -32,7 +32,8 @@ internal static class HostingFeatures
         // No peer can supply the state, so the node coordinates while it is still waiting for its own log.
         new("a single node that restarts on a slow disk", 3, draft =>
         {
-            var (node, at) = (draft.Nodes[0], draft.OneOf("6s", "12s", "24s"));
+            var node = draft.Nodes[0];
+            var at = draft.OneOf("6s", "12s", "24s");
             draft.AddStep($"at: {at}, for: 5s, disk: {{node: {node}, how: slow, takes: 200ms}}");
             draft.AddStep($"at: {at}, kill: {{node: {node}, down-for: 100ms..1s}}");
         })

@@ -104,7 +104,8 @@ internal static class PortFeatures
                select member.TextOf("id"),
         ];
         if (resources.Length == 0) return;
-        var (id, node) = (draft.OneOf(resources), draft.OneOf(draft.Nodes));
+        var id = draft.OneOf(resources);
+        var node = draft.OneOf(draft.Nodes);
         var when = $"at: {draft.OneOf("1s", "5s", "12s", "20s")}, for: {draft.OneOf("2s", "6s", "15s")}";
         foreach (var action in draft.OneOf("monitor", "start", "monitor start stop").Split(' '))
             draft.AddStep($"{when}, fail-resource: {{id: {id}, node: {node}, action: {action}, how: cannot-run}}");

@@ -48,7 +48,11 @@ internal sealed class ViewAgreement(ITruth truth) : IChecker
 
         ref var last = ref _last[node.Index];
         var disk = DiskOf(node, view);
-        if (_disks[node.Index] != disk) (last, _levels[node.Index]) = (ViewId.None, 0);
+        if (_disks[node.Index] != disk)
+        {
+            last = ViewId.None;
+            _levels[node.Index] = 0;
+        }
         _disks[node.Index] = disk;
         var order = view.Id.CompareTo(last);
         if (order < 0 || (order == 0 && _incarnations[node.Index] != incarnation))

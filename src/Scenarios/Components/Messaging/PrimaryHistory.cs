@@ -63,7 +63,9 @@ internal sealed class PrimaryHistory(IExactTruth truth)
     /// </summary>
     private bool MustForm(string group, NodeSet nodes)
     {
-        var (known, intact, remembering) = (0UL, NodeSet.Empty, NodeSet.Empty);
+        var known = 0UL;
+        var intact = NodeSet.Empty;
+        var remembering = NodeSet.Empty;
         var hasSameNodes = (truth.AddedNodes | truth.RemovedNodes).IsEmpty;
         foreach (var node in nodes)
         {

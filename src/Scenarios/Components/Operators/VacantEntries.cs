@@ -21,7 +21,11 @@ internal sealed class VacantEntries(IExactTruth truth)
             var key = what is HoldPermit permit ? HeldKeys.KeyOf(permit)
                 : what is HoldEntry { IsExclusive: true } hold ? hold.Key
                 : null;
-            if (key is not null) (_candidates[client], IsExercised) = ((node, key), true);
+            if (key is not null)
+            {
+                _candidates[client] = (node, key);
+                IsExercised = true;
+            }
             else if (what is null) _candidates.Remove(client);
         }
     }

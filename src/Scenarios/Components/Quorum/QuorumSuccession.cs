@@ -56,7 +56,8 @@ internal sealed class QuorumSuccession(ITruth truth)
     public bool Connects(View one, View other)
     {
         if (!History.HasRules) return false;
-        var (from, to) = (PlaceOf(one), PlaceOf(other));
+        var from = PlaceOf(one);
+        var to = PlaceOf(other);
         for (var i = Math.Min(from, to); i < Math.Max(from, to); i++)
             if (i < 0 || !_views[i].Nodes.Overlaps(_views[i + 1].Nodes))
                 return FoundedAnewExemption.Excuses(truth);
@@ -98,7 +99,8 @@ internal sealed class QuorumSuccession(ITruth truth)
     private string? FindGap(int place)
     {
         if (place < 0 || place + 1 == _views.Count) return null;
-        var (earlier, later) = (_views[place], _views[place + 1]);
+        var earlier = _views[place];
+        var later = _views[place + 1];
         if (earlier.Nodes.Overlaps(later.Nodes)) return null;
 
         var isRecoveryBetween =
@@ -112,7 +114,8 @@ internal sealed class QuorumSuccession(ITruth truth)
 
     private bool IsEntitled(int place, ClusterConfiguration file, IWitnessTruth witness)
     {
-        var (view, rules) = (_views[place], file.Quorum);
+        var view = _views[place];
+        var rules = file.Quorum;
         var lead = MostVotes.Weigh(view.Nodes, file);
         if (lead > 0 || rules.TwoNode) return true;
         if (rules.LastManStanding is null

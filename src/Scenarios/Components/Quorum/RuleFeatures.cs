@@ -206,7 +206,8 @@ internal static class RuleFeatures
     /// </summary>
     private static void AddLosses(Draft draft)
     {
-        var (nodes, gap) = (Shuffled(draft), draft.OneOf("slow", "slow", "fast") == "slow" ? 20 : 3);
+        var nodes = Shuffled(draft);
+        var gap = draft.OneOf("slow", "slow", "fast") == "slow" ? 20 : 3;
         var lost = nodes[..^(nodes.Length > 2 && draft.OneOf("one", "two") == "two" ? 2 : 1)];
         foreach (var (i, node) in lost.Index())
             draft.AddStep($"at: {140 + i * gap}s, {draft.OneOf("power-off", "kill", "leave")}: {node}");

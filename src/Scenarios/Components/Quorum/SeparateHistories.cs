@@ -18,7 +18,8 @@ internal sealed class SeparateHistories(IServiceTruth truth)
         foreach (var node in truth.Cluster.MemberNodes)
         {
             ref var store = ref _stores[node.Index];
-            var (cluster, incarnation) = (truth.ClusterOf(node), truth.LifeOf(node));
+            var cluster = truth.ClusterOf(node);
+            var incarnation = truth.LifeOf(node);
             if ((store.Cluster, store.Incarnation) != (cluster, incarnation)) store = (cluster, incarnation, truth.Now);
             if (cluster != 0 && truth.Quorate(node) && IsKnownToPeers(node)) known += node;
         }

@@ -186,7 +186,8 @@ internal sealed class Converges(ITruth truth) : IChecker
     private string? FindStopped(ResourceGroup group, NodeSet nodes, RunnableNodes runnable)
     {
         var first = group.Members[0];
-        var (home, wanted) = (truth.ActiveOn(first.Index), Math.Min(nodes.Count, first.MaxActive));
+        var home = truth.ActiveOn(first.Index);
+        var wanted = Math.Min(nodes.Count, first.MaxActive);
         var isWhole = runnable.MembersOn(home, group).All(member => truth.ActiveOn(member.Index) == home);
         if (isWhole && home.Count >= wanted && home.Count <= first.MaxActive) return null;
         var where = wanted == 1 ? "exactly one node" : $"{wanted} nodes";

@@ -77,7 +77,8 @@ internal sealed class KeptConstraints(IServiceTruth truth) : IChecker
     {
         foreach (var need in Demanded(file => file.UsersOf[begun.Resource]))
         {
-            var (first, here) = (need.First.In(truth), NodeSet.Of(begun.Node));
+            var first = need.First.In(truth);
+            var here = NodeSet.Of(begun.Node);
             if ((begun.Action == AgentAction.Demote && !need.First.IsPromoted) || !first.PresentOn.Contains(here))
                 continue;
             var isOnlyOne = _newest.Resources[begun.Resource].CloneOptions is null && first.ActiveOn == here;
@@ -99,7 +100,8 @@ internal sealed class KeptConstraints(IServiceTruth truth) : IChecker
     /// </summary>
     private string? FindPrimary(BegunAction begun)
     {
-        var (group, role) = (GroupOf(begun.Resource), truth.Promotion(begun.Resource));
+        var group = GroupOf(begun.Resource);
+        var role = truth.Promotion(begun.Resource);
         if (begun.Action != AgentAction.Stop || !(truth.DisabledSince(group) < truth.Now) || begun.Order.At == 0
             || role.StartedOn.Contains(begun.Node)) return null;
         var tied = TiedGroups.Of(group, _newest);

@@ -21,7 +21,8 @@ internal static class MisplacedGroups
 
     private static string? Why(IServiceTruth truth, ResourceGroup group, int resource, NodeId node)
     {
-        var (cluster, demands) = (truth.Cluster, FileDemands.Of(truth.Cluster));
+        var cluster = truth.Cluster;
+        var demands = FileDemands.Of(truth.Cluster);
         if (NamedNodes.Forbid(cluster, group, node)) return "from which the file bans it";
         foreach (var (dependent, primary, isTogether) in demands.TiesOn[resource])
             if (dependent.Resource == resource && IsHere(dependent) && IsHere(primary) != isTogether)

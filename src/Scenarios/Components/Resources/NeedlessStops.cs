@@ -36,9 +36,11 @@ internal sealed class NeedlessStops(IServiceTruth truth, StopCauses causes)
         foreach (var node in truth.Cluster.MemberNodes)
             if (DiskOf(node) != _countedDisk[node.Index] && truth.Quorate(node))
                 _countedDisk[node.Index] = DiskOf(node);
-        var (healthy, lagging) = (FindHealthy(), causes.Nodes.Lagging);
+        var healthy = FindHealthy();
+        var lagging = causes.Nodes.Lagging;
         _doubts.NoteCuts(healthy);
-        var (troubled, inDoubt) = (NodeSet.Empty, NodeSet.Empty);
+        var troubled = NodeSet.Empty;
+        var inDoubt = NodeSet.Empty;
         foreach (var node in truth.Cluster.AllNodes)
         {
             var hasLostQuorum = HasLostQuorum(node);
@@ -132,7 +134,11 @@ internal sealed class NeedlessStops(IServiceTruth truth, StopCauses causes)
     {
         ref var since = ref _unquorateSince[node.Index];
         var hasWaited = truth.Now - since > truth.Cluster.Timing.Patience.Ticks;
-        if (truth.Quorate(node)) (_quorateIncarnation[node.Index], since) = (truth.LifeOf(node), null);
+        if (truth.Quorate(node))
+        {
+            _quorateIncarnation[node.Index] = truth.LifeOf(node);
+            since = null;
+        }
         else if (_quorateIncarnation[node.Index] > 0) since ??= truth.Now;
         return hasWaited || (since is not null && (truth.ViewOf(node) is not null || truth.RemoteNodes.Contains(node)));
     }

@@ -44,7 +44,8 @@ internal static class ResourceFeatures
         new("rare resource options", 20, AddRareOptions),
         new("a node without the software", 20, draft =>
         {
-            var (node, code) = (draft.OneOf(draft.Nodes), draft.OneOf("2", "5"));
+            var node = draft.OneOf(draft.Nodes);
+            var code = draft.OneOf("2", "5");
             draft.Add("resources", $"id: picky, {Dummy}, avoid: {{{node}: INFINITY}}");
             draft.AddStep($"at: 0s, for: 30s, fail-resource: {{id: picky, node: {node}, action: monitor, rc: {code}}}");
         }),

@@ -34,7 +34,8 @@ internal sealed class FenceLoops(IServiceTruth truth) : IChecker
             var node = entries[i].Target;
             Follow(entries[i]);
             if (!TakesEffect(entries[i]) || _off.Contains(node)) continue;
-            (_off, IsExercised) = (_off + node, true);
+            _off += node;
+            IsExercised = true;
             ref var fenced = ref _fenced[node.Index];
             fenced.All++;
             if (fenced.All > Most && !UnconfirmedFencingExemption.Excuses(truth, fenced.All - fenced.Unconfirmed, Most))
@@ -65,7 +66,8 @@ internal sealed class FenceLoops(IServiceTruth truth) : IChecker
                 : _unconfirmed - node;
         if (entry.Kind != FencingKind.Restored) return;
         if (_unconfirmed.Contains(node)) _fenced[node.Index].Unconfirmed++;
-        (_off, _unconfirmed) = (_off - node, _unconfirmed - node);
+        _off -= node;
+        _unconfirmed -= node;
     }
 
     /// <summary>

@@ -102,7 +102,8 @@ internal sealed class HiddenOutages(IServiceTruth truth) : IPeriodicChecker
     /// </summary>
     private TimeSpan TimeToNotice(ResourceGroup group, Resource resource)
     {
-        var (time, watch) = (Slack + 3 * truth.Configurations.Max(each => each.Timing.Token), resource.Watch);
+        var time = Slack + 3 * truth.Configurations.Max(each => each.Timing.Token);
+        var watch = resource.Watch;
         if (truth.Resource(resource.Index).IsDisturbed)
             time += watch.Monitors.Select(each => each.Interval).Append(resource.Monitor).Max() + watch.Jitter
                 + watch.HeartbeatTimeout + resource.MonitorTimeout;

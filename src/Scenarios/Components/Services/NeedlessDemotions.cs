@@ -68,7 +68,11 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
         {
             ref var deadline = ref _rejoinBy[node.Index];
             if (truth.Now > deadline || !truth.HasStorage(node)) nodes += node;
-            if (truth.Quorate(node)) (_quorateIncarnation[node.Index], deadline) = (truth.LifeOf(node), null);
+            if (truth.Quorate(node))
+            {
+                _quorateIncarnation[node.Index] = truth.LifeOf(node);
+                deadline = null;
+            }
             else if (_quorateIncarnation[node.Index] == truth.LifeOf(node)) nodes += node;
             else deadline = truth.IsUp(node) ? deadline ?? truth.Now + truth.TimingOf(node).Patience.Ticks : null;
         }
@@ -78,7 +82,8 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
 
     private bool IsNeedless(BegunAction begun)
     {
-        var (cluster, node) = (truth.Cluster, begun.Node);
+        var cluster = truth.Cluster;
+        var node = begun.Node;
         if (!(truth.PromotedOn(begun.Resource) - _hadCause[begun.Resource].Nodes).Contains(node)) return false;
         var group = cluster.Groups[cluster.FindGroupWith(cluster.Resources[begun.Resource].Id)];
         // A group is a primary once its last member is promoted, and that member is demoted first.

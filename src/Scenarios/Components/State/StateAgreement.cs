@@ -52,7 +52,8 @@ internal sealed class StateAgreement(IExactTruth truth) : IChecker
         {
             var (node, raised) = truth.NewlyRaised[i];
             if (raised is not StateApplied applied) continue;
-            var (last, isLoss) = (_last, SkipsCommits(applied.At.Position));
+            var last = _last;
+            var isLoss = SkipsCommits(applied.At.Position);
             _last = Math.Max(_last, applied.At.Position);
             truth.Exemptions.Copies.IsLogComplete = applied.At.Position == _last;
             if (isLoss && !MayGiveUpCommits())

@@ -159,7 +159,9 @@ internal static class AbsenceFeatures
     /// </summary>
     private static void AddOutdatedCoordinator(Draft draft)
     {
-        var (absent, next, restarted) = (draft.Members[0], draft.Members[1], draft.Members[1..]);
+        var absent = draft.Members[0];
+        var next = draft.Members[1];
+        var restarted = draft.Members[1..];
         foreach (var device in Devices(draft))
             draft.AddStep($"at: 149s, for: 25s, fail-device: {{device: {device.TextOf("id")}}}");
         draft.AddStep($"at: 150s, for: 20s, partition: [[{absent}], {DisasterFeatures.ListOf(draft.Nodes[1..])}]");
@@ -185,7 +187,8 @@ internal static class AbsenceFeatures
         var first = draft.OneOf(draft.Members);
         string[] nodes = [first, .. draft.Members.Except([first])];
         var absent = nodes[..Math.Max(1, (nodes.Length - 1) / 2)];
-        var (holders, awaited) = (nodes[absent.Length..], first);
+        var holders = nodes[absent.Length..];
+        var awaited = first;
         draft.AddStep($"at: 150s, power-off: {DisasterFeatures.ListOf(absent)}");
         draft.AddStep("at: 165s, config: {disable: g1}");
         if (holders is [var forgetful, _, ..])
@@ -202,7 +205,8 @@ internal static class AbsenceFeatures
             }
 
             draft.AddStep($"at: 170s, disk: {{node: {forgetful}, how: {how}, takes: 2s}}");
-            (holders, awaited) = (holders[1..], forgetful);
+            holders = holders[1..];
+            awaited = forgetful;
         }
 
         draft.AddStep($"at: 180s, power-on: {DisasterFeatures.ListOf(absent)}");

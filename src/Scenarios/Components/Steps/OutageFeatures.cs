@@ -83,7 +83,8 @@ internal static class OutageFeatures
     /// </summary>
     private static void AddOutOfMemory(Draft draft)
     {
-        var (node, at) = (DrawVictim(draft), draft.OneOf("5s", "12s", "25s"));
+        var node = DrawVictim(draft);
+        var at = draft.OneOf("5s", "12s", "25s");
         draft.AddStep($"at: {at}, kill: {{node: {node}, down-for: 100ms..1s}}");
         foreach (var resource in draft.Cluster.ItemsOf("resources").OfType<YamlMapping>())
             if (resource.Find("agent") is not null && resource.Find("clone") is null)

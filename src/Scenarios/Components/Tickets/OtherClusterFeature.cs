@@ -36,7 +36,8 @@ internal static class OtherClusterFeature
         // Add longer faults, because the swarm's own are too short for a lease to pass to another site.
         for (var i = 0; i < 2; i++)
         {
-            var (node, lasts) = (draft.OneOf(draft.OneOf(nodes), "dc"), "for: 15s..70s");
+            var node = draft.OneOf(draft.OneOf(nodes), "dc");
+            var lasts = "for: 15s..70s";
             draft.AddStep("at: 4s..40s, " + draft.OneOf(
                 "other-site: {grant: {ticket: geo}}",
                 $"{lasts}, other-site: {{unplug: {node}}}",

@@ -20,7 +20,8 @@ internal sealed class SiteService
     public SiteService(ArbitratedTicket ticket, IServiceTruth site)
     {
         var cluster = site.Cluster;
-        (_site, _core) = (site, site.Nodes.Those(site.Quorate));
+        _site = site;
+        _core = site.Nodes.Those(site.Quorate);
         var member = HasQuorum ? (_core & cluster.MemberNodes).Lowest : cluster.MemberNodes.Lowest;
         var granted = new AttributeValue(AttributeName.Ticket(ticket.Id), AttributeName.Granted);
         var rules = new AttributeRules(

@@ -140,7 +140,8 @@ internal static class TicketsTestbed
         // Add longer faults, because the swarm's own are too short for a lease to pass to another site.
         for (var i = 0; i < 4; i++)
         {
-            var (name, from) = (draft.OneOf(arbiters), draft.OneOf(draft.Members));
+            var name = draft.OneOf(arbiters);
+            var from = draft.OneOf(draft.Members);
             draft.AddStep("at: 4s..40s, " + draft.OneOf(
                 "other-site: take",
                 "for: 1s..10s, revoke: {ticket: geo}",

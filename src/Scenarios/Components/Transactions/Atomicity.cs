@@ -18,7 +18,8 @@ internal sealed class Atomicity(IExactTruth truth) : IChecker
 
     public string? Look()
     {
-        var (ledger, quorums) = (truth.Transactions, truth.Exemptions.Quorums);
+        var ledger = truth.Transactions;
+        var quorums = truth.Exemptions.Quorums;
         if (_givenUp != (quorums.IsSurvivorGivenUp, quorums.Revivals)) ledger.OnHistoryGivenUp();
         _givenUp = (quorums.IsSurvivorGivenUp, quorums.Revivals);
         return ledger.Offence

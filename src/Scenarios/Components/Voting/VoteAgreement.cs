@@ -29,7 +29,9 @@ internal sealed class VoteAgreement(IProgramTruth truth) : ClientChecker<VoteAgr
         switch (what)
         {
             case VotersTold told when client.Id == 0:
-                (client.Id, client.Last, client.State) = (told.Own, told.Last, told.State);
+                client.Id = told.Own;
+                client.Last = told.Last;
+                client.State = told.State;
                 client.Voters = [.. told.Voters.Select(voter => voter.Id)];
                 return null;
             case VotersTold told when client.Admits:
@@ -89,7 +91,9 @@ internal sealed class VoteAgreement(IProgramTruth truth) : ClientChecker<VoteAgr
             return $"is told the state value '{state}', which proposal {number} has not made";
         if (client.Open > 0 && votes.All(each => each.Voter.Id != client.Id))
             return $"was asked about proposal {client.Open}, and is not counted";
-        (client.Last, client.State, client.Open) = (number, state, 0);
+        client.Last = number;
+        client.State = state;
+        client.Open = 0;
         client.Admitted = isApproved ? proposal.Admit : 0;
         if (proposal.Limit is null) return null;
         var needsMajority = client.NeedsMajority && proposal.Admit == 0;

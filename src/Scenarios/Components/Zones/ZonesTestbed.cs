@@ -56,7 +56,8 @@ internal static class ZonesTestbed
     /// </summary>
     private static string Paths(Draft draft)
     {
-        var (third, hasRacks) = (draft.OneOf("east", "north"), draft.OneOf("flat", "flat", "racks") == "racks");
+        var third = draft.OneOf("east", "north");
+        var hasRacks = draft.OneOf("flat", "flat", "racks") == "racks";
         string[] sites = ["east", .. draft.Members[2..].Select(_ => draft.OneOf("east", "west", third)), "west"];
         return string.Join(", ", sites.Select(site => hasRacks ? $"{site}/{draft.OneOf("a", "b", "c")}" : site));
     }

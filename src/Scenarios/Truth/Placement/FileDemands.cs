@@ -70,9 +70,10 @@ internal sealed class FileDemands
         if (order is not { Kind: OrderKind.Mandatory, Sets: [], FirstAction: "start" or "promote",
             ThenAction: "start" or "promote" })
             yield break;
-        var (first, then) = (MembersOf(order.First)[^1], MembersOf(order.Then)[0]);
-        var (earlier, later) = (new InRole(first.Index, order.FirstAction == "promote"),
-            new InRole(then.Index, order.ThenAction == "promote"));
+        var first = MembersOf(order.First)[^1];
+        var then = MembersOf(order.Then)[0];
+        var earlier = new InRole(first.Index, order.FirstAction == "promote");
+        var later = new InRole(then.Index, order.ThenAction == "promote");
         if (IsShared(earlier) || IsShared(later)) yield break;
         var isLocal = _together.Contains((KeyOf(new(then.Index)), KeyOf(earlier)))
             || _together.Contains((KeyOf(later), KeyOf(earlier)))

@@ -53,10 +53,14 @@ internal sealed class GroupCauses(IServiceTruth truth, int index)
     public void Check(NodeCauses nodes)
     {
         var group = truth.Cluster.Groups[index];
-        var (places, disturbances, isBroken, banned) = (NodeSet.Empty, 0, false, NodeSet.Empty);
+        var places = NodeSet.Empty;
+        var disturbances = 0;
+        var isBroken = false;
+        var banned = NodeSet.Empty;
         for (var i = 0; i < group.Members.Count; i++)
         {
-            var (member, known) = (group.Members[i], truth.Resource(group.Members[i].Index));
+            var member = group.Members[i];
+            var known = truth.Resource(group.Members[i].Index);
             places |= known.MayRunOn | known.PresentOn;
             disturbances += known.Disturbances;
             isBroken |= known.PresentOn.Count > member.MaxActive
@@ -72,7 +76,8 @@ internal sealed class GroupCauses(IServiceTruth truth, int index)
         // If an agent has reported a false result, the cluster only finds out at the next monitor.
         if (disturbances != _disturbances || (_isBroken && !isBroken))
             _disturbedUntil = truth.Now + group.Members.Max(each => LongestInterval(each).Ticks);
-        (_disturbances, _isBroken) = (disturbances, isBroken);
+        _disturbances = disturbances;
+        _isBroken = isBroken;
         _places.Set(places);
         _bannedPrimaries.Set(banned);
         _outOfScope.Set(group.IsScoped ? FindOutOfScope(group, places) : NodeSet.Empty);
@@ -101,7 +106,11 @@ internal sealed class GroupCauses(IServiceTruth truth, int index)
 
     private void CheckDates(ResourceGroup group)
     {
-        if (!ReferenceEquals(_file, truth.Cluster)) (_file, _dates) = (truth.Cluster, DatesOf(group, truth.Cluster));
+        if (!ReferenceEquals(_file, truth.Cluster))
+        {
+            _file = truth.Cluster;
+            _dates = DatesOf(group, truth.Cluster);
+        }
         var answers = 0;
         foreach (var date in _dates)
         {
@@ -114,7 +123,11 @@ internal sealed class GroupCauses(IServiceTruth truth, int index)
             answers = unchecked(answers * 3 + (fits.IsEmpty ? 0 : fits == truth.Cluster.MemberNodes ? 1 : 2));
         }
 
-        if (answers != _dateAnswers) (_dateAnswers, _dateChangedAt) = (answers, truth.Now);
+        if (answers != _dateAnswers)
+        {
+            _dateAnswers = answers;
+            _dateChangedAt = truth.Now;
+        }
     }
 
     private static List<DateCondition> DatesOf(ResourceGroup group, ClusterConfiguration cluster) =>

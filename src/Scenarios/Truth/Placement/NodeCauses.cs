@@ -75,7 +75,9 @@ internal sealed class NodeCauses(IServiceTruth truth)
 
     public void Check()
     {
-        var (present, unhealthy, unsteady) = (NodeSet.Empty, NodeSet.Empty, NodeSet.Empty);
+        var present = NodeSet.Empty;
+        var unhealthy = NodeSet.Empty;
+        var unsteady = NodeSet.Empty;
         foreach (var node in truth.Cluster.AllNodes)
         {
             var peers = truth.Quorate(node) ? truth.ViewOf(node)?.Nodes ?? NodeSet.Empty : NodeSet.Empty;
@@ -145,7 +147,8 @@ internal sealed class NodeCauses(IServiceTruth truth)
     {
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
         {
-            var (raised, node) = (truth.NewlyRaised[i].Raised, truth.NewlyRaised[i].Node);
+            var raised = truth.NewlyRaised[i].Raised;
+            var node = truth.NewlyRaised[i].Node;
             if (raised is PeersIgnored ignored)
                 _onProbation.Set(ignored.Peers.IsEmpty ? _onProbation.InForce - node : _onProbation.InForce + node);
             if (raised is not AdmissionChanged changed) continue;

@@ -32,7 +32,8 @@ internal static class Placers
 {
     public static PlacedBy Of(ClusterConfiguration cluster, ResourceGroup group)
     {
-        var (properties, found) = (cluster.Properties, PlacedBy.None);
+        var properties = cluster.Properties;
+        var found = PlacedBy.None;
         if (!properties.SymmetricCluster) found |= PlacedBy.NamedNodes;
         foreach (var each in cluster.Locations.Where(each => each.Resources.Any(group.Has)))
             found |= NamedNodes.IsPlain(each, group) ? PlacedBy.NamedNodes : PlacedBy.Attributes;

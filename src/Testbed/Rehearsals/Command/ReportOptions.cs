@@ -76,7 +76,8 @@ internal sealed class ReportOptions(Terminal terminal)
 
     public void Write(ParseResult parsed, RehearsalReport report, RehearsalRunner runner, CancellationToken stop)
     {
-        var (folder, format) = (parsed.GetValue(_folder), parsed.GetValue(_format));
+        var folder = parsed.GetValue(_folder);
+        var format = parsed.GetValue(_format);
         var charts = folder is not null || format == "html" ? OutageChart.AllOf(report, runner) : [];
         var timelines = parsed.GetValue(_timelines) ?? UsualTimelines;
         if (folder is not null) new RehearsalFolder(folder, report, runner).Save(charts, timelines, stop);

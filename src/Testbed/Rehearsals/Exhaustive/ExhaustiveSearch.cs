@@ -39,7 +39,9 @@ internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpa
         SearchedFault?[] seconds = [.. space.Depth > 1 ? space.Faults : []];
         var pairs = rows.Select(first => (First: first, Second: (SearchedFault?)null))
             .Concat(rows.SelectMany(_ => seconds, (first, second) => (first, second)));
-        var (mine, cells, failed) = (shard.Of(pairs).ToList(), new List<MatrixCell>(), 0);
+        var mine = shard.Of(pairs).ToList();
+        var cells = new List<MatrixCell>();
+        var failed = 0;
         using (PosixSignalRegistration.Create(PosixSignal.SIGINT, OnInterrupt))
         using (var progress = new ProgressLine(terminal, mine.Count))
         {
@@ -62,16 +64,22 @@ internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpa
     }
 
     /// <summary>The first Ctrl-C ends the search but keeps its results so far. The second ends the program.</summary>
-    private void OnInterrupt(PosixSignalContext signal) => (signal.Cancel, _isInterrupted) = (!_isInterrupted, true);
+    private void OnInterrupt(PosixSignalContext signal)
+    {
+        signal.Cancel = !_isInterrupted;
+        _isInterrupted = true;
+    }
 
     /// <summary>
     /// Examines the settled cluster to find which faults have a target in it, and which nodes are symmetric.
     /// </summary>
     private MatrixFault[] Survey()
     {
-        var (possible, roles) = (new HashSet<SearchedFault>(), new List<(NodeId Node, string Role)>());
+        var possible = new HashSet<SearchedFault>();
+        var roles = new List<(NodeId Node, string Role)>();
         foreach (var seed in seeds.All()) new FaultSequence(space, [null], _ => 0) { OnRest = Note }.Play(seed);
-        var (symmetry, byNode) = (new NodeSymmetry(space), roles.ToLookup(each => each.Node, each => each.Role));
+        var symmetry = new NodeSymmetry(space);
+        var byNode = roles.ToLookup(each => each.Node, each => each.Role);
         return
         [
             .. space.Faults.Select(each =>

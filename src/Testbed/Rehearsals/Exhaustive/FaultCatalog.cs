@@ -119,7 +119,8 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
     {
         foreach (var side in Sides())
         {
-            var (names, rest) = (NamesOf(side), NamesOf(_cluster.AllNodes - side));
+            var names = NamesOf(side);
+            var rest = NamesOf(_cluster.AllNodes - side);
             yield return new($"split-{string.Join('-', side.Select(NameOf))}", $"{names} | {rest} split")
             {
                 Lasting = [$"drop: {{from: [{names}], to: [{rest}], both-ways: true}}"],
@@ -265,7 +266,9 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
 
     private IEnumerable<SearchedFault> CommandsFor(RehearsedService service)
     {
-        var (id, group, first) = (service.Id, service.Groups[0].Id, service.Members.First());
+        var id = service.Id;
+        var group = service.Groups[0].Id;
+        var first = service.Members.First();
         yield return new($"disable-{id}", $"{id} is disabled")
         {
             Lasting = [.. service.Groups.Select(each => $"config: {{disable: {each.Id}}}")], Disables = service,

@@ -168,7 +168,8 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
     {
         _struck.Add((fault, when));
         _moments.Forget();
-        (_isStriking, _keptOff) = (false, _keptOff | fault.KeepsOff);
+        _isStriking = false;
+        _keptOff |= fault.KeepsOff;
         _lastChange = _lastNews = Stage.Now;
         foreach (var text in fault.Lasting)
         {
@@ -205,7 +206,8 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
     /// </summary>
     private bool IsCalm()
     {
-        var (now, waits) = (Stage.Now, space.Waits);
+        var now = Stage.Now;
+        var waits = space.Waits;
         if (_repairs == 0 && Lacks(ServicesTestbed.ServedDuringFaults)) return false;
         if (now - _lastNews >= waits.Busy) return true;
         if (World.Nodes.Any(node => node.IsBooting || (node.IsHealthy && node.Agents.IsMoving))) return false;
@@ -273,7 +275,8 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
 
     private void StartNodes()
     {
-        var (all, facts) = (Stage.Cluster.AllNodes, Stage.Facts);
+        var all = Stage.Cluster.AllNodes;
+        var facts = Stage.Facts;
         if (all.Those(node => !facts.HasPower(node)) is { IsEmpty: false } dark)
             Do(new PowerOn(NodeSelector.Of(dark)), $"power-on: {List(dark)}");
         if (all.Those(node => Stage.Acts.HasBooted(node) && !facts.IsUp(node)) is { IsEmpty: false } dead)
@@ -301,7 +304,8 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
         public void End(TimeSpan now)
         {
             Undo?.Invoke();
-            (Undo, _lasts) = (null, $"for: {TimeText.Write(now - at)}, ");
+            Undo = null;
+            _lasts = $"for: {TimeText.Write(now - at)}, ";
         }
 
         public override string ToString()

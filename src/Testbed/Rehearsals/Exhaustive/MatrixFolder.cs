@@ -49,7 +49,8 @@ internal sealed partial class MatrixFolder(string folder, MatrixReport report)
 
     private IEnumerable<string> Replay(MatrixCell cell, SequenceOutcome worst, HashSet<string> recorded)
     {
-        var (id, text) = (report.IdOf(cell), report.ScenarioOf(cell, worst));
+        var id = report.IdOf(cell);
+        var text = report.ScenarioOf(cell, worst);
         TextFile.Save(Path.Combine(folder, $"{id}.yaml"), writer => writer.Write(text));
         var scenario = RehearsedCluster.ReadWhole(text);
         if (recorded.Contains(id))

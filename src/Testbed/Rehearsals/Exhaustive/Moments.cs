@@ -32,7 +32,8 @@ internal sealed class Moments(bool tellsNodesApart)
     /// </summary>
     public string? Observe(World world, IFacts facts, Aspect changed)
     {
-        var (cluster, found) = (world.Configuration, (string?)null);
+        var cluster = world.Configuration;
+        var found = (string?)null;
         foreach (var transition in Watched)
             foreach (var node in world.Transitions.NodesAt(transition))
             {

@@ -38,7 +38,8 @@ internal sealed class NodeSymmetry(SearchSpace space)
     /// </summary>
     private bool AreAlike(NodeId one, NodeId other)
     {
-        var (left, right) = (space.Cluster.Cluster.NameOf(one), space.Cluster.Cluster.NameOf(other));
+        var left = space.Cluster.Cluster.NameOf(one);
+        var right = space.Cluster.Cluster.NameOf(other);
         var names = $"(?<![A-Za-z0-9])({Regex.Escape(left)}|{Regex.Escape(right)})(?![A-Za-z0-9])";
         var swapped = Regex.Replace(_cluster, names, found => found.Value == left ? right : left);
         return Sorted(Parse(swapped)) == Sorted(Parse(_cluster));

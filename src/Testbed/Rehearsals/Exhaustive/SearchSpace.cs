@@ -55,13 +55,16 @@ internal sealed class SearchSpace
     /// <param name="isFull">Disables the optional reductions of the search space.</param>
     public SearchSpace(RehearsedCluster cluster, int depth, bool isFull)
     {
-        (Cluster, Depth, IsFull) = (cluster, depth, isFull);
+        Cluster = cluster;
+        Depth = depth;
+        IsFull = isFull;
         Faults = new FaultCatalog(cluster).All();
         Waits = CalmWaits.Of(cluster, isFull);
         Frame = new ScenarioFrame(
             TimeText.Write(TimeSpan.FromMinutes(Math.Ceiling((depth + 6) * Waits.Busy.TotalMinutes))),
             cluster.Models.Text.TrimEnd(), RehearsedFault.InitialSteps(cluster.Given));
-        var (lasting, passing) = (Faults.SelectMany(each => each.Lasting), Faults.SelectMany(each => each.Passing));
+        var lasting = Faults.SelectMany(each => each.Lasting);
+        var passing = Faults.SelectMany(each => each.Passing);
         var steps = lasting.Select(each => $"for: 1s, {each}").Concat(passing)
             .Select(each => $"at: 1s, {each}").ToList();
         var all = RehearsedCluster.ReadWhole(Frame.Write("exhaustive", "", 1, steps));

@@ -24,7 +24,9 @@ internal sealed class PacemakerOrigin
 
     public PacemakerOrigin(CibFile cib, (string Path, string Text)? corosync, ImportedCluster imported)
     {
-        (_cib, Imported, Input) = (cib, imported, CibReader.ReadTree(cib.Xml, now: 0).Input);
+        _cib = cib;
+        Imported = imported;
+        Input = CibReader.ReadTree(cib.Xml, now: 0).Input;
         Files = new ClusterFiles(
             XElement.Parse(cib.Xml, LoadOptions.SetLineInfo),
             corosync is var (path, text) ? new CorosyncFile(path, text) : null, new NoAgents());

@@ -69,7 +69,8 @@ internal sealed class PacemakerScript(PacemakerOrigin origin)
             return;
         }
 
-        var (id, time) = (IdOf(primitive), Seconds(interval));
+        var id = IdOf(primitive);
+        var time = Seconds(interval);
         // Pacemaker before 2.1 knows only the old name of the role, and pcs 0.12 only the new one.
         var role = origin.Files.Whole.Descendants().Any(each =>
             each.Name == "master" || each.Attributes().Any(it => it.Value is "Master" or "Slave"))
@@ -89,7 +90,8 @@ internal sealed class PacemakerScript(PacemakerOrigin origin)
     /// <summary>Changes one setting of an operation, and keeps its others.</summary>
     public void Operation(XElement primitive, XElement operation, string name, string value)
     {
-        var (id, action) = (IdOf(primitive), Text(operation, "name"));
+        var id = IdOf(primitive);
+        var action = Text(operation, "name");
         var same = primitive.Elements("operations").Elements().Where(each => Text(each, "name") == action).ToList();
         // pcs resets what is not repeated, and updates only the first operation of a name.
         var settings = operation.Attributes().Select(each => (Name: each.Name.LocalName, each.Value))

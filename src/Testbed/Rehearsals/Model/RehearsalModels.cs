@@ -55,7 +55,9 @@ internal sealed class RehearsalModels
     /// <param name="guesses">False leaves unknown agents quick and without attributes.</param>
     public RehearsalModels(ClusterConfiguration cluster, KnownTimes known, bool guesses = true)
     {
-        (_known, _guesses, _attributes) = (known, guesses, new RuleAttributes(cluster));
+        _known = known;
+        _guesses = guesses;
+        _attributes = new RuleAttributes(cluster);
         var timed = SimulatedCluster.Map(cluster, group => group with { Members = [.. group.Members.Select(Time)] });
         foreach (var device in cluster.Fencing.OrderBy(each => each.Timeout).DistinctBy(each => each.Agent))
             if (device is { IsWatchdog: false, IsKdump: false })

@@ -26,11 +26,13 @@ internal sealed class OutageChart
 
     private OutageChart(TimelineRun run, Outage outage)
     {
-        (_run, _outage) = (run, outage);
+        _run = run;
+        _outage = outage;
         var fault = outage.FaultAt.Ticks;
         var end = outage.Spans is not [.., var last] ? fault : outage.IsLost ? last.From + Endless.Ticks : last.Until;
         var margin = BandChart.MarginOf(end - fault);
-        (_from, _until) = (Math.Max(0, fault - margin), Math.Min(run.End, end + margin));
+        _from = Math.Max(0, fault - margin);
+        _until = Math.Min(run.End, end + margin);
     }
 
     /// <summary>Returns the charts of the worst rows. Rows with the same worst run share one recording.</summary>
@@ -52,7 +54,8 @@ internal sealed class OutageChart
     /// </summary>
     private string ToHtml(IReadOnlyList<IReadOnlyList<Band>> nodes)
     {
-        var (chart, shown) = (new BandChart(_from, _until), new List<Band>());
+        var chart = new BandChart(_from, _until);
+        var shown = new List<Band>();
         Add("service", ServiceBands());
         foreach (var node in _run.Scenario.Cluster.AllNodes)
         {

@@ -25,7 +25,8 @@ internal sealed class RehearsalFolder(string folder, RehearsalReport report, Reh
     /// </param>
     public void Save(IReadOnlyDictionary<RehearsalRow, string> charts, int timelines, CancellationToken stop)
     {
-        var (swarm, ranked) = (_rehearsal.Swarm, report.Ranked.ToList());
+        var swarm = _rehearsal.Swarm;
+        var ranked = report.Ranked.ToList();
         // Rows that share their worst run have the same events, so one row of each run comes first.
         ranked = [.. ranked.DistinctBy(each => (each.Worst.Cell, each.Worst.Seed)).Take(timelines).Union(ranked)];
         var scenarios = Math.Max(timelines, MostWritten / _rehearsal.Source.Cluster.Resources.Count);

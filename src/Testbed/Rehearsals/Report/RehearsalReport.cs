@@ -11,7 +11,9 @@ internal sealed class RehearsalReport
 
     public RehearsalReport(Rehearsal rehearsal, AcceptedFailures accepted)
     {
-        (Rehearsal, Accepted, Rows) = (rehearsal, accepted, rehearsal.Rows.ToLookup(row => row.Service));
+        Rehearsal = rehearsal;
+        Accepted = accepted;
+        Rows = rehearsal.Rows.ToLookup(row => row.Service);
         Failures =
         [
             .. rehearsal.Rows.SelectMany(FailureLine.Of).Union(rehearsal.Swarm.Failures.SelectMany(each => each.Lines)),

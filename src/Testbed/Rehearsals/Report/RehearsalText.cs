@@ -18,7 +18,9 @@ internal sealed class RehearsalText(RehearsalReport report, Terminal terminal)
     /// <param name="folder">Where the results are; null if none were written.</param>
     public void Write(string? folder)
     {
-        var (output, rehearsal, sections) = (terminal.Output, report.Rehearsal, new ReportSections(report));
+        var output = terminal.Output;
+        var rehearsal = report.Rehearsal;
+        var sections = new ReportSections(report);
         var verdict = report.Passes ? terminal.Good(report.Verdict) : terminal.Bad(report.Verdict);
         new RehearsalSummary(report, terminal).Write();
         output.WriteLine($"\n{DetailsRule}");
@@ -39,7 +41,8 @@ internal sealed class RehearsalText(RehearsalReport report, Terminal terminal)
 
     private void Write(RehearsedService service)
     {
-        var (heading, rows) = ($"{service.Id} is down when", report.Rows[service]);
+        var heading = $"{service.Id} is down when";
+        var rows = report.Rows[service];
         var width = rows.Select(row => row.Title.Length + 2).Append(heading.Length).Append(TitleWidth).Max();
         terminal.Output.WriteUnwrapped($"\n{heading.PadRight(width)} {Columns("median", "worst", "times")}");
         foreach (var row in rows) terminal.Output.WriteUnwrapped($"  {row.Title.PadRight(width - 2)} {Figures(row)}");

@@ -17,8 +17,12 @@ internal sealed class IdentityKeeper
     /// <summary>Null until it is stored.</summary>
     public ClusterIdentity? Cluster { get; private set; }
 
-    public void Restore(Instant now, Started started) =>
-        (Cluster, _entropy, _start) = (started.Cluster, started.Entropy, (started.Date, now));
+    public void Restore(Instant now, Started started)
+    {
+        Cluster = started.Cluster;
+        _entropy = started.Entropy;
+        _start = (started.Date, now);
+    }
 
     /// <summary>
     /// Returns the identity that this node proposes in its first entry as the leader of a view; null if none is needed.

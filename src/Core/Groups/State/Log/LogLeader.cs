@@ -49,9 +49,14 @@ internal sealed class LogLeader
         ClusterIdentity? offer, Effects effects)
     {
         _now = now;
-        (_self, _view, _log, _rule, CommitIndex) = (self, view, log, rule, machine.At.Position);
+        _self = self;
+        _view = view;
+        _log = log;
+        _rule = rule;
+        CommitIndex = machine.At.Position;
         Invariant.That(view.Contains(self) && CommitIndex <= LastIndex, view, self, CommitIndex, LastIndex);
-        (_followers, _lastOf) = (new FollowerProgress?[view.Nodes.IndexLimit], new ProgramCall[view.Nodes.IndexLimit]);
+        _followers = new FollowerProgress?[view.Nodes.IndexLimit];
+        _lastOf = new ProgramCall[view.Nodes.IndexLimit];
         foreach (var node in view.Nodes) _lastOf[node.Index] = machine.LastOf(node);
         for (var position = CommitIndex + 1; position <= log.Last.Position; position++)
             if (log[position].Caller is { } caller && view.Nodes.Contains(caller.Node))
@@ -173,7 +178,11 @@ internal sealed class LogLeader
     public void OnDue(ReplicationDue due, Effects effects)
     {
         Invariant.That(due.View == _view.Id, due.View, _view.Id);
-        if (due.IsNotice) (_isNoticeDue, _lastCommitted.IsStream) = (false, false);
+        if (due.IsNotice)
+        {
+            _isNoticeDue = false;
+            _lastCommitted.IsStream = false;
+        }
         else _isBatchDue = false;
         SendAll(effects);
     }
@@ -295,7 +304,8 @@ internal sealed class LogLeader
         var hasStayed = _view.BornOf(node) < _view.Id.Epoch || follower.MatchIndex > 0;
         if (follower.NextIndex <= (hasStayed ? _log.Oldest : _log.Snapshot.At.Position))
         {
-            (follower.IsInFlight, follower.SentCommit) = (true, 0);
+            follower.IsInFlight = true;
+            follower.SentCommit = 0;
             effects.Send(node, new SnapshotOffered(_view.Id, _log.Snapshot.Head));
             return;
         }
@@ -342,8 +352,10 @@ internal sealed class LogLeader
 
         // Otherwise the follower would never catch up.
         Invariant.That(entries.Count > 0 || follower.NextIndex > LastIndex, follower.NextIndex, LastIndex);
-        (follower.IsInFlight, follower.SentAt) = (true, _now);
-        (follower.SentCommit, follower.SentRound) = (CommitIndex, _round);
+        follower.IsInFlight = true;
+        follower.SentAt = _now;
+        follower.SentCommit = CommitIndex;
+        follower.SentRound = _round;
         follower.HasUsedBudget = bytes >= follower.Budget;
         var previous = _log.PointAt(follower.NextIndex - 1);
         effects.Send(node, new EntriesGiven(_view.Id, previous, entries, CommitIndex, _round));

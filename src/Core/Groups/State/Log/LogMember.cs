@@ -113,7 +113,8 @@ internal sealed class LogMember(
     public void Restore(Started started, Effects effects)
     {
         Invariant.That(View is null, View);
-        (var records, _generation) = (started.Records, started.Generation?.Number ?? 0);
+        var records = started.Records;
+        _generation = started.Generation?.Number ?? 0;
         log.Restore(records, effects);
         machine.Restore(log.Snapshot);
         _commitIndex = machine.At.Position;
@@ -143,7 +144,11 @@ internal sealed class LogMember(
         if (view is not null && view.Id == View?.Id) return;
         _commitIndex = CommitIndex;
         Invariant.That(view is null || view.Contains(self), view, self);
-        (View, Leader, Leading, _hasHeardLeader, _backlogEnd) = (view, null, null, false, null);
+        View = view;
+        Leader = null;
+        Leading = null;
+        _hasHeardLeader = false;
+        _backlogEnd = null;
         _rule.Quorum = view is null ? null : ViewQuorum.Of(view, configuration);
         _intake.Forget();
         Array.Clear(_reports);
@@ -228,7 +233,8 @@ internal sealed class LogMember(
         Leader ??= from;
         _hasHeardLeader = true;
         Invariant.That(from == Leader && from != self, from, Leader, self);
-        var (previous, entries) = (given.Previous, given.Entries);
+        var previous = given.Previous;
+        var entries = given.Entries;
         Invariant.That(
             previous.Position < log.Snapshot.At.Position || log.Contains(previous),
             previous, log.Snapshot.At, log.Last);
@@ -316,7 +322,9 @@ internal sealed class LogMember(
         Invariant.That(view.Coordinator == self && Leader is null, view, self, Leader);
         // Another member leads only if its log is more up to date than this node's.
         Invariant.That(_reports[self.Index] is not null, view, self);
-        var (asked, behind, leader) = (NodeSet.Empty, NodeSet.Empty, self);
+        var asked = NodeSet.Empty;
+        var behind = NodeSet.Empty;
+        var leader = self;
         foreach (var node in view.Nodes)
         {
             if (_reports[node.Index] is not { } report) continue;

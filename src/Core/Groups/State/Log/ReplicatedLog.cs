@@ -158,7 +158,8 @@ internal sealed class ReplicatedLog
         Invariant.That((_folded.Count == 0) == (_foldedBytes == 0), _folded.Count, _foldedBytes);
         _entries.Clear();
         _folded.Clear();
-        (_bytes, _foldedBytes) = (0, 0);
+        _bytes = 0;
+        _foldedBytes = 0;
     }
 
     /// <summary>
@@ -174,7 +175,10 @@ internal sealed class ReplicatedLog
         (_bytes, _foldedBytes) = (left, _foldedBytes + _bytes - left);
         var first = 0;
         while (_foldedBytes - _folded[first].Command.CountBytes() is >= MaxFolded and var rest)
-            (first, _foldedBytes) = (first + 1, rest);
+        {
+            first++;
+            _foldedBytes = rest;
+        }
         _folded.RemoveRange(0, first);
         // The cached entries must be consecutive, because they are looked up by index.
         Invariant.That(

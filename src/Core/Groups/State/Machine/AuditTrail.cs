@@ -99,13 +99,15 @@ internal sealed class AuditTrail
 
     public IEnumerable<AuditPiece> Snapshot()
     {
-        var (piece, bytes) = (new List<AuditRecord>(), 0);
+        var piece = new List<AuditRecord>();
+        var bytes = 0;
         foreach (var record in After(0))
         {
             piece.Add(record);
             if ((bytes += record.CountBytes()) < AuditPiece.Length) continue;
             yield return new AuditPiece(piece);
-            (piece, bytes) = ([], 0);
+            piece = [];
+            bytes = 0;
         }
 
         if (piece.Count > 0) yield return new AuditPiece(piece);

@@ -73,7 +73,8 @@ internal sealed class ClientSessions
     {
         _byId.Clear();
         _byRevision.Clear();
-        (_horizon, _digest) = (0, 0);
+        _horizon = 0;
+        _digest = 0;
         foreach (var (horizon, results) in pieces)
         {
             _horizon = horizon;

@@ -93,10 +93,14 @@ internal sealed class RemovalMarks
     /// </summary>
     private void MergeClosest()
     {
-        var (closest, longest) = (0, -1);
+        var closest = 0;
+        var longest = -1;
         for (var i = 1; i < _marks.Count; i++)
             if (_marks[i].Prefix.AsSpan().CommonPrefixLength(_marks[i - 1].Prefix) is var common && common > longest)
-                (closest, longest) = (i, common);
+            {
+                closest = i;
+                longest = common;
+            }
         Add(Cut(_marks[closest].Prefix, longest), 0);
         Invariant.That(_marks.Count < Most, _marks.Count);
     }

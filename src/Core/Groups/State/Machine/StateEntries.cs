@@ -83,7 +83,8 @@ internal sealed class StateEntries
         if (_found is (var at, >= 0 and var index) && at < _pages.Count && index < _pages[at].Count
             && _pages[at][index].Key == key) return _found;
         // The last page that does not begin after the key. The first page also takes the keys before its own.
-        var (page, last) = (0, _pages.Count - 1);
+        var page = 0;
+        var last = _pages.Count - 1;
         while (page < last)
         {
             var middle = (page + last + 1) / 2;
@@ -96,7 +97,8 @@ internal sealed class StateEntries
 
     private static int Search(List<StateEntry> sorted, string key)
     {
-        var (low, high) = (0, sorted.Count - 1);
+        var low = 0;
+        var high = sorted.Count - 1;
         while (low <= high)
         {
             var middle = (low + high) / 2;

@@ -150,8 +150,10 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     public StateResult Apply(LogEntry entry, StateEditor editor)
     {
         Invariant.That(entry.At.Position == At.Position + 1 && entry.At.Term >= At.Term, entry.At, At);
-        var (command, recalled) = (entry.Command, Recall(entry.Command));
-        (At, Level) = (entry.At, entry.Level);
+        var command = entry.Command;
+        var recalled = Recall(entry.Command);
+        At = entry.At;
+        Level = entry.Level;
         Cluster ??= entry.Cluster;
         _changes.Clear();
         _audited.Clear();
@@ -178,7 +180,8 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     {
         var pieces = new List<StatePiece>();
         var entries = new List<StateEntry>();
-        var (bytes, length) = (0, Math.Max(StatePiece.Length, Bytes / MaxEntryPieces));
+        var bytes = 0;
+        var length = Math.Max(StatePiece.Length, Bytes / MaxEntryPieces);
         foreach (var entry in _entries.All)
         {
             entries.Add(entry);
@@ -220,7 +223,10 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         Array.Clear(_callers);
         Room.Clear();
         _sessions.Restore(snapshot.Pieces.Select(piece => piece.Sessions).OfType<SessionPiece>());
-        (_digest, At, _held, Cluster) = (0, snapshot.At, 0, snapshot.Head.Cluster);
+        _digest = 0;
+        At = snapshot.At;
+        _held = 0;
+        Cluster = snapshot.Head.Cluster;
         foreach (var caller in snapshot.Head.Callers) NoteCaller(caller);
         foreach (var piece in snapshot.Pieces)
         {

@@ -75,7 +75,8 @@ internal sealed class StateRoom(Func<string, StateProcedure?> ownerOf)
     public void Clear()
     {
         _used.Clear();
-        (Bytes, _reserved) = (0, 0);
+        Bytes = 0;
+        _reserved = 0;
     }
 
     private static int CountCandidate(string key, string text) =>

@@ -14,7 +14,8 @@ internal sealed record StateSnapshot(SnapshotHead Head, IReadOnlyList<StatePiece
     /// </summary>
     public bool IsSound()
     {
-        var (keys, digest) = (new SortedSet<string>(StringComparer.Ordinal), 0UL);
+        var keys = new SortedSet<string>(StringComparer.Ordinal);
+        var digest = 0UL;
         foreach (var entry in Pieces.SelectMany(piece => piece.Entries))
         {
             if (!keys.Add(entry.Key) || entry.Created > entry.Changed || entry.Changed > At.Position) return false;

@@ -35,7 +35,8 @@ public static class ClusterDescription
     /// </summary>
     internal static Situation Idle(ClusterConfiguration configuration, NodeSet members)
     {
-        var (groups, table) = (configuration.Groups, new ResourceTable(configuration));
+        var groups = configuration.Groups;
+        var table = new ResourceTable(configuration);
         foreach (var node in members)
         foreach (var resource in configuration.Resources)
             table.Set(node, resource.Index, ResourceStatus.Unknown with { State = ResourceState.Stopped });
@@ -54,7 +55,8 @@ public static class ClusterDescription
 
     internal static SchedulerInput Of(Situation situation)
     {
-        var (now, lost) = (Planner.InputOf(situation), FencingNeed.In(situation).NotKnownOff);
+        var now = Planner.InputOf(situation);
+        var lost = FencingNeed.In(situation).NotKnownOff;
         var input = Complete(situation.Configuration, SettingsText.Of(now.Configuration()));
         return input with
         {

@@ -36,7 +36,9 @@ internal static class SituationAttributes
 
     public static AttributeBlock Write(Situation now)
     {
-        var (configuration, table, values) = (now.Configuration, Foresight.Settled(now), new List<(string, string)>());
+        var configuration = now.Configuration;
+        var table = Foresight.Settled(now);
+        var values = new List<(string, string)>();
         Add(Cluster, [.. Fields.Select(each => each.Get(now))]);
         foreach (var (i, group) in configuration.Groups.Index())
             Add(
@@ -48,7 +50,8 @@ internal static class SituationAttributes
             values.AddRange((now.Facts?[node.Index] ?? []).Select(fact => (FactsOf(node) + fact.Name, fact.Value)));
             foreach (var (i, resource) in configuration.Resources.Index())
             {
-                var (status, score) = (table[node, i], now.PromotionScoreOf(i, node));
+                var status = table[node, i];
+                var score = now.PromotionScoreOf(i, node);
                 if (status is { State: ResourceState.Stopped, FailCount: 0, Ban: ResourceBan.None } && score is null)
                     continue;
                 Add(

@@ -15,14 +15,18 @@ internal static class StatusRecords
 
     public static NodeRecord Of(PlanningInput input, ResourceTable table, NodeId node, bool isLost)
     {
-        var (cluster, now) = (input.Model.Cluster, input.Nodes[node.Index]);
-        var (name, join) = (cluster.NameOf(node), now.IsPresent || isLost ? "member" : "down");
-        var (attributes, records) = (new List<(string, string)>(), new List<ResourceRecord>());
+        var cluster = input.Model.Cluster;
+        var now = input.Nodes[node.Index];
+        var name = cluster.NameOf(node);
+        var join = now.IsPresent || isLost ? "member" : "down";
+        var attributes = new List<(string, string)>();
+        var records = new List<ResourceRecord>();
         if (now.IsEmptied) attributes.Add(("standby", "on"));
         foreach (var resource in now.IsPresent ? cluster.Resources : [])
         {
             if (HistoryOf(input, resource.Index, node) is not [_, ..] history) continue;
-            var (status, agent) = (table[node, resource.Index], SchedulerModel.PartsOf(resource.Agent));
+            var status = table[node, resource.Index];
+            var agent = SchedulerModel.PartsOf(resource.Agent);
             if (status.FailCount > 0)
                 attributes.Add(($"fail-count-{resource.Id}", SchedulerModel.Text(status.FailCount)));
             if (resource.Monitor > TimeSpan.Zero) history = WithMonitor(history, resource, status.State);
@@ -36,7 +40,8 @@ internal static class StatusRecords
 
     private static OperationRecord[] HistoryOf(PlanningInput input, int resource, NodeId node)
     {
-        var (cluster, copy) = (input.Model.Cluster, input[resource, node]);
+        var cluster = input.Model.Cluster;
+        var copy = input[resource, node];
         return copy.State switch
         {
             CopyState.Unknown => [],
@@ -60,8 +65,10 @@ internal static class StatusRecords
 
     private static OperationRecord[] WithMonitor(OperationRecord[] history, Resource resource, ResourceState state)
     {
-        var (last, isPromoted) = (history[^1], state == ResourceState.Promoted);
-        var (interval, code) = (ClusterDescription.IntervalOf(resource, isPromoted), isPromoted ? 8 : 0);
+        var last = history[^1];
+        var isPromoted = state == ResourceState.Promoted;
+        var interval = ClusterDescription.IntervalOf(resource, isPromoted);
+        var code = isPromoted ? 8 : 0;
         var monitor = last with { Task = "monitor", IntervalMs = interval };
         return last.IntervalMs > 0 ? [.. history[..^1], monitor]
             : state.IsRunning() ? [.. history, monitor with { ExitCode = code, Expected = code, Call = last.Call + 1 }]

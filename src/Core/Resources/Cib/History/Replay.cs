@@ -135,7 +135,8 @@ internal sealed class Replay
                 if (Response <= FailureResponse.Demote) Forget();
                 break;
             case "migrate_to":
-                (Role, Departure) = (_instance.ActiveRole, operation);
+                Role = _instance.ActiveRole;
+                Departure = operation;
                 break;
             case "monitor":
                 ApplyMonitor(operation);
@@ -160,7 +161,10 @@ internal sealed class Replay
     private void Forget()
     {
         if (Response == FailureResponse.ResetRemote ? _instance.ReconnectMs == 0 : Response <= FailureResponse.Block)
-            (Response, HasFailedToPromote) = (FailureResponse.Ignore, false);
+        {
+            Response = FailureResponse.Ignore;
+            HasFailedToPromote = false;
+        }
         IsStarting = false;
         Departure = null;
     }
@@ -175,7 +179,8 @@ internal sealed class Replay
             && !_state.LacksFencing)
         {
             // Someone else has stopped the unmanaged resource, which is allowed.
-            (Role, IsKnown) = (Role.Stopped, true);
+            Role = Role.Stopped;
+            IsKnown = true;
             return;
         }
 

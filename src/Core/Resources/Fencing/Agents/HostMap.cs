@@ -13,7 +13,8 @@ public static class HostMap
     /// <summary>Parses a host map. An entry without a plug gets an empty one.</summary>
     public static IReadOnlyList<(string Node, string Plug)> Read(string text)
     {
-        var (entries, word) = (new List<(string, string)>(), new StringBuilder());
+        var entries = new List<(string, string)>();
+        var word = new StringBuilder();
         string? node = null;
         for (var i = 0; i <= text.Length; i++)
         {

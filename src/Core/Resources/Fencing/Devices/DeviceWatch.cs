@@ -108,7 +108,9 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
             case Reconfigured { Next: var next }:
                 // A device may have been fixed, so all are checked again.
                 if (_hasAskedAll) effects.After(Settling, new RecheckDue());
-                (configuration, _table, _hasAskedAll) = (next, _table.Under(next), false);
+                configuration = next;
+                _table = _table.Under(next);
+                _hasAskedAll = false;
                 break;
             case RecheckDue when !_hasAskedAll:
                 AskInTurn(0, effects);

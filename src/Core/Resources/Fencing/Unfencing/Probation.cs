@@ -112,7 +112,8 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     /// </summary>
     private void OnStarted(Instant now, Started started, Effects effects)
     {
-        (_boot, _changedAt) = (started.Boot, now);
+        _boot = started.Boot;
+        _changedAt = now;
         _record = _stored = started.Records.OfType<ProbationRecord>().SingleOrDefault() ?? Clean;
         var wasReset = _record.Boot != _boot && configuration.WatchdogOf(self) is not null;
         if (Applies && !_record.Peers.IsEmpty && (_record.IsInForce || wasReset)) Begin(now, effects);
@@ -124,7 +125,8 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
 
     private void NoteSymptoms(Instant now)
     {
-        var (heard, bad) = (Audible & configuration.MemberNodes, NodeSet.Empty);
+        var heard = Audible & configuration.MemberNodes;
+        var bad = NodeSet.Empty;
         if (_picture is { } picture)
             bad = picture.Said[self.Index].HasSlowProcessor ? heard : picture.BadLinksOf(self, heard, heard);
         if (!bad.IsEmpty) _bad = (Recent(_bad, now) | bad, now);
@@ -157,8 +159,10 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
         var mayBeReset = _record == Clean && _decided is { Quorate: false } && !Recent(_lost, now).IsEmpty
             && HasWatchdogWithoutPill;
         if ((isSuspect || mayBeReset) && _decided?.View.Level >= FeatureLevel.Admission && Applies)
-            (_record, _changedAt) =
-                (_record with { Boot = _boot, Peers = isSuspect ? _record.Peers | _bad.Peers : _record.Peers }, now);
+        {
+            _record = _record with { Boot = _boot, Peers = isSuspect ? _record.Peers | _bad.Peers : _record.Peers };
+            _changedAt = now;
+        }
         if (_record == Clean) return;
         if (!Applies || now - _changedAt >= Window) _record = Clean;
         else if (storage == StorageAccess.Cut && !_record.Peers.IsEmpty) Begin(now, effects);
@@ -192,7 +196,8 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
         var isBack = _decided is { Quorate: true } && storage == StorageAccess.Open;
         if (Applies && !isBack && now - _healthySince < Term && now - _changedAt < Window) return;
         _record = Applies ? _record with { Peers = NodeSet.Empty, IsInForce = false } : Clean;
-        (_changedAt, _lost) = (now, default);
+        _changedAt = now;
+        _lost = default;
         effects.Raise(new PeersIgnored(NodeSet.Empty, OnlyWithQuorum: false));
     }
 

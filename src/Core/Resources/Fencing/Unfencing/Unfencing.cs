@@ -68,7 +68,9 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
 
     public Unfencing(NodeId self, ClusterConfiguration configuration)
     {
-        (_self, _configuration, _probation) = (self, configuration, new Probation(self, configuration));
+        _self = self;
+        _configuration = configuration;
+        _probation = new Probation(self, configuration);
         Invariant.That(configuration.AllNodes.Contains(self));
         foreach (var device in configuration.Fencing)
             if (device.LeavesPower && device.Targets.Contains(self))
@@ -359,7 +361,8 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
         Invariant.That(action == PowerAction.Check || (_isUnused && gate.Access == StorageAccess.Cut));
         var timeout = gate.Device.Timeout;
         if (gate.IsAwaited && timeout > FirstTimeout) timeout = FirstTimeout;
-        (gate.Call, gate.Action) = (++_lastCall, action);
+        gate.Call = ++_lastCall;
+        gate.Action = action;
         effects.Ask(new PowerCall(gate.Call, gate.Device, _self, action, timeout));
     }
 
@@ -378,7 +381,8 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
             : [];
         if (access == _told && cutBy.Length == _toldCuts) return;
         Invariant.That(cutBy.Length >= _toldCuts);
-        (_told, _toldCuts) = (access, cutBy.Length);
+        _told = access;
+        _toldCuts = cutBy.Length;
         effects.Raise(new StorageChanged(access, cutBy));
     }
 

@@ -39,7 +39,10 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
         if (view.Votes != _view?.Votes) _absences.Clear();
         if (view.Electorates is not null && (_view?.Id != _quorateIn || view.After != _quorateIn.Packed))
             foreach (var absence in _absences)
-                (absence.IsCounting, absence.WithoutLease[self.Index]) = (false, TimeSpan.Zero);
+            {
+                absence.IsCounting = false;
+                absence.WithoutLease[self.Index] = TimeSpan.Zero;
+            }
         _view = view;
         var lost = configuration.AllNodes - view.Nodes - knownOff;
         _absences.RemoveAll(each => !lost.Contains(each.Node) || each.Incarnation != view.LastLifeOf(each.Node));
@@ -69,7 +72,8 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
         {
             if (!isInstalledByAll || absence.IsCounting) continue;
             // Start a fresh period now, so that a failover takes no longer than with a majority quorum.
-            (absence.IsCounting, absence.Id) = (true, ++_lastId);
+            absence.IsCounting = true;
+            absence.Id = ++_lastId;
             effects.After(WatchdogTimes.Of(absence.Device).Period, new AbsenceDue(_lastId));
         }
     }
@@ -85,9 +89,15 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
         {
             var counted = absence.AtStartOfPeriod(report.WithoutLease);
             if (_view.Electorates is null)
-                (absence.Reporters, absence.WithoutLease[from.Index]) = (absence.Reporters + from, counted);
+            {
+                absence.Reporters += from;
+                absence.WithoutLease[from.Index] = counted;
+            }
             else if (counted > absence.WithoutLease[self.Index])
-                (absence.IsCounting, absence.WithoutLease[self.Index]) = (true, counted);
+            {
+                absence.IsCounting = true;
+                absence.WithoutLease[self.Index] = counted;
+            }
             if (report.HasPill) absence.NotePill(report.PillAge);
         }
     }

@@ -105,12 +105,16 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
         if (_stored is not { } former) return;
         if (!IsKeptStopped) _whyNotStopped = "its driver has yet to answer";
         if (!_isStopping) AskToStop(former, effects);
-        (IsKeptStopped, _isStopping) = (true, true);
+        IsKeptStopped = true;
+        _isStopping = true;
         effects.After(new WatchdogTimes(former.Terms.Timeout).Period, new DisarmDue());
     }
 
-    public void OnStopped(PowerReply reply) =>
-        (_isStopping, _whyNotStopped) = (false, reply.Outcome == PowerOutcome.On ? null : reply.Reason);
+    public void OnStopped(PowerReply reply)
+    {
+        _isStopping = false;
+        _whyNotStopped = reply.Outcome == PowerOutcome.On ? null : reply.Reason;
+    }
 
     public bool IsAnsweredBy(PowerReply reply) => reply.Id == _awaited;
 
@@ -142,7 +146,8 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     private void Ask(PowerAction action, Effects effects)
     {
         Invariant.That(device is not null);
-        (IsOpen, _awaited) = (true, --_lastId);
+        IsOpen = true;
+        _awaited = --_lastId;
         effects.Ask(
             new PowerCall(_awaited, device, self, action, WatchdogTimes.Of(device).Fires) { IsRunning = IsInherited });
     }

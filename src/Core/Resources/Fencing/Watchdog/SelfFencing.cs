@@ -241,7 +241,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
     {
         var isNew = decided.View.Id != _decided?.View.Id || decided.Quorate != _decided.Quorate;
         Invariant.That(decided.View.Contains(_self));
-        (_decided, _quorum) = (decided, ViewQuorum.Of(decided.View, _configuration));
+        _decided = decided;
+        _quorum = ViewQuorum.Of(decided.View, _configuration);
         if (!isNew || _hasLeft) return;
         if (_watchdog is null)
         {
@@ -284,7 +285,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
         _granted = NodeSet.Empty;
         // Note whether the device was already open: a grant for a request sent before that could predate the watchdog's
         // start.
-        (_isFed, _wasOpen) = (false, _device.IsOpen);
+        _isFed = false;
+        _wasOpen = _device.IsOpen;
         effects.After(WatchdogTimes.Of(_watchdog).Period, new LeaseDue(_number));
         _pill?.Ask(++_lastCall, effects);
         SendRequest(effects);

@@ -49,7 +49,8 @@ internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
         // With an empty store it is unknown when the machine booted, so any poison pill may apply.
         _firstOfBoot = last is null ? 0 : IsSameBoot ? last.FirstLife : _incarnation;
         if (!IsSameBoot) _boot = new WatchedBoot(started.Boot, _firstOfBoot);
-        (_isTrusted, _hasChanged) = (!IsSameBoot && !hasChanged, hasChanged);
+        _isTrusted = !IsSameBoot && !hasChanged;
+        _hasChanged = hasChanged;
     }
 
     /// <summary>

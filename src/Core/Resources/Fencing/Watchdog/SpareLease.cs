@@ -20,7 +20,12 @@ internal sealed class SpareLease(NodeId self)
     private bool _isGranted;
 
     /// <summary>Discards the spare lease. Called when the watchdog is fed.</summary>
-    public void Void() => (_number, _grantors, _isGranted) = (_number + 1, NodeSet.Of(self), false);
+    public void Void()
+    {
+        _number++;
+        _grantors = NodeSet.Of(self);
+        _isGranted = false;
+    }
 
     /// <summary>Requests a spare lease. Called when the device has confirmed the last feed.</summary>
     public void Ask(View view, WatchdogTimes times, Effects effects)

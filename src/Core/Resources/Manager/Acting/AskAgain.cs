@@ -14,7 +14,8 @@ internal sealed class AskAgain(ManagerView view)
     {
         if (view.Current is not { } current || (IsArmed && _armedFor == current.Id)) return;
         Invariant.That(view.IsHead);
-        (IsArmed, _armedFor) = (true, current.Id);
+        IsArmed = true;
+        _armedFor = current.Id;
         effects.After(view.Configuration.Timing.Token, new AskAgainDue(current.Id));
     }
 

@@ -42,7 +42,11 @@ internal sealed class LostNodes(ManagerView view)
         {
             var isKnown = follows && !MayStartElsewhere(view.Configuration.Resources[i], begun)
                 && !mayBeHandled(SchedulerModel.Of(view.Configuration).GroupOf(i));
-            if (!isKnown) (_mayRun[i], _idle[i]) = (view.Configuration.AllNodes, NodeSet.Empty);
+            if (!isKnown)
+            {
+                _mayRun[i] = view.Configuration.AllNodes;
+                _idle[i] = NodeSet.Empty;
+            }
             _mayRun[i] |= begun.Nodes;
             if (!isKnown) continue;
             // A member that has not reported got no action, so it is still idle
@@ -53,7 +57,8 @@ internal sealed class LostNodes(ManagerView view)
                 if (actions.HasOn(i, node) || withOrphans.Contains(node)
                     || reports.Table[node, i].State is not (ResourceState.Stopped or ResourceState.Unknown))
                     idle -= node;
-            (_mayRun[i], _idle[i]) = (_mayRun[i] - (idle - begun.Nodes), idle & staying);
+            _mayRun[i] = _mayRun[i] - (idle - begun.Nodes);
+            _idle[i] = idle & staying;
             Invariant.That(_mayRun[i].Contains(begun.Nodes)); // Any member may start the resource from now on.
         }
 

@@ -23,7 +23,8 @@ internal sealed class OrderedActions
 
     public OrderedActions(ManagerView view, MemberReports reports)
     {
-        (_view, _reports) = (view, reports);
+        _view = view;
+        _reports = reports;
         _width = view.Configuration.Nodes.Count;
         _pending = new PendingAction?[view.Configuration.Resources.Count * _width];
     }
@@ -41,7 +42,8 @@ internal sealed class OrderedActions
     public void Forget()
     {
         Array.Clear(_pending);
-        (_limits, Count) = (null, 0);
+        _limits = null;
+        Count = 0;
     }
 
     /// <summary>

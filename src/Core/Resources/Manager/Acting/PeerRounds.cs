@@ -57,7 +57,8 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
         _lost = [.. resources.Select(each => former.FindResource(each.Id) is >= 0 and var i ? _lost[i] : default)];
         for (var i = 0; i < _lost.Length; i++) _lost[i] &= view.Configuration.AllNodes;
         _transitions.Clear();
-        (_rounds, _notifying) = (new Round?[resources.Count], NotifyingIn(view.Configuration));
+        _rounds = new Round?[resources.Count];
+        _notifying = NotifyingIn(view.Configuration);
     }
 
     private static int[] NotifyingIn(ClusterConfiguration configuration) =>

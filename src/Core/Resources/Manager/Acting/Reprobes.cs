@@ -28,7 +28,9 @@ internal sealed class Reprobes(ManagerView view)
     public void Forget()
     {
         _groups.Clear();
-        (Maintenance, _awaited, _decided) = (NodeSet.Empty, NodeSet.Empty, null);
+        Maintenance = NodeSet.Empty;
+        _awaited = NodeSet.Empty;
+        _decided = null;
     }
 
     public void OnReconfigured() => _decided = null;
@@ -37,7 +39,8 @@ internal sealed class Reprobes(ManagerView view)
     {
         if (view.Current is not { Level: >= FeatureLevel.Reprobes } || state == _decided) return;
         _groups.UnionWith(view.Configuration.Groups.Where(each => !state.IsManaged(each)).Select(each => each.Id));
-        (Maintenance, _decided) = (Maintenance | state.Maintenance, null);
+        Maintenance |= state.Maintenance;
+        _decided = null;
     }
 
     /// <summary>Asks the members to probe if these decisions end a maintenance, or manage a group again.</summary>

@@ -19,7 +19,8 @@ internal sealed class CommandCalls(ManagerView view, Action<OperatorCommand, Eff
 
     public void OnOrder(Instant now, OrderGiven order, Effects effects)
     {
-        var (kind, cluster) = (OperatorActionKind.Of(order.Action), view.Configuration);
+        var kind = OperatorActionKind.Of(order.Action);
+        var cluster = view.Configuration;
         var node = order.Node == "" ? view.Self : cluster.FindNode(order.Node);
         var subject = CommandSubjects.IndexOf(kind, order.Subject, cluster);
         var isKnown = CommandSubjects.Takes(kind, order.Subject, cluster);

@@ -26,10 +26,13 @@ internal sealed class Countdowns
     public void Follow(IReadOnlyList<Lifetime> lifetimes, Instant now, long date)
     {
         var known = _ends;
-        (_ends, _now, _date) = ([], now, date);
+        _ends = [];
+        _now = now;
+        _date = date;
         foreach (var each in lifetimes.Where(each => each.Left > 0))
         {
-            var (key, end) = ((each.Epoch, each.Change), now + TimeSpan.FromSeconds(each.Left));
+            var key = (each.Epoch, each.Change);
+            var end = now + TimeSpan.FromSeconds(each.Left);
             var (earlier, shown) = known.GetValueOrDefault(key, (end, each.Until));
             if (earlier < end) end = earlier;
             var due = date + SecondsUntil(end);

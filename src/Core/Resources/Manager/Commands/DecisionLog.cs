@@ -38,14 +38,21 @@ internal sealed class DecisionLog(ManagerView view)
     /// <summary>Whether the log has yet to respond to the last write or query.</summary>
     public bool IsAwaited { get; private set; }
 
-    public void Begin() => (_hasAsked, _written, IsAwaited) = (false, null, false);
+    public void Begin()
+    {
+        _hasAsked = false;
+        _written = null;
+        IsAwaited = false;
+    }
 
     public bool HasAgreedOn(OperatorState state) => IsWhole && _logged.IsAgreed && State?.Number == state.Number;
 
     public void Take(DecisionsLogged logged)
     {
         Invariant.That(logged.WholeIn == default || logged.WholeIn != view.Id || _hasAsked);
-        (_logged, IsAwaited, State) = (logged, false, Read(logged));
+        _logged = logged;
+        IsAwaited = false;
+        State = Read(logged);
         Regroupings = [.. logged.Entries.Where(IsChange).Select(each => PayloadOf(each).Unpack<Regrouping>())];
         Invariant.That(State is null || State.Epoch > 0); // Else a copy without decisions would count as equal.
     }
@@ -72,7 +79,8 @@ internal sealed class DecisionLog(ManagerView view)
     {
         Invariant.That(view.IsCoordinator);
         if (_hasAsked) return;
-        (_hasAsked, IsAwaited) = (true, true);
+        _hasAsked = true;
+        IsAwaited = true;
         effects.Raise(new DecisionsWanted(view.Id));
     }
 

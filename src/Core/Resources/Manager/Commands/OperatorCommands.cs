@@ -278,7 +278,8 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
     private void Send(NodeId to, WaitingCommand waiting, Effects effects)
     {
         Invariant.That(!waiting.IsKept);
-        var (command, subject) = (waiting.Command, waiting.Subject);
+        var command = waiting.Command;
+        var subject = waiting.Subject;
         waiting.FirstSentIn ??= view.Id;
         waiting.IsChecked = OperatorActionKind.Of(command.Action).IsSwitchover
             || (command.IsMove && view.Current?.Level >= FeatureLevel.CheckedMoves);

@@ -37,7 +37,9 @@ internal sealed class OperatorDecisions
 
     public OperatorDecisions(ManagerView view)
     {
-        (_view, _log, _holders) = (view, new DecisionLog(view), new DecisionHolders(view));
+        _view = view;
+        _log = new DecisionLog(view);
+        _holders = new DecisionHolders(view);
         Index();
         _care = new CareChanged([.. _isManaged], view.Configuration.Properties.MaintenanceMode);
     }
@@ -103,7 +105,8 @@ internal sealed class OperatorDecisions
         Invariant.That(IsRemote || !_holders.IsLevelOne || _log.State is null); // The protocol level never decreases.
         _log.Begin();
         _holders.Begin();
-        (_isAhead, _hasDecided) = (false, false);
+        _isAhead = false;
+        _hasDecided = false;
         Take(Own, effects);
     }
 
@@ -345,8 +348,13 @@ internal sealed class OperatorDecisions
         HasOpenMoves = State.Overrides.Any(each => each.Moving is not null);
         var groups = _view.Configuration.Groups.Count;
         if (_isWanted.Length != groups)
-            (_isWanted, _enabledMembers, _isManaged, _preferred, _banned) =
-                (new bool[groups], new int[groups], new bool[groups], new NodeId?[groups], new NodeSet[groups]);
+        {
+            _isWanted = new bool[groups];
+            _enabledMembers = new int[groups];
+            _isManaged = new bool[groups];
+            _preferred = new NodeId?[groups];
+            _banned = new NodeSet[groups];
+        }
         foreach (var group in _view.Configuration.Groups)
         {
             _isWanted[group.Index] = State.IsWanted(group);

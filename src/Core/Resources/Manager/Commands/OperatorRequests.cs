@@ -33,7 +33,8 @@ internal sealed class OperatorRequests(
         _unconfirmed.Clear();
         Array.Clear(_takenUpTo);
         view.Members.MakeRoomIn(ref _takenUpTo);
-        (_awaitingCalm, _lastWish) = (NodeSet.Empty, 0);
+        _awaitingCalm = NodeSet.Empty;
+        _lastWish = 0;
     }
 
     /// <summary>
@@ -91,7 +92,8 @@ internal sealed class OperatorRequests(
     private bool Accept(NodeId from, OperatorRequest request, bool isToBeDone, Unconfirmed? first, Effects effects)
     {
         var isKept = OperatorActionKind.Of(request.Action).Change is not null;
-        var (before, isDecision) = (decisions.State, isToBeDone && isKept);
+        var before = decisions.State;
+        var isDecision = isToBeDone && isKept;
         var resources = OperatorActionKind.Of(request.Action).ResourcesOf(request.Subject, view.Configuration);
         if (isToBeDone)
         {

@@ -49,13 +49,15 @@ internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
         Invariant.That(view.Current is not null);
         _own.Begin(view.Current);
         IsGathering = false;
-        (_plan, _limits) = (null, null);
+        _plan = null;
+        _limits = null;
     }
 
     public void OnReconfigured(Effects effects)
     {
         _own.OnReconfigured();
-        (_plan, _limits) = (null, null);
+        _plan = null;
+        _limits = null;
         Invariant.That(!IsWhole);
         if (IsGathering && !view.IsOutdated) OnWanted(effects);
     }
@@ -76,7 +78,8 @@ internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
 
         Invariant.That(view.Members.Contains(_own.Reported));
         IsGathering = true;
-        (_plan, _limits) = (null, null);
+        _plan = null;
+        _limits = null;
         _own.AskMissing(view.Current, effects);
     }
 
@@ -143,7 +146,8 @@ internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
     /// <summary>Describes the limit that holds back a due action of the group; null if none does.</summary>
     private string? WhyThrottled(ResourceGroup group)
     {
-        var (cluster, situation) = (view.Configuration, coordinator.Observe(Reports));
+        var cluster = view.Configuration;
+        var situation = coordinator.Observe(Reports);
         var limits = view.IsCoordinator ? coordinator.Actions.Limits : _limits ??= ActionLimits.In(situation);
         foreach (var due in Plan.Scheduled?.DueFor(group) ?? [])
             if (situation.UnderWay(due.Resource, due.Node) is null && limits.Reached(due, null) is { } limit)

@@ -34,7 +34,9 @@ internal sealed class Coordinator
 
     public Coordinator(ManagerView view, OperatorDecisions decisions)
     {
-        (_view, _decisions, _askAgain) = (view, decisions, new AskAgain(view));
+        _view = view;
+        _decisions = decisions;
+        _askAgain = new AskAgain(view);
         Reports = new MemberReports(view);
         Remembered = new RememberedNodes(view);
         Actions = new OrderedActions(view, Reports);
@@ -131,7 +133,8 @@ internal sealed class Coordinator
         Confined.OnReconfigured(former, effects);
         Dates.OnReconfigured(changed, effects);
         _lastTargets.OnReconfigured(former, Configuration);
-        (_said, Plan) = (new(Configuration, _said), new(Configuration.Groups.Count));
+        _said = new(Configuration, _said);
+        Plan = new(Configuration.Groups.Count);
         Missing.OnReconfigured(former.AllNodes);
         InvalidatePlan();
         Invariant.That(Actions.Count == 0 && !IsStable);

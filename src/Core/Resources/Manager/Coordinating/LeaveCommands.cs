@@ -54,7 +54,8 @@ internal sealed class LeaveCommands(ManagerView view, Coordinator coordinator)
         var restarts = coordinator.Departure.Restarts || !_asksClients;
         effects.Raise(new LeavingWithQuorum());
         LeaveUnasked(effects);
-        (coordinator.Departure.Restarts, _leavesWithQuorum) = (restarts, true);
+        coordinator.Departure.Restarts = restarts;
+        _leavesWithQuorum = true;
     }
 
     /// <summary>
@@ -76,7 +77,8 @@ internal sealed class LeaveCommands(ManagerView view, Coordinator coordinator)
         if (departure.AwaitsSpace) return;
         var restarts = departure.Restarts || !(_asksClients || departure.IsLeaving);
         LeaveUnasked(effects);
-        (departure.Restarts, departure.AwaitsSpace) = (restarts, true);
+        departure.Restarts = restarts;
+        departure.AwaitsSpace = true;
     }
 
     public void LeaveAlone(bool mayRestart, Effects effects)

@@ -36,7 +36,8 @@ internal sealed class SurvivalCalls(ManagerView view)
     {
         if (_last.View != view.Id)
         {
-            (_last, _busyUntil) = (new(view.Id, 0, 0, "", null), null);
+            _last = new(view.Id, 0, 0, "", null);
+            _busyUntil = null;
             _results.Clear();
         }
 

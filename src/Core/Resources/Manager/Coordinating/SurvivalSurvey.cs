@@ -43,7 +43,8 @@ internal sealed class SurvivalSurvey(
             : "";
         if (why == "" && _inputs is null && readiness.TryGather(now, effects))
         {
-            (_inputs, _work) = (Present, Survey(coordinator.Observe(coordinator.Reports)).GetEnumerator());
+            _inputs = Present;
+            _work = Survey(coordinator.Observe(coordinator.Reports)).GetEnumerator();
             Arm(effects);
         }
 
@@ -71,7 +72,8 @@ internal sealed class SurvivalSurvey(
     private void DropOutdated()
     {
         if (_inputs is null || _inputs == Present) return;
-        (_inputs, _work) = (null, null);
+        _inputs = null;
+        _work = null;
         _results.Clear();
         _number++;
     }
@@ -84,7 +86,8 @@ internal sealed class SurvivalSurvey(
 
     private string WhyNotAtRest()
     {
-        var (cluster, plan) = (view.Configuration, coordinator.Plan);
+        var cluster = view.Configuration;
+        var plan = coordinator.Plan;
         if ((plan.Fence | (plan.NotKnownOff - plan.Spared)) is { IsEmpty: false } lost)
             return $"the cluster has yet to recover from the loss of {string.Join(", ", lost.Select(cluster.NameOf))}";
         return Array.FindIndex(plan.Obstacles, each => each.IsPassing) is >= 0 and var group

@@ -66,7 +66,8 @@ internal sealed class TicketSurvey(ManagerView view, Coordinator coordinator)
     private TicketUse Judge(string ticket)
     {
         var outlook = OutlookOf(ticket);
-        var (sum, before) = (outlook.Failures, _failures.GetValueOrDefault(ticket));
+        var sum = outlook.Failures;
+        var before = _failures.GetValueOrDefault(ticket);
         var attempts = sum == 0 ? 0 : before.Attempts + (sum > before.Sum ? 1 : 0);
         var use = outlook.Judge(keepsFailing: attempts > AttemptsPerMember * view.Members.Count);
         _failures[ticket] = (sum, use.IsServing ? 0 : attempts);

@@ -20,7 +20,9 @@ internal sealed class DryRun : IForecastLog
     private DryRun(Situation before, Situation supposed, bool isQuorate = true)
     {
         Invariant.That(before.Quorate && before.Reported.Contains(before.Members));
-        (Before, _isQuorate, _leaving) = (before, isQuorate, before.Leaving);
+        Before = before;
+        _isQuorate = isQuorate;
+        _leaving = before.Leaving;
         var start = Settle(supposed);
         var table = start.Table;
         // Only its node can find out whether a reload is enough for a change that has waited, so assume a restart.
@@ -88,7 +90,9 @@ internal sealed class DryRun : IForecastLog
     public static DryRun OfCommand(
         Situation now, OperatorState decisions, OperatorAction action, NodeId node, IReadOnlyList<string> subjects)
     {
-        var (kind, next, draining) = (OperatorActionKind.Of(action), Settle(now), now.Standby - decisions.Emptied);
+        var kind = OperatorActionKind.Of(action);
+        var next = Settle(now);
+        var draining = now.Standby - decisions.Emptied;
         foreach (var subject in subjects)
         {
             decisions = kind.Change?.Invoke(decisions, node, subject) ?? decisions;

@@ -72,7 +72,8 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
     /// </summary>
     public string LossOf(NodeId node)
     {
-        var (own, name) = (copies.CopyOn(node), NameOf(node));
+        var own = copies.CopyOn(node);
+        var name = NameOf(node);
         if (own.Data != CopyData.Whole) return $"create an empty database on {name}, and give up any other";
         var peers = State.Reports
             .Where(each => each.Copy is { Data: CopyData.Whole } or { IsIncomplete: true, System: not 0 }).ToList();
@@ -85,7 +86,8 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
         var isUnelected = State.Record.Primary is not null && own.Position.Timeline > State.Record.Timeline;
         var best = peers.Where(each => !isUnelected || each.Copy.Position.Timeline <= State.Record.Timeline)
             .MaxBy(each => each.Copy.Position.Rank) ?? new CopyReport(node, 0, own);
-        var (newest, unfetched) = (best.Copy.Position, $"that {name} cannot fetch from a running copy");
+        var newest = best.Copy.Position;
+        var unfetched = $"that {name} cannot fetch from a running copy";
         if (SharedEnd(own, best.Copy) is not { } fork)
             return $"lose all writes {unfetched} ({NameOf(best.Node)} is on timeline {newest.Timeline}, "
                 + "and no report shows where their histories fork)";

@@ -49,7 +49,8 @@ internal sealed class Forecast(Situation initial)
 
     public void Lose(NodeSet nodes)
     {
-        var (members, missed) = (_now.Members - nodes, _configuration.AllNodes - (_now.Members - nodes));
+        var members = _now.Members - nodes;
+        var missed = _configuration.AllNodes - (_now.Members - nodes);
         var hadMembers = _now.Members.Overlaps(nodes);
         _now = _now with { Members = members, Reported = members, Leaving = _now.Leaving - nodes, Missed = missed };
         if (hadMembers) _now = _now with { Table = Foresight.Settled(_now) };

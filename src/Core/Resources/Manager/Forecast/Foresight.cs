@@ -19,7 +19,9 @@ internal static class Foresight
     public static Situation After(OperatorActionKind command, string subject, in Situation now)
     {
         if (command.Subject != OperatorSubject.Resource) return now;
-        var (groups, table, bans) = (now.Configuration.Groups, now.Table, now.FailedBefore?.ToArray());
+        var groups = now.Configuration.Groups;
+        var table = now.Table;
+        var bans = now.FailedBefore?.ToArray();
         var forgets = command.Action is OperatorAction.Cleanup or OperatorAction.Refresh;
         foreach (var resource in command.ResourcesOf(subject, now.Configuration).Select(each => each.Index))
         {
@@ -62,7 +64,8 @@ internal static class Foresight
         Situation next, Action<Situation, Plan> onOrdered, Predicate<PlannedAction>? isRefused = null)
     {
         Invariant.That(next.Members.Contains(next.Reported));
-        var (places, plan) = (next.LastTargets.ToArray(), new Plan(next.Configuration.Groups.Count));
+        var places = next.LastTargets.ToArray();
+        var plan = new Plan(next.Configuration.Groups.Count);
         var scores = next.PromotionScores?.Clone() as int?[,]
             ?? new int?[next.Configuration.Resources.Count, next.Configuration.Nodes.Count];
         next = next with
@@ -121,7 +124,8 @@ internal static class Foresight
     /// </summary>
     private static void KeepBatch(in Situation now, List<PlannedAction> due)
     {
-        var (limit, resources) = (now.Configuration.Properties.BatchLimit, now.Configuration.Resources);
+        var limit = now.Configuration.Properties.BatchLimit;
+        var resources = now.Configuration.Resources;
         if (limit == 0 || due.Count <= limit || due.TrueForAll(each => resources[each.Resource].Instance is null))
             return;
         var batch = new ActionLimits(now.Configuration, now.Table).InTurn(due).GetRange(0, limit);
@@ -134,7 +138,8 @@ internal static class Foresight
     /// </summary>
     private static void SupposeScore(ClusterConfiguration configuration, int?[,] scores, PlannedAction done)
     {
-        var (own, node) = (configuration.Resources[done.Resource], done.Node.Index);
+        var own = configuration.Resources[done.Resource];
+        var node = done.Node.Index;
         if (!own.IsPromotable || done.Action is not (AgentAction.Start or AgentAction.Demote)) return;
         var known = from peer in configuration.Resources
             where peer.Index == own.Index || (own.Instance is { Owner.Id: var id } && peer.Instance?.Owner.Id == id)

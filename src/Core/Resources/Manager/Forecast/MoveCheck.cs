@@ -8,7 +8,8 @@ internal static class MoveCheck
     /// <summary>Returns why the move is refused; null if it is to be tried.</summary>
     public static string? WhyRefused(Situation now, OperatorState decisions, OperatorRequest move)
     {
-        var (word, isAway) = (decisions.WordOn(move.Subject), move.Action == OperatorAction.Ban);
+        var word = decisions.WordOn(move.Subject);
+        var isAway = move.Action == OperatorAction.Ban;
         // An earlier view has accepted this move, so it can no longer be refused, only withdrawn.
         if (word.Moving == move.Node && word.IsMovingAway == isAway) return null;
         // Refuse, because withdrawing the move would otherwise remove a ban that existed before.

@@ -35,7 +35,8 @@ internal sealed class NodeLoss(
         }
 
         bool[] isLost = [.. Cluster.Groups.Select(group => IsDown(group, after) || LosesPrimary(group, after))];
-        var (causes, losses) = (new OutageCauses(after, node, isLost, readiness), new List<Loss>());
+        var causes = new OutageCauses(after, node, isLost, readiness);
+        var losses = new List<Loss>();
         var common = causes.OfAll(now.Members - node);
         foreach (var group in Cluster.Groups.Where(each => isLost[each.Index]))
         {
@@ -72,7 +73,9 @@ internal sealed class NodeLoss(
 
     private static bool Has(in Situation situation, Resource resource, bool isPromoted)
     {
-        var (table, detached, index) = (situation.Table, situation.Detached, resource.Index);
+        var table = situation.Table;
+        var detached = situation.Detached;
+        var index = resource.Index;
         foreach (var away in situation.Away & detached.Described)
             if (detached.StateOf(away, resource.Id) is var state && state.IsRunning()
                 && (!isPromoted || state == ResourceState.Promoted))

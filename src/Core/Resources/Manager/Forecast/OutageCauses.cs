@@ -31,7 +31,8 @@ internal sealed class OutageCauses(Situation after, NodeId failed, bool[] isLost
     /// <summary>Returns the cause that prevents every recovery; null if there is none.</summary>
     public Diagnosis? OfAll(NodeSet survivors)
     {
-        var (properties, hasQuorum) = (Cluster.Properties, after.Quorum.WouldWin(Cluster, survivors));
+        var properties = Cluster.Properties;
+        var hasQuorum = after.Quorum.WouldWin(Cluster, survivors);
         var actsAnyway = properties is { NoQuorumPolicy: NoQuorumPolicy.Ignore, FencingEnabled: false }
             && survivors.Overlaps(Cluster.MemberNodes);
         if (!hasQuorum && !actsAnyway) return OfQuorum(survivors);
@@ -85,7 +86,8 @@ internal sealed class OutageCauses(Situation after, NodeId failed, bool[] isLost
 
     private Diagnosis OfFencing(NodeSet survivors)
     {
-        var (name, executors) = (Cluster.NameOf(failed), survivors & Cluster.MemberNodes);
+        var name = Cluster.NameOf(failed);
+        var executors = survivors & Cluster.MemberNodes;
         var broken = Cluster.LevelsOf(failed).SelectMany(level => level.Devices)
             .Where(each => readiness.UsersOf(each, executors) != executors).Select(each => each.Id).Distinct().ToList();
         return broken.Count == 0

@@ -132,7 +132,8 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
                 _mayDetach |= IsLeaving && view.IsFromCoordinator(input.From, granted.View);
                 break;
             case ResourcesLeftRunning left:
-                (_awaitsProbes, _leavesResources) = (false, left.Instances is not null);
+                _awaitsProbes = false;
+                _leavesResources = left.Instances is not null;
                 break;
             case StorageChanged changed:
                 _isCutOff = changed.Access == StorageAccess.Cut;

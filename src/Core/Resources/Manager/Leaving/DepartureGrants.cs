@@ -40,8 +40,13 @@ internal sealed class DepartureGrants(
     /// <summary>Clears the state. A new view starts from its members' reports.</summary>
     public void Forget()
     {
-        (_drained, _detached, _warned, Awaited) = (default, default, NodeSet.Empty, NodeSet.Empty);
-        (_isTimerSet, _isOverdue, _handover) = (false, false, new VoteHandover(view));
+        _drained = default;
+        _detached = default;
+        _warned = NodeSet.Empty;
+        Awaited = NodeSet.Empty;
+        _isTimerSet = false;
+        _isOverdue = false;
+        _handover = new VoteHandover(view);
         locked.Forget();
     }
 
@@ -145,7 +150,8 @@ internal sealed class DepartureGrants(
     {
         if (awaited.IsEmpty || (_isOverdue && !IsProgressing(awaited))) return false;
         if (!_isTimerSet) effects.After(StuckTimeout, new DeparturesOverdue(view.Id));
-        (_isTimerSet, Awaited) = (true, Awaited | awaited);
+        _isTimerSet = true;
+        Awaited |= awaited;
         return true;
     }
 

@@ -28,7 +28,11 @@ internal sealed class LockedNodes(ManagerView view, OperatorDecisions decisions,
         ? NodeSet.Empty
         : (decisions.State.Locked & view.Members) - decisions.State.Maintenance - _told;
 
-    public void Forget() => (_told, _staying) = (NodeSet.Empty, null);
+    public void Forget()
+    {
+        _told = NodeSet.Empty;
+        _staying = null;
+    }
 
     /// <summary>
     /// Asks a drained locked member to leave, after a roll call has shown that the rest keep their quorum. A leave
@@ -49,7 +53,8 @@ internal sealed class LockedNodes(ManagerView view, OperatorDecisions decisions,
         }
         else if (view.Quorum.WouldWin(view.Configuration, rest & staying))
         {
-            (_told, _staying) = (_told + node, null);
+            _told += node;
+            _staying = null;
             effects.Send(node, new LockedOut(view.Id));
         }
     }

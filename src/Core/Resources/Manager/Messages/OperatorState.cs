@@ -118,7 +118,9 @@ public sealed partial record OperatorState(
     /// </summary>
     internal OperatorState After(ulong epoch, OperatorRequest request)
     {
-        var (action, node, group) = (request.Action, request.Node, request.Subject);
+        var action = request.Action;
+        var node = request.Node;
+        var group = request.Subject;
         var next = After(epoch, action, node, group, request.Once, request.Until);
         if (request.IsMove) next = next.Overriding(next.WordOn(group) with { Moving = node });
         if (request.Lifetime == 0) return next;

@@ -104,7 +104,8 @@ internal sealed partial record Regrouping(
         var state = before;
         foreach (var (from, to, kind) in heirs)
         {
-            var (passed, own) = (Restrict(before.WordOn(from), kind), state.WordOn(to));
+            var passed = Restrict(before.WordOn(from), kind);
+            var own = state.WordOn(to);
             if (passed == new GroupOverride(from, null)) continue;
             var lifetimes = before.Lifetimes.Where(each => each.Group == from && (each.Banned is { } node
                 ? (passed.Banned - own.Banned).Contains(node)

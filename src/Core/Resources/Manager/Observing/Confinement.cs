@@ -50,7 +50,12 @@ internal sealed class Confinement(ManagerView view)
     public static bool Outlasts(ClusterConfiguration former, ClusterConfiguration next) =>
         !ScopesOf(next).Except(ScopesOf(former)).Any();
 
-    public void Begin() => (_reported, _newest, _behind) = (NodeSet.Empty, 0, NodeSet.Empty);
+    public void Begin()
+    {
+        _reported = NodeSet.Empty;
+        _newest = 0;
+        _behind = NodeSet.Empty;
+    }
 
     public void OnReconfigured(ClusterConfiguration former, Effects effects)
     {
@@ -74,7 +79,8 @@ internal sealed class Confinement(ManagerView view)
         if (!view.IsHead && view.IsFromCoordinator(from, confined.View) && confined.Revision == Revision)
             _nodes = confined.Nodes;
         if (!view.IsReportFor(from, confined.View)) return false;
-        (_reported, _newest) = (_reported + from, Math.Max(_newest, confined.Revision));
+        _reported += from;
+        _newest = Math.Max(_newest, confined.Revision);
         if (confined.Nodes != _nodes) _behind += from;
         return IsCurrent;
     }
@@ -83,20 +89,23 @@ internal sealed class Confinement(ManagerView view)
     public void Update(MemberReports reports, Effects effects)
     {
         if (!IsCurrent || !IsInUse || !reports.AreComplete) return;
-        var (zones, table) = (ZoneQuorum.Of(view.Configuration), reports.Table);
-        var (unproved, active) = (NodeSet.Empty, NodeSet.Empty);
+        var zones = ZoneQuorum.Of(view.Configuration);
+        var table = reports.Table;
+        var unproved = NodeSet.Empty;
+        var active = NodeSet.Empty;
         foreach (var group in zones.ScopedGroups)
         foreach (var member in group.Members)
         {
             var outside = view.Members - zones.NodesIn(group.QuorumScope);
             var doubtful = outside - table.In(member.Index, ResourceState.Stopped);
-            (unproved, active) =
-                (unproved | doubtful, active | (doubtful - table.In(member.Index, ResourceState.Unknown)));
+            unproved |= doubtful;
+            active |= doubtful - table.In(member.Index, ResourceState.Unknown);
         }
 
         var nodes = (_nodes - active) | (view.Members - unproved);
         var receivers = (nodes == _nodes ? _behind : view.Members) - view.Self;
-        (_nodes, _behind) = (nodes, NodeSet.Empty);
+        _nodes = nodes;
+        _behind = NodeSet.Empty;
         if (!receivers.IsEmpty) effects.Send(receivers, new ConfinedNodes(view.Id, Revision, nodes));
     }
 

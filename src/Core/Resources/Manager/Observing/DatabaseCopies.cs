@@ -90,7 +90,8 @@ internal sealed class DatabaseCopies(
 
     public CopySummary On(NodeId node)
     {
-        var (copy, phase) = (CopyOn(node), PhaseOf(node));
+        var copy = CopyOn(node);
+        var phase = PhaseOf(node);
         var role = phase switch
         {
             CopyPhase.Running => CopyRole.Primary,

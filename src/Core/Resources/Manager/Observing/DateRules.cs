@@ -27,7 +27,11 @@ internal sealed class DateRules(ClusterConfiguration configuration)
         if (_rules.Length == 0) return false;
         Invariant.That(Date <= _nextChange);
         var isNews = date < Date || date >= _nextChange;
-        if (isNews) (Date, _nextChange) = (date, NextChangeAfter(date));
+        if (isNews)
+        {
+            Date = date;
+            _nextChange = NextChangeAfter(date);
+        }
         Invariant.That(_nextChange > date); // Otherwise the timer would fire endlessly.
         effects.After(TimeSpan.FromSeconds(Math.Min(_nextChange, date + RecheckSeconds) - date), new DateDue(_changes));
         return isNews;
@@ -37,7 +41,9 @@ internal sealed class DateRules(ClusterConfiguration configuration)
 
     public void OnReconfigured(Reconfigured changed, Effects effects)
     {
-        (_rules, Date, _nextChange) = (RulesOf(changed.Next), 0, 0);
+        _rules = RulesOf(changed.Next);
+        Date = 0;
+        _nextChange = 0;
         _changes++;
         Take(changed.Date, effects);
         Invariant.That(_rules.Length > 0 || Date == 0);

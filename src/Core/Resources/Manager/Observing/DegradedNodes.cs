@@ -67,7 +67,8 @@ internal sealed class DegradedNodes(ManagerView view)
     /// </summary>
     private static NodeSet WithOtherSymptoms(Connectivity contacts)
     {
-        var (heard, bad) = (contacts.Hears + contacts.Self, NodeSet.Empty);
+        var heard = contacts.Hears + contacts.Self;
+        var bad = NodeSet.Empty;
         foreach (var node in heard)
         {
             var doubted = contacts.BadLinksOf(node, heard, heard);

@@ -65,7 +65,8 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
         var isNew = Current is null || Current.Id != decided.View.Id;
         Invariant.That(decided.View.Contains(self));
         Invariant.That(!isNew || Current is null || decided.View.Id.CompareTo(Current.Id) > 0);
-        (Decided, Current) = (decided, decided.View);
+        Decided = decided;
+        Current = decided.View;
         Standings.OnView(Current);
         if (isNew) Quorum = new(ViewQuorum.Of(Current, configuration), IsHead ? NodeSet.Empty : null);
         // An administrator who has been told which votes all members use may change the votes again.
@@ -87,7 +88,8 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
     {
         Invariant.That(next.AllNodes.Contains(Members + self));
         if (configuration.MemberNodes.Count == 1) _soleVotes = VoteChange.HashOf(configuration);
-        (configuration, Settings) = (next, SettingList.Of(next).Hash);
+        configuration = next;
+        Settings = SettingList.Of(next).Hash;
         IsOutdated = Current is not { Level: >= FeatureLevel.ChangesInView } || !HasVotesOf(Current);
     }
 

@@ -62,14 +62,18 @@ internal sealed class MemberReports(ManagerView view)
         Array.Clear(_reportedUpTo);
         _resourcesReported = NodeSet.Empty;
         _membersReported = NodeSet.Empty;
-        (Leaving, Detaching, Detached, _revoking) = (NodeSet.Empty, NodeSet.Empty, NodeSet.Empty, default);
+        Leaving = NodeSet.Empty;
+        Detaching = NodeSet.Empty;
+        Detached = NodeSet.Empty;
+        _revoking = default;
         Invariant.That(!AreComplete);
     }
 
     /// <summary>Discards the resource reports, which describe the resources of the previous configuration.</summary>
     public void OnReconfigured()
     {
-        (_table, Seen) = (null, Seen & view.Configuration.AllNodes);
+        _table = null;
+        Seen &= view.Configuration.AllNodes;
         view.Configuration.AllNodes.MakeRoomIn(ref _reportedUpTo);
         Array.Clear(_reportedUpTo);
         _resourcesReported = NodeSet.Empty;

@@ -95,17 +95,20 @@ internal sealed class MissingNodes(ManagerView view)
     /// </summary>
     public void OnReconfigured(NodeSet formerNodes)
     {
-        (IsRegrouping, Missed) = (IsRegrouping || view.IsOutdated, Missed & view.Configuration.AllNodes);
+        IsRegrouping = IsRegrouping || view.IsOutdated;
+        Missed &= view.Configuration.AllNodes;
         Invariant.That(formerNodes.Contains(Missed));
         if (formerNodes.Contains(view.Configuration.AllNodes)) return;
-        (IsDeadtimeOver, _deadtimeRuns) = (false, false);
+        IsDeadtimeOver = false;
+        _deadtimeRuns = false;
         _additions++;
     }
 
     /// <summary>Once the peer of a pair is off, gives its remote nodes time to attach to the survivor.</summary>
     public void OnStandings(Instant now, Standings standings, Effects effects)
     {
-        var (cluster, wasPeerOff) = (view.Configuration, _isPeerOff);
+        var cluster = view.Configuration;
+        var wasPeerOff = _isPeerOff;
         _isPeerOff = PairRules.RemoteNodesFollowWinner(cluster) && standings.Off.Overlaps(cluster.MemberNodes);
         if (_isPeerOff && !wasPeerOff) AwaitRemoteNodes(now, effects);
     }
@@ -137,13 +140,15 @@ internal sealed class MissingNodes(ManagerView view)
             case NodesDismissed dismissed:
                 // These nodes were off, and have been in no quorate view since. After a withdrawn proposal, fencing no
                 // longer knows that, and would power off a removed node (a-node-that-joins-again-holds-up-its-removal).
-                (_dismissed, Missed) = (dismissed.Nodes, Missed - dismissed.Nodes);
+                _dismissed = dismissed.Nodes;
+                Missed -= dismissed.Nodes;
                 return true;
             case DeadtimeOver over when over.Turn != _additions:
                 return false;
             default:
                 Invariant.That(input.Event is DeadtimeOver && _deadtimeRuns && !IsDeadtimeOver);
-                (IsDeadtimeOver, IsRegrouping) = (true, false);
+                IsDeadtimeOver = true;
+                IsRegrouping = false;
                 return true;
         }
     }

@@ -64,7 +64,8 @@ internal sealed class OwnDisk
     public void OnMeasured(DiskMeasured measured, Effects effects)
     {
         var before = (Level, _last?.HasReserve ?? true);
-        (Level, _last) = (measured.After(Level), measured);
+        Level = measured.After(Level);
+        _last = measured;
         if ((Level, measured.HasReserve) != before) effects.Raise(new DiskJudged(Level, Shortage?.Text ?? ""));
         if (Level != DiskLevel.Full || before.Level == DiskLevel.Full) return;
         _isKnown = false;

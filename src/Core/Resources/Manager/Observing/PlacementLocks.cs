@@ -117,7 +117,8 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
     {
         Invariant.That(id != "");
         if (configuration.FindGroup(id) is not (>= 0 and var index)) return null;
-        var (group, node) = (configuration.Groups[index], configuration.FindNode(value));
+        var group = configuration.Groups[index];
+        var node = configuration.FindNode(value);
         var isMeant = value == NoNode
             ? group.MultipleActive == MultipleActivePolicy.StopOnly
             : node is not null && configuration.Properties.ShutdownLock;

@@ -47,7 +47,11 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
     public bool Take(AttributesChanged changed)
     {
         if (changed.IsWhole && All is not null) Array.Clear(All);
-        if (changed.IsWhole) (_reported, Electable) = (null, []);
+        if (changed.IsWhole)
+        {
+            _reported = null;
+            Electable = [];
+        }
         if (changed.IsWhole) _bans.Clear();
         var isNews = changed.IsWhole;
         foreach (var (name, value) in changed.Changes)
@@ -63,10 +67,14 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
     private bool TakeDatabases(AttributesChanged changed)
     {
         if (Databases is null) return false;
-        var (all, isNews) = (changed.IsWhole ? NoEntries(configuration, changed.Generation) : [.. Databases], false);
+        var all = changed.IsWhole ? NoEntries(configuration, changed.Generation) : [.. Databases];
+        var isNews = false;
         foreach (var change in changed.Changes.Where(each => each.Name.Scope == AttributeName.Database))
             if (configuration.FindResource(change.Name.Owner) is >= 0 and var resource && all?[resource] is { } state)
-                (all[resource], isNews) = (state.With(change.Name.Key, change.Value, change.Revision), true);
+            {
+                all[resource] = state.With(change.Name.Key, change.Value, change.Revision);
+                isNews = true;
+            }
         Databases = all;
         return isNews;
     }
@@ -106,7 +114,10 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
         foreach (var ban in _bans.Values)
             if (configuration.Groups[configuration.FindGroup(ban.Group)].Has(configuration.Resources[resource].Id)
                 && ban.Covers(configuration.NameOf(node)))
-                (score, isElectable) = (Score.MinusInfinity, false);
+            {
+                score = Score.MinusInfinity;
+                isElectable = false;
+            }
         if (isElectable != Electable.Contains((resource, node)))
             Electable = isElectable ? [.. Electable, (resource, node)] : [.. Electable.Except([(resource, node)])];
         (All ??= new int?[configuration.Resources.Count, configuration.Nodes.Count])[resource, node.Index] = score;

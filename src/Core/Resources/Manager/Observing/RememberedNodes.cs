@@ -38,7 +38,8 @@ internal sealed class RememberedNodes(ManagerView view)
 
     public void OnStarted(Started started)
     {
-        (_boot, _stored) = (started.Boot, started.Records.OfType<SeenRecord>().SingleOrDefault());
+        _boot = started.Boot;
+        _stored = started.Records.OfType<SeenRecord>().SingleOrDefault();
         Nodes = _stored is null ? In(started.History?.LastSeen ?? [])
             : _stored.Boot == _boot ? _stored.Seen
             : _stored.Lost;

@@ -48,7 +48,11 @@ internal sealed class ShortDisks(ClusterConfiguration configuration, ShortDisks?
     public bool Take(AttributesChanged changed)
     {
         var before = Full;
-        if (changed.IsWhole) (Low, Full) = (NodeSet.Empty, NodeSet.Empty);
+        if (changed.IsWhole)
+        {
+            Low = NodeSet.Empty;
+            Full = NodeSet.Empty;
+        }
         for (var i = 0; i < changed.Changes.Count; i++)
         {
             var (name, value) = changed.Changes[i];

@@ -112,7 +112,8 @@ internal sealed class ActionGraph(int capacity)
     private void Count(ClusterAction action)
     {
         Invariant.That(action.LeastBefore > 0);
-        var (possible, missing) = (0, default(Instance));
+        var possible = 0;
+        var missing = default(Instance);
         foreach (var (first, _) in action.Before)
             if (first.IsPossible) possible++;
             else missing ??= first.Instance;
@@ -123,14 +124,20 @@ internal sealed class ActionGraph(int capacity)
     {
         if (action.IsRequired || action.IsFixed) return;
         action.IsRequired = true;
-        if (action.Reason == "") (action.Reason, action.Cause) = (reason, cause);
+        if (action.Reason == "")
+        {
+            action.Reason = reason;
+            action.Cause = cause;
+        }
         _changed.Enqueue(action);
     }
 
     public void Forbid(ClusterAction action, string reason, Instance? cause = null)
     {
         if (!action.IsPossible) return;
-        (action.IsPossible, action.Reason, action.Cause) = (false, reason, cause);
+        action.IsPossible = false;
+        action.Reason = reason;
+        action.Cause = cause;
         _changed.Enqueue(action);
     }
 

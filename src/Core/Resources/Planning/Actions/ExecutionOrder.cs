@@ -15,7 +15,8 @@ internal static class ExecutionOrder
         if (count == 0) return [];
         var isIn = new bool[graph.Actions.Count];
         var waits = new int[graph.Actions.Count];
-        var (ordered, done) = (new ClusterAction[count], 0);
+        var ordered = new ClusterAction[count];
+        var done = 0;
         // Steps that the scan skipped, and that have become ready since.
         var passed = new PriorityQueue<ClusterAction, int>();
         foreach (var action in graph.Actions) isIn[action.Index] = IsInPlan(action);

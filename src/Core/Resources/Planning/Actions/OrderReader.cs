@@ -94,7 +94,8 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
         Order(first, firstTask, then, thenTask, LinkOf(constraint, first, then), constraint.RequireAll);
         Applied.Add((first, firstTask, then, thenTask));
         if (!constraint.Symmetrical) return;
-        (firstTask, thenTask) = (OrderConstraint.Inverse(firstTask), OrderConstraint.Inverse(thenTask));
+        firstTask = OrderConstraint.Inverse(firstTask);
+        thenTask = OrderConstraint.Inverse(thenTask);
         // The inverse of an order of two stops is an order of two starts, with its restarts.
         var restarts = !StopOrder.Ends(firstTask) && !StopOrder.Ends(thenTask)
             && !state.Has(Quirk.StopOrdersRestartNothing);

@@ -16,7 +16,9 @@ internal sealed class Transition
     /// <summary>Creates the steps of each resource, without the order constraints between resources.</summary>
     public Transition(ClusterState state)
     {
-        (_state, Steps, Graph) = (state, new StepTable(state.InstanceCount), new ActionGraph(2 * state.InstanceCount));
+        _state = state;
+        Steps = new StepTable(state.InstanceCount);
+        Graph = new ActionGraph(2 * state.InstanceCount);
         Fencing = new FencingSteps(state, Graph);
         var planner = new StepPlanner(state, Graph, Fencing);
         foreach (var instance in state.Primitives) Steps.Add(planner.Plan(instance));

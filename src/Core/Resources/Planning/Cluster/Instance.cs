@@ -231,7 +231,8 @@ internal sealed class Instance(
     /// </summary>
     public void AddScore(Node node, int score, Reason reason)
     {
-        var (wasFinal, isFinal) = (Scores[node.Index] <= Score.MinusInfinity, score <= Score.MinusInfinity);
+        var wasFinal = Scores[node.Index] <= Score.MinusInfinity;
+        var isFinal = score <= Score.MinusInfinity;
         Scores[node.Index] = Score.Add(Scores[node.Index], score);
         if (isFinal && !wasFinal) _bans?[node.Index] = default;
         if (isFinal || (score < 0 && !wasFinal)) RuleOut(node, reason);

@@ -25,7 +25,11 @@ internal static class RemoteNodes
             connection.RemoteNode = node;
             connection.ReconnectMs =
                 state.Rules.Evaluate(connection.Definition.Parameters).Milliseconds("reconnect_interval");
-            if (connection.Container is { } container) (container.Guest, node.Kind) = (node, NodeKind.Guest);
+            if (connection.Container is { } container)
+            {
+                container.Guest = node;
+                node.Kind = NodeKind.Guest;
+            }
         }
 
         foreach (var bundle in state.Resources)
@@ -47,7 +51,10 @@ internal static class RemoteNodes
     {
         Invariant.That(orphan.IsOrphan);
         if (state.NodeNamed(orphan.Id) is { IsRemote: true, Connection: null } node)
-            (node.Connection, orphan.RemoteNode) = (orphan, node);
+        {
+            node.Connection = orphan;
+            orphan.RemoteNode = node;
+        }
     }
 
     /// <summary>

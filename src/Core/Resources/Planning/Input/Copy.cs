@@ -141,7 +141,8 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
     /// </summary>
     public static NodeSet ArrivingOn(in Situation situation, Resource resource)
     {
-        var (table, index) = (situation.Table, resource.Index);
+        var table = situation.Table;
+        var index = resource.Index;
         var sources = table.In(index, ResourceState.Departed) & situation.Members;
         var running = table.In(index, ResourceState.Started) | table.In(index, ResourceState.Departing);
         Invariant.That(!sources.IsEmpty);

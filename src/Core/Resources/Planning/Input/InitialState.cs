@@ -18,7 +18,9 @@ internal sealed class InitialState
             Has = _ => false,
             PromotionScoreOf = (instance, node) => input[instance.Definition.Index, model.IdOf(node)].PromotionScore,
         };
-        (_input, _tree, _nodes) = (input, new ResourceTree(State), new Node[input.Nodes.Length]);
+        _input = input;
+        _tree = new ResourceTree(State);
+        _nodes = new Node[input.Nodes.Length];
         foreach (var definition in model.Input.Nodes) Add(new Node(State.Nodes.Count, definition));
         _tree.Build(State.Input.Resources);
         var samples = new Instance[model.Related.Length];
@@ -47,8 +49,11 @@ internal sealed class InitialState
         var now = _input.Nodes[id.Index];
         State.Add(_nodes[id.Index] = node);
         State.SetAttributes(node, [_input.AttributesOf(id, _input.Model.RulesReadScores)]);
-        (node.IsOnline, node.IsStandby, node.IsLeaving) = (now.IsPresent, now.IsEmptied, now.IsLeaving);
-        (node.IsUnderMaintenance, node.IsDegraded) = (now.IsUnderMaintenance, now.IsDegraded);
+        node.IsOnline = now.IsPresent;
+        node.IsStandby = now.IsEmptied;
+        node.IsLeaving = now.IsLeaving;
+        node.IsUnderMaintenance = now.IsUnderMaintenance;
+        node.IsDegraded = now.IsDegraded;
     }
 
     private void Add(Instance instance, Node node, Copy copy)
@@ -66,7 +71,10 @@ internal sealed class InitialState
         instance.RecoversByDemotion |= copy.State == CopyState.BrokenRole;
         if (copy.State == CopyState.Departed) instance.PartialMigration = (node, NodeOf(copy.Peer));
         if (copy.State is CopyState.Blocked or CopyState.StopFailed)
-            (instance.IsBlocked, instance.IsManaged) = (true, false);
+        {
+            instance.IsBlocked = true;
+            instance.IsManaged = false;
+        }
         if (copy.State == CopyState.StopFailed)
             instance.AddScore(node, Score.MinusInfinity, new(ReasonKind.Failures, instance.Definition.Id));
     }

@@ -43,7 +43,8 @@ internal static class LossPolicies
     /// </summary>
     private static bool HasOnlyFailedProbes(TicketConstraint ticket, in Situation situation)
     {
-        var (cluster, hasFailed) = (situation.Configuration, false);
+        var cluster = situation.Configuration;
+        var hasFailed = false;
         if (cluster.FindGroupWith(ticket.Resource) is not (>= 0 and var group) || !situation.Away.IsEmpty) return false;
         foreach (var member in cluster.Groups[group].Members)
         foreach (var node in situation.Members)

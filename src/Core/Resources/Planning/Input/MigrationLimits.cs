@@ -29,7 +29,8 @@ internal static class MigrationLimits
     {
         if (group is not { Members: [{ AllowsMigration: true }, _, ..] }) return NodeSet.Empty;
         Invariant.That(group.CloneOptions is null); // The instances of a clone are legitimately on many nodes.
-        var (table, used) = (situation.Table, NodeSet.Empty);
+        var table = situation.Table;
+        var used = NodeSet.Empty;
         foreach (var member in group.Members)
             used |= table.In(member.Index, ResourceState.Started) | table.In(member.Index, ResourceState.Departing)
                 | table.In(member.Index, ResourceState.Departed);

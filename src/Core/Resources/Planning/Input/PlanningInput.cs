@@ -44,8 +44,11 @@ internal sealed class PlanningInput
     {
         // The copies and bans of a member that has not reported would be overlooked.
         Invariant.That(situation.Quorate && situation.Reported == situation.Members);
-        var (cluster, failed) = (situation.Configuration, situation.StandbyByFailure);
-        (Model, Nodes, Groups) = (model, new NodeInput[cluster.Nodes.Count], new GroupInput[model.Groups.Length]);
+        var cluster = situation.Configuration;
+        var failed = situation.StandbyByFailure;
+        Model = model;
+        Nodes = new NodeInput[cluster.Nodes.Count];
+        Groups = new GroupInput[model.Groups.Length];
         _cluster = (situation.Date, situation.IsStale, situation.Tickets);
         _tickets = LossPolicies.InForce(model.Input.TicketConstraints, situation);
         _copies = new Copy[cluster.Resources.Count * Nodes.Length];
@@ -135,7 +138,8 @@ internal sealed class PlanningInput
 
     private static NodeInput OfMember(in Situation situation, NodeId node, NodeSet failed, NodeSet toFence)
     {
-        var (isLeaving, isLeftAlone) = (situation.Leaving.Contains(node), situation.Maintenance.Contains(node));
+        var isLeaving = situation.Leaving.Contains(node);
+        var isLeftAlone = situation.Maintenance.Contains(node);
         var ban = (situation.Standby & situation.Locked).Contains(node) ? ReasonKind.Locked
             : situation.Standby.Contains(node) ? ReasonKind.Standby
             : isLeaving ? ReasonKind.Leaving
@@ -156,7 +160,8 @@ internal sealed class PlanningInput
 
     private ResourceDefinition Define(ResourceGroup group, bool isGrounded)
     {
-        var (definition, now) = (Model.Definitions[group.Index], Groups[group.Index]);
+        var definition = Model.Definitions[group.Index];
+        var now = Groups[group.Index];
         if (now.EnabledMembers != group.StartedMembers) definition = WithEnabled(definition, now.EnabledMembers);
         if (now.Stop != ReasonKind.None) definition = definition.With(it => it with { TargetRole = Role.Stopped });
         if (!now.IsManaged) definition = definition.With(it => it with { IsManaged = false });

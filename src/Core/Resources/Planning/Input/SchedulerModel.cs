@@ -28,7 +28,8 @@ internal sealed class SchedulerModel
     {
         _nodes = [.. configuration.AllNodes.Select(each => each).OrderBy(configuration.NameOf, StringComparer.Ordinal)];
         Invariant.That(configuration.Resources.All(each => configuration.FindResource(each.Id) == each.Index));
-        (Cluster, Groups) = (configuration, [.. configuration.Groups]);
+        Cluster = configuration;
+        Groups = [.. configuration.Groups];
         _names = [.. Groups.Select(group => new[] { NameOf(group) })];
         Definitions = [.. Groups.Select(Define)];
         Related = Relate();

@@ -20,7 +20,8 @@ internal sealed class StalePolicy
     /// <param name="startsNothing">See <see cref="StateCurrency.Disputed"/>.</param>
     public StalePolicy(ClusterConfiguration configuration, bool startsNothing = false)
     {
-        (_configuration, _isConfined) = (configuration, new bool[configuration.Groups.Count]);
+        _configuration = configuration;
+        _isConfined = new bool[configuration.Groups.Count];
         Array.Fill(
             _isConfined, startsNothing || configuration.Properties.NodeHealthStrategy != NodeHealthStrategy.None);
         foreach (var location in configuration.Locations.Where(each => Reads(each) && MayForbidStart(each)))

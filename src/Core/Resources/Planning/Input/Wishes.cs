@@ -38,7 +38,8 @@ internal readonly struct Wishes(SchedulerModel model, Situation situation, Losse
 
         // A group that is placed by attributes stays where it is while they may be outdated.
         if (!situation.IsStale || !model.StaleIn(situation).Confines(group)) return;
-        var (table, first) = (situation.Table, group.Members[0].Index);
+        var table = situation.Table;
+        var first = group.Members[0].Index;
         var absent = table.In(first, ResourceState.Stopped) | table.In(first, ResourceState.Starting);
         Add(group, situation.Members & absent, Score.MinusInfinity, ReasonKind.StaleState);
         Add(group, situation.Members - absent, Score.Infinity, ReasonKind.StaleState);
@@ -59,7 +60,9 @@ internal readonly struct Wishes(SchedulerModel model, Situation situation, Losse
     /// </summary>
     private void AddBans(ResourceGroup group)
     {
-        var (table, members, blocked) = (situation.Table, situation.Members, NodeSet.Empty);
+        var table = situation.Table;
+        var members = situation.Members;
+        var blocked = NodeSet.Empty;
         // A lock that is still being written counts already, or the plan would make room for a move that never comes.
         if ((PlacementLock.MissingFor(group, situation) ?? situation.LockOn(group)) is { } held
             && held.Forbids(situation))
@@ -83,7 +86,8 @@ internal readonly struct Wishes(SchedulerModel model, Situation situation, Losse
         if (model.Stale.Confines(group)) Ban(group, behind - blocked, ReasonKind.StaleState);
         for (int i = 0, critical = group.CriticalMembers; i < situation.EnabledMembersOf(group); i++)
         {
-            var (index, id) = (group.Members[i].Index, group.Members[i].Id);
+            var index = group.Members[i].Index;
+            var id = group.Members[i].Id;
             var (member, spared) = i < critical ? (-1, blocked) : (index, NodeSet.Empty);
             var before = situation is { IsStale: false, FailedBefore: { } bans } ? bans[index] : NodeSet.Empty;
             Ban(group, (table.BannedOn(index) | before) - spared, ReasonKind.Failures, id, member);
@@ -119,7 +123,9 @@ internal readonly struct Wishes(SchedulerModel model, Situation situation, Losse
     /// </summary>
     private NodeSet HeldByRivals(int resource)
     {
-        var (table, rivals, nodes) = (situation.Table, model.KeptApart[resource], NodeSet.Empty);
+        var table = situation.Table;
+        var rivals = model.KeptApart[resource];
+        var nodes = NodeSet.Empty;
         for (var i = 0; i < rivals.Count; i++)
         {
             // The relation must be symmetric, or the rival could move to this resource's node.

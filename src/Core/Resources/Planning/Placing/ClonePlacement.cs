@@ -110,15 +110,19 @@ internal sealed class ClonePlacement(
             if (other is null) continue;
             Invariant.That(other != here);
             // Swap the list positions too, because the order of the nodes breaks ties between promotion scores.
-            var (own, its) = (instances.IndexOf(here), instances.IndexOf(other));
-            (instances[own], instances[its]) = (other, here);
+            var own = instances.IndexOf(here);
+            var its = instances.IndexOf(other);
+            instances[own] = other;
+            instances[its] = here;
             Invariant.That(other.Primitives.Length == here.Primitives.Length);
             foreach (var (one, two) in here.Primitives.Zip(other.Primitives))
             {
-                var (target, role) = (one.Target, one.NextRole);
+                var target = one.Target;
+                var role = one.NextRole;
                 one.Place(two.Target);
                 two.Place(target);
-                (one.NextRole, two.NextRole) = (two.NextRole, role);
+                one.NextRole = two.NextRole;
+                two.NextRole = role;
             }
         }
     }
@@ -194,7 +198,8 @@ internal sealed class ClonePlacement(
         {
             each.Place(null);
             scores.CopyTo(each.Scores, 0);
-            (each.Phase, each.NextRole) = (PlacingPhase.Open, role);
+            each.Phase = PlacingPhase.Open;
+            each.NextRole = role;
             placement.Reservations?.Update(each);
         }
 

@@ -77,7 +77,8 @@ internal sealed class ColocationReader(ClusterState state)
         Invariant.That(Math.Abs(score) <= Score.Infinity);
         if (score == 0) return;
         // One side alone may stand for several resources.
-        var (ones, others) = (state.Resolve(dependent), state.Resolve(primary));
+        var ones = state.Resolve(dependent);
+        var others = state.Resolve(primary);
         if (ones.Length > 1 && others.Length > 1) return;
         foreach (var one in ones)
             foreach (var other in others)

@@ -91,7 +91,10 @@ internal sealed class ColocationScores(ClusterState state)
         // Any member can hold the connection with a replica. Without its container it cannot start anyway.
         if (colocation is { Dependent: { RemoteNode: not null, Parent.Definition.IsImplied: true } }
             and { Primary.Target: not { IsRemote: true } })
-            (colocation, isWish) = (colocation with { Score = 10_000 }, false);
+        {
+            colocation = colocation with { Score = 10_000 };
+            isWish = false;
+        }
         if (hosts.Count == 0 && !isWish && colocation.Score < Score.Infinity) return;
         if (hosts.Count == 0 && colocation.Score > 0)
         {

@@ -13,7 +13,8 @@ internal sealed class InstanceOrder(ClusterState state, Instance clone) : ICompa
     public int Compare(Instance? one, Instance? other)
     {
         Invariant.That(one?.Parent == clone && other?.Parent == clone);
-        var (first, second) = (one.Lead, other.Lead);
+        var first = one.Lead;
+        var second = other.Lead;
         var order = MayWait(first).CompareTo(MayWait(second));
         if (order == 0 && !MayWait(first)) order = one.IsOrphan.CompareTo(other.IsOrphan);
         if (order == 0) order = (Rank(first) == 2).CompareTo(Rank(second) == 2);
@@ -31,7 +32,8 @@ internal sealed class InstanceOrder(ClusterState state, Instance clone) : ICompa
 
         if (order == 0 && Rank(first) != 1)
         {
-            var (here, there) = (first.RunningOn[0], second.RunningOn[0]);
+            var here = first.RunningOn[0];
+            var there = second.RunningOn[0];
             order = clone.Scores[there.Index].CompareTo(clone.Scores[here.Index]);
             if (order == 0) order = first.IsFailed.CompareTo(second.IsFailed);
         }

@@ -30,7 +30,8 @@ internal sealed class Reservations
         var counts = instance.Phase != PlacingPhase.Placed && instance.Scores[home.Index] >= 0;
         if (counts == _isCounted[instance.Index]) return;
         _isCounted[instance.Index] = counts;
-        var (sums, priority) = (_sums[home.Index], instance.Top.Priority);
+        var sums = _sums[home.Index];
+        var priority = instance.Top.Priority;
         foreach (var (name, amount) in instance.Needs)
         {
             var at = sums.FindIndex(sum => sum.Priority == priority && sum.Name == name);

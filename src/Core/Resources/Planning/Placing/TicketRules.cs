@@ -45,7 +45,11 @@ internal sealed class TicketRules(ClusterState state)
             case "freeze" when instance.Primitives.Any(each => each.IsActive):
                 foreach (var each in instance.Primitives)
                     if (Array.Exists(each.RunningOn, node => node.IsLeaving)) Forbid(each, false);
-                    else (each.IsManaged, each.IsFrozen) = (false, true);
+                    else
+                    {
+                        each.IsManaged = false;
+                        each.IsFrozen = true;
+                    }
                 break;
             default:
                 Forbid(instance, isPromotedOnly);

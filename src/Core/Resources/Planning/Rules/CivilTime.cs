@@ -72,7 +72,8 @@ internal readonly struct CivilTime
     {
         Invariant.That(parts.Length == 7);
         var months = Month - 1 + parts[1];
-        var (year, month) = (Year + parts[0] + months / 12, months % 12 + 1);
+        var year = Year + parts[0] + months / 12;
+        var month = months % 12 + 1;
         var day = DayOf(year, month, Math.Min(MonthDay, LengthsOf(year)[month - 1])) + 7L * parts[2] + parts[3];
         return day * SecondsOfDay + _seconds + 3600L * parts[4] + 60L * parts[5] + parts[6];
     }

@@ -30,7 +30,8 @@ internal readonly struct Values
     {
         if (more.Count == 0) return this;
         if (Pairs.Length == 0 && more is KeyValuePair<string, string>[] own && IsInOrder(own)) return new Values(own);
-        var (all, count) = (new KeyValuePair<string, string>[Pairs.Length + more.Count], Pairs.Length);
+        var all = new KeyValuePair<string, string>[Pairs.Length + more.Count];
+        var count = Pairs.Length;
         Pairs.CopyTo(all, 0);
         for (var i = 0; i < more.Count; i++)
         {

@@ -159,7 +159,8 @@ internal sealed class ClusterSchedule
         foreach (var instance in ActiveOn(member.Index).Contains(node) ? [] : Instances[member.Index])
         {
             // A ban caused by sibling members or instances is worth reporting only if the resource has no node at all.
-            var (ban, isDown) = (instance.BanOn(_initial.NodeOf(node)), ActiveOn(member.Index).IsEmpty);
+            var ban = instance.BanOn(_initial.NodeOf(node));
+            var isDown = ActiveOn(member.Index).IsEmpty;
             if (ban.Kind != ReasonKind.Sibling || (isDown && Input.Groups[group.Index].Stop == ReasonKind.None))
                 found = found.Or(ban);
             if (_transition.Steps.Of(instance).Start is { IsPossible: false, IsFixed: false, Node: { } at } start
@@ -181,7 +182,8 @@ internal sealed class ClusterSchedule
     /// <summary>Why a resource is stopped, demoted or migrated on that node.</summary>
     public Reason ReasonToEnd(int resource, NodeId node)
     {
-        var (group, here) = (Model.GroupOf(resource), _initial.NodeOf(node));
+        var group = Model.GroupOf(resource);
+        var here = _initial.NodeOf(node);
         var wanted = Input.Groups[group.Index];
         foreach (var member in group.Members)
             if (Input[member.Index, node].Fault is not ReasonKind.None and var fault)

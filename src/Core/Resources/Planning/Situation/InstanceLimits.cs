@@ -26,7 +26,8 @@ internal static class InstanceLimits
         var full = NodeSet.Empty;
         foreach (var node in situation.Members)
         {
-            var (others, isThere) = (0, IsOn(node, group, situation));
+            var others = 0;
+            var isThere = IsOn(node, group, situation);
             foreach (var other in group.SiblingsIn(situation.Configuration.Groups))
                 if ((isThere ? other.Index < group.Index : other.Index != group.Index)
                     && (IsOn(node, other, situation) || admitted?.Contains((other.Index, node)) == true))

@@ -68,7 +68,8 @@ public sealed class ResourceTable
     /// <param name="suspected">See <see cref="FencedMembers.Suspected"/>.</param>
     internal void FailFencedCopies(int resource, NodeSet suspected)
     {
-        var (running, doubted) = (RunningOn(resource), NodeSet.Empty);
+        var running = RunningOn(resource);
+        var doubted = NodeSet.Empty;
         if (running.Count < 2 || _resources[resource].CloneOptions is not null) return;
         foreach (var node in running)
             if (this[node, resource] is { State: ResourceState.Started } copy
@@ -112,7 +113,8 @@ public sealed class ResourceTable
     {
         Invariant.That(status.FailCount >= 0);
         var statuses = _byNode[node.Index] ??= new ResourceStatus[_resources.Count];
-        var (before, demand) = (statuses[resource].State, statuses[resource].Demands);
+        var before = statuses[resource].State;
+        var demand = statuses[resource].Demands;
         Invariant.That(before == ResourceState.Unknown || In(resource, before).Contains(node));
         if (In(resource, before).Contains(node)) _copiesIn[(int)before]--;
         _copiesIn[(int)status.State]++;
