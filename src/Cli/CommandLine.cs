@@ -27,7 +27,8 @@ internal static class CommandLine
         OfTestbed("sim", "Run clusters in virtual time, deterministically"),
         OfTestbed("rehearse", "Learn how long your services would be down, before it happens"),
         ("simulate", terminal =>
-            terminal.Testbed?.CreateCommand("simulate", terminal) ?? TransitionCommand.Create(terminal, null)),
+            terminal.Testbed?.CreateCommand("simulate", terminal)
+                ?? TransitionCommand.Create(terminal, simulator: null)),
         ("doctor", DoctorCommand.Create),
         ("import", ImportCommand.Create),
         ("export", ExportCommand.Create),

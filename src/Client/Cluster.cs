@@ -137,7 +137,7 @@ public sealed class Cluster : ICluster, INodeLink
 
     /// <summary>Receives a group's events without joining it. The members do not see the listener.</summary>
     public Task<Group> ListenAsync(string group, CancellationToken cancellation = default) =>
-        Group.OpenAsync(this, GroupLines, group, null, cancellation);
+        Group.OpenAsync(this, GroupLines, group, options: null, cancellation);
 
     /// <summary>Joins a barrier (paper 4.3.5). The first party to join creates it.</summary>
     /// <param name="barrier">Its name, at most 128 bytes.</param>

@@ -18,7 +18,7 @@ internal sealed record Generated(string Name, int? Tag, string Source, Fault Pla
             type.ToDisplayString(),
             declaration?.Tag,
             declaration is null ? "" : TypeSource.Of(declaration),
-            Fault.At(type, ""),
+            Fault.At(type, text: ""),
             faults);
     }
 

@@ -107,7 +107,7 @@ internal sealed class ClientConnection(ClusterOptions options, ConnectionContext
             }
 
             _calls[++_last] = answers;
-            await _node.AskAsync(request, default, _last);
+            await _node.AskAsync(request, cancellation: default, _last);
             return _last;
         }
         catch (Exception fault) when (fault is NodeUnavailableException or ObjectDisposedException)
@@ -129,7 +129,7 @@ internal sealed class ClientConnection(ClusterOptions options, ConnectionContext
         await _turn.WaitAsync();
         try
         {
-            if (_node is not null) await _node.AskAsync(null, default, call);
+            if (_node is not null) await _node.AskAsync(request: null, cancellation: default, call);
         }
         catch (ObjectDisposedException)
         {

@@ -40,7 +40,7 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
         ServeAsync(context, CallKind.Change, async (cluster, stop) =>
         {
             TimeSpan? timeToLive =
-                request.HasTtlSeconds ? Seconds(request.TtlSeconds, "ttl_seconds", 0.001, MaxTimeToLive) : null;
+                request.HasTtlSeconds ? Seconds(request.TtlSeconds, "ttl_seconds", least: 0.001, MaxTimeToLive) : null;
             var writes = request.Writes.Select(WriteOf).ToList();
             return await cluster.State.TryWriteAsync(request.Expected, writes, timeToLive, stop) is { } revision
                 ? new ChangeResponse { Revision = revision }

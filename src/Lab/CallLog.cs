@@ -44,7 +44,7 @@ internal sealed class CallLog(LabCluster lab)
             _calls.Add(_open[key] = new RecordedCall(name, resource, action, Now, environment));
         }
 
-        foreach (var key in gone) End(key, null);
+        foreach (var key in gone) End(key, code: null);
         IsBusy |= _open.Values.Any(call => call.Action != "monitor" || Now - call.Begin > UsualMonitorSeconds);
     }
 

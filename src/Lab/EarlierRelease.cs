@@ -60,7 +60,7 @@ public sealed class EarlierRelease(string commit)
     /// <summary>
     /// Returns whether the commit is in the repository's history, or has already been extracted from it.
     /// </summary>
-    public async Task<bool> IsKnownAsync() => await RunAsync(Find, "").ConfigureAwait(false) == 0;
+    public async Task<bool> IsKnownAsync() => await RunAsync(Find, project: "").ConfigureAwait(false) == 0;
 
     /// <summary>Builds the release unless it is already built. Details of a failure go to standard error.</summary>
     /// <param name="project">A folder of <c>src</c>.</param>

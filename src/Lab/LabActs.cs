@@ -25,7 +25,7 @@ internal sealed class LabActs(LabCluster lab) : IActs
     {
         lab[node].KillDaemon();
         lab.Truth.DaemonEnded(node);
-        lab.Report(node, new DaemonChanged(false, why));
+        lab.Report(node, new DaemonChanged(IsRunning: false, why));
     }
 
     public void Start(NodeId node) => lab.StartDaemon(lab[node]);
@@ -49,14 +49,14 @@ internal sealed class LabActs(LabCluster lab) : IActs
     {
         lab[node].Pause();
         lab.Truth.Trouble(node);
-        lab.Report(node, new DaemonFrozen(true));
+        lab.Report(node, new DaemonFrozen(IsFrozen: true));
     }
 
     public void Resume(NodeId node)
     {
         lab[node].Resume();
         lab.Truth.MarkHealthy(node);
-        lab.Report(node, new DaemonFrozen(false));
+        lab.Report(node, new DaemonFrozen(IsFrozen: false));
     }
 
     public void SnapshotDisk(NodeId node) => throw new InvariantViolation("the lab takes no snapshots");

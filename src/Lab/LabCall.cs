@@ -12,7 +12,7 @@ internal sealed class LabCall(Action<ClientAnswer?> then) : IClient
     public void Ask(LabClients clients, NodeId node, ClientRequest request)
     {
         _link = clients.Connect(node, this);
-        _link.Ask(1, request);
+        _link.Ask(call: 1, request);
     }
 
     public void Told(ClientAnswer answer, bool isLast)

@@ -30,8 +30,8 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
 
     public void Apply(ClusterConfiguration edited, ClusterChange change)
     {
-        if (_wanted is { Attempts: 0 }) lab.Report(null, CommandStory.FileReplaced);
-        _wanted = new Wish(edited, change, 0);
+        if (_wanted is { Attempts: 0 }) lab.Report(node: null, CommandStory.FileReplaced);
+        _wanted = new Wish(edited, change, Attempts: 0);
         if (!IsAtWork) GoOn();
     }
 
@@ -84,7 +84,7 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
             || result is { End: ChildEnd.Exited, Code: 0 })
         {
             JudgeBy(wish);
-            lab.Report(null, new Told("reconfigure", $"'{Command}' is done: {LastLine(result.Output)}"));
+            lab.Report(node: null, new Told("reconfigure", $"'{Command}' is done: {LastLine(result.Output)}"));
             GoOn();
             return;
         }
@@ -92,7 +92,7 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
         var why = $"{LastLine(result.Output)}; {LastLine(result.Error)}";
         var isRefused = lab.Pacemaker is not null
             || result.Error.Contains("nothing was changed", StringComparison.Ordinal);
-        lab.Report(null, isRefused ? CommandStory.NoEffect(Command, why) : CommandStory.InDoubt(Command, why));
+        lab.Report(node: null, isRefused ? CommandStory.NoEffect(Command, why) : CommandStory.InDoubt(Command, why));
         if (wish.Attempts + 1 < MaxAttempts) _wanted ??= wish with { Attempts = wish.Attempts + 1 };
         else Failure = $"a change of the configuration was not applied: {why}";
         lab.Loop.After(RetryDelay, GoOn);
@@ -108,10 +108,10 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
         var judged = wish.Change with { Removed = null, IsReversed = false, Devices = [], Alias = null, Groups = [] };
         lab.Cluster = judged.AppliedTo(wish.Edited);
         if (_removed is { } back && lab.Cluster.Groups[back].Started)
-            lab.Truth.Wishes.Add(OperatorAction.Enable, default, back, overtakes: false);
+            lab.Truth.Wishes.Add(OperatorAction.Enable, node: default, back, overtakes: false);
         _removed = wish.Change.Removed;
         lab.Truth.HasDeletedResource = _removed is not null;
-        if (_removed is { } gone) lab.Truth.Wishes.Add(OperatorAction.Disable, default, gone, overtakes: false);
+        if (_removed is { } gone) lab.Truth.Wishes.Add(OperatorAction.Disable, node: default, gone, overtakes: false);
     }
 
     private static string LastLine(string text) => text.Trim().Split('\n')[^1];

@@ -31,7 +31,7 @@ internal sealed class LabCluster : IDisposable
         _folder = folder;
         _report = report;
         Choices = new SeededChoices(seed);
-        Dice = new Dice(Choices, "lab", "");
+        Dice = new Dice(Choices, "lab", owner: "");
         var shell = new LabShell(_children);
         Agents = new LabAgents(this, folder, stack);
         Calls = new CallLog(this);
@@ -169,8 +169,8 @@ internal sealed class LabCluster : IDisposable
         var node = this[id];
         if (node.HasPower) return;
         node.PowerOn();
-        Truth.Powered(id, true);
-        Report(id, new PowerChanged(true, "is powered on"));
+        Truth.Powered(id, on: true);
+        Report(id, new PowerChanged(IsOn: true, "is powered on"));
         StartDaemon(node);
     }
 
@@ -179,8 +179,8 @@ internal sealed class LabCluster : IDisposable
         var node = this[id];
         if (!node.HasPower) return;
         node.PowerOff();
-        Truth.Powered(id, false);
-        Report(node.Id, new PowerChanged(false, why));
+        Truth.Powered(id, on: false);
+        Report(node.Id, new PowerChanged(IsOn: false, why));
     }
 
     public void Dispose()
@@ -203,7 +203,7 @@ internal sealed class LabCluster : IDisposable
                 $"--data {node.Disk} --socket {node.ControlSocket} " +
                 $"--agents {Agents.Root} --fence-agents {Agents.FenceFolder} --log-format {LogFormat}"));
         Truth.MarkHealthy(node.Id);
-        Report(node.Id, new DaemonChanged(true, $"starts its cluster process{node.Runs.Remark}"));
+        Report(node.Id, new DaemonChanged(IsRunning: true, $"starts its cluster process{node.Runs.Remark}"));
         if (Pacemaker is null) _ = WatchAsync(node, node.Incarnation);
     }
 
@@ -227,7 +227,7 @@ internal sealed class LabCluster : IDisposable
         Truth.DaemonEnded(node.Id);
         if (node.LastExitCode < 0) return;
         var why = $"has its cluster process end with exit code {node.LastExitCode}";
-        Report(node.Id, new DaemonChanged(false, why));
+        Report(node.Id, new DaemonChanged(IsRunning: false, why));
     }
 
     /// <summary>

@@ -25,7 +25,7 @@ internal static class LabClusterFile
             Name = NameOf(cluster),
             Nodes = [.. cluster.Nodes.Select((node, i) => node with
             {
-                Address = LabNetwork.AddressOf(new NodeId((byte)i), 0),
+                Address = LabNetwork.AddressOf(new NodeId((byte)i), network: 0),
                 FurtherAddresses =
                 [
                     .. Enumerable.Range(1, cluster.NetworkCount - 1)
@@ -69,7 +69,7 @@ internal static class LabClusterFile
     /// </summary>
     private static ResourceGroup Real(ResourceGroup group)
     {
-        if (group.Instance is not { Owner: var clone } instance) return Real(group, "");
+        if (group.Instance is not { Owner: var clone } instance) return Real(group, suffix: "");
         var real = instance with { Owner = clone with { Pattern = Real(clone.Pattern, "-${instance}") } };
         return group with { Members = [.. group.Members.Select(member => member with { Instance = real })] };
     }
@@ -84,7 +84,8 @@ internal static class LabClusterFile
         Parameters =
         [
             KeyValuePair.Create("state", LabAgents.StateFile(
-                suffix == "" ? resource : resource with { Id = resource.Id + suffix, Parameters = [] }, false)),
+                suffix == "" ? resource : resource with { Id = resource.Id + suffix, Parameters = [] },
+                records: false)),
         ],
     };
 }

@@ -83,7 +83,7 @@ internal sealed class LabNetwork
         rules.Append("}\nchain routers { type filter hook input priority 0; policy accept;\n");
         foreach (var node in _all)
             if (!Cables.HasRoute(node))
-                rules.Append($"ip saddr {AddressOf(node, 0)} ip daddr != {ArbiterHost} drop\n");
+                rules.Append($"ip saddr {AddressOf(node, network: 0)} ip daddr != {ArbiterHost} drop\n");
         rules.Append("}\n}\n");
         _shell.Run($"nft -f - <<'END'\n{rules}END");
         var before = _unplugged;

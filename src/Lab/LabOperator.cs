@@ -69,7 +69,8 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken ending)
             }
 
             var answer = client.AskAsync(request with { Seconds = (int)Timeout.TotalSeconds }, ending);
-            lab.Loop.Post(() => lab.Loop.After(Timeout + Grace, () => Expect(answer, speaker, request, false)));
+            lab.Loop.Post(
+                () => lab.Loop.After(Timeout + Grace, () => Expect(answer, speaker, request, wasPaused: false)));
             var said = await answer.ConfigureAwait(false);
             var outcome = said.Outcome ?? (said.Error is null ? OperatorOutcome.Done : OperatorOutcome.Refused);
             Send(CommandStory.Of(text, outcome, said.Error ?? "", said.WasSoAlready, said.Shortfall));
@@ -86,7 +87,7 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken ending)
 
     private void Send(Told? told)
     {
-        if (told is not null) lab.Loop.Post(() => lab.Report(null, told));
+        if (told is not null) lab.Loop.Post(() => lab.Report(node: null, told));
     }
 
     /// <summary>Records an offence if the answer has not arrived. A paused node is given more time.</summary>

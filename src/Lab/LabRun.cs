@@ -45,7 +45,7 @@ public sealed class LabRun
         _lab.Truth.Clients = [.. _clients.Select(workload => workload.Seen).OfType<IClientTimes>()];
         _judge = new ClaimJudge(scenario) { Histories = PortableWorkloads.HistoriesOf(_clients) };
         _invariants = new PromiseJudge(
-            _lab.Truth, scenario.Testbed, scenario.Expect, offence => Report(null, new PromiseBroken(offence)));
+            _lab.Truth, scenario.Testbed, scenario.Expect, offence => Report(node: null, new PromiseBroken(offence)));
         _meters = new MeterPanel(_lab.Truth, scenario.Testbed);
         _components = new ComponentStory(_lab.Truth, scenario.Testbed.Story, Report);
         var stage = new LabStage(
@@ -128,7 +128,7 @@ public sealed class LabRun
 
     private void Report(NodeId? node, Happening what)
     {
-        var told = KeyEvent.Of(_lab is null ? 0 : _lab.Loop.Now.Ticks, 0, node, what, _scenario.Cluster);
+        var told = KeyEvent.Of(_lab is null ? 0 : _lab.Loop.Now.Ticks, number: 0, node, what, _scenario.Cluster);
         _story.Add(told);
         _listener(told);
     }

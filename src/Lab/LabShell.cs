@@ -18,7 +18,7 @@ internal sealed class LabShell(ChildRunner children)
     /// <summary>Runs a shell script and waits for it. Throws if it fails.</summary>
     public void Run(string script)
     {
-        var spec = new ChildSpec("/bin/sh", ["-ec", script], Environment, "", Timeout, IsUrgent: true);
+        var spec = new ChildSpec("/bin/sh", ["-ec", script], Environment, Input: "", Timeout, IsUrgent: true);
         var result = children.RunAsync(spec).GetAwaiter().GetResult();
         if (result is not { End: ChildEnd.Exited, Code: 0 })
             throw new IOException($"the lab could not be built: {script}: {result.Error.Trim()}");
@@ -26,7 +26,7 @@ internal sealed class LabShell(ChildRunner children)
 
     /// <summary>Starts a long-running script, and calls <paramref name="ended"/> when it exits.</summary>
     public void Start(string script, Action<ChildResult> ended) => children.Run(
-        new ChildSpec("/bin/sh", ["-c", script], Environment, "", TimeSpan.FromDays(1), IsUrgent: true), ended);
+        new ChildSpec("/bin/sh", ["-c", script], Environment, Input: "", TimeSpan.FromDays(1), IsUrgent: true), ended);
 
     /// <summary>Quotes a word for the shell.</summary>
     public static string Quote(string word) => "'" + word.Replace("'", "'\\''", StringComparison.Ordinal) + "'";

@@ -51,7 +51,7 @@ internal sealed class LabSwitch : IDisposable
         try
         {
             await using var stream = new NetworkStream(client, ownsSocket: true);
-            var lines = new LineReader(stream, 1024);
+            var lines = new LineReader(stream, maxLine: 1024);
             if (await lines.ReadAsync(CancellationToken.None).ConfigureAwait(false) is not { } line) return;
             if (Encoding.UTF8.GetString(line).Split(' ') is not [var action, var device, var by, var plug]) return;
             using var gone = new CancellationTokenSource();

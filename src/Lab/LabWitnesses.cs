@@ -121,7 +121,7 @@ internal sealed class LabWitnesses(LabShell shell, LabNode[] nodes, string folde
             else arbiter.Run(isPaused: Has(WitnessFaultKind.Hang, host));
             foreach (var node in nodes.Where(node => IsCut(host, node.Id)))
             {
-                var address = LabNetwork.AddressOf(node.Id, 0);
+                var address = LabNetwork.AddressOf(node.Id, network: 0);
                 var port = arbiter.Address.Port;
                 rules += $"ip saddr {address} tcp dport {port} drop; ip daddr {address} tcp sport {port} drop; ";
             }

@@ -91,7 +91,7 @@ internal sealed class PacemakerOperator(LabCluster lab, LabShell shell, string s
             {
                 if (--running > 0) return;
                 File.Delete(stopping);
-                then(new OrderAnswered(OperatorOutcome.Done, ""));
+                then(new OrderAnswered(OperatorOutcome.Done, Why: ""));
             });
     }
 
@@ -102,7 +102,7 @@ internal sealed class PacemakerOperator(LabCluster lab, LabShell shell, string s
         {
             _open--;
             var isDone = result is { End: ChildEnd.Exited, Code: 0 };
-            if (!isDone) lab.Report(null, CommandStory.NoEffect(line, result.LastWord));
+            if (!isDone) lab.Report(node: null, CommandStory.NoEffect(line, result.LastWord));
             then?.Invoke(isDone);
         }));
     }

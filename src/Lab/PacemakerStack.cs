@@ -81,7 +81,8 @@ internal sealed class PacemakerStack
     {
         var elected = (log.Members & up).Those(each => _logs[each.Index].IsCoordinator);
         if (!log.HasJoined || elected.Count != 1) return null;
-        Member[] members = [new(elected.Lowest, 0, 0), .. (log.Members - elected).Select(it => new Member(it, 0, 0))];
+        Member[] members = [new(elected.Lowest, Incarnation: 0, Born: 0), .. (log.Members - elected).Select(
+            it => new Member(it, Incarnation: 0, Born: 0))];
         return new View(new ViewId(log.Members.Bits, elected.Lowest), members, new ulong[_logs.Length]);
     }
 }

@@ -57,7 +57,7 @@ internal sealed class RecordedRun
         if (!RunUntil(() => _lab.Rest.Duration > ShortestRest)) return;
         _lab.Loop.RestartClock();
         _steps.Begin();
-        if (RunUntil(() => _isStopped || (_steps.AllDone && _lab.Rest.IsSettled))) NoteRest(0, 0, "");
+        if (RunUntil(() => _isStopped || (_steps.AllDone && _lab.Rest.IsSettled))) NoteRest(line: 0, run: 0, verb: "");
     }
 
     private bool RunUntil(Func<bool> isDone)

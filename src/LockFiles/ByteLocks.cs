@@ -73,7 +73,8 @@ internal sealed class ByteLocks
         foreach (var range in rests.OfType<LockRange>())
         {
             if (!_pieces.Contains(piece) || piece.Hold.Lost.IsCancellationRequested) break;
-            if (await TakeAsync(piece.File, range, piece.Hold.Mode, true, options, signal) is not { } rest) continue;
+            if (await TakeAsync(piece.File, range, piece.Hold.Mode, mayWait: true, options, signal) is not { } rest)
+                continue;
             // Another thread may have closed the file meanwhile.
             if (_pieces.Contains(piece)) _pieces.Add(rest);
             else await ReleaseAsync(rest);

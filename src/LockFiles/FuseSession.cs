@@ -36,7 +36,7 @@ internal sealed class FuseSession(FuseDevice device)
     }
 
     /// <summary>Asks the kernel to poll a file again. May be called from any thread.</summary>
-    public void Wake(ulong poller) => Send(0, PollNotice, Longs(poller));
+    public void Wake(ulong poller) => Send(id: 0, PollNotice, Longs(poller));
 
     private async Task HandleAsync(FuseRequest request, Func<FuseRequest, CancellationToken, Task<byte[]>> answer)
     {
@@ -45,11 +45,11 @@ internal sealed class FuseSession(FuseDevice device)
         using var signal = _open[request.Id] = new CancellationTokenSource();
         try
         {
-            Send(request.Id, 0, await answer(request, signal.Token));
+            Send(request.Id, error: 0, await answer(request, signal.Token));
         }
         catch (Exception fault) when (NumberOf(fault, signal.IsCancellationRequested) is { } number)
         {
-            Send(request.Id, -(int)number, []);
+            Send(request.Id, -(int)number, content: []);
         }
         catch (Exception bug)
         {

@@ -50,7 +50,7 @@ internal sealed class LockFileSystem(ClusterLocks locks, FuseSession session, bo
         var handle = ++_last;
         var flags = request.Word(0);
         var file = _files[handle] = new OpenLockFile(_tree[request], _tree, session, timeout);
-        await _tree.CountOpensAsync(file.Inode, 1);
+        await _tree.CountOpensAsync(file.Inode, change: 1);
         try
         {
             var mode = (flags & AccessBits) == 0 ? LockMode.ProtectedRead : LockMode.Exclusive;
@@ -108,7 +108,7 @@ internal sealed class LockFileSystem(ClusterLocks locks, FuseSession session, bo
     {
         var file = _files[handle];
         _files.Remove(handle);
-        await Task.WhenAll(file.CloseAsync(), _tree.CountOpensAsync(file.Inode, -1));
+        await Task.WhenAll(file.CloseAsync(), _tree.CountOpensAsync(file.Inode, change: -1));
         return [];
     }
 

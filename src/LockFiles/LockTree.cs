@@ -14,7 +14,8 @@ internal sealed class LockTree(ClusterLocks locks)
     private const ulong Root = 1;
     private const uint RootMode = LockInode.Folder | 0b111_101_101;
 
-    private readonly Dictionary<ulong, LockInode> _inodes = new() { [Root] = new LockInode(Root, "", null, RootMode) };
+    private readonly Dictionary<ulong, LockInode> _inodes =
+        new() { [Root] = new LockInode(Root, name: "", parent: null, RootMode) };
     private ulong _last = Root;
 
     public LockInode this[FuseRequest request] =>
@@ -58,7 +59,7 @@ internal sealed class LockTree(ClusterLocks locks)
         if (inode.Children.Count > 0) throw new FuseError(Errno.NotEmpty);
         if (inode is { Space: not null, Opens: > 0 }) throw new FuseError(Errno.Busy);
         this[request].Children.Remove(inode.Name);
-        await CountOpensAsync(inode, 0);
+        await CountOpensAsync(inode, change: 0);
         return [];
     }
 

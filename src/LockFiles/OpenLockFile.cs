@@ -32,7 +32,7 @@ internal sealed class OpenLockFile(LockInode inode, LockTree tree, FuseSession s
         options = options with { OnBlocking = (_, _) => Wake() };
         var hold = mayWait
             ? await space.AcquireAsync(name, mode, options, end.Token)
-            : await space.TryAcquireAsync(name, mode, default, options, end.Token);
+            : await space.TryAcquireAsync(name, mode, wait: default, options, end.Token);
         if (hold is null) return null;
         _holds.Add(hold);
         hold.Lost.Register(Wake);

@@ -97,7 +97,7 @@ internal sealed class CibParser
         var byId = root.Subtree.Except(references).ToLookup(each => each.Peek("id"));
         foreach (var each in references) each.ReferTo(byId[each.Peek("id-ref")]);
         var count = 0;
-        Expand(root, 0);
+        Expand(root, depth: 0);
 
         void Expand(CibElement element, int depth)
         {

@@ -46,7 +46,7 @@ internal static class CibStructure
                 where steps.Contains((member.Id, step.Action))
                 select member.Id;
             var repeated = order.Sets.Where(set => set.Sequential)
-                .SelectMany(set => Steps(set.Resources, "").GroupBy(step => step.Id))
+                .SelectMany(set => Steps(set.Resources, action: "").GroupBy(step => step.Id))
                 .Where(same => same.Count() > 1).Select(same => same.Key);
             if (inside.Concat(repeated).FirstOrDefault() is { } twice)
                 throw element.Fault($"this orders '{twice}' after itself; name it or its group, and only once");

@@ -23,7 +23,7 @@ public sealed class CibWriter
     /// timing.
     /// </summary>
     public static string Write(ClusterConfiguration cluster) =>
-        Tree(cluster, ExportedCluster.Of(cluster, ClusterDescription.Of(cluster), [])).ToString();
+        Tree(cluster, ExportedCluster.Of(cluster, ClusterDescription.Of(cluster), bundles: [])).ToString();
 
     /// <summary>Builds the XML tree of the input, and adds the cluster's fencing levels and alerts.</summary>
     internal static XElement Tree(ClusterConfiguration cluster, SchedulerInput input)
@@ -77,8 +77,8 @@ public sealed class CibWriter
         ];
         return
         [
-            Block("meta_attributes", [new("", 0, null, meta)]),
-            Block("instance_attributes", [new("", 0, null, options.Parameters)]),
+            Block("meta_attributes", [new(Id: "", Score: 0, Rule: null, meta)]),
+            Block("instance_attributes", [new(Id: "", Score: 0, Rule: null, options.Parameters)]),
         ];
     }
 

@@ -9,7 +9,7 @@ internal static class ContainerReader
     {
         var engine = bundle.Children("docker", "podman", "rkt") is [var first, ..] ? first : null;
         var network = bundle.Child("network")?.Without("control-port", "add-host", "id");
-        var promoted = Number("promoted-max", Number("masters", 0));
+        var promoted = Number("promoted-max", Number("masters", otherwise: 0));
         var address = network?["ip-range-start"];
         var folders = bundle.Child("storage")?.Children("storage-mapping") ?? [];
         string?[] options =
@@ -21,7 +21,9 @@ internal static class ContainerReader
         ];
         var own = folders.Where(folder => folder["source-dir"] is null).Select(Source);
         return new ContainerDefinition(
-            engine?.Name ?? "docker", Number("replicas", Math.Max(1, promoted)), Number("replicas-per-host", 1),
+            engine?.Name ?? "docker",
+            Number("replicas", Math.Max(1, promoted)),
+            Number("replicas-per-host", otherwise: 1),
             promoted, address, bundle.Child("primitive") is not null)
         {
             Parameters = Given(

@@ -35,7 +35,8 @@ internal static class ExportedCluster
 
         NodeDefinition WithAttributes(NodeDefinition node) => node with
         {
-            Attributes = [new("", 0, null, cluster.Nodes.First(each => each.Name == node.Name).Attributes)],
+            Attributes =
+                [new(Id: "", Score: 0, Rule: null, cluster.Nodes.First(each => each.Name == node.Name).Attributes)],
         };
 
         ResourceDefinition WithMeta(ResourceDefinition resource) => resource with
@@ -75,7 +76,8 @@ internal static class ExportedCluster
         {
             Class = "stonith",
             Type = device.Agent,
-            Parameters = [new("", 0, null, device.Parameters), Block(own.Where(each => each.Value != Text(default)))],
+            Parameters = [new(Id: "", Score: 0, Rule: null, device.Parameters), Block(
+                own.Where(each => each.Value != Text(default)))],
             Meta = device.LeavesPower ? [Block([("provides", "unfencing")])] : [],
         };
     }
@@ -95,5 +97,5 @@ internal static class ExportedCluster
         span.Milliseconds == 0 ? $"{(long)span.TotalSeconds}s" : $"{(long)span.TotalMilliseconds}ms";
 
     public static AttributeBlock Block(IEnumerable<(string Name, string Value)> values) =>
-        new("", 0, null, [.. values.Select(each => KeyValuePair.Create(each.Name, each.Value))]);
+        new(Id: "", Score: 0, Rule: null, [.. values.Select(each => KeyValuePair.Create(each.Name, each.Value))]);
 }

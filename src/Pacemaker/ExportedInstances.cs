@@ -108,5 +108,13 @@ internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClon
         from later in clone is { NodeMax: 1, PromotedMax: 0 } ? _instances : []
         from first in _instances.TakeWhile(each => each.Index < later.Index)
         select new ColocationConstraint(
-            "", later.Id, Role.Unknown, first.Id, Role.Unknown, Score.MinusInfinity, null, null, []);
+            Id: "",
+            later.Id,
+            Role.Unknown,
+            first.Id,
+            Role.Unknown,
+            Score.MinusInfinity,
+            NodeAttribute: null,
+            Influence: null,
+            Sets: []);
 }

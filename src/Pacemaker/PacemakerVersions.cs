@@ -50,7 +50,7 @@ internal static class PacemakerVersions
                        OldName(pair.Key), pair is ("no-quorum-policy", "fence") ? "suicide" : pair.Value),
             ],
         }).ToList();
-        if (IsAtLeast3(root)) blocks.Add(new("", int.MinValue, null, [new("concurrent-fencing", "true")]));
+        if (IsAtLeast3(root)) blocks.Add(new(Id: "", int.MinValue, Rule: null, [new("concurrent-fencing", "true")]));
         return blocks;
     }
 

@@ -56,7 +56,7 @@ internal sealed class ResourceReader(AttributeReader sets, CibElement? configura
     }
 
     private static AttributeBlock Single(string name, string value) =>
-        new("", 0, null, [KeyValuePair.Create(name, value)]);
+        new(Id: "", Score: 0, Rule: null, [KeyValuePair.Create(name, value)]);
 
     private ResourceDefinition Primitive(CibElement element)
     {

@@ -49,7 +49,7 @@ internal static partial class PluginFile
     private static void Check(string path, SafeFileHandle file)
     {
         Span<byte> status = stackalloc byte[StatusLength];
-        if (StatX(file, "", EmptyPath, KindAndOwner, ref status[0]) != 0)
+        if (StatX(file, path: "", EmptyPath, KindAndOwner, ref status[0]) != 0)
             throw new PluginRefused($"the owner of {path} is unknown: error {Marshal.GetLastPInvokeError()}");
         if ((BitConverter.ToUInt16(status[ModeAt..]) & KindBits) != RegularFile)
             throw new PluginRefused($"{path} is not a regular file");

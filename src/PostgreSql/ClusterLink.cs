@@ -116,15 +116,16 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
             var none = CancellationToken.None;
             using var connection = await cluster.WaitForNodeAsync(none);
             var current = await cluster.State.GetRevisionAsync(none);
-            var (listed, _) = await cluster.CallAsync<AttributesListed>(new GetAttributes(""), none);
+            var (listed, _) = await cluster.CallAsync<AttributesListed>(new GetAttributes(Name: ""), none);
             var state = DatabaseState.In(listed[0].Generation);
-            await connection.AskAsync(new ReadState(DatabaseKeys.PrefixOf(resource), true, false, true, 0), none);
+            await connection.AskAsync(new ReadState(
+                DatabaseKeys.PrefixOf(resource), IsPrefix: true, IsNewest: false, IsWatch: true, After: 0), none);
             while (await connection.ReadAsync(none) is { Answer: StateTold told } && told.Revision >= current)
             {
                 // Start over if the whole state is replaced, because it may belong to another generation.
                 if (told.IsWhole && State is not null) return;
                 foreach (var entry in told.Entries) state = state.With(entry.Key, entry.Value, entry.Changed);
-                foreach (var gone in told.Gone) state = state.With(gone.Key, null, 0);
+                foreach (var gone in told.Gone) state = state.With(gone.Key, null, revision: 0);
                 if (told.IsMore) continue;
                 State = state;
                 wake();
@@ -144,7 +145,7 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
             var password = update.Entries.FirstOrDefault(each => each.Key == key)?.Value;
             if (password is not null) Login = new ReplicationLogin(password);
             else if (update.IsWhole || update.Removed.Contains(key))
-                await cluster.State.TrySetAsync(key, ReplicationLogin.NewPassword(), 0);
+                await cluster.State.TrySetAsync(key, ReplicationLogin.NewPassword(), revision: 0);
             KeptFrom = ValueOf(ClusterEntry.KeptFrom) ?? KeptFrom;
             Archived = ValueOf(ClusterEntry.Archived) ?? Archived;
             Settings = ValueOf("settings") ?? Settings;

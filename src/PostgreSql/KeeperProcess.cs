@@ -113,7 +113,7 @@ internal sealed class KeeperProcess(ServerPaths paths)
     {
         var file = Libc.Open(LockFile, Libc.ReadAndWrite | Libc.CloseOnExec);
         if (file < 0) throw new IOException($"{LockFile} cannot be opened");
-        if (Libc.TryLockByte(file, 0)) return new SafeFileHandle(file, ownsHandle: true);
+        if (Libc.TryLockByte(file, at: 0)) return new SafeFileHandle(file, ownsHandle: true);
         _ = Libc.Close(file);
         return null;
     }

@@ -49,7 +49,8 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         if (_job is { Work.IsCompleted: true }) EndJob();
         if (_fetch is { Work.IsCompleted: true }) EndFetch();
         var (copy, details) = _job is { } job
-            ? (new LocalCopy([], CopyData.Partial, Job: job.Kind, Percent: job.Data.Percent), new CopyDetails())
+            ? (new LocalCopy(
+                Streams: [], CopyData.Partial, Job: job.Kind, Percent: job.Data.Percent), new CopyDetails())
             : server.IsStarted ? ObserveServer()
             : ObserveData();
         if (copy.IsStreaming)
@@ -349,7 +350,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         }
         else
         {
-            if (cancellation.IsCancellationRequested) Procedures.Watch(0, null);
+            if (cancellation.IsCancellationRequested) Procedures.Watch(round: 0, work: null);
             else OnFailed(job);
             if (RebuildMark.Read(paths) is not null) server.Stop(TimeSpan.Zero);
         }

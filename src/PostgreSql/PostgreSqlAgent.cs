@@ -14,8 +14,12 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
     [
         new(DatabaseSettings.ModeKey, "What a commit waits for: sync, strict or async", "sync", IsReloadable: true),
         new(DatabaseSettings.MaxLagKey, "The most that an asynchronous failover may lose", "16MB", IsReloadable: true),
-        new(DatabaseSettings.NodesKey, "The nodes that hold a copy, if not all do", "", IsReloadable: true),
-        new(DatabaseSettings.NeverSyncKey, "The nodes for whose copies no commit waits", "", IsReloadable: true),
+        new(DatabaseSettings.NodesKey, "The nodes that hold a copy, if not all do", Default: "", IsReloadable: true),
+        new(
+            DatabaseSettings.NeverSyncKey,
+            "The nodes for whose copies no commit waits",
+            Default: "",
+            IsReloadable: true),
         .. ServerOptions.Parameters,
     ]), IReloadableAgent
 {

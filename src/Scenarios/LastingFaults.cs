@@ -15,7 +15,7 @@ internal sealed class LastingFaults(ClusterConfiguration cluster, Dice dice)
 
     private static readonly TimeSpan Margin = TimeSpan.FromMinutes(1);
 
-    private readonly string _node = cluster.NameOf(NodeChooser.Draw(cluster.AllNodes, 1, dice).Lowest);
+    private readonly string _node = cluster.NameOf(NodeChooser.Draw(cluster.AllNodes, count: 1, dice).Lowest);
     private readonly string _resource = cluster.Resources[(int)dice.Below(cluster.Resources.Count)].Id;
 
     /// <summary>

@@ -24,7 +24,8 @@ internal static class OtherClusterReader
             return Refuse($"both clusters are called '{home.Name}'; 'copy-cluster' runs a copy of this one");
         if (!home.ArbitratedTickets.Any(each => each.Sites.Contains(cluster.Name)))
             return Refuse($"no ticket of 'cluster' has the site '{cluster.Name}'; call 'other-cluster' '{site}'");
-        var context = new ReadContext(values, cluster, new ConditionNames(cluster, [], testbed.Facts), testbed.Verbs)
+        var context = new ReadContext(
+            values, cluster, new ConditionNames(cluster, steps: [], testbed.Facts), testbed.Verbs)
         {
             CheckEdit = new ClusterEdits(cluster, text.Mapping).Check,
         };

@@ -45,7 +45,7 @@ internal sealed class ReferenceArchitecture
 
     public Draft Draft(YamlMapping file, IChoices choices)
     {
-        var draft = new Draft(file.With("cluster", _written), choices, []);
+        var draft = new Draft(file.With("cluster", _written), choices, features: []);
         if (!draft.ChoosesFaults) return draft;
         var switches = _cluster.Fencing.Any(each => each.IsShared) ? ", switch-error, switch-hang" : "";
         var witness = _cluster.Quorum.Witness is null ? "" : ", witness-down, witness-cut";

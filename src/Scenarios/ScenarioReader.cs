@@ -35,7 +35,7 @@ public static class ScenarioReader
     {
         testbed ??= StandardTestbed.Testbed;
         if (values.Mapping(root, "the scenario") is not { } file) return null;
-        values.Number(file.Require("ocf"), "'ocf' (the version of the format)", 1, 1, 1);
+        values.Number(file.Require("ocf"), "'ocf' (the version of the format)", otherwise: 1, least: 1, most: 1);
         var name = ReadName(values, file.Require("name"));
         var summary = ReadSummary(values, file.Take("summary"));
         var tags = ReadTags(values, file.Take("tags"));

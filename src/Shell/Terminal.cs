@@ -42,11 +42,11 @@ internal sealed class Terminal(TextWriter output, TextWriter error)
     /// <summary>The command line that the user typed, in the form for the audit trail.</summary>
     public string Command { get; set; } = "";
 
-    public string Good(string text) => Paint(text, 32);
+    public string Good(string text) => Paint(text, code: 32);
 
-    public string Bad(string text) => Paint(text, 31);
+    public string Bad(string text) => Paint(text, code: 31);
 
-    public string Dim(string text) => Paint(text, 2);
+    public string Dim(string text) => Paint(text, code: 2);
 
     /// <summary>
     /// Turns on word wrapping for the streams that are terminals. Lines written to a pipe stay whole.

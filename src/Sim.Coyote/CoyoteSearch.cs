@@ -56,8 +56,9 @@ public sealed class CoyoteSearch(TimeSpan slot) : ISearchStrategy
     /// <returns>True if no sequence is left.</returns>
     internal static bool Exhaust(Action<Func<int, int>> test)
     {
-        var search = new CoyoteSearch(default) { Scheduler = CoyoteScheduler.DepthFirst, Iterations = int.MaxValue };
-        return new Exploration(search, 0, operations =>
+        var search = new CoyoteSearch(
+            slot: default) { Scheduler = CoyoteScheduler.DepthFirst, Iterations = int.MaxValue };
+        return new Exploration(search, seed: 0, operations =>
         {
             test(operations.Pick);
             return null;

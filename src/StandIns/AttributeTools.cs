@@ -104,7 +104,7 @@ internal sealed class AttributeTools(
         var resource = (call["resource"] ?? call["promotion"]) is { Length: > 0 } named ? named : caller.Resource;
         return resource is null
             ? throw new CommandFailure(ExitCode.Usage, "outside an agent, name the resource")
-            : AttributeName.PromotionScore("", resource.Split(':')[0]).Name;
+            : AttributeName.PromotionScore(node: "", resource.Split(':')[0]).Name;
     }
 
     private string Scope() => (call["type"] ?? call["lifetime"]) switch

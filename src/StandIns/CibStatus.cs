@@ -62,7 +62,7 @@ internal static class CibStatus
         where name == id || (IsNumbered(name, id) && CibXml.ResourcesIn(cib).WithId(name) is null)
         let state = StateAfter(history.Elements().MaxBy(each => each.GetNumber("call-id")))
         where state != ResourceState.Stopped
-        select new InstanceSummary(node.Get("uname"), state, 0, "");
+        select new InstanceSummary(node.Get("uname"), state, FailCount: 0, Reason: "");
 
     /// <summary>
     /// Sets a meta attribute to match the status, because an operator's command overrides the cluster file.
@@ -121,7 +121,7 @@ internal static class CibStatus
         if (agent.Length == 3) history.SetAttributeValue("provider", agent[1]);
         var done = state is ResourceState.Promoted or ResourceState.Demoting ? "promote" : "start";
         if (state != ResourceState.Starting)
-            Add("last", done, 1, state is ResourceState.Failed or ResourceState.StopFailed ? 1 : 0, 0);
+            Add("last", done, call: 1, state is ResourceState.Failed or ResourceState.StopFailed ? 1 : 0, status: 0);
         var pending = state switch
         {
             ResourceState.Starting => "start",

@@ -47,9 +47,10 @@ internal sealed class LiveCib(string? socket, ReadPolicy reads, CancellationToke
 
     public async Task<XElement> ReadAsync()
     {
-        var attributes = (await ListAsync(null)).Attributes;
+        var attributes = (await ListAsync(name: null)).Attributes;
         var cib = await ReadConfigurationAsync();
-        CibStatus.Write(cib, await Cluster.GetStatusAsync(GetStatus.InteractiveTimeout, null, limit), attributes);
+        CibStatus.Write(
+            cib, await Cluster.GetStatusAsync(GetStatus.InteractiveTimeout, explain: null, limit), attributes);
         cib.SetAttributeValue("epoch", attributes.Find(Epoch) ?? "1");
         foreach (var (name, value) in attributes)
         {

@@ -15,7 +15,7 @@ internal static class MonitorTool
     {
         var cib = await store.ReadAsync();
         var status = new ClusterStatus(
-            0, CibXml.IsTrue(cib.Get("have-quorum")), [.. CibStatus.NodesOf(cib)], [.. ResourcesOf(cib)])
+            View: 0, CibXml.IsTrue(cib.Get("have-quorum")), [.. CibStatus.NodesOf(cib)], [.. ResourcesOf(cib)])
         {
             Details = StatusDetails.Empty with { Bans = [.. BansOf(cib)] },
         };
@@ -89,8 +89,11 @@ internal static class MonitorTool
         select new ResourceSummary(
             id, primitive.Ancestors("group").FirstOrDefault()?.Get("id") ?? id,
             CibXml.MetaOf(primitive, "target-role") == "Stopped",
-            CibXml.IsTrue(CibXml.MetaOf(primitive, "is-managed") ?? "true"), "", [.. CibStatus.InstancesOf(cib, id)],
-            $"{primitive.Get("class")}:{primitive.Get("provider")}:{primitive.Get("type")}".Replace("::", ":"), 0,
+            CibXml.IsTrue(CibXml.MetaOf(primitive, "is-managed") ?? "true"),
+            Obstacle: "",
+            [.. CibStatus.InstancesOf(cib, id)],
+            $"{primitive.Get("class")}:{primitive.Get("provider")}:{primitive.Get("type")}".Replace("::", ":"),
+            MigrationThreshold: 0,
             clone is null ? null : new CloneSummary(
                 clone.Get("id"), CibXml.IsTrue(CibXml.MetaOf(clone, "globally-unique")),
                 CibXml.IsTrue(CibXml.MetaOf(clone, "promotable"))));

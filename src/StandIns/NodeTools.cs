@@ -33,7 +33,7 @@ internal static class NodeTools
         ToolCall call, ICibStore store, TextWriter output, CancellationToken limit)
     {
         var name = (await store.ReadAttributesAsync("")).NodeNamed(call.Require("status")).Name;
-        var status = await store.Cluster.GetStatusAsync(GetStatus.InteractiveTimeout, null, limit);
+        var status = await store.Cluster.GetStatusAsync(GetStatus.InteractiveTimeout, explain: null, limit);
         // Check liveness too, because the coordinator answers from its stored reports, however old they are.
         var isSilent = (await store.Cluster.Liveness.GetAsync(limit)).Any(at => at.Node == name && at.Suspicion > 0);
         if (isSilent || !status.Nodes.Any(node => node.Name == name && node.HasReported))
@@ -66,7 +66,7 @@ internal static class NodeTools
             return;
         }
 
-        var told = await TerminateAsync(null);
+        var told = await TerminateAsync(incarnation: null);
         if (told.Life is not null) told = await TerminateAsync(told.Life);
         if (told.Outcome == FenceOutcome.Failed) throw new CommandFailure(ExitCode.Unsatisfied, told.Why);
 
@@ -79,7 +79,7 @@ internal static class NodeTools
         var nodes = view.Nodes.Where(node => !node.IsRemote);
         if (call.Has("name")) return view.Node;
         if (call.Has("quorum")) return view.IsQuorate ? "1" : "0";
-        if (call.Has("cluster-id")) return $"{view.NodeNamed(null).Id}";
+        if (call.Has("cluster-id")) return $"{view.NodeNamed(name: null).Id}";
         if (call.Has("partition")) return string.Concat(nodes.Where(at => at.IsMember).Select(at => at.Name + " "));
         if (call.Has("list"))
             return string.Join('\n', nodes.Select(at => $"{at.Id} {at.Name} {(at.IsMember ? "member" : "lost")}"));

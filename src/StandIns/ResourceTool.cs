@@ -43,7 +43,7 @@ internal sealed class ResourceTool(ToolCall call, ICibStore store, AgentCaller c
     private async Task BanAsync(CancellationToken limit)
     {
         var node = (await store.ReadAttributesAsync("")).NodeNamed(call["node"]).Name;
-        var status = await store.Cluster.GetStatusAsync(GetStatus.InteractiveTimeout, null, limit);
+        var status = await store.Cluster.GetStatusAsync(GetStatus.InteractiveTimeout, explain: null, limit);
         var group = status.Resources.FirstOrDefault(each => each.Id == Id || $"{each.Group}-clone" == Id)?.Group ?? Id;
         await store.Cluster.Orders.RunAsync(new(OperatorAction.Ban, group, node) { NoWait = true }, limit);
     }
@@ -55,7 +55,8 @@ internal sealed class ResourceTool(ToolCall call, ICibStore store, AgentCaller c
         if (Id != caller.Resource) FindIn(await store.ReadConfigurationAsync());
         try
         {
-            if (!await store.Cluster.Health.Of(Id).ReportAsync(ResourceHealth.Failed, call.ToString(), "", limit))
+            if (!await store.Cluster.Health.Of(Id)
+                .ReportAsync(ResourceHealth.Failed, call.ToString(), evidence: "", limit))
                 throw new CommandFailure(ExitCode.NotReached, $"{Id} does not run here, or is under maintenance");
         }
         catch (RequestRefusedException)

@@ -139,7 +139,7 @@ internal static class StatusXml
     /// <summary>A failure without an exit code, such as a timeout, has the generic one, as in Pacemaker.</summary>
     private static XElement Failure(string resource, InstanceSummary failure)
     {
-        var (action, outcome, code) = failure.Failed ?? new(AgentAction.Monitor, AgentOutcome.Broken, 0);
+        var (action, outcome, code) = failure.Failed ?? new(AgentAction.Monitor, AgentOutcome.Broken, ExitCode: 0);
         if (outcome != AgentOutcome.Exited) code = GenericError;
         var status = outcome switch
         {

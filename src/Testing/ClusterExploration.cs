@@ -21,7 +21,7 @@ internal sealed class ClusterExploration(Scenario scenario, ISearchStrategy sear
             isExhausted &= search.Explore(seed, (choices, reordering) =>
             {
                 var options = RunOptions.Default with { Choices = _ => choices, Reordering = reordering };
-                var (run, trace) = RunTrace.Record(scenario, seed, options, "Ocf.Testing", "");
+                var (run, trace) = RunTrace.Record(scenario, seed, options, "Ocf.Testing", search: "");
                 _runs++;
                 _unseen.RemoveAll(id => run.Claims.Any(each => each.Claim.Id == id && each.Verdict == Verdict.Held));
                 // Prefer a failed run, which ends the search of this seed, to an earlier run that was only undecided.
@@ -32,7 +32,7 @@ internal sealed class ClusterExploration(Scenario scenario, ISearchStrategy sear
         }
 
         return _unseen is [var unseen, ..]
-            ? throw new ClusterTestException($"{scenario.Name}: '{unseen}' came true in no run", null)
+            ? throw new ClusterTestException($"{scenario.Name}: '{unseen}' came true in no run", seed: null)
             : new ExplorationResult(_runs, isExhausted);
     }
 

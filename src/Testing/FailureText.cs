@@ -41,7 +41,7 @@ internal static class FailureText
     {
         var clock = Stopwatch.StartNew();
         var budget = new ShrinkBudget { Runs = MaxShrinkRuns, IsTimeUp = () => clock.Elapsed >= Timeout };
-        return Shrinker.Shrink(scenario, seed, null, budget);
+        return Shrinker.Shrink(scenario, seed, options: null, budget);
     }
 
     private static string Of(Scenario scenario, RunResult failed, ShrinkResult smallest, string folder)

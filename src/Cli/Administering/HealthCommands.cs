@@ -72,7 +72,7 @@ internal static class HealthCommands
         string name, Cluster cluster, Terminal terminal, CancellationToken stop)
     {
         terminal.Error.WriteLine($"this node remembers no failure of '{name}'");
-        var status = await cluster.GetStatusAsync(GetStatus.InteractiveTimeout, null, stop);
+        var status = await cluster.GetStatusAsync(GetStatus.InteractiveTimeout, explain: null, stop);
         var failures =
             from resource in status.Resources
             where resource.IsPartOf(name)

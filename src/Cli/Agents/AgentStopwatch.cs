@@ -91,7 +91,9 @@ internal sealed class AgentStopwatch(
     {
         Parameters = parameters,
         Interval = interval,
-        InClone = HasRoles ? new CloneOptions(Max: 1, PromotedMax: 1, false, false) { Notifies = true } : null,
+        InClone = HasRoles
+            ? new CloneOptions(Max: 1, PromotedMax: 1, IsInterleaved: false, IsOrdered: false) { Notifies = true }
+            : null,
     });
 }
 

@@ -23,7 +23,7 @@ internal static class AgentText
         if (agent.Description is not { } description) return;
         output.WriteLine($"{agent.Agent}: {description.ShortText}".TrimEnd(' ', ':'));
         output.WriteLine();
-        WriteWrapped(description.LongText, "", output);
+        WriteWrapped(description.LongText, indent: "", output);
         output.WriteLine();
         output.WriteLine("Parameters");
         var names = description.Parameters.Select(each => each.Name.Length).DefaultIfEmpty().Max();

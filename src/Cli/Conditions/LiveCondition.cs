@@ -22,7 +22,7 @@ internal sealed class LiveCondition(string text, string? socket)
     /// </summary>
     public bool? Check()
     {
-        var status = LocalNode.StatusWithFactsAsync(socket, "", default).GetAwaiter().GetResult();
+        var status = LocalNode.StatusWithFactsAsync(socket, explain: "", stop: default).GetAwaiter().GetResult();
         try
         {
             (var holds, Explanation) = new StatusFacts(status.ToSnapshot()).Judge(text);

@@ -31,7 +31,7 @@ internal static class ConfigCommand
                 "apply", "Apply a cluster file to the running cluster",
                 [file, force, dryRun, noWait],
                 (parsed, cluster) => ApplyFileAsync(parsed, cluster, parsed.GetValue(dryRun))),
-            Make("history", "List the last changes: when, by which user, and what", [], (_, cluster) =>
+            Make("history", "List the last changes: when, by which user, and what", parts: [], (_, cluster) =>
                 PrintHistoryAsync(cluster, terminal)),
             Make("rollback", "Return to an earlier revision of the configuration", [number, force, dryRun, noWait],
                 async (parsed, cluster) =>
@@ -79,7 +79,7 @@ internal static class ConfigCommand
     {
         try
         {
-            if (await change.AwaitCarriedOutAsync(null) is { } shortfall)
+            if (await change.AwaitCarriedOutAsync(subject: null) is { } shortfall)
                 terminal.Error.WriteLine($"warning: the change is in force, but {shortfall}");
         }
         catch (CommandFailure fault) when (fault.ExitCode == ExitCode.Indeterminate)

@@ -34,7 +34,7 @@ internal sealed class RunningCluster(string? socket, TimeSpan timeout, Cancellat
 
     public Task<ClusterStatus> StatusAsync() => LocalNode.StatusAsync(socket, stop);
 
-    public Task<ClusterStatus> StatusWithFactsAsync() => LocalNode.StatusWithFactsAsync(socket, "", stop);
+    public Task<ClusterStatus> StatusWithFactsAsync() => LocalNode.StatusWithFactsAsync(socket, explain: "", stop);
 
     /// <summary>
     /// Returns the configuration changes that the cluster retains, by number. An entry that is not a valid change is
@@ -45,7 +45,8 @@ internal sealed class RunningCluster(string? socket, TimeSpan timeout, Cancellat
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
         limit.CancelAfter(Rest);
         var entries = await Client.State.ListAsync(ConfigurationChanges.Prefix, limit.Token);
-        var history = ConfigurationChanges.HistoryOf(entries.Select(each => new ClusterEntry(each.Key, each.Value, 0)));
+        var history = ConfigurationChanges.HistoryOf(
+            entries.Select(each => new ClusterEntry(each.Key, each.Value, Revision: 0)));
         return new(history.ToDictionary(each => each.Number, each => ConfigurationChange.Parse(each.Text)));
     }
 

@@ -37,7 +37,8 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
         try
         {
             var preview =
-                await new Previews(what, socket, terminal, stop).GetAsync(new OrderDatabase(Fresh(order), true));
+                await new Previews(
+                    what, socket, terminal, stop).GetAsync(new OrderDatabase(Fresh(order), IsDryRun: true));
             if (isDryRun) await ForetellAsync(what, order, preview);
             else if (preview.IsSoAlready) terminal.Output.WriteLine($"{what}: nothing to change");
             else if (order.Goal is null) await CancelAsync(what, order, preview);
@@ -253,7 +254,7 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
         for (var sinceSeen = Stopwatch.StartNew(); sinceSeen.Elapsed < ProgressPause; await Task.Delay(Pause, stop))
         {
             if (signals.Token.IsCancellationRequested) throw Interruption(what, resource);
-            var status = await LocalNode.StatusWithFactsAsync(socket, "", stop);
+            var status = await LocalNode.StatusWithFactsAsync(socket, explain: "", stop);
             if (DatabaseIn(status, resource) is not { Procedure: { } procedure } database || procedure.Id != id)
                 continue;
             if (procedure.IsOpen) Show(database, procedure);
@@ -290,7 +291,7 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
         status.Facts.Databases.FirstOrDefault(each => each.Id == resource);
 
     private async Task<DatabaseSummary?> ReadAsync(string resource) =>
-        DatabaseIn(await LocalNode.StatusWithFactsAsync(socket, "", stop), resource);
+        DatabaseIn(await LocalNode.StatusWithFactsAsync(socket, explain: "", stop), resource);
 
     /// <summary>Prints a line for each new stage, and for progress within a stage every few seconds.</summary>
     private void Show(DatabaseSummary database, ProcedureSummary procedure)

@@ -35,16 +35,19 @@ internal static partial class DatabaseCommand
                 "restore", "Go back to a point in time, from a backup and the archive", [time, worker], terminal,
                 parsed => (RestoreTo(parsed.GetRequiredValue(time)), parsed.GetValue(worker))),
             Procedure(
-                "undo-restore", "Go back to the data from before the last restore", [], terminal,
+                "undo-restore", "Go back to the data from before the last restore", arguments: [], terminal,
                 _ => (DatabaseGoal.RestoreTo(RestoreTarget.SetAside), null)),
             Procedure(
                 "upgrade", "Go to a new major version with pg_upgrade, and keep the old data", [version, places],
                 terminal,
                 parsed => (UpgradeTo(parsed.GetRequiredValue(version), parsed.GetValue(places) ?? []), null)),
             Procedure(
-                "undo-upgrade", "Go back to the version and the data from before the last upgrade", [], terminal,
+                "undo-upgrade",
+                "Go back to the version and the data from before the last upgrade",
+                arguments: [],
+                terminal,
                 _ => (new(DatabaseTask.Undo), null)),
-            Procedure("cancel", "End the procedure that is under way", [], terminal, _ => (null, null)),
+            Procedure("cancel", "End the procedure that is under way", arguments: [], terminal, _ => (null, null)),
         };
     }
 
@@ -127,7 +130,7 @@ internal static partial class DatabaseCommand
         {
             var (goal, node) = read(parsed);
             var watch = parsed.GetValue(noWait) ? CommandWatch.Detached : CommandWatch.Waiting;
-            var order = new DatabaseOrder(0, parsed.GetValue(database) ?? "", goal, node ?? "", Watch: watch);
+            var order = new DatabaseOrder(Id: 0, parsed.GetValue(database) ?? "", goal, node ?? "", Watch: watch);
             var client = new DatabaseClient(parsed.GetValue(socket), terminal, stop)
             {
                 Waits = watch == CommandWatch.Waiting,

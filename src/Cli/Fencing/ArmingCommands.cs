@@ -13,14 +13,17 @@ internal static class ArmingCommands
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
     public static Command Disarm(Terminal terminal) => Create(
-        "disarm", "Stop fencing and watchdogs for work on the network; resources run on unmanaged", true, terminal);
+        "disarm",
+        "Stop fencing and watchdogs for work on the network; resources run on unmanaged",
+        disarms: true,
+        terminal);
 
     public static Command Arm(Terminal terminal) =>
-        Create("arm", "Undo 'disarm': fence lost nodes and manage resources again", false, terminal);
+        Create("arm", "Undo 'disarm': fence lost nodes and manage resources again", disarms: false, terminal);
 
     private static Command Create(string name, string description, bool disarms, Terminal terminal) =>
         EditCommand.Create(
-            name, description, [], terminal,
+            name, description, arguments: [], terminal,
             _ => new((new SetProperties([$"fencing-disarmed={(disarms ? "true" : "")}"]), null)),
             finish: cluster => AwaitAllNodesAsync(cluster, disarms));
 

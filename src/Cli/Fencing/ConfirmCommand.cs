@@ -45,7 +45,7 @@ internal static class ConfirmCommand
     private static async Task<string> RiskAsync(Cluster cluster, string self, string target, CancellationToken stop)
     {
         var running = await cluster.Configuration.GetAsync(stop);
-        return Scenarios.ClusterFileReader.Read(running.File, "").Value?.Cluster.Quorum.TwoNode == true
+        return Scenarios.ClusterFileReader.Read(running.File, fileName: "").Value?.Cluster.Quorum.TwoNode == true
             ? $"if {target} has run without {self}, then {self} lacks the configuration changes, commands, "
                 + "attributes, tickets and applications' state of that time, and a replica that it promotes lacks the "
                 + $"writes. In that case move the data directory of {target} away before it starts again, "

@@ -69,9 +69,9 @@ internal sealed class DeviceEditCommands(Terminal terminal)
             var id = parsed.GetRequiredValue(leading[0]);
             var words = parsed.GetValue(_settings) ?? [];
             var edit = create(parsed, words);
-            var running = new RunningCluster(parsed.GetValue<string?>("--socket"), LocalNode.Timeout, default);
+            var running = new RunningCluster(parsed.GetValue<string?>("--socket"), LocalNode.Timeout, stop: default);
             var text = edit.Change(Encoding.UTF8.GetString((await running.ReadAsync()).File), out _);
-            var read = ClusterFileReader.Read(Encoding.UTF8.GetBytes(text ?? ""), "");
+            var read = ClusterFileReader.Read(Encoding.UTF8.GetBytes(text ?? ""), fileName: "");
             if (read.Value?.Cluster is not { } cluster) return (edit, null); // The change itself reports errors.
             var device = cluster.Fencing.First(each => each.Id == id);
             var faults = read.Diagnostics.Where(each => each.Code == Codes.DeviceSetting)

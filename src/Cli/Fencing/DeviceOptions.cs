@@ -36,7 +36,7 @@ internal sealed class DeviceOptions
     public async Task<DeviceSite> OpenAsync(ParseResult parsed, Terminal terminal)
     {
         if (parsed.GetValue(_file) is { } path)
-            return Site(ClusterSource.ReadYaml(path, ClusterText.Read(path, terminal), terminal), null);
+            return Site(ClusterSource.ReadYaml(path, ClusterText.Read(path, terminal), terminal), runs: null);
         var running = new RunningCluster(Socket(parsed), Timeout(parsed), CancellationToken.None);
         var file = (await running.ReadAsync()).File;
         return Site(ConfigurationApplier.Read(file, "the running configuration").Cluster, running);

@@ -68,7 +68,7 @@ internal static class FenceCommand
     }
 
     private static Command History(Terminal terminal) => ClientCommand.Create(
-        "history", "Print which nodes were fenced, when, by whom and why", [],
+        "history", "Print which nodes were fenced, when, by whom and why", arguments: [],
         async (_, cluster, stop) =>
         {
             var state = cluster.State;

@@ -26,7 +26,8 @@ internal static class FenceTrial
         if (preview.Consequences is [] && status.HasMember(target) && !KeepsQuorum(cluster, status, target))
             preview = preview with { Steps = [], Consequences = [Consequences.OfLostQuorum(cluster)] };
         Previews.Print(
-            what, preview with { Steps = [new(PreviewStep.Fence, "", target), .. preview.Steps], IsSoAlready = false },
+            what, preview with { Steps =
+                [new(PreviewStep.Fence, Resource: "", target), .. preview.Steps], IsSoAlready = false },
             terminal, [$"{what} by {string.Join(", or else by ", ways)}", .. preview.Steps.Select(step => $"{step}")]);
     }
 

@@ -86,7 +86,7 @@ internal sealed partial class CommandGuard
             var command = ChildProcess.Start(Launch.Of([.. args.Skip(6)]));
             // The command stays with the terminal. The guard is out of reach of 'kill -9 %1' and 'killall -9 ocf'.
             _ = StartSession();
-            _ = ControlProcess(setName, "command-guard", 0, 0, 0);
+            _ = ControlProcess(setName, "command-guard", third: 0, fourth: 0, fifth: 0);
             var guard = new CommandGuard(command, lostGraceMs);
             using var stopping = signals.Token.Register(() => guard.End(graceMs));
             var exitCode = guard.Watch(numbers[0], lostGraceMs);
@@ -156,7 +156,7 @@ internal sealed partial class CommandGuard
     private static bool HasChildren()
     {
         while (true)
-            if (Libc.Wait(-1, out _, Libc.WaitNoHang) is <= 0 and var result)
+            if (Libc.Wait(process: -1, out _, Libc.WaitNoHang) is <= 0 and var result)
                 return result == 0;
     }
 

@@ -42,8 +42,8 @@ internal static class ElectionCommand
                 var election = parsed.GetRequiredValue(name);
                 TimeSpan? term = parsed.GetValue(lease) is { } seconds ? TimeSpan.FromSeconds(seconds) : null;
                 await using var hold = term is { } length
-                    ? await cluster.LeadAsync(election, length, "", stop)
-                    : await cluster.LeadAsync(election, "", stop);
+                    ? await cluster.LeadAsync(election, length, text: "", stop)
+                    : await cluster.LeadAsync(election, text: "", stop);
                 return await HeldProgram.RunAsync(
                     parsed.GetRequiredValue(program), guard.Read(parsed), hold, term, stop);
             }).With([lease, .. guard.All]);

@@ -14,7 +14,7 @@ internal static class GroupCommand
         var text = new Argument<string>("TEXT") { Description = "The message" };
         return new Command("group", "List, join and send to process groups")
         {
-            ClientCommand.Create("list", "Print the groups and how many members they have", [],
+            ClientCommand.Create("list", "Print the groups and how many members they have", arguments: [],
                 async (_, cluster, stop) =>
                 {
                     foreach (var (name, members) in await cluster.ListGroupsAsync(stop))

@@ -10,7 +10,9 @@ internal sealed class GuardOptions
 
     private readonly Option<int?> _jobTimeout = NumberOption.Optional(
         "--job-timeout", "SECONDS",
-        $"Wait so long for jobs that the command leaves, then end them (default: {UsualJobSeconds})", 0, MaxSeconds);
+        $"Wait so long for jobs that the command leaves, then end them (default: {UsualJobSeconds})",
+        least: 0,
+        MaxSeconds);
 
     private readonly Option<bool> _keepJobs = new("--keep-jobs")
     {
@@ -19,7 +21,9 @@ internal sealed class GuardOptions
 
     private readonly Option<int?> _killAfter = NumberOption.Optional(
         "--kill-after", "SECONDS",
-        "From SIGTERM to SIGKILL (default: 10, but 0.1 after a loss, when the next holder may run)", 0, MaxSeconds);
+        "From SIGTERM to SIGKILL (default: 10, but 0.1 after a loss, when the next holder may run)",
+        least: 0,
+        MaxSeconds);
 
     public GuardOptions() => _jobTimeout.Validators.Add(result =>
     {

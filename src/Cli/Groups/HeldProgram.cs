@@ -95,7 +95,7 @@ internal static class HeldProgram
         });
         Libc.AdoptOrphans();
         using var running = started = new GuardedCommand(
-            command, held.Token, held.Line.Connection, times, times.KillAfterMs ?? held.GraceMs, []);
+            command, held.Token, held.Line.Connection, times, times.KillAfterMs ?? held.GraceMs, variables: []);
         using var end = CancellationTokenSource.CreateLinkedTokenSource(signals.Token, stop);
         await using var ending = end.Token.Register(() => running.Send(CommandGuard.Order.End, times.GraceMs));
         await using var left = leaving.Register(
@@ -132,7 +132,7 @@ internal static class HeldProgram
     /// </summary>
     private static void DieOfInterrupt(object? sender, EventArgs exit)
     {
-        Libc.SetHandler(InterruptSignal, 0);
+        Libc.SetHandler(InterruptSignal, handler: 0);
         _ = Libc.Signal(Environment.ProcessId, InterruptSignal);
     }
 

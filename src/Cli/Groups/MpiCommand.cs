@@ -55,7 +55,10 @@ internal static class MpiCommand
         };
         var proxy = new Option<string>("--proxy") { Description = "Run one job's ranks on this node", Hidden = true };
         return ClientCommand.CreateEndless(
-            "serve", "Be the launcher that lets this node run ranks; needs root", [], async (parsed, cluster, _) =>
+            "serve",
+            "Be the launcher that lets this node run ranks; needs root",
+            arguments: [],
+            async (parsed, cluster, _) =>
             {
                 var account = RankUser.Find(parsed.GetRequiredValue(user));
                 if (parsed.GetValue(proxy) is { } node) await JobProxy.RunAsync(cluster, node, account, terminal.Input);

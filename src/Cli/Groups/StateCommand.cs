@@ -126,7 +126,7 @@ internal static class StateCommand
             if (parsed.GetValue(all) && condition.CountGiven(parsed) > 0)
                 throw new CommandFailure(ExitCode.Usage, "a condition is for one entry; leave out --prefix");
             if (parsed.GetValue(all)) terminal.Output.WriteLine(await RemoveAllAsync(cluster, name, stop));
-            else await condition.WriteAsync(parsed, cluster.State, new StateWrite(name, null), null, stop);
+            else await condition.WriteAsync(parsed, cluster.State, new StateWrite(name, null), timeToLive: null, stop);
         }).With(all, condition.Revision, condition.Value);
     }
 

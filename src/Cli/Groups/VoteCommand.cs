@@ -22,7 +22,8 @@ internal static class VoteCommand
             ClientCommand.Create("show", "Print the state value and the voters of a group", [group],
                 async (parsed, cluster, stop) =>
                 {
-                    await using var place = await cluster.JoinVotingAsync(parsed.GetRequiredValue(group), "", 0, stop);
+                    await using var place = await cluster.JoinVotingAsync(
+                        parsed.GetRequiredValue(group), text: "", weight: 0, stop);
                     terminal.Output.WriteLine($"state: {place.Joined.State}");
                     foreach (var (id, node, text, weight) in place.Joined.Voters)
                         terminal.Output.WriteLine($"voter {id} on {node}, weight {weight}: {text}");
@@ -83,7 +84,7 @@ internal static class VoteCommand
                     parsed.GetValue(majority), parsed.GetValue(needed) ?? 0, parsed.GetValue(voters) ?? 1);
                 using var waiting = ClientCommand.Limited(timeout, stop);
                 await using var place =
-                    await cluster.JoinVotingAsync(parsed.GetRequiredValue(group), "", 0, waiting.Token);
+                    await cluster.JoinVotingAsync(parsed.GetRequiredValue(group), text: "", weight: 0, waiting.Token);
                 // Ignore a timeout here. If too few voters have joined, the refusal of the proposal reports how many.
                 await UntilVotersAsync(place, Math.Max(proposal.Quorum, proposal.Needed), waiting.Token)
                     .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

@@ -54,7 +54,7 @@ internal static class ExportCommand
     private static IEnumerable<string> Remarks(ClusterExport export, string text, bool isCib)
     {
         foreach (var warning in export.Warnings) yield return $"warning: {warning}";
-        var source = new SourceText("", text);
+        var source = new SourceText(fileName: "", text);
         if (YamlTree.Read(source, new Diagnostics(source)) is YamlMapping file && file.Find("access") is not null)
             yield return "warning: access is lost: Pacemaker admits the group haclient, and has ACLs";
         if (!isCib) yield break;

@@ -35,11 +35,11 @@ internal readonly partial record struct FormatTrial(bool IsParsed, int Resources
 
     public static bool HasPrimitive(string text) => CrmResource().IsMatch(text);
 
-    public static FormatTrial OfBrokenXml(string text) => new(false, XmlResource().Count(text));
+    public static FormatTrial OfBrokenXml(string text) => new(IsParsed: false, XmlResource().Count(text));
 
     public static FormatTrial OfYaml(string text)
     {
-        var source = new SourceText("", text);
+        var source = new SourceText(fileName: "", text);
         var isParsed = YamlTree.Read(source, new Diagnostics(source)) is YamlMapping file
             && YamlKeys.Any(key => file.Find(key) is not null);
         return new(isParsed, YamlResource().Count(text));
@@ -53,18 +53,18 @@ internal readonly partial record struct FormatTrial(bool IsParsed, int Resources
 
     public static FormatTrial OfCorosync(string text)
     {
-        var sections = new CorosyncFile("", text).Sections;
+        var sections = new CorosyncFile(name: "", text).Sections;
         var hasTextOutside = sections[0].Values.Count > 0 || sections[0].Skipped.Count > 0;
-        return new(!hasTextOutside, 0);
+        return new(!hasTextOutside, Resources: 0);
     }
 
-    public static FormatTrial OfSbd(string text) => new(text.Split('\n').All(SbdLine().IsMatch), 0);
+    public static FormatTrial OfSbd(string text) => new(text.Split('\n').All(SbdLine().IsMatch), Resources: 0);
 
     public static FormatTrial OfBooth(string text)
     {
         var file = new BoothFile(text);
         var settings = file.Others.Concat(file.Tickets.SelectMany(ticket => ticket.Options));
-        return new(settings.All(setting => setting.Key != ""), 0);
+        return new(settings.All(setting => setting.Key != ""), Resources: 0);
     }
 
     private static FormatTrial OfText(string text, Func<string, CorosyncFile?, CibText> read, Regex resource)
@@ -76,7 +76,7 @@ internal readonly partial record struct FormatTrial(bool IsParsed, int Resources
         }
         catch (CibFault)
         {
-            return new(false, resource.Count(text));
+            return new(IsParsed: false, resource.Count(text));
         }
     }
 

@@ -32,7 +32,7 @@ internal static class ImportedFile
                 + $"ids 1 to {NodeSet.Capacity}; set its permanent attributes in Pacemaker again [setup]");
         var cluster = new ClusterConfiguration(
             whole.Name, [.. members.Select(node => node with { Attributes = [], Utilization = [] })], whole.Quorum,
-            whole.Timing, ClusterProperties.Default with { FencingEnabled = false }, [], [])
+            whole.Timing, ClusterProperties.Default with { FencingEnabled = false }, Fencing: [], Groups: [])
         {
             Networks = whole.Networks,
         };

@@ -8,7 +8,7 @@ namespace Ocf.Cli;
 internal static class LockQueries
 {
     public static Command List(Terminal terminal) => Create(
-        terminal, "list", "Print all held and requested locks", [],
+        terminal, "list", "Print all held and requested locks", arguments: [],
         async (_, find) => (await find(new LockFilter())).Entries.Select(LockText.Line));
 
     public static Command Explain(Terminal terminal)
@@ -23,13 +23,17 @@ internal static class LockQueries
     }
 
     public static Command Deadlocks(Terminal terminal) => Create(
-        terminal, "deadlocks", "Show current deadlocks, and those that the cluster has broken", [],
+        terminal, "deadlocks", "Show current deadlocks, and those that the cluster has broken", arguments: [],
         async (_, find) => DeadlockText.Explain(
             await find(new LockFilter(LockSelection.Contended)), await find(new LockFilter(LockSelection.Contended)),
             await find(new LockFilter(LockSelection.Victims))));
 
     public static Command Spaces(Terminal terminal) => Create(
-        terminal, "spaces", "Print the lockspaces, and the clients that have them open", [], async (_, find) =>
+        terminal,
+        "spaces",
+        "Print the lockspaces, and the clients that have them open",
+        arguments: [],
+        async (_, find) =>
             from entry in (await find(new LockFilter(LockSelection.Spaces))).Entries
             let state = entry.IsOrphan ? "has left orphans" : entry.Mode is null ? "waits to open it" : "has it open"
             select $"{entry.Space}: {LockText.NameOf(entry)} {state}");

@@ -18,7 +18,11 @@ internal static class MountCommand
         var folder = new Argument<string>("DIR") { Description = "An empty folder" };
         var dlmfs = new Option<bool>("--dlmfs") { Description = "To open a file takes its lock, as in dlmfs" };
         var timeout = NumberOption.Create(
-            "--timeout", "SECONDS", "How long a non-blocking call waits for the cluster", 5, most: MaxTimeoutSeconds);
+            "--timeout",
+            "SECONDS",
+            "How long a non-blocking call waits for the cluster",
+            usual: 5,
+            most: MaxTimeoutSeconds);
         var command = ClientCommand.CreateEndless(
             "mount", "Serve a folder in which flock and fcntl exclude processes on all nodes", [folder],
             async (parsed, cluster, _) =>

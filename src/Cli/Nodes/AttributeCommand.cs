@@ -88,7 +88,7 @@ internal static class AttributeCommand
         }
 
         var running = await cluster.Configuration.GetAsync(stop);
-        var nodes = Scenarios.ClusterFileReader.Read(running.File, "").Value?.Cluster.Nodes ?? [];
+        var nodes = Scenarios.ClusterFileReader.Read(running.File, fileName: "").Value?.Cluster.Nodes ?? [];
         foreach (var (name, value) in nodes.Where(each => each.Name == meant.Owner).SelectMany(each => each.Attributes))
             if ((meant.Name == "" || name == meant.Name) && found.Add(name))
                 terminal.Output.WriteLine(meant.Name == "" ? $"{name} = {value} (cluster file)" : value);

@@ -13,7 +13,10 @@ internal static class LivenessCommand
     {
         var watch = new Option<bool>("--watch") { Description = "Keep running, and print each change" };
         var command = ClientCommand.CreateEndless(
-            "liveness", "Print how this node judges the others, and why", [], async (parsed, cluster, stop) =>
+            "liveness",
+            "Print how this node judges the others, and why",
+            arguments: [],
+            async (parsed, cluster, stop) =>
             {
                 var peers = parsed.GetValue(watch)
                     ? cluster.Liveness.WatchAsync(stop)

@@ -68,7 +68,7 @@ internal static class RemoveNodeCommand
         foreach (var line in difference.Lines.Concat(check.Objections.Select(ProcedureClient.Describe)))
             terminal.Output.WriteLine(line);
 
-        var leave = new PreviewCommand(OperatorAction.Leave, name, "");
+        var leave = new PreviewCommand(OperatorAction.Leave, name, Subject: "");
         var previews = new Previews($"leave {name}", parsed.GetValue<string?>("--socket"), terminal, cluster.Stop);
         if (parsed.GetValue<bool>("--dry-run"))
         {
@@ -96,7 +96,8 @@ internal static class RemoveNodeCommand
             terminal.Output.WriteLine($"leave {name}: {DescribeLeave(name, status, await cluster.StatusAsync())}");
         terminal.Output.WriteLine($"change {revision} is in force");
         if (!parsed.GetValue<bool>("--no-wait"))
-            terminal.Output.WriteLine(await change.AwaitCarriedOutAsync(null) is { } why ? $"done, but {why}" : "done");
+            terminal.Output.WriteLine(
+                await change.AwaitCarriedOutAsync(subject: null) is { } why ? $"done, but {why}" : "done");
         terminal.Output.WriteLine($"{name} still has the key; run 'ocf cluster destroy' there");
         terminal.Output.WriteLine(
             $"then run here: ocf node remove --wiped {name}, or ocf cluster rotate-key if the machine is gone");

@@ -22,7 +22,7 @@ internal static class TicketCommand
         var command = new Command("ticket", "Show, grant and revoke the tickets of this site");
         foreach (var (word, state, description) in Changes) command.Add(Change(word, state, description, terminal));
         const string list = "Show the arbitrated tickets, and the manual ones that this cluster holds";
-        command.Add(ClientCommand.Create("list", list, [], async (_, cluster, stop) =>
+        command.Add(ClientCommand.Create("list", list, arguments: [], async (_, cluster, stop) =>
         {
             var arbitrated = await cluster.Tickets.ListAsync(stop);
             foreach (var each in arbitrated) terminal.Output.WriteLine($"{each.Ticket} {each.State} ({each.Detail})");

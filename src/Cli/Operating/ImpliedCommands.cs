@@ -32,7 +32,8 @@ internal static class ImpliedCommands
         // Another administrator may be working on one of the others, which the cluster would now restart.
         var isHarmful = asked.Action == OperatorAction.Manage && !member.IsManaged && !isDryRun;
         var text = $"{asked.Action.ToString().ToLowerInvariant()} the whole group {member.Group}, and so {others} too";
-        if (isHarmful) Previews.Confirm($"{asked}", [new Consequence(Consequence.Outage, text, true)], terminal);
+        if (isHarmful)
+            Previews.Confirm($"{asked}", [new Consequence(Consequence.Outage, text, IsHarmful: true)], terminal);
         else terminal.Error.WriteLine($"note: {asked}: the cluster will {text}");
         return whole;
     }

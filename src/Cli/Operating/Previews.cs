@@ -12,9 +12,10 @@ internal sealed class Previews(string what, string? socket, Terminal terminal, C
     /// </summary>
     private static readonly TimeSpan GuardTimeout = TimeSpan.FromSeconds(3);
 
-    private static readonly Previewed Unchecked = new(OperatorOutcome.Unknown, Previewed.NotKnown, [])
+    private static readonly Previewed Unchecked = new(OperatorOutcome.Unknown, Previewed.NotKnown, Steps: [])
     {
-        Consequences = [new("", "act without a check of the consequences, as a node does not answer", true)],
+        Consequences =
+            [new(Kind: "", "act without a check of the consequences, as a node does not answer", IsHarmful: true)],
     };
 
     /// <summary>Prints the result of a dry run.</summary>

@@ -24,7 +24,7 @@ internal sealed class ClusterFileDoctor(string path, YamlMapping file, ClusterCo
         var read = ClusterFileReader.Read(Encoding.UTF8.GetBytes(text), path);
         var source = new SourceText(path, text);
         var findings = read.Diagnostics.Select(each => new Finding(
-            path, each.Line, each.Column, each.Code, each.Severity == Severity.Error, each.Message, ""));
+            path, each.Line, each.Column, each.Code, each.Severity == Severity.Error, each.Message, Cure: ""));
         if (read.Value is { } valid && YamlTree.Read(source, new Diagnostics(source)) is YamlMapping file)
         {
             var doctor = new ClusterFileDoctor(path, file, valid.Cluster);
@@ -65,7 +65,7 @@ internal sealed class ClusterFileDoctor(string path, YamlMapping file, ClusterCo
     private IEnumerable<Finding> OfAgents()
     {
         const string remedy = "install it on each node, or correct its name";
-        using var agents = new AgentBench(null);
+        using var agents = new AgentBench(root: null);
         foreach (var resource in cluster.Resources)
             if (AgentName.TryParse(resource.Agent) is { } agent && agents.WhyNotRunnable(agent) is { } why)
                 yield return Warning(KeyIn(Find(resource.Id), "agent"), "missing-agent", why, remedy);
@@ -77,7 +77,7 @@ internal sealed class ClusterFileDoctor(string path, YamlMapping file, ClusterCo
                 KeyIn(Find(resource.Id), "agent"), "stop-without-demote", AgentNeeds.WhyDemote,
                 "write 'on-fail: {monitor: demote}'");
         foreach (var finding in OfServiceTimeouts(agents)) yield return finding;
-        using var devices = new FenceBench(cluster, null);
+        using var devices = new FenceBench(cluster, folder: null);
         foreach (var device in cluster.Fencing)
             if (devices.WhyNotUsable(device) is { } why)
                 yield return Warning(
@@ -130,5 +130,5 @@ internal sealed class ClusterFileDoctor(string path, YamlMapping file, ClusterCo
     private YamlMapping? Find(string id) => _places.FindResource(id);
 
     private Finding Warning(Place? place, string kind, string problem, string remedy) =>
-        new(path, place?.Line ?? 1, place?.Column ?? 1, kind, false, problem, remedy);
+        new(path, place?.Line ?? 1, place?.Column ?? 1, kind, IsError: false, problem, remedy);
 }

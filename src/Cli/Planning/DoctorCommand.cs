@@ -67,7 +67,8 @@ internal static class DoctorCommand
             [
                 .. from remark in cib.Remarks
                    where remark.Impact != ImportImpact.Cosmetic
-                   select new Finding(remark.File, remark.Line, 1, "incomplete-input", false, remark.What, ""),
+                   select new Finding(
+                       remark.File, remark.Line, Column: 1, "incomplete-input", IsError: false, remark.What, Cure: ""),
                 .. found.Where(cib.Supports).Select(cib.Locate),
             ];
         }

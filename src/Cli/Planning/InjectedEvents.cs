@@ -79,7 +79,7 @@ internal sealed record InjectedEvents
             [
                 .. input.Tickets.Select(ticket => ticket.Id).Union(Granted).Union(Revoked).Union(Standby).Union(Active)
                     .Select(id => Ticket(input.Tickets.FirstOrDefault(known => known.Id == id)
-                        ?? new TicketState(id, false, false))),
+                        ?? new TicketState(id, Granted: false, Standby: false))),
             ],
         };
         return Results.Aggregate(supposed, (before, result) => result.Apply(before));
@@ -96,7 +96,18 @@ internal sealed record InjectedEvents
     private static IEnumerable<NodeRecord> Unrecorded(SchedulerInput input) =>
         from node in input.Nodes
         where !input.Status.Any(known => known.Id == node.Id || known.Name == node.Name)
-        select new NodeRecord(node.Id, node.Name, null, false, "down", "", false, false, false, [], []);
+        select new NodeRecord(
+            node.Id,
+            node.Name,
+            InCluster: null,
+            ProcessOnline: false,
+            "down",
+            Expected: "",
+            IsRemote: false,
+            Fenced: false,
+            UnderMaintenance: false,
+            Attributes: [],
+            Resources: []);
 
     private NodeRecord Record(NodeRecord record)
     {

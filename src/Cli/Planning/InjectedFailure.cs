@@ -34,7 +34,7 @@ internal sealed partial record InjectedFailure(string Resource, string Task, lon
         var definition = input.Resources.SelectMany(All).FirstOrDefault(each => each.Id == Resource.Split(':')[0])
             ?? throw new CommandFailure(Cli.ExitCode.NoSuchObject, $"there is no resource '{Resource}'");
         var known = record.Resources.FirstOrDefault(each => each.Id == Resource) ?? new ResourceRecord(
-            Resource, definition.Class, definition.Provider, definition.Type, null, []);
+            Resource, definition.Class, definition.Provider, definition.Type, Container: null, Operations: []);
         var changed = known with { Operations = [.. known.Operations.Where(IsOther), Result(input.Now, known)] };
         var next = record with
         {
@@ -68,7 +68,7 @@ internal sealed partial record InjectedFailure(string Resource, string Task, lon
     private OperationRecord Result(long now, ResourceRecord known) => new(
         $"{Resource}_last_failure_0", Task, IntervalMs, ExitCode, Task == "monitor" && IntervalMs == 0 ? 7 : 0,
         OperationStatus.Done, known.Operations.Select(each => each.Call).DefaultIfEmpty(0).Max() + 1, now,
-        null, null, null, null, null);
+        Digest: null, RestartDigest: null, RestartParameters: null, MigrateSource: null, MigrateTarget: null);
 
     private AttributeBlock Counted(long now, NodeRecord record)
     {
@@ -77,7 +77,7 @@ internal sealed partial record InjectedFailure(string Resource, string Task, lon
             .FirstOrDefault(pair => pair.Key == "fail-count-" + id).Value ?? "0";
         var count = Task == "start" ? "INFINITY"
             : (Written.Score(before) + 1).ToString(CultureInfo.InvariantCulture);
-        return new AttributeBlock("injected", 0, null,
+        return new AttributeBlock("injected", Score: 0, Rule: null,
         [
             KeyValuePair.Create("fail-count-" + id, count),
             KeyValuePair.Create("last-failure-" + id, now.ToString(CultureInfo.InvariantCulture)),

@@ -33,7 +33,7 @@ internal sealed class InstalledAgents : IDoctorTools
         try
         {
             var environment = Launch.Of([path], ("OCF_ROOT", Root)).Environment;
-            var agent = new ChildSpec(path, [.. first, "meta-data"], environment, "", Timeout, IsUrgent: false);
+            var agent = new ChildSpec(path, [.. first, "meta-data"], environment, Input: "", Timeout, IsUrgent: false);
             var text = children.RunAsync(agent with { MaxOutput = AgentHost.MaxMetaData }).Result.Output;
             using var reader = XmlReader.Create(
                 new StringReader(text), new XmlReaderSettings { DtdProcessing = DtdProcessing.Ignore });

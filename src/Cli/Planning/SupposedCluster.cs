@@ -32,7 +32,7 @@ internal sealed record SupposedCluster(
             if (group.CloneOptions is not null) names[group.Id + CloneEnding] = group.Id;
         }
 
-        return new SupposedCluster(cluster, names, []);
+        return new SupposedCluster(cluster, names, History: []);
     }
 
     /// <summary>
@@ -55,7 +55,7 @@ internal sealed record SupposedCluster(
                where order.Id.StartsWith("cli-", StringComparison.Ordinal)
                select new LocationConstraint(
                    $"{word}{order.Resource} on {order.Node}", [order.Resource], order.Node, order.Score,
-                   word == "" ? Role.Unknown : Role.Promoted, LocationConstraint.Always, []),
+                   word == "" ? Role.Unknown : Role.Promoted, LocationConstraint.Always, Rules: []),
         ],
     }) with { Configured = cluster };
 

@@ -105,7 +105,8 @@ internal static class TransitionCommand
         {
             try
             {
-                return LocalNode.CallAsync(socket, (cluster, limit) => cluster.Preview.GetCibAsync(limit), default)
+                return LocalNode.CallAsync(
+                    socket, (cluster, limit) => cluster.Preview.GetCibAsync(limit), stop: default)
                     .GetAwaiter().GetResult();
             }
             catch (CommandFailure failure) when (failure.ExitCode is not (ExitCode.NotConnected or ExitCode.Forbidden))
@@ -178,7 +179,18 @@ internal static class TransitionCommand
             var online =
                 from node in cib.Input.Nodes
                 where node.Kind == NodeKind.Member
-                select new NodeRecord(node.Id, node.Name, true, true, "member", "member", false, false, false, [], []);
+                select new NodeRecord(
+                    node.Id,
+                    node.Name,
+                    InCluster: true,
+                    ProcessOnline: true,
+                    "member",
+                    "member",
+                    IsRemote: false,
+                    Fenced: false,
+                    UnderMaintenance: false,
+                    Attributes: [],
+                    Resources: []);
             return file.HasStatus ? cib.Input : cib.Input with { Status = [.. online] };
         }
         catch (XmlException fault)

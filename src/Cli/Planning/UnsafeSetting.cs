@@ -65,7 +65,7 @@ internal sealed record UnsafeSetting(
     {
         foreach (var (resource, level) in FencingGap.In(cluster))
             yield return new(
-                "survives-fencing", "resources", null,
+                "survives-fencing", "resources", Key: null,
                 $"a node that '{level.Id}' has fenced keeps "
                 + (resource.IsAddress ? $"the address '{resource.Id}'" : $"its own primary of '{resource.Id}'")
                 + ", which needs no shared storage",

@@ -79,7 +79,7 @@ internal static class QuorumCommand
     }
 
     private static Command Remove(string key, string what, Terminal terminal) => EditCommand.Create(
-        "remove", $"Remove the {what}; a pair with fencing returns to two-node", [], terminal,
+        "remove", $"Remove the {what}; a pair with fencing returns to two-node", arguments: [], terminal,
         _ => new((new RemoveWitness(key), null)), finish: AwaitRulesAsync);
 
     private static Argument<string[]> Settings(string examples) =>

@@ -26,11 +26,12 @@ internal sealed class ClusterReport(SupportReport local, TextWriter warnings)
 
     public async Task GatherAsync(RemoteReports remote, CancellationToken stop)
     {
-        var cluster = ClusterFileReader.Read(local.ClusterFile, "").Value?.Cluster ?? throw new CommandFailure(
+        var cluster = ClusterFileReader.Read(local.ClusterFile, fileName: "").Value?.Cluster
+            ?? throw new CommandFailure(
             ExitCode.NotConnected, "--all needs the list of nodes: start this node, or name a valid --config");
         var self = cluster.FindNode(local.Node) is { } answering
             ? NodeSet.Of(answering)
-            : await Identity.FindAsync(cluster, null, new HostNames(null));
+            : await Identity.FindAsync(cluster, dataDirectory: null, new HostNames(dataDirectory: null));
         var share = Math.Min(MaxLength / cluster.AllNodes.Count, ReportArchive.MaxBytes);
         var logins = new ParallelOptions { MaxDegreeOfParallelism = MaxLogins, CancellationToken = stop };
         await Parallel.ForEachAsync(cluster.AllNodes.Select(each => each), logins, async (id, cancel) =>

@@ -38,7 +38,7 @@ internal sealed class RemoteReports(string login, IReadOnlyList<string> options)
                 .Select(word => word.Replace("{address}", node.Address).Replace("{node}", node.Name)),
             string.Join(' ', remote.Select(word => $"'{word.Replace("'", @"'\''")}'")),
         ]);
-        var spec = new ChildSpec(launch.Path, launch.Arguments, launch.Environment, "", Timeout, IsUrgent: false)
+        var spec = new ChildSpec(launch.Path, launch.Arguments, launch.Environment, Input: "", Timeout, IsUrgent: false)
         {
             MaxOutput = MaxEncodedBytes,
         };

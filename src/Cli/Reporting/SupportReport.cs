@@ -108,7 +108,8 @@ internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<i
     {
         AddConfiguration("cluster.yaml", (await node.Configuration.GetAsync(limit)).File);
         var entries = await node.State.ListKnownAsync(ConfigurationChanges.Prefix, limit);
-        var history = ConfigurationChanges.HistoryOf(entries.Select(each => new ClusterEntry(each.Key, each.Value, 0)));
+        var history = ConfigurationChanges.HistoryOf(
+            entries.Select(each => new ClusterEntry(each.Key, each.Value, Revision: 0)));
         foreach (var (number, text) in history)
             if (ConfigurationChange.Parse(text) is { } change)
                 AddConfiguration($"revisions/{number}.yaml", change.File, $"# {change.At:u} by {change.By}\n");
@@ -152,7 +153,13 @@ internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<i
             ["journalctl", "--unit=ocf", "--quiet", "--utc", "--output=short-iso-precise", $"--since={since}"];
         var path = $"PATH={Environment.GetEnvironmentVariable("PATH")}";
         var result = await children.RunAsync(
-            new ChildSpec("/usr/bin/env", call, [path], "", TimeSpan.FromMinutes(1), true) { MaxOutput = MaxLogBytes });
+            new ChildSpec(
+                "/usr/bin/env",
+                call,
+                [path],
+                Input: "",
+                TimeSpan.FromMinutes(1),
+                IsUrgent: true) { MaxOutput = MaxLogBytes });
         if (result is { End: ChildEnd.Exited, Code: 0, Output: not "" }) return result.Output;
         throw new IOException(result.LastWord == ""
             ? "the journal shows this user nothing of ocf.service; run as root, or name a file with --log"

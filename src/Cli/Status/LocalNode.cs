@@ -19,7 +19,8 @@ internal static class LocalNode
     };
 
     public static Task<ClusterStatus> StatusAsync(string? socket, CancellationToken stop) =>
-        CallAsync(socket, (node, limit) => node.GetStatusAsync(GetStatus.InteractiveTimeout, null, limit), stop);
+        CallAsync(
+            socket, (node, limit) => node.GetStatusAsync(GetStatus.InteractiveTimeout, explain: null, limit), stop);
 
     /// <param name="explain">A resource or group whose placement the status is to explain; empty for none.</param>
     public static Task<ClusterStatus> StatusWithFactsAsync(string? socket, string explain, CancellationToken stop) =>

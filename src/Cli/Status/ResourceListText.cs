@@ -21,7 +21,7 @@ internal sealed class ResourceListText(TextWriter writer, IReadOnlyList<WaitSumm
     public void Write(IReadOnlyList<ResourceRow> rows)
     {
         writer.WriteLine("Full List of Resources:");
-        if (rows.Count == 0) WriteItem(0, "No resources");
+        if (rows.Count == 0) WriteItem(depth: 0, "No resources");
         var explained = waits.Select(wait => (wait.Subject, wait.Reason)).ToHashSet();
         var byObstacle = rows.Where(row => row.Resource.Obstacle != "")
             .Where(row => !explained.Contains((row.Resource.Group, row.Resource.Obstacle)))
@@ -42,7 +42,7 @@ internal sealed class ResourceListText(TextWriter writer, IReadOnlyList<WaitSumm
     private int WriteHeadings(ResourceRow row, ResourceRow? previous)
     {
         var clone = row.Resource.InClone;
-        if (clone is not null && clone != previous?.Resource.InClone) WriteItem(0, HeadingOf(clone));
+        if (clone is not null && clone != previous?.Resource.InClone) WriteItem(depth: 0, HeadingOf(clone));
         var depth = clone is null ? 0 : 1;
         // The heading of an anonymous clone names its group already.
         if (row.Group == "" || clone is { IsUnique: false }) return depth;

@@ -8,7 +8,7 @@ internal static class StatusAttributes
 {
     public static async Task<IReadOnlyList<ListedAttribute>> ReadAsync(Cluster cluster, CancellationToken stop)
     {
-        var (parts, _) = await cluster.CallAsync<AttributesListed>(new GetAttributes(null), stop);
+        var (parts, _) = await cluster.CallAsync<AttributesListed>(new GetAttributes(Name: null), stop);
         return
         [
             .. from node in parts[0].Nodes

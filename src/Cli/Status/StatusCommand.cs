@@ -74,11 +74,11 @@ internal static class StatusCommand
             {
                 // Keep the first socket that is found. Otherwise another node that starts on this machine, or its stale
                 // socket, would switch the watch to a different cluster.
-                socket ??= LocalNode.PathOf(null);
+                socket ??= LocalNode.PathOf(socket: null);
                 var status = await ReadAsync(socket, form, stop);
                 var devices = status.Details.Devices.Select(each => each with { AnsweredSecondsAgo = null });
                 var details = status.Details with { Devices = [.. devices] };
-                var timeless = TextOf(status with { Details = details }, default);
+                var timeless = TextOf(status with { Details = details }, now: default);
                 if (timeless != last || terminal.OutputIsLive)
                     terminal.Output.Write(clear + TextOf(status, DateTimeOffset.UtcNow));
                 last = timeless;
@@ -106,11 +106,11 @@ internal static class StatusCommand
     /// Returns whether the reader of standard output has gone. .NET ignores a broken pipe, so a watch would otherwise
     /// outlive a reader such as <c>grep -m1</c>.
     /// </summary>
-    private static bool IsOutputClosed() => Real.Libc.Poll([new() { Descriptor = 1 }], 1, 0) > 0;
+    private static bool IsOutputClosed() => Real.Libc.Poll([new() { Descriptor = 1 }], count: 1, milliseconds: 0) > 0;
 
     private static async Task<ClusterStatus> ReadAsync(string? socket, Form form, CancellationToken stop)
     {
-        var status = await LocalNode.StatusWithFactsAsync(socket, "", stop);
+        var status = await LocalNode.StatusWithFactsAsync(socket, explain: "", stop);
         if (form.HasAttributes)
             status = status with { Attributes = await LocalNode.CallAsync(socket, StatusAttributes.ReadAsync, stop) };
         if (status.IsOfEarlierRelease) return status;
@@ -141,7 +141,7 @@ internal static class StatusCommand
     {
         try
         {
-            var status = ReadAsync(socket, form, default).GetAwaiter().GetResult();
+            var status = ReadAsync(socket, form, stop: default).GetAwaiter().GetResult();
             return Write(status, form, DateTimeOffset.UtcNow, terminal);
         }
         catch (CommandFailure failure) when (form.Format == "oneline")

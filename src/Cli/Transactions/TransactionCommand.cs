@@ -18,7 +18,7 @@ internal static class TransactionCommand
         {
             TestbedCommand.Create(
                 terminal, "transaction crash-test", "Crash nodes amid transactions, and judge what is left"),
-            ClientCommand.Create("list", "Print open, in-doubt and contradicted transactions", [],
+            ClientCommand.Create("list", "Print open, in-doubt and contradicted transactions", arguments: [],
                 async (_, cluster, stop) =>
                 {
                     foreach (var transaction in await cluster.Transactions.ListAsync(stop))

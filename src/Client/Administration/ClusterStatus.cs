@@ -156,9 +156,9 @@ public sealed record ClusterStatus(
         [
             .. from member in membership.Members
                join node in nodes on member.Name equals node.Name
-               select new Ocf.Nodes.Member(new NodeId((byte)node.Number), member.Incarnation, 0),
+               select new Ocf.Nodes.Member(new NodeId((byte)node.Number), member.Incarnation, Born: 0),
         ];
-        var view = members.Length == 0 ? null : new View(ViewId.FromPacked(membership.View), members, []);
+        var view = members.Length == 0 ? null : new View(ViewId.FromPacked(membership.View), members, LastSeen: []);
         var details = Details with { Node = membership.Node, Version = EarlierVersion, IsQuorate = IsQuorate };
         return this with { Nodes = nodes, Details = details with { View = view } };
     }

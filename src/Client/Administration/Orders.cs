@@ -41,13 +41,13 @@ public sealed class Orders : IOrders
     /// <param name="node">Its name; the node on this machine if it is null.</param>
     /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task<bool> StandbyAsync(string? node = null, CancellationToken cancellation = default) =>
-        GiveAsync(OperatorAction.Standby, "", node, cancellation);
+        GiveAsync(OperatorAction.Standby, subject: "", node, cancellation);
 
     /// <summary>Lets a node run resources again.</summary>
     /// <param name="node">Its name; the node on this machine if it is null.</param>
     /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task<bool> UnstandbyAsync(string? node = null, CancellationToken cancellation = default) =>
-        GiveAsync(OperatorAction.Unstandby, "", node, cancellation);
+        GiveAsync(OperatorAction.Unstandby, subject: "", node, cancellation);
 
     /// <summary>
     /// Makes a node leave the cluster, now and after each start. While quorum needs the node, it stays a member but
@@ -56,25 +56,25 @@ public sealed class Orders : IOrders
     /// <param name="node">Its name.</param>
     /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task<bool> LockNodeAsync(string node, CancellationToken cancellation = default) =>
-        GiveAsync(OperatorAction.Lock, "", node, cancellation);
+        GiveAsync(OperatorAction.Lock, subject: "", node, cancellation);
 
     /// <summary>Lets a locked node be a member again. This does not start a node that has left.</summary>
     /// <param name="node">Its name.</param>
     /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task<bool> UnlockNodeAsync(string node, CancellationToken cancellation = default) =>
-        GiveAsync(OperatorAction.Unlock, "", node, cancellation);
+        GiveAsync(OperatorAction.Unlock, subject: "", node, cancellation);
 
     /// <summary>Lets a resource or group run.</summary>
     /// <param name="resource">Its id.</param>
     /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task<bool> EnableAsync(string resource, CancellationToken cancellation = default) =>
-        GiveAsync(OperatorAction.Enable, resource, null, cancellation);
+        GiveAsync(OperatorAction.Enable, resource, node: null, cancellation);
 
     /// <summary>Stops a resource or group and keeps it stopped.</summary>
     /// <param name="resource">Its id.</param>
     /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task<bool> DisableAsync(string resource, CancellationToken cancellation = default) =>
-        GiveAsync(OperatorAction.Disable, resource, null, cancellation);
+        GiveAsync(OperatorAction.Disable, resource, node: null, cancellation);
 
     /// <summary>Moves a resource or group until <see cref="UnmoveAsync"/>. Refused if it cannot run there.</summary>
     /// <param name="resource">Its id.</param>
@@ -94,31 +94,31 @@ public sealed class Orders : IOrders
     /// <param name="resource">Its id.</param>
     /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task<bool> UnmoveAsync(string resource, CancellationToken cancellation = default) =>
-        GiveAsync(OperatorAction.Unmove, resource, null, cancellation);
+        GiveAsync(OperatorAction.Unmove, resource, node: null, cancellation);
 
     /// <summary>Forgets the failures of a resource.</summary>
     /// <param name="resource">Its id.</param>
     /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task CleanupAsync(string resource, CancellationToken cancellation = default) =>
-        GiveAsync(OperatorAction.Cleanup, resource, null, cancellation);
+        GiveAsync(OperatorAction.Cleanup, resource, node: null, cancellation);
 
     /// <summary>Clears the failures of a resource, and makes every node probe it.</summary>
     /// <param name="resource">Its id.</param>
     /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task RefreshAsync(string resource, CancellationToken cancellation = default) =>
-        GiveAsync(OperatorAction.Refresh, resource, null, cancellation);
+        GiveAsync(OperatorAction.Refresh, resource, node: null, cancellation);
 
     /// <summary>Stops a resource and starts it again where it runs.</summary>
     /// <param name="resource">Its id.</param>
     /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task RestartAsync(string resource, CancellationToken cancellation = default) =>
-        GiveAsync(OperatorAction.Restart, resource, null, cancellation);
+        GiveAsync(OperatorAction.Restart, resource, node: null, cancellation);
 
     /// <summary>Has the agent of a resource apply changed parameters while it runs.</summary>
     /// <param name="resource">Its id.</param>
     /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task ReloadAsync(string resource, CancellationToken cancellation = default) =>
-        GiveAsync(OperatorAction.Reload, resource, null, cancellation);
+        GiveAsync(OperatorAction.Reload, resource, node: null, cancellation);
 
     /// <summary>
     /// Sends any command the way <c>ocf</c> does: once, without a deduplication key. So its outcome is unknown if the
@@ -131,7 +131,7 @@ public sealed class Orders : IOrders
         var order = await AdaptAsync(command.ToRequest(), cancellation).ConfigureAwait(false);
         var answer = await SendOnceAsync(order, order.Patience, cancellation).ConfigureAwait(false);
         Judge(answer, mayBeDone: false);
-        var done = new CommandOutcome(!answer.WasSoAlready, null, null);
+        var done = new CommandOutcome(!answer.WasSoAlready, Status: null, Shortfall: null);
         if (command.NoWait || command.Action == OperatorAction.Leave) return done;
         try
         {
@@ -223,7 +223,8 @@ public sealed class Orders : IOrders
         OperatorAction action, string subject, string? node, CancellationToken cancellation)
     {
         // The random key lets the cluster recognise a retry.
-        var order = new OrderGiven(action, node ?? "", subject, Patience, true, ClientEnvironment.NewName());
+        var order = new OrderGiven(
+            action, node ?? "", subject, Patience, IsToBeCarriedOut: true, ClientEnvironment.NewName());
         var began = ClientEnvironment.Timestamp;
         using var timeout = ClientEnvironment.CreateLinkedSource(cancellation);
         timeout.CancelAfter(Patience + Grace);

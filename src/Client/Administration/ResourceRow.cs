@@ -33,7 +33,7 @@ internal sealed class ResourceRow(ClusterStatus status, ResourceSummary resource
         .. status.Resources.SelectMany(resource => InstancesOf(status, resource)
             .Where(each => each.State is not (ResourceState.Stopped or ResourceState.Unknown))
             .Select(active => new ResourceRow(status, resource, active))
-            .DefaultIfEmpty(new ResourceRow(status, resource, null))),
+            .DefaultIfEmpty(new ResourceRow(status, resource, active: null))),
     ];
 
     public static List<(ResourceSummary Resource, InstanceSummary Instance)> FailuresOf(ClusterStatus status) =>

@@ -24,7 +24,7 @@ public sealed class ConfigurationClient : IConfigurationClient
 
     /// <summary>The file that the node on this machine runs. That needs no quorum.</summary>
     public Task<ConfigurationRevision> GetAsync(CancellationToken cancellation = default) =>
-        ReadAsync(new GetConfiguration(0, ReadTimeout), cancellation);
+        ReadAsync(new GetConfiguration(AtLeast: 0, ReadTimeout), cancellation);
 
     /// <summary>
     /// Has the cluster validate a file and commit it. All nodes then apply it, whatever becomes of this client.
@@ -88,7 +88,7 @@ public sealed class ConfigurationClient : IConfigurationClient
     {
         var request = new PreviewChange(PayloadOf(file), dryRun.Reloadable);
         var timeout = TimeSpan.FromMinutes(1);
-        await AskAsync<StatusTold>(new GetStatus(false, PreviewRequest.Timeout), timeout, cancellation)
+        await AskAsync<StatusTold>(new GetStatus(IsDetailed: false, PreviewRequest.Timeout), timeout, cancellation)
             .ConfigureAwait(false);
         return await AskAsync<Previewed>(request, timeout, cancellation).ConfigureAwait(false) switch
         {

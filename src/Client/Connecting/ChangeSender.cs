@@ -122,7 +122,7 @@ internal sealed class ChangeSender(INodeLink link, SessionScope scope)
         }
         catch (OperationCanceledException)
         {
-            retry.OnAttempt(null);
+            retry.OnAttempt(answer: null);
             throw;
         }
     }

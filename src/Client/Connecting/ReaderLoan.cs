@@ -42,7 +42,7 @@ internal sealed class ReaderLoan(ITransport transport)
         {
             _borrowed = _watched;
             _watched = null;
-            if (_borrowed is not null) transport.TryWatch(null);
+            if (_borrowed is not null) transport.TryWatch(onReadable: null);
             return _borrowed is not null;
         }
     }

@@ -102,7 +102,7 @@ internal sealed class ServiceSession : IAsyncDisposable
             if (_open.TryRemove(call, out _))
             {
                 await _turn.WaitAsync(CancellationToken.None).ConfigureAwait(false);
-                await SendAsync(null, call).ConfigureAwait(false);
+                await SendAsync(request: null, call).ConfigureAwait(false);
             }
         }
     }
@@ -122,7 +122,7 @@ internal sealed class ServiceSession : IAsyncDisposable
     /// </summary>
     private static async Task LeaveAsync(Connection connection)
     {
-        await connection.AskAsync(null, default, Place).ConfigureAwait(false);
+        await connection.AskAsync(request: null, cancellation: default, Place).ConfigureAwait(false);
         connection.Dispose();
     }
 
@@ -147,7 +147,7 @@ internal sealed class ServiceSession : IAsyncDisposable
     {
         try
         {
-            if (_end is null) await _connection.AskAsync(request, default, call).ConfigureAwait(false);
+            if (_end is null) await _connection.AskAsync(request, cancellation: default, call).ConfigureAwait(false);
         }
         finally
         {

@@ -21,7 +21,7 @@ internal sealed class SocketTransport : ITransport
 
     /// <inheritdoc cref="Dialer"/>
     public static Task<ITransport> ConnectAsync(string path, CancellationToken cancellation) =>
-        ConnectAsync(path, null, cancellation);
+        ConnectAsync(path, from: null, cancellation);
 
     /// <summary>Connects to the node, optionally from a bound address that the node can read.</summary>
     public static async Task<ITransport> ConnectAsync(

@@ -58,8 +58,8 @@ internal sealed partial class SocketWatch(SafeHandle socket) : IDisposable
     public bool Poll(int microseconds)
     {
         // If the socket is closed meanwhile, this may watch another file. The read that follows fails all the same.
-        var wanted = new PollEntry((int)socket.DangerousGetHandle(), Readable, 0);
-        return Poll(ref wanted, 1, [0, microseconds * 1000], 0) > 0;
+        var wanted = new PollEntry((int)socket.DangerousGetHandle(), Readable, Found: 0);
+        return Poll(ref wanted, count: 1, [0, microseconds * 1000], signals: 0) > 0;
     }
 
     /// <summary>
@@ -70,7 +70,7 @@ internal sealed partial class SocketWatch(SafeHandle socket) : IDisposable
     {
         lock (_gate)
         {
-            if (_id != 0 && !_isDisposed) TryControl(Remove, 0);
+            if (_id != 0 && !_isDisposed) TryControl(Remove, events: 0);
             _isDisposed = true;
             Notify(_id);
         }

@@ -32,20 +32,23 @@ public sealed class Topic : ITopic
     /// </summary>
     public async Task<Topic> OpenAsync(CancellationToken cancellation = default) => _generation is not null
         ? this
-        : new(_state, _name, await InsistAsync(TopicAct.Bind, "", null, cancellation).ConfigureAwait(false));
+        : new(
+            _state,
+            _name,
+            await InsistAsync(TopicAct.Bind, cursor: "", number: null, cancellation).ConfigureAwait(false));
 
     /// <summary>
     /// Creates the topic if it does not exist. Only administrators may do this; other users can then publish to it.
     /// </summary>
     public Task CreateAsync(CancellationToken cancellation = default) =>
-        UseAsync(TopicAct.Create, "", null, cancellation);
+        UseAsync(TopicAct.Create, cursor: "", number: null, cancellation);
 
     /// <summary>
     /// Gives the name to a new, empty topic, and drops the cursors. Clients that are reading or have opened the old
     /// topic continue to use it among themselves. Only administrators may do this.
     /// </summary>
     public Task UnlinkAsync(CancellationToken cancellation = default) =>
-        UseAsync(TopicAct.Unlink, "", null, cancellation);
+        UseAsync(TopicAct.Unlink, cursor: "", number: null, cancellation);
 
     /// <summary>Publishes an event exactly once, even if this node ends meanwhile.</summary>
     /// <returns>The event's number, once it is on the disks of a majority.</returns>
@@ -64,7 +67,15 @@ public sealed class Topic : ITopic
         Payload? bytes = news.Bytes is { } given ? new Payload(given) : null;
         var result = await _state.ChangeAsync(
             (session, rest) => new PublishEvent(
-                _name, news.Text, news.Subject, news.Publisher, news.Priority, news.Retention, "", rest, _generation,
+                _name,
+                news.Text,
+                news.Subject,
+                news.Publisher,
+                news.Priority,
+                news.Retention,
+                Once: "",
+                rest,
+                _generation,
                 bytes, news.Reference, session),
             cancellation).ConfigureAwait(false);
         return result.Outcome == StateOutcome.Done
@@ -78,17 +89,17 @@ public sealed class Topic : ITopic
 
     /// <summary>Drops an event before its retention is over.</summary>
     public Task ClearAsync(ulong number, CancellationToken cancellation = default) =>
-        UseAsync(TopicAct.Clear, "", number, cancellation);
+        UseAsync(TopicAct.Clear, cursor: "", number, cancellation);
 
     /// <summary>Removes a cursor (<see cref="Subscription.Cursor"/>).</summary>
     public Task ForgetAsync(string cursor, CancellationToken cancellation = default) =>
-        UseAsync(TopicAct.Forget, cursor, null, cancellation);
+        UseAsync(TopicAct.Forget, cursor, number: null, cancellation);
 
     /// <summary>
     /// Drops all events and cursors. Current readers continue, and the numbering of events is not reset.
     /// </summary>
     public Task RemoveAsync(CancellationToken cancellation = default) =>
-        UseAsync(TopicAct.Remove, "", null, cancellation);
+        UseAsync(TopicAct.Remove, cursor: "", number: null, cancellation);
 
     /// <summary>The events of this topic, one after the other, until the caller stops.</summary>
     /// <param name="after">See <see cref="Subscription.After"/>.</param>
@@ -218,7 +229,7 @@ public sealed class Topic : ITopic
         // A reader's requests need no session, as they are idempotent. A read-only user could not get one.
         var isReading = act is TopicAct.Open or TopicAct.Bind or TopicAct.Acknowledge;
         var (outcome, last, _) = await _state.ChangeAsync(
-            (session, rest) => new UseTopic(_name, act, cursor, number, "", rest, _generation, session),
+            (session, rest) => new UseTopic(_name, act, cursor, number, Once: "", rest, _generation, session),
             cancellation, isReading ? SessionScope.None : SessionScope.Cluster).ConfigureAwait(false);
         return outcome == StateOutcome.Done
             ? last

@@ -37,7 +37,8 @@ public sealed class ClusterFencing : IClusterFencing
     /// </summary>
     internal async Task<ulong> IncarnationOfAsync(string node, bool isOff, CancellationToken cancellation)
     {
-        var told = await AskAsync(new FenceNode(node, "", isOff, Patience), cancellation).ConfigureAwait(false)
+        var told = await AskAsync(new FenceNode(node, Operator: "", isOff, Patience), cancellation)
+            .ConfigureAwait(false)
             ?? throw new NodeUnavailableException(_link.WhyUnanswered);
         return told.Life ?? throw new RequestRefusedException(told.Why);
     }

@@ -104,7 +104,7 @@ internal sealed class GroupLine
         await _turn.WaitAsync().ConfigureAwait(false);
         try
         {
-            var frame = ClientFrames.Encode(new ClientAsk(call, null, hasFailed));
+            var frame = ClientFrames.Encode(new ClientAsk(call, Request: null, hasFailed));
             if (!_isOver) await Connection.AskAsync([frame]).ConfigureAwait(false);
         }
         catch (ObjectDisposedException)

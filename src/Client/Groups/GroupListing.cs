@@ -27,7 +27,7 @@ internal static class GroupListing
         Group.CheckName(group);
         using var connection = await link.ConnectAsync(cancellation).ConfigureAwait(false);
         // A long list comes in parts, and the view marks its end.
-        var listen = new JoinGroup(group, "", IsMember: false, WantsViews: true);
+        var listen = new JoinGroup(group, Text: "", IsMember: false, WantsViews: true);
         await connection.AskAsync(listen, cancellation).ConfigureAwait(false);
         var reader = new GroupReader(group, skipsOwn: false);
         IReadOnlyList<GroupMember> members = [];

@@ -42,7 +42,7 @@ internal sealed class GroupPlace(GroupLine line)
     public async Task JoinAsync(JoinGroup join, CancellationToken cancellation)
     {
         var joining = line.TryCallAsync(
-            this, (connection, call) => connection.AskAsync(join, default, Call = call), cancellation);
+            this, (connection, call) => connection.AskAsync(join, cancellation: default, Call = call), cancellation);
         try
         {
             await joining.WaitAsync(cancellation).ConfigureAwait(false);
@@ -58,7 +58,7 @@ internal sealed class GroupPlace(GroupLine line)
     /// <returns>False if the place is lost or left.</returns>
     public async Task<bool> TryAskAsync(Func<Connection, ulong, Task> write) =>
         await line.WaitForRoomAsync(_ending.Token).ConfigureAwait(false)
-        && await line.TryCallAsync(this, write, default).ConfigureAwait(false);
+        && await line.TryCallAsync(this, write, cancellation: default).ConfigureAwait(false);
 
     /// <inheritdoc cref="Connection.ReadAsync(CancellationToken)"/>
     public Task<ClientTold?> ReadAsync(CancellationToken cancellation) =>

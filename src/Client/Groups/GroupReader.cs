@@ -227,7 +227,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
 
     private GroupMember? StrangerOf(ProgramCall id, Outsider? outsider) => outsider is null
         ? _expelled.FirstOrDefault(member => member.Call == id)
-        : MemberOf(new MemberJoined(id, outsider.Node, "", WasThere: false, outsider.Process));
+        : MemberOf(new MemberJoined(id, outsider.Node, Text: "", WasThere: false, outsider.Process));
 
     private static GroupMember MemberOf(MemberJoined told) =>
         new($"{told.Id.Node.Index}.{told.Id.Life}.{told.Id.Number}", told.Node, told.Text)

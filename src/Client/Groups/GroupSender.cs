@@ -177,9 +177,11 @@ internal sealed class GroupSender(GroupPlace place, string group, Action? onWait
         var (content, _, kind, to, how, about, key, isPart) = items[^1];
         if (kind != GroupItemKind.Said)
             return connection.AskAsync(
-                new ActInGroup(group, place.Call, kind, to, new(content.ToArray()), isPart, about), default, call);
+                new ActInGroup(group, place.Call, kind, to, new(content.ToArray()), isPart, about),
+                cancellation: default,
+                call);
         var say = new SayInGroup(
-            group, place.Call, [], how.HasFlag(GroupSend.Safe), isPart, how.HasFlag(GroupSend.WithQuorum));
+            group, place.Call, Messages: [], how.HasFlag(GroupSend.Safe), isPart, how.HasFlag(GroupSend.WithQuorum));
         if (key is not null) say = say with { Once = key.Text, Node = key.Node, Life = key.Life };
         return connection.AskAsync(_frame.Of(call, say, Array.ConvertAll(items, item => item.Content)));
     }

@@ -31,6 +31,6 @@ public sealed record MessageKey(string Text, string Node, ulong Life)
         if (Text == "" || Node == "" || Life == 0)
             throw new ArgumentException("a key needs a text, a node and an incarnation; use MessageKey.CreateAsync");
         TextLimit.Check(Text, StateCommand.MaxOnce, "the key of a message");
-        TextLimit.Check(Node, 255, "the name of a node");
+        TextLimit.Check(Node, most: 255, "the name of a node");
     }
 }

@@ -66,7 +66,7 @@ public sealed class HealthReporter : IHealthReporter
     /// <exception cref="NodeUnavailableException">No node answers on this machine.</exception>
     public async Task<HealthReporter> PinAsync(CancellationToken cancellation = default)
     {
-        var question = new ReportHealth(_resource, _token, ResourceHealth.Ok, "", "", Instance: 0);
+        var question = new ReportHealth(_resource, _token, ResourceHealth.Ok, Reason: "", Evidence: "", Instance: 0);
         var noted = await AskAsync(question, cancellation).ConfigureAwait(false);
         return new HealthReporter(_link, _resource, _token, noted.Instance);
     }

@@ -36,7 +36,8 @@ public sealed class ClusterLocks : LockScope, IClusterLocks
         ArgumentOutOfRangeException.ThrowIfGreaterThan(options.ValueLength, LockLimits.Value);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(options.Masters.Count, LockLimits.Masters);
         var rules = new LockspaceRules(options.ValueLength, options.IsFair, options.IsRestricted, options.Masters);
-        return await OpenAsync(new OpenLockspace(name, rules, isNew, false, LockOptions.Default.Program), cancellation)
+        return await OpenAsync(
+            new OpenLockspace(name, rules, isNew, IsAdministrator: false, LockOptions.Default.Program), cancellation)
             .ConfigureAwait(false) ?? throw new UnreachableException();
     }
 
@@ -47,7 +48,9 @@ public sealed class ClusterLocks : LockScope, IClusterLocks
     /// <returns>Null if it does not exist.</returns>
     public Task<Lockspace?> TryOpenSpaceAsync(
         string name, bool asAdministrator = false, CancellationToken cancellation = default) =>
-        OpenAsync(new OpenLockspace(name, null, false, asAdministrator, LockOptions.Default.Program), cancellation);
+        OpenAsync(
+            new OpenLockspace(name, Rules: null, IsNew: false, asAdministrator, LockOptions.Default.Program),
+            cancellation);
 
     /// <summary>The locks that clients on all nodes have or want, in the order of their names.</summary>
     /// <param name="name">Only those of that name, in any lockspace; null for all.</param>

@@ -16,7 +16,7 @@ internal sealed class ClusterSemaphore(ElectionLines lines, string name, int lim
         for (var pause = TimeSpan.Zero; ; pause = NodeConnector.Longer(pause))
         {
             await ClientEnvironment.DelayAsync(pause, cancellation).ConfigureAwait(false);
-            if (await Hold.TryPermitAsync(lines, NewRequest(), default, cancellation).ConfigureAwait(false)
+            if (await Hold.TryPermitAsync(lines, NewRequest(), waited: default, cancellation).ConfigureAwait(false)
                 is { } hold) return hold;
         }
     }

@@ -113,7 +113,7 @@ public sealed class Hold : IHold
             {
                 // Retry otherwise: a candidate is dropped from the queue while its node is out of the view, or if the
                 // queue is full.
-                if (await hold.TryTakeAsync(entry, default, cancellation).ConfigureAwait(false)) return hold;
+                if (await hold.TryTakeAsync(entry, waited: default, cancellation).ConfigureAwait(false)) return hold;
             }
             catch (RequestRefusedException) when (mayBeLeftover)
             {
@@ -211,7 +211,9 @@ public sealed class Hold : IHold
     private async Task UntilGoneAsync()
     {
         var gone = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var watch = await _line.AskAsync(new ReadState(_key, false, false, IsWatch: true, 0), told =>
+        var watch = await _line.AskAsync(
+            new ReadState(_key, IsPrefix: false, IsNewest: false, IsWatch: true, After: 0),
+            told =>
         {
             if (told?.Answer is not StateTold now || now.Entries.All(entry => Token > 0 && entry.Created != Token))
                 gone.TrySetResult();

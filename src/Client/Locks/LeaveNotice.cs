@@ -43,6 +43,6 @@ internal sealed class LeaveNotice(LockLine line) : IAsyncDisposable
     private async Task AgreeAsync()
     {
         await foreach (var step in _steps.Reader.ReadAllAsync().ConfigureAwait(false))
-            await line.AskAsync(new FinishLeaveStep(_call, step.Number, "")).ConfigureAwait(false);
+            await line.AskAsync(new FinishLeaveStep(_call, step.Number, Veto: "")).ConfigureAwait(false);
     }
 }

@@ -63,6 +63,6 @@ internal sealed class LockCall(ulong number, Action<ClientTold?>? listener)
     /// <summary>Completes the call with null, because the connection has ended.</summary>
     public void Abort()
     {
-        if (Receive(null)) _ = Task.Run(() => Complete(null));
+        if (Receive(told: null)) _ = Task.Run(() => Complete(told: null));
     }
 }

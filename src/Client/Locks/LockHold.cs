@@ -10,7 +10,7 @@ namespace Ocf.Client;
 /// </summary>
 public sealed class LockHold : ILockHold
 {
-    private static readonly LockTold Nothing = new(LockOutcome.Lost, LockMode.Null, 0, LockValue.None);
+    private static readonly LockTold Nothing = new(LockOutcome.Lost, LockMode.Null, Token: 0, LockValue.None);
 
     /// <summary>
     /// How long a cancelled request waits for its withdrawal, so that it no longer blocks requests on other nodes.
@@ -122,7 +122,7 @@ public sealed class LockHold : ILockHold
     /// </exception>
     /// <exception cref="NodeUnavailableException">The lock is lost.</exception>
     public Task LeaveValueAsync(LockMode mode, ReadOnlySpan<byte> value, CancellationToken cancellation = default) =>
-        ChangeAsync(mode, new Payload(value.ToArray()), null, LockFlags.None, cancellation);
+        ChangeAsync(mode, new Payload(value.ToArray()), wait: null, LockFlags.None, cancellation);
 
     private async Task<bool> ChangeAsync(
         LockMode mode, Payload? value, TimeSpan? wait, LockFlags flags, CancellationToken cancellation)

@@ -96,7 +96,7 @@ internal sealed class LockLine
         {
             // Write before removing the call, which keeps the connection open. Closing it would count as the client's
             // death.
-            await WriteAsync(null, call).ConfigureAwait(false);
+            await WriteAsync(request: null, call).ConfigureAwait(false);
             TryUse(); // Keep the connection open for the request that confirms the end.
             lock (_calls) _calls.Remove(call);
         }
@@ -123,7 +123,7 @@ internal sealed class LockLine
     {
         try
         {
-            await _connection.AskAsync(request, default, call).ConfigureAwait(false);
+            await _connection.AskAsync(request, cancellation: default, call).ConfigureAwait(false);
         }
         catch (ObjectDisposedException)
         {

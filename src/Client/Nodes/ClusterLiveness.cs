@@ -42,7 +42,7 @@ public sealed class ClusterLiveness : IClusterLiveness
     {
         using var connection = await _link.ConnectAsync(cancellation).ConfigureAwait(false);
         await connection.AskAsync(new WatchLiveness(), cancellation).ConfigureAwait(false);
-        await connection.AskAsync(new WatchRouters(), cancellation, 2).ConfigureAwait(false);
+        await connection.AskAsync(new WatchRouters(), cancellation, call: 2).ConfigureAwait(false);
         while (await ReadAsync(connection, cancellation).ConfigureAwait(false) is { } peers)
             foreach (var peer in peers)
                 yield return peer;

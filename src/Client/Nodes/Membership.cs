@@ -13,7 +13,7 @@ namespace Ocf.Client;
 public sealed record Membership(string Node, ulong View, bool IsQuorate, IReadOnlyList<Member> Members)
 {
     /// <summary>The membership that is reported while no node answers on this machine.</summary>
-    public static Membership Unknown { get; } = new("", 0, false, []);
+    public static Membership Unknown { get; } = new(Node: "", View: 0, IsQuorate: false, Members: []);
 
     /// <summary>The names of the members, oldest first, for people.</summary>
     public override string ToString() => Members.Count == 0

@@ -72,7 +72,7 @@ public static class MembershipChanges
                 if (joined.Length + left.Length > 0)
                     yield return new(MembershipEvent.NewMembership, ++sequence, now, joined, left);
                 else if (outage is not null)
-                    yield return new(MembershipEvent.PrimaryRestored, sequence, now, [], []);
+                    yield return new(MembershipEvent.PrimaryRestored, sequence, now, Joined: [], Left: []);
                 primary = now;
                 outage = null;
                 continue;
@@ -81,7 +81,7 @@ public static class MembershipChanges
             var lost = now.Members.Count == 0 ? MembershipEvent.Evicted : MembershipEvent.NotPrimary;
             if (outage == lost || outage == MembershipEvent.Evicted) continue;
             outage = lost;
-            yield return new(lost, sequence, now, [], []);
+            yield return new(lost, sequence, now, Joined: [], Left: []);
         }
     }
 }

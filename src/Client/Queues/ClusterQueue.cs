@@ -28,7 +28,7 @@ public sealed class ClusterQueue : IClusterQueue
     /// <returns>Its number, when the message is on the disks of a majority.</returns>
     public Task<ulong> PutAsync(
         string text, int priority = PutInQueue.LowestPriority, CancellationToken cancellation = default) =>
-        PutAsync(text, QueueOrder.Default, priority, null, cancellation);
+        PutAsync(text, QueueOrder.Default, priority, maxAttempts: null, cancellation);
 
     /// <summary>Adds a message that is set aside as failed after the given number of attempts.</summary>
     [OverloadResolutionPriority(-1), SuppressMessage("ApiDesign", "RS0026", Justification = LaterMember.Overload)]
@@ -49,9 +49,10 @@ public sealed class ClusterQueue : IClusterQueue
         var result = await _state.ChangeAsync(
             (session, rest) => (order, maxAttempts) switch
             {
-                (QueueOrder.Default, null) => new PutInQueue(_name, text, priority, "", rest, session),
-                (QueueOrder.Default, { } most) => new PutWithLimit(_name, text, priority, most, "", rest, session),
-                _ => new PutWithOrder(_name, text, priority, order, maxAttempts, "", rest, session),
+                (QueueOrder.Default, null) => new PutInQueue(_name, text, priority, Once: "", rest, session),
+                (QueueOrder.Default, { } most) =>
+                    new PutWithLimit(_name, text, priority, most, Once: "", rest, session),
+                _ => new PutWithOrder(_name, text, priority, order, maxAttempts, Once: "", rest, session),
             },
             cancellation).ConfigureAwait(false);
         return result.Revision;
@@ -99,7 +100,7 @@ public sealed class ClusterQueue : IClusterQueue
     private async Task<bool> EditAsync(ulong number, bool retries, CancellationToken cancellation)
     {
         var result = await _state.ChangeAsync(
-            (session, rest) => new EditQueue(_name, number, retries, "", rest, session), cancellation)
+            (session, rest) => new EditQueue(_name, number, retries, Once: "", rest, session), cancellation)
             .ConfigureAwait(false);
         return result.Outcome == StateOutcome.Done;
     }
@@ -166,7 +167,7 @@ public sealed class QueueWorker : IQueueWorker
     {
         try
         {
-            await _session.AskAsync<QueueReturned>(new ReturnToQueue(take), default, isOptional: true)
+            await _session.AskAsync<QueueReturned>(new ReturnToQueue(take), stop: default, isOptional: true)
                 .ConfigureAwait(false);
         }
         catch (Exception end) when (

@@ -73,7 +73,7 @@ public sealed class SafResource : IAsyncDisposable
     {
         try
         {
-            if (await _space.TryAcquireAsync(Name, mode, default, options, cancellation).ConfigureAwait(false)
+            if (await _space.TryAcquireAsync(Name, mode, wait: default, options, cancellation).ConfigureAwait(false)
                 is { } hold)
                 return new SafLock(SafLockStatus.Granted, hold);
             if (await IsOrphanedAsync(mode, cancellation).ConfigureAwait(false)) return new(SafLockStatus.Orphaned);

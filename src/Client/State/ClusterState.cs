@@ -37,13 +37,14 @@ public sealed class ClusterState : IClusterState
     /// <param name="key">The whole key.</param>
     /// <param name="cancellation">Ends the wait. Without quorum the call waits until there is one.</param>
     public async Task<Entry?> GetAsync(string key, CancellationToken cancellation = default) =>
-        (await ReadAsync(key, false, isNewest: true, cancellation).ConfigureAwait(false)).Entries.FirstOrDefault();
+        (await ReadAsync(key, isPrefix: false, isNewest: true, cancellation)
+            .ConfigureAwait(false)).Entries.FirstOrDefault();
 
     /// <summary>Returns all entries whose keys begin with a prefix, sorted by key.</summary>
     /// <param name="prefix">Empty for all entries.</param>
     /// <param name="cancellation">Ends the wait. Without quorum the call waits until there is one.</param>
     public async Task<IReadOnlyList<Entry>> ListAsync(string prefix = "", CancellationToken cancellation = default) =>
-        (await ReadAsync(prefix, true, isNewest: true, cancellation).ConfigureAwait(false)).Entries;
+        (await ReadAsync(prefix, isPrefix: true, isNewest: true, cancellation).ConfigureAwait(false)).Entries;
 
     /// <summary>
     /// Returns the entries with a key prefix from this node's own copy. The result may be stale, but is returned
@@ -51,7 +52,7 @@ public sealed class ClusterState : IClusterState
     /// </summary>
     public async Task<IReadOnlyList<Entry>> ListKnownAsync(
         string prefix = "", CancellationToken cancellation = default) =>
-        (await ReadAsync(prefix, true, isNewest: false, cancellation).ConfigureAwait(false)).Entries;
+        (await ReadAsync(prefix, isPrefix: true, isNewest: false, cancellation).ConfigureAwait(false)).Entries;
 
     /// <summary>Sets an entry unconditionally.</summary>
     /// <returns>The new revision of the entry.</returns>
@@ -59,16 +60,18 @@ public sealed class ClusterState : IClusterState
     /// <exception cref="OutcomeUnknownException">It may have been changed, or may yet be.</exception>
     /// <exception cref="NodeUnavailableException">No node answers here, or has quorum. Nothing was changed.</exception>
     public async Task<ulong> SetAsync(string key, string value, CancellationToken cancellation = default) =>
-        (await ChangeAsync([], [new StateWrite(key, value)], cancellation).ConfigureAwait(false)).Revision;
+        (await ChangeAsync(conditions: [], [new StateWrite(key, value)], cancellation).ConfigureAwait(false)).Revision;
 
     /// <summary>Sets an entry to a binary value of up to 24 KiB (<see cref="Entry.Bytes"/>).</summary>
     public async Task<ulong> SetAsync(
         string key, ReadOnlyMemory<byte> value, CancellationToken cancellation = default) =>
-        (await ChangeAsync([], [new(key, null, new Payload(value))], cancellation).ConfigureAwait(false)).Revision;
+        (await ChangeAsync(conditions: [], [new(key, null, new Payload(value))], cancellation)
+            .ConfigureAwait(false)).Revision;
 
     /// <summary>Sets an entry to an integer (<see cref="Entry.Integer"/>).</summary>
     public async Task<ulong> SetAsync(string key, long value, CancellationToken cancellation = default) =>
-        (await ChangeAsync([], [new(key, null, Integer: value)], cancellation).ConfigureAwait(false)).Revision;
+        (await ChangeAsync(conditions: [], [new(key, null, Integer: value)], cancellation)
+            .ConfigureAwait(false)).Revision;
 
     /// <summary>Sets an entry that the cluster removes after a time, unless it is written again before.</summary>
     /// <param name="key">The whole key, outside <c>cluster/</c> and <c>local/</c>.</param>
@@ -79,7 +82,7 @@ public sealed class ClusterState : IClusterState
     [OverloadResolutionPriority(-1), SuppressMessage("ApiDesign", "RS0026", Justification = LaterMember.Overload)]
     public async Task<ulong> SetAsync(
         string key, string value, TimeSpan timeToLive, CancellationToken cancellation = default) =>
-        (await ChangeAsync([], [new(key, value)], cancellation, timeToLive).ConfigureAwait(false)).Revision;
+        (await ChangeAsync(conditions: [], [new(key, value)], cancellation, timeToLive).ConfigureAwait(false)).Revision;
 
     /// <summary>
     /// Creates an entry that is removed when this client ends, like an ephemeral node in ZooKeeper. The entry is also
@@ -97,7 +100,8 @@ public sealed class ClusterState : IClusterState
     /// <returns>The sum.</returns>
     /// <exception cref="RequestRefusedException">The entry is no integer, or the sum does not fit.</exception>
     public async Task<long> AddAsync(string key, long amount = 1, CancellationToken cancellation = default) =>
-        (await ChangeAsync([], [new(key, null, null, amount, IsAdded: true)], cancellation).ConfigureAwait(false)).Sum;
+        (await ChangeAsync(conditions: [], [new(key, null, Bytes: null, amount, IsAdded: true)], cancellation)
+            .ConfigureAwait(false)).Sum;
 
     /// <summary>Sets an entry only if it still has the given revision (compare-and-set).</summary>
     /// <param name="key">The whole key.</param>
@@ -131,7 +135,7 @@ public sealed class ClusterState : IClusterState
     /// </summary>
     public Task<ulong?> TryChangeAsync(
         IReadOnlyDictionary<string, ulong> expected, IReadOnlyList<StateWrite> writes,
-        CancellationToken cancellation = default) => TryWriteAsync(expected, writes, null, cancellation);
+        CancellationToken cancellation = default) => TryWriteAsync(expected, writes, timeToLive: null, cancellation);
 
     /// <summary>
     /// Changes several entries in one revision, or none of them, and gives each written entry a time to live.
@@ -162,7 +166,7 @@ public sealed class ClusterState : IClusterState
     /// <param name="key">The whole key.</param>
     /// <param name="cancellation">Ends the wait, not the change.</param>
     public Task RemoveAsync(string key, CancellationToken cancellation = default) =>
-        ChangeAsync([], [new StateWrite(key, null)], cancellation);
+        ChangeAsync(conditions: [], [new StateWrite(key, null)], cancellation);
 
     /// <summary>
     /// Yields all entries whose keys begin with a prefix, and then their changes, until the caller stops. If the node
@@ -187,7 +191,8 @@ public sealed class ClusterState : IClusterState
         while (true)
         {
             using var connection = await Link.WaitForNodeAsync(cancellation).ConfigureAwait(false);
-            await connection.AskAsync(new ReadState(prefix, true, false, true, last), cancellation)
+            await connection.AskAsync(
+                new ReadState(prefix, IsPrefix: true, IsNewest: false, IsWatch: true, last), cancellation)
                 .ConfigureAwait(false);
             var parts = new List<StateTold>();
             while (await connection.ReadAsync(cancellation).ConfigureAwait(false) is { Answer: StateTold told })
@@ -210,7 +215,7 @@ public sealed class ClusterState : IClusterState
 
     /// <summary>Returns the revision of the whole state, including all writes that were made before the call.</summary>
     internal async Task<ulong> GetRevisionAsync(CancellationToken cancellation) =>
-        (await ReadAsync("", false, isNewest: true, cancellation).ConfigureAwait(false)).Revision;
+        (await ReadAsync(key: "", isPrefix: false, isNewest: true, cancellation).ConfigureAwait(false)).Revision;
 
     private async Task<StateUpdate> ReadAsync(
         string key, bool isPrefix, bool isNewest, CancellationToken cancellation)
@@ -221,7 +226,7 @@ public sealed class ClusterState : IClusterState
         {
             using var connection =
                 await node.RetryAsync(node.OpenAsync, node.QueryLimit, cancellation).ConfigureAwait(false);
-            await connection.AskAsync(new ReadState(key, isPrefix, isNewest, false, 0), cancellation)
+            await connection.AskAsync(new ReadState(key, isPrefix, isNewest, IsWatch: false, After: 0), cancellation)
                 .ConfigureAwait(false);
             var parts = new List<StateTold>();
             while (await connection.ReadAsync(cancellation).ConfigureAwait(false) is { Answer: StateTold told })
@@ -250,17 +255,17 @@ public sealed class ClusterState : IClusterState
 
         // Check the size here: the node closes the connection on an oversized frame, which would look like an unknown
         // outcome.
-        var command = new ChangeState(conditions, writes, "", default).ToCommand();
+        var command = new ChangeState(conditions, writes, Once: "", Patience: default).ToCommand();
         if (command.Actions.Count == 0)
             throw new RequestRefusedException("a write has at most one value, and an addition a key of its own");
         if (command.CountBytes() is > StateLimits.Command and var bytes)
             throw new RequestRefusedException($"the change has {bytes} bytes, and may have {StateLimits.Command}");
         if (timeToLive is { } time)
             return ChangeAsync(
-                (session, rest) => new ChangeStateFor(conditions, writes, time, "", rest, session), cancellation);
+                (session, rest) => new ChangeStateFor(conditions, writes, time, Once: "", rest, session), cancellation);
         var isLocal = writes[0].Key.StartsWith(StateLimits.LocalPrefix, StringComparison.Ordinal);
         return ChangeAsync(
-            (session, rest) => new ChangeState(conditions, writes, "", rest, session), cancellation,
+            (session, rest) => new ChangeState(conditions, writes, Once: "", rest, session), cancellation,
             isLocal ? SessionScope.Node : SessionScope.Cluster);
     }
 

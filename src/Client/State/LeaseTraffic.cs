@@ -40,7 +40,8 @@ internal sealed class LeaseTraffic(INodeLink link, ClusterState state)
         try
         {
             var result = await state.ChangeAsync(
-                (session, rest) => new ChangeState(change.Conditions, change.Writes, "", rest, session), cancellation)
+                (session, rest) => new ChangeState(change.Conditions, change.Writes, Once: "", rest, session),
+                cancellation)
                 .ConfigureAwait(false);
             return result.Outcome == StateOutcome.Done;
         }

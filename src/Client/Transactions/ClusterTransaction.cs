@@ -88,7 +88,7 @@ public sealed class ClusterTransaction : IClusterTransaction
     /// <exception cref="OutcomeUnknownException">All stores will commit, or all will roll back.</exception>
     public Task CommitAsync(CancellationToken cancellation = default) => IsSubordinate
         ? throw new InvalidOperationException("the superior transaction decides about this one")
-        : RunAsync(null, cancellation);
+        : RunAsync(superior: null, cancellation);
 
     /// <summary>
     /// Ends the transaction, and rolls it back unless it was committed. Does nothing if a scope or a superior
@@ -129,7 +129,7 @@ public sealed class ClusterTransaction : IClusterTransaction
         var orders = Array.ConvertAll(_prepared, each => new BranchOrder(each.Participant, each.Branch, action));
         _prepared = [];
         var done = await Task.WhenAll(orders.Select(order => CarryOutAsync(order, cancellation))).ConfigureAwait(false);
-        await ReportAsync(done, null, cancellation).ConfigureAwait(false);
+        await ReportAsync(done, superior: null, cancellation).ConfigureAwait(false);
         return done.All(each => each.State != BranchState.Contradicted);
     }
 

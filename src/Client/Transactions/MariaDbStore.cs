@@ -67,7 +67,7 @@ public sealed class MariaDbStore(string name, DbDataSource source) : DatabaseSto
     {
         try
         {
-            await connection.RunAsync("KILL CONNECTION_ID()", default).ConfigureAwait(false);
+            await connection.RunAsync("KILL CONNECTION_ID()", cancellation: default).ConfigureAwait(false);
         }
         catch (Exception fault) when (fault is DbException or InvalidOperationException)
         {

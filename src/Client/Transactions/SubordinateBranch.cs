@@ -27,7 +27,7 @@ public sealed class SubordinateBranch : ITransactionBranch
             : BranchVote.ReadOnly;
 
     /// <inheritdoc/>
-    public Task CommitAtOnceAsync(CancellationToken cancellation) => Transaction.RunAsync(null, cancellation);
+    public Task CommitAtOnceAsync(CancellationToken cancellation) => Transaction.RunAsync(superior: null, cancellation);
 
     /// <inheritdoc/>
     public async Task<bool> CommitAsync(CancellationToken cancellation) => Transaction.IsPrepared

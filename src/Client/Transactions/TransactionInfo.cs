@@ -63,7 +63,7 @@ public sealed record TransactionInfo(
             .. from entry in entries
                where entry.Key.StartsWith(TransactionEntries.OpenPrefix, StringComparison.Ordinal)
                let id = TransactionEntries.BranchPrefixOf(domain) + entry.Key[TransactionEntries.OpenPrefix.Length..]
-               select Of(id, TransactionProgress.Open, [entry], []),
+               select Of(id, TransactionProgress.Open, [entry], stores: []),
             .. ReadBranches(entries, TransactionEntries.CommitPrefix, TransactionProgress.Committing)
                 .ExceptBy(inDoubt, each => each.Id),
             .. ReadBranches(entries, TransactionEntries.ContradictedPrefix, TransactionProgress.Contradicted),
@@ -84,7 +84,7 @@ public sealed record TransactionInfo(
             };
             var id = TransactionEntries.BranchPrefixOf(domain) + known.Name;
             var parts = entry.Key[TransactionEntries.SubordinatePrefix.Length..].Split(TransactionEntries.Separator, 2);
-            yield return Of(id, progress, [entry with { Value = known.Text }], []) with
+            yield return Of(id, progress, [entry with { Value = known.Text }], stores: []) with
             {
                 Superior = new SuperiorBranch(parts[0], parts[^1]),
             };

@@ -48,7 +48,8 @@ public sealed class XaConnection : IXaResource
     /// <inheritdoc/>
     public async Task<XaCode> CommitAsync(Xid xid, bool isOnePhase, CancellationToken cancellation)
     {
-        if (!isOnePhase) return await _manager.EndPreparedAsync(xid, true, cancellation).ConfigureAwait(false);
+        if (!isOnePhase)
+            return await _manager.EndPreparedAsync(xid, isCommit: true, cancellation).ConfigureAwait(false);
         return await FinishAsync(xid, branch => branch.CommitAtOnceAsync(cancellation), cancellation)
             .ConfigureAwait(false) ?? await _manager.RefuseAsync(xid, cancellation).ConfigureAwait(false);
     }
@@ -56,7 +57,7 @@ public sealed class XaConnection : IXaResource
     /// <inheritdoc/>
     public async Task<XaCode> RollbackAsync(Xid xid, CancellationToken cancellation) =>
         await FinishAsync(xid, branch => branch.RollbackAsync(cancellation), cancellation).ConfigureAwait(false)
-        ?? await _manager.EndPreparedAsync(xid, false, cancellation).ConfigureAwait(false);
+        ?? await _manager.EndPreparedAsync(xid, isCommit: false, cancellation).ConfigureAwait(false);
 
     /// <summary>Forgets nothing: a cluster keeps a heuristic outcome until an administrator resolves it.</summary>
     public Task<XaCode> ForgetAsync(Xid xid, CancellationToken cancellation) =>

@@ -40,7 +40,7 @@ internal sealed record AgentAttribute(string Name, string Started)
     }
 
     public static YamlSequence? Write(IReadOnlyList<AgentAttribute> all) =>
-        all.Count == 0 ? null : new YamlSequence(default, [.. all.Select(each => each.Write())]);
+        all.Count == 0 ? null : new YamlSequence(Place: default, [.. all.Select(each => each.Write())]);
 
     private static YamlScalar? Quote(string? value) => value is null ? null : MappingBuilder.Quote(value);
 

@@ -59,7 +59,7 @@ public sealed class AgentModels(AgentModel? usual = null)
                 Promote = values.Span(agent.Take("promote"), "'promote'"),
                 Demote = values.Span(agent.Take("demote"), "'demote'"),
                 IsPrimaryUntilStopped =
-                    values.Flag(agent.Take("primary-until-stopped"), "'primary-until-stopped'", false),
+                    values.Flag(agent.Take("primary-until-stopped"), "'primary-until-stopped'", otherwise: false),
                 Fails = values.Percent(agent.Take("fails"), "'fails'") ?? Probability.Never,
                 Attributes = AgentAttribute.Read(values, agent.Take("attributes")),
             };

@@ -17,7 +17,7 @@ internal readonly struct Dice(IChoices choices, string domain, string owner)
     public bool Happens(Probability chance) =>
         chance == Probability.Always || (chance != Probability.Never && Below(1_000_000) < chance.PerMillion);
 
-    public bool CoinFlip() => choices.Choose(_stream, 2) == 1;
+    public bool CoinFlip() => choices.Choose(_stream, count: 2) == 1;
 
     public T OneOf<T>(params ReadOnlySpan<T> those) => those[(int)Below(those.Length)];
 
@@ -38,7 +38,7 @@ internal readonly struct Dice(IChoices choices, string domain, string owner)
     private long Bell()
     {
         long sum = 0;
-        for (var i = 0; i < 12; i++) sum += choices.Choose(_stream, 65536);
+        for (var i = 0; i < 12; i++) sum += choices.Choose(_stream, count: 65536);
         return sum - 6 * 65536 + 6;
     }
 

@@ -33,7 +33,7 @@ internal static class FixedPoint
     private static readonly int[] Beginnings =
     [
         .. from first in Enumerable.Range(0, MaxPower << KeptPlaces)
-           select (int)WithRoots(One << (first >> KeptPlaces), first << 16 - KeptPlaces, 0, KeptPlaces),
+           select (int)WithRoots(One << (first >> KeptPlaces), first << 16 - KeptPlaces, first: 0, KeptPlaces),
     ];
 
     /// <summary>-ln(fraction / 2^32).</summary>
@@ -66,7 +66,7 @@ internal static class FixedPoint
     {
         var power = log * 1000 / exponentThousandths;
         if (power >> 16 >= MaxPower) return least * TailLimit;
-        var factor = WithRoots(Beginnings[power >> 16 - KeptPlaces], power, KeptPlaces, 16);
+        var factor = WithRoots(Beginnings[power >> 16 - KeptPlaces], power, KeptPlaces, end: 16);
         return least * Math.Min(factor, TailLimit * One) >> 16;
     }
 

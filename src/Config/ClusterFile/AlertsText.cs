@@ -10,7 +10,7 @@ internal sealed class AlertsText(ValueReader values)
         [.. Enum.GetValues<AlertKind>().Select(kind => (Alert.WordOf(kind), kind))];
 
     public static YamlSequence? Write(IReadOnlyList<Alert> alerts) =>
-        alerts.Count == 0 ? null : new YamlSequence(default, [.. alerts.Select(WriteAlert)]);
+        alerts.Count == 0 ? null : new YamlSequence(Place: default, [.. alerts.Select(WriteAlert)]);
 
     /// <summary>Returns an error message if adding the alert would exceed a limit, and else null.</summary>
     public static string? ExceededLimit(Alert alert, IEnumerable<Alert> others) =>
@@ -46,7 +46,7 @@ internal sealed class AlertsText(ValueReader values)
             from each in alert.Recipients
             let full = WriteOptions(new MappingBuilder().Add("value", each.Value), each.Options, alert.Options).Mapping
             select full.Entries is [var only] ? only.Value : full;
-        if (alert.Recipients.Count > 0) text.Add("recipients", new YamlSequence(default, [.. recipients]));
+        if (alert.Recipients.Count > 0) text.Add("recipients", new YamlSequence(Place: default, [.. recipients]));
         return text.Mapping;
     }
 

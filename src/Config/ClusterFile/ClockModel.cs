@@ -4,5 +4,5 @@ namespace Ocf.Scenarios;
 /// <param name="DriftPpm">The microseconds that the clock gains per second.</param>
 public sealed record ClockModel(TimeSpan Offset, int DriftPpm)
 {
-    public static ClockModel Right { get; } = new(TimeSpan.Zero, 0);
+    public static ClockModel Right { get; } = new(TimeSpan.Zero, DriftPpm: 0);
 }

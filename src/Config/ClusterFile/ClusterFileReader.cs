@@ -26,7 +26,7 @@ public static class ClusterFileReader
     public static bool IsMeant(ReadOnlySpan<byte> bytes)
     {
         if (bytes.Length > SourceText.MaxBytes || SourceText.TryDecode(bytes, out _) is not { } text) return false;
-        var source = new SourceText("", text);
+        var source = new SourceText(fileName: "", text);
         return YamlTree.Read(source, new Diagnostics(source)) is YamlMapping file
             && file.Find("cluster") is null
             && (file.Find("key-file") ?? file.Find("nodes")) is not null;
@@ -36,10 +36,10 @@ public static class ClusterFileReader
     /// Reads the cluster that a scenario defines inline. Returns null if there is none, or if it has errors.
     /// </summary>
     public static ClusterConfiguration? ReadOfScenario(ReadOnlySpan<byte> bytes) => FileReader.Read(
-        bytes, "", static (root, values) =>
+        bytes, fileName: "", static (root, values) =>
             root is YamlMapping file && file.Find("name") is YamlScalar name
             && values.Mapping(file.Find("cluster"), "'cluster'") is { } cluster
-                ? new ClusterReader(values, []).Read(cluster, name.Value, addressesNeeded: false)?.Configuration
+                ? new ClusterReader(values, added: []).Read(cluster, name.Value, addressesNeeded: false)?.Configuration
                 : null).Value;
 
     /// <summary>
@@ -64,7 +64,7 @@ public static class ClusterFileReader
     internal static (string KeyFile, string FormerKeyFile, AccessOptions Access) ReadLocalKeys(
         ValueReader values, MappingReader file, bool isKeyNeeded)
     {
-        values.Number(file.Take("ocf"), "'ocf' (the version of the format)", 1, 1, 1);
+        values.Number(file.Take("ocf"), "'ocf' (the version of the format)", otherwise: 1, least: 1, most: 1);
         var keyFile = values.Scalar(isKeyNeeded ? file.Require("key-file") : file.Take("key-file"), "'key-file'");
         var former = values.Scalar(file.Take("former-key-file"), "'former-key-file'");
         foreach (var key in file.Mapping.Entries.Select(each => each.Key.Value).Where(IsExtension)) file.Ignore(key);
@@ -76,7 +76,7 @@ public static class ClusterFileReader
         if (values.Mapping(root, "the file") is not { } file) return null;
         var local = ReadLocalKeys(values, file, isKeyNeeded: true);
         file.Require("name");
-        var parts = new ClusterReader(values, []).Read(file, "", addressesNeeded: true);
+        var parts = new ClusterReader(values, added: []).Read(file, defaultName: "", addressesNeeded: true);
         return parts is null
             ? null
             : new ClusterFile(parts.Configuration, local.KeyFile, local.FormerKeyFile, local.Access);

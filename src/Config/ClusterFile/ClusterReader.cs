@@ -31,7 +31,8 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
     {
         if (!addressesNeeded) ClusterFileReader.ReadLocalKeys(values, cluster, isKeyNeeded: false);
         var name = ReadName(cluster.Take("name")) ?? defaultName;
-        var revision = values.Number(cluster.Take("revision"), "'revision'", 0, 0, 1_000_000_000);
+        var revision = values.Number(
+            cluster.Take("revision"), "'revision'", otherwise: 0, least: 0, most: 1_000_000_000);
         var networks = NetworksText.ReadNames(values, cluster.Take("networks"));
         var nodes = new NodesReader(values, networks).Read(cluster.Require("nodes"), addressesNeeded);
         if (nodes is null) return null;

@@ -85,14 +85,16 @@ internal sealed class ConstraintsReader(
 
         foreach (var subject in _subjects.Read(text, parts[0], Subject.WordsOfRoles))
             _tickets.Add(new TicketConstraint(
-                $"{subject} needs {ticket}", ticket, subject.Id, subject.Role, loss, []));
+                $"{subject} needs {ticket}", ticket, subject.Id, subject.Role, loss, Sets: []));
     }
 
     private void ReadColocation(MappingReader constraint, YamlNode node)
     {
         var score = ScoreText.Read(values, constraint.Take("score"), "'score'", Score.Infinity);
         var attribute = values.Scalar(constraint.Take("node-attribute"), "'node-attribute'")?.Value;
-        bool? influence = constraint.Take("influence") is { } flag ? values.Flag(flag, "'influence'", true) : null;
+        bool? influence = constraint.Take("influence") is { } flag
+            ? values.Flag(flag, "'influence'", otherwise: true)
+            : null;
         if (values.Scalar(node, "'colocation'") is not { } text) return;
         var parts = Split(text, "with");
         if (parts.Length != 2)
@@ -119,7 +121,7 @@ internal sealed class ConstraintsReader(
             _colocationPlaces.Add(text.Place);
             _colocations.Add(new ColocationConstraint(
                 $"{dependent} with {primary}", dependent.Id, dependent.Role, primary.Id, primary.Role, score,
-                attribute, isDefault ? null : influence, []));
+                attribute, isDefault ? null : influence, Sets: []));
         }
     }
 
@@ -130,7 +132,7 @@ internal sealed class ConstraintsReader(
             ("Mandatory", OrderKind.Mandatory), ("Optional", OrderKind.Optional), ("Serialize", OrderKind.Serialize));
         var isSymmetrical = values.Flag(
             constraint.Take("symmetrical"), "'symmetrical'", kind != OrderKind.Serialize);
-        var needsAll = values.Flag(constraint.Take("require-all"), "'require-all'", true);
+        var needsAll = values.Flag(constraint.Take("require-all"), "'require-all'", otherwise: true);
         if (values.Scalar(node, "'order'") is not { } text) return;
         var parts = Split(text, "then");
         if (parts.Length < 2)
@@ -153,8 +155,15 @@ internal sealed class ConstraintsReader(
         {
             _places.Add(text.Place);
             _orders.Add(new OrderConstraint(
-                $"{first} then {then}", first.Id, ActionOf(first), then.Id, ActionOf(then), kind, isSymmetrical, true,
-                []));
+                $"{first} then {then}",
+                first.Id,
+                ActionOf(first),
+                then.Id,
+                ActionOf(then),
+                kind,
+                isSymmetrical,
+                RequireAll: true,
+                Sets: []));
         }
     }
 

@@ -151,7 +151,8 @@ internal sealed class FencingReader(
         if (values.Scalar(node, "'agent'") is not { } agent) return "";
         if (values.IsLater(node, "a fencing agent", "sim:watchdog")) return "";
         var known = agent.Value is "sim:power-switch" or "sim:network" or "sim:storage" or "sim:unfencing"
-            || (agent.Value.StartsWith("fence_", StringComparison.Ordinal) && Names.Check(agent.Value, "") is null);
+            || (agent.Value.StartsWith("fence_", StringComparison.Ordinal)
+            && Names.Check(agent.Value, what: "") is null);
         if (!known)
             values.Diagnostics.Error(
                 agent.Place,

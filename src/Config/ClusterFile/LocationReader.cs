@@ -8,7 +8,7 @@ namespace Ocf.Scenarios;
 internal sealed class LocationReader(ValueReader values, GroupIndex groups, SubjectReader subjects, NodeNames nodes)
 {
     public static LocationConstraint On(Subject subject, string node, int score, string discovery) =>
-        new($"{subject} on {node}", [subject.Id], node, score, subject.Role, discovery, []);
+        new($"{subject} on {node}", [subject.Id], node, score, subject.Role, discovery, Rules: []);
 
     public List<LocationConstraint> Read(MappingReader constraint, YamlNode node)
     {
@@ -17,7 +17,7 @@ internal sealed class LocationReader(ValueReader values, GroupIndex groups, Subj
         if (given is null == attribute is null)
             values.Diagnostics.Error(
                 node.Place, Codes.Contradiction, "a location needs 'score' or 'score-attribute', such as -INFINITY");
-        var score = ScoreText.Read(values, given, "'score'", 0);
+        var score = ScoreText.Read(values, given, "'score'", otherwise: 0);
         var discovery = values.Word(
             constraint.Take("resource-discovery"), "'resource-discovery'", LocationConstraint.Always,
             ("always", LocationConstraint.Always), ("never", LocationConstraint.Never),
@@ -36,7 +36,7 @@ internal sealed class LocationReader(ValueReader values, GroupIndex groups, Subj
         {
             rule = rule with { Score = score, ScoreAttribute = values.Scalar(attribute, "'score-attribute'")?.Value };
             read = subjects.Read(text, words[..end], Subject.WordsOfRoles).ConvertAll(subject => new LocationConstraint(
-                $"{subject} if {asked}", [subject.Id], null, 0, subject.Role, discovery, [rule]));
+                $"{subject} if {asked}", [subject.Id], Node: null, Score: 0, subject.Role, discovery, [rule]));
         }
         else if (RuleText.IsTooDeep(text.Value))
         {

@@ -82,7 +82,7 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
     {
         var reader = new MappingReader(mapping, "'nodes'", values.Diagnostics);
         reader.Take("count");
-        var count = values.Number(countNode, "'count'", 0, 1, NodeSet.Capacity);
+        var count = values.Number(countNode, "'count'", otherwise: 0, least: 1, NodeSet.Capacity);
         var pattern = "n{i}";
         if (values.Scalar(reader.Take("name"), "'name'") is { } given)
         {
@@ -108,7 +108,7 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
         {
             var empty = value is YamlScalar { IsNull: true };
             var reader = empty
-                ? new MappingReader(new YamlMapping(key.Place, []), $"node '{key.Value}'", values.Diagnostics)
+                ? new MappingReader(new YamlMapping(key.Place, Entries: []), $"node '{key.Value}'", values.Diagnostics)
                 : values.Mapping(value, $"node '{key.Value}'");
             if (reader is not null) entries.Add(ReadNode(key, reader, entries.Count));
         }
@@ -117,19 +117,19 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
     }
 
     private static NodeEntry Plain(string name, Place place, int position) =>
-        new(name, place, 1, 0, ClockModel.Right) { Id = new NodeId((byte)(position % NodeSet.Capacity)) };
+        new(name, place, Votes: 1, Port: 0, ClockModel.Right) { Id = new NodeId((byte)(position % NodeSet.Capacity)) };
 
     private NodeEntry ReadNode(YamlScalar name, MappingReader node, int position)
     {
         var number = values.Number(
-            node.Take("number"), "'number'", position % NodeSet.Capacity, 0, NodeSet.Capacity - 1);
-        var isRemote = values.Flag(node.Take("remote"), "'remote'", false);
-        var votes = values.Number(node.Take("votes"), "'votes'", isRemote ? 0 : 1, 0, 255);
+            node.Take("number"), "'number'", position % NodeSet.Capacity, least: 0, NodeSet.Capacity - 1);
+        var isRemote = values.Flag(node.Take("remote"), "'remote'", otherwise: false);
+        var votes = values.Number(node.Take("votes"), "'votes'", isRemote ? 0 : 1, least: 0, most: 255);
         if (isRemote && votes > 0)
             values.Diagnostics.Error(
                 name.Place, Codes.Contradiction, $"the remote node '{name.Value}' cannot vote; remove 'votes'");
         var addresses = NetworksText.ReadAddresses(values, node.Take("address"), networks);
-        var port = values.Number(node.Take("port"), "'port'", NodeConfiguration.DefaultPort, 1, 65535);
+        var port = values.Number(node.Take("port"), "'port'", NodeConfiguration.DefaultPort, least: 1, most: 65535);
         var clock = ReadClock(node.Take("clock"));
         var utilization = UtilizationText.Read(values, node.Take("utilization"));
         var zone = ZoneCheck.Read(values, node.Take("zone"));

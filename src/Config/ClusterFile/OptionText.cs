@@ -43,7 +43,7 @@ internal static class OptionText
             ScoreType => ScoreText.Read(values, node, where, (int)otherwise),
             NumberType(var least, var most) => values.Number(node, where, (int)otherwise, least, most),
             LimitType when node is YamlScalar { Value: "INFINITY" } => 0,
-            LimitType => values.Number(node, where, (int)otherwise, 0, Score.Infinity),
+            LimitType => values.Number(node, where, (int)otherwise, least: 0, Score.Infinity),
             DurationType span => values.Time(node, where, (TimeSpan)otherwise, zeroAllowed: span.TimeoutOf is []),
             IChoiceType choice when node is YamlScalar word && Find(choice, word.Value) is { } value => value,
             IChoiceType choice => values.IsLater(node, where, choice.Unsupported)

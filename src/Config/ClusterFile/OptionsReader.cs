@@ -62,7 +62,9 @@ internal sealed class OptionsReader(ValueReader values)
                 $"'consensus' must be at least 1.2 times 'token', that is {TimeText.Write(token * 12 / 10)}");
         if (join >= consensus && joinNode is not null)
             values.Diagnostics.Error(joinNode.Place, Codes.OutOfBounds, "'join' must be shorter than 'consensus'");
-        bool? isFast = timing.Take("fast-detection") is { } fast ? values.Flag(fast, "'fast-detection'", false) : null;
+        bool? isFast = timing.Take("fast-detection") is { } fast
+            ? values.Flag(fast, "'fast-detection'", otherwise: false)
+            : null;
         timing.NotYet("token-retransmits-before-loss-const", "merge", "hold", "knet-ping-interval", "max-messages");
         timing.Finish();
         return new TimingOptions(token, consensus, join) { FastDetection = isFast };
@@ -97,10 +99,13 @@ internal sealed class OptionsReader(ValueReader values)
                 properties.Take("start-failure-is-fatal"), "'start-failure-is-fatal'", usual.StartFailureIsFatal),
             MaintenanceMode = values.Flag(
                 properties.Take("maintenance-mode"), "'maintenance-mode'", usual.MaintenanceMode),
-            IsFencingDisarmed = values.Flag(properties.Take("fencing-disarmed"), "'fencing-disarmed'", false),
-            StopAllResources = values.Flag(properties.Take("stop-all-resources"), "'stop-all-resources'", false),
-            SymmetricCluster = values.Flag(properties.Take("symmetric-cluster"), "'symmetric-cluster'", true),
-            ShutdownLock = values.Flag(properties.Take("shutdown-lock"), "'shutdown-lock'", false),
+            IsFencingDisarmed = values.Flag(
+                properties.Take("fencing-disarmed"), "'fencing-disarmed'", otherwise: false),
+            StopAllResources = values.Flag(
+                properties.Take("stop-all-resources"), "'stop-all-resources'", otherwise: false),
+            SymmetricCluster = values.Flag(
+                properties.Take("symmetric-cluster"), "'symmetric-cluster'", otherwise: true),
+            ShutdownLock = values.Flag(properties.Take("shutdown-lock"), "'shutdown-lock'", otherwise: false),
             ShutdownLockLimit = TimeOrZero("shutdown-lock-limit"),
             IsFounded = values.Word(
                 properties.Take("initial-cluster-state"), "'initial-cluster-state'", false,
@@ -108,20 +113,23 @@ internal sealed class OptionsReader(ValueReader values)
             Routers = ReadRouters(properties.Take("routers")),
             AgentEnvironment = EnvironmentText.Read(values, properties.Take(EnvironmentText.Key)),
             SickNodeHandover = TimeOrZero("sick-node-handover"),
-            ImpairedNodeWaits = values.Flag(properties.Take("impaired-node-waits"), "'impaired-node-waits'", true),
+            ImpairedNodeWaits = values.Flag(
+                properties.Take("impaired-node-waits"), "'impaired-node-waits'", otherwise: true),
             PriorityFencingDelay = TimeOrZero("priority-fencing-delay"),
             FenceLoopWindow = values.Time(
                 properties.Take("fence-loop-window"), "'fence-loop-window'", usual.FenceLoopWindow, zeroAllowed: true),
-            BatchLimit = Limit("batch-limit", 0, least: 0),
+            BatchLimit = Limit("batch-limit", otherwise: 0, least: 0),
             NodeActionLimit = Limit("node-action-limit", usual.NodeActionLimit, least: 1),
-            MigrationLimit = Limit("migration-limit", 0, least: 0),
-            ClientSessions = Limit("client-sessions", usual.ClientSessions, 1, ClusterProperties.MaxClientSessions),
+            MigrationLimit = Limit("migration-limit", otherwise: 0, least: 0),
+            ClientSessions = Limit(
+                "client-sessions", usual.ClientSessions, least: 1, ClusterProperties.MaxClientSessions),
         };
         properties.NotYet("cluster-recheck-interval", "concurrent-fencing", "fencing-action");
         properties.Finish();
         return read;
 
-        TimeSpan TimeOrZero(string key) => values.Time(properties.Take(key), $"'{key}'", default, zeroAllowed: true);
+        TimeSpan TimeOrZero(string key) =>
+            values.Time(properties.Take(key), $"'{key}'", otherwise: default, zeroAllowed: true);
 
         int Limit(string key, int otherwise, int least, int most = 1000) =>
             values.Number(properties.Take(key), $"'{key}'", otherwise, least, most);

@@ -18,7 +18,7 @@ internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> 
     {
         if (values.Mapping(node, "'quorum'") is not { } quorum) return new QuorumOptions();
         var flag = quorum.Take("two-node");
-        var twoNode = values.Flag(flag, "'two-node'", false);
+        var twoNode = values.Flag(flag, "'two-node'", otherwise: false);
         var waitForAll = values.Flag(quorum.Take("wait-for-all"), "'wait-for-all'", twoNode);
         if (twoNode && flag is not null && (members.Count != 2 || members.Any(each => each.Votes != 1)))
             Error(flag, Codes.BadCluster,
@@ -65,7 +65,7 @@ internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> 
     /// </summary>
     private bool IsOn(MappingReader quorum, string rule, string parameter, out YamlNode? given)
     {
-        var isOn = values.Flag(quorum.Take(rule), $"'{rule}'", false);
+        var isOn = values.Flag(quorum.Take(rule), $"'{rule}'", otherwise: false);
         given = quorum.Take(parameter);
         if (given is not null && !isOn)
             Error(given, Codes.Contradiction, $"'{parameter}' needs '{rule}: true'; add that, or remove it");

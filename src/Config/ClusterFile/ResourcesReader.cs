@@ -105,7 +105,8 @@ internal sealed class ResourcesReader(
             _groups.Add(instance);
             _resources = instance.Members[^1].Index + 1;
             _admitted.AddRange(admitted.Select(
-                each => LocationReader.On(new Subject("", instance.Id), each.Node ?? "", 0, each.Discovery)));
+                each =>
+                    LocationReader.On(new Subject(Word: "", instance.Id), each.Node ?? "", score: 0, each.Discovery)));
             foreach (var id in instance.Members.Select(member => member.Id).Union([instance.Id]))
                 if (Names.CheckReferable(id, "instance's id") is { } wrong)
                     values.Diagnostics.Error(place, Codes.BadName, wrong);
@@ -201,8 +202,8 @@ internal sealed class ResourcesReader(
     private int[] ReadScores(MappingReader reader, string id)
     {
         var scores = new int[nodes.Ids.IndexLimit];
-        Add(reader.Take("prefer"), "'prefer'", 1);
-        Add(reader.Take("avoid"), "'avoid'", -1);
+        Add(reader.Take("prefer"), "'prefer'", sign: 1);
+        Add(reader.Take("avoid"), "'avoid'", sign: -1);
         return scores;
 
         void Add(YamlNode? node, string where, int sign)
@@ -211,11 +212,12 @@ internal sealed class ResourcesReader(
             foreach (var (key, value) in mapping.Mapping.Entries)
             {
                 if (nodes.Find(key.Value, key.Place) is not { } found) continue;
-                var score = ScoreText.Read(values, value, where, 0);
+                var score = ScoreText.Read(values, value, where, otherwise: 0);
                 scores[found.Index] = Score.Add(scores[found.Index], sign * score);
                 // In an opt-in cluster a score of zero admits the resource, whereas a missing score does not.
                 if (scores[found.Index] == 0 && !properties.SymmetricCluster)
-                    _admitted.Add(LocationReader.On(new("", id), nodes.NameOf(found), 0, LocationConstraint.Always));
+                    _admitted.Add(
+                        LocationReader.On(new(Word: "", id), nodes.NameOf(found), score: 0, LocationConstraint.Always));
             }
         }
     }

@@ -12,10 +12,10 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
 {
     public static YamlSequence? Write(IReadOnlyList<ArbitratedTicket> tickets) => tickets.Count == 0
         ? null
-        : new YamlSequence(default, [.. tickets.Select(each => new MappingBuilder()
+        : new YamlSequence(Place: default, [.. tickets.Select(each => new MappingBuilder()
             .Add("id", each.Id)
             .Add("sites", MappingBuilder.Words(each.Sites))
-            .Add("arbiters", new YamlSequence(default,
+            .Add("arbiters", new YamlSequence(Place: default,
                 [.. each.Arbiters.Select(one => ArbiterText.Write(one).Mapping)]))
             .AddTime("expire", each.Expire, ArbitratedTicket.DefaultTime)
             .AddTime("acquire-after", each.AcquireAfter, ArbitratedTicket.DefaultTime)

@@ -42,11 +42,13 @@ public static class UniqueCloneText
     {
         if (values.Mapping(node, $"'clone' of {where}") is not { } clone) return null;
         clone.Take("globally-unique");
-        var max = values.Number(clone.Take("clone-max"), "'clone-max'", nodes, 1, UniqueClone.MostInstances);
-        var nodeMax = values.Number(clone.Take("clone-node-max"), "'clone-node-max'", 1, 1, UniqueClone.MostInstances);
-        var isOrdered = values.Flag(clone.Take("ordered"), "'ordered'", false);
+        var max = values.Number(clone.Take("clone-max"), "'clone-max'", nodes, least: 1, UniqueClone.MostInstances);
+        var nodeMax = values.Number(
+            clone.Take("clone-node-max"), "'clone-node-max'", otherwise: 1, least: 1, UniqueClone.MostInstances);
+        var isOrdered = values.Flag(clone.Take("ordered"), "'ordered'", otherwise: false);
         var promoted = CloneReader.ReadPromotedMax(values, clone, where, max);
-        var promotedOnNode = values.Number(clone.Take("promoted-node-max"), "'promoted-node-max'", 1, 1, nodeMax);
+        var promotedOnNode = values.Number(
+            clone.Take("promoted-node-max"), "'promoted-node-max'", otherwise: 1, least: 1, nodeMax);
         foreach (var key in (string[])["notify", "interleave", "clone-min"])
             if (clone.Take(key) is { } given and not YamlScalar { Flag: false })
                 values.Diagnostics.Error(
@@ -62,9 +64,10 @@ public static class UniqueCloneText
     internal static UniqueClone? ReadBundle(ValueReader values, YamlNode? node, string where, ResourceGroup pattern)
     {
         if (values.Mapping(node, $"'bundle' of {where}") is not { } bundle) return null;
-        var max = values.Number(bundle.Take("replicas"), "'replicas'", 1, 1, UniqueClone.MostInstances);
+        var max = values.Number(
+            bundle.Take("replicas"), "'replicas'", otherwise: 1, least: 1, UniqueClone.MostInstances);
         var nodeMax = values.Number(
-            bundle.Take("replicas-per-host"), "'replicas-per-host'", 1, 1, UniqueClone.MostInstances);
+            bundle.Take("replicas-per-host"), "'replicas-per-host'", otherwise: 1, least: 1, UniqueClone.MostInstances);
         var network = new List<KeyValuePair<string, string>>();
         if (values.Mapping(bundle.Take("network"), "'network'") is { } given)
         {

@@ -16,7 +16,8 @@ internal static class WatchText
     public static Resource Read(ValueReader values, YamlNode? node, Resource resource)
     {
         if (values.Mapping(node, $"'watch' of resource '{resource.Id}'") is not { } text) return resource;
-        var failures = values.Number(text.Take("failures"), "'failures'", 1, 1, WatchOptions.MaxWindow);
+        var failures = values.Number(
+            text.Take("failures"), "'failures'", otherwise: 1, least: 1, WatchOptions.MaxWindow);
         var watch = ResourceOptions.Watch.Read(values, text, WatchOptions.None) with
         {
             Monitors = [.. ReadMonitors(values, text.Take("monitors"), resource.MonitorTimeout)],
@@ -41,7 +42,7 @@ internal static class WatchText
             .AddUnless(monitor.Role == MonitorRole.Started, "role", $"{monitor.Role}")
             .Mapping);
         return new MappingBuilder()
-            .Add("monitors", watch.Monitors.Count == 0 ? null : new YamlSequence(default, [.. monitors]))
+            .Add("monitors", watch.Monitors.Count == 0 ? null : new YamlSequence(Place: default, [.. monitors]))
             .AddUnless(watch.Failures == 1, "failures", $"{watch.Failures}")
             .AddUnless(watch.Window == watch.Failures, "out-of", $"{watch.Window}")
             .AddOptions(ResourceOptions.Watch, watch, DefaultsOf(watch));
@@ -58,7 +59,7 @@ internal static class WatchText
             yield return new RecurringMonitor(
                 values.Time(monitor.Require("interval"), "'interval'", TimeSpan.Zero),
                 values.Time(monitor.Take("timeout"), "'timeout'", timeout),
-                values.Number(monitor.Take("depth"), "'depth'", 0, 0, MaxDepth),
+                values.Number(monitor.Take("depth"), "'depth'", otherwise: 0, least: 0, MaxDepth),
                 values.Word(monitor.Take("role"), "'role'", MonitorRole.Started, Roles));
             monitor.Finish();
         }

@@ -15,12 +15,12 @@ internal enum ParameterKind
 internal readonly record struct Argument(NodesNode Nodes, Quantifier Quantifier, int[] Indices)
 {
     public Argument(int[] indices)
-        : this(new ConstantNodes(default), Quantifier.Each, indices)
+        : this(new ConstantNodes(nodes: default), Quantifier.Each, indices)
     {
     }
 
     public Argument(NodesNode nodes, Quantifier quantifier)
-        : this(nodes, quantifier, [])
+        : this(nodes, quantifier, Indices: [])
     {
     }
 }

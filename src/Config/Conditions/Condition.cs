@@ -32,7 +32,7 @@ public sealed class Condition
     {
         try
         {
-            return ConditionBinder.Bind(text, default, new ConditionNames(cluster, [], facts));
+            return ConditionBinder.Bind(text, place: default, new ConditionNames(cluster, steps: [], facts));
         }
         catch (ConditionException fault)
         {
@@ -76,7 +76,7 @@ public sealed class Condition
     /// </summary>
     internal ulong Digest(IFacts facts)
     {
-        var scope = new Scope(facts, default);
+        var scope = new Scope(facts, LoopNode: default);
         var digest = 0UL;
         foreach (var part in _parts)
         {

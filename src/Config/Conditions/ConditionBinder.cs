@@ -165,7 +165,7 @@ internal sealed class ConditionBinder
                     Codes.UnknownStep,
                     $"unknown step {Quote(syntax)} in '{function.Name}'.{Hint(name, _names.Steps, "steps")}");
             case ParameterKind.Members:
-                if (name == "members") return new Argument([]);
+                if (name == "members") return new Argument(indices: []);
                 throw Wrong(
                     syntax, Codes.WrongArguments, $"'{function.Name}' is asked of members only: {function.Usage}");
             default:

@@ -28,7 +28,7 @@ internal sealed class ConditionParser
     {
         if (text.Length > MaxLength)
             throw new ConditionException(
-                Codes.ConditionSyntax, 0, 1, $"a condition has at most {MaxLength} characters");
+                Codes.ConditionSyntax, at: 0, length: 1, $"a condition has at most {MaxLength} characters");
         var parser = new ConditionParser(Tokens.Of(text));
         var whole = parser.Implication();
         if (parser.Current.Kind != TokenKind.End) throw parser.Unexpected("'and', 'or', 'implies' or the end");
@@ -38,7 +38,7 @@ internal sealed class ConditionParser
     private Syntax Implication()
     {
         if (++_depth > MaxDepth)
-            throw new ConditionException(Codes.ConditionSyntax, Current.At, 1, "this is nested too deeply");
+            throw new ConditionException(Codes.ConditionSyntax, Current.At, length: 1, "this is nested too deeply");
         var left = Binary("or", () => Binary("and", Negation));
         if (Current.Is("implies"))
         {
@@ -66,7 +66,7 @@ internal sealed class ConditionParser
     {
         if (!Current.Is("not")) return Comparison();
         if (++_depth > MaxDepth)
-            throw new ConditionException(Codes.ConditionSyntax, Current.At, 3, "this is nested too deeply");
+            throw new ConditionException(Codes.ConditionSyntax, Current.At, length: 3, "this is nested too deeply");
         var sign = Take();
         var negated = new NotSyntax(sign.At, sign.Text.Length, Negation());
         _depth--;

@@ -47,53 +47,61 @@ public sealed class Fact
 
     /// <summary>Defines a word with a boolean value.</summary>
     public static Fact Of(string name, string usage, Func<IFacts, bool?> ask) =>
-        new(name, usage, [], 0, (_, text) => new FactNode(ask) { Text = text });
+        new(name, usage, parameters: [], least: 0, (_, text) => new FactNode(ask) { Text = text });
 
     /// <summary>Defines a word whose value is a set of nodes.</summary>
     public static Fact Of(string name, string usage, Func<IFacts, NodeSet?> ask) =>
-        new(name, usage, [], 0, (_, text) => new FactNodes(ask) { Text = text });
+        new(name, usage, parameters: [], least: 0, (_, text) => new FactNodes(ask) { Text = text });
 
     /// <summary>Defines a predicate on a node. It can be applied to all, any or a majority of a set of nodes.</summary>
     public static Fact OfNode(string name, string usage, Func<IFacts, NodeId, bool?> ask) => new(
-        name, usage, [ParameterKind.Nodes], 1,
+        name, usage, [ParameterKind.Nodes], least: 1,
         (given, text) => new NodePredicate(ask, given[0].Quantifier, given[0].Nodes) { Text = text });
 
     /// <summary>Defines a count for a node. For several nodes the counts are summed.</summary>
     public static Fact OfNode(string name, string usage, Func<IFacts, NodeId, int?> ask) => new(
-        name, usage, [ParameterKind.Nodes], 1, (given, text) => new NodeNumber(ask, given[0].Nodes) { Text = text });
+        name,
+        usage,
+        [ParameterKind.Nodes],
+        least: 1,
+        (given, text) => new NodeNumber(ask, given[0].Nodes) { Text = text });
 
     /// <summary>Defines a function that maps nodes to other nodes.</summary>
     public static Fact OfNode(string name, string usage, Func<IFacts, NodeId, NodeSet?> ask) => new(
-        name, usage, [ParameterKind.Nodes], 1, (given, text) => new MappedNodes(ask, given[0].Nodes) { Text = text });
+        name,
+        usage,
+        [ParameterKind.Nodes],
+        least: 1,
+        (given, text) => new MappedNodes(ask, given[0].Nodes) { Text = text });
 
     /// <summary>Defines a count for a node, over the given resources or, without that argument, over all.</summary>
     public static Fact OfNodeAndResources(string name, string usage, Func<IFacts, NodeId, int[]?, int?> ask) => new(
-        name, usage, [ParameterKind.Nodes, ParameterKind.Resource], 1, (given, text) =>
+        name, usage, [ParameterKind.Nodes, ParameterKind.Resource], least: 1, (given, text) =>
         {
             var resources = given.Length > 1 ? given[1].Indices : null;
             return new NodeNumber((facts, node) => ask(facts, node, resources), given[0].Nodes) { Text = text };
         });
 
     public static Fact OfResources(string name, string usage, Func<IFacts, int[], bool?> ask) => new(
-        name, usage, [ParameterKind.Resource], 1,
+        name, usage, [ParameterKind.Resource], least: 1,
         (given, text) => new FactNode(facts => ask(facts, given[0].Indices)) { Text = text });
 
     public static Fact OfResources(string name, string usage, Func<IFacts, int[], int?> ask) => new(
-        name, usage, [ParameterKind.Resource], 1,
+        name, usage, [ParameterKind.Resource], least: 1,
         (given, text) => new FactNumber(facts => ask(facts, given[0].Indices)) { Text = text });
 
     public static Fact OfResources(string name, string usage, Func<IFacts, int[], NodeSet?> ask) => new(
-        name, usage, [ParameterKind.Resource], 1,
+        name, usage, [ParameterKind.Resource], least: 1,
         (given, text) => new FactNodes(facts => ask(facts, given[0].Indices)) { Text = text });
 
     /// <summary>
     /// Defines a predicate on the members as a whole. Its only valid argument is the word <c>members</c>.
     /// </summary>
     public static Fact OfMembers(string name, string usage, Func<IFacts, bool?> ask) =>
-        new(name, usage, [ParameterKind.Members], 1, (_, text) => new FactNode(ask) { Text = text });
+        new(name, usage, [ParameterKind.Members], least: 1, (_, text) => new FactNode(ask) { Text = text });
 
     /// <summary>Defines a predicate on a step of the scenario, which is identified by its index.</summary>
     public static Fact OfStep(string name, string usage, Func<IFacts, int, bool?> ask) => new(
-        name, usage, [ParameterKind.Step], 1,
+        name, usage, [ParameterKind.Step], least: 1,
         (given, text) => new FactNode(facts => ask(facts, given[0].Indices[0])) { Text = text });
 }

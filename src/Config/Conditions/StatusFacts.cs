@@ -87,12 +87,28 @@ internal sealed class StatusFacts(ClusterSnapshot snapshot)
             [
                 .. from one in its
                    select new Resource(
-                       count++, one.Id, one.Agent, [], default, default, default, default, 0, default),
+                       count++,
+                       one.Id,
+                       one.Agent,
+                       Parameters: [],
+                       Monitor: default,
+                       StartTimeout: default,
+                       StopTimeout: default,
+                       MonitorTimeout: default,
+                       MigrationThreshold: 0,
+                       FailureTimeout: default),
             ];
-            groups.Add(new ResourceGroup(groups.Count, its.Key, members, [], 0, !its.First().IsDisabled));
+            groups.Add(
+                new ResourceGroup(groups.Count, its.Key, members, Scores: [], Stickiness: 0, !its.First().IsDisabled));
         }
 
         return new ClusterConfiguration(
-            "", nodes, new QuorumOptions(), TimingOptions.Default, ClusterProperties.Default, [], groups);
+            Name: "",
+            nodes,
+            new QuorumOptions(),
+            TimingOptions.Default,
+            ClusterProperties.Default,
+            Fencing: [],
+            groups);
     }
 }

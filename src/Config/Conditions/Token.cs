@@ -37,7 +37,7 @@ internal static class Tokens
             at += token.Text.Length;
         }
 
-        tokens.Add(new Token(TokenKind.End, text.Length, ""));
+        tokens.Add(new Token(TokenKind.End, text.Length, Text: ""));
         return tokens;
     }
 
@@ -49,7 +49,7 @@ internal static class Tokens
         var end = at;
         while (end < text.Length && (char.IsAsciiLetterOrDigit(text[end]) || text[end] is '_' or '-' or '.' or '$'))
             end++;
-        if (end == at) throw new ConditionException(Codes.ConditionSyntax, at, 1, Unexpected(text, at));
+        if (end == at) throw new ConditionException(Codes.ConditionSyntax, at, length: 1, Unexpected(text, at));
         var word = text[at..end];
         return new Token(word.All(char.IsAsciiDigit) ? TokenKind.Number : TokenKind.Name, at, word);
     }

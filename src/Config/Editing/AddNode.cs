@@ -7,7 +7,7 @@ internal sealed record AddNode(NodeConfiguration Node, int Number) : FileEdit
 {
     internal override EditFault? Change(ref YamlMapping file)
     {
-        var nodes = file.Find("nodes") as YamlMapping ?? new YamlMapping(default, []);
+        var nodes = file.Find("nodes") as YamlMapping ?? new YamlMapping(Place: default, Entries: []);
         if (nodes.KeyOfNode(Node.Name) is not null)
             return new EditFault(EditFaultKind.Exists, $"there is a node '{Node.Name}' already");
         var before = DeviceTree.NodesOf(file);

@@ -18,14 +18,14 @@ public static class AddedConstraints
             if (wrong is not null) values.Diagnostics.Error(root.Place, Codes.UnknownWord, wrong);
             NodeEntry[] nodes =
             [
-                .. cluster.Names.Select(name => new NodeEntry(name, root.Place, 1, 0, ClockModel.Right)
+                .. cluster.Names.Select(name => new NodeEntry(name, root.Place, Votes: 1, Port: 0, ClockModel.Right)
                 {
                     Id = cluster.FindNode(name) ?? default(NodeId),
                 }),
             ];
             var read = new ConstraintsReader(
                 values, new GroupIndex(cluster.Groups), new ResourceSets(values),
-                new NodeNames(nodes, values.Diagnostics), []);
+                new NodeNames(nodes, values.Diagnostics), admitted: []);
             read.Read((root as YamlMapping)?.Find("constraints"));
             return cluster with
             {

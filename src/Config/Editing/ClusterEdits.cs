@@ -34,9 +34,10 @@ internal sealed class ClusterEdits(ClusterConfiguration cluster, YamlMapping fil
             if ((why = Parse(command) is { } edit ? edit.Change(ref edited)?.Text : Usage) is not null)
                 return null;
         var read = FileReader.Read(
-            YamlWriter.Write(edited), "",
+            YamlWriter.Write(edited), fileName: "",
             (root, values) => values.Mapping(root, "the cluster") is { } mapping
-                ? new ClusterReader(values, []).Read(mapping, cluster.Name, addressesNeeded: false)?.Configuration
+                ? new ClusterReader(
+                    values, added: []).Read(mapping, cluster.Name, addressesNeeded: false)?.Configuration
                 : null);
         if (read.Value is not { } next)
         {

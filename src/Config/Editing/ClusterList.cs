@@ -87,7 +87,7 @@ public static class ClusterList
 
     internal static YamlMapping? Read(string text)
     {
-        var source = new SourceText("", text);
+        var source = new SourceText(fileName: "", text);
         return YamlTree.Read(source, new Diagnostics(source)) as YamlMapping;
     }
 }

@@ -58,7 +58,7 @@ internal static class CommandedModes
     private static bool? ValueOf(string mode, string file)
     {
         if (!file.Contains(mode, StringComparison.Ordinal)) return null;
-        var source = new SourceText("", file);
+        var source = new SourceText(fileName: "", file);
         var root = YamlTree.Read(source, new Diagnostics(source)) as YamlMapping;
         return (root?.Find("properties") as YamlMapping)?.FlagOf(mode);
     }

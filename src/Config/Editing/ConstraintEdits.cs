@@ -29,7 +29,7 @@ public sealed record SetProperties(IReadOnlyList<string> Words) : FileEdit
                     $"'{word}' is no property; write NAME=VALUE, such as no-quorum-policy=freeze");
             if (name.Split('.', 2) is [EnvironmentText.Key, var variable])
             {
-                var before = file.Find("properties") as YamlMapping ?? new YamlMapping(default, []);
+                var before = file.Find("properties") as YamlMapping ?? new YamlMapping(Place: default, Entries: []);
                 var after = before.Put(EnvironmentText.Key, variable, value);
                 file = file.Put("properties", after.Entries.Count > 0 ? after : null);
                 continue;

@@ -105,7 +105,7 @@ internal sealed record DeleteDevice(string Id) : FileEdit
         // fencing of a node that still runs.
         if (file.Find("fencing-topology") is YamlMapping levels && levels.Entries.Any(each => IsIn(each.Value)))
             return EditFault.Misread($"'fencing-topology' uses '{Id}'; change both with 'ocf config apply'");
-        file = DeviceTree.Replace(file, device, []);
+        file = DeviceTree.Replace(file, device, by: []);
         return null;
     }
 

@@ -10,7 +10,7 @@ public abstract record FileEdit
     /// <param name="text">A file without errors.</param>
     public string? Change(string text, out EditFault? fault)
     {
-        var source = new SourceText("", text);
+        var source = new SourceText(fileName: "", text);
         fault = EditFault.Misread("this is no cluster file");
         if (YamlTree.Read(source, new Diagnostics(source)) is not YamlMapping file) return null;
         var changed = file;

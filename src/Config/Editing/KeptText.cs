@@ -18,10 +18,10 @@ internal sealed class KeptText
     {
         var kept = new KeptText(text);
         var folded = AliasFolding.Fold(file);
-        if (file.IsFlow || !IsInOrder(PartsOf(folded), 0)) return YamlWriter.Write(changed);
-        kept.WriteParts(folded, AliasFolding.Fold(changed), 0, kept._lines.Length);
+        if (file.IsFlow || !IsInOrder(PartsOf(folded), start: 0)) return YamlWriter.Write(changed);
+        kept.WriteParts(folded, AliasFolding.Fold(changed), start: 0, kept._lines.Length);
         var written = string.Join('\n', kept._written);
-        var source = new SourceText("", written);
+        var source = new SourceText(fileName: "", written);
         var diagnostics = new Diagnostics(source);
         // Some layouts cannot be edited line by line. Then rewrite the whole file: content matters more than format.
         return YamlTree.Read(source, diagnostics)?.Means(changed) == true && !diagnostics.HasErrors
@@ -94,8 +94,8 @@ internal sealed class KeptText
     private void WriteNew(YamlNode container, Part part, int indent)
     {
         YamlNode alone = container is YamlMapping
-            ? new YamlMapping(default, [new YamlEntry(part.Key ?? MappingBuilder.Word(""), part.Value)])
-            : new YamlSequence(default, [part.Value]);
+            ? new YamlMapping(Place: default, [new YamlEntry(part.Key ?? MappingBuilder.Word(""), part.Value)])
+            : new YamlSequence(Place: default, [part.Value]);
         const string outer = "x";
         var text = YamlWriter.Write(new MappingBuilder().Add(outer, alone).Mapping);
         foreach (var line in text.TrimEnd('\n').Split('\n').Skip(1))
@@ -107,7 +107,7 @@ internal sealed class KeptText
     private static List<Part> PartsOf(YamlNode node) => node switch
     {
         YamlMapping mapping => [.. mapping.Entries.Select(each => new Part(each.Key.Place, each.Key, each.Value))],
-        YamlSequence list => [.. list.Items.Select(each => new Part(each.Place, null, each))],
+        YamlSequence list => [.. list.Items.Select(each => new Part(each.Place, Key: null, each))],
         _ => [],
     };
 

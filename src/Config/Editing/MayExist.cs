@@ -24,7 +24,8 @@ internal sealed record MayExist(FileEdit Creation) : FileEdit
     }
 
     private static HashSet<Setting>? SettingsOf(YamlMapping? file) =>
-        file is not null && ClusterFileReader.Read(Encoding.UTF8.GetBytes(YamlWriter.Write(file)), "").Value is { } read
+        file is not null
+            && ClusterFileReader.Read(Encoding.UTF8.GetBytes(YamlWriter.Write(file)), fileName: "").Value is { } read
             ? [.. SettingList.Of(read.Cluster).All]
             : null;
 

@@ -30,7 +30,7 @@ internal sealed record UpdateQuorum(IReadOnlyList<string> Words) : FileEdit
         if (path is [var key]) return mapping.Put(key, value);
         var found = mapping.Find(path[0]) as YamlMapping;
         if (found is null && value is null) return mapping;
-        var inner = Put(found ?? new YamlMapping(default, []), path[1..], value);
+        var inner = Put(found ?? new YamlMapping(Place: default, Entries: []), path[1..], value);
         return mapping.Put(path[0], inner.Entries.Count == 0 ? null : inner);
     }
 }

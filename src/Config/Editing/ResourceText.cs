@@ -11,10 +11,11 @@ internal static class ResourceText
     public static string? Of(string text, string? id, out EditFault? fault)
     {
         fault = null;
-        var file = ClusterList.Read(text) ?? new YamlMapping(default, []);
+        var file = ClusterList.Read(text) ?? new YamlMapping(Place: default, Entries: []);
         if (id is null)
             return YamlWriter.Write(
-                new YamlMapping(default, []).Put("resources", new YamlSequence(default, file.ItemsOf("resources"))));
+                new YamlMapping(Place: default, Entries: []).Put(
+                    "resources", new YamlSequence(Place: default, file.ItemsOf("resources"))));
         id = ResourceTree.CloneNamed(file, id) ?? id;
         if (ResourceTree.Find(file, id) is not { } resource)
         {
@@ -24,7 +25,7 @@ internal static class ResourceText
 
         var group = ResourceTree.GroupOf(file, id);
         string[] ids = [id, group ?? id, resource.TextOf("template"), .. ResourceTree.MembersOf(resource)];
-        var tags = file.Find("tags") as YamlMapping ?? new YamlMapping(default, []);
+        var tags = file.Find("tags") as YamlMapping ?? new YamlMapping(Place: default, Entries: []);
         var own = tags.Entries.Select(each => each.Key.Value)
             .Where(tag => tags.ItemsOf(tag).OfType<YamlScalar>().Any(each => ids.Contains(each.Value)));
         return YamlWriter.Write(resource) + (group is null ? "" : $"# in the group {group}\n")
@@ -57,7 +58,7 @@ internal sealed record ReplaceResource(string Id, string Shown, string Edited, s
     private static YamlNode Graft(YamlNode? old, YamlNode edited) => edited switch
     {
         _ when old?.Means(edited) == true => old,
-        YamlMapping mapping => (old as YamlMapping ?? new(default, [])) with
+        YamlMapping mapping => (old as YamlMapping ?? new(Place: default, Entries: [])) with
         {
             Entries =
             [
@@ -69,7 +70,7 @@ internal sealed record ReplaceResource(string Id, string Shown, string Edited, s
                    },
             ],
         },
-        YamlSequence list => (old as YamlSequence ?? new(default, [])) with
+        YamlSequence list => (old as YamlSequence ?? new(Place: default, Items: [])) with
         {
             Items =
             [

@@ -55,7 +55,7 @@ internal sealed class ResourceWords(YamlMapping resource)
         _part = word == "promotable" ? "clone" : word;
         _action = "";
         if (_part == "clone" && Resource.Find("clone") is null)
-            Resource = Resource.Put("clone", new YamlMapping(default, []));
+            Resource = Resource.Put("clone", new YamlMapping(Place: default, Entries: []));
         if (word == "promotable") Resource = Resource.Put("clone", "promotable", "true");
         return null;
     }

@@ -9,7 +9,7 @@ public static class AgentModelsWriter
 
     internal static YamlSequence? Tree(AgentModels models) => models.All.Count == 0
         ? null
-        : new YamlSequence(default, [.. models.All.Select(each => Tree(each.Key, each.Value))]);
+        : new YamlSequence(Place: default, [.. models.All.Select(each => Tree(each.Key, each.Value))]);
 
     private static YamlMapping Tree(string agent, AgentModel model) => new MappingBuilder()
         .Add("agent", agent)

@@ -14,7 +14,9 @@ internal sealed class ClusterWriter(
     /// <summary>Returns the YAML tree of a cluster whose clocks have no offset or drift.</summary>
     /// <param name="devices">The models of the fence devices, or null to use the default model for all.</param>
     public static YamlMapping Tree(ClusterConfiguration cluster, DeviceModels? devices = null) => new ClusterWriter(
-        cluster, "", [.. cluster.Fencing.Select(device => devices?.Of(device.Agent) ?? FencingReader.UsualModel)],
+        cluster,
+        defaultName: "",
+        [.. cluster.Fencing.Select(device => devices?.Of(device.Agent) ?? FencingReader.UsualModel)],
         [.. cluster.Nodes.Select(_ => ClockModel.Right)]).Write();
 
     public YamlMapping Write()
@@ -28,12 +30,13 @@ internal sealed class ClusterWriter(
             .AddUnlessEmpty("timing", Timing())
             .AddUnlessEmpty("properties", Properties());
         if (_cluster.Fencing.Count > 0)
-            text.Add("fencing", new YamlSequence(default, [.. _cluster.Fencing.Select(Device)]));
+            text.Add("fencing", new YamlSequence(Place: default, [.. _cluster.Fencing.Select(Device)]));
         text.AddUnlessEmpty("fencing-topology", Topology());
         var groups = _cluster.Groups.Where(group => group.Instance is not { Number: > 0 });
-        if (_cluster.Groups.Count > 0) text.Add("resources", new YamlSequence(default, [.. groups.Select(Group)]));
+        if (_cluster.Groups.Count > 0)
+            text.Add("resources", new YamlSequence(Place: default, [.. groups.Select(Group)]));
         var constraints = ConstraintsText.Of(_cluster);
-        if (constraints.Count > 0) text.Add("constraints", new YamlSequence(default, constraints));
+        if (constraints.Count > 0) text.Add("constraints", new YamlSequence(Place: default, constraints));
         return text
             .Add("tickets", TicketsText.Write(_cluster.ArbitratedTickets))
             .Add("alerts", AlertsText.Write(_cluster.Alerts))
@@ -125,7 +128,7 @@ internal sealed class ClusterWriter(
             .AddFlag("maintenance-mode", given.IsMaintenanceSet, usual.IsMaintenanceSet)
             .AddFlag("fencing-disarmed", given.IsFencingDisarmed, usual.IsFencingDisarmed)
             .AddFlag("stop-all-resources", given.StopAllResources)
-            .AddFlag("symmetric-cluster", given.SymmetricCluster, true)
+            .AddFlag("symmetric-cluster", given.SymmetricCluster, usual: true)
             .AddFlag("shutdown-lock", given.ShutdownLock)
             .AddTime("shutdown-lock-limit", given.ShutdownLockLimit)
             .AddUnless(!given.IsFounded, "initial-cluster-state", "existing")
@@ -169,7 +172,7 @@ internal sealed class ClusterWriter(
     {
         var text = new MappingBuilder();
         foreach (var levels in _cluster.Topology.GroupBy(level => level.Target))
-            text.Add(_cluster.NameOf(levels.Key), new YamlSequence(default, [.. levels.Select(Level)]));
+            text.Add(_cluster.NameOf(levels.Key), new YamlSequence(Place: default, [.. levels.Select(Level)]));
         return text;
     }
 
@@ -186,12 +189,12 @@ internal sealed class ClusterWriter(
         var meta = new MappingBuilder().AddOptions(ResourceOptions.Group, group, defaults);
         var text = new MappingBuilder().Add("id", group.Id);
         if (isAlone) AddPrimitive(text, group.Members[0], meta);
-        else text.Add("group", new YamlSequence(default, [.. group.Members.Select(Member)]));
+        else text.Add("group", new YamlSequence(Place: default, [.. group.Members.Select(Member)]));
         if (!isAlone) text.AddUnlessEmpty("meta", meta);
         if (group.CloneOptions is { } clone) text.Add("clone", Clone(clone).Mapping);
         return text
-            .AddUnlessEmpty("prefer", Scores(group, 1))
-            .AddUnlessEmpty("avoid", Scores(group, -1))
+            .AddUnlessEmpty("prefer", Scores(group, sign: 1))
+            .AddUnlessEmpty("avoid", Scores(group, sign: -1))
             .Mapping;
     }
 

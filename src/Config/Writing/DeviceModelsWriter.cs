@@ -6,7 +6,8 @@ public static class DeviceModelsWriter
     public static string Write(DeviceModels models)
     {
         var devices = models.All.Select(each => Add(new MappingBuilder().Add("agent", each.Key), each.Value).Mapping);
-        return YamlWriter.Write(new MappingBuilder().Add("devices", new YamlSequence(default, [.. devices])).Mapping);
+        return YamlWriter.Write(
+            new MappingBuilder().Add("devices", new YamlSequence(Place: default, [.. devices])).Mapping);
     }
 
     /// <summary>Adds the keys that <see cref="FencingReader.ReadModel"/> reads.</summary>

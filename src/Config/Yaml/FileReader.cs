@@ -28,5 +28,7 @@ internal static class FileReader
     }
 
     private static ReadResult<T> Refuse<T>(string fileName, string code, string message)
-        where T : class => new(null, [new Diagnostic(fileName, 1, 1, 1, Severity.Error, code, message, "")]);
+        where T : class => new(
+            null,
+            [new Diagnostic(fileName, Line: 1, Column: 1, Length: 1, Severity.Error, code, message, SourceLine: "")]);
 }

@@ -9,17 +9,17 @@ internal sealed class MappingBuilder
 
     public bool IsEmpty => _entries.Count == 0;
 
-    public YamlMapping Mapping => new(default, [.. _entries]);
+    public YamlMapping Mapping => new(Place: default, [.. _entries]);
 
     /// <summary>Creates a scalar that is quoted only if YAML would otherwise misread it.</summary>
-    public static YamlScalar Word(string text) => new(default, text, true);
+    public static YamlScalar Word(string text) => new(Place: default, text, IsPlain: true);
 
     /// <summary>
     /// Creates a scalar that is always quoted, for an expression in another language, such as a condition.
     /// </summary>
-    public static YamlScalar Quote(string text) => new(default, text, false);
+    public static YamlScalar Quote(string text) => new(Place: default, text, IsPlain: false);
 
-    public static YamlSequence Words(IEnumerable<string> words) => new(default, [.. words.Select(Word)]);
+    public static YamlSequence Words(IEnumerable<string> words) => new(Place: default, [.. words.Select(Word)]);
 
     public MappingBuilder Add(string key, string text) => Add(key, Word(text));
 

@@ -25,7 +25,7 @@ internal static class MappingEdits
     /// </summary>
     public static YamlMapping Put(this YamlMapping mapping, string inside, string key, string value)
     {
-        var inner = mapping.Find(inside) as YamlMapping ?? new YamlMapping(default, []);
+        var inner = mapping.Find(inside) as YamlMapping ?? new YamlMapping(Place: default, Entries: []);
         inner = inner.Put(key, value == "" ? null : MappingBuilder.Word(value));
         return mapping.Put(inside, inner.Entries.Count == 0 ? null : inner);
     }
@@ -33,7 +33,7 @@ internal static class MappingEdits
     /// <summary>Replaces the items of a list. An empty list removes the key.</summary>
     public static YamlMapping PutItems(this YamlMapping mapping, string key, IReadOnlyList<YamlNode> items)
     {
-        var list = mapping.Find(key) as YamlSequence ?? new YamlSequence(default, []);
+        var list = mapping.Find(key) as YamlSequence ?? new YamlSequence(Place: default, Items: []);
         return mapping.Put(key, items.Count == 0 ? null : list with { Items = items });
     }
 

@@ -35,7 +35,8 @@ internal sealed class YamlTree
     {
         if (source.Text.Length > SourceText.MaxBytes)
         {
-            diagnostics.Error(new Place(1, 1, 1), Codes.TooLarge, "the file is larger than 4 MiB");
+            diagnostics.Error(
+                new Place(Line: 1, Column: 1, Length: 1), Codes.TooLarge, "the file is larger than 4 MiB");
             return null;
         }
 
@@ -59,7 +60,8 @@ internal sealed class YamlTree
         // The library is known to throw generic exceptions for broken files. Their text would not help the author.
         catch (Exception e) when (e is not OutOfMemoryException)
         {
-            diagnostics.Error(new Place(1, 1, 1), Codes.Syntax, "this is not YAML that can be read");
+            diagnostics.Error(
+                new Place(Line: 1, Column: 1, Length: 1), Codes.Syntax, "this is not YAML that can be read");
         }
 
         return null;
@@ -71,7 +73,7 @@ internal sealed class YamlTree
         _parser.MoveNext();
         if (_parser.Current is not DocumentStart)
         {
-            _diagnostics.Error(new Place(1, 1, 1), Codes.NotOneDocument, "the file is empty");
+            _diagnostics.Error(new Place(Line: 1, Column: 1, Length: 1), Codes.NotOneDocument, "the file is empty");
             return null;
         }
 
@@ -119,7 +121,7 @@ internal sealed class YamlTree
         var hint = _hasUnknownAlias ? "" : Suggestion.For(name, _anchors.Keys);
         _diagnostics.Error(place, Codes.Alias, $"'*{name}' needs a value with the anchor '&{name}' before it.{hint}");
         _hasUnknownAlias = true;
-        return new YamlMapping(place, []);
+        return new YamlMapping(place, Entries: []);
     }
 
     /// <summary>
@@ -196,7 +198,7 @@ internal sealed class YamlTree
             var indentation = text.Length - text.TrimStart().Length;
             if (indentation == text.Length) continue;
             var tab = text.IndexOf('\t', 0, indentation);
-            if (tab >= 0) return new Place(line, tab + 1, 1);
+            if (tab >= 0) return new Place(line, tab + 1, Length: 1);
             if (line > complaint) return null;
         }
 
@@ -212,16 +214,16 @@ internal sealed class YamlTree
         {
             var text = source.Line(line);
             if (text.StartsWith("```", StringComparison.Ordinal))
-                return (new Place(line, 1, 3), "this is a code fence of Markdown; remove the line");
+                return (new Place(line, Column: 1, Length: 3), "this is a code fence of Markdown; remove the line");
             if (text.IndexOf('\u00a0') is >= 0 and var at)
-                return (new Place(line, at + 1, 1), "this is a no-break space; write a plain one");
+                return (new Place(line, at + 1, Length: 1), "this is a no-break space; write a plain one");
         }
 
         return null;
     }
 
     private static Place PlaceOf(ParsingEvent? happened) =>
-        happened is null ? new Place(1, 1, 1) : PlaceOf(happened.Start, happened.End);
+        happened is null ? new Place(Line: 1, Column: 1, Length: 1) : PlaceOf(happened.Start, happened.End);
 
     private static Place PlaceOf(Mark start, Mark end)
     {

@@ -22,7 +22,7 @@ internal sealed class YamlWriter
     public static string Write(YamlMapping root)
     {
         var writer = new YamlWriter();
-        writer.WriteEntries(root, "", 1);
+        writer.WriteEntries(root, indent: "", depth: 1);
         return writer._text.ToString();
     }
 

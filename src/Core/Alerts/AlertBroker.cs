@@ -32,7 +32,7 @@ internal sealed class AlertBroker(ComponentContext node) : IComponent, IInspecte
     private bool _isSupervising;
     private ulong _lastTest;
 
-    public static ComponentKind Kind { get; } = new("alerts", "local", 46)
+    public static ComponentKind Kind { get; } = new("alerts", "local", Family: 46)
     {
         RunsOnRemoteNodes = true,
         Create = node => new AlertBroker(node),
@@ -91,7 +91,7 @@ internal sealed class AlertBroker(ComponentContext node) : IComponent, IInspecte
     }
 
     private static void Refuse(ClientCall call, string why, Effects effects) =>
-        effects.Answer(call, new AlertsAnswered(why, []));
+        effects.Answer(call, new AlertsAnswered(why, Results: []));
 
     private void OnOffer(DeliverAlerts offer, Instant now, Effects effects)
     {
@@ -121,8 +121,9 @@ internal sealed class AlertBroker(ComponentContext node) : IComponent, IInspecte
         }
 
         if (report.Test == 0) _results = report.Results;
-        else if (_tests.Remove(report.Test, out var call)) effects.Answer(call, new AlertsAnswered("", report.Results));
-        effects.Answer(report.Call, new AlertsAnswered("", []));
+        else if (_tests.Remove(report.Test, out var call))
+            effects.Answer(call, new AlertsAnswered(Refusal: "", report.Results));
+        effects.Answer(report.Call, new AlertsAnswered(Refusal: "", Results: []));
         Supervise(now, effects);
     }
 

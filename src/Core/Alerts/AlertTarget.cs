@@ -39,7 +39,7 @@ internal sealed partial record AlertTarget(
     public static IEnumerable<AlertTarget> Of(Alert alert) => alert switch
     {
         { Options.IsEnabled: false } => [],
-        { Recipients.Count: 0 } => [Create(alert, 0, null, alert.Options)],
+        { Recipients.Count: 0 } => [Create(alert, number: 0, recipient: null, alert.Options)],
         _ => alert.Recipients.Index().Where(each => each.Item.Options.IsEnabled)
             .Select(each => Create(alert, each.Index + 1, each.Item.Value, each.Item.Options)),
     };

@@ -73,21 +73,21 @@ internal sealed class ArbiterHost
     {
         if (_held.Count == MaxHeld)
         {
-            _ports.Answer(call, null, "the disk of the arbiter does not answer");
+            _ports.Answer(call, answer: null, "the disk of the arbiter does not answer");
             return;
         }
 
         if (!request.IsPlausible)
         {
-            _ports.Answer(call, null, "the request is invalid");
+            _ports.Answer(call, answer: null, "the request is invalid");
             return;
         }
 
         Message? answer = null;
         foreach (var service in _services) answer ??= service.Answer(_ports.Now, caller, request, _effects);
         Persist();
-        if (answer is null) _ports.Answer(call, null, "the arbiter does not know this request; upgrade it");
-        else if (IsDurable) _ports.Answer(call, answer, "");
+        if (answer is null) _ports.Answer(call, answer: null, "the arbiter does not know this request; upgrade it");
+        else if (IsDurable) _ports.Answer(call, answer, fault: "");
         else _held.Enqueue((_written, call, answer));
     }
 
@@ -101,7 +101,7 @@ internal sealed class ArbiterHost
         Invariant.That(sequence <= _written);
         _durable = Math.Max(_durable, sequence);
         while (_held.TryPeek(out var held) && held.After <= _durable)
-            _ports.Answer(_held.Dequeue().Call, held.Answer, "");
+            _ports.Answer(_held.Dequeue().Call, held.Answer, fault: "");
     }
 
     /// <summary>

@@ -13,7 +13,7 @@ namespace Ocf.Changes;
 internal sealed class Allegiance(ChangeContext context)
 {
     private readonly EvidenceKeeper _evidence = new(context);
-    private Started _started = new(0, []);
+    private Started _started = new(Incarnation: 0, Records: []);
     private bool _hasHistory;
     private bool _isServing;
     private bool _hasDroppedRevision;
@@ -66,7 +66,7 @@ internal sealed class Allegiance(ChangeContext context)
                 if (RoleIn(next) is { } role) Enter(next, role, effects);
                 return;
             case RivalsGone:
-                effects.Delete(new RecordRange(YieldRecord.Wire.Tag, 0, 0));
+                effects.Delete(new RecordRange(YieldRecord.Wire.Tag, First: 0, Last: 0));
                 End("no longer stands down, because no unrelated history is served", effects);
                 return;
             case ChangeTimer timer when timer.Id == _timer:
@@ -147,7 +147,7 @@ internal sealed class Allegiance(ChangeContext context)
                 return;
             }
 
-            effects.Delete(new RecordRange(GenerationRecord.Wire.Tag, 0, 0));
+            effects.Delete(new RecordRange(GenerationRecord.Wire.Tag, First: 0, Last: 0));
             End("joins the cluster that runs, instead of one that was restored", effects);
         }
         else if (Math.Max(_started.Level, context.Level) >= FeatureLevel.Identity && !context.IsRemote)

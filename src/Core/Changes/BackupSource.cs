@@ -25,14 +25,14 @@ internal sealed class BackupSource(ChangeContext context)
             var (snapshot, entries) = request.Host.Stack.Of<ReplicatedState>().Log;
             var date = request.Host.Date;
             var head = new BackupHead(date, context.EpochAt(date), context.Revision, view.LastSeen, snapshot.Head);
-            _parts = new(Split(snapshot.Pieces, SizeOf).Select(some => new BackupPart(head, some, []))
-                .Concat(Split(entries, SizeOf).Select(some => new BackupPart(head, [], some))));
+            _parts = new(Split(snapshot.Pieces, SizeOf).Select(some => new BackupPart(head, some, Entries: []))
+                .Concat(Split(entries, SizeOf).Select(some => new BackupPart(head, Pieces: [], some))));
         }
 
         if (_parts is null || (request.Next != 0 && request.Next != _next))
             return new("another backup or a restart of the node has interrupted this backup; try again");
         _next = _parts.Count > 1 ? (ulong)context.NextId() : 0;
-        return new BackupTold("", _parts.Dequeue(), _next);
+        return new BackupTold(Refusal: "", _parts.Dequeue(), _next);
     }
 
     private static int SizeOf(StatePiece piece) => StatePiece.Length + piece.Entries.Sum(each => each.CountBytes())

@@ -61,5 +61,5 @@ internal sealed class LagHandover(ChangeContext context, RevisionFollower follow
     }
 
     private bool WouldWin(NodeSet nodes) => (nodes & context.Configuration.MemberNodes) is { IsEmpty: false } members
-        && new QuorumForecast(context.Quorum, null).WouldWin(context.Configuration, members);
+        && new QuorumForecast(context.Quorum, Claimants: null).WouldWin(context.Configuration, members);
 }

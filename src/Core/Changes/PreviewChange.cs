@@ -22,7 +22,8 @@ public sealed partial record PreviewChange(
     internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster)
     {
         if (Next is not { } next) return Previewed.Refusal("that is no cluster file");
-        if (Host.Stack.Of<IMembership>().View?.Nodes.Overlaps(next.MemberNodes) != true) return Previewed.Of(null);
+        if (Host.Stack.Of<IMembership>().View?.Nodes.Overlaps(next.MemberNodes) != true)
+            return Previewed.Of(steps: null);
         var outdated =
             from each in cluster.Resources
             let index = next.FindResource(each.Id, each.Index)

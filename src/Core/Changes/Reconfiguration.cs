@@ -81,7 +81,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRec
 
     private bool IsAtWork => _changes.Count + _procedures.Count + _cancellations.Count > 0 || _driver.IsAtWork;
 
-    public static ComponentKind With(RestartRule restarts) => new("reconfiguration", "revisions", 40)
+    public static ComponentKind With(RestartRule restarts) => new("reconfiguration", "revisions", Family: 40)
     {
         RunsOnRemoteNodes = true,
         Create = node => new Reconfiguration(new ChangeContext(node, restarts)),
@@ -269,7 +269,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRec
         }
 
         _previews.Add((_context.NextId(), preview));
-        effects.Ask(new ParseFile(_previews[^1].Call, preview.File, ""));
+        effects.Ask(new ParseFile(_previews[^1].Call, preview.File, By: ""));
     }
 
     private void AnswerPreview(FileParsed parsed, Effects effects)

@@ -109,7 +109,12 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
         var voteless = PairRules.RecoveryKeepsVotes(cluster) ? NodeSet.Empty : cluster.MemberNodes - survivors;
         var revision = follower.Newest + EpochGaps.Recovery / EpochGaps.EpochsPerChange;
         return new RecoveryPlan(
-            "", survivors, cluster.MemberNodes - view.Nodes, voteless, revision, IsUndated: context.Cluster is null);
+            Refusal: "",
+            survivors,
+            cluster.MemberNodes - view.Nodes,
+            voteless,
+            revision,
+            IsUndated: context.Cluster is null);
     }
 
     private void Begin(RecoverCluster request, RecoveryPlan plan, ParsedFile file, Effects effects)

@@ -45,22 +45,23 @@ internal sealed class Restoration(IReadOnlyList<BackupPart> backup, long date, u
 
     public IEnumerable<Record> RecordsOf(NodeId node, ClusterConfiguration cluster)
     {
-        var number = new ViewId(FirstEpoch, default).Packed;
+        var number = new ViewId(FirstEpoch, Founder: default).Packed;
         var role = cluster.MemberNodes.Contains(node) ? GenerationRole.Founder : GenerationRole.Joiner;
         var incarnation = _head.Incarnations.ElementAtOrDefault(node.Index) + 1;
-        yield return StoreOwner.Note(null, incarnation, FeatureLevel.Generations, node, cluster);
-        yield return new GenerationRecord(new ClusterGeneration(number, 0, cluster.MemberNodes, NodeSet.Empty, role));
+        yield return StoreOwner.Note(last: null, incarnation, FeatureLevel.Generations, node, cluster);
+        yield return new GenerationRecord(
+            new ClusterGeneration(number, Parent: 0, cluster.MemberNodes, NodeSet.Empty, role));
         if (role == GenerationRole.Joiner) yield break;
 
-        yield return new PromiseRecord(Epoch, node, [], IsNew: true);
+        yield return new PromiseRecord(Epoch, node, LastSeen: [], IsNew: true);
         // At a lower level the next snapshot would be written without the records that its digest covers.
         if (HasAuditRecords(backup))
             yield return new LevelRecord(FeatureLevel.AuditRecords);
         else if (_head.Snapshot.Cluster is not null || Entries.Any(entry => entry.Cluster is not null))
             yield return new LevelRecord(FeatureLevel.Identity);
-        yield return new SnapshotRecord(1, _head.Snapshot with { Cluster = null });
+        yield return new SnapshotRecord(Generation: 1, _head.Snapshot with { Cluster = null });
         foreach (var (index, piece) in backup.SelectMany(part => part.Pieces).Index())
-            yield return new SnapshotPieceRecord(1, (ulong)index, piece);
+            yield return new SnapshotPieceRecord(Generation: 1, (ulong)index, piece);
         foreach (var entry in Entries) yield return new LogRecord(entry with { Cluster = null });
     }
 }

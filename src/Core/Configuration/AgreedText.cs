@@ -10,7 +10,7 @@ namespace Ocf.Configuration;
 /// </param>
 public sealed record AgreedText(ulong Number, string Text)
 {
-    public static AgreedText None { get; } = new(0, "");
+    public static AgreedText None { get; } = new(Number: 0, Text: "");
 
     /// <summary>
     /// The node has just learnt of the change, and the other nodes apply it at about the same time. False if the node

@@ -48,5 +48,6 @@ internal sealed record AlertRecipient(string Value, AlertOptions Options);
 internal sealed record AlertOptions(
     bool IsEnabled, TimeSpan Timeout, string TimestampFormat, IReadOnlyList<KeyValuePair<string, string>> Parameters)
 {
-    public static AlertOptions Default { get; } = new(true, TimeSpan.FromSeconds(30), "%H:%M:%S.%06N", []);
+    public static AlertOptions Default { get; } = new(
+        IsEnabled: true, TimeSpan.FromSeconds(30), "%H:%M:%S.%06N", Parameters: []);
 }

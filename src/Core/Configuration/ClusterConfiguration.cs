@@ -244,7 +244,7 @@ public sealed record ClusterConfiguration(
     /// <summary>The indexes that an id stands for, or -1.</summary>
     private sealed record Place(int Resource, int Group, int GroupWith, IReadOnlyList<ResourceGroup> Instances)
     {
-        public static Place None { get; } = new(-1, -1, -1, []);
+        public static Place None { get; } = new(Resource: -1, Group: -1, GroupWith: -1, Instances: []);
     }
 }
 
@@ -275,7 +275,7 @@ public sealed record NodeConfiguration(string Name, int Votes = 1, string Addres
     public const int DefaultPort = 5415;
 
     /// <summary>The placeholder for a node number that is not in use.</summary>
-    public static NodeConfiguration Gap { get; } = new("", Votes: 0);
+    public static NodeConfiguration Gap { get; } = new(Name: "", Votes: 0);
 }
 
 /// <summary>Which users of a machine may talk to its node, besides root and the user of the node itself.</summary>

@@ -98,7 +98,13 @@ public sealed record ClusterProperties(
     public int ClientSessions { get; init; } = 16_384;
 
     public static ClusterProperties Default { get; } =
-        new(true, NoQuorumPolicy.Stop, TimeSpan.FromSeconds(60), true, TimeSpan.FromSeconds(20), 0);
+        new(
+            FencingEnabled: true,
+            NoQuorumPolicy.Stop,
+            TimeSpan.FromSeconds(60),
+            StartupFencing: true,
+            TimeSpan.FromSeconds(20),
+            Stickiness: 0);
 }
 
 /// <summary>How the needs of resources and the capacity of nodes decide where resources run.</summary>

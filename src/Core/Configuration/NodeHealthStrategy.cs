@@ -25,7 +25,7 @@ public enum NodeHealthStrategy
 /// <summary>The properties <c>node-health-base</c>, <c>-red</c>, <c>-yellow</c> and <c>-green</c>.</summary>
 public sealed record HealthScores(int Base, int Red, int Yellow, int Green)
 {
-    public static HealthScores Default { get; } = new(0, Score.MinusInfinity, 0, 0);
+    public static HealthScores Default { get; } = new(Base: 0, Score.MinusInfinity, Yellow: 0, Green: 0);
 
     /// <summary>The scores that differ from their default, with the names of their properties.</summary>
     public IEnumerable<(string Name, int Score)> Given =>

@@ -100,7 +100,7 @@ public sealed class SettingList
 
     private static string Short(string text) => text.Length <= MaxLength
         ? text
-        : $"{text.AsSpan(0, MaxLength)}... ({text.Length} characters, {Hashed(0, text):x16})";
+        : $"{text.AsSpan(0, MaxLength)}... ({text.Length} characters, {Hashed(hash: 0, text):x16})";
 
     private static ulong Hashed(ulong hash, string text)
     {
@@ -117,9 +117,9 @@ public sealed class SettingList
         return hash;
     }
 
-    private void Vital(string path, string value) => Add(true, path, value);
+    private void Vital(string path, string value) => Add(isVital: true, path, value);
 
-    private void Lesser(string path, string value) => Add(false, path, value);
+    private void Lesser(string path, string value) => Add(isVital: false, path, value);
 
     private void Add(bool isVital, string path, string value) =>
         _settings.Add(new Setting(isVital, Short(path), Short(value)));

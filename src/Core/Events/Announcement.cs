@@ -40,6 +40,6 @@ internal sealed record Announcement(string Topic, string Subject, string Text)
     public StateCommand ToCommand(long date)
     {
         Invariant.That(ClusterTopic.Find(Topic) is { Follows: null });
-        return new EventHeader(Subject, "", 0, date).Publishing(Topic, Text);
+        return new EventHeader(Subject, Publisher: "", Priority: 0, date).Publishing(Topic, Text);
     }
 }

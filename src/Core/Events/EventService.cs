@@ -52,7 +52,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
 
     public static StateProcedure Procedure { get; } = new TopicProcedure();
 
-    public static ComponentKind Kind { get; } = new("events", "replicated", 26)
+    public static ComponentKind Kind { get; } = new("events", "replicated", Family: 26)
     {
         Interface = typeof(IEvents),
         Create = node => new EventService(node),
@@ -166,7 +166,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     };
 
     private static StateCommand Calling(string key, TopicCall call, string once = "") =>
-        new([], [new StateAction(StateActionKind.Call, key, Data: call.Pack())], once);
+        new(Conditions: [], [new StateAction(StateActionKind.Call, key, Data: call.Pack())], once);
 
     private void OnChanged(MirroredEntriesChanged changed, Effects effects)
     {
@@ -194,7 +194,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
                 // early.
                 var until = _now + publish.Retention?.Ticks / TimeSpan.TicksPerSecond + 2 ?? 0;
                 var header = new EventHeader(
-                    publish.Subject, publish.Publisher, publish.Priority, _now, until, null, publish.Generation,
+                    publish.Subject, publish.Publisher, publish.Priority, _now, until, Node: null, publish.Generation,
                     IsBinary: publish.Bytes is not null, Reference: publish.Reference,
                     NeedsTopic: publish.IsRestricted);
                 var text = publish.Bytes is { } binary ? Convert.ToBase64String(binary.Bytes.Span) : publish.Text;
@@ -203,7 +203,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
                 break;
             case UseTopic use:
                 var call = Calling(
-                    Topics.KeyOf(use.Topic), new(use.Act, use.Cursor, use.Number, 0, use.Generation), use.Once);
+                    Topics.KeyOf(use.Topic), new(use.Act, use.Cursor, use.Number, Now: 0, use.Generation), use.Once);
                 effects.Raise(new ProgramCommand(call with { Session = use.Session }, use.Call, use.Patience));
                 break;
             case ReadEvents read:
@@ -251,7 +251,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     private Announcement? NewsOf(Event happened) => happened switch
     {
         TopicNews news when IsOpen(news.TopicName) => news.Announce(node),
-        LeaveBegun when IsOpen(Topics.Nodes) => Announcement.OfPart(node, "daemon", "", "leaving"),
+        LeaveBegun when IsOpen(Topics.Nodes) => Announcement.OfPart(node, "daemon", name: "", "leaving"),
         GroupQuorumDecided(var group, var isQuorate, _) when IsOpen(Topics.Nodes) =>
             Announcement.OfPart(node, "group", group, isQuorate ? "quorate" : "inquorate"),
         ConfigurationDiffers differs when IsOpen(Topics.Nodes) && node.Knows(differs.Node) => Announcement.OfPart(
@@ -275,13 +275,14 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
         _due = long.MaxValue;
         if (!IsCoordinator) return;
         foreach (var key in Readers.Overdue(_now).Take(MaxCleared))
-            effects.Raise(new ProgramCommand(Calling(key, new TopicCall(TopicAct.Clear, "", null, _now))));
+            effects.Raise(
+                new ProgramCommand(Calling(key, new TopicCall(TopicAct.Clear, Cursor: "", Number: null, _now))));
     }
 
     private void Keep(LastingEvent lasting, Effects effects)
     {
         Invariant.That(ClusterTopic.Find(lasting.Topic) is { Follows: null } && lasting.Id != "");
-        var header = new EventHeader(lasting.Subject, lasting.Id, 0, _now, IsLasting: true);
+        var header = new EventHeader(lasting.Subject, lasting.Id, Priority: 0, _now, IsLasting: true);
         effects.Raise(new ComponentCommand(header.Publishing(lasting.Topic, lasting.Text), lasting));
     }
 

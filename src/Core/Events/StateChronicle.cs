@@ -83,7 +83,7 @@ internal static class StateChronicle
             where change.Before is null || change.After is not { Value: "", Holder: not null, IsExclusive: false }
             select new AuditedKey(change.Key, change.After is null).Line
                 + (change.After is { } after ? $" value={StateTopic.Quote(after.Value)}" : "");
-        Publish(state, key, [.. lines], new EventHeader(Subject, "", 0, 0));
+        Publish(state, key, [.. lines], new EventHeader(Subject, Publisher: "", Priority: 0, At: 0));
     }
 
     /// <summary>
@@ -98,7 +98,7 @@ internal static class StateChronicle
             let number = ConfigurationChanges.NumberOf(change.Key)
             where number > 0 && change.Before is null
             select $"change={number}";
-        Publish(state, key, [.. lines], new EventHeader("change", "", 0, date));
+        Publish(state, key, [.. lines], new EventHeader("change", Publisher: "", Priority: 0, date));
     }
 
     private static void Publish(StateEditor state, string key, string[] lines, EventHeader header)

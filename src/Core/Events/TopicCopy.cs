@@ -22,7 +22,7 @@ internal sealed class TopicCopy(ComponentContext context)
 
     public string? LastText => Events.Count == 0 ? null : Events.GetValueAtIndex(Events.Count - 1).Value;
 
-    public TopicHead Head { get; set; } = new(0, []);
+    public TopicHead Head { get; set; } = new(Last: 0, Kept: []);
 
     /// <summary>The number of the last event.</summary>
     public ulong Last => Math.Max(Head.Last, Trail?.Last ?? 0);
@@ -74,8 +74,8 @@ internal sealed class TopicCopy(ComponentContext context)
         while (index < Events.Count || next < records.Count)
             yield return next == records.Count
                 || (index < Events.Count && Events.GetKeyAtIndex(index) < records[next].Number)
-                    ? new KeptEvent(Events.GetKeyAtIndex(index), Events.GetValueAtIndex(index++), null)
-                    : new KeptEvent(records[next].Number, null, records[next++]);
+                    ? new KeptEvent(Events.GetKeyAtIndex(index), Events.GetValueAtIndex(index++), Record: null)
+                    : new KeptEvent(records[next].Number, Entry: null, records[next++]);
     }
 
     private EventHeader HeaderOf(KeptEvent kept) => kept.Record is { } record

@@ -24,7 +24,8 @@ internal sealed class TopicLog
 
     public TopicLog(StateEditor state, string key)
     {
-        var head = state.Find(key)?.Data.Unpack<TopicHead>() ?? new TopicHead(0, new int[Topics.LowestPriority + 1]);
+        var head = state.Find(key)?.Data.Unpack<TopicHead>()
+            ?? new TopicHead(Last: 0, new int[Topics.LowestPriority + 1]);
         _state = state;
         _key = key;
         _last = LastOf(state, key, head.Last);
@@ -48,13 +49,13 @@ internal sealed class TopicLog
     public StateResult Publish(string text, EventHeader header, bool isChronicle = false)
     {
         Invariant.That(header.Priority is >= 0 and <= Topics.LowestPriority);
-        if (header.Generation > _generation) return new StateResult(StateOutcome.Invalid, 0);
-        if (header.NeedsTopic && _state.Find(_key) is null) return new StateResult(StateOutcome.Conflict, 0);
+        if (header.Generation > _generation) return new StateResult(StateOutcome.Invalid, Revision: 0);
+        if (header.NeedsTopic && _state.Find(_key) is null) return new StateResult(StateOutcome.Conflict, Revision: 0);
         if (header.IsLasting && FindBy(header.Publisher) is { } same)
             return new StateResult(StateOutcome.Done, StateTopic.NumberOf(same.Key));
         var bytes = Overhead + Encoding.UTF8.GetByteCount(text);
         var mayBeRefused = !isChronicle && !header.IsLasting && _state.ReserveLeftFor(_key) is null;
-        if (bytes > _state.Room && mayBeRefused) return new StateResult(StateOutcome.Full, 0);
+        if (bytes > _state.Room && mayBeRefused) return new StateResult(StateOutcome.Full, Revision: 0);
         // Other topics may have filled the state. This topic then stops growing, but does not lose all its events.
         var room = Math.Min(StateLimits.Total / 2, _state.Room) + bytes - Overhead;
         while (_kept.Sum() is > 0 and var count && (count >= Topics.MaxEvents || _state.Room < room))
@@ -80,7 +81,7 @@ internal sealed class TopicLog
         var cursor = _key + Topics.Cursor + call.Cursor;
         var number = call.Number ?? _last;
         if (number > _last) return new StateResult(StateOutcome.Conflict, _last);
-        if (call.Generation > _generation) return new StateResult(StateOutcome.Invalid, 0);
+        if (call.Generation > _generation) return new StateResult(StateOutcome.Invalid, Revision: 0);
         if (call.Act == TopicAct.Bind) return new StateResult(StateOutcome.Done, _generation);
         // The request is for an unlinked topic, whose name and cursors now belong to a later one.
         if (call.Generation < _generation && call.Act != TopicAct.Clear) return Save(number);
@@ -89,14 +90,14 @@ internal sealed class TopicLog
         switch (call.Act)
         {
             case TopicAct.Open when call.Cursor != "" && read is null && _state.Room < Overhead:
-                return new StateResult(StateOutcome.Full, 0);
+                return new StateResult(StateOutcome.Full, Revision: 0);
             case TopicAct.Open:
                 _isRemoved = false;
                 number = read ?? number;
-                if (call.Cursor != "" && read is null) PutNumber(cursor, number, default);
+                if (call.Cursor != "" && read is null) PutNumber(cursor, number, data: default);
                 break;
             case TopicAct.Acknowledge when number > read:
-                PutNumber(cursor, number, default);
+                PutNumber(cursor, number, data: default);
                 break;
             case TopicAct.Forget:
                 _state.Remove(cursor);
@@ -116,7 +117,7 @@ internal sealed class TopicLog
                 _isRemoved = true;
                 break;
             case TopicAct.Unlink or TopicAct.Create when _state.Room < Overhead:
-                return new StateResult(StateOutcome.Full, 0);
+                return new StateResult(StateOutcome.Full, Revision: 0);
             case TopicAct.Create:
                 return Save(number, isCreated: true);
             case TopicAct.Unlink:

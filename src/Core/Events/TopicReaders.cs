@@ -40,7 +40,8 @@ internal sealed class TopicReaders(ComponentContext context)
     /// <summary>Answers all waiting clients, because this node is leaving the cluster.</summary>
     public void Dismiss(Effects effects)
     {
-        foreach (var (read, _) in _waiting) effects.Answer(read.Call, new EventsTold(0, [], read.After, true));
+        foreach (var (read, _) in _waiting)
+            effects.Answer(read.Call, new EventsTold(Lost: 0, Events: [], read.After, IsLeaving: true));
         _waiting.Clear();
     }
 
@@ -164,7 +165,7 @@ internal sealed class TopicReaders(ComponentContext context)
         /// </summary>
         public EventsTold? Passed => Places.Length == 1 ? null : Read.Places.Index()
             .Where(asked => asked.Item != Places[asked.Index].Place)
-            .Select(asked => new EventsTold(0, [], Places[asked.Index].Place.After, Place: asked.Index))
+            .Select(asked => new EventsTold(Lost: 0, Events: [], Places[asked.Index].Place.After, Place: asked.Index))
             .FirstOrDefault();
     }
 }

@@ -43,7 +43,10 @@ public readonly partial record struct EventHeader(
     bool NeedsTopic = false)
 {
     internal StateCommand Publishing(string topic, string text, string once = "") =>
-        new([], [new StateAction(StateActionKind.Publish, Topics.KeyOf(topic), text, Data: this.Pack())], once);
+        new(
+            Conditions: [],
+            [new StateAction(StateActionKind.Publish, Topics.KeyOf(topic), text, Data: this.Pack())],
+            once);
 }
 
 /// <summary>A <see cref="UseTopic"/> as the log has it.</summary>

@@ -13,7 +13,7 @@ public sealed record HostFacts(Stack Stack, long Date, MachineFacts Machine);
 /// <param name="Refused">Packets that the node has refused lately, each kind with the reason.</param>
 public sealed record MachineFacts(string Version, IReadOnlyList<string> Missing, IReadOnlyList<string> Refused)
 {
-    internal static MachineFacts Simulated { get; } = new("simulated", [], []);
+    internal static MachineFacts Simulated { get; } = new("simulated", Missing: [], Refused: []);
 
     /// <summary>Problems that should be fixed, but do not keep anything from running.</summary>
     public IReadOnlyList<string> Concerns { get; init; } = [];

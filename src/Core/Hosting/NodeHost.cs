@@ -171,7 +171,7 @@ public sealed class NodeHost
     public void OnReply(int component, Reply reply)
     {
         if (reply is ArbiterReply { Answer.IsPlausible: false })
-            reply = new ArbiterReply(reply.Id, null, "its answer is invalid");
+            reply = new ArbiterReply(reply.Id, Answer: null, "its answer is invalid");
         Run(component, Self, reply);
     }
 
@@ -198,7 +198,7 @@ public sealed class NodeHost
         if (!IsHalted && StoreOwner.Renew(_boot, (command as Reconfigured)?.Next) is { } boot) Write(_boot = boot);
         var hearers = _routes.HearersOf(command.GetType());
         Invariant.That(hearers.Length > 0);
-        foreach (var hearer in hearers) Dispatch(hearer, command, 0);
+        foreach (var hearer in hearers) Dispatch(hearer, command, cause: 0);
         Drain();
     }
 
@@ -229,7 +229,7 @@ public sealed class NodeHost
     {
         if (IsHalted) return;
         Invariant.That(_hasStarted[component] && _inbox.Count == 0);
-        Step(component, from, happened, 0);
+        Step(component, from, happened, cause: 0);
         if (_inbox.Count > 0) Drain();
     }
 
@@ -257,7 +257,7 @@ public sealed class NodeHost
             cause = _hearsLateUpTo[component] = Math.Max(cause, _hearsLateUpTo[component]);
             if (cause > _durable)
             {
-                Hold(component, cause, new Effect(EffectKind.Raise, happened, default, default));
+                Hold(component, cause, new Effect(EffectKind.Raise, happened, To: default, Delay: default));
                 return;
             }
         }
@@ -390,7 +390,7 @@ public sealed class NodeHost
         if (effect.Kind == EffectKind.Raise)
             _inbox.Enqueue(new Pending(held.Component, Self, effect.Event, held.After));
         else if (effect.Delay > TimeSpan.Zero && _ports.Clock.Now - held.Since > effect.Delay)
-            _inbox.Enqueue(new Pending(held.Component, Self, new HeldTooLong(effect.Event, effect.To), 0));
+            _inbox.Enqueue(new Pending(held.Component, Self, new HeldTooLong(effect.Event, effect.To), Cause: 0));
         else
             Emit(held.Component, effect);
     }
@@ -398,7 +398,8 @@ public sealed class NodeHost
     private void Expedite(int component, long id)
     {
         if (_held.TakeCall(component, id) is not { } call) return;
-        if (call.Action.MayActivate()) _inbox.Enqueue(new Pending(component, Self, new HeldTooLong(call, default), 0));
+        if (call.Action.MayActivate())
+            _inbox.Enqueue(new Pending(component, Self, new HeldTooLong(call, To: default), Cause: 0));
         else _ports.Pass(component, call, _stack.Standing);
     }
 
@@ -415,13 +416,13 @@ public sealed class NodeHost
         var others = effect.To - Self;
         if (others.IsEmpty) return;
         if (message.Channel == Channel.Datagram) _ports.Network.Send(others, message);
-        else _inbox.Enqueue(new Pending(_routes.Link, Self, new Outgoing(others, message), 0));
+        else _inbox.Enqueue(new Pending(_routes.Link, Self, new Outgoing(others, message), Cause: 0));
     }
 
     private void Audit(int owner, CommandAudited command)
     {
         _observer?.OnRaised(Self, owner, command);
-        foreach (var hearer in _routes.HearersOf(typeof(CommandAudited))) Dispatch(hearer, command, 0);
+        foreach (var hearer in _routes.HearersOf(typeof(CommandAudited))) Dispatch(hearer, command, cause: 0);
     }
 
     private void Raise(int component, Event raised)

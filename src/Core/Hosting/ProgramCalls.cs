@@ -95,7 +95,7 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     /// <returns>The event to deliver to the components; null for none.</returns>
     public Event? Take(ClientAsk? ask)
     {
-        if (ask is null) return Refuse(0, ClientStatus.Invalid, Unreadable);
+        if (ask is null) return Refuse(call: 0, ClientStatus.Invalid, Unreadable);
         var call = ask.Call;
         if (ask.Request is null) return _open.Contains(call) ? Drop(call, ask.HasFailed) : null;
         if (ask.Request is not ClientRequest request)
@@ -127,7 +127,7 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
         var (call, answer, isLast) = answered;
         if (!_open.Contains(call.Number)) return null;
         if (isLast) Close(call.Number);
-        return new ClientTold(call.Number, ClientStatus.Answered, "", standing, isLast, answer);
+        return new ClientTold(call.Number, ClientStatus.Answered, Why: "", standing, isLast, answer);
     }
 
     /// <summary>Queues a frame until the client reads it. If the quota is used up, the frame's call is lost.</summary>
@@ -166,9 +166,10 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     }
 
     public Event? Refuse(ulong call, ClientStatus status, string why) =>
-        Keep(new ClientTold(call, status, why, default, true));
+        Keep(new ClientTold(call, status, why, Standing: default, IsLast: true));
 
-    private static ClientTold NoticeOf(ulong lost) => new(lost, ClientStatus.Lost, "", default, true);
+    private static ClientTold NoticeOf(ulong lost) =>
+        new(lost, ClientStatus.Lost, Why: "", Standing: default, IsLast: true);
 
     private bool IsFull(Room room)
     {

@@ -101,7 +101,7 @@ public sealed class Routes
         {
             if (FindHearers(told).Length > 0)
                 throw new CompositionFault($"{kind} tells {told.Name} to observers only, and a component hears it");
-            routes.Add(new Route(told, []));
+            routes.Add(new Route(told, Hearers: []));
         }
 
         return [.. routes];

@@ -24,5 +24,5 @@ public readonly record struct StoreChange(RecordKey Key, ulong Last, byte[]? Byt
     public static StoreChange Write(int tag, ulong key, byte[] bytes) => new(new RecordKey(tag, key), key, bytes);
 
     public static StoreChange Delete(RecordRange range) =>
-        new(new RecordKey(range.Tag, range.First), range.Last, null);
+        new(new RecordKey(range.Tag, range.First), range.Last, Bytes: null);
 }

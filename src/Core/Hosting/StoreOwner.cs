@@ -26,7 +26,7 @@ internal static class StoreOwner
     /// bytes in a message.
     /// </summary>
     public static Started StartOf(BootRecord boot) =>
-        new(boot.Incarnation, []) { HadOtherNodes = boot.HadOtherNodes, Store = boot.FirstLife - 1 };
+        new(boot.Incarnation, Records: []) { HadOtherNodes = boot.HadOtherNodes, Store = boot.FirstLife - 1 };
 
     /// <summary>
     /// Returns the updated boot record after a reconfiguration that changes the nodes; null if they are the same.

@@ -69,7 +69,7 @@ public sealed class StoredRecords
     private static int FirstFrom(List<Entry> entries, ulong key)
     {
         if (entries.Count == 0 || entries[^1].Key < key) return entries.Count;
-        var found = entries.BinarySearch(new Entry(key, []));
+        var found = entries.BinarySearch(new Entry(key, Bytes: []));
         return found < 0 ? ~found : found;
     }
 

@@ -51,14 +51,14 @@ public sealed class Effects
     public void After(TimeSpan delay, Alarm alarm)
     {
         Invariant.That(delay >= TimeSpan.Zero);
-        Add(new Effect(EffectKind.After, alarm, default, delay));
+        Add(new Effect(EffectKind.After, alarm, To: default, delay));
     }
 
     /// <summary>Persists a record, replacing the one with the same tag and key.</summary>
-    public void Write(Record record) => Add(new Effect(EffectKind.Write, record, default, default));
+    public void Write(Record record) => Add(new Effect(EffectKind.Write, record, To: default, Delay: default));
 
     /// <summary>Deletes records durably. Later sends wait for the deletion, as for a <see cref="Write"/>.</summary>
-    public void Delete(RecordRange range) => Add(new Effect(EffectKind.Delete, range, default, default));
+    public void Delete(RecordRange range) => Add(new Effect(EffectKind.Delete, range, To: default, Delay: default));
 
     /// <summary>
     /// Asks the outside world; exactly one <see cref="Reply"/> follows, if the node lives and the request was not held
@@ -67,18 +67,18 @@ public sealed class Effects
     public void Ask(Request request, TimeSpan staleAfter = default)
     {
         Invariant.That(staleAfter >= TimeSpan.Zero);
-        Add(new Effect(EffectKind.Ask, request, default, staleAfter));
+        Add(new Effect(EffectKind.Ask, request, To: default, staleAfter));
     }
 
     /// <summary>
     /// Delivers an event to the components of this node that subscribe to its type, within the same instant.
     /// </summary>
-    public void Raise(Event raised) => Add(new Effect(EffectKind.Raise, raised, default, default));
+    public void Raise(Event raised) => Add(new Effect(EffectKind.Raise, raised, To: default, Delay: default));
 
     /// <summary>Answers a client on this node.</summary>
     /// <param name="isLast">False if more answers to the same call will follow.</param>
     public void Answer(ClientCall call, ClientAnswer answer, bool isLast = true) =>
-        Add(new Effect(EffectKind.Answer, new Answered(call, answer, isLast), default, default));
+        Add(new Effect(EffectKind.Answer, new Answered(call, answer, isLast), To: default, Delay: default));
 
     public void Clear()
     {

@@ -31,7 +31,7 @@ internal sealed class FindingKind(string code, string wording, string remedy)
     {
         // Errors of agents and libraries may quote a password, and any reader of the status gets a finding.
         FindingArgument[] all = [.. Parameters.Zip(values, (name, it) => new FindingArgument(name, Secrets.Mask(it)))];
-        return new(code, Level, Form, "", "", all, Fill(Wording, all), Fill(remedy, all));
+        return new(code, Level, Form, Node: "", Subject: "", all, Fill(Wording, all), Fill(remedy, all));
     }
 
     /// <summary>Creates a finding whose subject is the first argument.</summary>

@@ -10,6 +10,6 @@ public sealed record RecordRange(int Tag, ulong First, ulong Last) : Event
     public static RecordRange Before(int tag, ulong key)
     {
         Invariant.That(key > 0);
-        return new RecordRange(tag, 0, key - 1);
+        return new RecordRange(tag, First: 0, key - 1);
     }
 }

@@ -67,7 +67,7 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
         _report = new LockReport(self, _locks, _delegated, _node);
     }
 
-    public static ComponentKind Kind { get; } = new("locks", "mastered", 13)
+    public static ComponentKind Kind { get; } = new("locks", "mastered", Family: 13)
     {
         Create = node => new LockManager(node.Self, node.Configuration),
         Messages =

@@ -49,7 +49,7 @@ internal sealed class MemberExchange(ManagerView view)
                 Take(input.From, report.Findings, report.Facts with { Node = input.From }, report.Notices);
                 break;
             case WarningsReport report:
-                Take(input.From, [.. report.Warnings.Select(ReleasedTexts.OfSentence)], null, []);
+                Take(input.From, [.. report.Warnings.Select(ReleasedTexts.OfSentence)], facts: null, notices: []);
                 break;
         }
     }

@@ -125,7 +125,7 @@ internal sealed class NodeFindings(HostFacts host)
     private static IEnumerable<Finding> Of(IComponent component) => component switch
     {
         IInspected inspected => inspected.Findings,
-        IReported plugIn => plugIn.Warnings.Select(text => ReleasedTexts.OfWarning("", text)),
+        IReported plugIn => plugIn.Warnings.Select(text => ReleasedTexts.OfWarning(node: "", text)),
         _ => [],
     };
 

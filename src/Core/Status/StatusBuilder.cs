@@ -57,7 +57,9 @@ public sealed class StatusBuilder
     /// the verdict worse.
     /// </summary>
     internal static HealthVerdict Judge(HostFacts host, Instant now) =>
-        new(new ClusterSnapshot(Read(host, now), ForObserver(host).ReadFacts([], NodeSet.Empty)), []);
+        new(
+            new ClusterSnapshot(Read(host, now), ForObserver(host).ReadFacts(reports: [], NodeSet.Empty)),
+            forecast: []);
 
     /// <summary>Returns the waits in an observer's status, for the simulator's operator.</summary>
     internal static IReadOnlyList<AdvisedWait> ReadWaits(HostFacts host) => [.. ForObserver(host).FindWaits()];
@@ -121,9 +123,9 @@ public sealed class StatusBuilder
     {
         var isComplete = _view is not null && _reported == _members && _manager.KnowsAll;
         var obstacle = explains && isComplete ? _manager.WhyNotAsWanted(group.Index) : "";
-        var clone = group.CloneOptions is { } options ? new($"{group.Id}-clone", false, options.IsPromotable)
+        var clone = group.CloneOptions is { } options ? new($"{group.Id}-clone", IsUnique: false, options.IsPromotable)
             : group.Instance is { Owner: var owner }
-                ? new CloneSummary(owner.IsBundle ? owner.Id : $"{owner.Id}-clone", true, group.IsPromotable)
+                ? new CloneSummary(owner.IsBundle ? owner.Id : $"{owner.Id}-clone", IsUnique: true, group.IsPromotable)
             : null;
         var enabled = _manager.IsDisabled(group.Index) ? 0 : _manager.Decisions.EnabledMembers(group);
         foreach (var (place, resource) in group.Members.Index())
@@ -135,7 +137,8 @@ public sealed class StatusBuilder
                     instances.Add(instance);
             foreach (var node in (Detached.Described & _cluster.AllNodes) - _members)
                 if (Detached.IsActiveOn(node, resource.Id))
-                    instances.Add(new(_cluster.NameOf(node), Detached.StateOf(node, resource.Id), 0, ""));
+                    instances.Add(
+                        new(_cluster.NameOf(node), Detached.StateOf(node, resource.Id), FailCount: 0, Reason: ""));
             yield return new ResourceSummary(
                 resource.Id, group.Id, IsDisabled: place >= enabled, _manager.IsManaged(group.Index), obstacle,
                 instances, resource.Agent, resource.MigrationThreshold, clone);
@@ -171,7 +174,8 @@ public sealed class StatusBuilder
         var name = _cluster.NameOf(Self);
         var fencer = Stack.Of<IFencing>();
         var pending = fencer.Pending.Select(
-            node => new FenceLine(_cluster.NameOf(node), name, "", "", 0, FenceLine.Pending, fencer.Reason));
+            node => new FenceLine(
+                _cluster.NameOf(node), name, Executor: "", Device: "", Attempt: 0, FenceLine.Pending, fencer.Reason));
         var places = _cluster.FindGroupWith(explained) is >= 0 and var group ? _manager.WeighPlaces(group) : [];
         var attributes = Stack.Components.OfType<IAttributes>().FirstOrDefault()?.All.Changes ?? [];
         return Standing() with
@@ -262,7 +266,11 @@ public sealed class StatusBuilder
         foreach (var group in _cluster.Groups)
             if (_manager.Decisions.PreferredNode(group) is { } node)
                 yield return new(
-                    $"cli-prefer-{group.Id}", group.Id, _cluster.NameOf(node), Score.Infinity, EndOf(group.Id, null));
+                    $"cli-prefer-{group.Id}",
+                    group.Id,
+                    _cluster.NameOf(node),
+                    Score.Infinity,
+                    EndOf(group.Id, banned: null));
     }
 
     private long EndOf(string group, NodeId? banned) => _manager.Decisions.Lifetimes

@@ -76,7 +76,7 @@ internal sealed class AlertAgent(string tools, string? socket, TimeProvider time
         }
         catch (OperationCanceledException) when (!kill.IsCancellationRequested)
         {
-            return new(target.Name, FaultOf(null, target));
+            return new(target.Name, FaultOf(code: null, target));
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

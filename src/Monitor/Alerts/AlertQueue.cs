@@ -65,7 +65,7 @@ internal sealed class AlertQueue
 
     /// <summary>Sends a test alert ahead of the queued ones, once the running agent has finished.</summary>
     public Task<AlertResult> TestAsync(DateTimeOffset now, CancellationToken kill) =>
-        CallAsync(new PendingAlert(0, 0, now, AlertVariables.OfOwnNode(Node, "test")), kill);
+        CallAsync(new PendingAlert(Sequence: 0, Position: 0, now, AlertVariables.OfOwnNode(Node, "test")), kill);
 
     private async Task ReadAsync(IClusterObserver observer, TimeProvider time, CancellationToken stop)
     {

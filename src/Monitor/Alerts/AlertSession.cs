@@ -74,7 +74,7 @@ internal sealed class AlertSession(Cluster cluster, AlertDelivery delivery, Text
                 case AlertsAnswered { Refusal: var why }:
                     // Keep the cursors at the first refusal: the node may not yet have noticed that this monitor's
                     // previous run ended.
-                    if (why == _refusal || delivery.IsDelivering) await delivery.AssignAsync(null);
+                    if (why == _refusal || delivery.IsDelivering) await delivery.AssignAsync(assigned: null);
                     OnRefused(why);
                     return;
                 default:
@@ -86,7 +86,7 @@ internal sealed class AlertSession(Cluster cluster, AlertDelivery delivery, Text
     private async Task ReportAsync(Connection node, CancellationToken stop)
     {
         using var timer = new PeriodicTimer(AlertBroker.ReportInterval);
-        while (await timer.WaitForNextTickAsync(stop)) await SendAsync(node, new(0, delivery.Health), stop);
+        while (await timer.WaitForNextTickAsync(stop)) await SendAsync(node, new(Test: 0, delivery.Health), stop);
     }
 
     /// <summary>
@@ -95,7 +95,7 @@ internal sealed class AlertSession(Cluster cluster, AlertDelivery delivery, Text
     private async Task TestAsync(Connection node, AlertTestOrdered test, CancellationToken stop)
     {
         var results = await delivery.TestAsync(test.Id, stop);
-        await SendAsync(node, new(0, delivery.Health), stop);
+        await SendAsync(node, new(Test: 0, delivery.Health), stop);
         await SendAsync(node, new(test.Test, results), stop);
     }
 

@@ -27,7 +27,8 @@ internal sealed class EventsRoute(IClusterObserver observer, TimeProvider time)
         if (id.Split('-') is not { Length: 1 or 2 } parts
             || !parts.All(part => long.TryParse(part, NumberStyles.None, CultureInfo.InvariantCulture, out _)))
         {
-            await context.AnswerAsync(400, "'after' and Last-Event-ID take the id of an event, or a sequence number");
+            await context.AnswerAsync(
+                code: 400, "'after' and Last-Event-ID take the id of an event, or a sequence number");
             return;
         }
 

@@ -16,7 +16,7 @@ internal sealed class StatusRoute(IClusterObserver observer)
         var snapshot = await observer.GetAsync(context.RequestAborted);
         if (!snapshot.IsAnswering)
         {
-            await context.AnswerAsync(503, snapshot.Problem);
+            await context.AnswerAsync(code: 503, snapshot.Problem);
             return;
         }
 

@@ -19,7 +19,8 @@ internal sealed record HttpSettings(IPEndPoint Listen)
 
     public static HttpSettings From(ParseResult parsed)
     {
-        var settings = new HttpSettings(Arguments.ParseAddress(parsed.GetRequiredValue(MonitorOptions.Listen), 9664))
+        var settings = new HttpSettings(
+            Arguments.ParseAddress(parsed.GetRequiredValue(MonitorOptions.Listen), examplePort: 9664))
         {
             Certificate = Arguments.LoadCertificate(
                 parsed.GetValue(MonitorOptions.Certificate), parsed.GetValue(MonitorOptions.Key)),

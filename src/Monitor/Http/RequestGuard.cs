@@ -39,17 +39,20 @@ internal sealed class RequestGuard(
         if (settings.Token?.Accepts(request.Headers.Authorization.ToString()) == false)
         {
             context.Response.Headers.WWWAuthenticate = new(["Basic realm=\"ocf\"", "Bearer realm=\"ocf\""]);
-            return context.AnswerAsync(401, "send the monitor's token, as a bearer token or as any user's password");
+            return context.AnswerAsync(
+                code: 401, "send the monitor's token, as a bearer token or as any user's password");
         }
 
         if (settings is { IsLoopback: true, Token: null } && CanBeRebound(request.Headers.Host.ToString()))
-            return context.AnswerAsync(421, "without --token-file, the Host header must be localhost or an IP address");
-        if (route is null) return context.AnswerAsync(404, "no such route; docs/operate/http.md lists them");
+            return context.AnswerAsync(
+                code: 421, "without --token-file, the Host header must be localhost or an IP address");
+        if (route is null) return context.AnswerAsync(code: 404, "no such route; docs/operate/http.md lists them");
         string[] methods = route.Kind == RouteKind.HealthCheck ? ["GET", "HEAD", "OPTIONS"] : ["GET", "HEAD"];
         context.Response.Headers.Allow = string.Join(", ", methods);
-        if (!methods.Contains(request.Method)) return context.AnswerAsync(405, "the monitor is read-only; use GET");
+        if (!methods.Contains(request.Method))
+            return context.AnswerAsync(code: 405, "the monitor is read-only; use GET");
         if (request.ContentLength > 0 || request.Headers.TransferEncoding.Count > 0)
-            return context.AnswerAsync(413, "a request may have no body");
+            return context.AnswerAsync(code: 413, "a request may have no body");
         return route.Kind == RouteKind.HealthCheck ? route.Handle(context)
             : LimitAsync(context, route, route.Kind == RouteKind.Stream ? _streams : _documents);
     }
@@ -67,7 +70,7 @@ internal sealed class RequestGuard(
         if (!await slots.WaitAsync(0))
         {
             context.Response.Headers.RetryAfter = "1";
-            await context.AnswerAsync(429, "too many requests of this kind are open; try again");
+            await context.AnswerAsync(code: 429, "too many requests of this kind are open; try again");
             return;
         }
 

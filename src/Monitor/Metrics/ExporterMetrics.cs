@@ -128,7 +128,7 @@ internal static class ExporterMetrics
             var own = rows[resource.Id];
             foreach (var row in own) yield return Row.Of(row);
             if (own.Count() < target?.Instances && own.First().Node != "" && snapshot.Status.IsComplete)
-                yield return Row.Of(new ResourceRow(snapshot.Status, resource with { Instances = [] }, null));
+                yield return Row.Of(new ResourceRow(snapshot.Status, resource with { Instances = [] }, active: null));
         }
 
         foreach (var device in snapshot.Status.Details.Devices)
@@ -151,7 +151,7 @@ internal static class ExporterMetrics
         /// </summary>
         public static Row Of(DeviceSummary device) => new(
             [$"stonith:{device.Agent}", "", "", "true", "", device.Id, "started"],
-            device.IsUsable == true, device.Problem != "", false);
+            device.IsUsable == true, device.Problem != "", IsBlocked: false);
 
         public Sample[] Statuses() =>
         [

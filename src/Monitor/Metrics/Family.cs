@@ -46,10 +46,10 @@ internal sealed record Metric(string Name, string[] Labels, string Help, Func<Sn
     private static readonly EqualityComparer<Sample> Same = EqualityComparer<Sample>.Create((a, b) => a.IsSameAs(b));
 
     public static Metric Number(string name, string help, Func<Snapshot, double?> read) =>
-        new(name, [], help, snapshot => [new(read(snapshot))]);
+        new(name, Labels: [], help, snapshot => [new(read(snapshot))]);
 
     public static Metric Flag(string name, string help, Func<Snapshot, bool?> read) =>
-        new(name, [], help, snapshot => [new(read(snapshot))]);
+        new(name, Labels: [], help, snapshot => [new(read(snapshot))]);
 
     public override async Task<FamilyText> RenderAsync(Snapshot snapshot, FamilyText? last)
     {
@@ -74,10 +74,10 @@ internal sealed record Metric(string Name, string[] Labels, string Help, Func<Sn
 
 /// <summary>A histogram of durations that the node has counted.</summary>
 internal sealed record LatencyMetric(string Name, string Help, Func<Snapshot, LatencySummary?> Read)
-    : Family(Name, [], Help)
+    : Family(Name, Labels: [], Help)
 {
     public override async Task<FamilyText> RenderAsync(Snapshot snapshot, FamilyText? last) =>
-        new([], await ExportAsync(factory => Collect(snapshot, factory), last));
+        new(Samples: [], await ExportAsync(factory => Collect(snapshot, factory), last));
 
     /// <summary>
     /// Rebuilds the histogram from the node's totals, because the library accepts only observations. Each bucket gets

@@ -39,7 +39,8 @@ internal sealed class MetricsRoute(IClusterObserver observer, IReadOnlyList<Fami
         var began = clock.GetTimestamp();
         var snapshot = await observer.GetAsync(cancellation);
         var shared = snapshot.IsAnswering ? await RenderOnceAsync(snapshot, cancellation) : [];
-        var fresh = await RenderAsync([.. own, .. ExporterMetrics.OfScrape(clock.GetElapsedTime(began))], snapshot, []);
+        var fresh = await RenderAsync(
+            [.. own, .. ExporterMetrics.OfScrape(clock.GetElapsedTime(began))], snapshot, last: []);
         foreach (var text in fresh.Concat(shared)) await output.WriteInPiecesAsync(text.Bytes, cancellation);
     }
 

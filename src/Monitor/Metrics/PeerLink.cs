@@ -24,11 +24,11 @@ internal sealed record PeerLink(string Peer, string Network, bool IsUp, bool? Is
 
     private static PeerLink Of(PeerEvidence peer, string name)
     {
-        if (!peer.IsHeard) return new(peer.Node, name, false, null, null);
+        if (!peer.IsHeard) return new(peer.Node, name, IsUp: false, IsImpaired: null, LossRatio: null);
         return peer.Networks.FirstOrDefault(each => each.Network == name) is { } network
             ? new(
                 peer.Node, name, network.Condition != NetworkCondition.Down,
                 peer.IsImpaired || network.Complaint is not null, network.Missed / Beats)
-            : new(peer.Node, name, true, peer.IsImpaired, peer.Missed / Beats);
+            : new(peer.Node, name, IsUp: true, peer.IsImpaired, peer.Missed / Beats);
     }
 }

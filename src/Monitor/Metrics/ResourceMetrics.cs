@@ -64,7 +64,8 @@ internal static class ResourceMetrics
             snapshot.Status.Facts.Targets, each => each.Resource.Group, each => each.Group,
             (each, here) => (each.Resource, (here, each.Target) switch
             {
-                ({ ToStart: TicketLack.Elsewhere }, _) => new CloneTarget(each.Resource.Group, 0, 0),
+                ({ ToStart: TicketLack.Elsewhere }, _) =>
+                    new CloneTarget(each.Resource.Group, Instances: 0, Promoted: 0),
                 ({ ToPromote: TicketLack.Elsewhere }, { } clone) => clone with { Promoted = 0 },
                 _ => each.Target,
             }));

@@ -64,7 +64,8 @@ internal sealed class ChangeFeed
             var oldest = _ring[(dropped + 1) % Capacity].Change;
             var missed = Math.Max(0, dropped - after);
             var text = missed > 0 ? $"{missed} changes are no longer kept" : "the sequence numbers have begun anew";
-            return new(dropped, new Change(ChangeKind.Gap, "", "", "", text, oldest.At, Count: missed));
+            return new(
+                dropped, new Change(ChangeKind.Gap, Node: "", Subject: "", State: "", text, oldest.At, Count: missed));
         }
     }
 }

@@ -13,7 +13,7 @@ internal sealed class HistoryPosition(TimeProvider time)
     private bool _hasStopped;
     private bool _isUnresponsive;
 
-    public WatchChanges Next { get; private set; } = new(0, 0);
+    public WatchChanges Next { get; private set; } = new(Incarnation: 0, After: 0);
 
     /// <summary>Advances past a change. Must be called for each change of the feed, in order.</summary>
     public void Pass(Change change)
@@ -59,9 +59,9 @@ internal sealed class HistoryPosition(TimeProvider time)
         return [Make(ChangeKind.NodeUnresponsive, "unresponsive", $"does not answer: {problem}")];
     }
 
-    public Change Gap(string predicate) => Make(ChangeKind.Gap, "", predicate);
+    public Change Gap(string predicate) => Make(ChangeKind.Gap, state: "", predicate);
 
     private Change Make(ChangeKind kind, string state, string predicate) => new(
-        kind, _node.Name, "", state, $"{_node.Name} {predicate}", time.GetUtcNow().ToUnixTimeMilliseconds(),
-        Next.Incarnation, 0, _standing.View, _standing.IsQuorate && !_isUnresponsive, _node.Number);
+        kind, _node.Name, Subject: "", state, $"{_node.Name} {predicate}", time.GetUtcNow().ToUnixTimeMilliseconds(),
+        Next.Incarnation, NodeSequence: 0, _standing.View, _standing.IsQuorate && !_isUnresponsive, _node.Number);
 }

@@ -11,7 +11,9 @@ internal sealed record Snapshot(ClusterStatus Status, DateTimeOffset TakenAt)
 {
     /// <summary>The empty snapshot that is used before the node's first answer.</summary>
     public static Snapshot None { get; } =
-        new(new ClusterStatus(0, false, [], []), DateTimeOffset.UnixEpoch) { Problem = "the node has not answered" };
+        new(
+            new ClusterStatus(View: 0, IsQuorate: false, Nodes: [], Resources: []),
+            DateTimeOffset.UnixEpoch) { Problem = "the node has not answered" };
 
     /// <summary>Why the node does not answer now; empty if it does.</summary>
     public string Problem { get; init; } = "";

@@ -31,7 +31,7 @@ internal static class SnapshotReader
         {
             // Only these two requests wait for other nodes. Send the rest afterwards, so that all answers show the same
             // moment.
-            var asked = ClusterStatus.GetWithFactsAsync(cluster, "", cancellation);
+            var asked = ClusterStatus.GetWithFactsAsync(cluster, explain: "", cancellation);
             var survival = AskAsync<SurvivalTold>(cluster, new GetSurvival(SurvivalTimeout), cancellation);
             await Task.WhenAll(asked, survival);
             var status = await asked;
@@ -70,7 +70,7 @@ internal static class SnapshotReader
         var named = ids?.SelectMany(SpellingsOf).Where(CanBeId).Union(facts.Databases.Select(each => each.Id));
         // The empty id names nothing, whereas an empty list would ask for everything.
         var only = named?.Union([""]).ToArray() is { Length: <= GetStatus.MaxOnly } some ? some : [];
-        var request = new GetStatus(true, GetStatus.InteractiveTimeout, "", only);
+        var request = new GetStatus(IsDetailed: true, GetStatus.InteractiveTimeout, Explain: "", only);
         for (var attempt = 1; ; attempt++)
         {
             var status = await ClusterStatus.GetAsync(cluster, request, cancellation);

@@ -94,8 +94,11 @@ internal sealed class VerdictChanges(TimeProvider time)
         System.Text.Unicode.Utf8.FromUtf16(text, stackalloc byte[WireBounds.Text], out var fitting, out _);
         var status = snapshot.Status;
         return new Change(
-            kind, status.Details.Node, "", state.ToString().ToLowerInvariant(), text[..fitting],
-            snapshot.TakenAt.ToUnixTimeMilliseconds(), snapshot.Inventory?.Incarnation ?? 0, 0, status.View,
+            kind, status.Details.Node, Subject: "", state.ToString().ToLowerInvariant(), text[..fitting],
+            snapshot.TakenAt.ToUnixTimeMilliseconds(),
+            snapshot.Inventory?.Incarnation ?? 0,
+            NodeSequence: 0,
+            status.View,
             status.IsQuorate, status.Nodes.FirstOrDefault(each => each.Name == status.Details.Node).Number, count);
     }
 

@@ -52,7 +52,7 @@ internal sealed class LivePage(IClusterObserver observer, TimeProvider time)
         var aborted = context.RequestAborted;
         if (asked["open"].Count > MaxOpened)
         {
-            await context.AnswerAsync(400, $"at most {MaxOpened} resources can be open at once");
+            await context.AnswerAsync(code: 400, $"at most {MaxOpened} resources can be open at once");
             return;
         }
 

@@ -45,7 +45,8 @@ internal sealed class NotificationQueue(long sequence, long position, TimeProvid
     public void Add(NotificationType type, string text, long count = 0)
     {
         var now = time.GetUtcNow().ToUnixTimeMilliseconds();
-        lock (_gate) Enqueue(type, new Change(default, "", "", "", text, now, Count: count));
+        lock (_gate) Enqueue(
+            type, new Change(Kind: default, Node: "", Subject: "", State: "", text, now, Count: count));
     }
 
     /// <param name="grown">Completes with the next addition.</param>

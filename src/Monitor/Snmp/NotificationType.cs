@@ -9,54 +9,68 @@ namespace Ocf.Monitor;
 internal sealed record NotificationType(
     uint Number, string Name, ChangeKind? Kind, string Description, string[]? States = null)
 {
-    public static NotificationType Started { get; } = new(1, "ocfMonitorStarted", null, "The monitor has started.");
+    public static NotificationType Started { get; } = new(
+        Number: 1, "ocfMonitorStarted", Kind: null, "The monitor has started.");
 
-    public static NotificationType Stopped { get; } = new(2, "ocfMonitorStopped", null, "The monitor is stopping.");
+    public static NotificationType Stopped { get; } = new(
+        Number: 2, "ocfMonitorStopped", Kind: null, "The monitor is stopping.");
 
-    public static NotificationType Dropped { get; } = new(3, "ocfNotificationsDropped", null,
+    public static NotificationType Dropped { get; } = new(Number: 3, "ocfNotificationsDropped", Kind: null,
         "The queue has overflowed, so read the tables again. Count: the notifications that were dropped.");
 
     public static IReadOnlyList<NotificationType> All { get; } =
     [
         Started, Stopped, Dropped,
-        new(4, "ocfChangesMissed", ChangeKind.Gap,
+        new(Number: 4, "ocfChangesMissed", ChangeKind.Gap,
             "The monitor has missed changes, so read the tables again. Count: how many, or zero if unknown."),
-        new(5, "ocfNodeUnresponsive", ChangeKind.NodeUnresponsive,
+        new(Number: 5, "ocfNodeUnresponsive", ChangeKind.NodeUnresponsive,
             "The local node has ended or is frozen. A plug-in that fails ends its node."),
-        new(6, "ocfNodeResponsive", ChangeKind.NodeResponsive, "The local node answers again."),
-        new(7, "ocfDaemonStarted", ChangeKind.DaemonStarted, "The local node has started."),
-        new(8, "ocfDaemonStopped", ChangeKind.DaemonStopped, "The local node is stopping. State: left or detached."),
-        new(9, "ocfViewInstalled", ChangeKind.ViewInstalled, "A new view. Node: its coordinator. Count: its members."),
-        new(10, "ocfNodeJoined", ChangeKind.NodeJoined, "A node has joined the view."),
-        new(11, "ocfNodeLeft", ChangeKind.NodeLeft, "A node has left the view. State: left if announced, else lost."),
-        new(12, "ocfNodeSuspected", ChangeKind.NodeSuspected,
+        new(Number: 6, "ocfNodeResponsive", ChangeKind.NodeResponsive, "The local node answers again."),
+        new(Number: 7, "ocfDaemonStarted", ChangeKind.DaemonStarted, "The local node has started."),
+        new(
+            Number: 8,
+            "ocfDaemonStopped",
+            ChangeKind.DaemonStopped,
+            "The local node is stopping. State: left or detached."),
+        new(
+            Number: 9,
+            "ocfViewInstalled",
+            ChangeKind.ViewInstalled,
+            "A new view. Node: its coordinator. Count: its members."),
+        new(Number: 10, "ocfNodeJoined", ChangeKind.NodeJoined, "A node has joined the view."),
+        new(
+            Number: 11,
+            "ocfNodeLeft",
+            ChangeKind.NodeLeft,
+            "A node has left the view. State: left if announced, else lost."),
+        new(Number: 12, "ocfNodeSuspected", ChangeKind.NodeSuspected,
             "A node has been silent for half a token. Count: the silence in milliseconds."),
-        new(13, "ocfLinkUp", ChangeKind.LinkChanged, "The link to a node works. Subject: the network.", ["up"]),
-        new(14, "ocfLinkDown", ChangeKind.LinkChanged,
+        new(Number: 13, "ocfLinkUp", ChangeKind.LinkChanged, "The link to a node works. Subject: the network.", ["up"]),
+        new(Number: 14, "ocfLinkDown", ChangeKind.LinkChanged,
             "The link to a node is impaired. Subject: the network. State: lossy or down."),
-        new(15, "ocfQuorumGained", ChangeKind.QuorumGained, "Quorum is gained. Subject: the zone, if any."),
-        new(16, "ocfQuorumLost", ChangeKind.QuorumLost, "Quorum is lost. Subject: the zone, if any."),
-        new(17, "ocfResourceChanged", ChangeKind.ResourceChanged,
+        new(Number: 15, "ocfQuorumGained", ChangeKind.QuorumGained, "Quorum is gained. Subject: the zone, if any."),
+        new(Number: 16, "ocfQuorumLost", ChangeKind.QuorumLost, "Quorum is lost. Subject: the zone, if any."),
+        new(Number: 17, "ocfResourceChanged", ChangeKind.ResourceChanged,
             "A resource on the local node has a new state, such as started, failed or stop-failed. "
             + "Subject: the resource. Count: its fail count."),
-        new(18, "ocfOperationFailed", ChangeKind.OperationEnded,
+        new(Number: 18, "ocfOperationFailed", ChangeKind.OperationEnded,
             "An action of a resource agent has failed on the local node. Subject: the resource.", ["failed"]),
-        new(19, "ocfFenceRequested", ChangeKind.FenceRequested,
+        new(Number: 19, "ocfFenceRequested", ChangeKind.FenceRequested,
             "The local node, as coordinator, has requested fencing. Node: the target. Subject: the device."),
-        new(20, "ocfFenceConfirmed", ChangeKind.FenceConfirmed, "A node has been fenced. Subject: the device."),
-        new(21, "ocfFenceFailed", ChangeKind.FenceFailed,
+        new(Number: 20, "ocfFenceConfirmed", ChangeKind.FenceConfirmed, "A node has been fenced. Subject: the device."),
+        new(Number: 21, "ocfFenceFailed", ChangeKind.FenceFailed,
             "A node could not be fenced. Subject: the device. State: failed or unknown."),
-        new(22, "ocfDeviceChanged", ChangeKind.DeviceChanged,
+        new(Number: 22, "ocfDeviceChanged", ChangeKind.DeviceChanged,
             "A node's check of a fence device has a new result. Subject: the device. State: ok or failed."),
-        new(23, "ocfGroupChanged", ChangeKind.GroupChanged,
+        new(Number: 23, "ocfGroupChanged", ChangeKind.GroupChanged,
             "A process group has other members. Subject: the group. Count: its members."),
-        new(24, "ocfTransactionAged", ChangeKind.TransactionAged,
+        new(Number: 24, "ocfTransactionAged", ChangeKind.TransactionAged,
             "A transaction is in doubt a minute after it began. Subject: its id. Count: its age in seconds."),
-        new(25, "ocfConfigurationChanged", ChangeKind.ConfigurationChanged,
+        new(Number: 25, "ocfConfigurationChanged", ChangeKind.ConfigurationChanged,
             "The local node has applied a configuration. Count: its revision."),
-        new(26, "ocfHealthChanged", ChangeKind.HealthChanged,
+        new(Number: 26, "ocfHealthChanged", ChangeKind.HealthChanged,
             "ocfHealth has changed. State: ok, unknown, warning or critical. Count: the findings."),
-        new(27, "ocfForecastChanged", ChangeKind.ForecastChanged,
+        new(Number: 27, "ocfForecastChanged", ChangeKind.ForecastChanged,
             "The next failure would have another outcome. State: survives, outage or unknown. "
             + "Count: the nodes that must not fail."),
     ];

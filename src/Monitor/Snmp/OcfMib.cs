@@ -24,7 +24,8 @@ internal sealed class OcfMib(IClusterObserver observer, NotificationQueue queue,
 
         // Start from this run's random number, so that a restart during a walk changes the generation too.
         var generation = (_run + _changes) & uint.MaxValue;
-        var monitor = MibTable.Of(1, "Monitor", [queue.Counters], "The monitor, whether or not its node answers.")
+        var monitor = MibTable.Of(
+            number: 1, "Monitor", [queue.Counters], "The monitor, whether or not its node answers.")
             .Number("Generation", _ => generation,
                 "The first object of a walk. It changes with any row or value of the cluster but gauges and counters.")
             .Truth("Answering", _ => snapshot.IsAnswering,
@@ -35,7 +36,7 @@ internal sealed class OcfMib(IClusterObserver observer, NotificationQueue queue,
             .Counter("SentNotifications", row => row.Sent, "The notifications that it has taken in this run.")
             .Counter("DroppedNotifications", row => row.Dropped, "Those that it refused, or that a full queue dropped.")
             .Build();
-        var end = MibTable.Of(99, "End", [snapshot], "The end of a walk.")
+        var end = MibTable.Of(number: 99, "End", [snapshot], "The end of a walk.")
             .Text("EndView", row => row.IsAnswering ? row.Status.ViewName : null, "The same as ocfView.")
             .Number("EndGeneration", _ => generation,
                 "The same as ocfGeneration. A walk in which the two differ has spanned a change.")
@@ -55,7 +56,7 @@ internal sealed class OcfMib(IClusterObserver observer, NotificationQueue queue,
     public VarBind[] VariablesOf(Notification notification) =>
         [.. Identity().After([]), .. Notification.Table([notification]).After([])];
 
-    private MibTable Identity() => MibTable.Of(2, "Identity", [_identity], "The sender of a notification.")
+    private MibTable Identity() => MibTable.Of(number: 2, "Identity", [_identity], "The sender of a notification.")
         .Text("ClusterName", row => row.Cluster, "The name of the cluster; empty until the node has answered once.")
         .Text("LocalNode", row => row.Node, "The name of this node; empty until it has answered once.")
         .Number("MonitorRun", _ => _run, "A random number that changes when the monitor restarts.")

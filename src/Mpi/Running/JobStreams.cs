@@ -58,11 +58,11 @@ internal sealed class JobStreams(JobChannel channel)
     {
         // If the caller closed descriptor 0, the runtime has reused the number, which shows as FD_CLOEXEC.
         const int getDescriptorFlags = 1;
-        if (Libc.SetFlags(0, getDescriptorFlags, 0) != 0) return 0;
+        if (Libc.SetFlags(descriptor: 0, getDescriptorFlags, flags: 0) != 0) return 0;
         while (true)
         {
-            var count = (int)Libc.Read(0, buffer, (nuint)buffer.Length);
-            if (count >= 0 || !WaitToRetry(0, Libc.Readable)) return Math.Max(count, 0);
+            var count = (int)Libc.Read(descriptor: 0, buffer, (nuint)buffer.Length);
+            if (count >= 0 || !WaitToRetry(descriptor: 0, Libc.Readable)) return Math.Max(count, 0);
         }
     }
 
@@ -82,7 +82,7 @@ internal sealed class JobStreams(JobChannel channel)
     private static bool WaitToRetry(int descriptor, short wanted)
     {
         if (Marshal.GetLastPInvokeError() is not (Libc.Interrupted or Libc.TryAgain)) return false;
-        Libc.Poll([new() { Descriptor = descriptor, Wanted = wanted }], 1, Timeout.Infinite);
+        Libc.Poll([new() { Descriptor = descriptor, Wanted = wanted }], count: 1, Timeout.Infinite);
         return true;
     }
 }

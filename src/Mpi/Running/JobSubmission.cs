@@ -23,7 +23,7 @@ internal sealed class JobSubmission(RankCommand command, int? ranks, string[]? n
         var size = ranks ?? hosts.Length;
         // Nobody can guess the name, so this is the first member and sets the rules.
         var id = RandomNumberGenerator.GetHexString(24, lowercase: true);
-        await using var group = await JobChannel.JoinAsync(cluster, id, "", starting.Token);
+        await using var group = await JobChannel.JoinAsync(cluster, id, ticket: "", starting.Token);
         var first = await group.ReadAsync(starting.Token).OfType<GroupMembers>()
             .FirstAsync(each => each.Members.Count > 0, starting.Token);
         var secret = RandomNumberGenerator.GetBytes(32);

@@ -98,7 +98,8 @@ internal sealed class JobProxy(JobChannel channel, MpiJob job, string node, Rank
             tasks.Start(ending => ServeAsync(rank, ending));
             tasks.Start(ending =>
             {
-                _outputs.Add(Task.WhenAll(ForwardAsync(rank, 1, ending), ForwardAsync(rank, 2, ending)));
+                _outputs.Add(
+                    Task.WhenAll(ForwardAsync(rank, descriptor: 1, ending), ForwardAsync(rank, descriptor: 2, ending)));
                 return _outputs[^1];
             });
         }

@@ -50,7 +50,7 @@ internal sealed class RankProcess
             OpenPipe(PipeDirection.In, user, out theirs[1]),
             OpenPipe(PipeDirection.In, user, out theirs[2]),
         ];
-        Check(Libc.SocketPair(unix, stream | Libc.CloseOnExec, 0, sockets));
+        Check(Libc.SocketPair(unix, stream | Libc.CloseOnExec, protocol: 0, sockets));
         Pmi = new Socket(new SafeSocketHandle(sockets[0], ownsHandle: true));
         theirs[3] = sockets[1];
         _id = Spawn.Detached(SpecOf(job, rank, user), theirs);
@@ -75,7 +75,7 @@ internal sealed class RankProcess
         var running = ranks.ToDictionary(rank => rank._id);
         while (true)
         {
-            var id = Libc.Wait(-1, out var status, 0);
+            var id = Libc.Wait(process: -1, out var status, options: 0);
             if (id < 0 && Marshal.GetLastPInvokeError() != Libc.Interrupted) return;
             if (!running.Remove(id, out var rank)) continue;
             rank._exit.SetResult(status);

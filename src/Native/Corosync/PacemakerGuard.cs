@@ -32,7 +32,8 @@ internal static partial class PacemakerGuard
     /// </summary>
     private static async Task<ulong> CheckAsync(Cluster cluster, CancellationToken ended)
     {
-        var status = await cluster.GetStatusAsync(NoWait, null, ended).WaitAsync(Timeout, ended).ConfigureAwait(false);
+        var status = await cluster.GetStatusAsync(NoWait, explain: null, ended).WaitAsync(Timeout, ended)
+            .ConfigureAwait(false);
         var conflict = status.Details.Devices.Select(device => $"fences with '{device.Id}'")
             .Concat(status.Resources.Select(resource => $"manages '{resource.Id}'")).FirstOrDefault();
         if (conflict is null) return status.Details.Revision;
@@ -47,7 +48,7 @@ internal static partial class PacemakerGuard
     public static CsException Refuse(string reason)
     {
         Syslog(DaemonCritical, "%s", reason);
-        Print(2, "%s\n", reason);
+        Print(fd: 2, "%s\n", reason);
         return new CsException(CsError.Access, reason);
     }
 

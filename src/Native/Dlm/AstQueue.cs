@@ -93,7 +93,7 @@ internal sealed unsafe class AstQueue : IDisposable
 
             try
             {
-                _mailbox.Dispatch(0, atMost: 1);
+                _mailbox.Dispatch(milliseconds: 0, atMost: 1);
             }
             catch (ErrnoException)
             {

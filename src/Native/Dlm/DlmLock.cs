@@ -35,7 +35,7 @@ internal sealed unsafe class DlmLock
         var operation = request.ToOperation(mayWrite, fault =>
         {
             // A forced unlock takes the completion over.
-            if (!_isUnlocking) PostAst(completion, fault, 0);
+            if (!_isUnlocking) PostAst(completion, fault, success: 0);
         });
         if (request.Has(DlmFlags.Convert)) Convert(request, operation);
         else _lock.Acquire(operation);
@@ -83,13 +83,14 @@ internal sealed unsafe class DlmLock
 
     private void Convert(DlmRequest request, LockOperation operation)
     {
-        if (_space.Client.Failure is not null && request.Mode == LockMode.Null) _space.Guard.SetHeld(_id, false);
+        if (_space.Client.Failure is not null && request.Mode == LockMode.Null)
+            _space.Guard.SetHeld(_id, isHeld: false);
         if (request.Has(DlmFlags.QueueConversion) && _lock.Covers(request.Mode))
             throw new ErrnoException(Errno.EINVAL, "QUECVT is for a conversion to a stronger mode");
         if (request.Owner != "" && request.Owner != _lock.Owner)
             throw new ErrnoException(Errno.ENOTSUP, "a conversion cannot change the xid");
         _lock.Convert(operation);
-        if (request.Mode == LockMode.Null) _space.Guard.SetHeld(_id, false);
+        if (request.Mode == LockMode.Null) _space.Guard.SetHeld(_id, isHeld: false);
     }
 
     private void Release(DlmRequest request, Completion completion)
@@ -99,7 +100,7 @@ internal sealed unsafe class DlmLock
             _isUnlocking = true;
             _lock.Release(request.ToOperation(
                 _lock.MayWrite(LockMode.Null), fault => PostAst(completion, fault, StatusBlock.Unlocked)));
-            _space.Guard.SetHeld(_id, false);
+            _space.Guard.SetHeld(_id, isHeld: false);
         }
         finally
         {

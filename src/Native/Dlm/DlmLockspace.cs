@@ -78,7 +78,7 @@ internal sealed unsafe class DlmLockspace : IDisposable
     public void Forget(uint id)
     {
         _locks.Remove(id);
-        Guard.SetHeld(id, false);
+        Guard.SetHeld(id, isHeld: false);
     }
 
     public void CheckUnused()

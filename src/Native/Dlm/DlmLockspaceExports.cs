@@ -9,7 +9,7 @@ internal static unsafe class DlmLockspaceExports
     private const uint GroupAndOthers = 0b000_110_110;
 
     [UnmanagedCallersOnly(EntryPoint = "dlm_create_lockspace")]
-    public static nint Create(byte* name, uint mode) => Add(name, node => CreateAsync(node, mode, 0));
+    public static nint Create(byte* name, uint mode) => Add(name, node => CreateAsync(node, mode, flags: 0));
 
     [UnmanagedCallersOnly(EntryPoint = "dlm_new_lockspace")]
     public static nint New(byte* name, uint mode, uint flags) => Add(name, node => CreateAsync(node, mode, flags));
@@ -61,7 +61,7 @@ internal static unsafe class DlmLockspaceExports
     [UnmanagedCallersOnly(EntryPoint = "dlm_kernel_version")]
     public static int KernelVersion(uint* major, uint* minor, uint* patch) => Posix.Do(() =>
     {
-        Client.Connection.OpenAsync(Client.NodeSocket.Find(), default).GetAwaiter().GetResult().Dispose();
+        Client.Connection.OpenAsync(Client.NodeSocket.Find(), cancellation: default).GetAwaiter().GetResult().Dispose();
         WriteVersion(major, minor, patch);
     });
 

@@ -11,7 +11,7 @@ internal static class Lockspaces
     {
         get
         {
-            lock (Gate) return _default ??= new DlmLockspace("", node => node.OpenAsync());
+            lock (Gate) return _default ??= new DlmLockspace(name: "", node => node.OpenAsync());
         }
     }
 

@@ -46,7 +46,7 @@ internal sealed class NodeLockspace(Cluster cluster, LockspaceClient client)
     {
         // Skip the default lockspace, whose orphans may belong to clients that do not use libdlm.
         if (client.Name == "") return;
-        await PurgeAsync(await NameOfAsync(0).ConfigureAwait(false), "").ConfigureAwait(false);
+        await PurgeAsync(await NameOfAsync(0).ConfigureAwait(false), program: "").ConfigureAwait(false);
     }
 
     /// <param name="nodeId">Zero for this node.</param>
@@ -74,7 +74,7 @@ internal sealed class NodeLockspace(Cluster cluster, LockspaceClient client)
         var name = await NameOfAsync(0).ConfigureAwait(false)
             + " keeps this lockspace of libdlm until a call of dlm_release_lockspace";
         var take = new TakeLock(
-            name, LockMode.Exclusive, TimeSpan.Zero, AnchorProgram, "", (uint)LockFlags.Persistent, client.Root);
+            name, LockMode.Exclusive, TimeSpan.Zero, AnchorProgram, Owner: "", (uint)LockFlags.Persistent, client.Root);
         while (true)
         {
             var told = await client.AskAsync(take).ConfigureAwait(false);
@@ -89,7 +89,7 @@ internal sealed class NodeLockspace(Cluster cluster, LockspaceClient client)
 
     private async Task PurgeAsync(string node, string program)
     {
-        var told = await client.AskAsync(new PurgeLocks(client.Root, "", node, program)).ConfigureAwait(false);
+        var told = await client.AskAsync(new PurgeLocks(client.Root, Name: "", node, program)).ConfigureAwait(false);
         if (LockFaults.Of(told, node) is { } fault) throw fault;
     }
 

@@ -19,7 +19,7 @@ internal static class LastingConnection
     /// </summary>
     /// <param name="watch">The call that stays open; by default one that rarely gets an answer.</param>
     public static ClientRequest[] Requests(ClientRequest? watch = null) =>
-        [watch ?? new WatchRouters(), new FinishLeaveStep(0, 0, "")];
+        [watch ?? new WatchRouters(), new FinishLeaveStep(Watch: 0, Number: 0, Veto: "")];
 
     /// <summary>Sends these requests, with a membership watch as the open call.</summary>
     public static async Task WatchAsync(Connection connection, CancellationToken cancellation)

@@ -8,28 +8,30 @@ internal static partial class Libc
     private const int CloseOnExec = 0x80000, NonBlocking = 0x800;
     private const short Readable = 1, Writable = 4;
 
-    public static int OpenEventFd() => EventFd(0, CloseOnExec | NonBlocking) is >= 0 and var fd ? fd : throw Fault();
+    public static int OpenEventFd() =>
+        EventFd(initial: 0, CloseOnExec | NonBlocking) is >= 0 and var fd ? fd : throw Fault();
 
     /// <summary>
     /// Waits until a descriptor is readable. Returns false on a timeout, and throws <c>EINTR</c> on a signal.
     /// </summary>
     public static bool AwaitReadable(int fd, int milliseconds)
     {
-        var entry = new PollEntry(fd, Readable, 0);
-        return Poll(ref entry, 1, milliseconds) is >= 0 and var ready ? ready > 0 : throw Fault();
+        var entry = new PollEntry(fd, Readable, Found: 0);
+        return Poll(ref entry, count: 1, milliseconds) is >= 0 and var ready ? ready > 0 : throw Fault();
     }
 
     /// <summary>Returns when one is readable, or after a signal.</summary>
     public static void AwaitEither(int first, int second)
     {
-        Span<PollEntry> entries = [new(first, Readable, 0), new(second, Readable, 0)];
-        if (Poll(ref entries[0], 2, -1) < 0 && Fault() is { Errno: not Errno.EINTR } fault) throw fault;
+        Span<PollEntry> entries = [new(first, Readable, Found: 0), new(second, Readable, Found: 0)];
+        if (Poll(ref entries[0], count: 2, milliseconds: -1) < 0 && Fault() is { Errno: not Errno.EINTR } fault)
+            throw fault;
     }
 
     public static void WriteIfReady(int fd, ReadOnlySpan<byte> bytes)
     {
-        var entry = new PollEntry(fd, Writable, 0);
-        if (Poll(ref entry, 1, 0) > 0 && entry.Found == Writable) Write(fd, bytes, bytes.Length);
+        var entry = new PollEntry(fd, Writable, Found: 0);
+        if (Poll(ref entry, count: 1, milliseconds: 0) > 0 && entry.Found == Writable) Write(fd, bytes, bytes.Length);
     }
 
     [LibraryImport("libc", EntryPoint = "_exit")]

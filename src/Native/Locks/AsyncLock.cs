@@ -75,7 +75,7 @@ internal sealed class AsyncLock(LockspaceClient space, string name, string owner
         Finish(Fault(Errno.ECANCELED, "the lock was released"));
         Begin(operation);
         if (operation.ChangesValue) SendConversion(operation, told => SendRelease(LockFaults.Of(told, name)));
-        else SendRelease(null);
+        else SendRelease(writeFault: null);
     }
 
     /// <summary>Cancels the pending operation, which then fails with this error unless it is granted first.</summary>

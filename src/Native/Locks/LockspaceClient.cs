@@ -58,14 +58,15 @@ internal sealed class LockspaceClient : IDisposable
     /// <summary>Opens the lockspace if it exists, whatever its rules are.</summary>
     public async Task<bool> TryOpenAsync()
     {
-        var fault = await OpenAsync(null, false).ConfigureAwait(false);
+        var fault = await OpenAsync(rules: null, asAdministrator: false).ConfigureAwait(false);
         return fault is null or { Errno: Errno.ENOENT } ? fault is null : throw fault;
     }
 
     /// <summary>Creates the lockspace, or opens one that has the same rules.</summary>
     public async Task CreateAsync(bool isRestricted)
     {
-        if (await OpenAsync(new(LockLimits.Value, false, isRestricted, []), false).ConfigureAwait(false) is { } fault)
+        if (await OpenAsync(new(LockLimits.Value, IsFair: false, isRestricted, Masters: []), asAdministrator: false)
+            .ConfigureAwait(false) is { } fault)
             throw fault;
     }
 
@@ -146,10 +147,10 @@ internal sealed class LockspaceClient : IDisposable
     {
         if (Name == "") return null;
         TextLimit.Check(Name, LockLimits.Space, "the name of a lockspace");
-        var told = await AskAsync(new OpenLockspace(Name, rules, false, asAdministrator, Program))
+        var told = await AskAsync(new OpenLockspace(Name, rules, IsNew: false, asAdministrator, Program))
             .ConfigureAwait(false);
         if (rules is null && !asAdministrator && told.Answer is LockTold { Outcome: LockOutcome.Forbidden })
-            return await OpenAsync(null, true).ConfigureAwait(false);
+            return await OpenAsync(rules: null, asAdministrator: true).ConfigureAwait(false);
         Root = told.Call;
         return LockFaults.Of(told, Name);
     }

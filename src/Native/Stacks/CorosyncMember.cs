@@ -51,7 +51,7 @@ internal sealed class CorosyncMember(string name, IGroupListener listener) : Cor
 
     [UnmanagedCallersOnly]
     private static unsafe void OnMessage(ulong handle, void* group, uint node, int pid, byte* content, nint length) =>
-        (Current as CorosyncMember)?.Deliver(new(node, pid, 0), new Span<byte>(content, (int)length).ToArray());
+        (Current as CorosyncMember)?.Deliver(new(node, pid, Reason: 0), new Span<byte>(content, (int)length).ToArray());
 
     [UnmanagedCallersOnly]
     private static unsafe void OnMembers(
@@ -72,7 +72,11 @@ internal sealed class CorosyncMember(string name, IGroupListener listener) : Cor
         }))]);
 
     private GroupPeer PeerOf(Address address) =>
-        new(address.Node, address.Pid, 0, (address.Node, address.Pid) == (_local, Environment.ProcessId) ? 1 : 0);
+        new(
+            address.Node,
+            address.Pid,
+            Instance: 0,
+            (address.Node, address.Pid) == (_local, Environment.ProcessId) ? 1 : 0);
 
     private int Join()
     {
@@ -87,7 +91,7 @@ internal sealed class CorosyncMember(string name, IGroupListener listener) : Cor
 
     private unsafe int Multicast(byte[] content)
     {
-        fixed (byte* bytes = content) return CpgMcastJoined(Handle, Agreed, [(nint)bytes, content.Length], 1);
+        fixed (byte* bytes = content) return CpgMcastJoined(Handle, Agreed, [(nint)bytes, content.Length], count: 1);
     }
 
     /// <summary><c>struct cpg_name</c>.</summary>

@@ -41,7 +41,7 @@ internal sealed class CorosyncViews : CorosyncConnection
             (delegate* unmanaged<ulong, uint, Ring, int, uint*, void>)&OnQuorum,
             (delegate* unmanaged<ulong, Ring, int, uint*, int, uint*, int, uint*, void>)&OnNodes,
         };
-        return QuorumModelInitialize(out handle, Model, data, out _providers, 0);
+        return QuorumModelInitialize(out handle, Model, data, out _providers, context: 0);
     }
 
     protected override int GetFd(out int fd) => QuorumFdGet(Handle, out fd);
@@ -69,8 +69,8 @@ internal sealed class CorosyncViews : CorosyncConnection
     private void Report(Ring ring, uint quorate, uint[] ids)
     {
         if (_last == (ring, quorate)) return;
-        ViewNode[] members = [.. ids.Order().Select(id => new ViewNode(id, $"{id}", 0))];
-        var view = new NodeView(ring.Sequence, ring.Node, 0, quorate != 0, members);
+        ViewNode[] members = [.. ids.Order().Select(id => new ViewNode(id, $"{id}", Incarnation: 0))];
+        var view = new NodeView(ring.Sequence, ring.Node, Local: 0, quorate != 0, members);
         if (_last.Ring != ring)
         {
             view = view with { Rejoined = [.. _rejoined.Intersect(ids)] };

@@ -45,7 +45,7 @@ internal sealed record ViewNode(uint Id, string Name, ulong Incarnation);
 /// <param name="Members">Empty before the node's first view, and after it has left.</param>
 internal sealed record NodeView(ulong Number, uint Founder, uint Local, bool IsQuorate, ViewNode[] Members)
 {
-    public static NodeView None { get; } = new(0, 0, 0, false, []);
+    public static NodeView None { get; } = new(Number: 0, Founder: 0, Local: 0, IsQuorate: false, Members: []);
 
     /// <summary>Members that have left and joined since the previous view, where no incarnation shows it.</summary>
     public uint[] Rejoined { get; init; } = [];

@@ -24,7 +24,7 @@ internal sealed class OcfStack(Cluster cluster) : IStack
         {
             // A node that joins may be new, or have been removed and added under another number.
             if (ids.Count == 0 || view.Members.ExceptBy(previous.Select(old => old.Name), each => each.Name).Any())
-                foreach (var node in (await cluster.GetStatusAsync(StatusTimeout, null, cancellation)).Nodes)
+                foreach (var node in (await cluster.GetStatusAsync(StatusTimeout, explain: null, cancellation)).Nodes)
                     ids[node.Name] = IdOf(node.Number);
             previous = view.Members;
             yield return new NodeView(

@@ -32,14 +32,23 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
         var sites = members.FindAll(each => each.Key == "site");
         if (sites.Count is < 2 or > ArbitratedTicket.MaxSites || file.Tickets.Count == 0)
         {
-            Remark(null, Quorum, $"Booth is left out: it needs a ticket, and 2 to {ArbitratedTicket.MaxSites} sites");
+            Remark(
+                setting: null,
+                Quorum,
+                $"Booth is left out: it needs a ticket, and 2 to {ArbitratedTicket.MaxSites} sites");
             return;
         }
 
         var names = NamesOf(sites);
         var arbiters = ArbitersOf(members);
         foreach (var (name, options) in file.Tickets)
-            Add(new ArbitratedTicket(name.Value, names, arbiters, default, default, default), name, options);
+            Add(new ArbitratedTicket(
+                name.Value,
+                names,
+                arbiters,
+                Expire: default,
+                AcquireAfter: default,
+                RenewalFreq: default), name, options);
         foreach (var each in _cluster.Resources.Where(each => each.Agent == "ocf:pacemaker:booth-site"))
             Remark(sites[0], Setup, $"arbiters take the place of Booth: remove the resource {each.Id} and its address");
     }
@@ -94,7 +103,7 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
         };
         var second = TimeSpan.FromSeconds(1);
         var handover = 2 * (next.Timing.Token + next.Timing.Consensus);
-        var given = Time("expire", DefaultExpire, default, "");
+        var given = Time("expire", DefaultExpire, least: default, why: "");
         var renewal = Time("renewal-freq", given / 2, second, "that is the least");
         var expire = Time("expire", DefaultExpire, renewal + handover, "a lease must outlast a change of coordinator");
         ticket = ticket with { Expire = expire, RenewalFreq = renewal };
@@ -107,7 +116,7 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
         foreach (var each in _cluster.Tickets.Where(CannotKeep))
             Remark(name, Fencing, $"loss-policy={each.LossPolicy} of '{each.Id}' became 'stop': arbiters rely on that");
         var wait = Time(
-            "acquire-after", default, TicketsText.LeastAcquireAfter(ticket, next).Time,
+            "acquire-after", otherwise: default, TicketsText.LeastAcquireAfter(ticket, next).Time,
             "a site may need that long to stop the resources; use the longest value at all sites");
         _cluster = next with { ArbitratedTickets = [.. next.ArbitratedTickets, ticket with { AcquireAfter = wait }] };
 

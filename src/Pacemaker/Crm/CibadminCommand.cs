@@ -27,7 +27,7 @@ internal static partial class CibadminCommand
         var lines =
             from line in Paste.Lines(xml.Text).Index()
             where !string.IsNullOrWhiteSpace(line.Item)
-            select new CibWord(line.Item.Trim(), xml.Line + line.Index, 1, 0);
+            select new CibWord(line.Item.Trim(), xml.Line + line.Index, Column: 1, Unquoted: 0);
         return new CibStatement([words[0].With("xml"), .. lines]);
     }
 

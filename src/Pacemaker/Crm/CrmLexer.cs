@@ -60,7 +60,7 @@ internal sealed partial class CrmLexer(string text, int firstLine = 1)
 
     private CibWord ReadRaw()
     {
-        var word = new CibWord(Rest.TrimEnd().TrimEnd('\\').ToString(), _line + firstLine, _at + 1, 0);
+        var word = new CibWord(Rest.TrimEnd().TrimEnd('\\').ToString(), _line + firstLine, _at + 1, Unquoted: 0);
         _at += Math.Max(1, word.Text.Length);
         return word;
     }

@@ -36,7 +36,7 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
     }
 
     private void Remark(CibWord place, ImportImpact impact, string what) =>
-        remarks.Add(new ImportRemark("", place.Line, what) { Impact = impact });
+        remarks.Add(new ImportRemark(File: "", place.Line, what) { Impact = impact });
 
     /// <summary>
     /// Applies the queued session commands that come before a line, so that they and the surrounding shell commands
@@ -75,7 +75,8 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
         var hasChanged = false;
         // The statements keep the lines that they have in the script.
         foreach (var statement in new CrmLexer(input.Text, input.Line).Read())
-            hasChanged |= TryApply(Configure().IsMatch(statement.Keyword.Text) ? statement.Rest() : statement, true);
+            hasChanged |= TryApply(
+                Configure().IsMatch(statement.Keyword.Text) ? statement.Rest() : statement, isConfigure: true);
         return hasChanged;
     }
 

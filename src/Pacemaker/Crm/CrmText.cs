@@ -22,19 +22,20 @@ internal static partial class CrmText
         else foreach (var words in new CrmLexer(text).Read()) parser.Apply(words);
         var configuration = parser.Configuration;
         var isPart = configuration.Part("nodes").Elements().All(node => node.Text("type") == "remote");
-        if (isPart && corosync?.Nodes.Any() != true) remarks.AddRange(AssumedNodes.AddTo(configuration, null));
+        if (isPart && corosync?.Nodes.Any() != true)
+            remarks.AddRange(AssumedNodes.AddTo(configuration, corosync: null));
         CrmLinker.Link(configuration);
         // A name without a value is legal and has no effect, but may be a misspelt keyword.
         remarks.AddRange(
             from pair in configuration.Descendants("nvpair")
             where (pair.Attribute("value") ?? pair.Attribute("id-ref")) is null
             let word = CibWord.Of(pair)
-            select new ImportRemark("", word.Line, $"{word.Shown} has no value, so it has no effect")
+            select new ImportRemark(File: "", word.Line, $"{word.Shown} has no value, so it has no effect")
             {
                 Impact = ImportImpact.Operation,
             });
         var unwatched = CrmScript.HasCommand(text) ? WithoutMonitor(configuration) : [];
-        remarks.AddRange(unwatched.Select(word => new ImportRemark("", word.Line, AdvisedOperations)
+        remarks.AddRange(unwatched.Select(word => new ImportRemark(File: "", word.Line, AdvisedOperations)
         {
             Impact = ImportImpact.Operation, IsAssumption = true,
         }));

@@ -11,7 +11,7 @@ internal sealed class FileDraft
     public const string Meta = "meta_attributes";
     public const string Parameters = "instance_attributes";
 
-    private static readonly CibWord Start = new("", 1, 1, 0);
+    private static readonly CibWord Start = new(Text: "", Line: 1, Column: 1, Unquoted: 0);
 
     private readonly YamlMapping _file;
     private readonly string[] _words;
@@ -108,7 +108,8 @@ internal sealed class FileDraft
         _origins[element] = resource;
         AddPairs(element, Meta, cloneOptions, resource.Find("meta"));
         AddPairs(element, Parameters, resource.Find("params"));
-        foreach (var member in resource.ItemsOf("group").OfType<YamlMapping>()) Add(element, member, null);
+        foreach (var member in resource.ItemsOf("group").OfType<YamlMapping>())
+            Add(element, member, cloneOptions: null);
     }
 
     private void AddPairs(XElement owner, string kind, params YamlNode?[] mappings)

@@ -223,12 +223,14 @@ internal sealed class OperationEdit(
                 alike.First().SetAttributeValue("id", alike.Key);
         CrmLinker.AddIds(configuration);
         var (input, tree) = CibReader.ReadTree(Serialise(configuration), now: 1);
-        var ledger = new ImportLedger("", tree);
+        var ledger = new ImportLedger(file: "", tree);
         var general = resource with
         {
-            Agent = "", AllowsMigration = true, CloneOptions = new(1, 1, false, false) { Notifies = true },
+            Agent = "",
+            AllowsMigration = true,
+            CloneOptions = new(Max: 1, PromotedMax: 1, IsInterleaved: false, IsOrdered: false) { Notifies = true },
         };
-        var import = new OperationImport([], null, ClusterProperties.Default, ledger)
+        var import = new OperationImport(defaults: [], defaultTimeout: null, ClusterProperties.Default, ledger)
         {
             KeepsRoles = change != OperationChange.Create,
         };
@@ -236,7 +238,7 @@ internal sealed class OperationEdit(
         foreach (var remark in ledger.Close([]).Where(each => !each.NamesDefaultTimeout))
         {
             if (remark.Impact != ImportImpact.Cosmetic && remark.What.Split(" is left out: ") is [var what, var why])
-                throw new CibFault(1, 1, $"leave out {what}: {why}");
+                throw new CibFault(line: 1, column: 1, $"leave out {what}: {why}");
             notes.Add(remark.What);
         }
 
@@ -251,7 +253,7 @@ internal sealed class OperationEdit(
         }
         catch (ArgumentException)
         {
-            throw new CibFault(1, 1, "an operation has a control character; remove it");
+            throw new CibFault(line: 1, column: 1, "an operation has a control character; remove it");
         }
     }
 
@@ -272,7 +274,7 @@ internal sealed class OperationEdit(
 
     private static YamlMapping WithWatch(YamlMapping entry, Resource next, Resource written)
     {
-        var watch = entry.Find("watch") as YamlMapping ?? new YamlMapping(default, []);
+        var watch = entry.Find("watch") as YamlMapping ?? new YamlMapping(Place: default, Entries: []);
         var text = WatchText.Write(next).Mapping;
         // An additional monitor without its own timeout inherits the plain monitor's.
         if (!next.Watch.Monitors.SequenceEqual(written.Watch.Monitors) || next.MonitorTimeout != written.MonitorTimeout)
@@ -304,9 +306,10 @@ internal sealed class OperationEdit(
     /// <summary>Reads a resource as a node would, with its template and defaults applied.</summary>
     private Resource Read(string id)
     {
-        var groups = ClusterFileReader.Read(Encoding.UTF8.GetBytes(YamlWriter.Write(file)), "").Value?.Cluster.Groups;
+        var groups = ClusterFileReader.Read(
+            Encoding.UTF8.GetBytes(YamlWriter.Write(file)), fileName: "").Value?.Cluster.Groups;
         var members = groups?.SelectMany(group => (group.Instance?.Owner.Pattern ?? group).Members);
         return members?.FirstOrDefault(each => each.Id == id)
-            ?? throw new CibFault(1, 1, "the cluster file has errors; see 'ocf config check'");
+            ?? throw new CibFault(line: 1, column: 1, "the cluster file has errors; see 'ocf config check'");
     }
 }

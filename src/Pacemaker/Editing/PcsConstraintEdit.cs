@@ -46,7 +46,7 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
     }
 
     private static bool IsValid(YamlMapping file) =>
-        ClusterFileReader.Read(Encoding.UTF8.GetBytes(YamlWriter.Write(file)), "").Value is not null;
+        ClusterFileReader.Read(Encoding.UTF8.GetBytes(YamlWriter.Write(file)), fileName: "").Value is not null;
 
     /// <summary>
     /// Adds to the draft what the import needs besides the resources, and returns the configuration. A tag is
@@ -72,7 +72,7 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
     private static ImportedCluster Import(XElement configuration)
     {
         CrmLinker.AddIds(configuration);
-        return ImportedCluster.Read(("", new XElement("cib", configuration).ToString()), null);
+        return ImportedCluster.Read(("", new XElement("cib", configuration).ToString()), corosync: null);
     }
 
     private EditFault? Translate(ref YamlMapping file)

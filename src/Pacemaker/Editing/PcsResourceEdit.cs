@@ -43,7 +43,8 @@ internal sealed record PcsResourceEdit(IReadOnlyList<string> Words) : FileEdit, 
         {
             if (Words is ["op", "remove" or "delete", var name, ..] && draft.Find(name) is { } primitive)
                 primitive.Part("operations").Add(operations.Present(primitive));
-            draft.Apply("resource", (words, flags) => new PcsResourceCommands(words, flags, draft.Pcs).Apply(false));
+            draft.Apply(
+                "resource", (words, flags) => new PcsResourceCommands(words, flags, draft.Pcs).Apply(isDevice: false));
             file = new ResourceWriteBack(file, draft, Edit, _notes).Run();
             return null;
         }

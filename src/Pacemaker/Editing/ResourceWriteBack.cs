@@ -83,7 +83,7 @@ internal sealed class ResourceWriteBack(
         var resource = WithMeta(Write(inner, isCloned: true), element, isCloned: true);
         if (element.Name == "master") resource = resource.Put("clone", "promotable", "true");
         if (resource.Find("clone") is null && resource.TextOf("agent") != ResourceOptions.DatabaseAgent)
-            resource = resource.Put("clone", new YamlMapping(default, []));
+            resource = resource.Put("clone", new YamlMapping(Place: default, Entries: []));
         return WithNeedsOfAgent(resource, draft.OriginOf(inner));
     }
 
@@ -110,7 +110,9 @@ internal sealed class ResourceWriteBack(
         var isService = resource.TextOf("agent").Split(':') is ["systemd" or "lsb" or "service", ..];
         if (name == "agent" && value != "" && isService && !isNew)
             throw new CibFault(
-                1, 1, $"an update changes no agent; run 'ocf resource edit {resource.TextOf("id")}', or delete the "
+                line: 1,
+                column: 1,
+                $"an update changes no agent; run 'ocf resource edit {resource.TextOf("id")}', or delete the "
                 + "resource and create it again");
         return resource.Put("params", name, value);
     }

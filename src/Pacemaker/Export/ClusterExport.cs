@@ -82,7 +82,8 @@ internal sealed class ClusterExport
         Provider = "pacemaker",
         Type = "remote",
         Parameters = [ExportedCluster.Block([("server", node.Addresses.FirstOrDefault(node.Name))])],
-        Operations = [new("", "monitor", 30_000, Role.Unknown, true, null, "30s", [])],
+        Operations =
+            [new(Id: "", "monitor", IntervalMs: 30_000, Role.Unknown, Enabled: true, OnFail: null, "30s", Meta: [])],
     };
 
     private static void Check(XElement cib)

@@ -62,7 +62,8 @@ internal static class ExportLosses
     private static List<Setting> Meaning(ClusterConfiguration cluster) =>
     [
         .. SettingList.Of(cluster).All.Where(each => !Leftovers.Matches(Restated, each.Path)),
-        .. OfOptions(cluster).Concat(OfConstraints(cluster)).Select(each => new Setting(true, each.Path, each.Value)),
+        .. OfOptions(cluster).Concat(OfConstraints(cluster))
+            .Select(each => new Setting(IsVital: true, each.Path, each.Value)),
     ];
 
     private static IEnumerable<(string Path, string Value)> OfOptions(ClusterConfiguration cluster)
@@ -81,7 +82,8 @@ internal static class ExportLosses
             foreach (var target in device.Targets)
             {
                 var level = new FencingLevel(target, [device]);
-                var waits = (cluster.MemberNodes - target).Select(node => level.DelayOf(node, 0)).Distinct().Order();
+                var waits = (cluster.MemberNodes - target).Select(node => level.DelayOf(node, draw: 0)).Distinct()
+                    .Order();
                 if (waits.Any(wait => wait > TimeSpan.Zero))
                     yield return (
                         $"fencing.{device.Id}.target-delay.{cluster.NameOf(target)}",

@@ -86,7 +86,7 @@ internal static class ResourceExport
     {
         var all = described.Where(each => each.Name != "monitor").ToList();
         var plain = new RecurringMonitor(resource.Monitor, resource.MonitorTimeout);
-        var probe = Monitor(resource, plain, 0, Role.Unknown);
+        var probe = Monitor(resource, plain, intervalMs: 0, Role.Unknown);
         if (resource.CloneOptions is { Notifies: true }) all.Add(probe with { Name = "notify", OnFail = null });
         if (resource.Monitor == TimeSpan.Zero) all.Add(probe);
         foreach (var monitor in resource.Watch.Monitors.Prepend(plain).Where(each => each.Interval > TimeSpan.Zero))
@@ -116,7 +116,7 @@ internal static class ResourceExport
         var grace = intervalMs > 0 ? resource.Watch.StartGrace : default;
         var isUsual = response == OnFail.Restart || (response == OnFail.Demote && role != Role.Promoted);
         return new OperationDefinition(
-            "", "monitor", intervalMs, role, true, isUsual ? null : $"{response}".ToLowerInvariant(),
+            Id: "", "monitor", intervalMs, role, Enabled: true, isUsual ? null : $"{response}".ToLowerInvariant(),
             ExportedCluster.Text(monitor.Timeout),
             grace == TimeSpan.Zero ? [] : [ExportedCluster.Block([("start-delay", ExportedCluster.Text(grace))])])
         {

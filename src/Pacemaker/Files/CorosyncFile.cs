@@ -11,7 +11,7 @@ internal sealed class CorosyncFile
     {
         Name = name;
         var open = new Stack<CorosyncSection>();
-        _sections.Add(new CorosyncSection(name, "corosync.conf", 1));
+        _sections.Add(new CorosyncSection(name, "corosync.conf", Line: 1));
         open.Push(_sections[0]);
         foreach (var (index, raw) in text.Split('\n').Index())
         {
@@ -49,7 +49,7 @@ internal sealed class CorosyncFile
     public CorosyncSection? Section(string name) => _sections.Find(section => section.Name == name);
 
     public Finding Warning(int line, string problem, string remedy) =>
-        new(Name, line, 1, "", false, problem, remedy);
+        new(Name, line, Column: 1, Kind: "", IsError: false, problem, remedy);
 }
 
 /// <summary>A section of <c>corosync.conf</c>. It tracks which of its keys an import has handled.</summary>

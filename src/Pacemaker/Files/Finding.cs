@@ -13,15 +13,17 @@ namespace Ocf.Pacemaker;
 public sealed record Finding(
     string File, int Line, int Column, string Kind, bool IsError, string Problem, string Cure)
 {
-    internal static Finding Error(XObject place, string problem, string remedy) => At(place, true, problem, remedy);
+    internal static Finding Error(XObject place, string problem, string remedy) =>
+        At(place, isError: true, problem, remedy);
 
-    internal static Finding Warning(XObject place, string problem, string remedy) => At(place, false, problem, remedy);
+    internal static Finding Warning(XObject place, string problem, string remedy) =>
+        At(place, isError: false, problem, remedy);
 
     private static Finding At(XObject place, bool isError, string problem, string remedy)
     {
         IXmlLineInfo line = place;
         // The XML reader gives the position of an element's name, one column after the opening bracket.
         var column = line.LinePosition - (place is XElement ? 1 : 0);
-        return new Finding("", line.LineNumber, column, "", isError, problem, remedy);
+        return new Finding(File: "", line.LineNumber, column, Kind: "", isError, problem, remedy);
     }
 }

@@ -64,7 +64,7 @@ internal sealed class AlertImport(ImportLedger ledger)
         // The ledger reports any parameter that is not imported here.
         var parameters = new Attributes(ledger, given.Parameters);
         return new AlertOptions(
-            meta.Flag("enabled", true), timeout, meta.Take("timestamp-format") ?? inherited.TimestampFormat,
+            meta.Flag("enabled", otherwise: true), timeout, meta.Take("timestamp-format") ?? inherited.TimestampFormat,
             parameters.TakeAll(parameters.Names.Where(name => ParameterText.IsName(name) && !Alert.IsReserved(name))));
     }
 }

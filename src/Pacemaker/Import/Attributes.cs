@@ -100,7 +100,8 @@ internal sealed class Attributes
     /// Consumes all pairs as utilization amounts: the capacity of a node, or the demand of a resource.
     /// </summary>
     public List<KeyValuePair<string, int>> TakeAmounts() =>
-        [.. Names.Select(name => KeyValuePair.Create(PlainName.Of(name), Number(name, 0, 0, 1_000_000)))];
+        [.. Names.Select(
+            name => KeyValuePair.Create(PlainName.Of(name), Number(name, otherwise: 0, least: 0, most: 1_000_000)))];
 
     /// <summary>Consumes the named pairs and returns them unparsed, as agent parameters or node attributes.</summary>
     public List<KeyValuePair<string, string>> TakeAll(IEnumerable<string> names)

@@ -20,7 +20,7 @@ internal sealed class ClusterImport(
     private const string ExpectedVotes = "expected-quorum-votes";
 
     private readonly NodeImport _nodes = new(input, corosync, ledger);
-    private readonly CorosyncSection _totem = corosync?.Section("totem") ?? new("", "totem", 0);
+    private readonly CorosyncSection _totem = corosync?.Section("totem") ?? new(File: "", "totem", Line: 0);
 
     /// <summary>
     /// The cluster properties. The set that Pacemaker's tools write takes precedence, whatever the scores.
@@ -50,7 +50,7 @@ internal sealed class ClusterImport(
         var quorum = corosync is null ? AssumedQuorum(members) : new QuorumImport(corosync, members, ledger).Make();
         if (_options.Peek(ExpectedVotes) == $"{members.Sum(node => node.Votes)}") _options.Take(ExpectedVotes);
         var cluster = new ClusterConfiguration(
-            name, _nodes.All, quorum, Timing(corosync?.Nodes.Count() ?? members.Count), properties, [],
+            name, _nodes.All, quorum, Timing(corosync?.Nodes.Count() ?? members.Count), properties, Fencing: [],
             resources.Groups);
         var fencing = new FencingImport(input, tree.Levels, _nodes, _options, ledger);
         cluster = PillRace.Decide(fencing.AddTo(cluster, sbd), _options, ledger);
@@ -79,7 +79,7 @@ internal sealed class ClusterImport(
     {
         if (cluster.Resources.Count <= ChangeConfiguration.MaxResources) return;
         ledger.Add(
-            null, ImportImpact.Setup,
+            source: null, ImportImpact.Setup,
             $"the cluster has {cluster.Resources.Count} resources, and Ocf's limit is "
             + $"{ChangeConfiguration.MaxResources}, so 'ocf config apply' will refuse the file; remove some, or "
             + "divide them among several clusters");
@@ -105,7 +105,7 @@ internal sealed class ClusterImport(
                 ? (new QuorumOptions { AutoTieBreaker = new([WitnessOptions.Lowest]) }, "auto_tie_breaker")
                 : (QuorumOptions.Exactly(twoNode: true, waitForAll: true), "two_node");
         ledger.Assume(
-            null, ImportImpact.Quorum,
+            source: null, ImportImpact.Quorum,
             $"without corosync.conf the import assumes {words}, no quorum device and Corosync's default token; give "
             + "that file too");
         return quorum;
@@ -163,7 +163,7 @@ internal sealed class ClusterImport(
             ledger.Add(ticket.Id, ImportImpact.Placement, $"the ticket {ticket.Id} has to be granted again");
         foreach (var attributes in input.Status.Select(node => new Attributes(ledger, node.Attributes)))
         foreach (var name in (string[])["standby", "maintenance"])
-            if (attributes.Flag(name, false))
+            if (attributes.Flag(name, otherwise: false))
                 attributes.Remark(name, ImportImpact.Placement, "is left out: set it with 'ocf node'");
     }
 }

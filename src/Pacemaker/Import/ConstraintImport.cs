@@ -174,7 +174,8 @@ internal sealed class ConstraintImport(
 
     public void Add(TicketConstraint ticket)
     {
-        foreach (var set in ticket.Sets.DefaultIfEmpty(new([ticket.Resource], false, true, null, ticket.Role, null)))
+        foreach (var set in ticket.Sets.DefaultIfEmpty(
+            new([ticket.Resource], Sequential: false, RequireAll: true, Action: null, ticket.Role, Score: null)))
         foreach (var id in Resolve(set.Resources))
             if (PartsOf(resources.NameOf(id), set.Role > Role.Started) is not { } parts) LeaveOut(ticket.Id, id);
             else

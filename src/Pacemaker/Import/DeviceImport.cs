@@ -49,7 +49,8 @@ internal sealed class DeviceImport(
             ledger.Omit(
                 operation, ImportImpact.Cosmetic,
                 $"the operation {operation.Name} of {_id} is left out: Ocf checks each device once a minute");
-        var device = new FencingDevice(0, PlainName.Of(_id), agent, nodes.Ids, [], default, []);
+        var device = new FencingDevice(
+            Index: 0, PlainName.Of(_id), agent, nodes.Ids, Parameters: [], Timeout: default, Delays: []);
         if (device.Id != _id)
             ledger.Add(_id, ImportImpact.Cosmetic, $"{_id} is called {device.Id} here: {PlainName.WhyChanged(_id)}");
         if (device.LeavesPower && _meta.Peek("provides") == "unfencing") _meta.Take("provides");

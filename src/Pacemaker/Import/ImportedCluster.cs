@@ -25,7 +25,7 @@ public sealed record ImportedCluster(ClusterConfiguration Cluster, IReadOnlyList
     /// <param name="corosync">The name and text of <c>corosync.conf</c>, or null if there is none.</param>
     /// <exception cref="System.Xml.XmlException">The text is no CIB.</exception>
     public static ImportedCluster Read((string Name, string Text) cib, (string Name, string Text)? corosync) =>
-        Read(cib, corosync, null);
+        Read(cib, corosync, sbd: null);
 
     /// <summary>Imports a cluster from its CIB, <c>corosync.conf</c> and <c>/etc/sysconfig/sbd</c>.</summary>
     public static ImportedCluster Read(

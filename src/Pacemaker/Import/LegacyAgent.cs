@@ -19,16 +19,16 @@ internal sealed record LegacyAgent(string Type, string Agent, string Hosts, stri
         new("external/ibmrsa", "fence_rsa", "hostname", "ipaddr:ip userid:username passwd:password"),
         new("external/ibmrsa-telnet", "fence_rsa", "nodename", "ip_address:ip username password"),
         new("external/drac5", "fence_drac5", "hostname", "ipaddr:ip userid:username", "give it ssh and identity_file"),
-        new("external/libvirt", "fence_virsh", "hostlist", "", "give it an SSH login to the hypervisor"),
+        new("external/libvirt", "fence_virsh", "hostlist", Renames: "", "give it an SSH login to the hypervisor"),
         new("external/vcenter", "fence_vmware_soap", "HOSTLIST", "VI_SERVER:ip VI_PORTNUMBER:ipport",
             "give it ssl, username and password"),
-        new("external/ec2", "fence_aws", "port", "", "give it the region, and instance ids in pcmk_host_map"),
-        new("external/gcpstonith", "fence_gce", "instance_name", ""),
-        new("external/kdumpcheck", "fence_kdump", "hostlist", "", "let the crash kernel run fence_kdump_send"),
+        new("external/ec2", "fence_aws", "port", Renames: "", "give it the region, and instance ids in pcmk_host_map"),
+        new("external/gcpstonith", "fence_gce", "instance_name", Renames: ""),
+        new("external/kdumpcheck", "fence_kdump", "hostlist", Renames: "", "let the crash kernel run fence_kdump_send"),
         new("external/rackpdu", "fence_apc_snmp", "hostlist", "pduip:ip community", Outlets),
-        new("apcmastersnmp", "fence_apc_snmp", "", "ipaddr:ip port:ipport community", Outlets),
-        new("apcmaster", "fence_apc", "", "ipaddr:ip login:username password", Outlets),
-        new("wti_nps", "fence_wti", "", "ipaddr:ip password", Outlets),
+        new("apcmastersnmp", "fence_apc_snmp", Hosts: "", "ipaddr:ip port:ipport community", Outlets),
+        new("apcmaster", "fence_apc", Hosts: "", "ipaddr:ip login:username password", Outlets),
+        new("wti_nps", "fence_wti", Hosts: "", "ipaddr:ip password", Outlets),
     ];
 
     public static LegacyAgent? Find(string type) => Array.Find(All, each => each.Type == type);

@@ -136,7 +136,7 @@ internal sealed class NodeImport
             ? $"corosync.conf lacks {node.Name}, which has a vote here: remove the node, or replace {Placeholder}"
             : $"the address of {node.Name} is not known: replace {Placeholder}"
                 + (hasFile ? "" : ", or give corosync.conf too"));
-        Add(node, new NodeConfiguration(node.Name, 1, Placeholder));
+        Add(node, new NodeConfiguration(node.Name, Votes: 1, Placeholder));
     }
 
     private void AddRemote(ResourceDefinition connection, NodeDefinition? node)
@@ -155,7 +155,7 @@ internal sealed class NodeImport
             _ledger.Add(name, ImportImpact.Setup, $"the address of {name} is not known: replace {address}");
         }
 
-        Add(node, new NodeConfiguration(name, 0, address) { IsRemote = true });
+        Add(node, new NodeConfiguration(name, Votes: 0, address) { IsRemote = true });
     }
 
     private void Add(NodeDefinition? source, NodeConfiguration node)

@@ -82,7 +82,7 @@ internal sealed class OperationImport(
         {
             var operation = Read(each, definition);
             var name = $"the operation {each.Name} of {definition.Id}";
-            if (!each.Enabled || !operation.Meta.Flag("enabled", true))
+            if (!each.Enabled || !operation.Meta.Flag("enabled", otherwise: true))
                 ledger.Omit(each, ImportImpact.Cosmetic, $"{name} is left out: it is disabled");
             else if (each.IntervalMs > 0 && each.Name != "monitor")
                 ledger.Omit(each, ImportImpact.Operation, $"{name} is left out: only a monitor has an interval here");
@@ -96,7 +96,9 @@ internal sealed class OperationImport(
         }
 
         var implied = actions.Except(["reload", "reload-agent", .. used.Select(each => each.Name)]);
-        return [.. used, .. implied.Select(it => Read(new("", it, 0, Role.Unknown, true, null, null, []), definition))];
+        return [.. used, .. implied.Select(it => Read(
+            new(Id: "", it, IntervalMs: 0, Role.Unknown, Enabled: true, OnFail: null, Timeout: null, Meta: []),
+            definition))];
     }
 
     private Operation Read(OperationDefinition source, ResourceDefinition definition)
@@ -162,7 +164,8 @@ internal sealed class OperationImport(
         monitor.Source, ImportImpact.Cosmetic,
         $"the monitor {monitor.Source.Id} is merged with that of nearly the same interval");
 
-    private static int DepthOf(Operation monitor) => monitor.Meta.Number("OCF_CHECK_LEVEL", 0, 0, MaxDepth);
+    private static int DepthOf(Operation monitor) =>
+        monitor.Meta.Number("OCF_CHECK_LEVEL", otherwise: 0, least: 0, MaxDepth);
 
     private static TimeSpan StartDelay(Operation monitor) => monitor.Take("start-delay", CibValue.Time) ?? default;
 

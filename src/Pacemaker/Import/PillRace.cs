@@ -69,7 +69,7 @@ internal static class PillRace
            let levels = cluster.LevelsOf((cluster.MemberNodes - node).Lowest).ToList()
            from pill in levels.SelectMany(level => level.Devices).Where(each => each.IsPoisonPill).Take(1)
            let tried = levels[..(levels.FindIndex(level => level.Devices.Contains(pill)) + 1)]
-           let earliest = tried.Max(level => level.DelayOf(node, 0))
+           let earliest = tried.Max(level => level.DelayOf(node, draw: 0))
            let random = tried.SelectMany(level => level.Devices).Max(each => each.DelayMax)
            orderby earliest
            select new Racer(node, pill, earliest, random > earliest ? random : earliest),

@@ -15,7 +15,7 @@ internal static class PlainName
         var plain = string.Concat(
             name.Select(each => char.IsAsciiLetterOrDigit(each) || each is '.' or '_' or '-' ? each : '-'));
         if (plain == "" || !char.IsAsciiLetterOrDigit(plain[0])) plain = "x" + plain;
-        return Names.CheckReferable(plain, "") is null && plain is not ("with" or "then" or "if" or "needs")
+        return Names.CheckReferable(plain, what: "") is null && plain is not ("with" or "then" or "if" or "needs")
             ? plain
             : $"{plain[..Math.Min(plain.Length, KeptLength)]}-{StableHash.Of(plain) & 0xffff:x4}";
     }

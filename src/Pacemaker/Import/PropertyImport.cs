@@ -19,7 +19,8 @@ internal static class PropertyImport
             options.Take("fencing-timeout|stonith-timeout", CibValue.Timeout) ?? usual.FencingTimeout,
             options.Flag("startup-fencing", usual.StartupFencing),
             options.Take("dc-deadtime", CibValue.Timeout) ?? usual.DcDeadtime,
-            defaults.Take("resource-stickiness", CibValue.Score) ?? options.Score("default-resource-stickiness", 0))
+            defaults.Take("resource-stickiness", CibValue.Score)
+                ?? options.Score("default-resource-stickiness", otherwise: 0))
         {
             PlacementStrategy = options.Take("placement-strategy", CibValue.Choice<PlacementStrategy>) ?? default,
             NodeHealthStrategy = health,
@@ -27,9 +28,9 @@ internal static class PropertyImport
                 (name, otherwise) => health.Counts(name) ? options.Score(name, otherwise) : otherwise),
             StartFailureIsFatal = options.Flag("start-failure-is-fatal", usual.StartFailureIsFatal),
             MaintenanceMode = options.Flag("maintenance-mode", usual.MaintenanceMode),
-            StopAllResources = options.Flag("stop-all-resources", false),
-            SymmetricCluster = options.Flag("symmetric-cluster", true),
-            ShutdownLock = options.Flag("shutdown-lock", false),
+            StopAllResources = options.Flag("stop-all-resources", otherwise: false),
+            SymmetricCluster = options.Flag("symmetric-cluster", otherwise: true),
+            ShutdownLock = options.Flag("shutdown-lock", otherwise: false),
             ShutdownLockLimit = options.Time("shutdown-lock-limit"),
             PriorityFencingDelay = options.Time("priority-fencing-delay"),
             BatchLimit = Limit("batch-limit"),
@@ -37,7 +38,8 @@ internal static class PropertyImport
             MigrationLimit = Limit("migration-limit"),
         };
 
-        int Limit(string name) => Math.Max(0, options.Number(name, 0, -1, MaxLimit, ImportImpact.Operation));
+        int Limit(string name) =>
+            Math.Max(0, options.Number(name, otherwise: 0, least: -1, MaxLimit, ImportImpact.Operation));
     }
 
     /// <summary>Replaces a <c>no-quorum-policy</c> that the rest of the cluster rules out.</summary>

@@ -48,7 +48,7 @@ internal sealed partial class QuorumImport(
     }
 
     private static CorosyncSection SectionOf(CorosyncFile file, string name) =>
-        file.Section(name) ?? new(file.Name, name, 0);
+        file.Section(name) ?? new(file.Name, name, Line: 0);
 
     private static long? NumberIn(string? text) =>
         uint.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : null;

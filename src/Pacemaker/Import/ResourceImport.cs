@@ -48,7 +48,7 @@ internal sealed class ResourceImport(
     {
         if (definition.Container is { } container) AddBundle(definition, container);
         else if (definition is { Kind: ResourceKind.Clone, Children: [var inner, ..] }) AddClone(definition, inner);
-        else if (Group([definition], null) is { } group) Add(group);
+        else if (Group([definition], clone: null) is { } group) Add(group);
     }
 
     private void Add(ResourceGroup group)
@@ -66,14 +66,16 @@ internal sealed class ResourceImport(
         // Only an anonymous clone lets a resource be colocated with any of its instances, as HAProxy's addresses are.
         var isClone = UniqueImport.AreAlike(container) && container.Replicas <= nodes.All.Count
             && input.Colocations.Any(each => each.Primary == bundle.Id && each.Score > 0);
-        if (Group([inner], isClone ? new(container.Replicas, 0, true, false) : null) is not { } group) return;
+        if (Group([inner], isClone
+            ? new(container.Replicas, PromotedMax: 0, IsInterleaved: true, IsOrdered: false)
+            : null) is not { } group) return;
         if (isClone) Add(group);
         else AddInstances(UniqueImport.Bundle(group, bundle.Id, container, ledger), inner);
     }
 
     private void AddUnique(UniqueClone unique, ResourceDefinition inner, Attributes meta)
     {
-        var least = _leastInstances[unique.Id] = Math.Max(1, meta.Score("clone-min", 0));
+        var least = _leastInstances[unique.Id] = Math.Max(1, meta.Score("clone-min", otherwise: 0));
         if (least > 1 && least < unique.Max)
             meta.Remark("clone-min", ImportImpact.Placement, "is left out: one instance is enough");
         AddInstances(unique, inner);
@@ -111,12 +113,13 @@ internal sealed class ResourceImport(
         foreach (var other in clone.Children.Skip(1))
             ledger.Omit(other.Id, ImportImpact.Placement, $"{other.Id} is left out: a clone has one resource");
         var meta = MetaOf([clone]);
-        var isPromotable = meta.Flag("promotable", false);
-        var isUnique = meta.Flag("globally-unique", false);
+        var isPromotable = meta.Flag("promotable", otherwise: false);
+        var isUnique = meta.Flag("globally-unique", otherwise: false);
         if (Group([inner, clone], isUnique ? null : Anonymous(meta, isPromotable), isPromotable) is not { } group)
             return;
-        if (meta.Score("clone-max", 1) == 0) group = group with { Started = false, StaysUnpromoted = false };
-        if (isPromotable && group.Started && (meta.Score(PromotedMax, 1) == 0 || meta.Score(NodeMax, 1) == 0))
+        if (meta.Score("clone-max", otherwise: 1) == 0) group = group with { Started = false, StaysUnpromoted = false };
+        if (isPromotable && group.Started
+            && (meta.Score(PromotedMax, otherwise: 1) == 0 || meta.Score(NodeMax, otherwise: 1) == 0))
             group = group with { StaysUnpromoted = true };
         if (isUnique) AddUnique(UniqueImport.Clone(group, meta, nodes.All.Count, isPromotable), inner, meta);
         else Add(group);
@@ -129,14 +132,16 @@ internal sealed class ResourceImport(
     private CloneOptions Anonymous(Attributes meta, bool isPromotable)
     {
         var count = nodes.All.Count;
-        var max = Math.Max(1, meta.Number("clone-max", count, 0, count, ImportImpact.Cosmetic));
-        meta.Number("clone-node-max", 1, 1, 1);
-        if (isPromotable) meta.Number(NodeMax, 1, 0, 1, ImportImpact.Cosmetic);
+        var max = Math.Max(1, meta.Number("clone-max", count, least: 0, count, ImportImpact.Cosmetic));
+        meta.Number("clone-node-max", otherwise: 1, least: 1, most: 1);
+        if (isPromotable) meta.Number(NodeMax, otherwise: 1, least: 0, most: 1, ImportImpact.Cosmetic);
         return meta.Take(ResourceOptions.Clone, ResourceOptions.Clone.Defaults) with
         {
             Max = max,
-            PromotedMax = isPromotable ? Math.Max(1, meta.Number(PromotedMax, 1, 0, count, ImportImpact.Cosmetic)) : 0,
-            Min = meta.Number("clone-min", 0, 0, max),
+            PromotedMax = isPromotable
+                ? Math.Max(1, meta.Number(PromotedMax, otherwise: 1, least: 0, count, ImportImpact.Cosmetic))
+                : 0,
+            Min = meta.Number("clone-min", otherwise: 0, least: 0, max),
         };
     }
 

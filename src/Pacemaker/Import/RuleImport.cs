@@ -30,7 +30,13 @@ internal static class RuleImport
     /// negated.
     /// </summary>
     public static Rule? NoneOf(IEnumerable<Rule> rules) =>
-        Not(new Rule("", true, Score.MinusInfinity, null, Role.Unknown, [.. rules.Select(AsCondition)]));
+        Not(new Rule(
+            Id: "",
+            Any: true,
+            Score.MinusInfinity,
+            ScoreAttribute: null,
+            Role.Unknown,
+            [.. rules.Select(AsCondition)]));
 
     private static Condition AsCondition(Rule rule) => rule.Conditions is [var only] ? only : new NestedCondition(rule);
 

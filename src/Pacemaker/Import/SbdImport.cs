@@ -30,7 +30,7 @@ internal sealed class SbdImport(
     /// </summary>
     public static CorosyncSection Parse(string name, string text)
     {
-        var section = new CorosyncSection(name, Section, 1);
+        var section = new CorosyncSection(name, Section, Line: 1);
         foreach (var (index, line) in text.Split('\n').Select(each => each.Split(" #")[0].Trim()).Index())
         {
             if (line is "" or ['#', ..]) continue;
@@ -50,7 +50,7 @@ internal sealed class SbdImport(
     {
         if (Wait() is not { } wait || devices.Any(each => each.Agent == FencingDevice.WatchdogAgent)) return null;
         var obstacle = devices.Any(each => each.IsPoisonPill) ? "a node obeys either a poison pill or a plain watchdog"
-            : !options.Flag("have-watchdog", true) ? "have-watchdog says that SBD does not run"
+            : !options.Flag("have-watchdog", otherwise: true) ? "have-watchdog says that SBD does not run"
             : cluster.Quorum.TwoNode ? NoPair
             : null;
         if (obstacle is null)

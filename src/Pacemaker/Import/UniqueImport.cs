@@ -8,16 +8,20 @@ internal static class UniqueImport
 {
     public static UniqueClone Clone(ResourceGroup pattern, Attributes meta, int nodes, bool isPromotable)
     {
-        var max = meta.Number("clone-max", nodes, 1, UniqueClone.MostInstances);
-        var nodeMax = meta.Number("clone-node-max", 1, 1, max);
+        var max = meta.Number("clone-max", nodes, least: 1, UniqueClone.MostInstances);
+        var nodeMax = meta.Number("clone-node-max", otherwise: 1, least: 1, max);
         foreach (var name in (string[])["notify", "interleave"])
-            if (meta.Flag(name, false))
+            if (meta.Flag(name, otherwise: false))
                 meta.Remark(name, ImportImpact.Placement, "is left out: only an anonymous clone has it here");
         return new UniqueClone(pattern, max, nodeMax)
         {
-            IsOrdered = meta.Flag("ordered", false),
-            PromotedMax = isPromotable ? Math.Max(1, meta.Number(ResourceImport.PromotedMax, 1, 0, max)) : 0,
-            PromotedNodeMax = isPromotable ? Math.Max(1, meta.Number(ResourceImport.NodeMax, 1, 0, nodeMax)) : 1,
+            IsOrdered = meta.Flag("ordered", otherwise: false),
+            PromotedMax = isPromotable
+                ? Math.Max(1, meta.Number(ResourceImport.PromotedMax, otherwise: 1, least: 0, max))
+                : 0,
+            PromotedNodeMax = isPromotable
+                ? Math.Max(1, meta.Number(ResourceImport.NodeMax, otherwise: 1, least: 0, nodeMax))
+                : 1,
         };
     }
 
@@ -32,11 +36,18 @@ internal static class UniqueImport
             Class = "ocf",
             Provider = "heartbeat",
             Type = container.Technology,
-            Parameters = [new AttributeBlock("", 0, null, container.Parameters)],
+            Parameters = [new AttributeBlock(Id: "", Score: 0, Rule: null, container.Parameters)],
             Operations =
             [
                 .. operations.Select(each => new OperationDefinition(
-                    "", each.Name, each.IntervalMs, Role.Unknown, true, null, each.Timeout, [])),
+                    Id: "",
+                    each.Name,
+                    each.IntervalMs,
+                    Role.Unknown,
+                    Enabled: true,
+                    OnFail: null,
+                    each.Timeout,
+                    Meta: [])),
             ],
         };
         return bundle with { Kind = ResourceKind.Group, Children = [engine] };

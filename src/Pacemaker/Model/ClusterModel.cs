@@ -16,7 +16,7 @@ internal sealed class ClusterModel
     public ClusterModel(SchedulerInput input)
     {
         Input = input;
-        foreach (var definition in input.Resources) Add(definition, null);
+        foreach (var definition in input.Resources) Add(definition, parent: null);
         foreach (var (tag, ids) in input.Tags) _tags.TryAdd(tag, ids);
         Primitives = _resources.FindAll(each => each.Kind == ResourceKind.Primitive);
         var links = new ConstraintLinks(Resolve);

@@ -11,9 +11,11 @@ internal sealed record Mistake(MistakeSite Site, bool IsError, string Problem, s
     /// <summary>The remedy in the words of a <c>cluster.yaml</c>.</summary>
     public string ClusterFileRemedy { get; init; } = Remedy;
 
-    public static Mistake Error(MistakeSite site, string problem, string remedy) => new(site, true, problem, remedy);
+    public static Mistake Error(MistakeSite site, string problem, string remedy) =>
+        new(site, IsError: true, problem, remedy);
 
-    public static Mistake Warning(MistakeSite site, string problem, string remedy) => new(site, false, problem, remedy);
+    public static Mistake Warning(MistakeSite site, string problem, string remedy) =>
+        new(site, IsError: false, problem, remedy);
 
     /// <summary>Returns a copy of this mistake with a different remedy for a <c>cluster.yaml</c>.</summary>
     public Mistake InClusterFile(string remedy) => this with { ClusterFileRemedy = remedy };

@@ -34,7 +34,9 @@ internal sealed partial class PcsConfig
             draft.UsualSet("crm_config", name).Put(name.With($"cluster-name={name.Text}"));
         foreach (var (index, _) in Paste.Lines(text).Index().Where(it => PcsScript.IsMeant(it.Item, orCommented: true)))
             draft.Remark(
-                new CibWord("", index + 1, 1, 0), Placement, "this command is left out: only the output is read");
+                new CibWord(Text: "", index + 1, Column: 1, Unquoted: 0),
+                Placement,
+                "this command is left out: only the output is read");
         reader.ReportUnprinted();
         return draft.Finish(corosync);
     }

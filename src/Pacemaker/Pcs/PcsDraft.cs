@@ -23,10 +23,10 @@ internal sealed class PcsDraft
     public XElement Section(string name) => _configuration.Part(name);
 
     public void Remark(CibWord place, ImportImpact impact, string what) =>
-        _remarks.Add(new ImportRemark("", place.Line, what) { Impact = impact });
+        _remarks.Add(new ImportRemark(File: "", place.Line, what) { Impact = impact });
 
     public void Assume(CibWord place, ImportImpact impact, string what) =>
-        _remarks.Add(new ImportRemark("", place.Line, what) { Impact = impact, IsAssumption = true });
+        _remarks.Add(new ImportRemark(File: "", place.Line, what) { Impact = impact, IsAssumption = true });
 
     /// <summary>Returns the element with this id, or null if it does not exist or was deleted.</summary>
     public XElement? Find(string id) =>

@@ -13,7 +13,7 @@ internal static partial class PcsRules
     {
         var given = command.TakeAll(_ => true);
         var words = new CibStatement([keyword, .. given is [var whole] ? Split(whole) : given]);
-        var found = Joined(words, 0);
+        var found = Joined(words, depth: 0);
         if (words.Next is not null) throw words.Expected("'and' or 'or'");
         var rule = found.Name == "rule" ? found : keyword.Element("rule");
         if (rule != found) rule.Add(found);

@@ -29,7 +29,10 @@ internal static class ExportedSituation
         {
             if (Find(NameOf(resource, node)) is not [var state, var count, var ban, var demands, var score, ..])
                 continue;
-            idle.Table.Set(node, i, new((ResourceState)state, (int)count, (ResourceBan)ban, 0, "", (OnFail)demands));
+            idle.Table.Set(
+                node,
+                i,
+                new((ResourceState)state, (int)count, (ResourceBan)ban, ActionId: 0, Reason: "", (OnFail)demands));
             scores[i, node.Index] = score == None ? null : (int)score;
         }
 
@@ -71,7 +74,8 @@ internal static class ExportedSituation
 
     private static DetachedNodes ReadDetached(ClusterConfiguration cluster, NodeSet nodes, Func<string, long[]?> find)
     {
-        return new(nodes, nodes.Select(node => new DetachRecord(new(node, 0, true), [.. InstancesOn(node)])));
+        return new(nodes, nodes.Select(
+            node => new DetachRecord(new(node, Incarnation: 0, IsDetached: true), [.. InstancesOn(node)])));
 
         IEnumerable<InstanceState> InstancesOn(NodeId node) =>
             from resource in cluster.Resources

@@ -27,7 +27,7 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
 
     public void Fence(NodeSet nodes, Func<NodeId, string> reason)
     {
-        var fences = nodes.Select(node => Add("off", null, node, reason(node), []));
+        var fences = nodes.Select(node => Add("off", resource: null, node, reason(node), after: []));
         for (var i = 0; i < _last.Length; i++) _last[i] = [.. _last[i], .. fences];
     }
 
@@ -36,7 +36,7 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
         foreach (var node in nodes)
         {
             var own = Enumerable.Range(0, _steps.Count).Where(i => _steps[i].Node == _configuration.NameOf(node));
-            Add("do_shutdown", null, node, "the node leaves", [.. own]);
+            Add("do_shutdown", resource: null, node, "the node leaves", [.. own]);
         }
     }
 
@@ -116,7 +116,7 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
         var before = initial.Table.RunningOn(resource.Index);
         var active = (end.Members - end.Table.In(resource.Index, ResourceState.Stopped))
             | (before & (unfenced - end.Members));
-        if (resource.CloneOptions is not { } clone) return [Placed(resource.Id, null, active)];
+        if (resource.CloneOptions is not { } clone) return [Placed(resource.Id, cloneId: null, active)];
         // An instance that stays keeps its number.
         var places = before.Select(node => NodeSet.Of(node) & active).ToList();
         while (places.Count < Math.Max(clone.Max, active.Count)) places.Add(NodeSet.Empty);
@@ -158,7 +158,8 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
 
     private int Add(string task, string? resource, NodeId node, string reason, int[] after)
     {
-        _steps.Add(new ListedStep(task, resource, _configuration.NameOf(node), 0, false, reason, after));
+        _steps.Add(
+            new ListedStep(task, resource, _configuration.NameOf(node), IntervalMs: 0, IsPseudo: false, reason, after));
         return _steps.Count - 1;
     }
 }

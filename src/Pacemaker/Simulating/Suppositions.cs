@@ -26,7 +26,7 @@ internal static class Suppositions
     {
         var now = forecast.Now;
         if (!now.Members.Contains(node)) return;
-        var reply = new AgentReply(0, AgentOutcome.Exited, exitCode, "");
+        var reply = new AgentReply(Id: 0, AgentOutcome.Exited, exitCode, Reason: "");
         var status = now.Table[node, resource];
         if (isProbe) status = status with { State = ResourceState.Unknown };
         now.Table.Set(node, resource, StatusAfter(now.Configuration, resource, status, action, reply));

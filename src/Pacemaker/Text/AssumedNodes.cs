@@ -57,10 +57,10 @@ internal static class AssumedNodes
             + "assumed; give corosync.conf too";
         return
         [
-            new ImportRemark("", start.Line, what) { Impact = ImportImpact.Quorum, IsAssumption = true },
+            new ImportRemark(File: "", start.Line, what) { Impact = ImportImpact.Quorum, IsAssumption = true },
             .. from limit in limits
                where CountOf(limit) == nodes.Count()
-               select new ImportRemark("", CibWord.Of(limit).Line, NoLimit)
+               select new ImportRemark(File: "", CibWord.Of(limit).Line, NoLimit)
                {
                    Impact = ImportImpact.Placement, IsAssumption = true,
                },

@@ -63,7 +63,8 @@ internal sealed class CibText
     public static void Check(string text)
     {
         if (text.Length > MaxLength)
-            throw new CibFault(1, 1, "the text is larger than 4 MiB; use the output of 'cibadmin --query' instead");
+            throw new CibFault(
+                line: 1, column: 1, "the text is larger than 4 MiB; use the output of 'cibadmin --query' instead");
         Paste.CheckCharacters(Paste.Lines(text));
     }
 

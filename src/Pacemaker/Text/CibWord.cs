@@ -24,7 +24,7 @@ internal sealed record CibWord(string Text, int Line, int Column, int Unquoted)
     /// <summary>Returns the word from which an element, or else its nearest ancestor, was created.</summary>
     public static CibWord Of(XElement element) =>
         element.AncestorsAndSelf().Select(each => each.Annotation<CibWord>()).FirstOrDefault(word => word is not null)
-        ?? new CibWord("", 1, 1, 0);
+        ?? new CibWord(Text: "", Line: 1, Column: 1, Unquoted: 0);
 
     /// <summary>Another text at the same place.</summary>
     public CibWord With(string text) => new(text, Line, Column, int.MaxValue);

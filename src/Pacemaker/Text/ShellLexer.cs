@@ -21,7 +21,7 @@ internal static partial class ShellLexer
     public static List<ShellCommand> Read(string text)
     {
         var commands = new List<ShellCommand>();
-        var current = new ShellCommand([], "");
+        var current = new ShellCommand(Words: [], Joint: "");
         var line = 1;
         var lineStart = 0;
         var redirection = "";
@@ -57,7 +57,7 @@ internal static partial class ShellLexer
                 if (depth < arithmeticAt)
                     arithmeticAt = word.Text == "(" && text.AsSpan(at) is ['(', '(', ..] ? depth : int.MaxValue;
                 if (current.Words.Count > 0 || word.Text != "\n")
-                    current = new ShellCommand([], word.Text, depth > 0, depth >= arithmeticAt);
+                    current = new ShellCommand(Words: [], word.Text, depth > 0, depth >= arithmeticAt);
                 if (word.Text == "\n" && document?.Match(text, end) is { } last)
                 {
                     // Attach the here-document to its command as a word, so that any pcs commands in it get reported.

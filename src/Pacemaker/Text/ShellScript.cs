@@ -50,7 +50,9 @@ internal sealed partial class ShellScript(
     public void Read(string text, bool isGuide)
     {
         _functions.UnionWith(Function().Matches(text).Select(each => each.Groups["name"].Value));
-        Read(ShellLexer.Read(WithoutOutput(text, isGuide && !text.StartsWith("#!", StringComparison.Ordinal))), 0);
+        Read(
+            ShellLexer.Read(WithoutOutput(text, isGuide && !text.StartsWith("#!", StringComparison.Ordinal))),
+            loops: 0);
         foreach (var word in _assignedAfterTool.Where(each => !_variables.Used.Contains(each.Name)))
             remark(word, Placement, $"{word.Shown} is left out: the line before may lack a backslash");
     }
@@ -78,7 +80,7 @@ internal sealed partial class ShellScript(
             var matters = Tool().IsMatch(line) || mayConfigure(line);
             if (isReported && !matters) continue;
             remark(
-                new CibWord("", i + 1, 1, 0), matters ? Placement : Cosmetic,
+                new CibWord(Text: "", i + 1, Column: 1, Unquoted: 0), matters ? Placement : Cosmetic,
                 "the text from here to the next command is left out: it has no prompt");
             isReported = true;
         }

@@ -118,7 +118,7 @@ internal sealed partial class ShellVariables
 
     private string? ValueOf(Match match)
     {
-        if (SideEffect().IsMatch(match.Value)) ForgetNamesIn(new CibWord(match.Value, 0, 0, 0));
+        if (SideEffect().IsMatch(match.Value)) ForgetNamesIn(new CibWord(match.Value, Line: 0, Column: 0, Unquoted: 0));
         var name = match.Groups["name"].Value;
         var otherwise = match.Groups["default"];
         Used.Add(name);

@@ -85,7 +85,7 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
 
     private void Check(ServerOptions options, DatabaseRecord record, NewData work)
     {
-        var staged = new StagedData(paths, [], Purpose);
+        var staged = new StagedData(paths, tablespaces: [], Purpose);
         try
         {
             var archive = new ArchiveReader(paths, options, paths.Data, staged.Wal, work.Cancellation);

@@ -48,7 +48,7 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
     /// <param name="spaces">Folders that are known to be tablespaces.</param>
     public void Install(BaseBackup backup, long expected, IEnumerable<string> spaces)
     {
-        var staged = new StagedData(paths, []);
+        var staged = new StagedData(paths, tablespaces: []);
         try
         {
             Fetch(backup, staged, expected);

@@ -76,9 +76,9 @@ internal sealed class DataFolder(ServerPaths paths)
         _mayHaveProcesses = _mayHaveProcesses && new Postmaster(paths).FindHung() is not [];
         if (_mayHaveProcesses)
             return Incomplete("a disk hangs, and processes of its last server wait for it: repair that");
-        if (ReplacementMark.Read(paths) is not null) return new LocalCopy([], CopyData.Partial);
+        if (ReplacementMark.Read(paths) is not null) return new LocalCopy(Streams: [], CopyData.Partial);
         if (RebuildMark.Read(paths) is { } mark)
-            return new LocalCopy([], mark.Stage == RebuildStage.Creating ? CopyData.None : CopyData.Partial);
+            return new LocalCopy(Streams: [], mark.Stage == RebuildStage.Creating ? CopyData.None : CopyData.Partial);
         if (!paths.HasData || IsPristine)
             return _parts.FindUnmounted() is { } unmounted ? Incomplete(unmounted) : LocalCopy.Empty;
         // A restore may overwrite files in place, which preserves the creation time of the id file.
@@ -115,7 +115,7 @@ internal sealed class DataFolder(ServerPaths paths)
         _isRenewed = true;
     }
 
-    private static LocalCopy Partial(string fault) => new([], CopyData.Partial, Fault: fault);
+    private static LocalCopy Partial(string fault) => new(Streams: [], CopyData.Partial, Fault: fault);
 
     private static LocalCopy Incomplete(string fault) => Partial(fault) with { IsIncomplete = true };
 }

@@ -33,7 +33,7 @@ internal sealed partial class NewData(ServerPaths paths, ManagedServer server, C
     /// <param name="spaces">The folders of the tablespaces that the new data has.</param>
     public RebuildMark Mark(RebuildStage stage, IEnumerable<string> spaces)
     {
-        var mark = new RebuildMark(stage, "", Former.WalLink, [.. Former.Tablespaces.Union(spaces)]);
+        var mark = new RebuildMark(stage, Aside: "", Former.WalLink, [.. Former.Tablespaces.Union(spaces)]);
         mark.Write(paths);
         return mark;
     }
@@ -54,7 +54,7 @@ internal sealed partial class NewData(ServerPaths paths, ManagedServer server, C
     public void CreateMissingConfig()
     {
         if (!File.Exists(paths.Config) && (paths.ConfigFolder == paths.Data || !server.OwnSettings.IsSaved))
-            ServerFiles.Keep(paths.Config, "");
+            ServerFiles.Keep(paths.Config, text: "");
     }
 
     /// <summary>

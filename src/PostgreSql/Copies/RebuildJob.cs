@@ -31,12 +31,12 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         Former.RestoreOwnFiles();
         if (RebuildMark.Read(paths) is not null || !_data.IsPristine)
         {
-            var staged = new StagedData(paths, []);
+            var staged = new StagedData(paths, tablespaces: []);
             staged.Check();
             // A mark of any other stage would make this look like a partial database, and block the next attempt.
             var isEmpty = !OwnedFiles.Data(paths.Data).HasFiles && !OwnedFiles.Wal(paths.Wal).HasFiles;
             if (!isEmpty) Former.Clear(isOnlyBehind: false);
-            var mark = work.Mark(RebuildStage.Creating, []);
+            var mark = work.Mark(RebuildStage.Creating, spaces: []);
             _programs.Run(
                 "initdb", "--data-checksums", "--auth-local=peer", "--auth-host=scram-sha-256", "-D", staged.Data,
                 $"--waldir={staged.Wal}");

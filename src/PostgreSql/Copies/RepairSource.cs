@@ -35,7 +35,7 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
         {
             UpstreamWal? wal = null;
             Within(ManagedServer.Timeout, programs => wal = upstream.ReadWal(programs, end: 0, segmentSize: 1));
-            return wal?.History ?? new([]);
+            return wal?.History ?? new(Ends: []);
         }
     }
 

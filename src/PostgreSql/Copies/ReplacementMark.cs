@@ -42,7 +42,7 @@ internal sealed record ReplacementMark(Replacement Data, string Aside, bool IsRe
         var data = new DataFolder(paths);
         var control = ControlFile.Read(paths);
         if (control.State != "shut down") throw new IOException($"the server does not stop cleanly; see {paths.Log}");
-        ServerFiles.Keep(paths.InData("standby.signal"), "");
+        ServerFiles.Keep(paths.InData("standby.signal"), text: "");
         data.RenewId();
         var made =
             new Replacement(Data.Procedure, data.Id, control.System, control.Checkpoint.Timeline) { Result = result };
@@ -72,7 +72,7 @@ internal sealed record ReplacementMark(Replacement Data, string Aside, bool IsRe
         // A folder that held files of the operator was recreated instead of moved, so its identity has changed.
         new DataParts(paths).Forget();
         if (paths.HasData) RebuildMark.Remove(paths);
-        else new RebuildMark(RebuildStage.Creating, "", former.WalLink, []).Write(paths);
+        else new RebuildMark(RebuildStage.Creating, Aside: "", former.WalLink, Tablespaces: []).Write(paths);
         DurableFile.Delete(FileOf(paths));
     }
 

@@ -101,7 +101,7 @@ internal sealed class UpgradeJob(
             && (copy.Id != record.Primary?.Id || copy.Position.Timeline != record.Timeline))
             throw new IOException($"{old.Data} does not have the data of the last primary");
         var sizes = source.Sizes(paths.Data);
-        var staged = new StagedData(paths, []);
+        var staged = new StagedData(paths, tablespaces: []);
         var spaces = OwnedFiles.TablespacesOf(old.Data).Values;
         var mark = ReplacementMark.Begin(paths, work, procedure.Id);
         work.Mark(RebuildStage.Copying, spaces);
@@ -120,7 +120,7 @@ internal sealed class UpgradeJob(
         finally
         {
             new Postmaster(old).Stop(TimeSpan.Zero);
-            ServerFiles.Keep(old.InData("standby.signal"), "");
+            ServerFiles.Keep(old.InData("standby.signal"), text: "");
         }
 
         work.Install(staged, work.Mark(RebuildStage.Repairing, spaces));

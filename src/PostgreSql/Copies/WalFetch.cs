@@ -76,7 +76,7 @@ internal sealed class WalFetch(
     private void CheckHistory(int timeline, TimelineHistory history)
     {
         if (timeline > 1 && _archive.FetchHistory(timeline, cancellation) is { } text
-            && !WalText.HistoryOf(text, default).Ends.SkipLast(1)
+            && !WalText.HistoryOf(text, end: default).Ends.SkipLast(1)
                 .SequenceEqual(history.Ends.TakeWhile(end => end.Timeline != timeline)))
             throw new IOException($"the archive has timeline {timeline} of another server: give each its own archive");
     }

@@ -33,7 +33,7 @@ internal sealed record RestoreHistory(int Timeline, string Text, int NewestArchi
         if (found is not null) return found;
         if ((timeline == 1 ? "" : readLocal(timeline)) is { } text) return new(timeline, text, newest);
         // Archiving may have begun on the backup's timeline. Its ancestors do not matter for a replay from there.
-        if (timeline == start.Timeline) return new(timeline, "", newest);
+        if (timeline == start.Timeline) return new(timeline, Text: "", newest);
         return archive.Fetch(WalFolder.HistoryName(timeline)) is { } refusal
             ? throw new IOException(
                 $"no running copy has {refusal.Name}, and the archive does not give it ({refusal}): restore on a "
@@ -53,7 +53,7 @@ internal sealed record RestoreHistory(int Timeline, string Text, int NewestArchi
             ServerFiles.Keep(
                 Path.Combine(wal, WalFolder.HistoryName(timeline)),
                 timeline == Timeline ? Text : WalText.HistoryFileOf(timeline, Text));
-        new WalFolder(wal).SkipTimelines(1, used + 1);
+        new WalFolder(wal).SkipTimelines(own: 1, used + 1);
     }
 
     private bool HasRestoreAfter(long time) => WalText.RestoresIn(Text).Any(restore => restore.Time > time);

@@ -78,7 +78,7 @@ internal sealed class RestoreJob(
     private ReplacementMark SetPresentDataAside()
     {
         var mark = ReplacementMark.Begin(paths, work, facts.Procedure.Id);
-        work.Mark(RebuildStage.Copying, []);
+        work.Mark(RebuildStage.Copying, spaces: []);
         return mark;
     }
 

@@ -59,6 +59,6 @@ internal sealed class RestorePreparation(ServerPaths paths, Task cleanUp)
                 OwnedFiles.Tablespace(folder, paths).Delete();
         }
 
-        new StagedData(paths, [], StagedData.ForRestore).Discard();
+        new StagedData(paths, tablespaces: [], StagedData.ForRestore).Discard();
     }
 }

@@ -187,6 +187,6 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
         using var source = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
         using var copy = File.Create(At(name));
         source.CopyTo(copy);
-        DurableFile.Write(copy, []);
+        DurableFile.Write(copy, content: []);
     }
 }

@@ -11,7 +11,7 @@ internal sealed record ArchiveRefusal(string Name, int ExitCode, string Output)
 
     public override string ToString() => ExitCode == Unusable
         ? Output
-        : $"exit code {ExitCode}{(Output == "" ? "" : $": {MessageText.Fit(Output, 250)}")}";
+        : $"exit code {ExitCode}{(Output == "" ? "" : $": {MessageText.Fit(Output, bytes: 250)}")}";
 }
 
 /// <summary>
@@ -39,7 +39,7 @@ internal sealed partial class ArchiveReader(
     public ArchiveRefusal? Fetch(string name)
     {
         if (options is { Stanza: "", RestoreCommand: "" })
-            return new ArchiveRefusal(name, 1, "no archive is configured");
+            return new ArchiveRefusal(name, ExitCode: 1, "no archive is configured");
         var output = Path.Combine(Directory.CreateDirectory(folder).FullName, "output");
         File.Delete(Fetched);
         File.Delete(output);

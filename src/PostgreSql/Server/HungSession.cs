@@ -14,12 +14,12 @@ internal static partial class HungSession
     /// <summary>Shuts its sockets down, where the kernel lets the caller borrow them (<c>pidfd_getfd</c>).</summary>
     public static void Disconnect(ServerProcess process)
     {
-        var handle = (int)ServiceUser.SystemCall(OpenProcess, (uint)process.Id, 0, 0);
+        var handle = (int)ServiceUser.SystemCall(OpenProcess, (uint)process.Id, second: 0, third: 0);
         if (handle < 0) return;
         // Another process may have got the id meanwhile.
         foreach (var number in process.IsKilled ? process.FindSockets() : [])
         {
-            var borrowed = (int)ServiceUser.SystemCall(BorrowDescriptor, (uint)handle, (uint)number, 0);
+            var borrowed = (int)ServiceUser.SystemCall(BorrowDescriptor, (uint)handle, (uint)number, third: 0);
             if (borrowed < 0) continue;
             _ = ShutDown(borrowed, BothWays);
             _ = Libc.Close(borrowed);

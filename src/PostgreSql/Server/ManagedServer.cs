@@ -108,7 +108,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     {
         Prepare(SyncRule.Alone, upstream: "");
         prepareWal();
-        ServerFiles.Keep(paths.InData("recovery.signal"), "");
+        ServerFiles.Keep(paths.InData("recovery.signal"), text: "");
         WriteSettings();
         LaunchClosed(
         [
@@ -168,7 +168,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     /// Creates <c>standby.signal</c>. A primary has the file too, so that whoever starts it after a crash does not
     /// create a second primary.
     /// </summary>
-    public void KeepStandbySignal() => ServerFiles.Keep(paths.InData("standby.signal"), "");
+    public void KeepStandbySignal() => ServerFiles.Keep(paths.InData("standby.signal"), text: "");
 
     /// <summary>
     /// Promotes the server by file and signal, as <c>pg_ctl promote</c> does. This works even if the server admits no
@@ -295,7 +295,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         IgnoresReloads = false;
         Attach(upstream);
         KeepStandbySignal();
-        new WalFolder(paths.Wal).ForgetTimelinesAfter(null);
+        new WalFolder(paths.Wal).ForgetTimelinesAfter(timeline: null);
         ServerLimits.RemoveNote(paths);
         OwnSettings.Check();
     }

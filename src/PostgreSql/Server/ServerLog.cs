@@ -12,7 +12,7 @@ internal static class ServerLog
     {
         // A full disk must not end the keeper, so the result is dropped.
         var bytes = Encoding.UTF8.GetBytes($"{DateTime.UtcNow:yyyy-MM-dd HH:mm:ss.fff} UTC ocf: {line}\n");
-        _ = Libc.Write(2, bytes, (nuint)bytes.Length);
+        _ = Libc.Write(descriptor: 2, bytes, (nuint)bytes.Length);
     }
 
     public static void Write(CopyStep step, CopyContext context)

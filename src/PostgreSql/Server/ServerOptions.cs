@@ -13,15 +13,18 @@ namespace Ocf.PostgreSql;
 internal sealed partial class ServerOptions(Func<ResourceParameter, string> valueOf)
 {
     private static readonly ResourceParameter
-        VersionParameter = new("version", "The major version, if several are installed", ""),
-        ProgramsParameter = new("bindir", "The folder of postgres and pg_rewind, if it is not the usual one", ""),
-        DataParameter = new("pgdata", "The data directory, if it is not the usual one", "", IsUnique: true),
-        ConfigParameter = new("config", "The path of postgresql.conf, if it is not the usual one", ""),
+        VersionParameter = new("version", "The major version, if several are installed", Default: ""),
+        ProgramsParameter = new(
+            "bindir", "The folder of postgres and pg_rewind, if it is not the usual one", Default: ""),
+        DataParameter = new("pgdata", "The data directory, if it is not the usual one", Default: "", IsUnique: true),
+        ConfigParameter = new("config", "The path of postgresql.conf, if it is not the usual one", Default: ""),
         PortParameter = new("port", "The port of all copies", "5432", IsUnique: true),
         UserParameter = new("user", "The system user of the server, and its superuser role", "postgres"),
         SlotParameter = new("slot_size", "The most WAL that is kept for an absent copy", "4GB", IsReloadable: true),
-        ClientsParameter = new("clients", "Networks whose clients may log in by password", "", IsReloadable: true),
-        WalParameter = new("waldir", "The folder for the WAL, if it is not in the data directory", "", IsUnique: true),
+        ClientsParameter = new(
+            "clients", "Networks whose clients may log in by password", Default: "", IsReloadable: true),
+        WalParameter = new(
+            "waldir", "The folder for the WAL, if it is not in the data directory", Default: "", IsUnique: true),
         SettingsParameter = Reloadable("settings", "Lines of postgresql.conf for all copies"),
         RulesParameter = Reloadable("pg_hba", "Lines of pg_hba.conf for all copies"),
         StanzaParameter = Reloadable(DatabaseSettings.StanzaKey, "The stanza of pgBackRest that has WAL and backups"),
@@ -118,7 +121,7 @@ internal sealed partial class ServerOptions(Func<ResourceParameter, string> valu
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 
     private static ResourceParameter Reloadable(string name, string meaning) =>
-        new(name, meaning, "", IsReloadable: true);
+        new(name, meaning, Default: "", IsReloadable: true);
 
     private static string[] Split(string list) => list.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries);
 

@@ -120,10 +120,10 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
             .Select(each => ServerOptions.NumberOf(each.Split('/', '-')[^1])).OfType<int>().Distinct();
         return versions.SelectMany(version => new (int Version, ServerPaths Paths)[]
             {
-                (version, new($"{root}/usr/lib/postgresql/{version}/bin", DebianData(version), "")),
-                (version, new($"{root}/usr/pgsql-{version}/bin", $"{root}/var/lib/pgsql/{version}/data", "")),
+                (version, new($"{root}/usr/lib/postgresql/{version}/bin", DebianData(version), Config: "")),
+                (version, new($"{root}/usr/pgsql-{version}/bin", $"{root}/var/lib/pgsql/{version}/data", Config: "")),
             })
-            .Append((Version: 0, Paths: new($"{root}/usr/bin", $"{root}/var/lib/pgsql/data", "")))
+            .Append((Version: 0, Paths: new($"{root}/usr/bin", $"{root}/var/lib/pgsql/data", Config: "")))
             .Where(each => File.Exists($"{each.Paths.Programs}/postgres") || each.Paths.Owner != "");
 
         string DebianData(int version) => DataNamedIn($"{root}/etc/postgresql/{version}/main/postgresql.conf")
@@ -136,7 +136,7 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
     /// <summary>The file with which the server ran before the agent adopted it; null if that is unknown.</summary>
     private static string? KnownConfig(string data)
     {
-        var paths = new ServerPaths("", data, "");
+        var paths = new ServerPaths(Programs: "", data, Config: "");
         var config = paths.Owner == "" ? LastStartedWith(data) : ServerFiles.Peek(paths.InHome("config"));
         return File.Exists(config) ? config : null;
     }
@@ -162,7 +162,7 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
     private static string UsualConfig(string data, string root)
     {
         var own = $"{data}/postgresql.conf";
-        var isSettled = File.Exists(own) && new ServerPaths("", data, own).Owner != "";
+        var isSettled = File.Exists(own) && new ServerPaths(Programs: "", data, own).Owner != "";
         return Folders($"{root}/etc/postgresql", "*").SelectMany(each => Folders(each, "*"))
             .Select(each => $"{each}/postgresql.conf")
             .FirstOrDefault(each => (isSettled ? DataNamedAtTopOf(each) : DataNamedIn(each)) == data, own);

@@ -36,7 +36,7 @@ internal sealed partial class ServiceUser : IDisposable
         _ = SetMask(ownerOnly);
         Environment.CurrentDirectory = "/";
         if (user._caller == id) return user;
-        if (JoinGroups(name, group) != 0 || SetGroups(group, group, group) != 0 || SetUsers(id, id, 0) != 0)
+        if (JoinGroups(name, group) != 0 || SetGroups(group, group, group) != 0 || SetUsers(id, id, saved: 0) != 0)
             throw new AgentException(
                 AgentError.NoPermission, $"the agent cannot become '{name}': run the node as root, or as that user");
         return user;
@@ -48,11 +48,11 @@ internal sealed partial class ServiceUser : IDisposable
         const int unix = 1, stream = 1;
         cancellation.ThrowIfCancellationRequested();
         var address = new UnixDomainSocketEndPoint(path).Serialize();
-        var socket = OpenSocket(unix, stream | Libc.NonBlocking | Libc.CloseOnExec, 0);
+        var socket = OpenSocket(unix, stream | Libc.NonBlocking | Libc.CloseOnExec, protocol: 0);
         SwitchThread(_caller);
         var result = Connect(socket, address.Buffer.Span, address.Size);
         SwitchThread(_id);
-        if (result == 0 && Libc.SetFlags(socket, Libc.SetStatusFlags, 0) == 0)
+        if (result == 0 && Libc.SetFlags(socket, Libc.SetStatusFlags, flags: 0) == 0)
             return Task.FromResult<ITransport>(new SocketTransport(new Socket(new SafeSocketHandle(socket, true))));
         _ = Libc.Close(socket);
         return Task.FromException<ITransport>(new NodeUnavailableException($"{path}: no node answers there"));

@@ -57,7 +57,7 @@ internal sealed class SqlSession : IDisposable
         {
             session.Connect(socket);
             session.Send(
-                "", $"\0\u0003\0\0user\0{user}\0database\0postgres\0"
+                kind: "", $"\0\u0003\0\0user\0{user}\0database\0postgres\0"
                 + (isForReplication ? "replication\0database\0" : "")
                 + $"application_name\0ocf agent\0options\0{Options}\0\0");
             session.ReadRows();
@@ -80,7 +80,7 @@ internal sealed class SqlSession : IDisposable
 
     public void Dispose()
     {
-        if (IsReady && _socket.Connected) Send("X", "");
+        if (IsReady && _socket.Connected) Send("X", body: "");
         _socket.Dispose();
     }
 

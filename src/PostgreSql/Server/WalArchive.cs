@@ -140,14 +140,14 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         {
             // A crash can leave a complete segment without any status.
             _queue.Inherit(names.Where(WalFolder.IsSegment).TakeWhile(each => Has(each) && !_queue.IsDone(each)));
-            return new ArchivedRange(first, first, []);
+            return new ArchivedRange(first, first, Refused: []);
         }
 
         var found = names.TakeWhile(each => last.EndsBefore(each) && Has(each)).ToList();
         _queue.Inherit(found);
         if (names.ElementAtOrDefault(found.Count) is not { } lacking || !last.EndsBefore(lacking)) return last;
         ServerLog.Write($"the archive may lack the WAL from {last.To} to {lacking} until a former primary returns");
-        return new ArchivedRange(found.LastOrDefault(first), found.LastOrDefault(first), []);
+        return new ArchivedRange(found.LastOrDefault(first), found.LastOrDefault(first), Refused: []);
 
         bool Has(string name) => queued.Contains(name)
             || (Path.Combine(paths.Wal, name) is var file && File.Exists(file) && ArchiveQueue.IsIntact(file));

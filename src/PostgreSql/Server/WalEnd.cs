@@ -32,7 +32,7 @@ internal sealed record WalEnd(WalPosition Position, ulong TornBytes, int Target)
     private static WalEnd Read(ServerPaths paths, ControlFile control, WalPosition start)
     {
         var wal = new WalFolder(paths.Wal);
-        var best = new WalEnd(start, 0, start.Timeline);
+        var best = new WalEnd(start, TornBytes: 0, start.Timeline);
         foreach (var history in wal.HistoriesThrough(start))
         {
             if (history.End.Timeline < best.Position.Timeline) break;

@@ -92,7 +92,7 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
             yield return ("clone_max", Number(clone.Max));
             yield return ("clone_node_max", "1");
             yield return ("notify", clone.Notifies ? "true" : "false");
-            foreach (var role in RolesOf(clone.PromotedMax, 1)) yield return role;
+            foreach (var role in RolesOf(clone.PromotedMax, promotedNodeMax: 1)) yield return role;
         }
 
         if (call.OtherNode is { } other)

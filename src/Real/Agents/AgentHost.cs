@@ -63,7 +63,7 @@ internal sealed class AgentHost(
     public string? WhyNotRunnable(AgentName agent) =>
         agent.IsService && File.Exists(PathOf(agent)) ? null : ProgramFile.WhyNotRunnable(PathOf(agent));
 
-    public bool CanMakeCgroups() => ActionCgroup.TryCreate(commands.Home, "")?.OfResource.TryRemove() == true;
+    public bool CanMakeCgroups() => ActionCgroup.TryCreate(commands.Home, instance: "")?.OfResource.TryRemove() == true;
 
     private string PathOf(AgentName agent) =>
         agent.IsBuiltIn ? AgentCommands.Program
@@ -76,7 +76,8 @@ internal sealed class AgentHost(
         // "Not installed" makes a probe report that nothing runs, so it is returned only if the agent is really
         // missing.
         if (parameters.Fault is not { } why) Begin(call with { Parameters = parameters.All }, parameters, done);
-        else if (File.Exists(PathOf(call.Agent))) done(new(AgentOutcome.CouldNotRun, 0, why, "", TimeSpan.Zero));
+        else if (File.Exists(PathOf(call.Agent)))
+            done(new(AgentOutcome.CouldNotRun, ExitCode: 0, why, Output: "", TimeSpan.Zero));
         else done(NotInstalled(PathOf(call.Agent)));
     });
 
@@ -96,7 +97,7 @@ internal sealed class AgentHost(
         var isUrgent = call.Action is "stop" or "demote";
         var environment = AgentEnvironment.Override(_environment.For(call), Variables);
         if (call.Agent.IsService) environment.Add($"OCF_SERVICE_RESOURCES={_serviceResources}");
-        var spec = new ChildSpec(path, [call.Action], environment, "", call.EndAfter ?? call.Timeout, isUrgent);
+        var spec = new ChildSpec(path, [call.Action], environment, Input: "", call.EndAfter ?? call.Timeout, isUrgent);
         // The data directory may be mounted noexec, so a shell reads the script.
         if (call.Agent.IsService) spec = spec with { Path = "/bin/sh", Arguments = [path, call.Action] };
         if (call.Agent.IsBuiltIn) spec = spec with { Arguments = [AgentName.BuiltInArgument, call.Action] };
@@ -115,7 +116,7 @@ internal sealed class AgentHost(
     }
 
     private static AgentRun NotInstalled(string path) =>
-        new(AgentOutcome.Exited, AgentVerdict.NotInstalled, $"{path} {Missing}", "", TimeSpan.Zero);
+        new(AgentOutcome.Exited, AgentVerdict.NotInstalled, $"{path} {Missing}", Output: "", TimeSpan.Zero);
 
     public Task<AgentRun> RunAsync(AgentInvocation call)
     {

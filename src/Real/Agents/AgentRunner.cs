@@ -109,7 +109,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
     private async Task ReloadAsync(int component, AgentCall call, Resource former)
     {
         if (await Task.Run(() => CanReloadAsync(former, call.Definition))) Run(component, call);
-        else answer(component, new AgentReply(call.Id, AgentOutcome.Exited, Unimplemented, ""));
+        else answer(component, new AgentReply(call.Id, AgentOutcome.Exited, Unimplemented, Reason: ""));
     }
 
     private async Task<bool> CanReloadAsync(Resource now, Resource next) =>
@@ -177,7 +177,8 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
 
     private AgentNotification Describe(PeerNews news, Resource resource)
     {
-        var whole = news.Transition ?? new(news.Active, news.Promoted, default, default, default, default);
+        var whole = news.Transition
+            ?? new(news.Active, news.Promoted, Demote: default, Stop: default, Start: default, Promote: default);
         var instances = configuration.AllNodes.Select(node => new NotifiedInstance(
             resource.Id, configuration.NameOf(node), whole.Active.Contains(node), whole.Promoted.Contains(node),
             news.Subjects.Contains(node))

@@ -82,7 +82,7 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
         {
             // The key may have lost its admission since the frame was read.
             if (peer.Connection.Closed.IsCancellationRequested) return;
-            if (request is null) answer.SetResult(ArbiterFrames.Encode(null, fault));
+            if (request is null) answer.SetResult(ArbiterFrames.Encode(message: null, fault));
             else _host.OnRequest(peer.Caller, request, answer);
         });
         peer.Connection.Send(await answer.Task.WaitAsync(peer.Connection.Closed).ConfigureAwait(false));

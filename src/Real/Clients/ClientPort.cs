@@ -45,7 +45,7 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
     {
         var session = new SingleCall();
         var id = Open(session);
-        post(request with { Call = new ClientCall(id, 1) });
+        post(request with { Call = new ClientCall(id, Number: 1) });
         var answers = await session.Ended.Task.ConfigureAwait(false);
         _sessions.TryRemove(id, out _);
         return [.. answers?.Cast<T>() ?? throw new IOException("the node has lost the answer")];

@@ -187,7 +187,7 @@ internal sealed class ClientSession(
 
     private void Refuse(string why)
     {
-        lock (calls) Pass(calls.Refuse(0, ClientStatus.Invalid, why));
+        lock (calls) Pass(calls.Refuse(call: 0, ClientStatus.Invalid, why));
     }
 
     /// <summary>Posts the event, if any, to the components, and flushes pending answers to the client.</summary>

@@ -88,7 +88,7 @@ internal sealed class PeerAccess
     public static ProgramProcess ProcessOf(Socket peer)
     {
         // The process of a gateway is not that of its client.
-        if (Delegation.Of(peer) is not null) return new ProgramProcess(0, 0);
+        if (Delegation.Of(peer) is not null) return new ProgramProcess(Id: 0, Start: 0);
         Span<byte> credentials = stackalloc byte[12];
         peer.GetRawSocketOption(SocketLevel, Credentials, credentials);
         var process = BitConverter.ToInt32(credentials);

@@ -31,11 +31,11 @@ internal sealed class DiskProcess(string program, string path, string lockFile) 
             ? "/proc/self/exe"
             : File.Exists(ocf) ? ocf : null;
 
-    public long Open() => Ask(DiskRequest.Open, 0, [], []);
+    public long Open() => Ask(DiskRequest.Open, at: 0, written: [], read: []);
 
-    public int Read(Span<byte> blocks, long at) => (int)Ask(DiskRequest.Read, at, [], blocks);
+    public int Read(Span<byte> blocks, long at) => (int)Ask(DiskRequest.Read, at, written: [], blocks);
 
-    public void Write(ReadOnlySpan<byte> blocks, long at) => Ask(DiskRequest.Write, at, blocks, []);
+    public void Write(ReadOnlySpan<byte> blocks, long at) => Ask(DiskRequest.Write, at, blocks, read: []);
 
     /// <summary>Aborts a pending request. The child exits once the disk has answered it.</summary>
     public void Dispose()
@@ -103,7 +103,7 @@ internal sealed class DiskProcess(string program, string path, string lockFile) 
     {
         using var nothing = File.OpenHandle("/dev/null", access: FileAccess.Write, share: FileShare.ReadWrite);
         Span<int> ends = stackalloc int[2];
-        if (Libc.SocketPair(Unix, Stream | Libc.CloseOnExec, 0, ends) != 0)
+        if (Libc.SocketPair(Unix, Stream | Libc.CloseOnExec, protocol: 0, ends) != 0)
             throw new IOException($"cannot start the process for {path}: {Marshal.GetLastPInvokeErrorMessage()}");
         string[] runtime =
         [
@@ -132,7 +132,7 @@ internal sealed class DiskProcess(string program, string path, string lockFile) 
     private static void Collect(int process)
     {
         int result;
-        do result = Libc.Wait(process, out _, 0);
+        do result = Libc.Wait(process, out _, options: 0);
         while (result < 0 && Marshal.GetLastPInvokeError() == Libc.Interrupted);
     }
 }

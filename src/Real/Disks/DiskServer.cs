@@ -43,7 +43,7 @@ internal static class DiskServer
         {
             while (true)
             {
-                if (Libc.Poll([idle], 1, IdleMilliseconds) == 0) disk.Dispose();
+                if (Libc.Poll([idle], count: 1, IdleMilliseconds) == 0) disk.Dispose();
                 var request = (DiskRequest)reader.ReadByte();
                 var at = reader.ReadInt64();
                 var length = reader.ReadInt32();

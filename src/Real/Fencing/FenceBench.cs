@@ -83,11 +83,11 @@ public sealed class FenceBench(ClusterConfiguration cluster, string? folder) : I
         using var runner = Runner((_, reply) => answered.SetResult(reply));
         var began = Stopwatch.GetTimestamp();
         var abilities = FenceAbilities.Unknown;
-        var call = new PowerCall(1, device, target, action, device.Timeout)
+        var call = new PowerCall(Id: 1, device, target, action, device.Timeout)
         {
             SharesLevel = SharesLevel(device, target),
         };
-        runner.RunAgent(0, call, agent =>
+        runner.RunAgent(component: 0, call, agent =>
         {
             // Restart the timing here: a node has the meta-data before it fences, so reading them does not count.
             began = Stopwatch.GetTimestamp();
@@ -103,7 +103,7 @@ public sealed class FenceBench(ClusterConfiguration cluster, string? folder) : I
         };
     }
 
-    private FenceRunner Runner(FenceRunner.Answer answer) => new(default, cluster, _children, answer)
+    private FenceRunner Runner(FenceRunner.Answer answer) => new(self: default, cluster, _children, answer)
     {
         Folder = folder is null ? FenceRunner.DefaultFolder : Path.GetFullPath(folder),
         MetaData = MetaData,

@@ -24,11 +24,12 @@ internal static partial class FenceResults
         }
 
         if (result.Code == 0)
-            return new(call.Id, call.Action == PowerAction.Off ? PowerOutcome.Off : PowerOutcome.On, "");
+            return new(call.Id, call.Action == PowerAction.Off ? PowerOutcome.Off : PowerOutcome.On, Reason: "");
         if (result.Code == StatusOff && call.Action is PowerAction.Status or PowerAction.Check && !step.IsStateless)
         {
-            if (StatusLine().IsMatch(result.Output)) return new(call.Id, PowerOutcome.Off, "");
-            if (!HasComplained(call, result)) return new(call.Id, PowerOutcome.Off, "") { IsBareExitCode = true };
+            if (StatusLine().IsMatch(result.Output)) return new(call.Id, PowerOutcome.Off, Reason: "");
+            if (!HasComplained(call, result))
+                return new(call.Id, PowerOutcome.Off, Reason: "") { IsBareExitCode = true };
         }
 
         var message = ParameterMask.Apply(result.LastWord, [.. call.Device.Parameters, .. variables]);

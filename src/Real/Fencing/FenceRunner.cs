@@ -80,7 +80,8 @@ internal sealed class FenceRunner(
         {
             var pill = _pills.GetOrAdd(
                 ParameterOf(device, SharedDisk) ?? "",
-                disk => new PoisonPill(() => new(disk, configuration.Name, self, Disks?.Add(disk, false))));
+                disk =>
+                    new PoisonPill(() => new(disk, configuration.Name, self, Disks?.Add(disk, isExclusive: false))));
             _ = pill.AskAsync(call).ContinueWith(
                 asked => answer(component, asked.Result), TaskContinuationOptions.ExecuteSynchronously);
             return;
@@ -131,7 +132,8 @@ internal sealed class FenceRunner(
         }
 
         var node = configuration.NameOf(call.Target);
-        var spec = new ChildSpec(path, [], Environment, "", call.Timeout, IsUrgent: call.Action != PowerAction.Check);
+        var spec = new ChildSpec(
+            path, Arguments: [], Environment, Input: "", call.Timeout, IsUrgent: call.Action != PowerAction.Check);
         var rules = new FenceParameters(device);
         var given = device.Parameters.Where(
             each => !ParameterName.IsFromFile(each.Key) || rules.WhyIgnored(each.Key, each.Value) is null);
@@ -169,7 +171,9 @@ internal sealed class FenceRunner(
     {
         if (PathOf(agent) is not { } path) return Task.FromResult(FenceAbilities.Unknown);
         var described = new TaskCompletionSource<FenceAbilities>(TaskCreationOptions.RunContinuationsAsynchronously);
-        MetaData.Get(new ChildSpec(path, [], Environment, "", TimeSpan.MaxValue, isUrgent), described.SetResult);
+        MetaData.Get(
+            new ChildSpec(path, Arguments: [], Environment, Input: "", TimeSpan.MaxValue, isUrgent),
+            described.SetResult);
         return described.Task;
     }
 

@@ -43,20 +43,20 @@ internal sealed class HardwareWatchdog(HardwareWatchdog.Control control, string 
                 case PowerAction.KeepOn:
                     _file ??= Open(path, call);
                     _file.WriteByte(0);
-                    return new PowerReply(call.Id, PowerOutcome.On, "");
+                    return new PowerReply(call.Id, PowerOutcome.On, Reason: "");
                 case PowerAction.On:
                     _file ??= OpenFile(path); // An earlier process may have armed it.
                     _file.WriteByte(Disarm);
                     _file.Dispose();
                     _file = null;
-                    return new PowerReply(call.Id, PowerOutcome.On, "");
+                    return new PowerReply(call.Id, PowerOutcome.On, Reason: "");
                 default:
                     // Trigger a reset. A driver that cannot count one second keeps its timeout. Closing the file would
                     // feed it once more.
                     _file ??= Open(path, call);
                     _isResetting = true;
-                    TrySet(_file, 1);
-                    return new PowerReply(call.Id, PowerOutcome.Off, "");
+                    TrySet(_file, seconds: 1);
+                    return new PowerReply(call.Id, PowerOutcome.Off, Reason: "");
             }
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or ObjectDisposedException)

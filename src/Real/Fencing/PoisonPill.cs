@@ -43,9 +43,10 @@ internal sealed class PoisonPill(Func<PoisonPillFile> open)
         try
         {
             if (call.Action == PowerAction.Condemn)
-                return new PowerReply(call.Id, PowerOutcome.Off, "") { Reader = disk.Condemn(call.Target, call.Life) };
+                return new PowerReply(
+                    call.Id, PowerOutcome.Off, Reason: "") { Reader = disk.Condemn(call.Target, call.Life) };
             var (reader, pill) = disk.ReadPill(call.Target, call.Life);
-            return new PowerReply(call.Id, PowerOutcome.On, "") { Life = pill, Reader = reader };
+            return new PowerReply(call.Id, PowerOutcome.On, Reason: "") { Life = pill, Reader = reader };
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

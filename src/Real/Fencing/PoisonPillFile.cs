@@ -34,7 +34,7 @@ internal sealed class PoisonPillFile(string path, string cluster, NodeId self, I
     public (ulong Reader, ulong Pill) ReadPill(NodeId node, ulong incarnation) => DirectFile.Use(path, disk, file =>
     {
         var (present, pill) = Read(file, node);
-        if (incarnation > 0 && present != incarnation) Write(file, node, 0, incarnation);
+        if (incarnation > 0 && present != incarnation) Write(file, node, block: 0, incarnation);
         return (incarnation > 0 ? incarnation : present, pill);
     });
 
@@ -58,8 +58,8 @@ internal sealed class PoisonPillFile(string path, string cluster, NodeId self, I
         var content = buffer.Bytes;
         // Validate the first block too: a file system in use has other data there, though its later blocks may be
         // empty.
-        IncarnationIn(content[..file.Read(content[..BlockLength], 0)]);
-        var length = file.Read(content, PlaceOf(node, 0));
+        IncarnationIn(content[..file.Read(content[..BlockLength], at: 0)]);
+        var length = file.Read(content, PlaceOf(node, block: 0));
         var pill = 0UL;
         for (var at = BlockLength; at < length; at += BlockLength)
             pill = Math.Max(pill, IncarnationIn(content[at..Math.Min(length, at + BlockLength)]));

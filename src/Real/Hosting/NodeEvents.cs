@@ -208,12 +208,12 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
             _ => "ended by a signal",
         };
         if (reply.Reason != "") text += $": {reply.Reason}";
-        var fact = action == AgentAction.Start && AgentVerdict.Exited(reply, 0)
+        var fact = action == AgentAction.Start && AgentVerdict.Exited(reply, code: 0)
             ? new LogFact(LogEvent.ResourceStarted, [resource.Id], took)
             : null;
         text += $" ({took.TotalMilliseconds:F0} ms)";
         // Only the executor knows whether the answer to a monitor or a reload is a failure.
-        if (AgentVerdict.Exited(reply, 0) || action is AgentAction.Monitor or AgentAction.Reload)
+        if (AgentVerdict.Exited(reply, code: 0) || action is AgentAction.Monitor or AgentAction.Reload)
             log.Notice("resource", text, fact);
         else log.Error("resource", text);
     }

@@ -48,9 +48,9 @@ internal sealed class NodeLog : IDisposable
 
     public void Notice(string kind, string text, LogFact? fact = null) => Add("notice", kind, text, fact);
 
-    public void Warning(string kind, string text) => Add("warning", kind, text, null);
+    public void Warning(string kind, string text) => Add("warning", kind, text, fact: null);
 
-    public void Error(string kind, string text) => Add("error", kind, text, null);
+    public void Error(string kind, string text) => Add("error", kind, text, fact: null);
 
     /// <summary>Writes the queued lines, but waits only briefly, in case the reader is gone.</summary>
     public void Dispose()

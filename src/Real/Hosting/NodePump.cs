@@ -76,27 +76,31 @@ internal sealed class NodePump : IDisposable
     {
         _host = host;
         _ports = ports;
-        Enqueue(new Work(WorkKind.Call, 0, default, null, start));
+        Enqueue(new Work(WorkKind.Call, Component: 0, From: default, Event: null, start));
         _thread.Start();
     }
 
     /// <summary>Queues a received message. Returns false if it was dropped because the queue is full.</summary>
     public bool PostMessage(NodeId from, Message message) =>
-        Enqueue(new Work(WorkKind.Message, 0, from, message, null));
+        Enqueue(new Work(WorkKind.Message, Component: 0, from, message, Call: null));
 
     public void PostReply(int component, Reply reply) =>
-        Enqueue(new Work(WorkKind.Reply, component, default, reply, null));
+        Enqueue(new Work(WorkKind.Reply, component, From: default, reply, Call: null));
 
-    public void PostCommand(Event command) => Enqueue(new Work(WorkKind.Command, 0, default, command, null));
+    public void PostCommand(Event command) =>
+        Enqueue(new Work(WorkKind.Command, Component: 0, From: default, command, Call: null));
 
     /// <summary>Runs on the node's thread, between two steps: the way to read a component's state.</summary>
-    public void PostCall(Action call) => Enqueue(new Work(WorkKind.Call, 0, default, null, call));
+    public void PostCall(Action call) =>
+        Enqueue(new Work(WorkKind.Call, Component: 0, From: default, Event: null, call));
 
     /// <summary>Queues a client's request. All other kinds of work may overtake it.</summary>
-    public void PostAsked(Event asked) => _mailbox.PostAsked(new Work(WorkKind.Command, 0, default, asked, null));
+    public void PostAsked(Event asked) =>
+        _mailbox.PostAsked(new Work(WorkKind.Command, Component: 0, From: default, asked, Call: null));
 
     /// <summary>Runs an action on the node's thread, after the client requests that were queued before.</summary>
-    public void PostAsked(Action call) => _mailbox.PostAsked(new Work(WorkKind.Call, 0, default, null, call));
+    public void PostAsked(Action call) =>
+        _mailbox.PostAsked(new Work(WorkKind.Call, Component: 0, From: default, Event: null, call));
 
     public bool IsCrowded() => _mailbox.Asked >= MaxAsked;
 

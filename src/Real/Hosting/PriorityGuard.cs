@@ -108,7 +108,7 @@ internal sealed partial class PriorityGuard : IDisposable
 
     /// <returns>False if the node has ended.</returns>
     private static bool Sleep(int milliseconds) =>
-        Libc.Poll([new Libc.PollEntry { Descriptor = Input, Wanted = Libc.Readable }], 1, milliseconds) <= 0;
+        Libc.Poll([new Libc.PollEntry { Descriptor = Input, Wanted = Libc.Readable }], count: 1, milliseconds) <= 0;
 
     private static List<int> ThreadsOf(int process)
     {
@@ -130,7 +130,7 @@ internal sealed partial class PriorityGuard : IDisposable
     private static nint Map(int file)
     {
         const int readAndWrite = 3, shared = 1;
-        var address = Map(0, sizeof(long), readAndWrite, shared, file, 0);
+        var address = Map(address: 0, sizeof(long), readAndWrite, shared, file, offset: 0);
         return address != -1 ? address : throw new IOException(Marshal.GetLastPInvokeErrorMessage());
     }
 

@@ -32,7 +32,7 @@ internal sealed record RealNodePlace(string DataDirectory, EndPoints EndPoints, 
     public LevelRange Speaks { get; init; } = LevelRange.Ours;
 
     /// <summary>Remembers the addresses of arbiters.</summary>
-    public HostNames Hosts { get; init; } = new(null);
+    public HostNames Hosts { get; init; } = new(dataDirectory: null);
 
     /// <summary>The clock of its timers and of its network.</summary>
     public TimeProvider Time { get; init; } = LeaseClock.OfMachine;
@@ -231,7 +231,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
     public IReadOnlyList<string> Missing { get; private set; } = [];
 
     /// <summary>The result of the last check of the files that hold parameters.</summary>
-    public SecretCheck Secrets { get; set; } = new([], []);
+    public SecretCheck Secrets { get; set; } = new(Unusable: [], Exposed: []);
 
     /// <summary>Why the key files would not let this node start and join again; null if they would.</summary>
     internal string? KeyFault { get; set; }
@@ -254,7 +254,8 @@ internal sealed class RealNode : IClusterFile, IDisposable
     public async Task CheckAgentsAsync()
     {
         Missing = FindMissing(Configuration);
-        var nothing = new ChildSpec("/bin/sh", ["-c", ":"], [], "", TimeSpan.FromSeconds(30), IsUrgent: true);
+        var nothing = new ChildSpec(
+            "/bin/sh", ["-c", ":"], Environment: [], Input: "", TimeSpan.FromSeconds(30), IsUrgent: true);
         var result = await _children.RunAsync(nothing).ConfigureAwait(false);
         if (result is { End: ChildEnd.Exited, Code: 0 }) return;
         var why = result.LastWord is "" ? $"/bin/sh does not end as it should ({result.End})" : result.LastWord;
@@ -412,7 +413,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
         _endPoints = addresses.EndPoints;
         if (_carrier.Addresses.SequenceEqual(OwnAddresses(addresses.EndPoints))) return;
         _carrier.Dispose();
-        Pump.PostCommand(new CarrierChanged(true)); // A new watch tells only of a loss.
+        Pump.PostCommand(new CarrierChanged(IsUp: true)); // A new watch tells only of a loss.
         _carrier = WatchCarrier(addresses.EndPoints);
         _carrier.Start();
     }

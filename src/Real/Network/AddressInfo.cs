@@ -17,7 +17,7 @@ internal static unsafe partial class AddressInfo
     public static IPAddress[] Resolve(string name)
     {
         var hints = new Entry { SocketType = Datagram };
-        if (Get(name, 0, &hints, out var first) != 0) return [];
+        if (Get(name, service: 0, &hints, out var first) != 0) return [];
         var found = new List<IPAddress>();
         for (var each = first; each is not null; each = each->Next)
         {

@@ -25,7 +25,7 @@ internal sealed partial class CarrierWatch(IReadOnlyList<IPAddress> addresses, A
 
     public void Start()
     {
-        var descriptor = Open(Netlink, Raw | Libc.CloseOnExec, 0);
+        var descriptor = Open(Netlink, Raw | Libc.CloseOnExec, protocol: 0);
         if (descriptor < 0) return;
         _socket = new Socket(new SafeSocketHandle(descriptor, ownsHandle: true));
         if (Bind(descriptor, LinkChanges, LinkChanges.Length * sizeof(int)) == 0) _ = WatchAsync(_socket);

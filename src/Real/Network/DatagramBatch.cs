@@ -49,7 +49,7 @@ internal sealed unsafe partial class DatagramBatch(Socket socket, int maxCount, 
     {
         Invariant.That(start + length <= LengthOf(index));
         var part = new Details { Bytes = _details[index].Bytes + start, Length = length };
-        return Send(socket.SafeHandle, [_headers[index] with { Parts = &part }], 1, DoNotWait) == 1;
+        return Send(socket.SafeHandle, [_headers[index] with { Parts = &part }], count: 1, DoNotWait) == 1;
     }
 
     public int LengthOf(int index) => (int)_details[index].Length;
@@ -77,7 +77,7 @@ internal sealed unsafe partial class DatagramBatch(Socket socket, int maxCount, 
             };
         }
 
-        return Receive(socket.SafeHandle, _headers, maxCount, DoNotWait, 0);
+        return Receive(socket.SafeHandle, _headers, maxCount, DoNotWait, time: 0);
     }
 
     /// <summary>Returns a received datagram, which is valid until the next receive.</summary>

@@ -22,7 +22,7 @@ internal sealed class Handshake(ClusterKey key, byte self, byte peer, byte[] own
 
     private const int MacLength = 32;
 
-    private readonly byte[][] _macKeys = [.. key.Known.Select(each => each.Derive("hello", [], MacLength))];
+    private readonly byte[][] _macKeys = [.. key.Known.Select(each => each.Derive("hello", context: [], MacLength))];
     private byte[]? _challenge;
     private int _greetings;
 

@@ -22,7 +22,7 @@ internal sealed class IcmpPinger(Action<int, Reply> answer) : IPinger
         }
         catch (Exception fault) when (fault is PingException or NotSupportedException)
         {
-            return new(call.Id, false, fault.GetBaseException().Message);
+            return new(call.Id, IsAnswered: false, fault.GetBaseException().Message);
         }
     }
 }

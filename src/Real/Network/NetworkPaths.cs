@@ -27,7 +27,7 @@ internal sealed class NetworkPaths : IDisposable
     public NetworkPaths(NodeId self, EndPoints endPoints, Action<int> refused)
     {
         (_self, _refused) = (self, refused);
-        Move(Bind(endPoints), 0);
+        Move(Bind(endPoints), until: 0);
     }
 
     /// <summary>Each socket once, also those at former addresses.</summary>
@@ -67,7 +67,7 @@ internal sealed class NetworkPaths : IDisposable
     /// <param name="now">In milliseconds, as all times here.</param>
     public void ForgetFormer(long now)
     {
-        if (_former.Length > 0 && now >= _formerUntil && Volatile.Read(ref _prepared) == 0) Keep(_current, []);
+        if (_former.Length > 0 && now >= _formerUntil && Volatile.Read(ref _prepared) == 0) Keep(_current, former: []);
     }
 
     /// <summary>Binds the new addresses of this node. Null if no node has another address.</summary>
@@ -120,7 +120,7 @@ internal sealed class NetworkPaths : IDisposable
         foreach (var path in _current) path.Closed -= node;
     }
 
-    public void Dispose() => Keep([], []);
+    public void Dispose() => Keep(current: [], former: []);
 
     private static SocketAddress?[] Serialized(IReadOnlyList<IPEndPoint?> network) =>
         [.. network.Select(each => each?.Serialize())];

@@ -39,7 +39,7 @@ internal sealed partial class PacketCipher : IDisposable
         }
 
         _context = NewContext();
-        Invariant.That(_context != 0 && Begin(_context, Aes256Gcm(), 0, key, null, 1) == 1);
+        Invariant.That(_context != 0 && Begin(_context, Aes256Gcm(), engine: 0, key, nonce: null, encrypts: 1) == 1);
     }
 
     /// <param name="counter">Makes the nonce, so it must never repeat under this key.</param>
@@ -113,8 +113,8 @@ internal sealed partial class PacketCipher : IDisposable
         ReadOnlySpan<byte> nonce, ReadOnlySpan<byte> header, ReadOnlySpan<byte> from, Span<byte> to, int encrypts)
     {
         ObjectDisposedException.ThrowIf(_context == 0, this);
-        Invariant.That(Begin(_context, 0, 0, null, nonce, encrypts) == 1);
-        Invariant.That(Update(_context, null, out _, header, header.Length) == 1);
+        Invariant.That(Begin(_context, cipher: 0, engine: 0, key: null, nonce, encrypts) == 1);
+        Invariant.That(Update(_context, to: null, out _, header, header.Length) == 1);
         Invariant.That(Update(_context, to, out var written, from, from.Length) == 1 && written == to.Length);
     }
 

@@ -34,7 +34,7 @@ internal sealed class PeerSession : IDisposable
     {
         _own = own;
         Theirs = theirs.ToArray();
-        _last = new FrameHeader(kind, self, peer, 0);
+        _last = new FrameHeader(kind, self, peer, Counter: 0);
         _outward = [self, peer, .. own, .. theirs];
         _inward = [peer, self, .. theirs, .. own];
         _key = key;

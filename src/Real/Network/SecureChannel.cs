@@ -219,7 +219,7 @@ internal sealed class SecureChannel : IDisposable
         {
             Span<byte> answer = stackalloc byte[Handshake.FrameLength];
             peer.Handshake.WriteAnswer(answer, FrameHeader.Bound(frame), known);
-            _transmit(peer.Node, null, answer);
+            _transmit(peer.Node, network: null, answer);
         }
 
         if (!peer.Knows(FrameHeader.Session(frame))) Greet(peer);
@@ -283,6 +283,6 @@ internal sealed class SecureChannel : IDisposable
         if (!peer.MayGreet()) return;
         Span<byte> hello = stackalloc byte[Handshake.FrameLength];
         peer.Handshake.WriteHello(hello);
-        _transmit(peer.Node, null, hello);
+        _transmit(peer.Node, network: null, hello);
     }
 }

@@ -43,7 +43,7 @@ internal sealed class AddressWait(NodeLog log, Task stopped)
     public async Task<NodeId?> IdentifyAsync(ClusterConfiguration cluster, NodeProcessOptions options)
     {
         if (options.Node is not null) return Identity.Of(cluster, options.Node, options.ConfigPath);
-        var resolved = new HostNames(null);
+        var resolved = new HostNames(dataDirectory: null);
         var found = NodeSet.Empty;
         if (!await UntilAsync(FindAsync).ConfigureAwait(false)) return null;
         return found.Count == 1

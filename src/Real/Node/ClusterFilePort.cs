@@ -70,7 +70,7 @@ internal sealed class ClusterFilePort(
     /// is how released command lines recognise the failure.
     /// </summary>
     public NextConfiguration Shown =>
-        _failed > Running.Agreed.Number ? Running with { Agreed = new AgreedText(_failed, "") } : Running;
+        _failed > Running.Agreed.Number ? Running with { Agreed = new AgreedText(_failed, Text: "") } : Running;
 
     public void Ask(int component, ConfigurationCall call) => _ = Task.Run(async () =>
     {
@@ -195,8 +195,8 @@ internal sealed class ClusterFilePort(
                 By = change.By,
                 HasCommandedModes = settings.HasCommandedModes,
                 KeyFiles = [.. new[] { settings.KeyFile, settings.FormerKeyFile }.Except([""])],
-            }, [])
-            : new(id, null, [.. settings.Remarks.Where(remark => remark.IsError).Select(remark => remark.Text)]);
+            }, Errors: [])
+            : new(id, File: null, [.. settings.Remarks.Where(remark => remark.IsError).Select(remark => remark.Text)]);
 
     private static FileParsed Pack(long id, byte[] file, NodeSettings settings, string by)
     {
@@ -215,7 +215,7 @@ internal sealed class ClusterFilePort(
         var names = NewNamesOf(next);
         await hosts.LookUpAsync(names).ConfigureAwait(false);
         string[] errors = [.. names.Intersect(hosts.UnknownOf(next)).Select(HostNames.NotResolved)];
-        return errors.Length == 0 ? reply : new FileParsed(call.Id, null, errors);
+        return errors.Length == 0 ? reply : new FileParsed(call.Id, File: null, errors);
     }
 
     private FileParsed Parse(ParseRevision call)
@@ -227,7 +227,7 @@ internal sealed class ClusterFilePort(
 
     private FileParsed Unpack(long id, string text, string name)
     {
-        if (_lastParsed is { } known && known.Text == text) return new FileParsed(id, known, []);
+        if (_lastParsed is { } known && known.Text == text) return new FileParsed(id, known, Errors: []);
         var change = ConfigurationChange.Parse(text)
             ?? throw new ConfigurationFault("no cluster file was written there; apply one with 'ocf config apply'");
         return ReplyOf(id, change, text, read(change.File, name));
@@ -260,7 +260,7 @@ internal sealed class ClusterFilePort(
     /// </summary>
     private async Task<Reply?> ReachAsync(ReachOutsiders call)
     {
-        var found = new HostNames(null);
+        var found = new HostNames(dataDirectory: null);
         await found.LookUpAsync(
                 call.Nodes.SelectMany(each => each.Addresses).Distinct().Where(host => found.AddressesOf(host) is []))
             .ConfigureAwait(false);
@@ -465,13 +465,13 @@ internal sealed class ClusterFilePort(
             InspectChange => new ChangeInspected(call.Id, [why], NodeSet.Empty),
             TryFile => new FileTried(call.Id, why),
             KeepEvidence => new EvidenceKept(call.Id, why),
-            EditFile => new FileEdited(call.Id, default, why),
-            ReadRetiredKey => new RetiredKeyRead(call.Id, default),
-            MakeKey => new KeyMade(call.Id, "", [], why),
-            KeyCall => new KeyReply(call.Id, new KeyResult(why, [])),
+            EditFile => new FileEdited(call.Id, Content: default, why),
+            ReadRetiredKey => new RetiredKeyRead(call.Id, Key: default),
+            MakeKey => new KeyMade(call.Id, File: "", Envelopes: [], why),
+            KeyCall => new KeyReply(call.Id, new KeyResult(why, Arbiters: [])),
             PrepareRevision => new RevisionPrepared(call.Id, why),
             InstallRevision => new RevisionInstalled(call.Id, why),
-            _ => new FileParsed(call.Id, null, [why]),
+            _ => new FileParsed(call.Id, File: null, [why]),
         };
     }
 

@@ -92,7 +92,7 @@ internal sealed class ControlCommands
     /// release.
     /// </summary>
     public void Leave(TimeSpan timeout) => _node.Pump.PostAsked(
-        new OperatorCommand(OperatorAction.Leave, _node.Self, 0) { IsForced = true, Patience = timeout });
+        new OperatorCommand(OperatorAction.Leave, _node.Self, Resource: 0) { IsForced = true, Patience = timeout });
 
     private static ControlAnswer Send(NextConfiguration running) =>
         new(Configuration: new RunningConfiguration(running.Agreed.Number, running.File));
@@ -183,7 +183,8 @@ internal sealed class ControlCommands
         if (request.Do == "reloadable")
             return new ControlAnswer(Steps: await _node.FindReloadableAsync(next).ConfigureAwait(false));
         // The status makes the node gather the reports of all members.
-        await _node.Clients.CallAsync<StatusTold>(new GetStatus(false, PreviewRequest.Timeout)).ConfigureAwait(false);
+        await _node.Clients.CallAsync<StatusTold>(new GetStatus(IsDetailed: false, PreviewRequest.Timeout))
+            .ConfigureAwait(false);
         var date = DateTimeOffset.UtcNow.ToUnixTimeSeconds();
         return await _node.AskAsync(stack =>
         {
@@ -207,7 +208,8 @@ internal sealed class ControlCommands
     }
 
     private async Task<StatusTold> GetStatusAsync(string explained = "") => StatusTold.Join(await _node.Clients
-        .CallAsync<StatusTold>(new GetStatus(true, GetStatus.InteractiveTimeout, explained)).ConfigureAwait(false));
+        .CallAsync<StatusTold>(new GetStatus(IsDetailed: true, GetStatus.InteractiveTimeout, explained))
+        .ConfigureAwait(false));
 
     private static Task<ControlAnswer> Refuse(string why) => Task.FromResult(new ControlAnswer(why));
 }

@@ -94,7 +94,7 @@ internal sealed class ControlSession(
 
     private async Task HandleAsync(Stream stream, ControlRequest? request)
     {
-        OnAsked(null);
+        OnAsked(calls: null);
         var needed = request?.Do is "status" or "watch" ? ClientAccess.Read : ClientAccess.Administer;
         if (!(access >= needed))
         {

@@ -15,7 +15,8 @@ internal static class Identity
         if (asked is not null)
             return configuration.FindNode(asked)
                 ?? throw new ConfigurationFault($"{configPath}: there is no node '{asked}'; there are {names}");
-        var found = FindAsync(configuration, dataDirectory, new HostNames(null)).GetAwaiter().GetResult();
+        var found = FindAsync(configuration, dataDirectory, new HostNames(dataDirectory: null)).GetAwaiter()
+            .GetResult();
         return found.Count == 1 ? found.Lowest : throw new ConfigurationFault(
             $"{configPath}: {WhyUnknown(configuration, found)}");
     }

@@ -32,8 +32,11 @@ internal sealed class KeyFolder(string clusterFile, string cluster)
     public KeyResult Run(KeyStep step, string[] used)
     {
         if (step.Action == KeyAction.Inspect)
-            return new("", [], new Payload((_pair ??= KeyEnvelope.CreatePair()).ExportSubjectPublicKeyInfo()));
-        return new(step.Action == KeyAction.Store ? Store(step) : Delete(step, [.. used.Select(PathOf)]), []);
+            return new(
+                Error: "",
+                Arbiters: [],
+                new Payload((_pair ??= KeyEnvelope.CreatePair()).ExportSubjectPublicKeyInfo()));
+        return new(step.Action == KeyAction.Store ? Store(step) : Delete(step, [.. used.Select(PathOf)]), Arbiters: []);
     }
 
     public ClusterKey Load(string file) => ClusterKey.Load(PathOf(file), cluster);

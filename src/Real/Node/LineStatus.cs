@@ -45,7 +45,8 @@ internal static class LineStatus
 
     private static LocalResourceStatus Of(ResourceSummary resource, string node)
     {
-        var one = resource.Instances.FirstOrDefault(each => each.Node == node, new(node, ResourceState.Stopped, 0, ""));
+        var one = resource.Instances.FirstOrDefault(
+            each => each.Node == node, new(node, ResourceState.Stopped, FailCount: 0, Reason: ""));
         return new LocalResourceStatus(
             resource.Id, resource.Group == resource.Id ? "" : resource.Group, resource.Agent, node,
             one.State.ToString().ToLowerInvariant(), one.FailCount, one.Reason)

@@ -22,7 +22,7 @@ internal sealed class MachineTrial(RealNode node, HostNames hosts)
             now.Nodes[node.Self.Index].Addresses.SelectMany(hosts.AddressesOf), each => each.Address);
         var doubts = added.Select(each => AddressWait.WhyAbsent(each)).OfType<string>()
             .Concat(newNames.Intersect(hosts.UnknownOf(next)).Select(HostNames.NotResolved));
-        var digest = BinaryPrimitives.ReadUInt64BigEndian(key.Derive("trial", [], sizeof(ulong)));
-        return new FileTried(id, "", string.Join("; ", doubts), digest);
+        var digest = BinaryPrimitives.ReadUInt64BigEndian(key.Derive("trial", context: [], sizeof(ulong)));
+        return new FileTried(id, Error: "", string.Join("; ", doubts), digest);
     }
 }

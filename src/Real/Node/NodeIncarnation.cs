@@ -69,7 +69,7 @@ internal sealed class NodeIncarnation(
         var name = configuration.NameOf(self);
         var data = DataDirectory.Keep(options.DataDirectory ?? DataDirectory.UsualOf(configuration.Name, name));
         var files = new ConfigurationFiles(options.ConfigPath, data.Location);
-        if (agreed is null && files.ReadInsteadOf(file) is { } kept) return new IncarnationEnd(0, kept);
+        if (agreed is null && files.ReadInsteadOf(file) is { } kept) return new IncarnationEnd(Code: 0, kept);
         var key = options.LoadKey(settings, configuration);
         configuration = configuration with { Agreed = agreed ?? RevisionOf(file, files) };
         var unfencing = new UnfencingAgents(data.Location);
@@ -116,7 +116,7 @@ internal sealed class NodeIncarnation(
         SystemdNotifier.Ready($"node {name} of cluster {configuration.Name}");
         ReportFaults(node, log);
         var said = await _ended.Task.ConfigureAwait(false);
-        signals.Follow(null);
+        signals.Follow(heard: null);
         var end = await StopFilesAsync(said, port, log).ConfigureAwait(false);
         if (_departure is { } departure) await PartAsync(departure, node, control).ConfigureAwait(false);
         return end with { Awaited = _departure is { AwaitsSpace: true } ? node.Reserve : null };
@@ -131,9 +131,9 @@ internal sealed class NodeIncarnation(
         var stopped = port.StopAsync();
         await stopped.WaitAsync(WriteTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (stopped.IsCompleted)
-            return said ?? new IncarnationEnd(0, port.Running, _refusedUpTo) { IsUnwritten = port.IsUnwritten };
+            return said ?? new IncarnationEnd(Code: 0, port.Running, _refusedUpTo) { IsUnwritten = port.IsUnwritten };
         log.Error("end", $"{options.ConfigPath} or its key has not answered within {WriteTimeout.TotalSeconds} s");
-        return said is { Next: null } last ? last : new IncarnationEnd(NodeExitCode.Store, null);
+        return said is { Next: null } last ? last : new IncarnationEnd(NodeExitCode.Store, Next: null);
     }
 
     private AgreedText RevisionOf(byte[] file, ConfigurationFiles files)
@@ -177,7 +177,7 @@ internal sealed class NodeIncarnation(
         events.Left += departure =>
         {
             _departure = departure;
-            _ended.TrySetResult(departure.Restarts ? null : new IncarnationEnd(NodeExitCode.Left, null));
+            _ended.TrySetResult(departure.Restarts ? null : new IncarnationEnd(NodeExitCode.Left, Next: null));
         };
         events.Overruled += over =>
         {
@@ -191,7 +191,7 @@ internal sealed class NodeIncarnation(
             : (Math.Max(0, edited), "");
         _ = Task.Run(() => WatchSecretsAsync(node, log));
         port.Installed += _ => ReportFaults(node, log);
-        port.RestartDue += next => _ended.TrySetResult(new IncarnationEnd(0, next));
+        port.RestartDue += next => _ended.TrySetResult(new IncarnationEnd(Code: 0, next));
         node.Ended += (why, reason) =>
         {
             log.Error("end", reason);
@@ -265,7 +265,7 @@ internal sealed class NodeIncarnation(
         await control.UntilAnsweredAsync().ConfigureAwait(false);
     }
 
-    private void End(int code) => _ended.TrySetResult(new IncarnationEnd(code, null));
+    private void End(int code) => _ended.TrySetResult(new IncarnationEnd(code, Next: null));
 
     private void Stop(NodeLog log, ControlCommands commands)
     {

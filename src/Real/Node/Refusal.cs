@@ -26,7 +26,7 @@ internal static class Refusal
             byte[] answer = header[0] == 0
                 ? ClientFrames.Encode(new ClientTold(
                     await ReadCallAsync(stream, header, limit.Token).ConfigureAwait(false), ClientStatus.TryAgain, why,
-                    default, true))
+                    Standing: default, IsLast: true))
                 : [.. JsonSerializer.SerializeToUtf8Bytes(new(why), ControlJson.Default.ControlAnswer), (byte)'\n'];
             await stream.WriteAsync(answer, limit.Token).ConfigureAwait(false);
         }

@@ -37,7 +37,7 @@ internal static partial class DescriptorLimit
         // Unless the program is compiled natively, the .NET runtime has already raised the soft limit.
         var isNative = AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES") is null;
         ForChildren = isNative ? own.Soft : Math.Min(own.Soft, UsualSoft);
-        Set(0, OpenFiles, own with { Soft = own.Hard }, 0);
+        Set(process: 0, OpenFiles, own with { Soft = own.Hard }, former: 0);
     }
 
     /// <summary>
@@ -52,7 +52,7 @@ internal static partial class DescriptorLimit
         return client.Handle < limit - reserve + (isAdministrator ? reserve / AdministratorsShare : 0);
     }
 
-    private static Limits? Read() => Get(0, OpenFiles, 0, out var limits) == 0 ? limits : null;
+    private static Limits? Read() => Get(process: 0, OpenFiles, next: 0, out var limits) == 0 ? limits : null;
 
     [LibraryImport("libc", EntryPoint = "prlimit")]
     private static partial int Get(int process, int resource, nint next, out Limits former);

@@ -56,7 +56,7 @@ internal sealed class DirectFile(string path) : ISharedDisk
         if (identity is null || identity != _identity) Dispose();
         _file ??= OpenAnew();
         _identity = identity;
-        return Libc.Seek(_file, 0, SeekOrigin.End);
+        return Libc.Seek(_file, offset: 0, SeekOrigin.End);
     }
 
     public int Read(Span<byte> blocks, long at)

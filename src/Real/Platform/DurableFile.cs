@@ -128,7 +128,7 @@ internal static class DurableFile
         var path = file.Name;
         try
         {
-            if (ahead > 0 && !FileSpace.TryAllocate(file.SafeFileHandle, path, 0, content.Length + ahead))
+            if (ahead > 0 && !FileSpace.TryAllocate(file.SafeFileHandle, path, from: 0, content.Length + ahead))
                 throw new NoSpaceException($"{path}: No space left on device");
             if (like is not null)
             {

@@ -62,7 +62,7 @@ internal static partial class Libc
     {
         const int workingFolder = -100;
         const uint basicsAndBirth = 0xfff;
-        return Describe(workingFolder, path, 0, basicsAndBirth, status) == 0;
+        return Describe(workingFolder, path, flags: 0, basicsAndBirth, status) == 0;
     }
 
     /// <summary>Returns a file's owner and group, or null if they cannot be read.</summary>
@@ -113,7 +113,7 @@ internal static partial class Libc
     /// <summary>
     /// Tries to lock one byte with F_OFD_SETLK. The lock lasts until the last descriptor of this open file is closed.
     /// </summary>
-    public static bool TryLockByte(int descriptor, long at) => LockRange(descriptor, 37, [1, at, 1, 0]) == 0;
+    public static bool TryLockByte(int descriptor, long at) => LockRange(descriptor, command: 37, [1, at, 1, 0]) == 0;
 
     [LibraryImport("libc", EntryPoint = "fcntl")]
     private static partial int LockRange(int descriptor, int command, ReadOnlySpan<long> range);
@@ -121,7 +121,7 @@ internal static partial class Libc
     /// <summary>
     /// Names the calling thread (PR_SET_NAME). <c>ps</c> shows the main thread's name as the name of the process.
     /// </summary>
-    public static void NameThread(string name) => _ = SetName(15, name);
+    public static void NameThread(string name) => _ = SetName(option: 15, name);
 
     [LibraryImport("libc", EntryPoint = "prctl", StringMarshalling = StringMarshalling.Utf8)]
     private static partial int SetName(int option, string name);
@@ -171,7 +171,7 @@ internal static partial class Libc
     private static partial int ControlProcess(int option, nuint value, nuint third, nuint fourth, nuint fifth);
 
     /// <summary>PR_SET_CHILD_SUBREAPER: orphans among the descendants become children of this process.</summary>
-    public static bool AdoptOrphans() => ControlProcess(36, 1, 0, 0, 0) == 0;
+    public static bool AdoptOrphans() => ControlProcess(option: 36, 1, third: 0, fourth: 0, fifth: 0) == 0;
 
     [LibraryImport("libc", EntryPoint = "geteuid")]
     public static partial uint EffectiveUser();
@@ -191,7 +191,7 @@ internal static partial class Libc
         const int processAt = 16;
         Span<byte> info = stackalloc byte[128];
         info.Clear();
-        return WaitId(all, 0, info, exited | keep | WaitNoHang) == 0 ? BitConverter.ToInt32(info[processAt..]) : 0;
+        return WaitId(all, id: 0, info, exited | keep | WaitNoHang) == 0 ? BitConverter.ToInt32(info[processAt..]) : 0;
     }
 
     [StructLayout(LayoutKind.Sequential)]

@@ -76,7 +76,7 @@ internal sealed partial class Poller : IDisposable
     {
         try
         {
-            Control(Remove, socket, 0, id);
+            Control(Remove, socket, events: 0, id);
         }
         catch (ObjectDisposedException)
         {

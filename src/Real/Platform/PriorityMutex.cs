@@ -16,8 +16,8 @@ internal sealed partial class PriorityMutex
     {
         Invariant.That(InitAttributes(out var attributes) == 0 && SetProtocol(ref attributes, InheritPriority) == 0);
         Inherits = InitMutex(_mutex, [attributes]) == 0;
-        if (!Inherits) Invariant.That(InitMutex(_mutex, null) == 0);
-        Invariant.That(InitCondition(_condition, 0) == 0);
+        if (!Inherits) Invariant.That(InitMutex(_mutex, attributes: null) == 0);
+        Invariant.That(InitCondition(_condition, attributes: 0) == 0);
     }
 
     /// <summary>False in the kernels and sandboxes that know no priority inheritance.</summary>

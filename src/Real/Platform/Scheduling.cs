@@ -35,14 +35,14 @@ internal static partial class Scheduling
     public static bool TryRaise()
     {
         if (!OperatingSystem.IsLinux() || Disabled) return false;
-        return SetScheduler(0, RoundRobin, priority: 1) == 0;
+        return SetScheduler(thread: 0, RoundRobin, priority: 1) == 0;
     }
 
     /// <summary>
     /// Lowers the calling thread to ordinary priority (SCHED_BATCH). The thread then preempts no other when it wakes,
     /// so a client can finish processing the last answer.
     /// </summary>
-    public static void Lower() => Invariant.That(SetScheduler(0, Batch, priority: 0) == 0);
+    public static void Lower() => Invariant.That(SetScheduler(thread: 0, Batch, priority: 0) == 0);
 
     /// <summary>
     /// Restores the calling thread to the priority with which the process started. A thread inherits its creator's
@@ -50,14 +50,14 @@ internal static partial class Scheduling
     /// </summary>
     public static void Reset()
     {
-        if (OperatingSystem.IsLinux()) _ = SetScheduler(0, StartPolicy, StartPriority);
+        if (OperatingSystem.IsLinux()) _ = SetScheduler(thread: 0, StartPolicy, StartPriority);
     }
 
     /// <summary>
     /// Lets the calling thread preempt those that it boosts. False without CAP_SYS_NICE, which it needs to end a boost.
     /// </summary>
     public static bool TryRaiseAboveNodes() =>
-        SetScheduler(0, Boosted, priority: 2) == 0 && SetScheduler(0, RoundRobin, priority: 2) == 0;
+        SetScheduler(thread: 0, Boosted, priority: 2) == 0 && SetScheduler(thread: 0, RoundRobin, priority: 2) == 0;
 
     /// <summary>Gives an ordinary thread the priority of a node's thread, until <see cref="EndBoost"/>.</summary>
     public static void Boost(int thread)

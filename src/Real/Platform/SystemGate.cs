@@ -26,7 +26,7 @@ internal sealed partial class SystemGate : IGate
     public SystemGate(Poller? poller = null)
     {
         _poller = poller;
-        Invariant.That(InitSemaphore(_semaphore, 0, 0) == 0);
+        Invariant.That(InitSemaphore(_semaphore, isShared: 0, 0) == 0);
     }
 
     public void Enter() => _mutex.Enter();

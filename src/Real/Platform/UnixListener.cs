@@ -86,7 +86,7 @@ internal sealed partial class UnixListener : IDisposable
         const int workingFolder = -100;
         const uint inode = 0x100;
         Span<ulong> status = stackalloc ulong[32];
-        return Describe(workingFolder, path, 0, inode, status) < 0 ? null : new FileId(status[17], status[4]);
+        return Describe(workingFolder, path, flags: 0, inode, status) < 0 ? null : new FileId(status[17], status[4]);
     }
 
     private Socket Bind()

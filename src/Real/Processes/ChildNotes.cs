@@ -101,7 +101,7 @@ internal sealed partial class ChildNotes(string dataDirectory)
         const int workingFolder = -100;
         const uint inode = 0x100;
         Span<ulong> status = stackalloc ulong[32];
-        return Describe(workingFolder, Directory.CreateDirectory(directory).FullName, 0, inode, status) == 0
+        return Describe(workingFolder, Directory.CreateDirectory(directory).FullName, flags: 0, inode, status) == 0
             ? $"{status[17]:x}.{status[4]:x}"
             : throw new IOException($"{directory}: {Marshal.GetLastPInvokeErrorMessage()}");
     }

@@ -88,7 +88,7 @@ internal sealed class ChildRunner : IDisposable
         _ = Libc.Close(_wakeWrite);
     }
 
-    private void Wake() => _ = Libc.Write(_wakeWrite, [0], 1);
+    private void Wake() => _ = Libc.Write(_wakeWrite, [0], count: 1);
 
     private void Loop()
     {
@@ -118,7 +118,7 @@ internal sealed class ChildRunner : IDisposable
                     return;
             if (RunningChild.TryStart(next.Spec, _signal, Time, out var reason) is { } child)
                 _running.Add((child, next.Done));
-            else next.Done(new ChildResult(ChildEnd.NotStarted, 0, "", $"{next.Spec.Path}: {reason}"));
+            else next.Done(new ChildResult(ChildEnd.NotStarted, Code: 0, Output: "", $"{next.Spec.Path}: {reason}"));
         }
 
         Wake();

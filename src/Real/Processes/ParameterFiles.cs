@@ -38,7 +38,7 @@ internal sealed class ParameterFiles
     /// <param name="then">Called at once if no file is named, else on another thread.</param>
     public void Resolve(IReadOnlyList<KeyValuePair<string, string>> given, Action<ResolvedParameters> then)
     {
-        if (!given.Any(each => ParameterName.IsFromFile(each.Key))) then(new ResolvedParameters(given, []));
+        if (!given.Any(each => ParameterName.IsFromFile(each.Key))) then(new ResolvedParameters(given, Secrets: []));
         else _ = Task.Run(async () => then(await ResolveAsync(given)));
     }
 
@@ -75,7 +75,8 @@ internal sealed class ParameterFiles
             }
             catch (Exception fault) when (fault is IOException or TimeoutException)
             {
-                if (!_last.ContainsKey(path)) return new ResolvedParameters([], [], $"{name}: {fault.Message}");
+                if (!_last.ContainsKey(path))
+                    return new ResolvedParameters(All: [], Secrets: [], $"{name}: {fault.Message}");
             }
 
             secrets.Add(_last[path]);

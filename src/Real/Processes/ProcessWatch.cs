@@ -33,12 +33,14 @@ internal sealed class ProcessWatch(string pidFile) : PassiveWatch
         text = text[..(int)Math.Max(0, Libc.Read(file, text, (nuint)text.Length))];
         _ = Libc.Close(file);
         if (text.IndexOf((byte)'\n') is >= 0 and var end) text = text[..end];
-        var process = int.TryParse(text, CultureInfo.InvariantCulture, out var id) ? Libc.OpenProcess(id, 0) : -1;
-        if (process < 0 || !HasEnded(process, 0)) return process;
+        var process = int.TryParse(text, CultureInfo.InvariantCulture, out var id)
+            ? Libc.OpenProcess(id, flags: 0)
+            : -1;
+        if (process < 0 || !HasEnded(process, milliseconds: 0)) return process;
         _ = Libc.Close(process);
         return -1;
     }
 
     private static bool HasEnded(int process, int milliseconds) =>
-        Libc.Poll([new Libc.PollEntry { Descriptor = process, Wanted = Libc.Readable }], 1, milliseconds) > 0;
+        Libc.Poll([new Libc.PollEntry { Descriptor = process, Wanted = Libc.Readable }], count: 1, milliseconds) > 0;
 }

@@ -35,7 +35,7 @@ internal static class Prologue
     /// </summary>
     public static ChildResult Judge(ChildResult result) =>
         result.End == ChildEnd.Exited && result.Error.StartsWith(Shell + ":", StringComparison.Ordinal)
-            ? new ChildResult(ChildEnd.NotStarted, 0, "", result.Error.Trim())
+            ? new ChildResult(ChildEnd.NotStarted, Code: 0, Output: "", result.Error.Trim())
             : result;
 
     /// <summary>

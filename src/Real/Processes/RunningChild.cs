@@ -81,12 +81,12 @@ internal sealed class RunningChild
         var output = ends[3];
         var error = ends[5];
         var process = RetryWhileBusy(() => Spawn.Detached(spec.Launch, input, output, error));
-        var handle = process > 0 ? Libc.OpenProcess(process, 0) : -1;
+        var handle = process > 0 ? Libc.OpenProcess(process, flags: 0) : -1;
         if (process > 0 && handle < 0)
         {
             reason = Marshal.GetLastPInvokeErrorMessage();
             _ = Libc.Signal(-process, Libc.Kill);
-            _ = Libc.Wait(process, out _, 0);
+            _ = Libc.Wait(process, out _, options: 0);
         }
 
         if (process <= 0) reason = Marshal.GetPInvokeErrorMessage(-process);
@@ -198,7 +198,7 @@ internal sealed class RunningChild
         if (_signalled > 0) _ = _signal(-_process, Libc.Kill);
         int result;
         int status;
-        do result = Libc.Wait(_process, out status, 0);
+        do result = Libc.Wait(_process, out status, options: 0);
         while (result < 0 && Marshal.GetLastPInvokeError() == Libc.Interrupted);
         // A lost exit code would read as success.
         Invariant.That(result == _process);

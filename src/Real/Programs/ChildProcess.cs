@@ -83,7 +83,7 @@ internal sealed partial class ChildProcess
     {
         while (true)
         {
-            var id = Wait(child, out var status, 0);
+            var id = Wait(child, out var status, options: 0);
             if (id > 0) return (id, status);
             // A lost exit code must not read as success.
             if (Marshal.GetLastPInvokeError() != Interrupted) return (id, ProcessEntry.Kill);

@@ -50,7 +50,7 @@ internal static unsafe partial class Spawn
         var actions = stackalloc byte[OpaqueSize];
         InitActions(actions);
         foreach (var (ours, theirs) in descriptors) AddDuplicate(actions, ours, theirs);
-        return Start(launch, actions, 0, ~TerminalSignals);
+        return Start(launch, actions, flags: 0, ~TerminalSignals);
     }
 
     private static int Start(Launch launch, byte* actions, short flags, ulong defaults)
@@ -90,8 +90,8 @@ internal static unsafe partial class Spawn
     {
         const nint ignored = 1;
         var action = stackalloc nint[OpaqueSize / sizeof(nint)];
-        if (Environment.ProcessId == 1 || (ReadAction(ChildEnded, 0, action) == 0 && action[0] == ignored))
-            SetHandler(ChildEnded, 0);
+        if (Environment.ProcessId == 1 || (ReadAction(ChildEnded, next: 0, action) == 0 && action[0] == ignored))
+            SetHandler(ChildEnded, handler: 0);
     }
 
     [LibraryImport("libc", EntryPoint = "posix_spawn", StringMarshalling = StringMarshalling.Utf8)]

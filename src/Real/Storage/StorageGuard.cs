@@ -12,7 +12,7 @@ internal sealed record StorageGuard(string Group, ulong Generation, IReadOnlyLis
 {
     private const int MaxDenied = 1024;
 
-    public static StorageGuard Unowned { get; } = new("", 0, []);
+    public static StorageGuard Unowned { get; } = new(Group: "", Generation: 0, Denied: []);
 
     /// <summary>Judges a request of the form <c>VERB GROUP TOKEN ARGUMENTS</c>.</summary>
     /// <param name="next">The state after the request, if it is obeyed.</param>

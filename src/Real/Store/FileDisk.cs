@@ -33,7 +33,7 @@ public sealed class FileDisk : IDisk, IDisposable
     /// <param name="codec">Decodes the records of this node's components.</param>
     /// <param name="durable">Called on the disk's thread with the sequence number of the last durable write.</param>
     public FileDisk(string directory, Codec codec, Action<long> durable)
-        : this(directory, codec, durable, null)
+        : this(directory, codec, durable, migration: null)
     {
     }
 

@@ -60,7 +60,7 @@ internal sealed class RecordFiles : IDisposable
                 || !TryStartJournal(bytes.AsSpan(0, journal.GoodLength), Reserve.Ahead))
             {
                 WriteSnapshot();
-                if (!TryStartJournal(Journal.Header(), Reserve.Ahead)) StartJournal(Journal.Header(), 0);
+                if (!TryStartJournal(Journal.Header(), Reserve.Ahead)) StartJournal(Journal.Header(), ahead: 0);
             }
         }
 

@@ -14,7 +14,7 @@ internal sealed class StoreReserve(string directory)
     private const string FolderName = "reserve";
 
     private readonly Lock _lock = new();
-    private readonly ReserveShare _forStore = new(Path.Combine(directory, FolderName), 0);
+    private readonly ReserveShare _forStore = new(Path.Combine(directory, FolderName), first: 0);
     private readonly ReserveShare _forFiles = new(Path.Combine(directory, FolderName), ReserveShare.Inodes);
     private int _borrowers;
     private long _storeLength;

@@ -33,7 +33,7 @@ internal sealed class ArbiterClient(
     private readonly Lock _lock = new();
     private readonly CancellationTokenSource _ended = new();
     private readonly Queue<(byte[] Frame, TaskCompletionSource<byte[]> Answer)> _pending = new();
-    private readonly HostNames _names = new(null) { Resolver = memory.Resolver };
+    private readonly HostNames _names = new(dataDirectory: null) { Resolver = memory.Resolver };
     private bool _isRunning;
     private (ArbiterConnection Connection, ClusterKey Key, ITimer Idle)? _open;
 
@@ -102,7 +102,7 @@ internal sealed class ArbiterClient(
             _reconnects = false;
             if (_isRunning) _ = Task.Run(RunAsync);
             while (!_isRunning && _pending.TryDequeue(out var lost))
-                lost.Answer.SetResult(ArbiterFrames.Encode(null, reason));
+                lost.Answer.SetResult(ArbiterFrames.Encode(message: null, reason));
         }
     }
 

@@ -49,18 +49,18 @@ internal sealed class QuorumDiskFile(string path, string cluster, ISharedDisk? d
         else if (!replaces)
             throw new IOException($"{path} is the quorum disk of cluster {header.Cluster} already; --force erases it");
         // Write identity zero first, so that a running node cannot use the disk until all blocks are erased.
-        Write(file, 0, 0, Header);
+        Write(file, index: 0, identity: 0, Header);
         using var zeros = new AlignedBlocks(NodeSet.Capacity);
         zeros.Bytes.Clear();
         file.Write(zeros.Bytes, Block);
-        Write(file, 0, NewIdentity(), Header);
+        Write(file, index: 0, NewIdentity(), Header);
     }
 
     /// <inheritdoc cref="QuorumDiskCall"/>
     public QuorumDiskReply Exchange(NodeId self, QuorumDiskCall call) => DirectFile.Use(path, disk, file =>
     {
         var identity = ReadIdentity(file);
-        if (call.Identity == identity && call.Erases) Write(file, 0, identity = NewIdentity(), Header);
+        if (call.Identity == identity && call.Erases) Write(file, index: 0, identity = NewIdentity(), Header);
         else if (call.Identity == identity) Write(file, 1 + self.Index, identity, call.Sector.Bytes.Span);
         using var blocks = new AlignedBlocks(NodeSet.Capacity);
         Read(file, blocks.Bytes, Block);
@@ -120,7 +120,7 @@ internal sealed class QuorumDiskFile(string path, string cluster, ISharedDisk? d
     private (ulong Identity, string Cluster)? ReadHeader(ISharedDisk file)
     {
         using var block = new AlignedBlocks(1);
-        Read(file, block.Bytes, 0);
+        Read(file, block.Bytes, at: 0);
         if (Parse(block.Bytes) is not { } header) return null;
         var text = Encoding.UTF8.GetString(header.Content);
         return text.StartsWith(Magic, StringComparison.Ordinal) ? (header.Identity, text[Magic.Length..]) : null;

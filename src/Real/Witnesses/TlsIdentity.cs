@@ -37,7 +37,7 @@ internal sealed class TlsIdentity
     /// to distribute.
     /// </summary>
     public static TlsIdentity Of(ClusterKey key) =>
-        Derived.GetValue(key, _ => new(key.Derive("arbiter client", [], SecretBytes)));
+        Derived.GetValue(key, _ => new(key.Derive("arbiter client", context: [], SecretBytes)));
 
     /// <returns>Empty if there is no certificate.</returns>
     public static string FingerprintOf(X509Certificate? certificate) => certificate is X509Certificate2 known

@@ -29,7 +29,7 @@ internal sealed class WitnessPort(NodeId self, ClusterKey key, ChildRunner child
 
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
-    public HostNames Hosts { get; init; } = new(null);
+    public HostNames Hosts { get; init; } = new(dataDirectory: null);
 
     /// <summary>Null if this process opens a quorum disk for each request.</summary>
     public SharedDisks? Disks { get; init; }
@@ -40,10 +40,12 @@ internal sealed class WitnessPort(NodeId self, ClusterKey key, ChildRunner child
 
     public void Ask(int component, WitnessCall call) => _ = call switch
     {
-        ArbiterCall asked => ReplyAsync(component, call, AskAsync(asked), why => new ArbiterReply(call.Id, null, why)),
+        ArbiterCall asked =>
+            ReplyAsync(component, call, AskAsync(asked), why => new ArbiterReply(call.Id, Answer: null, why)),
         HeuristicsCall run => ReplyAsync(component, call, RunAsync(run), why => new HeuristicsReply(call.Id, why)),
         QuorumDiskCall disk =>
-            ReplyAsync(component, call, ExchangeAsync(disk), why => new QuorumDiskReply(call.Id, 0, [], why)),
+            ReplyAsync(component, call, ExchangeAsync(disk), why =>
+                new QuorumDiskReply(call.Id, Identity: 0, Sectors: [], why)),
         _ => throw new InvariantViolation($"no witness takes {call.GetType().Name}"),
     };
 
@@ -93,10 +95,13 @@ internal sealed class WitnessPort(NodeId self, ClusterKey key, ChildRunner child
     /// <returns>A description of the heuristic's failure, or empty if it passed.</returns>
     private async Task<string> RunAsync(string name, string command, TimeSpan timeout)
     {
-        var run = children.RunAsync(new ChildSpec("/bin/sh", ["-c", command], Environment, "", timeout, true));
+        var run = children.RunAsync(
+            new ChildSpec("/bin/sh", ["-c", command], Environment, Input: "", timeout, IsUrgent: true));
         // The runner gives a child that ignores SIGTERM a grace period, for which a vote must not wait.
         await ((Task)run).WaitAsync(timeout, Time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        var result = run.IsCompleted ? await run.ConfigureAwait(false) : new(ChildEnd.TimedOut, 0, "", "");
+        var result = run.IsCompleted
+            ? await run.ConfigureAwait(false)
+            : new(ChildEnd.TimedOut, Code: 0, Output: "", Error: "");
         var detail = result.LastWord == "" ? "" : $": {result.LastWord}";
         return result.End switch
         {

@@ -25,13 +25,13 @@ internal abstract class ClaimTracker(Scenario scenario, Claim claim)
     public abstract ClaimResult Finish(TimeSpan now);
 
     protected void Fail(TimeSpan at, FailureKind kind, string explanation) =>
-        Failure = new ClaimResult(claim, Verdict.Failed, kind, at, explanation, false);
+        Failure = new ClaimResult(claim, Verdict.Failed, kind, at, explanation, Seen: false);
 
     protected ClaimResult Held(TimeSpan at, string explanation, bool seen = true) =>
-        new(claim, Verdict.Held, null, at, explanation, seen);
+        new(claim, Verdict.Held, Kind: null, at, explanation, seen);
 
     protected ClaimResult Undecided(TimeSpan at, string explanation) =>
-        new(claim, Verdict.Undecided, null, at, explanation, false);
+        new(claim, Verdict.Undecided, Kind: null, at, explanation, Seen: false);
 
     /// <summary>Formats a time for a message, rounded down to milliseconds.</summary>
     protected static string InMilliseconds(TimeSpan span) =>

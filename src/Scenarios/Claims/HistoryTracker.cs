@@ -33,6 +33,6 @@ internal sealed class HistoryTracker(Scenario scenario, Claim claim, ClaimJudge 
         if (worst is null) return Held(now, $"{answered} of {history.Operations.Count} operations were answered");
         if (worst.Verdict == Verdict.Undecided) return Undecided(now, worst.Explanation);
         var at = new TimeSpan((worst.Misfit?.Completion?.Time ?? 0) / TimeSpan.NanosecondsPerTick);
-        return new ClaimResult(Claim, Verdict.Failed, FailureKind.Safety, at, worst.Explanation, false);
+        return new ClaimResult(Claim, Verdict.Failed, FailureKind.Safety, at, worst.Explanation, Seen: false);
     }
 }

@@ -104,7 +104,8 @@ public sealed class LimitJudge(Scenario scenario)
     private static LimitResult JudgeNothing(Limit limit, LimitBound bound)
     {
         var verdict = IsUpper(bound) ? Verdict.Held : Verdict.Undecided;
-        return new LimitResult(limit, bound, verdict, null, null, $"{bound.Text}: {limit.Metric} was never measured");
+        return new LimitResult(
+            limit, bound, verdict, Actual: null, WorstSeed: null, $"{bound.Text}: {limit.Metric} was never measured");
     }
 
     internal static bool IsUpper(LimitBound bound) => bound.Comparison is Comparison.Less or Comparison.LessOrEqual;

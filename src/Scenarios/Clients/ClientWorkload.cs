@@ -36,7 +36,7 @@ internal abstract class ClientWorkload(IClientStage stage, Workload workload) : 
         stage.Wake(dice.Draw(workload.Think) * times, client);
 
     /// <summary>Starts another client, after a delay, in the slot of one that has ended.</summary>
-    public void BeginAnother(Dice dice) => BeginLater(dice, 0);
+    public void BeginAnother(Dice dice) => BeginLater(dice, atLeast: 0);
 
     protected abstract void BeginOn(NodeId node, Dice dice);
 

@@ -18,7 +18,7 @@ internal sealed class ClusterTopicWorkload(IClientStage stage, Workload workload
         var topic = dice.Below(3) == 0
             ? dice.OneOf(Topics.Membership, Topics.Lives, Topics.Liveness, Topics.Groups)
             : ClusterTopic.All[(int)dice.Below(ClusterTopic.All.Count)].Name;
-        var open = new UseTopic(topic, TopicAct.Open, "", 0, "", Timeout);
+        var open = new UseTopic(topic, TopicAct.Open, Cursor: "", Number: 0, Once: "", Timeout);
         // The current view is published again after a removal, which would hide a view that is wrongly published twice.
         var removes = dice.Below(10) == 0 && topic is not (Topics.Membership or Topics.Lives or Topics.Audit);
         var first = removes ? open with { Act = TopicAct.Remove, Number = null } : open;
@@ -30,8 +30,8 @@ internal sealed class ClusterTopicWorkload(IClientStage stage, Workload workload
     {
         protected override ClientRequest After(ClientAnswer answer) => answer switch
         {
-            EventsTold told => new ReadEvents(topic, told.Last, []),
-            StateChanged { Result.Outcome: StateOutcome.Done } => new ReadEvents(topic, 0, []),
+            EventsTold told => new ReadEvents(topic, told.Last, Subjects: []),
+            StateChanged { Result.Outcome: StateOutcome.Done } => new ReadEvents(topic, After: 0, Subjects: []),
             _ => first,
         };
     }

@@ -26,13 +26,14 @@ internal sealed class EventWorkload(IClientStage stage, Workload workload) : Cli
 
         if (Keys > 1 && dice.Below(4) == 0)
         {
-            var read = new ReadEvents($"{Id}/0", 0, [], Others: new OtherTopics([new TopicPlace($"{Id}/1", 0)]));
+            var read = new ReadEvents(
+                $"{Id}/0", After: 0, Subjects: [], Others: new OtherTopics([new TopicPlace($"{Id}/1", After: 0)]));
             new TwoTopicReader(this, node, dice, read).Begin(read);
             return;
         }
 
         var open = new UseTopic(
-            DrawTopic(dice), TopicAct.Open, dice.OneOf("", "c"), dice.Below(2) == 0 ? 0 : null, "", Timeout);
+            DrawTopic(dice), TopicAct.Open, dice.OneOf("", "c"), dice.Below(2) == 0 ? 0 : null, Once: "", Timeout);
         new Reader(this, node, dice, open).Begin(open);
     }
 
@@ -44,7 +45,7 @@ internal sealed class EventWorkload(IClientStage stage, Workload workload) : Cli
         var text = $"{Id}/{++_published}";
         TimeSpan? retention = dice.Below(5) == 0 ? TimeSpan.FromSeconds(dice.Below(5)) : null;
         return _last = new PublishEvent(
-            DrawTopic(dice), text, dice.OneOf("a", "b"), "", (int)dice.Below(4), retention, text, Timeout);
+            DrawTopic(dice), text, dice.OneOf("a", "b"), Publisher: "", (int)dice.Below(4), retention, text, Timeout);
     }
 
     private sealed class TwoTopicReader(EventWorkload workload, NodeId node, Dice dice, ReadEvents first)

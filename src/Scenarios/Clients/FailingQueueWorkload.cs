@@ -24,7 +24,7 @@ internal sealed class FailingQueueWorkload(IClientStage stage, Workload workload
     {
         if (_auditor is null) (_auditor = new Auditor(this, new Dice(Stage.Choices, "workload", $"{Id}/audit"))).GoOn();
         if (dice.Below(4) == 0) new AskingClient(this, node, dice, NextMessage).Begin(NextMessage(dice));
-        else if (dice.Below(4) == 0) new Operator(this, node, dice).Begin(new ListQueue(Id, 0));
+        else if (dice.Below(4) == 0) new Operator(this, node, dice).Begin(new ListQueue(Id, After: 0));
         else new Worker(this, node, dice).Begin(new JoinQueue(Id));
     }
 
@@ -35,9 +35,10 @@ internal sealed class FailingQueueWorkload(IClientStage stage, Workload workload
         var text = $"{Id}/{++_put}";
         var priority = (int)dice.Below(4);
         var attempts = (int)dice.Between(1, 3);
-        if (dice.Below(2) == 0) return new PutWithLimit(Id, text, priority, attempts, "", Timeout);
+        if (dice.Below(2) == 0) return new PutWithLimit(Id, text, priority, attempts, Once: "", Timeout);
         var order = (QueueOrder)dice.Below(3);
-        return new PutWithOrder(Id, text + Ordered, priority, order, dice.Below(3) == 0 ? null : attempts, "", Timeout);
+        return new PutWithOrder(
+            Id, text + Ordered, priority, order, dice.Below(3) == 0 ? null : attempts, Once: "", Timeout);
     }
 
     private sealed class Worker(ClientWorkload queue, NodeId node, Dice dice) : ChainingClient(queue, node, dice)
@@ -63,8 +64,8 @@ internal sealed class FailingQueueWorkload(IClientStage stage, Workload workload
         private readonly string _queue = queue.Id;
 
         protected override ClientRequest? After(ClientAnswer answer) => answer is QueueListed([_, ..] all, _)
-            ? new EditQueue(_queue, all[(int)Dice.Below(all.Count)].Number, Dice.Below(2) == 0, "", Timeout)
-            : new ListQueue(_queue, 0);
+            ? new EditQueue(_queue, all[(int)Dice.Below(all.Count)].Number, Dice.Below(2) == 0, Once: "", Timeout)
+            : new ListQueue(_queue, After: 0);
     }
 
     /// <summary>
@@ -98,7 +99,7 @@ internal sealed class FailingQueueWorkload(IClientStage stage, Workload workload
             if (answer is QueueListed([.., var last], IsMore: true)) List(last.Number);
             if (Noted.Contains(answer)) return;
             Noted.Add(answer);
-            foreach (var what in new Message?[] { new ListQueue(queue.Id, 0), answer, null })
+            foreach (var what in new Message?[] { new ListQueue(queue.Id, After: 0), answer, null })
                 queue.Stage.Note(_node, new ProgramTalked(this, what));
         }
 

@@ -41,7 +41,7 @@ internal sealed class GroupReplica(ulong number, Func<HeardInGroup, ulong, bool>
                 var lost = changed.Gone.Aggregate(
                     (ulong)changed.Joined.Count,
                     (hash, gone) => StableHash.Mix(StableHash.Mix(hash, gone.Id.Node.Index + 1UL), gone.Id.Number));
-                return Take(new HeardInGroup(default, unchecked((int)lost), isLoss));
+                return Take(new HeardInGroup(From: default, unchecked((int)lost), isLoss));
             case GroupSaid said:
                 for (var i = 0; i < said.Messages.Count; i++)
                 {

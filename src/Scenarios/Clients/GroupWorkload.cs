@@ -49,9 +49,9 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
             _link = workload.Stage.Connect(node, this);
             // Some clients specify no rules, so separate partitions may create the same group with different rules.
             var rules = _link.Session % 4 == 0 ? default
-                : group == "g1" ? new GroupRules(false, false, GroupQuorumRule.LastView)
-                : new GroupRules(IsClosed: true, false);
-            var join = new JoinGroup(group, $"{_link.Session}", true, rules, KeepsState: true);
+                : group == "g1" ? new GroupRules(IsClosed: false, AsksMembers: false, GroupQuorumRule.LastView)
+                : new GroupRules(IsClosed: true, AsksMembers: false);
+            var join = new JoinGroup(group, $"{_link.Session}", IsMember: true, rules, KeepsState: true);
             workload.Stage.Note(node, new ProgramTalked(this, join));
             _link.Ask(Place, join);
             workload.Work(this, dice);
@@ -69,7 +69,7 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
             }
 
             if (_others.Count > 0 && dice.Below(20) == 0)
-                Act(GroupItemKind.Expelled, _others[(int)dice.Below(_others.Count)], default);
+                Act(GroupItemKind.Expelled, _others[(int)dice.Below(_others.Count)], content: default);
             var say = _parts % LongMessageJudge.Parts > 0 || dice.Below(6) == 0 ? NextPart() : NextMessages();
             _link?.Ask(++_call, say);
             workload.Work(this, dice);
@@ -147,7 +147,7 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
         {
             if (_isOver) return;
             _isOver = true;
-            workload.Stage.Note(node, new ProgramTalked(this, null));
+            workload.Stage.Note(node, new ProgramTalked(this, What: null));
             _link?.Close();
             workload.BeginAnother(dice);
         }

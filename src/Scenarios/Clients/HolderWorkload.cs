@@ -17,7 +17,7 @@ internal sealed class HolderWorkload(IClientStage stage, Workload workload) : Cl
     {
         var client = new Client(this, node, dice);
         var name = $"e{dice.Below(Keys)}";
-        var permit = _usesSemaphores ? new HoldPermit($"{Id}/{name}", HeldKeys.Permits, ++_requests, "") : null;
+        var permit = _usesSemaphores ? new HoldPermit($"{Id}/{name}", HeldKeys.Permits, ++_requests, Text: "") : null;
         if (permit is null) client.Begin(name, new HoldEntry(name, "", IsExclusive: true));
         else client.Begin(HeldKeys.KeyOf(permit), permit);
     }
@@ -34,7 +34,7 @@ internal sealed class HolderWorkload(IClientStage stage, Workload workload) : Cl
             _key = key;
             _link = workload.Stage.Connect(node, this);
             workload.Stage.Note(node, new ProgramTalked(this, hold));
-            _link.Ask(1, hold);
+            _link.Ask(call: 1, hold);
         }
 
         public void Told(ClientAnswer answer, bool isLast)
@@ -66,7 +66,7 @@ internal sealed class HolderWorkload(IClientStage stage, Workload workload) : Cl
             if (_isOver) return;
             _isOver = true;
             _link?.Close();
-            workload.Stage.Note(node, new ProgramTalked(this, null));
+            workload.Stage.Note(node, new ProgramTalked(this, What: null));
             if (_holds is { } holder) workload.Stage.HoldersOf(_key).Remove(holder);
             workload.BeginAnother(dice);
         }

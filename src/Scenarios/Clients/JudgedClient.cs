@@ -56,7 +56,7 @@ internal abstract class JudgedClient(ClientWorkload workload, NodeId node, Dice 
     {
         if (_isOver) return;
         _isOver = true;
-        Note(null);
+        Note(what: null);
         var hasDied = dice.Below(2) == 0;
         _link?.End(Place, hasDied);
         _link?.End(_last, hasDied);

@@ -19,7 +19,7 @@ internal sealed class KvHistory(IClientStage stage, string workload, bool keepsL
 
     bool IClientTimes.IsOutageOpen => _outSince >= 0;
 
-    public void Invoked(KvRequest request) => Add(request, EntryType.Invoke, Given(request), "");
+    public void Invoked(KvRequest request) => Add(request, EntryType.Invoke, Given(request), error: "");
 
     public void Ended(KvRequest request, EntryType type, string error = "")
     {

@@ -30,7 +30,7 @@ internal sealed class LeaseWorkload(IClientStage stage, Workload workload) : Cli
         public void Begin()
         {
             _link = _stage.Connect(node, this);
-            _link.Ask(1, terms.Candidacy(""));
+            _link.Ask(call: 1, terms.Candidacy(""));
             After(terms.BetweenLooks.Ticks, Check);
         }
 
@@ -108,11 +108,11 @@ internal sealed class LeaseWorkload(IClientStage stage, Workload workload) : Cli
         }
 
         private void Read(string key, Action<EntryTold> then) => Ask(
-            new ReadState(key, IsPrefix: false, IsNewest: true, IsWatch: false, 0),
+            new ReadState(key, IsPrefix: false, IsNewest: true, IsWatch: false, After: 0),
             answer => then(answer is StateTold { Entries: [var entry] } ? entry : default));
 
         private void Change(LeaseChange change, Action<bool> then) => Ask(
-            new ChangeState(change.Conditions, change.Writes, "", Timeout),
+            new ChangeState(change.Conditions, change.Writes, Once: "", Timeout),
             answer => then(answer is StateChanged { Result.Outcome: StateOutcome.Done }));
 
         private void Ask(ClientRequest request, Action<ClientAnswer?> then) =>
@@ -140,7 +140,7 @@ internal sealed class LeaseWorkload(IClientStage stage, Workload workload) : Cli
         public void Ask(IClientStage stage, NodeId node, ClientRequest request)
         {
             _link = stage.Connect(node, this);
-            _link.Ask(1, request);
+            _link.Ask(call: 1, request);
         }
 
         public void Told(ClientAnswer answer, bool isLast)

@@ -33,7 +33,13 @@ internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : Cli
             if (_hasOrdered || answer is not MembershipTold { Members: [_, ..] members }) return;
             _hasOrdered = true;
             var member = members[(int)Dice.Below(members.Count)];
-            Ask(new OrderGiven(OperatorAction.Leave, member.Name, "", Timeout, true, Life: member.Incarnation));
+            Ask(new OrderGiven(
+                OperatorAction.Leave,
+                member.Name,
+                Subject: "",
+                Timeout,
+                IsToBeCarriedOut: true,
+                Life: member.Incarnation));
         }
     }
 

@@ -12,10 +12,10 @@ internal sealed class QuorumWorkload(IClientStage stage, Workload workload) : Cl
 {
     private static readonly GroupRules[] Rules =
     [
-        new(false, false, GroupQuorumRule.LastView),
-        new(false, AsksMembers: true, GroupQuorumRule.Majority),
-        new(false, AsksMembers: true, GroupQuorumRule.LastView, NeedsCluster: true),
-        new(false, false, GroupQuorumRule.Cluster),
+        new(IsClosed: false, AsksMembers: false, GroupQuorumRule.LastView),
+        new(IsClosed: false, AsksMembers: true, GroupQuorumRule.Majority),
+        new(IsClosed: false, AsksMembers: true, GroupQuorumRule.LastView, NeedsCluster: true),
+        new(IsClosed: false, AsksMembers: false, GroupQuorumRule.Cluster),
     ];
 
     protected override void BeginOn(NodeId node, Dice dice)
@@ -27,7 +27,7 @@ internal sealed class QuorumWorkload(IClientStage stage, Workload workload) : Cl
             1 => Rules[(group + 1) % Rules.Length],
             _ => Rules[group % Rules.Length],
         };
-        var join = new JoinGroup($"{Id}/{group}", "", IsMember: true, rules);
+        var join = new JoinGroup($"{Id}/{group}", Text: "", IsMember: true, rules);
         new Member(this, node, dice, join.Group).Begin(join);
     }
 
@@ -42,7 +42,8 @@ internal sealed class QuorumWorkload(IClientStage stage, Workload workload) : Cl
         protected override void Receive(ClientAnswer answer)
         {
             if (answer is GroupAsked asked)
-                Ask(new ActInGroup(group, Place, GroupItemKind.Allowed, asked.Program.Id, default, IsPart: false));
+                Ask(new ActInGroup(
+                    group, Place, GroupItemKind.Allowed, asked.Program.Id, Content: default, IsPart: false));
             else if (answer is SaidInGroup { Outcome: GroupOutcome.OtherRules }) Ended();
         }
     }

@@ -26,11 +26,26 @@ internal sealed class RetryWorkload(IClientStage stage, Workload workload) : Cli
         var name = string.Create(CultureInfo.InvariantCulture, $"{Id}/{++_last:D9}");
         (string Key, Func<SessionSequence?, ClientRequest> Request) change = dice.Below(4) switch
         {
-            0 => (name, session => new ChangeState([], [new(name, null, null, 1, true)], "", _timeout, session)),
-            1 => (name, session => new ChangeState([new(name, 0)], [new(name, "1")], "", _timeout, session)),
-            2 => ($"queues/{name}", session => new PutInQueue(name, "1", 0, "", _timeout, session)),
+            0 => (name, session => new ChangeState(
+                Conditions: [],
+                [new(name, null, Bytes: null, Integer: 1, IsAdded: true)],
+                Once: "",
+                _timeout,
+                session)),
+            1 => (name, session =>
+                new ChangeState([new(name, Revision: 0)], [new(name, "1")], Once: "", _timeout, session)),
+            2 => ($"queues/{name}", session => new PutInQueue(name, "1", Priority: 0, Once: "", _timeout, session)),
             _ => ($"events/{name}",
-                session => new PublishEvent(name, "1", "", "", 0, null, "", _timeout, Session: session)),
+                session => new PublishEvent(
+                    name,
+                    "1",
+                    Subject: "",
+                    Publisher: "",
+                    Priority: 0,
+                    Retention: null,
+                    Once: "",
+                    _timeout,
+                    Session: session)),
         };
         var retry = new ChangeRetry(_idle.TryPop(out var idle) ? idle : null);
         new Client(this, dice, retry, change.Key, change.Request).GoOn();
@@ -80,7 +95,7 @@ internal sealed class RetryWorkload(IClientStage stage, Workload workload) : Cli
         });
 
         private void Read(NodeId node, ConcludedChange change) =>
-            Ask(node, new ReadState(key[..^1], IsPrefix: true, IsNewest: true, IsWatch: false, 0), answer =>
+            Ask(node, new ReadState(key[..^1], IsPrefix: true, IsNewest: true, IsWatch: false, After: 0), answer =>
             {
                 if (answer is null)
                 {
@@ -96,7 +111,7 @@ internal sealed class RetryWorkload(IClientStage stage, Workload workload) : Cli
         {
             var call = new Call(then);
             call.Link = workload.Stage.Connect(node, call);
-            call.Link.Ask(1, asked);
+            call.Link.Ask(call: 1, asked);
             // The client needs its own timeout, because a frozen node cannot report one.
             workload.Stage.Wake(workload._timeout.Ticks * 3 / 2, call);
         }
@@ -109,12 +124,12 @@ internal sealed class RetryWorkload(IClientStage stage, Workload workload) : Cli
 
         public void Told(ClientAnswer answer, bool isLast) => End(answer);
 
-        public void Ended() => End(null);
+        public void Ended() => End(answer: null);
 
         public void GoOn()
         {
             Link?.End(1);
-            End(null);
+            End(answer: null);
         }
 
         private void End(ClientAnswer? answer)

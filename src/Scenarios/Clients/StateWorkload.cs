@@ -69,7 +69,7 @@ internal sealed class StateWorkload : IClientWorkload
         if (type == EntryType.Ok) client.Learn(request);
         _seen.Ended(request, type, error);
         if (type == EntryType.Info) client.Process += _workload.Clients;
-        Rest(client, 0);
+        Rest(client, atLeast: 0);
     }
 
     private sealed class Resting(StateWorkload workload, KvClient client) : IWorker
@@ -87,7 +87,7 @@ internal sealed class StateWorkload : IClientWorkload
         public void Begin(NodeId node)
         {
             _link = workload._stage.Connect(node, this);
-            _link.Ask(1, Ask(), request.Client.Dice.Draw(Latency));
+            _link.Ask(call: 1, Ask(), request.Client.Dice.Draw(Latency));
             // A node normally times a change out by itself, but a frozen node cannot, so the client has a timeout too.
             workload._stage.Wake(workload._workload.Timeout.Ticks * 3 / 2, this);
         }
@@ -132,10 +132,10 @@ internal sealed class StateWorkload : IClientWorkload
         {
             var key = $"k{request.Key}";
             if (request.Function == KvFunction.Read)
-                return new ReadState(key, IsPrefix: false, IsNewest: true, IsWatch: false, 0);
+                return new ReadState(key, IsPrefix: false, IsNewest: true, IsWatch: false, After: 0);
             StateCondition[] conditions =
                 request.Function == KvFunction.Cas ? [new StateCondition(key, (ulong)_expected)] : [];
-            return new ChangeState(conditions, [WriteOf(key, request.Given)], "", workload._workload.Timeout);
+            return new ChangeState(conditions, [WriteOf(key, request.Given)], Once: "", workload._workload.Timeout);
         }
 
         /// <summary>
@@ -153,9 +153,9 @@ internal sealed class StateWorkload : IClientWorkload
         /// </summary>
         private static long ValueOf(EntryTold entry) => entry.Type switch
         {
-            StateType.Text => Typed(long.Parse(entry.Value, CultureInfo.InvariantCulture), 0),
-            StateType.Integer => Typed(entry.Integer, 1),
-            _ => Typed(BitConverter.ToInt64(entry.Bytes.Bytes.Span), 2),
+            StateType.Text => Typed(long.Parse(entry.Value, CultureInfo.InvariantCulture), type: 0),
+            StateType.Integer => Typed(entry.Integer, type: 1),
+            _ => Typed(BitConverter.ToInt64(entry.Bytes.Bytes.Span), type: 2),
         };
 
         private static long Typed(long value, int type) => value % 3 == type ? value : -value;

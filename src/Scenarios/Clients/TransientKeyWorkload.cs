@@ -17,15 +17,23 @@ internal sealed class TransientKeyWorkload(IClientStage stage, Workload workload
     protected override void BeginOn(NodeId node, Dice dice)
     {
         var key = $"{TransientEntries.Prefix}{Id}/{++_made}";
-        if (_held is { } held && dice.Below(3) == 0) new Expiring(this, node, dice, held).Begin(Read(held, true));
+        if (_held is { } held && dice.Below(3) == 0)
+            new Expiring(this, node, dice, held).Begin(Read(held, isWatch: true));
         else if (dice.Below(4) > 0) new Expiring(this, node, dice, key).Begin(Write(key, dice));
-        else new AskingClient(this, node, dice, _ => Read(key, false)).Begin(new HoldEntry(_held = key, "", false));
+        else new AskingClient(
+            this, node, dice, _ => Read(key, isWatch: false)).Begin(new HoldEntry(_held = key, "", IsExclusive: false));
     }
 
-    private static ReadState Read(string key, bool isWatch) => new(key, IsPrefix: false, IsNewest: true, isWatch, 0);
+    private static ReadState Read(string key, bool isWatch) =>
+        new(key, IsPrefix: false, IsNewest: true, isWatch, After: 0);
 
     private static ChangeStateFor Write(string key, Dice dice) =>
-        new([], [new StateWrite(key, "x")], TimeSpan.FromMilliseconds(dice.Between(1, 4000)), "", Timeout);
+        new(
+            Conditions: [],
+            [new StateWrite(key, "x")],
+            TimeSpan.FromMilliseconds(dice.Between(1, 4000)),
+            Once: "",
+            Timeout);
 
     private sealed class Expiring(ClientWorkload workload, NodeId node, Dice dice, string key)
         : JudgedClient(workload, node, dice)

@@ -17,7 +17,7 @@ internal sealed class VoterWorkload(IClientStage stage, Workload workload) : Cli
         var group = dice.Below(Keys);
         var quorum = group % 2 == 0 ? GroupQuorumRule.None : GroupQuorumRule.Majority;
         var admission = group < 2 ? null : new Admission(Limit, group % 2 == 0, group % 2 == 1);
-        member.Join(new JoinVoting($"g{group}", "", (int)dice.Below(4), quorum, Admission: admission));
+        member.Join(new JoinVoting($"g{group}", Text: "", (int)dice.Below(4), quorum, Admission: admission));
     }
 
     private sealed class Member(VoterWorkload workload, NodeId node, Dice dice) : JudgedClient(workload, node, dice)
@@ -39,7 +39,7 @@ internal sealed class VoterWorkload(IClientStage stage, Workload workload) : Cli
             {
                 var vote = Dice.Below(4) > 0 ? Vote.Approve : Dice.OneOf(Vote.Reject, Vote.Continue, Vote.Continue);
                 bool? byDefault = Dice.Below(8) == 0 ? Dice.Below(2) == 0 : null;
-                var ballot = new Ballot(asked.Number, asked.Phase, vote, "", state, byDefault);
+                var ballot = new Ballot(asked.Number, asked.Phase, vote, Message: "", state, byDefault);
                 if (Dice.Below(10) > 0) Ask(new CastVote(Place, ballot));
                 if (Dice.Below(10) > 0) _asked = null;
             }
@@ -48,7 +48,13 @@ internal sealed class VoterWorkload(IClientStage stage, Workload workload) : Cli
                 var rule = Dice.Below(3);
                 var expel = Dice.Below(10) == 0 ? _voters[(int)Dice.Below(_voters.Count)].Id : 0;
                 Ask(new ProposeVote(Place, new Proposal(
-                    "", Dice.Below(8) == 0 ? null : Limit, state, Dice.Below(2) == 0, rule == 1, rule == 2 ? 3 : 0, 0,
+                    Text: "",
+                    Dice.Below(8) == 0 ? null : Limit,
+                    state,
+                    Dice.Below(2) == 0,
+                    rule == 1,
+                    rule == 2 ? 3 : 0,
+                    Quorum: 0,
                     expel)));
             }
         }

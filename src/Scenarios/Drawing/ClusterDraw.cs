@@ -13,7 +13,7 @@ public sealed record ClusterDraw(
 
     private const string Key = "drawn";
 
-    private static readonly ClusterDraw Usual = new(1, MaxNodes);
+    private static readonly ClusterDraw Usual = new(LeastNodes: 1, MaxNodes);
 
     /// <summary>Whether the swarm features of all slices are generated, including workloads and steps.</summary>
     public bool HasEverything { get; init; }
@@ -59,10 +59,10 @@ public sealed record ClusterDraw(
         var nodes = values.Scalar(generated.Take("nodes"), "'nodes'");
         var draw = Usual with
         {
-            HasDependencies = values.Flag(generated.Take("dependencies"), "'dependencies'", false),
-            HasAllObjects = values.Flag(generated.Take("all-objects"), "'all-objects'", false),
-            HasEverything = values.Flag(generated.Take("everything"), "'everything'", false),
-            HasArchitectures = values.Flag(generated.Take("architectures"), "'architectures'", false),
+            HasDependencies = values.Flag(generated.Take("dependencies"), "'dependencies'", otherwise: false),
+            HasAllObjects = values.Flag(generated.Take("all-objects"), "'all-objects'", otherwise: false),
+            HasEverything = values.Flag(generated.Take("everything"), "'everything'", otherwise: false),
+            HasArchitectures = values.Flag(generated.Take("architectures"), "'architectures'", otherwise: false),
         };
         generated.Finish();
         if (nodes is null) return draw;

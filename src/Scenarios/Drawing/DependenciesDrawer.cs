@@ -22,9 +22,9 @@ internal sealed class DependenciesDrawer
         }
     }
 
-    public YamlSequence Resources => new(default, [.. _resources]);
+    public YamlSequence Resources => new(Place: default, [.. _resources]);
 
-    public YamlSequence Constraints => new(default, [.. _constraints]);
+    public YamlSequence Constraints => new(Place: default, [.. _constraints]);
 
     private YamlMapping MaybeClone(YamlMapping resource, string id)
     {

@@ -143,7 +143,7 @@ internal sealed class Draft
         mapping.PutItems(list, [.. mapping.ItemsOf(list), Parse($"{{{item}}}")]);
 
     private static YamlMapping Part(YamlMapping mapping, string key) =>
-        mapping.Find(key) as YamlMapping ?? new YamlMapping(default, []);
+        mapping.Find(key) as YamlMapping ?? new YamlMapping(Place: default, Entries: []);
 
     private static YamlNode Parse(string yaml)
     {

@@ -33,7 +33,7 @@ internal sealed record Feature(string Name, int OneIn, Action<Draft> Add)
     /// generates.
     /// </summary>
     public static Feature Trait(string name, Func<ClusterConfiguration, bool> isIn) =>
-        new(name, 1, _ => { }) { Fits = _ => false, IsIn = isIn };
+        new(name, OneIn: 1, _ => { }) { Fits = _ => false, IsIn = isIn };
 
     /// <summary>Creates a feature that sets a cluster property to one of these values.</summary>
     public static Feature Property(string key, int oneIn, params string[] values) =>

@@ -20,7 +20,7 @@ internal sealed class FencingDrawer(IChoices choices, string[] nodes, bool isTwo
                 devices.Add(Device($"board-{node}", delays, node));
         if (shape != Shape.Boards) devices.Add(Device("pdu", delays));
         if (shape == Shape.TwoSwitches) devices.Add(Device("pdu2", delays));
-        return new YamlSequence(default, devices);
+        return new YamlSequence(Place: default, devices);
     }
 
     private YamlMapping Device(string id, MappingBuilder delays, string? target = null)

@@ -40,7 +40,7 @@ internal sealed class ResourceOptionsDrawer(Dice dice, int nodes)
     public YamlMapping Bundle(string id) => new MappingBuilder()
         .Add("id", id)
         .Add("group", new YamlSequence(
-            default, [new MappingBuilder().Add("id", $"in-{id}").Add("agent", Agent).Mapping]))
+            Place: default, [new MappingBuilder().Add("id", $"in-{id}").Add("agent", Agent).Mapping]))
         .Add("bundle", new MappingBuilder()
             .Add("replicas", $"{dice.Between(1, 3)}")
             .Add("network", new MappingBuilder().Add("ip-range-start", "192.0.2.10").Mapping)

@@ -16,7 +16,7 @@ internal sealed class ResourcesDrawer(IChoices choices, string[] nodes)
         var count = _dice.Between(1, Most);
         var resources = new List<YamlNode>();
         for (var number = 1; number <= count; number++) resources.Add(Resource($"g{number}"));
-        return new YamlSequence(default, resources);
+        return new YamlSequence(Place: default, resources);
     }
 
     private YamlMapping Resource(string id)
@@ -24,7 +24,8 @@ internal sealed class ResourcesDrawer(IChoices choices, string[] nodes)
         var resource = new MappingBuilder().Add("id", id);
         var size = _dice.OneOf(1, 1, 2, 3);
         if (size == 1) AddPrimitive(resource);
-        else resource.Add("group", new YamlSequence(default, [.. Enumerable.Range(0, size).Select(_ => Member())]));
+        else resource.Add(
+            "group", new YamlSequence(Place: default, [.. Enumerable.Range(0, size).Select(_ => Member())]));
         return resource
             .AddUnlessEmpty("meta", Meta())
             .AddUnlessEmpty("prefer", Scores(nodes))

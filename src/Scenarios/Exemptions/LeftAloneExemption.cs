@@ -46,7 +46,7 @@ internal sealed class LeftAloneExemption(IServiceTruth truth)
     {
         foreach (var ticket in truth.Cluster.Tickets.Where(each => each.LossPolicy == "freeze"))
             foreach (var node in truth.Cluster.MemberNodes.Those(truth.IsUp))
-                if (new AttributeRules(truth.Cluster, truth.AttributesOn(node), null).Lacks(ticket) != false)
+                if (new AttributeRules(truth.Cluster, truth.AttributesOn(node), now: null).Lacks(ticket) != false)
                     _ticketMissedAt[ticket.Ticket] = truth.Now;
     }
 

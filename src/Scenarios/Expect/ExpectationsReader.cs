@@ -16,7 +16,7 @@ internal sealed class ExpectationsReader(
     public Expectations Read(YamlNode? node)
     {
         if (context.Values.Mapping(node, "'expect'") is not { } expect)
-            return new Expectations(testbed.Promises, [], []);
+            return new Expectations(testbed.Promises, Claims: [], Limits: []);
         var (invariants, named) = ReadInvariants(expect.Take("invariants"));
         var unexcused = ReadUnexcused(expect.Take("no-exemptions"), invariants);
         ReadClaims(expect.Take("always"), "always", ClaimKind.Always);
@@ -190,14 +190,14 @@ internal sealed class ExpectationsReader(
         if (window is { From: { Step: < 0 } from, Until: { Step: < 0 } until } && from.Time >= until.Time)
             context.Error(
                 reader.Mapping.Place, Codes.Contradiction, $"the window of claim '{id}' ends before it begins");
-        return that is null ? null : new Claim(kind, id, that, window, -1, TimeSpan.Zero, TimeSpan.Zero, line);
+        return that is null ? null : new Claim(kind, id, that, window, After: -1, TimeSpan.Zero, TimeSpan.Zero, line);
     }
 
     /// <summary>Reads one end of a claim's window, which is a time or the id of a step.</summary>
     private WindowEdge? ReadEdge(YamlNode? node, string where)
     {
         if (context.Values.Scalar(node, where) is not { } scalar) return null;
-        if (TimeText.Read(scalar.Value, out var time) is null) return new WindowEdge(time, -1);
+        if (TimeText.Read(scalar.Value, out var time) is null) return new WindowEdge(time, Step: -1);
         return new WindowEdge(TimeSpan.Zero, context.Step(scalar, where));
     }
 }

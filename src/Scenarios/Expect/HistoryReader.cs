@@ -19,7 +19,7 @@ internal sealed class HistoryReader(ReadContext context, IReadOnlyList<Workload>
         var text = $"what the clients of '{workloads[workload].Id}' saw is linearizable";
         var that = new Condition(text, place, new ConstantTruth(true), context.Names.NodesByNumber);
         return new Claim(
-            ClaimKind.History, id, that, Window.Whole, -1, TimeSpan.Zero, TimeSpan.Zero, place.Line)
+            ClaimKind.History, id, that, Window.Whole, After: -1, TimeSpan.Zero, TimeSpan.Zero, place.Line)
         {
             Workload = workload,
         };

@@ -72,7 +72,7 @@ public sealed record ClusterChange
         return cluster with
         {
             Nodes = ByNode(cluster.Nodes, NodeConfiguration.Gap),
-            Groups = [.. cluster.Groups.Select(group => group with { Scores = ByNode(group.Scores, 0) })],
+            Groups = [.. cluster.Groups.Select(group => group with { Scores = ByNode(group.Scores, none: 0) })],
             Fencing =
             [
                 .. cluster.Fencing.Select(device => device with

@@ -53,7 +53,7 @@ internal sealed class OperatorWishes(ClusterConfiguration cluster)
             _surelyBanned[subject] = hasLifetime ? _surelyBanned[subject] - node : _surelyBanned[subject] + node;
         if (action == OperatorAction.Unmove) _surelyBanned[subject] = NodeSet.Empty;
         var group = isAboutNode ? "" : cluster.Groups[subject].Id;
-        _state = _state.After(0, action, node, group);
+        _state = _state.After(epoch: 0, action, node, group);
         // Nodes under maintenance count too, because nothing can be demanded of them either.
         _everStandby |= _state.Emptied | _state.Maintenance;
         foreach (var each in cluster.Groups)

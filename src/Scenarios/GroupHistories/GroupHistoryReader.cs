@@ -42,13 +42,13 @@ public static class GroupHistoryReader
             }
             catch (Exception fault) when (fault is JsonException or FormatException)
             {
-                return new GroupHistoryRead([], $"{fileName}:{number}: {fault.Message}");
+                return new GroupHistoryRead(Entries: [], $"{fileName}:{number}: {fault.Message}");
             }
         }
 
         return entries.Count == 0
-            ? new GroupHistoryRead([], $"{fileName}: it is empty")
-            : new GroupHistoryRead(SentFirst(entries, messages), "");
+            ? new GroupHistoryRead(Entries: [], $"{fileName}: it is empty")
+            : new GroupHistoryRead(SentFirst(entries, messages), Error: "");
     }
 
     private static GroupEntry ReadEntry(JsonElement entry)

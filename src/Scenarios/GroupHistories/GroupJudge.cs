@@ -66,7 +66,7 @@ public sealed class GroupJudge(params IReadOnlyList<GroupRule> except)
     /// <summary>Ends the history, and runs the final checks on the views that are still open.</summary>
     public void End()
     {
-        foreach (var view in _views.Values) Blame(0, rule => rule.OnViewOver(view));
+        foreach (var view in _views.Values) Blame(line: 0, rule => rule.OnViewOver(view));
         _views.Clear();
     }
 

@@ -22,12 +22,12 @@ public static class JepsenReader
         for (var number = 1; lines.ReadLine() is { } line; number++)
         {
             var wrong = number > MaxLines ? $"more than {MaxLines} lines" : ReadLine(line, history, model);
-            if (wrong is not null) return new HistoryRead(null, $"{fileName}:{number}: {wrong}");
+            if (wrong is not null) return new HistoryRead(History: null, $"{fileName}:{number}: {wrong}");
         }
 
         return history.Operations.Count == 0
-            ? new HistoryRead(null, $"{fileName}: no operation of a client in it")
-            : new HistoryRead(history, "");
+            ? new HistoryRead(History: null, $"{fileName}: no operation of a client in it")
+            : new HistoryRead(history, Error: "");
     }
 
     private static string? ReadLine(string line, History history, SequentialModelKind model)

@@ -26,10 +26,11 @@ public sealed class LinearizabilityChecker(SequentialModelKind model, SearchBoun
         var made = model.Create(operations);
         var search = new LinearizationSearch(operations, made, _bound);
         var verdict = search.Run();
-        if (verdict == Verdict.Held) return new HistoryFinding(key, verdict, operations.Count, "", null, []);
+        if (verdict == Verdict.Held)
+            return new HistoryFinding(key, verdict, operations.Count, Explanation: "", Misfit: null, Prefix: []);
         if (verdict == Verdict.Failed) return Explain(key, operations, made, operations[search.Misfit]);
         var why = $"{Of(key)}undecided after {search.Configurations} configurations of {operations.Count} operations";
-        return new HistoryFinding(key, verdict, operations.Count, why, null, []);
+        return new HistoryFinding(key, verdict, operations.Count, why, Misfit: null, Prefix: []);
     }
 
     /// <summary>

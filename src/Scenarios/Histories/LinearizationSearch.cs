@@ -184,5 +184,5 @@ internal sealed class LinearizationSearch
 public sealed record SearchBound(int Configurations, long Steps)
 {
     /// <summary>The default limits: about 200 MB and a few seconds per key.</summary>
-    public static SearchBound Default { get; } = new(4_000_000, 100_000_000);
+    public static SearchBound Default { get; } = new(Configurations: 4_000_000, Steps: 100_000_000);
 }

@@ -198,7 +198,7 @@ public sealed class PromiseJudge
         if (_violations.TryGetValue(StepsTestbed.Wait.Id, out var vain))
             results.Add(new PromiseResult(StepsTestbed.Wait, vain));
         else if (_unfinished is not null)
-            results.Add(new PromiseResult(StepsTestbed.Wait, null) { Pending = _unfinished });
+            results.Add(new PromiseResult(StepsTestbed.Wait, Violation: null) { Pending = _unfinished });
         return results;
     }
 

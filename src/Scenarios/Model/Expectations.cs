@@ -78,7 +78,7 @@ public sealed record Claim(
 /// <param name="Outside">The index of a step: the window is closed while that step is in progress. -1 for none.</param>
 public sealed record Window(WindowEdge? From, WindowEdge? Until, int During, int Outside)
 {
-    public static Window Whole { get; } = new(null, null, -1, -1);
+    public static Window Whole { get; } = new(From: null, Until: null, During: -1, Outside: -1);
 }
 
 /// <summary>A time since the start, or the moment in which a step runs.</summary>

@@ -40,7 +40,7 @@ internal sealed class CommandClients(IStage stage, IReadOnlyList<Workload> workl
         foreach (var node in stage.Cluster.AllNodes)
             if (stage.Facts.IsUp(node))
                 up += node;
-        foreach (var node in NodeChooser.Draw(up, 1, dice)) stage.Acts.Command(node, command);
+        foreach (var node in NodeChooser.Draw(up, count: 1, dice)) stage.Acts.Command(node, command);
         stage.After(dice.DrawTime(workload.Think), () => Give(workload, command, dice));
     }
 }

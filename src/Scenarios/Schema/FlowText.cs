@@ -12,7 +12,8 @@ internal static class FlowText
         JsonValueKind.Array => $"[{string.Join(", ", value.EnumerateArray().Select(Write))}]",
         JsonValueKind.Object =>
             $"{{{string.Join(", ", value.EnumerateObject().Select(each => $"{each.Name}: {Write(each.Value)}"))}}}",
-        JsonValueKind.String => YamlWriter.TextOf(new YamlScalar(default, value.GetString() ?? "", true)),
+        JsonValueKind.String =>
+            YamlWriter.TextOf(new YamlScalar(Place: default, value.GetString() ?? "", IsPlain: true)),
         _ => value.GetRawText(),
     };
 }

@@ -49,7 +49,8 @@ internal static class OptionSchema
         NumberType(var least, var most) => new() { ["type"] = "integer", ["minimum"] = least, ["maximum"] = most },
         LimitType => new()
         {
-            ["anyOf"] = new JsonArray(Of(new NumberType(0, Score.Infinity)), new JsonObject { ["const"] = "INFINITY" }),
+            ["anyOf"] = new JsonArray(
+                Of(new NumberType(Least: 0, Score.Infinity)), new JsonObject { ["const"] = "INFINITY" }),
         },
         IChoiceType { Choices: var choices } => new()
         {

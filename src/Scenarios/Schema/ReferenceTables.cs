@@ -47,7 +47,7 @@ internal sealed class ReferenceTables(JsonElement root, StringBuilder page)
     {
         page.Append($"\n## {title}\n\n").Append(_words.Meaning(definition)).Append("\n\n");
         TableHead();
-        Keys("", title.Trim('`'), definition, _ => true);
+        Keys(path: "", title.Trim('`'), definition, _ => true);
     }
 
     /// <summary>Writes the section on steps: first the keys that say when a step runs, then the verbs.</summary>
@@ -56,14 +56,14 @@ internal sealed class ReferenceTables(JsonElement root, StringBuilder page)
         var verbs = StandardVerbs.All;
         page.Append("\n## `step`\n\n").Append(_words.Meaning(definition)).Append("\n\n");
         TableHead();
-        Keys("", "step", definition, key => verbs.Find(key) is null);
+        Keys(path: "", "step", definition, key => verbs.Find(key) is null);
         var properties = definition.GetProperty("properties");
         foreach (var (title, family) in Families)
         {
             var names = verbs.Kinds.Where(verb => verb.Family == family).Select(verb => verb.Name).ToList();
             page.Append($"\n### {title}\n\n");
             TableHead();
-            foreach (var verb in names) Key("", "step", definition, verb, properties.GetProperty(verb));
+            foreach (var verb in names) Key(path: "", "step", definition, verb, properties.GetProperty(verb));
             page.Append("\n```yaml\n");
             foreach (var verb in names) Examples(verb, properties.GetProperty(verb));
             page.Append("```\n");
@@ -120,7 +120,7 @@ internal sealed class ReferenceTables(JsonElement root, StringBuilder page)
     }
 
     private static bool HasKeys(JsonElement definition) =>
-        Parts("", definition).Any(part => part.Element.TryGetProperty("properties", out _));
+        Parts(path: "", definition).Any(part => part.Element.TryGetProperty("properties", out _));
 
     private static bool IsRequired(JsonElement definition, string key) =>
         definition.TryGetProperty("required", out var required)

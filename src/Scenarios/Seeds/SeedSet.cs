@@ -5,7 +5,7 @@ namespace Ocf.Scenarios;
 /// <summary>The seeds of a scenario in the order in which they run, stored as ranges.</summary>
 public sealed record SeedSet(IReadOnlyList<SeedRange> Ranges)
 {
-    public static SeedSet One { get; } = new([new SeedRange(1, 1)]);
+    public static SeedSet One { get; } = new([new SeedRange(First: 1, Count: 1)]);
 
     public ulong Count
     {
@@ -36,7 +36,7 @@ public readonly record struct SeedRange(ulong First, ulong Count)
     /// <summary>Reads <c>42</c> or <c>1..200</c>, from a file or a command line.</summary>
     public static bool TryParse(string text, out SeedRange range, out string wrong)
     {
-        range = new SeedRange(1, 1);
+        range = new SeedRange(First: 1, Count: 1);
         var dots = text.IndexOf("..", StringComparison.Ordinal);
         var low = dots < 0 ? text : text[..dots];
         var high = dots < 0 ? text : text[(dots + 2)..];

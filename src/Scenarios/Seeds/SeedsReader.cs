@@ -21,16 +21,16 @@ internal static class SeedsReader
     private static SeedSet ReadCount(ValueReader values, MappingReader seeds)
     {
         var from = seeds.Take("from") is { } first ? ReadText(values, first).First : 1;
-        var count = values.Number(seeds.Require("count"), "'count'", 1, 1, 1_000_000_000);
+        var count = values.Number(seeds.Require("count"), "'count'", otherwise: 1, least: 1, most: 1_000_000_000);
         seeds.Finish();
         return new SeedSet([new SeedRange(from, (ulong)count)]);
     }
 
     private static SeedRange ReadText(ValueReader values, YamlNode node)
     {
-        if (values.Scalar(node, "'seeds'") is not { } scalar) return new SeedRange(1, 1);
+        if (values.Scalar(node, "'seeds'") is not { } scalar) return new SeedRange(First: 1, Count: 1);
         if (SeedRange.TryParse(scalar.Value, out var range, out var wrong)) return range;
         values.Diagnostics.Error(scalar.Place, Codes.BadNumber, wrong);
-        return new SeedRange(1, 1);
+        return new SeedRange(First: 1, Count: 1);
     }
 }

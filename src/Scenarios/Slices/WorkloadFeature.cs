@@ -8,12 +8,12 @@ internal static class WorkloadFeature
     /// <summary>
     /// Makes clients send many requests. Few runs have this feature, because it makes them take several times as long.
     /// </summary>
-    public static Feature Busy { get; } = new("busy clients", 10, _ => { });
+    public static Feature Busy { get; } = new("busy clients", OneIn: 10, _ => { });
 
     /// <summary>Makes clients hold a lock or a lead for longer than a failover takes.</summary>
-    public static Feature Slow { get; } = new("slow clients", 6, _ => { }) { Excludes = [Busy.Name] };
+    public static Feature Slow { get; } = new("slow clients", OneIn: 6, _ => { }) { Excludes = [Busy.Name] };
 
-    public static Feature Of(WorkloadKind kind) => new($"workload {kind.Name}", 8, draft =>
+    public static Feature Of(WorkloadKind kind) => new($"workload {kind.Name}", OneIn: 8, draft =>
     {
         var id = $"drawn-{kind.Name}";
         var isBusy = draft.Has(Busy);

@@ -35,7 +35,7 @@ internal static class LinkText
     {
         var from = reading.Nodes(link.Take("from"), "'from'") ?? NodeSelector.All;
         var to = reading.Nodes(link.Take("to"), "'to'") ?? NodeSelector.All;
-        var bothWays = reading.Values.Flag(link.Take("both-ways"), "'both-ways'", false);
+        var bothWays = reading.Values.Flag(link.Take("both-ways"), "'both-ways'", otherwise: false);
         var change = ReadChange(reading.Values, link);
         link.Finish();
         CheckEnds(reading, link.Mapping, from, to);

@@ -81,6 +81,6 @@ internal sealed class SelectorReader(ReadContext context, bool loopNodeAllowed)
                 word.Place,
                 Codes.UnknownResource,
                 $"unknown resource '{id}'.{Suggestion.Hint(id, context.Names.Resources, "resources")}");
-        return new NodeChoice(kind, default, resources is { Length: > 0 } ? resources[0] : 0);
+        return new NodeChoice(kind, Nodes: default, resources is { Length: > 0 } ? resources[0] : 0);
     }
 }

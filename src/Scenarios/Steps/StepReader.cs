@@ -54,7 +54,14 @@ internal sealed class StepReader(ReadContext context)
             reader.Finish();
             if (verb is { } read)
                 steps.Add(
-                    new Step(i, "", new Trigger(null, after, null), null, read.For, read.Verb, items[i].Place.Line));
+                    new Step(
+                        i,
+                        Id: "",
+                        new Trigger(At: null, after, When: null),
+                        Repeat: null,
+                        read.For,
+                        read.Verb,
+                        items[i].Place.Line));
         }
 
         return steps;
@@ -136,8 +143,10 @@ internal sealed class StepReader(ReadContext context)
         var every = context.Values.Span(everyNode, "'every'");
         var during = duringNode is null ? -1 : context.Step(duringNode, "'during'");
         var chance = context.Values.Percent(chanceNode, "'chance'") ?? Probability.Always;
-        var once = context.Values.Flag(onceNode, "'once'", true);
-        var times = timesNode is null ? (int?)null : context.Values.Number(timesNode, "'times'", 1, 1, 1_000_000);
+        var once = context.Values.Flag(onceNode, "'once'", otherwise: true);
+        var times = timesNode is null
+            ? (int?)null
+            : context.Values.Number(timesNode, "'times'", otherwise: 1, least: 1, most: 1_000_000);
         if (every is { First.Ticks: 0 } && everyNode is not null)
             context.Error(everyNode.Place, Codes.OutOfBounds, "'every' must be longer than zero");
         if (timesNode is not null && everyNode is null && once)

@@ -31,11 +31,11 @@ internal sealed class StepRun(IStage stage, Step step, Dice dice, NodeId loopNod
 
     /// <summary>Executes another verb as part of this one.</summary>
     public void Do(Verb verb, SpanDistribution? lasts, Action done) =>
-        new StepRun(stage, step, dice, default, lasts) { Decided = Decided }.Begin(verb, done);
+        new StepRun(stage, step, dice, loopNode: default, lasts) { Decided = Decided }.Begin(verb, done);
 
     /// <summary>Executes another verb in place of this one, on another cluster.</summary>
     public void DoOn(IStage other, Verb verb, Action done) =>
-        new StepRun(other, step, dice, default, lasts) { Decided = Decided }.Begin(verb, done);
+        new StepRun(other, step, dice, loopNode: default, lasts) { Decided = Decided }.Begin(verb, done);
 
     /// <summary>Resolves the verb to concrete verbs, and reports the decision to the stage.</summary>
     public Decision Decide(Verb verb)

@@ -21,7 +21,7 @@ internal sealed class StepWriter
     /// <summary>Starts the mapping for a verb that takes <c>node</c> and further keys.</summary>
     public MappingBuilder Node(NodeSelector nodes) => new MappingBuilder().Add("node", Nodes.Write(nodes));
 
-    public YamlSequence Write() => new(default, [.. _steps.Select(Write)]);
+    public YamlSequence Write() => new(Place: default, [.. _steps.Select(Write)]);
 
     public YamlMapping WriteEach(Step step)
     {

@@ -65,7 +65,9 @@ internal sealed class VerbReading(
 
     /// <summary>Reads <c>count</c>, the number of times that something fails. Null means every time.</summary>
     public int? TakeCount(MappingReader fault) =>
-        fault.Take("count") is { } node ? Values.Number(node, "'count'", 1, 1, 1_000_000) : null;
+        fault.Take("count") is { } node
+            ? Values.Number(node, "'count'", otherwise: 1, least: 1, most: 1_000_000)
+            : null;
 
     /// <summary>Reads <c>takes</c>, the duration of a slow operation.</summary>
     /// <param name="owners">The values of <c>how</c> that accept this key, for the error message.</param>

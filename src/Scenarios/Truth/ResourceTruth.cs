@@ -219,7 +219,7 @@ public sealed class ResourceTruth(int nodes)
         _isHeld = true;
         ActiveOn += node;
         if (_intervals.Count == MaxIntervals) _intervals.RemoveAt(0);
-        _intervals.Add(new ActiveInterval(node, now, -1));
+        _intervals.Add(new ActiveInterval(node, now, Until: -1));
     }
 
     public void Stopped(NodeId node, long now)

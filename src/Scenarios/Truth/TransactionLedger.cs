@@ -70,10 +70,10 @@ public sealed class TransactionLedger
     /// <summary>Records the outcome that was reported to the transaction's client.</summary>
     public void Told(string transaction, TransactionOutcome outcome)
     {
-        if (outcome is TransactionOutcome.Committed) Note(transaction, true, "its client was told so");
+        if (outcome is TransactionOutcome.Committed) Note(transaction, isCommitted: true, "its client was told so");
         else if (outcome is TransactionOutcome.RolledBack or TransactionOutcome.TimedOut
                  or TransactionOutcome.NoGroupQuorum)
-            Note(transaction, false, "its client was told so");
+            Note(transaction, isCommitted: false, "its client was told so");
     }
 
     /// <summary>Records any other violation by transactions. Only the first is kept.</summary>

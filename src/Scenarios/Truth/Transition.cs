@@ -11,23 +11,24 @@ namespace Ocf.Scenarios;
 /// <param name="Name">The name of the fact that is true in that moment.</param>
 internal sealed record Transition(int Index, string Name, string Meaning)
 {
-    public static Transition View { get; } = new(0, "at_view", "installs a view");
+    public static Transition View { get; } = new(Index: 0, "at_view", "installs a view");
 
     public static Transition Vote { get; } =
-        new(1, "at_vote", "receives a proposal or a vote for a view, or asks for or gets the witness's vote");
+        new(Index: 1, "at_vote", "receives a proposal or a vote for a view, or asks for or gets the witness's vote");
 
-    public static Transition Commit { get; } = new(2, "at_commit", "applies an entry of the replicated log");
+    public static Transition Commit { get; } = new(Index: 2, "at_commit", "applies an entry of the replicated log");
 
-    public static Transition Change { get; } = new(3, "at_change", "has prepared or installed a cluster file");
+    public static Transition Change { get; } = new(Index: 3, "at_change", "has prepared or installed a cluster file");
 
-    public static Transition Promotion { get; } = new(4, "at_promotion", "is told to promote or demote an instance");
+    public static Transition Promotion { get; } = new(
+        Index: 4, "at_promotion", "is told to promote or demote an instance");
 
-    public static Transition Grant { get; } = new(5, "at_grant", "gains or loses a lock, a lease or a ticket");
+    public static Transition Grant { get; } = new(Index: 5, "at_grant", "gains or loses a lock, a lease or a ticket");
 
-    public static Transition Detach { get; } = new(6, "at_detach", "leaves the cluster or detaches from it");
+    public static Transition Detach { get; } = new(Index: 6, "at_detach", "leaves the cluster or detaches from it");
 
     public static Transition Fencing { get; } =
-        new(7, "at_fencing", "orders a fencing, or learns from the device that its target is off");
+        new(Index: 7, "at_fencing", "orders a fencing, or learns from the device that its target is off");
 
     public static IReadOnlyList<Transition> All { get; } =
         [View, Vote, Commit, Change, Promotion, Grant, Detach, Fencing];

@@ -21,12 +21,18 @@ internal static class AgentFaults
             AgentAction.Start),
         Fault("agent-lie-stopped", "An agent reports a running resource as stopped.", 2, false, ResourceFaultKind.Lie,
             AgentAction.Stop, AgentAction.Monitor),
-        new("resource-die", "A resource stops by itself.", 5, ChaosNeeds.Resources, true,
+        new("resource-die", "A resource stops by itself.", Weight: 5, ChaosNeeds.Resources, IsSafe: true,
             verb => verb is FailResource { How: ResourceFaultKind.Die },
             draw => new(
                 new FailResource(
-                    draw.Resource, NodeSelector.All, ResourceFaultKind.Die, default, 0, null, SpanDistribution.Zero),
-                null)),
+                    draw.Resource,
+                    NodeSelector.All,
+                    ResourceFaultKind.Die,
+                    Action: default,
+                    ExitCode: 0,
+                    Count: null,
+                    SpanDistribution.Zero),
+                For: null)),
     ];
 
     private static ChaosKind Fault(
@@ -43,7 +49,7 @@ internal static class AgentFaults
                 new FailResource(
                     draw.Resource, draw.OneOf(NodeSelector.All, draw.RandomNode), how, action, exitCode,
                     draw.OneOf<int?>(1, 1, 2, null),
-                    how == ResourceFaultKind.Slow ? draw.UpTo(200, 40_000) : SpanDistribution.Zero),
-                draw.Lasts(1_000, 25_000));
+                    how == ResourceFaultKind.Slow ? draw.UpTo(leastMs: 200, mostMs: 40_000) : SpanDistribution.Zero),
+                draw.Lasts(leastMs: 1_000, mostMs: 25_000));
         });
 }

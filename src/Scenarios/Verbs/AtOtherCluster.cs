@@ -15,7 +15,7 @@ internal sealed record AtOtherCluster(Verb Does, ClusterConfiguration There) : V
     public override bool IsEndedBy(Verb later) => later is AtOtherCluster other && Does.IsEndedBy(other.Does);
 
     internal override YamlNode Write(StepWriter steps) =>
-        new MappingBuilder().Add(Does.Kind.Name, Does.Write(new StepWriter(There, []))).Mapping;
+        new MappingBuilder().Add(Does.Kind.Name, Does.Write(new StepWriter(There, steps: []))).Mapping;
 
     internal override void Run(StepRun run, Action done) =>
         run.Stage.EnterOtherCluster(stage => run.DoOn(stage, Does, done));

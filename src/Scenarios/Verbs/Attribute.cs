@@ -88,11 +88,11 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
     private Action BanPeers(IStage stage, string group, NodeId node)
     {
         var owner = stage.Cluster.NameOf(node);
-        var ban = new PromotionBan(group, $"ban-by-{owner}", [owner], "");
+        var ban = new PromotionBan(group, $"ban-by-{owner}", [owner], Source: "");
         var command = $"attribute {Name}";
         if (stage.Facts.ViewOf(node) is not { Level: >= FeatureLevel.PromotionBans })
         {
-            stage.Report(null,
+            stage.Report(node: null,
                 CommandStory.NoEffect(command, $"{owner} has no view of level {FeatureLevel.PromotionBans}"));
             return Nothing;
         }
@@ -149,7 +149,7 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
         var nodes = reading.Nodes(given.Require("node"), "'node'");
         var name = reading.Values.Scalar(given.Require("name"), "'name'")?.Value;
         var content = reading.Values.Scalar(given.Take("value"), "'value'")?.Value ?? UsualValue;
-        var isTransient = reading.Values.Flag(given.Take("until-boot"), "'until-boot'", false);
+        var isTransient = reading.Values.Flag(given.Take("until-boot"), "'until-boot'", otherwise: false);
         var delay = given.Take("dampen");
         var dampen = reading.Values.Time(delay, "'dampen'", TimeSpan.Zero, zeroAllowed: true);
         if (delay is not null && dampen > SetAttribute.MaxDelay)

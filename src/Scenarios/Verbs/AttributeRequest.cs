@@ -58,6 +58,6 @@ internal sealed class AttributeRequest(IStage stage, string command, SetAttribut
 
     private void Report(Told? told)
     {
-        if (told is not null && told != _lastTold) stage.Report(null, _lastTold = told);
+        if (told is not null && told != _lastTold) stage.Report(node: null, _lastTold = told);
     }
 }

@@ -32,7 +32,7 @@ internal sealed record Backup(NodeSelector Nodes) : Verb
 
         void End(string? why)
         {
-            if (!stage.IsRefused(Command, why)) stage.Report("command", null, $"'{Command}' is done");
+            if (!stage.IsRefused(Command, why)) stage.Report("command", node: null, $"'{Command}' is done");
             stage.Changed();
             done();
         }

@@ -52,7 +52,7 @@ internal sealed record BudgetMove(
     [
         new("crash", "Machines lose their power, until they are switched on.",
             stage => Subsets(Members(stage, stage.Facts.HasPower)),
-            (_, nodes) => new Crash(NodeSelector.Of(nodes), null, true, null)),
+            (_, nodes) => new Crash(NodeSelector.Of(nodes), DownFor: null, LoseUnsynced: true, BootsIn: null)),
         new("kill", "Cluster processes are killed, and start again after 500 ms.",
             stage => Subsets(Members(stage, stage.Facts.IsUp)),
             (_, nodes) => new Kill(NodeSelector.Of(nodes), Briefly, KilledProcess.Daemon)),
@@ -79,7 +79,8 @@ internal sealed record BudgetMove(
         (_, nodes) => new PowerOn(NodeSelector.Of(nodes)));
 
     public static BudgetMove Rejoin { get; } =
-        new("heal", "The partition ends.", stage => Once(stage, true), (_, _) => new Heal(NodeSelector.All));
+        new("heal", "The partition ends.", stage =>
+            Once(stage, isPossible: true), (_, _) => new Heal(NodeSelector.All));
 
     /// <summary>Returns why the move is impossible in a cluster, or null if it is possible.</summary>
     public Func<ClusterConfiguration, string?> Lacks { get; private init; } = _ => null;
@@ -95,8 +96,8 @@ internal sealed record BudgetMove(
 
     private static BudgetMove Witness(string name, string meaning, WitnessFaultKind how) => new(
         name, meaning,
-        stage => how == WitnessFaultKind.Cut ? Subsets(stage.Cluster.MemberNodes) : Once(stage, true),
-        (_, nodes) => new FailWitness(new WitnessFault(how, ""))
+        stage => how == WitnessFaultKind.Cut ? Subsets(stage.Cluster.MemberNodes) : Once(stage, isPossible: true),
+        (_, nodes) => new FailWitness(new WitnessFault(how, Name: ""))
         {
             From = how == WitnessFaultKind.Cut ? NodeSelector.Of(nodes) : NodeSelector.All,
         })

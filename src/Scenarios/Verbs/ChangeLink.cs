@@ -22,21 +22,23 @@ public sealed record ChangeLink(LinkRule Rule) : DirectVerb
         Cures = ["heal"],
         Faults =
         [
-            Fault("slow-link", "Packets are delayed.", 5, change => change.Latency is not null,
-                draw => LinkChange.None with { Latency = draw.UpTo(5, 2_000) }),
-            Fault("corrupt-link", "Bits of packets flip.", 3, change => change.Corrupt is not null,
-                draw => LinkChange.None with { Corrupt = draw.Percent(1, 60) }),
-            Fault("narrow-link", "A link carries few bits a second.", 3, change => change.Bandwidth is not null,
+            Fault("slow-link", "Packets are delayed.", weight: 5, change => change.Latency is not null,
+                draw => LinkChange.None with { Latency = draw.UpTo(leastMs: 5, mostMs: 2_000) }),
+            Fault("corrupt-link", "Bits of packets flip.", weight: 3, change => change.Corrupt is not null,
+                draw => LinkChange.None with { Corrupt = draw.Percent(least: 1, most: 60) }),
+            Fault("narrow-link", "A link carries few bits a second.", weight: 3, change => change.Bandwidth is not null,
                 draw => LinkChange.None with
                 {
                     Bandwidth = draw.Between(8_000, 4_000_000), Queue = draw.Between(2_000, 256_000),
                 }),
-            Fault("small-packets", "Large packets are lost.", 3, change => change.DropLarger is not null,
+            Fault("small-packets", "Large packets are lost.", weight: 3, change => change.DropLarger is not null,
                 draw => LinkChange.None with { DropLarger = draw.Between(60, 1_200) }),
-            Fault("lossy-link", "Packets are lost, doubled and reordered.", 5, _ => true,
+            Fault("lossy-link", "Packets are lost, doubled and reordered.", weight: 5, _ => true,
                 draw => LinkChange.None with
                 {
-                    Loss = draw.Percent(1, 60), Duplicate = draw.Percent(0, 20), Reorder = draw.Percent(0, 50),
+                    Loss = draw.Percent(least: 1, most: 60),
+                    Duplicate = draw.Percent(least: 0, most: 20),
+                    Reorder = draw.Percent(least: 0, most: 50),
                 }),
         ],
     };
@@ -70,23 +72,23 @@ public sealed record ChangeLink(LinkRule Rule) : DirectVerb
         var to = Rule.To.Named;
         cables.Add(fault, from, to, Rule.BothWays);
         var links = $"links from {stage.Cluster.NamesOf(from)} to {stage.Cluster.NamesOf(to)}";
-        stage.Report("link", null, $"{links} change");
+        stage.Report("link", node: null, $"{links} change");
         return () =>
         {
             cables.Remove(fault);
-            stage.Report(null, new Healed($"{links} are as before"));
+            stage.Report(node: null, new Healed($"{links} are as before"));
         };
     }
 
     private static ChaosKind Fault(
         string name, string meaning, int weight, Predicate<LinkChange> isThis, Func<ChaosDraw, LinkChange> change) =>
         new(
-            name, meaning, weight, ChaosNeeds.TwoNodes, true,
+            name, meaning, weight, ChaosNeeds.TwoNodes, IsSafe: true,
             verb => verb is ChangeLink link && isThis(link.Rule.Change),
             draw => new(
                 new ChangeLink(
                     new LinkRule(
                         draw.OneOf(draw.Node, NodeSelector.All), draw.OneOf(draw.RandomNode, NodeSelector.All),
                         draw.CoinFlip, change(draw))),
-                draw.Lasts(500, 25_000)));
+                draw.Lasts(leastMs: 500, mostMs: 25_000)));
 }

@@ -120,7 +120,7 @@ public sealed record Chaos(IReadOnlyList<ChaosShare> Mix, TimeSpan MeanGap, Chao
         var gap = reading.Values.Time(chaos.Take("mean-gap"), "'mean-gap'", UsualGap);
         var mixNode = chaos.Take("mix");
         var beyondNode = chaos.Take("beyond");
-        var beyond = reading.Values.Flag(beyondNode, "'beyond'", false);
+        var beyond = reading.Values.Flag(beyondNode, "'beyond'", otherwise: false);
         var then = reading.Values.Word(chaos.Take("then"), "'then'", ChaosEnd.HealAll, Ends);
         chaos.Finish();
         var mix = new MixReader(reading);

@@ -35,7 +35,8 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
         _gap = new SpanDistribution(DistributionKind.Exponential, mean, TimeSpan.Zero);
         _end = _stage.Now + lasts;
         var names = string.Join(", ", _on.Select(share => share.Kind.Name));
-        _stage.Report("chaos", null, $"chaos begins, a fault every {(long)mean.TotalMilliseconds} ms or so: {names}");
+        _stage.Report(
+            "chaos", node: null, $"chaos begins, a fault every {(long)mean.TotalMilliseconds} ms or so: {names}");
         Next();
 
         // Defer once more, so that faults that last exactly until the end are undone first, in the same tick.
@@ -64,7 +65,7 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
     {
         // Sometimes power a fenced node back on. Otherwise there would soon be no node left to hit.
         if (Find(node => !_stage.Facts.HasPower(node)) is { IsEmpty: false } dark && _dice.CoinFlip())
-            Do(new PowerOn(NodeSelector.Of(NodeChooser.Draw(dark, 1, _dice))));
+            Do(new PowerOn(NodeSelector.Of(NodeChooser.Draw(dark, count: 1, _dice))));
         var draw = new ChaosDraw(_stage.Cluster, _dice.Below, _end - _stage.Now);
         var deed = DrawKind().Draw(draw);
         if (deed.Verb is Restart) _openRestarts++;
@@ -84,7 +85,7 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
     private DiskFault WithinBudget(DiskFault damage)
     {
         if (chaos.Then == ChaosEnd.Nothing && damage.How != DiskFaultKind.Replaced) return damage;
-        var hit = NodeChooser.Draw(_all, 1, _dice);
+        var hit = NodeChooser.Draw(_all, count: 1, _dice);
         if (!IsEnough(_all - (_spoilt | hit))) hit = _spoilt;
         _spoilt |= hit;
         return damage with { Nodes = NodeSelector.Of(hit) };
@@ -117,7 +118,7 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
 
     private void End()
     {
-        _stage.Report("chaos", null, "chaos ends");
+        _stage.Report("chaos", node: null, "chaos ends");
         if (chaos.Then != ChaosEnd.Nothing)
         {
             Do(new Heal(NodeSelector.All));
@@ -136,17 +137,19 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
     {
         var spare = Find(node => IsEnough(_all - node - _spoilt));
         if (spare.IsEmpty) return;
-        var node = NodeSelector.Of(NodeChooser.Draw(spare, 1, _dice));
+        var node = NodeSelector.Of(NodeChooser.Draw(spare, count: 1, _dice));
         var draw = new ChaosDraw(_stage.Cluster, _dice.Below, Forever);
-        var bad = new LinkChange { Latency = draw.UpTo(5, 2_000), Loss = draw.Percent(1, 60) };
+        var bad =
+            new LinkChange { Latency = draw.UpTo(leastMs: 5, mostMs: 2_000), Loss = draw.Percent(least: 1, most: 60) };
         // Heavy-tailed delays: the node sometimes stalls for seconds, like a machine that swaps.
-        var bursts = new SpanDistribution(DistributionKind.Pareto, TimeSpan.FromMilliseconds(2), TimeSpan.Zero, 1_100);
+        var bursts = new SpanDistribution(
+            DistributionKind.Pareto, TimeSpan.FromMilliseconds(2), TimeSpan.Zero, ShapeThousandths: 1_100);
         Do(
             _dice.OneOf<Verb>(
-                new ChangeLink(new LinkRule(node, NodeSelector.All, true, bad)),
-                new Slow(node, draw.UpTo(5, 400)),
+                new ChangeLink(new LinkRule(node, NodeSelector.All, BothWays: true, bad)),
+                new Slow(node, draw.UpTo(leastMs: 5, mostMs: 400)),
                 new Slow(node, bursts),
-                new DiskFault(node, DiskFaultKind.Slow, draw.UpTo(100, 3_000))),
+                new DiskFault(node, DiskFaultKind.Slow, draw.UpTo(leastMs: 100, mostMs: 3_000))),
             Forever);
     }
 
@@ -166,7 +169,7 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
             // does not count.
             var next = sound - core is { IsEmpty: false } first ? first : _all - _spoilt - core;
             var left = next.IsEmpty ? _all - core : next;
-            core |= NodeChooser.Draw(left, 1, _dice);
+            core |= NodeChooser.Draw(left, count: 1, _dice);
         }
 
         return core;
@@ -184,7 +187,7 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
                     Do(new PowerOff(named));
                     break;
                 case 1:
-                    Do(new Kill(named, null, KilledProcess.Daemon));
+                    Do(new Kill(named, DownFor: null, KilledProcess.Daemon));
                     break;
                 case 2:
                     Do(new Pause(named), Forever);
@@ -199,7 +202,7 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
         if (groups.Count > 1) Do(new Partition(PartitionShape.Groups, groups));
         if (rest.IsEmpty) return;
         var cluster = _stage.Cluster;
-        _stage.Report("core", null, $"{cluster.NamesOf(core)} must go on without {cluster.NamesOf(rest)}");
+        _stage.Report("core", node: null, $"{cluster.NamesOf(core)} must go on without {cluster.NamesOf(rest)}");
     }
 
     private void SwitchOn(NodeSet core)

@@ -24,10 +24,11 @@ public sealed record ClockDrift(NodeSelector Nodes, int RatePpm) : DirectVerb
         For = UseOfFor.Allowed,
         Faults =
         [
-            new("clock-drift", "A clock runs too fast or too slow.", 3, ChaosNeeds.Nodes, true,
+            new("clock-drift", "A clock runs too fast or too slow.", Weight: 3, ChaosNeeds.Nodes, IsSafe: true,
                 verb => verb is ClockDrift,
                 draw => new(
-                    new ClockDrift(draw.Node, (int)draw.Between(-50_000, 50_000)), draw.Lasts(1_000, 25_000))),
+                    new ClockDrift(draw.Node, (int)draw.Between(-50_000, 50_000)),
+                    draw.Lasts(leastMs: 1_000, mostMs: 25_000))),
         ],
     };
 

@@ -20,9 +20,14 @@ public sealed record ClockFreeze(NodeSelector Nodes) : DirectVerb
         ForSays = "how long the clocks stand still",
         Faults =
         [
-            new("clock-freeze", "The clocks of a node freeze, and no timer expires.", 3, ChaosNeeds.Nodes, true,
+            new(
+                "clock-freeze",
+                "The clocks of a node freeze, and no timer expires.",
+                Weight: 3,
+                ChaosNeeds.Nodes,
+                IsSafe: true,
                 verb => verb is ClockFreeze,
-                draw => new(new ClockFreeze(draw.Node), draw.Lasts(100, 20_000))),
+                draw => new(new ClockFreeze(draw.Node), draw.Lasts(leastMs: 100, mostMs: 20_000))),
         ],
     };
 

@@ -22,8 +22,14 @@ public sealed record ClockJump(NodeSelector Nodes, TimeSpan By) : DirectVerb
     {
         Faults =
         [
-            new("clock-jump", "A clock is set forward or back.", 2, ChaosNeeds.Nodes, true, verb => verb is ClockJump,
-                draw => new(new ClockJump(draw.Node, TimeSpan.FromSeconds(draw.Between(-3_600, 3_600))), null)),
+            new(
+                "clock-jump",
+                "A clock is set forward or back.",
+                Weight: 2,
+                ChaosNeeds.Nodes,
+                IsSafe: true,
+                verb => verb is ClockJump,
+                draw => new(new ClockJump(draw.Node, TimeSpan.FromSeconds(draw.Between(-3_600, 3_600))), For: null)),
         ],
     };
 

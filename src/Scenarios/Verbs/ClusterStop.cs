@@ -43,9 +43,9 @@ internal sealed record ClusterStop(NodeSelector Nodes) : DirectVerb
             stage.Acts.Ask(node, new StopCluster(Timeout), answer =>
             {
                 var told = answer is OrderAnswered answered
-                    ? CommandStory.Of(Command, answered.Outcome, answered.Why, false, null)
+                    ? CommandStory.Of(Command, answered.Outcome, answered.Why, wasSoAlready: false, shortfall: null)
                     : CommandStory.InDoubt(Command, $"{stage.Cluster.NameOf(node)} ended before it answered");
-                if (told is not null) stage.Report(null, told);
+                if (told is not null) stage.Report(node: null, told);
             });
         }
 

@@ -74,8 +74,8 @@ public sealed record Config(ConfigChange Change, int Subject) : DirectVerb
             ConfigChange.Restart => ("restart", $"{subject} is to be started anew", OperatorAction.Restart),
             _ => ("cleanup", $"the failures of {subject} are forgotten", OperatorAction.Cleanup),
         };
-        stage.Report(kind, null, text);
-        stage.Acts.Command(action, default, Subject);
+        stage.Report(kind, node: null, text);
+        stage.Acts.Command(action, node: default, Subject);
         if (IsAboutResource(Change)) return Nothing;
         var opposite = Change == ConfigChange.Disable ? ConfigChange.Enable : ConfigChange.Disable;
         return () => new Config(opposite, Subject).Do(stage);

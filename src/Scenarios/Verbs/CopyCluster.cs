@@ -36,12 +36,12 @@ internal sealed record CopyCluster(CopyKind How) : DirectVerb
 
     internal override Action Do(IStage stage)
     {
-        stage.Report(Kind.Name, null, $"a {Words.Of(Kinds, How)} copy of the cluster starts on other machines");
+        stage.Report(Kind.Name, node: null, $"a {Words.Of(Kinds, How)} copy of the cluster starts on other machines");
         var end = stage.Acts.CopyCluster(How);
         return () =>
         {
             end();
-            stage.Report(null, new Healed("the copy of the cluster is switched off"));
+            stage.Report(node: null, new Healed("the copy of the cluster is switched off"));
         };
     }
 }

@@ -27,16 +27,38 @@ public sealed record Crash(NodeSelector Nodes, SpanDistribution? DownFor, bool L
         Cures = ["restart", "power-on"],
         Faults =
         [
-            new("blackout", "Every machine loses its power at once and boots again.", 1, ChaosNeeds.Nodes, true,
+            new(
+                "blackout",
+                "Every machine loses its power at once and boots again.",
+                Weight: 1,
+                ChaosNeeds.Nodes,
+                IsSafe: true,
                 verb => verb is Crash { Nodes.Choices: [{ Kind: ChoiceKind.All }] },
-                draw => new(new Crash(NodeSelector.All, draw.DownFor(500, 8_000), true, null), null)),
-            new("fast-reboot", "A machine reboots before the other nodes notice.", 4, ChaosNeeds.Nodes, true,
+                draw => new(new Crash(
+                    NodeSelector.All,
+                    draw.DownFor(leastMs: 500, mostMs: 8_000),
+                    LoseUnsynced: true,
+                    BootsIn: null), For: null)),
+            new(
+                "fast-reboot",
+                "A machine reboots before the other nodes notice.",
+                Weight: 4,
+                ChaosNeeds.Nodes,
+                IsSafe: true,
                 verb => verb is Crash { BootsIn: not null },
                 draw => new(
-                    new Crash(draw.Node, draw.DownFor(50, 500), draw.Between(0, 3) > 0, draw.UpTo(100, 2_000)), null)),
-            new("crash", "A machine loses its power and boots again.", 8, ChaosNeeds.Nodes, true,
+                    new Crash(
+                        draw.Node,
+                        draw.DownFor(leastMs: 50, mostMs: 500),
+                        draw.Between(0, 3) > 0,
+                        draw.UpTo(leastMs: 100, mostMs: 2_000)), For: null)),
+            new("crash", "A machine loses its power and boots again.", Weight: 8, ChaosNeeds.Nodes, IsSafe: true,
                 verb => verb is Crash,
-                draw => new(new Crash(draw.Node, draw.DownFor(500, 20_000), draw.Between(0, 3) > 0, null), null)),
+                draw => new(new Crash(
+                    draw.Node,
+                    draw.DownFor(leastMs: 500, mostMs: 20_000),
+                    draw.Between(0, 3) > 0,
+                    BootsIn: null), For: null)),
         ],
     };
 
@@ -75,7 +97,7 @@ public sealed record Crash(NodeSelector Nodes, SpanDistribution? DownFor, bool L
     private static Crash Read(VerbReading reading, NodeSelector nodes, MappingReader? crash)
     {
         var downFor = reading.TakeDownFor(crash);
-        var loseUnsynced = reading.Values.Flag(crash?.Take("lose-unsynced"), "'lose-unsynced'", true);
+        var loseUnsynced = reading.Values.Flag(crash?.Take("lose-unsynced"), "'lose-unsynced'", otherwise: true);
         var bootsIn = reading.Values.Span(crash?.Take("boots-in"), "'boots-in'");
         if (crash is not null && bootsIn is not null && downFor is null)
             reading.Error(

@@ -58,7 +58,8 @@ internal sealed record DatabaseVerb(int Resource, DatabaseGoal? Goal) : DirectVe
 
     internal override Action Do(IStage stage)
     {
-        stage.Report(Kind.Name, null, $"an operator runs 'database {Command} {stage.Cluster.Resources[Resource].Id}'");
+        stage.Report(
+            Kind.Name, node: null, $"an operator runs 'database {Command} {stage.Cluster.Resources[Resource].Id}'");
         stage.Acts.OrderDatabase(Resource, Goal);
         return Nothing;
     }

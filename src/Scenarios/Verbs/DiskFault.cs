@@ -91,17 +91,21 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
         Cures = ["disk"],
         Faults =
         [
-            Fault("slow-disk", "Every sync is slow.", 5, DiskFaultKind.Slow),
-            Fault("stalled-disk", "No sync ends.", 4, DiskFaultKind.Stall),
-            Fault("full-disk", "The next write finds no space.", 3, DiskFaultKind.Full),
-            Fault("disk-error", "The next write or sync fails.", 3, DiskFaultKind.Eio),
-            Fault("torn-write", "A crash cuts the record being written.", 3, DiskFaultKind.Torn),
-            Fault("lost-sync", "The disk confirms writes that a power failure may lose.", 3, DiskFaultKind.LoseSync),
-            Fault("bit-rot", "Bits flip in a record.", 1, DiskFaultKind.BitRot),
-            Fault("rotten-tail", "The last record reads as zeros.", 1, DiskFaultKind.RotTail),
-            Fault("misdirected-write", "A record overwrites an earlier record.", 1, DiskFaultKind.Misdirect),
+            Fault("slow-disk", "Every sync is slow.", weight: 5, DiskFaultKind.Slow),
+            Fault("stalled-disk", "No sync ends.", weight: 4, DiskFaultKind.Stall),
+            Fault("full-disk", "The next write finds no space.", weight: 3, DiskFaultKind.Full),
+            Fault("disk-error", "The next write or sync fails.", weight: 3, DiskFaultKind.Eio),
+            Fault("torn-write", "A crash cuts the record being written.", weight: 3, DiskFaultKind.Torn),
             Fault(
-                "replaced-disk", "An empty disk replaces the old one, and the node joins as a new member.", 3,
+                "lost-sync",
+                "The disk confirms writes that a power failure may lose.",
+                weight: 3,
+                DiskFaultKind.LoseSync),
+            Fault("bit-rot", "Bits flip in a record.", weight: 1, DiskFaultKind.BitRot),
+            Fault("rotten-tail", "The last record reads as zeros.", weight: 1, DiskFaultKind.RotTail),
+            Fault("misdirected-write", "A record overwrites an earlier record.", weight: 1, DiskFaultKind.Misdirect),
+            Fault(
+                "replaced-disk", "An empty disk replaces the old one, and the node joins as a new member.", weight: 3,
                 DiskFaultKind.Replaced),
         ],
     };
@@ -228,12 +232,12 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
         {
             var takes = how switch
             {
-                DiskFaultKind.Slow => draw.UpTo(20, 3_000),
-                DiskFaultKind.Replaced => draw.DownFor(1_000, 20_000),
-                DiskFaultKind.LoseSync => draw.OneOf(SpanDistribution.Zero, draw.UpTo(50, 10_000)),
+                DiskFaultKind.Slow => draw.UpTo(leastMs: 20, mostMs: 3_000),
+                DiskFaultKind.Replaced => draw.DownFor(leastMs: 1_000, mostMs: 20_000),
+                DiskFaultKind.LoseSync => draw.OneOf(SpanDistribution.Zero, draw.UpTo(leastMs: 50, mostMs: 10_000)),
                 _ => SpanDistribution.Zero,
             };
             var fault = new DiskFault(draw.Node, how, takes);
-            return new(fault, fault.IsDamage ? null : draw.Lasts(100, 25_000));
+            return new(fault, fault.IsDamage ? null : draw.Lasts(leastMs: 100, mostMs: 25_000));
         });
 }

@@ -20,10 +20,16 @@ public sealed record Drop(NodeSelector From, NodeSelector To, bool BothWays) : D
         Cures = ["heal"],
         Faults =
         [
-            new("drop", "All packets of one direction are lost.", 8, ChaosNeeds.TwoNodes, true, verb => verb is Drop,
+            new(
+                "drop",
+                "All packets of one direction are lost.",
+                Weight: 8,
+                ChaosNeeds.TwoNodes,
+                IsSafe: true,
+                verb => verb is Drop,
                 draw => new(
-                    new Drop(draw.Node, draw.OneOf(draw.RandomNode, NodeSelector.All), false),
-                    draw.Lasts(100, 25_000))),
+                    new Drop(draw.Node, draw.OneOf(draw.RandomNode, NodeSelector.All), BothWays: false),
+                    draw.Lasts(leastMs: 100, mostMs: 25_000))),
         ],
     };
 
@@ -51,11 +57,11 @@ public sealed record Drop(NodeSelector From, NodeSelector To, bool BothWays) : D
         var cables = stage.Acts.Cables;
         cables.Add(fault, From.Named, To.Named, BothWays);
         var packets = $"packets from {stage.Cluster.NamesOf(From.Named)} to {stage.Cluster.NamesOf(To.Named)}";
-        stage.Report("drop", null, $"{packets} are lost{(BothWays ? ", both ways" : "")}");
+        stage.Report("drop", node: null, $"{packets} are lost{(BothWays ? ", both ways" : "")}");
         return () =>
         {
             cables.Remove(fault);
-            stage.Report(null, new Healed($"{packets} arrive again"));
+            stage.Report(node: null, new Healed($"{packets} arrive again"));
         };
     }
 
@@ -64,7 +70,7 @@ public sealed record Drop(NodeSelector From, NodeSelector To, bool BothWays) : D
         if (reading.Mapping(value) is not { } drop) return null;
         var from = reading.Nodes(drop.Require("from"), "'from'");
         var to = reading.Nodes(drop.Require("to"), "'to'");
-        var bothWays = reading.Values.Flag(drop.Take("both-ways"), "'both-ways'", false);
+        var bothWays = reading.Values.Flag(drop.Take("both-ways"), "'both-ways'", otherwise: false);
         reading.TakeFor(drop);
         drop.Finish();
         LinkText.CheckEnds(reading, value, from, to);

@@ -41,11 +41,11 @@ internal sealed record EditCluster(string Command) : DirectVerb
 
     internal override Action Do(IStage stage)
     {
-        stage.Report(Word.Name, null, $"an operator runs '{Command}'");
+        stage.Report(Word.Name, node: null, $"an operator runs '{Command}'");
         if (stage.IsRefused(Command, stage.Acts.Editor.Add(Command))) return Nothing;
         return () =>
         {
-            stage.Report(Word.Name, null, $"an operator takes back '{Command}'");
+            stage.Report(Word.Name, node: null, $"an operator takes back '{Command}'");
             stage.IsRefused("config apply", stage.Acts.Editor.Remove(Command));
         };
     }

@@ -78,9 +78,9 @@ internal sealed record FailDatabase(int Resource, NodeSelector Nodes, DatabaseFa
     {
         var fault = $"the fault {Words.Of(Kinds, How)} of {stage.Cluster.Resources[Resource].Id}";
         if (stage.Targets(Nodes, fault).IsEmpty) return Nothing;
-        stage.Report(Kind.Name, null, $"{fault} begins on {stage.Cluster.NamesOf(Nodes.Named)}");
+        stage.Report(Kind.Name, node: null, $"{fault} begins on {stage.Cluster.NamesOf(Nodes.Named)}");
         var end = stage.Acts.BreakDatabase(Nodes.Named, Resource, How);
-        return Lasts == Lasting.AtOnce ? Nothing : end + (() => stage.Report(null, new Healed($"{fault} ends")));
+        return Lasts == Lasting.AtOnce ? Nothing : end + (() => stage.Report(node: null, new Healed($"{fault} ends")));
     }
 
     private static FailDatabase? Read(VerbReading reading, YamlNode value)

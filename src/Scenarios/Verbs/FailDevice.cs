@@ -80,14 +80,34 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
         Cures = [],
         Faults =
         [
-            Fault("switch-error", "A fence device answers with an error.", 4, true, DeviceFaultKind.Error),
-            Fault("switch-hang", "A fence device never answers.", 4, true, DeviceFaultKind.Hang),
-            Fault("switch-slow", "A fence device is slow.", 4, true, DeviceFaultKind.Slow),
-            Fault("switch-late", "A fence device acts after its request has timed out.", 3, true, DeviceFaultKind.Late),
-            Fault("board-dead", "A management board loses power together with its node.", 3, true,
+            Fault(
+                "switch-error",
+                "A fence device answers with an error.",
+                weight: 4,
+                isSafe: true,
+                DeviceFaultKind.Error),
+            Fault("switch-hang", "A fence device never answers.", weight: 4, isSafe: true, DeviceFaultKind.Hang),
+            Fault("switch-slow", "A fence device is slow.", weight: 4, isSafe: true, DeviceFaultKind.Slow),
+            Fault(
+                "switch-late",
+                "A fence device acts after its request has timed out.",
+                weight: 3,
+                isSafe: true,
+                DeviceFaultKind.Late),
+            Fault("board-dead", "A management board loses power together with its node.", weight: 3, isSafe: true,
                 DeviceFaultKind.BoardDead),
-            Fault("switch-lie", "A fence device reports a node off and does nothing.", 4, false, DeviceFaultKind.Lie),
-            Fault("wrong-outlet", "A fence device turns off another node.", 3, false, DeviceFaultKind.WrongOutlet),
+            Fault(
+                "switch-lie",
+                "A fence device reports a node off and does nothing.",
+                weight: 4,
+                isSafe: false,
+                DeviceFaultKind.Lie),
+            Fault(
+                "wrong-outlet",
+                "A fence device turns off another node.",
+                weight: 3,
+                isSafe: false,
+                DeviceFaultKind.WrongOutlet),
         ],
     };
 
@@ -138,11 +158,11 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
             DeviceFaultKind.DriverSlow => "have a slow driver",
             _ => "be slow",
         };
-        stage.Report("device", null, $"{name} begins to {how}");
+        stage.Report("device", node: null, $"{name} begins to {how}");
         return () =>
         {
             fix();
-            stage.Report("device", null, $"{name} works again");
+            stage.Report("device", node: null, $"{name} works again");
         };
     }
 
@@ -190,6 +210,8 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
         draw => new(
             new FailDevice(
                 draw.Device, how, draw.OneOf<int?>(1, 2, null),
-                how is DeviceFaultKind.Slow or DeviceFaultKind.Late ? draw.UpTo(500, 70_000) : SpanDistribution.Zero),
-            draw.Lasts(1_000, 25_000)));
+                how is DeviceFaultKind.Slow or DeviceFaultKind.Late
+                    ? draw.UpTo(leastMs: 500, mostMs: 70_000)
+                    : SpanDistribution.Zero),
+            draw.Lasts(leastMs: 1_000, mostMs: 25_000)));
 }

@@ -27,13 +27,18 @@ public sealed record FailNetwork(string Network, NodeSelector Nodes, Probability
         Cures = ["heal"],
         Faults =
         [
-            new("fail-network", "One of several networks loses many packets, or all.", 8, ChaosNeeds.Networks, true,
+            new(
+                "fail-network",
+                "One of several networks loses many packets, or all.",
+                Weight: 8,
+                ChaosNeeds.Networks,
+                IsSafe: true,
                 verb => verb is FailNetwork,
                 draw => new(
                     new FailNetwork(
                         draw.OneOf([.. draw.Cluster.Networks]), draw.OneOf(draw.Node, NodeSelector.All),
-                        draw.OneOf(Probability.Always, draw.Percent(1, 90))),
-                    draw.Lasts(100, 25_000))),
+                        draw.OneOf(Probability.Always, draw.Percent(least: 1, most: 90))),
+                    draw.Lasts(leastMs: 100, mostMs: 25_000))),
         ],
     };
 
@@ -62,11 +67,11 @@ public sealed record FailNetwork(string Network, NodeSelector Nodes, Probability
         cables.Add(fault, Nodes.Named, stage.Cluster.AllNodes, bothWays: true);
         var share = Loss == Probability.Always ? "all" : "some";
         var nodes = stage.Cluster.NamesOf(Nodes.Named);
-        stage.Report("fail-network", null, $"the network {Network} loses {share} packets of {nodes}");
+        stage.Report("fail-network", node: null, $"the network {Network} loses {share} packets of {nodes}");
         return () =>
         {
             cables.Remove(fault);
-            stage.Report(null, new Healed($"the network {Network} carries the packets of {nodes} again"));
+            stage.Report(node: null, new Healed($"the network {Network} carries the packets of {nodes} again"));
         };
     }
 

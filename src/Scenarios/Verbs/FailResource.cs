@@ -157,8 +157,9 @@ public sealed record FailResource(
 
         if (How == ResourceFaultKind.Report)
         {
-            var report = new ReportHealth(stage.Cluster.Resources[Resource].Id, 0, ResourceHealth.Failed, "", "");
-            stage.Report("agent", null, $"{report.Resource} reports a failure");
+            var report = new ReportHealth(
+                stage.Cluster.Resources[Resource].Id, Token: 0, ResourceHealth.Failed, Reason: "", Evidence: "");
+            stage.Report("agent", node: null, $"{report.Resource} reports a failure");
             foreach (var node in nodes) stage.Acts.Command(node, report);
             return Nothing;
         }
@@ -174,11 +175,11 @@ public sealed record FailResource(
             ResourceFaultKind.CannotRun => "not be run",
             _ => Words.Of(Kinds, How),
         };
-        stage.Report("agent", null, $"{subject} will {how} on {stage.Cluster.NamesOf(nodes)}");
+        stage.Report("agent", node: null, $"{subject} will {how} on {stage.Cluster.NamesOf(nodes)}");
         return () =>
         {
             fix();
-            stage.Report("agent", null, $"{subject} works again");
+            stage.Report("agent", node: null, $"{subject} works again");
         };
     }
 
@@ -191,7 +192,7 @@ public sealed record FailResource(
         var how = reading.Values.Word(fault.Take("how"), "'how'", ResourceFaultKind.Fail, Kinds);
         var action = ReadAction(reading, fault, how);
         var takes = reading.TakeTakes(fault, how == ResourceFaultKind.Slow, "'how: slow'");
-        var exitCode = reading.Values.Number(fault.Take("rc"), "'rc'", UsualExitCode(how, action), 0, 255);
+        var exitCode = reading.Values.Number(fault.Take("rc"), "'rc'", UsualExitCode(how, action), least: 0, most: 255);
         var count = reading.TakeCount(fault);
         fault.Finish();
         return resource is { } found ? new FailResource(found, nodes, how, action, exitCode, count, takes) : null;

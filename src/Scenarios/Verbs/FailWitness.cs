@@ -52,14 +52,16 @@ internal sealed record FailWitness(WitnessFault Fault) : DirectVerb
         For = UseOfFor.Allowed,
         Faults =
         [
-            Generated("witness-down", "The arbiter or a quorum disk is down.", 3, WitnessFaultKind.Down),
-            Generated("witness-hang", "The arbiter or a quorum disk hangs.", 2, WitnessFaultKind.Hang),
-            Generated("witness-cut", "Nodes do not reach the arbiter or a quorum disk.", 4, WitnessFaultKind.Cut),
-            Generated("witness-slow", "The arbiter or a quorum disk is slow.", 3, WitnessFaultKind.Slow),
-            Generated("witness-crash-on-write", "The arbiter or a quorum disk writes, and fails to answer.", 2,
+            Generated("witness-down", "The arbiter or a quorum disk is down.", weight: 3, WitnessFaultKind.Down),
+            Generated("witness-hang", "The arbiter or a quorum disk hangs.", weight: 2, WitnessFaultKind.Hang),
+            Generated(
+                "witness-cut", "Nodes do not reach the arbiter or a quorum disk.", weight: 4, WitnessFaultKind.Cut),
+            Generated("witness-slow", "The arbiter or a quorum disk is slow.", weight: 3, WitnessFaultKind.Slow),
+            Generated("witness-crash-on-write", "The arbiter or a quorum disk writes, and fails to answer.", weight: 2,
                 WitnessFaultKind.CrashOnWrite),
-            Generated("witness-wipe", "The arbiter or a quorum disk loses its votes.", 1, WitnessFaultKind.Wipe),
-            Generated("heuristics-fail", "The heuristics of some nodes fail.", 2, WitnessFaultKind.Heuristics),
+            Generated(
+                "witness-wipe", "The arbiter or a quorum disk loses its votes.", weight: 1, WitnessFaultKind.Wipe),
+            Generated("heuristics-fail", "The heuristics of some nodes fail.", weight: 2, WitnessFaultKind.Heuristics),
         ],
     };
 
@@ -98,12 +100,12 @@ internal sealed record FailWitness(WitnessFault Fault) : DirectVerb
             WitnessFaultKind.Wipe => $"{subject} loses its store",
             _ => "the heuristics fail",
         } + (fault.From is { } nodes ? $" for {stage.Cluster.NamesOf(nodes)}" : "");
-        stage.Report(Kind.Name, null, text);
+        stage.Report(Kind.Name, node: null, text);
         var end = stage.Acts.BreakWitness(fault);
         return () =>
         {
             end();
-            stage.Report(null, new Healed($"this fault ends: {text}"));
+            stage.Report(node: null, new Healed($"this fault ends: {text}"));
         };
     }
 
@@ -140,14 +142,15 @@ internal sealed record FailWitness(WitnessFault Fault) : DirectVerb
     }
 
     private static ChaosKind Generated(string name, string meaning, int weight, WitnessFaultKind how) => new(
-        name, meaning, weight, ChaosNeeds.Witness, true, verb => verb is FailWitness each && each.Fault.How == how,
+        name, meaning, weight, ChaosNeeds.Witness, IsSafe: true, verb =>
+            verb is FailWitness each && each.Fault.How == how,
         draw =>
         {
             var target = NamesIn(draw.Cluster) is [_, _, ..] names ? draw.OneOf<string>(["", .. names]) : "";
-            var takes = how == WitnessFaultKind.Slow ? draw.UpTo(20, 3_000) : null;
+            var takes = how == WitnessFaultKind.Slow ? draw.UpTo(leastMs: 20, mostMs: 3_000) : null;
             var from = IsByNode(how) && draw.Between(0, 2) > 0 ? draw.Node : NodeSelector.All;
             return new ChaosDeed(
                 new FailWitness(new WitnessFault(how, target, Takes: takes)) { From = from },
-                how == WitnessFaultKind.Wipe ? null : draw.Lasts(300, 25_000));
+                how == WitnessFaultKind.Wipe ? null : draw.Lasts(leastMs: 300, mostMs: 25_000));
         });
 }

@@ -95,7 +95,7 @@ internal sealed record FaultBudget(
         if (reading.InRolling)
             reading.Error(value.Place, Codes.Contradiction, "'fault-budget' cannot stand inside 'rolling'");
         if (reading.Mapping(value) is not { } budget) return null;
-        var faults = reading.Values.Number(budget.Require("faults"), "'faults'", 1, 1, MaxFaults);
+        var faults = reading.Values.Number(budget.Require("faults"), "'faults'", otherwise: 1, least: 1, MaxFaults);
         var mixNode = budget.Require("mix");
         var mix = ReadWords(reading, mixNode, "'mix'", BudgetMove.Faults, kind => kind.Name);
         var at = budget.Take("transitions") is { } given

@@ -51,7 +51,7 @@ internal sealed class FenceCall(IStage stage, NodeId target, bool isConfirmation
     private void End(Told told)
     {
         _isOver = true;
-        stage.Report(null, told);
+        stage.Report(node: null, told);
         stage.Changed();
     }
 }

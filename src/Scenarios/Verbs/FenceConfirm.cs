@@ -39,7 +39,7 @@ internal sealed record FenceConfirm(NodeSelector Nodes, ConfirmationBasis How, b
         """,
         (reading, value) => reading.Target(value, (nodes, given) => new FenceConfirm(
             nodes, reading.Values.Word(given?.Take("how"), "'how'", ConfirmationBasis.Check, Bases),
-            reading.Values.Flag(given?.Take("without-quorum"), "'without-quorum'", false))))
+            reading.Values.Flag(given?.Take("without-quorum"), "'without-quorum'", otherwise: false))))
     {
         For = UseOfFor.Allowed,
         Faults =

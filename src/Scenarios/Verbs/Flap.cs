@@ -45,12 +45,21 @@ public sealed record Flap(
         Cures = ["heal"],
         Faults =
         [
-            new("flap", "A link goes down and up repeatedly.", 4, ChaosNeeds.TwoNodes, true, verb => verb is Flap,
+            new(
+                "flap",
+                "A link goes down and up repeatedly.",
+                Weight: 4,
+                ChaosNeeds.TwoNodes,
+                IsSafe: true,
+                verb => verb is Flap,
                 draw => new(
                     new Flap(
-                        draw.Node, draw.OneOf(draw.RandomNode, NodeSelector.All), draw.CoinFlip, draw.UpTo(50, 4_000),
-                        draw.UpTo(50, 4_000)),
-                    draw.Lasts(500, 25_000))),
+                        draw.Node,
+                        draw.OneOf(draw.RandomNode, NodeSelector.All),
+                        draw.CoinFlip,
+                        draw.UpTo(leastMs: 50, mostMs: 4_000),
+                        draw.UpTo(leastMs: 50, mostMs: 4_000)),
+                    draw.Lasts(leastMs: 500, mostMs: 25_000))),
         ],
     };
 
@@ -87,7 +96,7 @@ public sealed record Flap(
         return () =>
         {
             cables.Remove(fault);
-            stage.Report(null, new Healed($"{links} flap no more"));
+            stage.Report(node: null, new Healed($"{links} flap no more"));
         };
 
         void Turn()
@@ -95,7 +104,7 @@ public sealed record Flap(
             if (!cables.Has(fault)) return;
             fault.Cut = !fault.Cut;
             cables.Refresh(fault);
-            stage.Report("flap", null, $"{links} go {(fault.Cut ? "down" : "up")}");
+            stage.Report("flap", node: null, $"{links} go {(fault.Cut ? "down" : "up")}");
             stage.After(dice.DrawTime(fault.Cut ? Down : Up), Turn);
         }
     }
@@ -105,7 +114,7 @@ public sealed record Flap(
         if (reading.Mapping(value) is not { } flap) return null;
         var from = reading.Nodes(flap.Require("from"), "'from'");
         var to = reading.Nodes(flap.Take("to"), "'to'") ?? NodeSelector.All;
-        var bothWays = reading.Values.Flag(flap.Take("both-ways"), "'both-ways'", true);
+        var bothWays = reading.Values.Flag(flap.Take("both-ways"), "'both-ways'", otherwise: true);
         var up = ReadPhase(reading, flap.Require("up"), "'up'");
         var down = ReadPhase(reading, flap.Require("down"), "'down'");
         reading.TakeFor(flap);

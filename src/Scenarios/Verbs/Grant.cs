@@ -8,7 +8,7 @@ namespace Ocf.Scenarios;
 public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
 {
     /// <summary>The selector for a step that names no node.</summary>
-    internal static NodeSelector Anywhere { get; } = new([]);
+    internal static NodeSelector Anywhere { get; } = new(Choices: []);
 
     internal static VerbKind Word { get; } = new(
         "grant", VerbFamily.Operator,
@@ -59,7 +59,7 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
         {
             stage.Acts.Wishes.Grants.Remove(Ticket);
             // Undoing a swarm's grant must not revoke a ticket that another step has granted for longer.
-            if (!IsAnywhere || !stage.Acts.Wishes.Grants.Contains(Ticket)) Set(stage, null);
+            if (!IsAnywhere || !stage.Acts.Wishes.Grants.Contains(Ticket)) Set(stage, state: null);
         };
     }
 
@@ -81,7 +81,7 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
         {
             // Revoking an arbitrated ticket is as clean as a standby, so it serves for both.
             var lease = new LeaseCommand(stage, command, new(Ticket, state == AttributeName.Granted, IsForced: false));
-            stage.Report(Kind.Name, null, $"an operator {text}");
+            stage.Report(Kind.Name, node: null, $"an operator {text}");
             if (IsAnywhere) lease.Give(at: null);
             else foreach (var node in stage.Targets(Nodes, command)) lease.Give(node);
             return;
@@ -91,7 +91,7 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
             stage, command, new SetAttribute(AttributeName.Ticket(Ticket), state, TimeSpan.Zero));
         if (IsAnywhere)
         {
-            stage.Report(Kind.Name, null, $"an operator {text}");
+            stage.Report(Kind.Name, node: null, $"an operator {text}");
             request.Insist();
             return;
         }

@@ -6,7 +6,7 @@ namespace Ocf.Scenarios;
 internal static class GroupChangeText
 {
     public static YamlSequence? Write(IReadOnlyList<GroupChange> changes) => changes.Count == 0 ? null : new(
-        default,
+        Place: default,
         [
             .. changes.Select(each => new MappingBuilder().Add("id", each.Id)
                 .Add("members", each.Members is { } members ? MappingBuilder.Words(members) : null)
@@ -22,7 +22,7 @@ internal static class GroupChangeText
             if (values.Mapping(item, "a group") is not { } given) continue;
             var index = reading.Group(given.Require("id"));
             var listed = given.Take("members");
-            var max = values.Number(given.Take("clone-max"), "'clone-max'", 0, 1, NodeSet.Capacity);
+            var max = values.Number(given.Take("clone-max"), "'clone-max'", otherwise: 0, least: 1, NodeSet.Capacity);
             string[] members =
                 [.. values.List(listed, "'members'").Select(it => values.Scalar(it, "an id")?.Value ?? "")];
             given.Finish();

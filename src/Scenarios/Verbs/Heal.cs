@@ -32,7 +32,7 @@ public sealed record Heal(NodeSelector Nodes) : DirectVerb
     internal override Action Do(IStage stage)
     {
         stage.Acts.Cables.Heal(Nodes.Named);
-        stage.Report(null, new Healed($"the links of {stage.Cluster.NamesOf(Nodes.Named)} are healed"));
+        stage.Report(node: null, new Healed($"the links of {stage.Cluster.NamesOf(Nodes.Named)} are healed"));
         return Nothing;
     }
 }

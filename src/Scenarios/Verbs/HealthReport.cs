@@ -65,10 +65,10 @@ internal sealed record HealthReport(int Resource, NodeSelector Nodes, ResourceHe
         {
             if (!stage.IsReachable(node, command)) continue;
             stage.Report(Word.Name, node, $"gets the report '{health}' about {id}");
-            stage.Acts.Ask(node, new ReportHealth(id, 0, Health, "", ""), answer =>
+            stage.Acts.Ask(node, new ReportHealth(id, Token: 0, Health, Reason: "", Evidence: ""), answer =>
             {
                 if (answer is HealthNoted { Outcome: not HealthOutcome.Accepted and var outcome })
-                    stage.Report(null, CommandStory.NoEffect(command, WhyIgnored(outcome)));
+                    stage.Report(node: null, CommandStory.NoEffect(command, WhyIgnored(outcome)));
             });
         }
 
@@ -85,7 +85,7 @@ internal sealed record HealthReport(int Resource, NodeSelector Nodes, ResourceHe
     private static HealthReport Draw(ChaosDraw draw)
     {
         var resource = draw.OneOf<Resource>([.. draw.Cluster.Resources.Where(each => each.Watch.TakesReports)]).Index;
-        var owner = new NodeSelector([new NodeChoice(ChoiceKind.AnyOwner, default, resource)]);
+        var owner = new NodeSelector([new NodeChoice(ChoiceKind.AnyOwner, Nodes: default, resource)]);
         return new HealthReport(resource, owner, ResourceHealth.Failed);
     }
 

@@ -23,12 +23,18 @@ public sealed record Kill(NodeSelector Nodes, SpanDistribution? DownFor, KilledP
         Cures = ["restart", "power-on"],
         Faults =
         [
-            new("kill-agent", "A running resource agent is killed.", 3, ChaosNeeds.Nodes, true,
+            new("kill-agent", "A running resource agent is killed.", Weight: 3, ChaosNeeds.Nodes, IsSafe: true,
                 verb => verb is Kill { Process: KilledProcess.Agent },
-                draw => new(new Kill(draw.Node, null, KilledProcess.Agent), null)),
-            new("kill", "The cluster process is killed; its resources keep running.", 8, ChaosNeeds.Nodes, true,
+                draw => new(new Kill(draw.Node, DownFor: null, KilledProcess.Agent), For: null)),
+            new(
+                "kill",
+                "The cluster process is killed; its resources keep running.",
+                Weight: 8,
+                ChaosNeeds.Nodes,
+                IsSafe: true,
                 verb => verb is Kill,
-                draw => new(new Kill(draw.Node, draw.DownFor(100, 20_000), KilledProcess.Daemon), null)),
+                draw => new(
+                    new Kill(draw.Node, draw.DownFor(leastMs: 100, mostMs: 20_000), KilledProcess.Daemon), For: null)),
         ],
     };
 

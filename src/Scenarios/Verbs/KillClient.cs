@@ -26,7 +26,7 @@ internal sealed record KillClient : DirectVerb
 
     internal override Action Do(IStage stage)
     {
-        stage.Report(Word.Name, null, stage.Acts.Editor.KillClient()
+        stage.Report(Word.Name, node: null, stage.Acts.Editor.KillClient()
             ? "the client that changes the configuration is killed"
             : "the client that changed the configuration has ended already");
         return Nothing;

@@ -30,8 +30,8 @@ internal sealed class LeaseCommand(IStage stage, string command, ChangeTicket re
             if (answer is OrderAnswered { Outcome: OperatorOutcome.Done }) return;
             if (at is null && retries > 0) stage.After(TimeSpan.FromSeconds(1), () => Give(at, retries - 1));
             else if (answer is OrderAnswered { Outcome: OperatorOutcome.Refused, Why: var why })
-                stage.Report(null, CommandStory.NoEffect(command, why));
-            else stage.Report(null, CommandStory.InDoubt(command, "the arbiters have not confirmed it"));
+                stage.Report(node: null, CommandStory.NoEffect(command, why));
+            else stage.Report(node: null, CommandStory.InDoubt(command, "the arbiters have not confirmed it"));
         }
     }
 }

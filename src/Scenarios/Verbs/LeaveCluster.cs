@@ -48,7 +48,7 @@ internal sealed record LeaveCluster(NodeSelector Nodes) : DirectVerb
             if (!stage.IsReachable(node, $"leave {stage.Cluster.NameOf(node)}")) continue;
             leaving += node;
             stage.Report(node, new LeaveWanted());
-            stage.Acts.Command(OperatorAction.Leave, node, 0);
+            stage.Acts.Command(OperatorAction.Leave, node, subject: 0);
         }
 
         return () => stage.StartWhenLeft(leaving);

@@ -30,11 +30,11 @@ public sealed record LoseRoute(NodeSelector Nodes) : DirectVerb
     {
         var fix = stage.Acts.Cables.CutRoutes(Nodes.Named);
         var names = stage.Cluster.NamesOf(Nodes.Named);
-        stage.Report(Kind.Name, null, $"no router answers {names}");
+        stage.Report(Kind.Name, node: null, $"no router answers {names}");
         return () =>
         {
             fix();
-            stage.Report(null, new Healed($"the routers answer {names} again"));
+            stage.Report(node: null, new Healed($"the routers answer {names} again"));
         };
     }
 }

@@ -11,14 +11,14 @@ internal sealed record MaintenanceMode(bool IsOn) : DirectVerb
         examples:
           - true
         """,
-        (reading, value) => new MaintenanceMode(reading.Values.Flag(value, "'maintenance-mode'", true)))
+        (reading, value) => new MaintenanceMode(reading.Values.Flag(value, "'maintenance-mode'", otherwise: true)))
     {
         For = UseOfFor.Allowed,
         Faults =
         [
             ChaosKind.OfCommand(
                 "maintenance-mode", "An operator puts the whole cluster under maintenance.", ChaosNeeds.Nodes,
-                verb => verb is MaintenanceMode { IsOn: true }, _ => new MaintenanceMode(true)),
+                verb => verb is MaintenanceMode { IsOn: true }, _ => new MaintenanceMode(IsOn: true)),
         ],
     };
 

@@ -32,8 +32,8 @@ internal sealed record Manage(int Group) : DirectVerb
 
     internal override Action Do(IStage stage)
     {
-        stage.Report(Unmanage.Word.Name, null, $"{stage.Cluster.Groups[Group].Id} is managed again");
-        stage.Acts.Command(OperatorAction.Manage, default, Group);
+        stage.Report(Unmanage.Word.Name, node: null, $"{stage.Cluster.Groups[Group].Id} is managed again");
+        stage.Acts.Command(OperatorAction.Manage, node: default, Group);
         return Nothing;
     }
 }

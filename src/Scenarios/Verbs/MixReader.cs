@@ -26,7 +26,7 @@ internal sealed class MixReader(VerbReading reading)
         else
             foreach (var item in reading.Values.List(node, "'mix'"))
                 if (reading.Values.Scalar(item, "a kind of fault") is { } name)
-                    Add(mix, name, null);
+                    Add(mix, name, weight: null);
         if (node is YamlMapping { Entries.Count: 0 } or YamlSequence { Items.Count: 0 })
             reading.Error(node.Place, Codes.MissingKey, "'mix' is empty: leave it out for every kind of fault");
         return mix;
@@ -56,7 +56,8 @@ internal sealed class MixReader(VerbReading reading)
             reading.Error(
                 name.Place, Codes.Contradiction,
                 $"'{name.Value}' cannot happen here: the cluster has {Missing(kind)}");
-        mix.Add(new ChaosShare(kind, reading.Values.Number(weight, $"'{name.Value}'", kind.Weight, 1, MaxWeight)));
+        mix.Add(
+            new ChaosShare(kind, reading.Values.Number(weight, $"'{name.Value}'", kind.Weight, least: 1, MaxWeight)));
     }
 
     private static string Missing(ChaosKind kind) => kind.Needs switch

@@ -37,9 +37,9 @@ public sealed record Move(int Group, NodeSelector To, TimeSpan Lifetime = defaul
         For = UseOfFor.Allowed,
         Faults =
         [
-            new("move", "An operator moves a resource to a node.", 3, ChaosNeeds.Resources, true,
+            new("move", "An operator moves a resource to a node.", Weight: 3, ChaosNeeds.Resources, IsSafe: true,
                 verb => verb is Move,
-                draw => new(new Move(draw.Group, draw.RandomNode), draw.Lasts(1_000, 20_000))),
+                draw => new(new Move(draw.Group, draw.RandomNode), draw.Lasts(leastMs: 1_000, mostMs: 20_000))),
         ],
     };
 

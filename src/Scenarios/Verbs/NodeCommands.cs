@@ -21,14 +21,14 @@ internal static class NodeCommands
         foreach (var node in stage.Targets(nodes, OperatorActionKind.Of(action).Word))
         {
             stage.Report(verb, node, text);
-            stage.Acts.Command(action, node, 0);
+            stage.Acts.Command(action, node, subject: 0);
         }
     }
 
     /// <summary>Returns the nodes that a command targets. If there are none, reports that in the timeline.</summary>
     public static NodeSet Targets(this IStage stage, NodeSelector nodes, string command)
     {
-        if (nodes.Named.IsEmpty) stage.Report(null, CommandStory.NoEffect(command, "no node fits the step"));
+        if (nodes.Named.IsEmpty) stage.Report(node: null, CommandStory.NoEffect(command, "no node fits the step"));
         return nodes.Named;
     }
 
@@ -39,7 +39,7 @@ internal static class NodeCommands
     /// <summary>Returns whether a reason for refusal is given, and if so reports it in the timeline.</summary>
     public static bool IsRefused(this IStage stage, string command, string? why)
     {
-        if (why is not null) stage.Report(null, CommandStory.NoEffect(command, why));
+        if (why is not null) stage.Report(node: null, CommandStory.NoEffect(command, why));
         return why is not null;
     }
 

@@ -44,7 +44,7 @@ internal sealed record OtherSite(RivalAct Does) : DirectVerb
 
     internal override Action Do(IStage stage)
     {
-        stage.Report(Kind.Name, null, Does switch
+        stage.Report(Kind.Name, node: null, Does switch
         {
             _ when stage.Cluster.ArbitratedTickets.Count == 0 => "there is no other site",
             RivalAct.Cut => "the other sites reach no arbiter",
@@ -55,7 +55,7 @@ internal sealed record OtherSite(RivalAct Does) : DirectVerb
         return () =>
         {
             end();
-            if (Does != RivalAct.Take) stage.Report(null, new Healed("this fault of the other sites ends"));
+            if (Does != RivalAct.Take) stage.Report(node: null, new Healed("this fault of the other sites ends"));
         };
     }
 }

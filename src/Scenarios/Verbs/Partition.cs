@@ -43,13 +43,13 @@ public sealed record Partition(PartitionShape Shape, IReadOnlyList<NodeSet> Grou
         """,
         (reading, value) => value is YamlSequence list
             ? new Partition(PartitionShape.Groups, new PartitionReader(reading).Read(list))
-            : new Partition(PartitionReader.ReadShape(reading, value, Shapes), []))
+            : new Partition(PartitionReader.ReadShape(reading, value, Shapes), Groups: []))
     {
         For = UseOfFor.Allowed,
         Cures = ["heal"],
         Faults =
         [
-            new("partition", "A split of any shape.", 10, ChaosNeeds.TwoNodes, true,
+            new("partition", "A split of any shape.", Weight: 10, ChaosNeeds.TwoNodes, IsSafe: true,
                 verb => verb is Partition,
                 draw => new(
                     new Partition(
@@ -57,8 +57,8 @@ public sealed record Partition(PartitionShape Shape, IReadOnlyList<NodeSet> Grou
                             PartitionShape.Halves, PartitionShape.MajorityMinority, PartitionShape.IsolateOne,
                             PartitionShape.IsolateCoordinator, PartitionShape.Ring, PartitionShape.Bridge,
                             PartitionShape.Random),
-                        []),
-                    draw.Lasts(100, 25_000))),
+                        Groups: []),
+                    draw.Lasts(leastMs: 100, mostMs: 25_000))),
         ],
     };
 
@@ -73,7 +73,7 @@ public sealed record Partition(PartitionShape Shape, IReadOnlyList<NodeSet> Grou
     public override bool IsEndedBy(Verb later) => later is Partition or Heal { IsFull: true };
 
     internal override YamlNode Write(StepWriter steps) => Shape == PartitionShape.Groups
-        ? new YamlSequence(default, [.. Groups.Select(group => MappingBuilder.Words(steps.Nodes.Names(group)))])
+        ? new YamlSequence(Place: default, [.. Groups.Select(group => MappingBuilder.Words(steps.Nodes.Names(group)))])
         : MappingBuilder.Word(Words.Of(Shapes, Shape));
 
     internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => Shape == PartitionShape.Groups
@@ -87,11 +87,11 @@ public sealed record Partition(PartitionShape Shape, IReadOnlyList<NodeSet> Grou
             foreach (var node in group)
                 reaches[node.Index] |= group;
         var fault = stage.Acts.Cables.Split(reaches);
-        stage.Report("partition", null, $"the network falls apart: {Describe(stage, reaches)}");
+        stage.Report("partition", node: null, $"the network falls apart: {Describe(stage, reaches)}");
         return () =>
         {
             stage.Acts.Cables.Remove(fault);
-            stage.Report(null, new Healed("the partition heals"));
+            stage.Report(node: null, new Healed("the partition heals"));
         };
     }
 

@@ -15,7 +15,7 @@ internal sealed class PartitionDrawer(NodeChooser choose)
     {
         PartitionShape.Halves => Apart(NodeChooser.Draw(_all, _all.Count / 2, _dice)),
         PartitionShape.MajorityMinority => Apart(NodeChooser.Draw(_all, _all.Count / 2 + 1, _dice)),
-        PartitionShape.IsolateOne => Apart(NodeChooser.Draw(_all, 1, _dice)),
+        PartitionShape.IsolateOne => Apart(NodeChooser.Draw(_all, count: 1, _dice)),
         PartitionShape.IsolateCoordinator => Apart(choose.Coordinator()),
         PartitionShape.Ring => GroupsOf(Ring()),
         PartitionShape.Random => GroupsOf(Randomly()),
@@ -35,7 +35,7 @@ internal sealed class PartitionDrawer(NodeChooser choose)
         var rest = _all;
         while (!rest.IsEmpty)
         {
-            var next = NodeChooser.Draw(rest, 1, _dice);
+            var next = NodeChooser.Draw(rest, count: 1, _dice);
             order.Add(next.Lowest);
             rest -= next;
         }
@@ -51,7 +51,7 @@ internal sealed class PartitionDrawer(NodeChooser choose)
 
     private IReadOnlyList<NodeSet> Bridge()
     {
-        var middle = NodeChooser.Draw(_all, 1, _dice);
+        var middle = NodeChooser.Draw(_all, count: 1, _dice);
         var side = NodeChooser.Draw(_all - middle, (_all.Count - 1) / 2, _dice);
         return side.IsEmpty ? [_all] : [side | middle, _all - side];
     }

@@ -20,9 +20,9 @@ public sealed record Pause(NodeSelector Nodes) : DirectVerb
         ForSays = "how long the process stands still",
         Faults =
         [
-            new("pause", "The cluster process is paused (SIGSTOP).", 8, ChaosNeeds.Nodes, true,
+            new("pause", "The cluster process is paused (SIGSTOP).", Weight: 8, ChaosNeeds.Nodes, IsSafe: true,
                 verb => verb is Pause,
-                draw => new(new Pause(draw.Node), draw.Lasts(100, 20_000))),
+                draw => new(new Pause(draw.Node), draw.Lasts(leastMs: 100, mostMs: 20_000))),
         ],
     };
 

@@ -19,9 +19,9 @@ public sealed record PowerOff(NodeSelector Nodes) : DirectVerb
         Cures = ["restart", "power-on"],
         Faults =
         [
-            new("power-off", "A machine has no power for a while.", 4, ChaosNeeds.Nodes, true,
+            new("power-off", "A machine has no power for a while.", Weight: 4, ChaosNeeds.Nodes, IsSafe: true,
                 verb => verb is PowerOff,
-                draw => new(new PowerOff(draw.Node), draw.Lasts(500, 20_000))),
+                draw => new(new PowerOff(draw.Node), draw.Lasts(leastMs: 500, mostMs: 20_000))),
         ],
     };
 

@@ -109,9 +109,9 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         For = UseOfFor.Allowed,
         Faults =
         [
-            new("reconfigure", "An operator applies another cluster file. Only a mix that names it has it.", 6,
-                ChaosNeeds.Resources, true, verb => verb is Reconfigure,
-                draw => new(new Reconfigure(Draw(draw)), draw.Lasts(200, 20_000)))
+            new("reconfigure", "An operator applies another cluster file. Only a mix that names it has it.", Weight: 6,
+                ChaosNeeds.Resources, IsSafe: true, verb => verb is Reconfigure,
+                draw => new(new Reconfigure(Draw(draw)), draw.Lasts(leastMs: 200, mostMs: 20_000)))
             {
                 IsOnRequest = true,
             },
@@ -141,11 +141,13 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         var absent = cluster.Names.Where(name => cluster.FindNode(name) is { } each && Change.Absent.Contains(each));
         if (!Change.Absent.IsEmpty) text.Add("without", MappingBuilder.Words(absent));
         if (Change.Devices.Count > 0)
-            text.Add("fencing", new YamlSequence(default, [.. Change.Devices.Select(each => Write(each, cluster))]));
+            text.Add(
+                "fencing", new YamlSequence(Place: default, [.. Change.Devices.Select(each => Write(each, cluster))]));
         if (Change.IsPair is { } isPair) text.AddFlag("two-node", isPair, !isPair);
         if (Change.WaitsForAll is { } waits) text.AddFlag("wait-for-all", waits, !waits);
         if (Change.Quorum is { } quorum) text.Add("quorum", QuorumWriter.Write(quorum).Mapping);
-        if (Change.Tickets is { } all) text.Add("tickets", TicketsText.Write(all) ?? new YamlSequence(default, []));
+        if (Change.Tickets is { } all)
+            text.Add("tickets", TicketsText.Write(all) ?? new YamlSequence(Place: default, Items: []));
         return text.Mapping;
     }
 
@@ -157,11 +159,11 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
             return Nothing;
         }
 
-        stage.Report(Kind.Name, null, "an operator applies another cluster file");
+        stage.Report(Kind.Name, node: null, "an operator applies another cluster file");
         if (stage.IsRefused("config apply", stage.Acts.Editor.Apply(Change))) return Nothing;
         return () =>
         {
-            stage.Report(Kind.Name, null, "an operator applies the first cluster file again");
+            stage.Report(Kind.Name, node: null, "an operator applies the first cluster file again");
             stage.Acts.Editor.Apply(new ClusterChange());
         };
     }
@@ -204,21 +206,25 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
             Preferred = ReadPreferred(reading, given.Take("prefer")),
             Groups = GroupChangeText.Read(reading, given.Take("groups")),
             Alias = ReadAlias(reading, given),
-            IsReversed = values.Flag(given.Take("reversed"), "'reversed'", false),
-            IsLong = values.Flag(given.Take("long"), "'long'", false),
+            IsReversed = values.Flag(given.Take("reversed"), "'reversed'", otherwise: false),
+            IsLong = values.Flag(given.Take("long"), "'long'", otherwise: false),
             Monitor = values.Time(given.Take("monitor"), "'monitor'", TimeSpan.Zero),
             Token = values.Time(given.Take("token"), "'token'", TimeSpan.Zero),
-            Votes = [.. values.List(votes, "'votes'").Select(each => values.Number(each, "a vote", 1, 0, MaxVotes))],
+            Votes = [.. values.List(votes, "'votes'")
+                .Select(each => values.Number(each, "a vote", otherwise: 1, least: 0, MaxVotes))],
             Zones = ReadZones(reading, given.Take("zones")),
             Absent = ReadAbsent(reading, given.Take("without")),
-            WaitsForAll = given.Take("wait-for-all") is { } waits ? values.Flag(waits, "'wait-for-all'", false) : null,
+            WaitsForAll = given.Take("wait-for-all") is { } waits
+                ? values.Flag(waits, "'wait-for-all'", otherwise: false)
+                : null,
         };
         var devices = values.List(given.Take("fencing"), "'fencing'").Select(each => ReadDevice(reading, each, change));
         change = change with { Devices = [.. devices.OfType<DeviceChange>()] };
         if (given.Take("two-node") is { } flag) change = change with { IsPair = ReadPair(reading, flag, change) };
         if (given.Take("quorum") is { } rules) change = change with { Quorum = ReadQuorum(reading, rules, change) };
         if (given.Take("tickets") is { } tickets)
-            change = change with { Tickets = new TicketsText(values, reading.Cluster, false).Read(tickets) };
+            change = change with { Tickets = new TicketsText(
+                values, reading.Cluster, addressesNeeded: false).Read(tickets) };
         given.Finish();
         if (change is { Groups.Count: > 0, Alias: not null })
             reading.Error(value.Place, Codes.Contradiction, "'groups' cannot stand beside a change of ids");
@@ -297,7 +303,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
     private static bool ReadPair(VerbReading reading, YamlNode value, ClusterChange change)
     {
         var cluster = reading.Cluster;
-        var isPair = reading.Values.Flag(value, "'two-node'", false);
+        var isPair = reading.Values.Flag(value, "'two-node'", otherwise: false);
         var votes = (cluster.MemberNodes - change.Absent).Select(node => cluster.Nodes[node.Index].Votes);
         if (isPair && (!votes.SequenceEqual([1, 1]) || change.Votes.Count > 0
                 || cluster.Fencing.Any(device => !device.IsShared)))

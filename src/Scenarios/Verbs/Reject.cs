@@ -40,11 +40,11 @@ internal sealed record Reject(NodeSelector Nodes) : DirectVerb
         var cables = stage.Acts.Cables;
         cables.Add(fault, Nodes.Named, stage.Cluster.AllNodes, bothWays: true);
         var firewall = $"the firewall of {stage.Cluster.NamesOf(Nodes.Named)}";
-        stage.Report("reject", null, $"{firewall} rejects packets");
+        stage.Report("reject", node: null, $"{firewall} rejects packets");
         return () =>
         {
             cables.Remove(fault);
-            stage.Report(null, new Healed($"{firewall} accepts packets again"));
+            stage.Report(node: null, new Healed($"{firewall} accepts packets again"));
         };
     }
 }

@@ -42,8 +42,14 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
         For = UseOfFor.DownFor,
         Faults =
         [
-            new("restart", "A clean stop and a start.", 3, ChaosNeeds.Nodes, true, verb => verb is Restart,
-                draw => new(new Restart(draw.Node, draw.DownFor(100, 10_000)), null)),
+            new(
+                "restart",
+                "A clean stop and a start.",
+                Weight: 3,
+                ChaosNeeds.Nodes,
+                IsSafe: true,
+                verb => verb is Restart,
+                draw => new(new Restart(draw.Node, draw.DownFor(leastMs: 100, mostMs: 10_000)), For: null)),
         ],
     };
 
@@ -97,7 +103,7 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
 
         var incarnation = stage.Acts.IncarnationOf(node);
         stage.Report(node, new LeaveWanted());
-        stage.Acts.Command(OperatorAction.Leave, node, 0);
+        stage.Acts.Command(OperatorAction.Leave, node, subject: 0);
         stage.When(() => stage.Acts.IncarnationOf(node) != incarnation, () => StartAgain(stage, node, downFor, done));
         stage.After(StopTimeout, () =>
         {

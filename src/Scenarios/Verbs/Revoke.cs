@@ -54,14 +54,14 @@ internal sealed record Revoke(Grant Of, bool IsStandby) : DirectVerb
         return () =>
         {
             if (stage.Acts.Wishes.Grants.Contains(Of.Ticket)) Of.Set(stage, AttributeName.Granted);
-            else if (IsStandby) Of.Set(stage, null);
+            else if (IsStandby) Of.Set(stage, state: null);
         };
     }
 
     private static Revoke? Read(VerbReading reading, YamlNode value)
     {
         if (reading.Mapping(value) is not { } given) return null;
-        var isStandby = reading.Values.Flag(given.Take("standby"), "'standby'", false);
+        var isStandby = reading.Values.Flag(given.Take("standby"), "'standby'", otherwise: false);
         return Grant.Read(reading, given) is { } grant ? new Revoke(grant, isStandby) : null;
     }
 }

@@ -51,18 +51,18 @@ public sealed record Rolling(NodeSelector Nodes, IReadOnlyList<NodeSelector> Ord
     internal override YamlNode Write(StepWriter steps)
     {
         var roll = new MappingBuilder().Add("nodes", steps.Nodes.Write(Nodes));
-        if (Order.Count > 0) roll.Add("order", new YamlSequence(default, [.. Order.Select(steps.Nodes.Write)]));
-        return roll.Add("each", new YamlSequence(default, [.. Each.Select(steps.WriteEach)])).Mapping;
+        if (Order.Count > 0) roll.Add("order", new YamlSequence(Place: default, [.. Order.Select(steps.Nodes.Write)]));
+        return roll.Add("each", new YamlSequence(Place: default, [.. Each.Select(steps.WriteEach)])).Mapping;
     }
 
     internal override void Run(StepRun run, Action done)
     {
-        var choose = new NodeChooser(run.Stage, run.Dice, default);
+        var choose = new NodeChooser(run.Stage, run.Dice, loopNode: default);
         var nodes = new List<NodeId>();
         foreach (var selector in Order.Count > 0 ? Order : [Nodes])
             foreach (var node in choose.Any(selector).Named)
                 nodes.Add(node);
-        Next(0, 0);
+        Next(turn: 0, index: 0);
 
         void Next(int turn, int index)
         {

@@ -35,9 +35,10 @@ public sealed record Slow(NodeSelector Nodes, SpanDistribution Takes) : DirectVe
         For = UseOfFor.Allowed,
         Faults =
         [
-            new("slow-cpu", "The cluster process is slow with each input.", 4, ChaosNeeds.Nodes, true,
+            new("slow-cpu", "The cluster process is slow with each input.", Weight: 4, ChaosNeeds.Nodes, IsSafe: true,
                 verb => verb is Slow,
-                draw => new(new Slow(draw.Node, draw.UpTo(1, 400)), draw.Lasts(500, 25_000))),
+                draw => new(
+                    new Slow(draw.Node, draw.UpTo(leastMs: 1, mostMs: 400)), draw.Lasts(leastMs: 500, mostMs: 25_000))),
         ],
     };
 
@@ -58,7 +59,7 @@ public sealed record Slow(NodeSelector Nodes, SpanDistribution Takes) : DirectVe
         foreach (var node in Nodes.Named) stage.Acts.Slow(node, Takes == SpanDistribution.Zero ? null : Takes);
         return () =>
         {
-            foreach (var node in Nodes.Named) stage.Acts.Slow(node, null);
+            foreach (var node in Nodes.Named) stage.Acts.Slow(node, takes: null);
         };
     }
 }

@@ -20,9 +20,9 @@ public sealed record Standby(NodeSelector Nodes) : DirectVerb
         Cures = ["unstandby"],
         Faults =
         [
-            new("standby", "An operator puts a node in standby.", 3, ChaosNeeds.Nodes, true,
+            new("standby", "An operator puts a node in standby.", Weight: 3, ChaosNeeds.Nodes, IsSafe: true,
                 verb => verb is Standby,
-                draw => new(new Standby(draw.Node), draw.Lasts(1_000, 20_000))),
+                draw => new(new Standby(draw.Node), draw.Lasts(leastMs: 1_000, mostMs: 20_000))),
         ],
     };
 

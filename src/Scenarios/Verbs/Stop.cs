@@ -34,7 +34,7 @@ public sealed record Stop : Verb
     internal override void Run(StepRun run, Action done)
     {
         run.Decide(this);
-        run.Stage.Report("stop", null, "the scenario ends");
+        run.Stage.Report("stop", node: null, "the scenario ends");
         run.Stage.Stop();
     }
 }

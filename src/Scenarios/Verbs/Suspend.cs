@@ -22,8 +22,14 @@ public sealed record Suspend(NodeSelector Nodes) : DirectVerb
         ForSays = "how long the machine stands still",
         Faults =
         [
-            new("suspend", "The whole machine is suspended.", 4, ChaosNeeds.NoWatchdog, true, verb => verb is Suspend,
-                draw => new(new Suspend(draw.Node), draw.Lasts(100, 20_000))),
+            new(
+                "suspend",
+                "The whole machine is suspended.",
+                Weight: 4,
+                ChaosNeeds.NoWatchdog,
+                IsSafe: true,
+                verb => verb is Suspend,
+                draw => new(new Suspend(draw.Node), draw.Lasts(leastMs: 100, mostMs: 20_000))),
         ],
     };
 

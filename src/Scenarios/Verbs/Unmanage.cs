@@ -40,8 +40,8 @@ public sealed record Unmanage(int Group) : DirectVerb
 
     internal override Action Do(IStage stage)
     {
-        stage.Report(Word.Name, null, $"{stage.Cluster.Groups[Group].Id} is unmanaged");
-        stage.Acts.Command(OperatorAction.Unmanage, default, Group);
+        stage.Report(Word.Name, node: null, $"{stage.Cluster.Groups[Group].Id} is unmanaged");
+        stage.Acts.Command(OperatorAction.Unmanage, node: default, Group);
         return () => new Manage(Group).Do(stage);
     }
 }

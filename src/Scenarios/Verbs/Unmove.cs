@@ -27,8 +27,8 @@ public sealed record Unmove(int Group) : DirectVerb
 
     internal override Action Do(IStage stage)
     {
-        stage.Report("unmove", null, $"{stage.Cluster.Groups[Group].Id} may go where its scores say");
-        stage.Acts.Command(OperatorAction.Unmove, default, Group);
+        stage.Report("unmove", node: null, $"{stage.Cluster.Groups[Group].Id} may go where its scores say");
+        stage.Acts.Command(OperatorAction.Unmove, node: default, Group);
         return Nothing;
     }
 }

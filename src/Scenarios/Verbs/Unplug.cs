@@ -41,11 +41,11 @@ public sealed record Unplug(NodeSelector Nodes) : DirectVerb
         var cables = stage.Acts.Cables;
         cables.Add(fault, Nodes.Named, stage.Cluster.AllNodes, bothWays: true);
         var cable = $"the cable of {stage.Cluster.NamesOf(Nodes.Named)}";
-        stage.Report("unplug", null, $"{cable} is pulled");
+        stage.Report("unplug", node: null, $"{cable} is pulled");
         return () =>
         {
             cables.Remove(fault);
-            stage.Report(null, new Healed($"{cable} is plugged in again"));
+            stage.Report(node: null, new Healed($"{cable} is plugged in again"));
         };
     }
 }

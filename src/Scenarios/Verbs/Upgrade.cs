@@ -31,7 +31,8 @@ public sealed record Upgrade(NodeSelector Nodes) : DirectVerb
     /// follow the releases, because the claims in scenario files refer to levels by number.
     /// </summary>
     internal static LevelRange LevelsOf(Scenario scenario) =>
-        scenario.ProtocolLevels ?? (IsIn(scenario) ? new(1, 2) : new(ProtocolLevel.Newest, ProtocolLevel.Newest));
+        scenario.ProtocolLevels
+            ?? (IsIn(scenario) ? new(Oldest: 1, Newest: 2) : new(ProtocolLevel.Newest, ProtocolLevel.Newest));
 
     internal override IReadOnlyList<Act> Needs => [Act.Upgrade];
 

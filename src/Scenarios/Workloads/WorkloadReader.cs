@@ -36,8 +36,8 @@ internal sealed class WorkloadReader(ReadContext context, Testbed testbed)
                 kindNode, "'kind' of a workload", kind, [.. testbed.Workloads.Select(each => (each.Name, each))]);
         var hasKeys = kind.Command is null;
         var via = kind.UsesResource ? ReadVia(reader.Require("via")) : ("", []);
-        var clients = context.Values.Number(reader.Take("clients"), "'clients'", 4, 1, MaxClients);
-        var keys = hasKeys ? context.Values.Number(reader.Take("keys"), "'keys'", 4, 1, MaxKeys) : 0;
+        var clients = context.Values.Number(reader.Take("clients"), "'clients'", otherwise: 4, least: 1, MaxClients);
+        var keys = hasKeys ? context.Values.Number(reader.Take("keys"), "'keys'", otherwise: 4, least: 1, MaxKeys) : 0;
         var think = ReadThink(reader, clients);
         var from = context.Values.Time(reader.Take("from"), "'from'", TimeSpan.Zero, zeroAllowed: true);
         var untilNode = reader.Take("until");

@@ -14,11 +14,11 @@ internal sealed class ExpectationsWriter(Scenario scenario)
         foreach (var kind in expect.Claims.Select(claim => claim.Kind).Distinct())
         {
             var claims = expect.Claims.Where(claim => claim.Kind == kind).Select(Write);
-            text.Add(kind.ToString().ToLowerInvariant(), new YamlSequence(default, [.. claims]));
+            text.Add(kind.ToString().ToLowerInvariant(), new YamlSequence(Place: default, [.. claims]));
         }
 
         if (expect.Limits.Count > 0)
-            text.Add("limits", new YamlSequence(default, [.. expect.Limits.Select(Write)]));
+            text.Add("limits", new YamlSequence(Place: default, [.. expect.Limits.Select(Write)]));
         return text.Mapping;
     }
 

@@ -20,7 +20,7 @@ internal sealed class LayoutLines
         _lines = [.. text.Split('\n').Select(line => line.TrimEnd())];
         _starts = new int[_lines.Length];
         Array.Fill(_starts, -1);
-        Visit(root, 0);
+        Visit(root, indent: 0);
         var shift = 0;
         for (var i = 0; i < _lines.Length; i++)
         {

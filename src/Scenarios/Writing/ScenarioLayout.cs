@@ -23,7 +23,7 @@ public static class ScenarioLayout
 
     private static YamlNode? Read(string text)
     {
-        var source = new SourceText("", text);
+        var source = new SourceText(fileName: "", text);
         var diagnostics = new Diagnostics(source);
         var root = YamlTree.Read(source, diagnostics);
         return diagnostics.HasErrors ? null : root;

@@ -35,7 +35,7 @@ public static class ScenarioWriter
             .Add("cluster", scenario.Drawn?.Write()
                 ?? new ClusterWriter(scenario.Cluster, scenario.Name, scenario.Devices, scenario.Clocks).Write())
             .Add("other-cluster", scenario.OtherCluster is { } other
-                ? new ClusterWriter(other.Configuration, "", other.Devices, other.Clocks).Write()
+                ? new ClusterWriter(other.Configuration, defaultName: "", other.Devices, other.Clocks).Write()
                 : null)
             .AddUnlessEmpty("network", Network(scenario))
             .Add("agents", AgentModelsWriter.Tree(scenario.Agents))
@@ -52,7 +52,7 @@ public static class ScenarioWriter
 
     private static YamlSequence? Workloads(Scenario scenario) => scenario.Workloads.Count == 0
         ? null
-        : new YamlSequence(default, [.. scenario.Workloads.Select(Write)]);
+        : new YamlSequence(Place: default, [.. scenario.Workloads.Select(Write)]);
 
     private static YamlMapping Write(Workload workload) => new MappingBuilder()
         .Add("id", workload.Id)
@@ -91,6 +91,6 @@ public static class ScenarioWriter
         return links.Count == 0
             ? network
             : network.Add("links", new YamlSequence(
-                default, [.. links.Select(link => LinkText.WriteRule(nodes, link))]));
+                Place: default, [.. links.Select(link => LinkText.WriteRule(nodes, link))]));
     }
 }

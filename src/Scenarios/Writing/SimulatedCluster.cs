@@ -60,7 +60,7 @@ public static class SimulatedCluster
     /// Each node must discover that for itself.
     /// </summary>
     internal static ClusterConfiguration AsWired(ClusterConfiguration cluster) =>
-        AgentScopes.Apply(cluster, null, Describe);
+        AgentScopes.Apply(cluster, running: null, Describe);
 
     /// <summary>MODEL: other agents have no meta-data, so names and parameters decide.</summary>
     internal static FenceAbilities Describe(FencingDevice device) =>

@@ -33,9 +33,9 @@ public sealed record Explanation(
     {
         var recorded = new RecordedRun(scenario, run);
         var number = recorded.LastUpTo(at);
-        var failure = new Because(number, at, null, $"{id} fails: {text}");
+        var failure = new Because(number, at, Node: null, $"{id} fails: {text}");
         if (recorded.Recording.IsCutShort && number == recorded.Recording.Events.Count)
-            return new Explanation(id, kind, at, number, NodeSet.Empty, [failure, TooLong(number, at)], []);
+            return new Explanation(id, kind, at, number, NodeSet.Empty, [failure, TooLong(number, at)], Faults: []);
         var walk = new CausalWalk(recorded);
         if (kind == FailureKind.Liveness && !recorded.ToldIn(number).Any(told => told.Node is not null))
             walk.FromStandstill(number);
@@ -51,7 +51,10 @@ public sealed record Explanation(
     }
 
     private static Because TooLong(long number, TimeSpan at) => new(
-        number, at, null, $"a cause that is not recorded: the run is longer than the {number} events that are kept");
+        number,
+        at,
+        Node: null,
+        $"a cause that is not recorded: the run is longer than the {number} events that are kept");
 
     /// <summary>Selects the clues with the highest weight. A clue counts less the further back it lies.</summary>
     private static IEnumerable<Because> Shortened(IReadOnlyList<Clue> facts)

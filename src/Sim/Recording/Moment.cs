@@ -31,7 +31,7 @@ public sealed record NodeMoment(NodeId Node, string Name, IReadOnlyList<StateSec
         foreach (var after in later.Sections)
             foreach (var line in after.Lines)
                 if (ValueOf(after.Name, line.Name) is null)
-                    yield return new StateChange(Name, after.Name, line.Name, null, line.Value);
+                    yield return new StateChange(Name, after.Name, line.Name, Before: null, line.Value);
     }
 
     private string? ValueOf(string section, string line)

@@ -56,7 +56,7 @@ internal sealed class Recorder(World world) : IRecorder
     public Action Did(Verb verb, Step step, Action done)
     {
         var index = _deeds.Count;
-        _deeds.Add(new RecordedDeed(verb, step, _simulation.Events, _simulation.Now, -1));
+        _deeds.Add(new RecordedDeed(verb, step, _simulation.Events, _simulation.Now, Until: -1));
         return () =>
         {
             _deeds[index] = _deeds[index] with { Until = _simulation.Now };

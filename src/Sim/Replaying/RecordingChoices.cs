@@ -39,7 +39,7 @@ public sealed class RecordingChoices(IChoices inner) : IChoices
         {
             _choices = choices;
             _order = order;
-            _stream = choices.Open(ChosenOrder.Domain, "");
+            _stream = choices.Open(ChosenOrder.Domain, owner: "");
         }
 
         public int Next(IReadOnlyList<DueInput> due, long now, bool shared)

@@ -43,8 +43,8 @@ internal sealed class AppliedFiles(World world, OperatorWishes wishes)
         if (number < world.Files.Count - 1) return;
         // The ground truth keeps the scenario's indexes, so a removed group counts as disabled.
         if (Removed is { } back && back != change.Removed && edited.Groups[back].Started)
-            wishes.Add(OperatorAction.Enable, default, back, overtakes: false);
-        if (change.Removed is { } gone) wishes.Add(OperatorAction.Disable, default, gone, overtakes: false);
+            wishes.Add(OperatorAction.Enable, node: default, back, overtakes: false);
+        if (change.Removed is { } gone) wishes.Add(OperatorAction.Disable, node: default, gone, overtakes: false);
         _last = change;
         world.JudgeBy(next);
     }
@@ -59,14 +59,14 @@ internal sealed class AppliedFiles(World world, OperatorWishes wishes)
     private void AllowMoves(ClusterConfiguration edited, ClusterChange change)
     {
         var orders = world.Truth.Orders;
-        if (change.Removed is { } gone) orders.Add(OperatorAction.Disable, default, gone);
-        if (Removed is { } back && back != change.Removed) orders.Add(OperatorAction.Enable, default, back);
+        if (change.Removed is { } gone) orders.Add(OperatorAction.Disable, node: default, gone);
+        if (Removed is { } back && back != change.Removed) orders.Add(OperatorAction.Enable, node: default, back);
         if (change.Alias != _last.Alias)
             foreach (var (kind, group) in new[] { change.Alias, _last.Alias }.OfType<(AliasKind, int)>())
                 if (kind == AliasKind.Replace
                     || (kind == AliasKind.Rename
                         && edited.Groups[group].Members.Any(each => each.Parameters.Count == 0)))
-                    orders.Add(OperatorAction.Restart, default, edited.Groups[group].Members[0].Index);
+                    orders.Add(OperatorAction.Restart, node: default, edited.Groups[group].Members[0].Index);
         orders.Prefer(_last.Preferred, change.Preferred);
         orders.Add(world.Edited[^1], edited);
     }

@@ -33,7 +33,7 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
 
     public void Apply(ClusterConfiguration edited, ClusterChange change)
     {
-        if (_wanted is not null && _wanted != _sent) world.Report(null, CommandStory.FileReplaced);
+        if (_wanted is not null && _wanted != _sent) world.Report(node: null, CommandStory.FileReplaced);
         var file = world.Drafts.Add(Rebased(edited, change));
         _revivals = world.Exemptions.Quorums.Revivals;
         if (change is { Removed: null } and ({ Absent.IsEmpty: false } or { Devices.Count: > 0 })
@@ -109,7 +109,7 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
             if (decided is { Outcome: ChangeOutcome.Acceptable } && _wanted == file) Distribute(file, added);
             var isDone = decided?.Outcome is ChangeOutcome.Committed or ChangeOutcome.Unchanged;
             var isRefused = decided?.Outcome == ChangeOutcome.Refused && IsReady(node, removed);
-            if (isRefused) world.Report(null, CommandStory.NoEffect(Command, $"{decided?.Objections[0].Why}"));
+            if (isRefused) world.Report(node: null, CommandStory.NoEffect(Command, $"{decided?.Objections[0].Why}"));
             if ((isDone || isRefused) && _wanted == file) _wanted = null;
             if (isDone) Ask(node, new GetConfiguration(decided?.Revision ?? 0, Timeout), _ => GoOn());
             else script.After(RetryDelay, GoOn);
@@ -140,7 +140,7 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
         {
             _call = null;
             // Defer the callback, because the answer arrives during a step of the node.
-            script.After(0, () => then(answer));
+            script.After(delay: 0, () => then(answer));
         });
         _call.Ask(request);
     }
@@ -169,7 +169,7 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
             if (!node.IsHealthy || !world.Truth.Beliefs.IsQuorate(id)) continue;
             if (_toldToLeave[id.Index] == node.IncarnationCount) continue;
             _toldToLeave[id.Index] = node.IncarnationCount;
-            world.Operators.Give(node, OperatorAction.Leave, id, 0);
+            world.Operators.Give(node, OperatorAction.Leave, id, subject: 0);
         }
     }
 

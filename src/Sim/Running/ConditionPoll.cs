@@ -25,8 +25,9 @@ internal sealed class ConditionPoll
         foreach (var node in world.Nodes.Where(each => each.HasManager && !each.StandsStill))
         {
             var call = node.Clients.Connect(new Call(this, node));
-            var request = new GetHealthFacts(GetStatus.InteractiveTimeout, "") { Call = call, Caller = "uid=0" };
-            node.Schedule(0, NodeInput.Command, 0, request);
+            var request = new GetHealthFacts(
+                GetStatus.InteractiveTimeout, Explain: "") { Call = call, Caller = "uid=0" };
+            node.Schedule(delay: 0, NodeInput.Command, number: 0, request);
             _open++;
         }
     }

@@ -39,7 +39,7 @@ internal sealed class DatabaseOperator(
     private void Send(DatabaseOrder order) => Ask(new OrderDatabase(order), answer =>
     {
         if (answer is Previewed { Objection: not "" and var why })
-            world.Report(null, CommandStory.NoEffect($"database {order.Goal?.Word ?? "cancel"} {_id}", why));
+            world.Report(node: null, CommandStory.NoEffect($"database {order.Goal?.Word ?? "cancel"} {_id}", why));
         else if (answer is Previewed { Outcome: OperatorOutcome.Done }
             or StateChanged { Result.Outcome: StateOutcome.Done })
             Follow(order.Goal?.Task, hasMoved: false);
@@ -49,7 +49,9 @@ internal sealed class DatabaseOperator(
     private void Follow(DatabaseTask? task, bool hasMoved)
     {
         if (task is DatabaseTask.Restart or DatabaseTask.Restore) return;
-        Ask(new ReadState(DatabaseKeys.Record(_id), IsPrefix: false, IsNewest: true, IsWatch: false, 0), answer =>
+        Ask(
+            new ReadState(DatabaseKeys.Record(_id), IsPrefix: false, IsNewest: true, IsWatch: false, After: 0),
+            answer =>
         {
             if (answer is StateTold told)
             {
@@ -81,7 +83,8 @@ internal sealed class DatabaseOperator(
         ];
         world.Truth.DryRuns.OnDisturbed();
         // Defer the callback, because the answer arrives during a step of the node.
-        if (ready is []) script.After(0, () => then(null));
-        else new SimCall(ready[_requests % ready.Length], answer => script.After(0, () => then(answer))).Ask(request);
+        if (ready is []) script.After(delay: 0, () => then(null));
+        else new SimCall(
+            ready[_requests % ready.Length], answer => script.After(delay: 0, () => then(answer))).Ask(request);
     }
 }

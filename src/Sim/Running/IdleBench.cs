@@ -32,7 +32,7 @@ public static class IdleBench
         var checkers = new PromiseJudge(
             new WorldFacts(world, _ => false),
             StandardTestbed.Testbed,
-            new Expectations(StandardTestbed.Testbed.Promises, [], []),
+            new Expectations(StandardTestbed.Testbed.Promises, Claims: [], Limits: []),
             _ => { });
         world.Begin();
         Run(world, checkers, WarmUp);
@@ -67,9 +67,17 @@ public static class IdleBench
         for (var i = 0; i < nodes; i++)
         {
             var resource = new Resource(
-                i, $"r{i + 1}", "ocf:heartbeat:Dummy", [], TimeSpan.FromSeconds(10), timeout, timeout, timeout, 0,
+                i,
+                $"r{i + 1}",
+                "ocf:heartbeat:Dummy",
+                Parameters: [],
+                TimeSpan.FromSeconds(10),
+                timeout,
+                timeout,
+                timeout,
+                MigrationThreshold: 0,
                 TimeSpan.Zero);
-            groups[i] = new ResourceGroup(i, resource.Id, [resource], new int[nodes], 0, true);
+            groups[i] = new ResourceGroup(i, resource.Id, [resource], new int[nodes], Stickiness: 0, Started: true);
         }
 
         var names = new NodeConfiguration[nodes];
@@ -77,6 +85,7 @@ public static class IdleBench
         var all = NodeSet.FirstNodes(nodes);
         return new ClusterConfiguration(
             "bench", names, new QuorumOptions(), TimingOptions.Default, ClusterProperties.Default,
-            [new FencingDevice(0, "pdu", "sim:power-switch", all, [], timeout, new TimeSpan[nodes])], groups);
+            [new FencingDevice(Index: 0, "pdu", "sim:power-switch", all, Parameters: [], timeout, new TimeSpan[nodes])],
+            groups);
     }
 }

@@ -51,14 +51,14 @@ internal sealed class ProcedureClients(World world, Script script)
         }
 
         world.Truth.DryRuns.OnDisturbed();
-        var call = new SimCall(member, answer => script.After(0, () => OnCancelled(answer as ChangeDecided)));
+        var call = new SimCall(member, answer => script.After(delay: 0, () => OnCancelled(answer as ChangeDecided)));
         call.Ask(new CancelProcedure(Timeout));
     }
 
     private void OnCancelled(ChangeDecided? decided)
     {
         var text = decided?.Objections is [var first, ..] ? first.Why : "there is no answer";
-        world.Report(null, (decided?.Outcome ?? ChangeOutcome.Unknown) switch
+        world.Report(node: null, (decided?.Outcome ?? ChangeOutcome.Unknown) switch
         {
             ChangeOutcome.Committed => new Told("command", text),
             ChangeOutcome.Unknown => CommandStory.InDoubt(Cancellation, text),
@@ -94,7 +94,7 @@ internal sealed class ProcedureClients(World world, Script script)
 
         // Defer the callback, because the answer arrives during a step of the node.
         client.Call = new SimCall(
-            member, answer => script.After(0, () => OnAnswer(client, request, answer as ChangeDecided)));
+            member, answer => script.After(delay: 0, () => OnAnswer(client, request, answer as ChangeDecided)));
         client.Call.Ask(request);
     }
 
@@ -128,7 +128,7 @@ internal sealed class ProcedureClients(World world, Script script)
         }
 
         var isDone = outcome is ChangeOutcome.Committed or ChangeOutcome.Unchanged;
-        world.Report(null, isDone ? new Told("command", $"'{command}' is done")
+        world.Report(node: null, isDone ? new Told("command", $"'{command}' is done")
             : outcome == ChangeOutcome.Unknown ? CommandStory.InDoubt(command, why)
             : CommandStory.NoEffect(command, why));
         if (decided is { Outcome: ChangeOutcome.Committed }) JudgeDone(client.Node, request.Goal, decided);

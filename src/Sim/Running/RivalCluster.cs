@@ -90,7 +90,7 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
         if (World.Truth.Changed != Aspect.None) Check();
         _isEntered = false;
         if (World.Simulation.NextTime is not { } next || (_wakesAt >= 0 && _wakesAt <= next)) return;
-        _home.Simulation.ScheduleAt(_wakesAt = next, new Occurrence(this, 0, Number: next));
+        _home.Simulation.ScheduleAt(_wakesAt = next, new Occurrence(this, Code: 0, Number: next));
     }
 
     /// <summary>Runs a single event of the other world, so that the checkers see each state.</summary>
@@ -125,7 +125,7 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     private void Retell(KeyEvent told)
     {
         var subject = told.Node is { } node ? World.Configuration.NameOf(node) + " " : "";
-        _home.Report(null, new Told("other-site", $"at {Name} {subject}{told.Text}"));
+        _home.Report(node: null, new Told("other-site", $"at {Name} {subject}{told.Text}"));
     }
 
     private Action Do(RivalAct act, string ticket)
@@ -153,7 +153,7 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     {
         if (_stage.FindQuorate(World.Configuration.MemberNodes.Contains) is { } node)
             _stage.Acts.Ask(node, request, End);
-        else End(null);
+        else End(answer: null);
 
         void End(ClientAnswer? answer)
         {

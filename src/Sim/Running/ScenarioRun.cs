@@ -81,7 +81,10 @@ internal sealed class ScenarioRun
             HasWorkloads = scenario.Workloads.Count > 0,
         };
         _invariants = new PromiseJudge(
-            _facts, scenario.Testbed, scenario.Expect, offence => _world.Report(null, new PromiseBroken(offence)));
+            _facts,
+            scenario.Testbed,
+            scenario.Expect,
+            offence => _world.Report(node: null, new PromiseBroken(offence)));
         _meters = new MeterPanel(_facts, scenario.Testbed);
         _story = new ComponentStory(_facts, scenario.Testbed.Story, _world.Report);
         _stage = new SimStage(

@@ -28,7 +28,7 @@ public static class ScheduleBench
         var checkers = new PromiseJudge(
             new WorldFacts(world, _ => false),
             StandardTestbed.Testbed,
-            new Expectations(StandardTestbed.Testbed.Promises, [], []),
+            new Expectations(StandardTestbed.Testbed.Promises, Claims: [], Limits: []),
             _ => { });
         world.Begin();
         while (order.Made < Choices)
@@ -45,7 +45,7 @@ public static class ScheduleBench
 
     private sealed class CountedOrder(Func<int, int>? choose, IChoices choices) : IDeliveryOrder
     {
-        private readonly Dice _dice = new(choices, ChosenOrder.Domain, "");
+        private readonly Dice _dice = new(choices, ChosenOrder.Domain, owner: "");
 
         public int Made { get; private set; }
 

@@ -143,7 +143,7 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
         if (CommandInDoubtExemption.ExcusesOmission(world.Facts, action, _applied.Removed == subject))
         {
             var command = CommandStory.TextOf(new OperatorCommand(action, node, subject), world.Configuration);
-            world.Report(null, CommandStory.NoEffect(command, "another operator removes it"));
+            world.Report(node: null, CommandStory.NoEffect(command, "another operator removes it"));
             return;
         }
 
@@ -151,7 +151,7 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
     }
 
     public void Command(NodeId node, Message command) =>
-        Machine(node).Schedule(0, NodeInput.Message, node.Index, command);
+        Machine(node).Schedule(delay: 0, NodeInput.Message, node.Index, command);
 
     public void Upgrade(NodeId node) => Machine(node).Program.Installed = world.Options.Upgraded;
 
@@ -162,9 +162,10 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
         world.Truth.DryRuns.OnDisturbed();
         if (request is TerminateNode { Life: not null }) NoteFencing(node, isConfirmation: false);
         foreach (var each in request is StopCluster ? world.Configuration.AllNodes : NodeSet.Empty)
-            world.Truth.Orders.Add(OperatorAction.Leave, each, 0);
+            world.Truth.Orders.Add(OperatorAction.Leave, each, subject: 0);
         // Defer the callback: the answer arrives during a step of the node, which a verb must not disturb.
-        world.Truth.Prohibitions.Attributes.Ask(Machine(node), request, answer => script.After(0, () => then(answer)));
+        world.Truth.Prohibitions.Attributes.Ask(
+            Machine(node), request, answer => script.After(delay: 0, () => then(answer)));
     }
 
     public Action AtOtherSites(RivalAct act) => world.Sites?.Do(act) ?? (() => { });
@@ -190,7 +191,7 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
         }
 
         world.Truth.Orders.Fenced.Add((target, IncarnationOf(target)));
-        world.Truth.Orders.Add(OperatorAction.Leave, target, 0);
+        world.Truth.Orders.Add(OperatorAction.Leave, target, subject: 0);
     }
 
     private SimNode Machine(NodeId node) => world.Nodes[node.Index];

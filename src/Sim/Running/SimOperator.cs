@@ -28,13 +28,13 @@ internal sealed class SimOperator(World world, WorldFacts facts, Script script)
         foreach (var earlier in matter.Wanted.FindAll(each => Supersedes(order.Command, each.Command)))
         {
             matter.Wanted.Remove(earlier);
-            if (earlier.Last is null) world.Report(null, CommandStory.Superseded(TextOf(earlier)));
+            if (earlier.Last is null) world.Report(node: null, CommandStory.Superseded(TextOf(earlier)));
         }
 
         matter.Wanted.Add(order);
         if (action is OperatorAction.Enable or OperatorAction.Manage)
             facts.Wishes.NoteEnable(subject, () => order.IsWanted && order.Last?.Outcome != OperatorOutcome.Done);
-        if (FindListener(order) is null) world.Report(null, CommandStory.Waits(TextOf(order)));
+        if (FindListener(order) is null) world.Report(node: null, CommandStory.Waits(TextOf(order)));
         Give(order);
     }
 

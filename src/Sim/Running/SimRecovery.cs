@@ -17,7 +17,7 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, Script scri
     public bool HasBackup => _backup is not null;
 
     public void Recover(NodeId node, NodeSet lost, Action<string?> then) =>
-        Ask<RecoveryPlan>(node, new RecoverCluster(NodeSet.Empty, default, ""), plan =>
+        Ask<RecoveryPlan>(node, new RecoverCluster(NodeSet.Empty, File: default, By: ""), plan =>
         {
             if (plan is not { Refusal: "" })
             {
@@ -37,13 +37,13 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, Script scri
             var after = plan.IsUndated && _recovered.Overlaps(lost) ? world.Truth.Beliefs.LastEpoch : 0;
             _recovered += node;
             Ask<RecoveryPlan>(
-                node, new RecoverCluster(lost, file.Content, "", after),
+                node, new RecoverCluster(lost, file.Content, By: "", after),
                 done => then(done is { Refusal: "" } ? null : done?.Refusal ?? NoAnswer));
         });
 
     public void Backup(NodeId node, Action<string?> then) => Ask<StateTold>(
         node, new ReadState(ClusterEntry.Prefix, IsPrefix: false, IsWatch: false, IsNewest: true, After: 0),
-        _ => Fetch(node, 0, [], then));
+        _ => Fetch(node, next: 0, parts: [], then));
 
     public void Restore(NodeId node, Action<string?> then)
     {
@@ -87,5 +87,5 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, Script scri
     /// </summary>
     private void Ask<T>(NodeId node, ClientRequest request, Action<T?> then)
         where T : ClientAnswer =>
-        new SimCall(world.Nodes[node.Index], answer => script.After(0, () => then(answer as T))).Ask(request);
+        new SimCall(world.Nodes[node.Index], answer => script.After(delay: 0, () => then(answer as T))).Ask(request);
 }

@@ -15,7 +15,7 @@ internal sealed class DepthFirstOrder(bool reduce) : IDeliveryOrder
     private int _depth;
 
     /// <summary>The time window of the current run. Outside it, inputs are delivered in the default order.</summary>
-    public RaceWindow Window { get; set; } = new(TimeSpan.Zero, null);
+    public RaceWindow Window { get; set; } = new(TimeSpan.Zero, span: null);
 
     public int Next(IReadOnlyList<DueInput> due, long now, bool shared)
     {

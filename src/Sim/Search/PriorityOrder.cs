@@ -20,7 +20,7 @@ internal sealed class PriorityOrder : IDeliveryOrder
     /// <param name="length">The estimated number of choices in a run.</param>
     public PriorityOrder(IChoices choices, int depth, long length)
     {
-        _dice = new Dice(choices, "priority", "");
+        _dice = new Dice(choices, "priority", owner: "");
         for (var i = 1; i < depth; i++) _falls.Add(_dice.Below(Math.Max(1, length)));
     }
 

@@ -34,7 +34,8 @@ public sealed record Failure(
         var names = Sim.Symptom.NamesIn(run.Files);
         var all = run.Bug == ""
             ? Broken(run).OrderBy(failure => failure.At).ToArray()
-            : [new Failure(Bug, FailureKind.Safety, null, null, run.VirtualTime, run.Bug.Split('\n')[0])];
+            : [new Failure(
+                Bug, FailureKind.Safety, Promise: null, Claim: null, run.VirtualTime, run.Bug.Split('\n')[0])];
         return all.Select(
             each => each.Claim is null ? each with { Symptom = Sim.Symptom.Of(each.Explanation, names) } : each);
     }
@@ -44,10 +45,10 @@ public sealed record Failure(
         foreach (var result in run.Promises)
             if (result.Violation is { IsBeyondBudget: false } broken)
                 yield return new Failure(
-                    result.Promise.Id, broken.Kind, result.Promise, null, broken.At, broken.Explanation);
+                    result.Promise.Id, broken.Kind, result.Promise, Claim: null, broken.At, broken.Explanation);
         foreach (var result in run.Claims)
             if (result is { Verdict: Verdict.Failed, Kind: { } kind })
                 yield return new Failure(
-                    result.Claim.Id, kind, null, result.Claim, result.At, result.Explanation);
+                    result.Claim.Id, kind, Promise: null, result.Claim, result.At, result.Explanation);
     }
 }

@@ -24,7 +24,8 @@ internal static class PartPass
             if (next >= places.Count) return;
             var place = places[next];
             var isGone = mayGo(place)
-                && trials.Try(YamlPlaces.Replace(trials.File, place, null), otherSeedsToo && place.Keys[0] != "steps");
+                && trials.Try(
+                    YamlPlaces.Replace(trials.File, place, with: null), otherSeedsToo && place.Keys[0] != "steps");
             if (!isGone) next++;
         }
     }

@@ -29,11 +29,11 @@ internal static class ScenarioExpander
             Summary = $"Breaks {failure.Id}, with as little as possible.",
             Tags = [],
             Outcome = Outcome.Pass,
-            Seeds = new SeedSet([new SeedRange(seed, 1)]),
+            Seeds = new SeedSet([new SeedRange(seed, Count: 1)]),
             Expect = new Expectations(
                 [.. scenario.Testbed.AllPromises.Where(invariant => invariant == failure.Promise)],
                 failure.Claim is { } claim ? [claim] : [],
-                [])
+                Limits: [])
             {
                 Unexcused = [.. scenario.Expect.Unexcused.Where(invariant => invariant == failure.Promise)],
             },
@@ -61,7 +61,7 @@ internal static class ScenarioExpander
             // A flap is not delayed, because the exact tick at which it begins decides when the link goes up and down.
             var trigger = At(deed.At + new TimeSpan(deed.Verb is Flap ? 0 : later.Ticks * (steps.Count + 1)));
             var lasts = deed.For is { } span ? SpanDistribution.Fixed(span) : null;
-            var step = new Step(steps.Count, id, trigger, null, lasts, deed.Verb, deed.Step.Line);
+            var step = new Step(steps.Count, id, trigger, Repeat: null, lasts, deed.Verb, deed.Step.Line);
             if (failure.Promise == ResourcesTestbed.Converges && deed.Step.Verb is Chaos)
                 step = Ending(step, focused.Limit);
             if (deed.Verb is not Wait && !CanBeRead(step, focused)) continue;
@@ -71,7 +71,8 @@ internal static class ScenarioExpander
 
         // The nodes begin with the earlier release only if the file has this verb.
         if (Upgrade.IsIn(focused) && !steps.Any(step => step.Verb is Upgrade))
-            steps.Add(new Step(steps.Count, "", At(failure.At), null, null, new Upgrade(NodeSelector.All), 0));
+            steps.Add(new Step(
+                steps.Count, Id: "", At(failure.At), Repeat: null, For: null, new Upgrade(NodeSelector.All), Line: 0));
 
         var expect = focused.Expect;
         if (failure.Claim is { } claim)
@@ -92,7 +93,7 @@ internal static class ScenarioExpander
     {
         Restart restart => step with { Verb = restart with { JoinTimeout = JoinTimeout } },
         _ when step.For is null || step.For.First < limit => step,
-        Pause pause => step with { Verb = new Kill(pause.Nodes, null, KilledProcess.Daemon), For = null },
+        Pause pause => step with { Verb = new Kill(pause.Nodes, DownFor: null, KilledProcess.Daemon), For = null },
         _ => step with { For = null },
     };
 
@@ -107,7 +108,7 @@ internal static class ScenarioExpander
         return ScenarioReader.Read(text, "candidate", scenario.ReadWith).Value is not null;
     }
 
-    private static Trigger At(TimeSpan time) => new(SpanDistribution.Fixed(time), SpanDistribution.Zero, null);
+    private static Trigger At(TimeSpan time) => new(SpanDistribution.Fixed(time), SpanDistribution.Zero, When: null);
 
     private static Claim? Rebind(Claim claim, Scenario scenario, SortedDictionary<string, int> places)
     {

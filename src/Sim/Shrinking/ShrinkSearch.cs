@@ -11,5 +11,5 @@ namespace Ocf.Sim;
 /// <param name="Words">The search's options as written on the command line.</param>
 public sealed record ShrinkSearch(Func<Scenario, ISearchStrategy> For, string Words)
 {
-    internal static ShrinkSearch None { get; } = new(_ => new RandomSearch(), "");
+    internal static ShrinkSearch None { get; } = new(_ => new RandomSearch(), Words: "");
 }

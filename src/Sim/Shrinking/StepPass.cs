@@ -29,7 +29,7 @@ internal static class StepPass
     {
         var steps = Steps(trials);
         YamlNode[] rest = [.. steps.Take(from), .. steps.Skip(from + count)];
-        return trials.Try(trials.File.With("steps", new YamlSequence(default, rest)));
+        return trials.Try(trials.File.With("steps", new YamlSequence(Place: default, rest)));
     }
 
     private static IReadOnlyList<YamlNode> Steps(Trials trials) =>

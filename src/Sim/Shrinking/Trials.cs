@@ -34,7 +34,7 @@ internal sealed class Trials(
 
     public ShrinkSearch Search => search;
 
-    public YamlMapping File { get; private set; } = new(default, []);
+    public YamlMapping File { get; private set; } = new(Place: default, Entries: []);
 
     public ulong Seed { get; private set; }
 

@@ -19,7 +19,7 @@ internal static class YamlPlaces
     /// </summary>
     public static IReadOnlyList<YamlPlace> Of(YamlMapping root)
     {
-        var places = new List<YamlPlace> { new([], [], root) };
+        var places = new List<YamlPlace> { new(Path: [], Keys: [], root) };
         for (var next = 0; next < places.Count; next++)
         {
             var place = places[next];
@@ -37,7 +37,7 @@ internal static class YamlPlaces
 
     /// <param name="with">Null removes the node.</param>
     public static YamlMapping Replace(YamlMapping root, YamlPlace place, YamlNode? with) =>
-        (YamlMapping)Replace(root, place.Path, 0, with);
+        (YamlMapping)Replace(root, place.Path, depth: 0, with);
 
     private static YamlNode Replace(YamlNode node, IReadOnlyList<int> path, int depth, YamlNode? with)
     {

@@ -10,7 +10,7 @@ internal sealed class ChosenOrder(IChoices choices) : IDeliveryOrder
     /// <summary>The domain of this order's random stream, by which a source of choices can recognize it.</summary>
     public const string Domain = "order";
 
-    private readonly Dice _dice = new(choices, Domain, "");
+    private readonly Dice _dice = new(choices, Domain, owner: "");
 
     public int Next(IReadOnlyList<DueInput> due, long now, bool shared) =>
         due.Count == 1 ? 0 : (int)_dice.Below(due.Count);

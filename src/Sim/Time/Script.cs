@@ -8,7 +8,8 @@ internal sealed class Script(Simulation simulation) : IWorldPart
 {
     private readonly List<Watch> _watches = [];
 
-    public void After(long delay, Action then) => simulation.Schedule(delay, new Occurrence(this, 0, 0, 0, then));
+    public void After(long delay, Action then) =>
+        simulation.Schedule(delay, new Occurrence(this, Code: 0, Incarnation: 0, Number: 0, then));
 
     public void When(Func<bool> condition, Action then)
     {

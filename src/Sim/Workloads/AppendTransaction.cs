@@ -24,7 +24,7 @@ internal sealed class AppendTransaction(
         _call = node.Clients.Connect(this);
         _lastCall = _call.Number;
         var timeout = TimeSpan.FromMilliseconds(dice.Between(1000, 20_000));
-        node.Schedule(0, NodeInput.Command, 0, new BeginTransaction(timeout, "") { Call = _call });
+        node.Schedule(delay: 0, NodeInput.Command, number: 0, new BeginTransaction(timeout, Text: "") { Call = _call });
     }
 
     public void Told(ClientAnswer answer, bool isLast)
@@ -57,7 +57,7 @@ internal sealed class AppendTransaction(
     {
         if (_isOver) return;
         _isOver = true;
-        if (node.IsRunning) node.Schedule(0, NodeInput.Command, 0, new CallEnded(_call));
+        if (node.IsRunning) node.Schedule(delay: 0, NodeInput.Command, number: 0, new CallEnded(_call));
         node.Clients.Disconnect(_call);
         workload.BeginAnother(dice);
     }
@@ -107,7 +107,8 @@ internal sealed class AppendTransaction(
     private void Report()
     {
         var call = _call with { Number = ++_lastCall };
-        node.Schedule(0, NodeInput.Command, 0, new ReportBranches(_call.Number, [.. _reports]) { Call = call });
+        node.Schedule(
+            delay: 0, NodeInput.Command, number: 0, new ReportBranches(_call.Number, [.. _reports]) { Call = call });
         _reports.Clear();
     }
 }

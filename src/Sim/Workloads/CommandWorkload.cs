@@ -29,7 +29,12 @@ internal sealed class CommandWorkload(World world, Workload workload) : SimWorkl
             : dice.OneOf(OperatorAction.Restart, OperatorAction.Cleanup);
         var once = string.Create(CultureInfo.InvariantCulture, $"{++_last}-{action}-{Id}");
         var order = new OrderGiven(
-            action, World.Configuration.NameOf(node.Id), _resource, TimeSpan.FromSeconds(20), false, once,
+            action,
+            World.Configuration.NameOf(node.Id),
+            _resource,
+            TimeSpan.FromSeconds(20),
+            IsToBeCarriedOut: false,
+            once,
             IsForced: action == OperatorAction.Move); // The resource may be disabled.
         World.Truth.Orders.Add(action, node.Id, World.Configuration.FindGroupWith(_resource));
         new Client(this, order, dice).GoOn();
@@ -57,7 +62,11 @@ internal sealed class CommandWorkload(World world, Workload workload) : SimWorkl
             }
 
             _call = _node.Clients.Connect(this);
-            _node.Schedule(0, NodeInput.Command, 0, order with { Call = _call, IsRetry = isLate, Caller = "uid=0" });
+            _node.Schedule(
+                delay: 0,
+                NodeInput.Command,
+                number: 0,
+                order with { Call = _call, IsRetry = isLate, Caller = "uid=0" });
         }
 
         public void Told(ClientAnswer answer, bool isLast)

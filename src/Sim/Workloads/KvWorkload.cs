@@ -67,7 +67,7 @@ internal sealed class KvWorkload : IWorldPart, IClientWorkload
         for (var i = 0; i < _frozen.Count; i++)
         {
             if (IsFrozen(_frozen[i])) continue;
-            Schedule(0, _frozen[i].IsDone ? Answer : Arrive, _frozen[i]);
+            Schedule(delay: 0, _frozen[i].IsDone ? Answer : Arrive, _frozen[i]);
             _frozen.RemoveAt(i--);
         }
     }
@@ -107,7 +107,7 @@ internal sealed class KvWorkload : IWorldPart, IClientWorkload
         if (now >= _end || Seen.History.Operations.Count >= MaxOperations)
         {
             if (now < _end && client == _clients[0])
-                _world.Report(null, new Told("workload", $"{Id} has made {MaxOperations} operations and ends"));
+                _world.Report(node: null, new Told("workload", $"{Id} has made {MaxOperations} operations and ends"));
             return;
         }
 
@@ -163,7 +163,7 @@ internal sealed class KvWorkload : IWorldPart, IClientWorkload
         if (type == EntryType.Ok) client.Learn(request);
         Seen.Ended(request, type, error);
         if (type == EntryType.Info) client.Process += _workload.Clients;
-        Rest(client, 0);
+        Rest(client, atLeast: 0);
     }
 
     private void Schedule(long delay, int code, KvRequest request) =>

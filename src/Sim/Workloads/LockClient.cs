@@ -119,7 +119,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
             var mode = _mode ?? plan.DrawMode(dice);
             var timeout = dice.Below(4) == 0 ? TimeSpan.Zero : DrawTimeout();
             if (dice.Below(3) == 0) flags |= LockFlags.NotifyOfEach;
-            Ask(new TakeLock(plan.Name, mode, timeout, _text, "", (uint)flags, _call.Number - 1, plan.Range)
+            Ask(new TakeLock(plan.Name, mode, timeout, _text, Owner: "", (uint)flags, _call.Number - 1, plan.Range)
             {
                 Call = _call, Name = plan.Bytes == default ? plan.Name : "", BinaryName = plan.Bytes,
             });
@@ -172,7 +172,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
     {
         _isPurging = true;
         Ledger.Ended(plan.Path, this, isClean: false);
-        Ask(new PurgeLocks(_call.Number - 1, plan.Name, "", _text) { Call = _call });
+        Ask(new PurgeLocks(_call.Number - 1, plan.Name, Node: "", _text) { Call = _call });
     }
 
     private void End(bool isClean)
@@ -206,7 +206,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
     /// <summary>Sends an event to the node if it runs. A daemon that has ended no longer knows the client.</summary>
     private void Ask(Event asked)
     {
-        if (node.IsRunning) node.Schedule(0, NodeInput.Command, 0, asked);
+        if (node.IsRunning) node.Schedule(delay: 0, NodeInput.Command, number: 0, asked);
     }
 
     /// <param name="Value">The new value that the client stores with the lock; null for none.</param>
@@ -222,7 +222,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
         public Sentinel(LockClient client, SimNode node)
         {
             (_client, _node, _call) = (client, node, node.Clients.Connect(this));
-            client.Ask(new TakeLock("sentinel", LockMode.Null, LockPlan.Forever, "", "") { Call = _call });
+            client.Ask(new TakeLock("sentinel", LockMode.Null, LockPlan.Forever, Text: "", Owner: "") { Call = _call });
         }
 
         public Action? OnGranted { get; set; }

@@ -34,8 +34,9 @@ internal sealed record LockPlan(
     /// <param name="node">The node of the client, which may want to be the master of the lockspace.</param>
     public static LockPlan Draw(string name, string node, Dice dice)
     {
-        var plain = new LockPlan(name, name, null, false, null, dice.Below(4) == 0);
-        var rules = new LockspaceRules(LockLimits.Value, IsFair: true, false, dice.Below(4) == 0 ? [node] : []);
+        var plain = new LockPlan(name, name, Space: null, HasParent: false, Range: null, dice.Below(4) == 0);
+        var rules = new LockspaceRules(
+            LockLimits.Value, IsFair: true, IsRestricted: false, dice.Below(4) == 0 ? [node] : []);
         var first = (ulong)dice.Below(4);
         return dice.Below(10) switch
         {
@@ -59,6 +60,7 @@ internal sealed record LockPlan(
     /// Returns the request for the lockspace or the parent lock. The number of the call gives the level, from 1.
     /// </summary>
     public LockRequest Above(ClientCall call, string client) => Space is not null && call.Number == 1
-        ? new OpenLockspace("space", Space, false, false, client) { Call = call }
-        : new TakeLock("parent", LockMode.ConcurrentWrite, Forever, client, "", 0, call.Number - 1) { Call = call };
+        ? new OpenLockspace("space", Space, IsNew: false, IsAdministrator: false, client) { Call = call }
+        : new TakeLock(
+            "parent", LockMode.ConcurrentWrite, Forever, client, Owner: "", Flags: 0, call.Number - 1) { Call = call };
 }

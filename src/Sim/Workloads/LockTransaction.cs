@@ -57,7 +57,7 @@ internal sealed class LockTransaction(LockWorkload workload, SimNode node, Dice 
         foreach (var name in names.Take(_taken)) Ledger.Ended(name, this, isClean: true);
         workload.World.Truth.Changed |= Aspect.Operators;
         for (var i = 0; node.IsRunning && i <= _taken && i < names.Count; i++)
-            node.Schedule(0, NodeInput.Command, 0, new CallEnded(CallOf(i)));
+            node.Schedule(delay: 0, NodeInput.Command, number: 0, new CallEnded(CallOf(i)));
         node.Clients.Disconnect(_call);
         workload.BeginAnother(dice);
     }
@@ -66,11 +66,11 @@ internal sealed class LockTransaction(LockWorkload workload, SimNode node, Dice 
     {
         var owner = $"{node.Id}/{_call.Session}";
         var mode = dice.Below(3) == 0 ? LockMode.ProtectedRead : LockMode.Exclusive;
-        var take = new TakeLock(names[_taken], mode, LockPlan.Forever, "", owner)
+        var take = new TakeLock(names[_taken], mode, LockPlan.Forever, Text: "", owner)
         {
             Call = CallOf(_taken), Priority = _priority,
         };
-        node.Schedule(0, NodeInput.Command, 0, take);
+        node.Schedule(delay: 0, NodeInput.Command, number: 0, take);
     }
 
     private ClientCall CallOf(int lockIndex) => _call with { Number = _call.Number + (ulong)lockIndex };

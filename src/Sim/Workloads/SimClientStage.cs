@@ -15,7 +15,7 @@ internal sealed class SimClientStage(World world) : IClientStage, IWorldPart
     public IChoices Choices => world.Choices;
 
     public void Wake(long delay, IWorker worker) =>
-        world.Simulation.Schedule(delay, new Occurrence(this, 0, Content: worker));
+        world.Simulation.Schedule(delay, new Occurrence(this, Code: 0, Content: worker));
 
     public void Happen(in Occurrence occurrence) => (occurrence.Content as IWorker)?.GoOn();
 
@@ -28,7 +28,7 @@ internal sealed class SimClientStage(World world) : IClientStage, IWorldPart
     {
         // Record the leave command, because it justifies stopping the resources on that node (invariant L2).
         if (talked.What is OrderGiven { Action: OperatorAction.Leave } order)
-            world.Truth.Orders.Add(order.Action, Cluster.FindNode(order.Node) ?? node, 0);
+            world.Truth.Orders.Add(order.Action, Cluster.FindNode(order.Node) ?? node, subject: 0);
         world.Truth.Beliefs.Raised(node, talked);
     }
 
@@ -41,17 +41,17 @@ internal sealed class SimClientStage(World world) : IClientStage, IWorldPart
 
     public void Blame(string offence) => world.BlameAnswer(offence);
 
-    public void Trace(string line) => world.Trace.World(Now, "client", null, line);
+    public void Trace(string line) => world.Trace.World(Now, "client", node: null, line);
 
     private sealed class Link(SimNode node, ClientCall first) : IClientLink
     {
         public ulong Session => first.Session;
 
         public void Ask(ulong call, ClientRequest request, long delay = 0) =>
-            node.Schedule(delay, NodeInput.Command, 0, request with { Call = first with { Number = call } });
+            node.Schedule(delay, NodeInput.Command, number: 0, request with { Call = first with { Number = call } });
 
         public void End(ulong call, bool hasDied = false) =>
-            node.Schedule(0, NodeInput.Command, 0, new CallEnded(first with { Number = call }, hasDied));
+            node.Schedule(delay: 0, NodeInput.Command, number: 0, new CallEnded(first with { Number = call }, hasDied));
 
         public void Close() => node.Clients.Disconnect(first);
     }

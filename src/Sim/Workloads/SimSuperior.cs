@@ -28,7 +28,8 @@ internal sealed class SimSuperior(World world, string name)
     public void Recover(SimNode node, Action then) => new SimCall(node, answer =>
     {
         foreach (var branch in (answer as SubordinatesListed)?.Branches ?? [])
-            new SimCall(node, _ => { }).Ask(new DecideSubordinate(Name, branch, Decide(branch, false), false));
+            new SimCall(node, _ => { }).Ask(
+                new DecideSubordinate(Name, branch, Decide(branch, isCommit: false), IsHeuristic: false));
         then();
     }).Ask(new ListSubordinates(Name));
 }

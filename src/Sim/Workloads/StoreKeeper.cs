@@ -61,7 +61,7 @@ internal sealed class StoreKeeper(TransactionWorkload workload, SimNode node, Di
     {
         _call = _call with { Number = _call.Number + 1 };
         var found = store.Prepared.Select(branch => new BranchReport(store.Name, branch, BranchState.Prepared));
-        node.Schedule(0, NodeInput.Command, 0, new RecoverBranches(
+        node.Schedule(delay: 0, NodeInput.Command, number: 0, new RecoverBranches(
             store.Name, [.. _reports.Concat(found).Take(TransactionLimits.Branches)]) { Call = _call });
         _reports.Clear();
     }

@@ -29,7 +29,11 @@ internal sealed class TransactionClient(
         _call = node.Clients.Connect(this);
         _lastCall = _call.Number;
         var timeout = TimeSpan.FromMilliseconds(dice.Between(1, 20_000));
-        node.Schedule(0, NodeInput.Command, 0, new BeginTransaction(timeout, "", QuorumOf: group) { Call = _call });
+        node.Schedule(
+            delay: 0,
+            NodeInput.Command,
+            number: 0,
+            new BeginTransaction(timeout, Text: "", QuorumOf: group) { Call = _call });
     }
 
     public void Told(ClientAnswer answer, bool isLast)
@@ -91,7 +95,10 @@ internal sealed class TransactionClient(
         var call = _call with { Number = ++_lastCall };
         var superior = _isSubordinate ? new SuperiorBranch(workload.Superior.Name, _id) : null;
         node.Schedule(
-            0, NodeInput.Command, 0, new ReportBranches(_call.Number, [.. _reports], superior) { Call = call });
+            delay: 0,
+            NodeInput.Command,
+            number: 0,
+            new ReportBranches(_call.Number, [.. _reports], superior) { Call = call });
         _reports.Clear();
     }
 
@@ -103,7 +110,7 @@ internal sealed class TransactionClient(
         // Skip this if the daemon has ended: in its next incarnation the session number belongs to another client.
         if (!_isAlone)
         {
-            node.Schedule(0, NodeInput.Command, 0, new CallEnded(_call));
+            node.Schedule(delay: 0, NodeInput.Command, number: 0, new CallEnded(_call));
             node.Clients.Disconnect(_call);
         }
 

@@ -85,7 +85,7 @@ internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkl
         private void Watch()
         {
             _parts.Clear();
-            _connection.Ask(++_call, new ReadState("", IsPrefix: true, IsNewest: false, IsWatch: true, _revision));
+            _connection.Ask(++_call, new ReadState(Key: "", IsPrefix: true, IsNewest: false, IsWatch: true, _revision));
         }
 
         private void Receive(ClientTold told)

@@ -66,17 +66,18 @@ internal sealed class ClusterCopy(World world, NodeId self, ClusterConfiguration
         // No generation of the original has this founder.
         _view = new ViewId(epoch + EpochGaps.Restore, new NodeId(NodeSet.Capacity - 1));
         Witnesses.CopiedGenerations.Add(_view.Packed);
-        var generation = new ClusterGeneration(_view.Packed, 0, cluster.MemberNodes, default, GenerationRole.Founder);
-        Step(new Started(1, []) { Generation = generation, Entropy = Witnesses.NewIdentity() });
+        var generation = new ClusterGeneration(
+            _view.Packed, Parent: 0, cluster.MemberNodes, Lost: default, GenerationRole.Founder);
+        Step(new Started(Incarnation: 1, Records: []) { Generation = generation, Entropy = Witnesses.NewIdentity() });
         Unite();
-        var identity = new ClusterIdentity(Witnesses.NewIdentity(), 0, IsOriginal: false);
+        var identity = new ClusterIdentity(Witnesses.NewIdentity(), Date: 0, IsOriginal: false);
         Witnesses.After(cluster.Timing.Token.Ticks, () => Step(new ClusterIdentified(identity)));
     }
 
     private void Unite()
     {
         if (_isOff) return;
-        Step(new QuorumDecided(Install(cluster.MemberNodes), true));
+        Step(new QuorumDecided(Install(cluster.MemberNodes), Quorate: true));
         Witnesses.After(WholeFor.Ticks, Claim);
         Witnesses.After((WholeFor + AloneFor).Ticks, Unite);
     }
@@ -91,9 +92,14 @@ internal sealed class ClusterCopy(World world, NodeId self, ClusterConfiguration
     private View Install(NodeSet nodes)
     {
         _view = new ViewId(_view.Epoch + 1, self);
-        var view = new View(_view, [.. nodes.Select(node => new Member(node, 1, 1))], [], ProtocolLevel.Newest);
+        var view = new View(
+            _view,
+            [.. nodes.Select(node => new Member(node, Incarnation: 1, Born: 1))],
+            LastSeen: [],
+            ProtocolLevel.Newest);
         Step(new ViewInstalled(view));
-        var said = Enumerable.Repeat(new Heartbeat(1, 0, nodes, 0), nodes.IndexLimit);
+        var said = Enumerable.Repeat(
+            new Heartbeat(Incarnation: 1, Configuration: 0, nodes, Beacon: 0), nodes.IndexLimit);
         Step(new ConnectivityChanged(new Connectivity(self, [.. said])));
         return view;
     }
@@ -125,10 +131,10 @@ internal sealed class ClusterCopy(World world, NodeId self, ClusterConfiguration
                     (answer, why) => Return(new ArbiterReply(call.Id, answer, why)));
                 break;
             case ArbiterCall:
-                Return(new ArbiterReply(call.Id, null, fault));
+                Return(new ArbiterReply(call.Id, Answer: null, fault));
                 break;
             case QuorumDiskCall { Device: var path } asked:
-                Return(IsReached(path) ? Ask(asked) : new QuorumDiskReply(call.Id, 0, [], fault));
+                Return(IsReached(path) ? Ask(asked) : new QuorumDiskReply(call.Id, Identity: 0, Sectors: [], fault));
                 break;
             default:
                 Return(new HeuristicsReply(call.Id));

@@ -34,7 +34,7 @@ internal sealed class CommittedAttributes(World world)
         var read = _writes.Keys.Where(name => name.Owner == cluster.NameOf(node)
             && conditions.Any(each => (each as AttributeCondition)?.Attribute == name.Name)).ToList();
         var values = read.Select(name => new AttributeValue(name, ValueOf(name))).Where(each => each.Value is not null);
-        if (new AttributeRules(cluster, [.. values], null).Fits(rule, node) != true) return null;
+        if (new AttributeRules(cluster, [.. values], now: null).Fits(rule, node) != true) return null;
         var last = read.Select(name => _writes[name].Commit).DefaultIfEmpty().MaxBy(commit => commit.Time);
         return new Prohibition("a rule on attributes bans it there", IsTicket: false, last.View, last.Time)
         {

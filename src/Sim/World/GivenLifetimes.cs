@@ -20,7 +20,7 @@ internal sealed class GivenLifetimes(World world)
         _attempts.Add(new Attempt(given, Now, [.. world.Nodes.Select(node => node.Clock.Read(Now))], isByDate));
 
         // Real nodes always compare their clocks. Other runs are spared the messages.
-        given.Listener.Schedule(0, NodeInput.Command, 0, new ClockComparisonWanted());
+        given.Listener.Schedule(delay: 0, NodeInput.Command, number: 0, new ClockComparisonWanted());
     }
 
     public bool MayBeOver(int group, long until) => Of(group, until)

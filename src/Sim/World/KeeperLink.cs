@@ -27,19 +27,21 @@ internal sealed class KeeperLink(SimNode node, string resource, Action onNews) :
     public void Open()
     {
         _watch = node.Clients.Connect(this);
-        var read = new ReadState(DatabaseKeys.PrefixOf(resource), IsPrefix: true, IsNewest: true, IsWatch: true, 0);
-        node.Schedule(0, NodeInput.Command, 0, read with { Call = _watch });
+        var read = new ReadState(
+            DatabaseKeys.PrefixOf(resource), IsPrefix: true, IsNewest: true, IsWatch: true, After: 0);
+        node.Schedule(delay: 0, NodeInput.Command, number: 0, read with { Call = _watch });
     }
 
     public void Close()
     {
         if (HasEnded) return;
         node.Clients.Disconnect(_watch);
-        node.Schedule(0, NodeInput.Command, 0, new CallEnded(_watch, HasDied: true));
+        node.Schedule(delay: 0, NodeInput.Command, number: 0, new CallEnded(_watch, HasDied: true));
         Ended();
     }
 
-    public bool TryPublish(CopyReport report) => TryWrite(DatabaseKeys.Report(resource, node.Id), report.ToText(), []);
+    public bool TryPublish(CopyReport report) =>
+        TryWrite(DatabaseKeys.Report(resource, node.Id), report.ToText(), conditions: []);
 
     public bool TryCommit(DatabaseRecord record, ulong revision) => DatabaseKeys.Record(resource) is var key
         && TryWrite(key, record.ToText(), [new StateCondition(key, revision)]);
@@ -54,7 +56,7 @@ internal sealed class KeeperLink(SimNode node, string resource, Action onNews) :
 
         if (told.IsWhole) _reading = DatabaseState.In(_reading.Record.Generation);
         foreach (var entry in told.Entries) _reading = _reading.With(entry.Key, entry.Value, entry.Changed);
-        foreach (var gone in told.Gone) _reading = _reading.With(gone.Key, null, 0);
+        foreach (var gone in told.Gone) _reading = _reading.With(gone.Key, null, revision: 0);
         if (told.IsMore) return;
         State = _reading;
         onNews();
@@ -73,7 +75,8 @@ internal sealed class KeeperLink(SimNode node, string resource, Action onNews) :
     private bool TryWrite(string key, string text, StateCondition[] conditions)
     {
         if (HasEnded || !_writing.Add(key)) return false;
-        new SimCall(node, OnAnswered).Ask(new ChangeState(conditions, [new StateWrite(key, text)], "", WriteTimeout));
+        new SimCall(
+            node, OnAnswered).Ask(new ChangeState(conditions, [new StateWrite(key, text)], Once: "", WriteTimeout));
         return true;
 
         void OnAnswered(ClientAnswer? answer)

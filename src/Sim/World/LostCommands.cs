@@ -22,13 +22,13 @@ internal sealed class LostCommands(World world)
     public void OnGiven((OperatorAction Kind, int Subject) matter) => _lossesBefore[matter] = Losses;
 
     public bool KeepDown(int group) =>
-        IsBack(OperatorAction.Disable, default, group, state => WordOn(group, state).IsWanted == false)
-        || IsBack(OperatorAction.Unmanage, default, group, state => WordOn(group, state).IsManaged == false);
+        IsBack(OperatorAction.Disable, node: default, group, state => WordOn(group, state).IsWanted == false)
+        || IsBack(OperatorAction.Unmanage, node: default, group, state => WordOn(group, state).IsManaged == false);
 
     public bool KeepEmpty(NodeId node) =>
-        IsBack(OperatorAction.Standby, node, 0, state => state.Standby.Contains(node))
-        || IsBack(OperatorAction.Maintenance, node, 0, state => state.Maintenance.Contains(node))
-        || IsBack(OperatorAction.Lock, node, 0, state => state.Locked.Contains(node));
+        IsBack(OperatorAction.Standby, node, group: 0, state => state.Standby.Contains(node))
+        || IsBack(OperatorAction.Maintenance, node, group: 0, state => state.Maintenance.Contains(node))
+        || IsBack(OperatorAction.Lock, node, group: 0, state => state.Locked.Contains(node));
 
     public bool KeepBan(int resource, NodeId node)
     {

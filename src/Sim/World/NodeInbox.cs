@@ -46,7 +46,7 @@ internal sealed class NodeInbox(World world, SimNode node)
 
         // Queued inputs stay behind the one being processed; otherwise a client's requests could be reordered.
         if (_working is null) Release();
-        else if (_isWorked) node.Schedule(0, NodeInput.Worked, 0);
+        else if (_isWorked) node.Schedule(delay: 0, NodeInput.Worked, number: 0);
         _isWorked = false;
     }
 
@@ -76,7 +76,7 @@ internal sealed class NodeInbox(World world, SimNode node)
         _working = occurrence;
         IsOpen = false;
         _dice ??= new Dice(world.Choices, "processor", world.Configuration.NameOf(node.Id));
-        node.Schedule(_takes is null ? 0 : _dice.Value.Draw(_takes), NodeInput.Worked, 0);
+        node.Schedule(_takes is null ? 0 : _dice.Value.Draw(_takes), NodeInput.Worked, number: 0);
     }
 
     private void Finish()
@@ -94,6 +94,6 @@ internal sealed class NodeInbox(World world, SimNode node)
 
     private void Release()
     {
-        while (_waiting.TryDequeue(out var occurrence)) world.Simulation.Schedule(0, occurrence);
+        while (_waiting.TryDequeue(out var occurrence)) world.Simulation.Schedule(delay: 0, occurrence);
     }
 }

@@ -40,7 +40,7 @@ internal sealed class OperatorClients(World world) : IWorldPart
 
     public void OnRemovalLeave(NodeId node)
     {
-        if (ToRemove.Contains(node)) world.Truth.Orders.Add(OperatorAction.Leave, node, 0);
+        if (ToRemove.Contains(node)) world.Truth.Orders.Add(OperatorAction.Leave, node, subject: 0);
         else world.BlameAnswer($"{world.Configuration.NameOf(node)} is to leave for a removal that was refused");
     }
 
@@ -75,7 +75,7 @@ internal sealed class OperatorClients(World world) : IWorldPart
         world.Truth.Orders.Add(action, node, subject, command.Until);
         world.Truth.Lifetimes.OnGiven(given);
         world.Truth.DryRuns.OnGiven(given, isCalm);
-        listener.Schedule(0, NodeInput.Command, 0, command);
+        listener.Schedule(delay: 0, NodeInput.Command, number: 0, command);
         ExpectHearing(given);
         return given;
     }
@@ -136,7 +136,7 @@ internal sealed class OperatorClients(World world) : IWorldPart
         var told = !given.IsRetry ? CommandStory.Of(text, outcome, why, wasSoAlready, Shortfall(command))
             : outcome == OperatorOutcome.Done ? new Told("command", $"'{text}' is done after a retry")
             : null;
-        if (told is not null) world.Report(null, told);
+        if (told is not null) world.Report(node: null, told);
     }
 
     private string? Shortfall(OperatorCommand command)
@@ -168,7 +168,7 @@ internal sealed class OperatorClients(World world) : IWorldPart
     }
 
     private void Watch(GivenCommand given, long delay) =>
-        world.Simulation.Schedule(delay, new Occurrence(this, 0, 0, 0, given));
+        world.Simulation.Schedule(delay, new Occurrence(this, Code: 0, Incarnation: 0, Number: 0, given));
 
     private void Blame(NodeId node, OperatorCommand command, string what)
     {

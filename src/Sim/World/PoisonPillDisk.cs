@@ -41,14 +41,14 @@ internal sealed class PoisonPillDisk(World world, int device, Dice dice) : IWorl
         if (CountUnderWay(session.Requester, fault) == MaxUnderWay)
         {
             var refusal = new PowerReply(call.Id, PowerOutcome.Unknown, "the disk has not ended earlier requests");
-            session.Requester.Schedule(0, NodeInput.Reply, session.Component, refusal);
+            session.Requester.Schedule(delay: 0, NodeInput.Reply, session.Component, refusal);
             return;
         }
 
         var slot = SlotFor(session, how);
         var takes = dice.Draw(how is DeviceFaultKind.Slow or DeviceFaultKind.Late ? fault?.Takes ?? Usual : Usual);
         _underWay.Add((session, world.Simulation.Now + takes, how == DeviceFaultKind.Hang ? fault : null));
-        var reply = new PowerReply(call.Id, PowerOutcome.On, "");
+        var reply = new PowerReply(call.Id, PowerOutcome.On, Reason: "");
         if (call.Action == PowerAction.ReadSentence)
         {
             Readers += session.Requester.Id;
@@ -69,7 +69,8 @@ internal sealed class PoisonPillDisk(World world, int device, Dice dice) : IWorl
 
         if (how == DeviceFaultKind.Error) reply = new PowerReply(call.Id, PowerOutcome.Failed, "input/output error");
         else if (how != DeviceFaultKind.Lie && call.Action == PowerAction.Condemn && how != DeviceFaultKind.Hang)
-            world.Simulation.Schedule(takes, new Occurrence(this, 0, Number: call.Target.Index, Content: (call, slot)));
+            world.Simulation.Schedule(
+                takes, new Occurrence(this, Code: 0, Number: call.Target.Index, Content: (call, slot)));
         if (how == DeviceFaultKind.Hang || takes > call.Timeout.Ticks)
         {
             takes = call.Timeout.Ticks;

@@ -109,7 +109,7 @@ internal sealed class PowerDevice : IWorldPart
         }
 
         _queue.Add(session);
-        var timeout = new Occurrence(this, GaveUp, 0, 0, session);
+        var timeout = new Occurrence(this, GaveUp, Incarnation: 0, Number: 0, session);
         _world.Simulation.Schedule(session.Delay + session.Call.Timeout.Ticks, timeout);
         if (_queue.Count == 1) Serve(session);
     }
@@ -173,11 +173,12 @@ internal sealed class PowerDevice : IWorldPart
         var reply = isSilent ? new PowerReply(id, PowerOutcome.Unknown, "the device did not answer in time")
             : fault == DeviceFaultKind.Error ? new PowerReply(id, PowerOutcome.Failed, "the device reports an error")
             : session.Step.Refusal is { } refusal ? new PowerReply(id, PowerOutcome.Failed, refusal)
-            : new PowerReply(id, fault != DeviceFaultKind.Lie && IsFed(seen) ? PowerOutcome.On : PowerOutcome.Off, "");
+            : new PowerReply(
+                id, fault != DeviceFaultKind.Lie && IsFed(seen) ? PowerOutcome.On : PowerOutcome.Off, Reason: "");
         // MODEL: on every second node, a failing agent exits with 2, which also means "off".
         if (fault == DeviceFaultKind.Error && !LeavesPower && session.Requester.Id.Index % 2 == 0
             && session.Call.Device is { IsHeuristic: false, IsPoisonPill: false } && !session.Step.IsStateless)
-            reply = new PowerReply(id, PowerOutcome.Off, "") { IsBareExitCode = true };
+            reply = new PowerReply(id, PowerOutcome.Off, Reason: "") { IsBareExitCode = true };
         if (session.Call.Device.IsHeuristic && reply.Outcome == PowerOutcome.Off)
             reply = reply with { Outcome = PowerOutcome.On };
         if (session.Call.Device.IsPoisonPill) reply = reply with { Reader = _pills.ReaderFor(session, fault) };
@@ -206,7 +207,8 @@ internal sealed class PowerDevice : IWorldPart
         var sleeps = session.Delay
             + (session.Call.Action == PowerAction.Off ? session.Call.Device.AgentDelay.Ticks : 0);
         session.SentAt = _world.Simulation.Now + sleeps;
-        _world.Simulation.Schedule(sleeps + duration, new Occurrence(this, Completed, 0, 0, session));
+        _world.Simulation.Schedule(
+            sleeps + duration, new Occurrence(this, Completed, Incarnation: 0, Number: 0, session));
     }
 
     private DeviceFaultKind? TakeFault(NodeId requester, NodeId target, out SpanDistribution takes)
@@ -246,8 +248,8 @@ internal sealed class PowerDevice : IWorldPart
             DeviceFaultKind.Error =>
                 new PowerReply(id, PowerOutcome.Failed, session.Step.Refusal ?? "the device reports an error"),
             DeviceFaultKind.Partial => new PowerReply(id, PowerOutcome.Failed, "the connection to the device broke"),
-            DeviceFaultKind.Lie => new PowerReply(id, Claimed(session.Call.Action), ""),
-            _ => new PowerReply(id, IsFed(target) ? PowerOutcome.On : PowerOutcome.Off, ""),
+            DeviceFaultKind.Lie => new PowerReply(id, Claimed(session.Call.Action), Reason: ""),
+            _ => new PowerReply(id, IsFed(target) ? PowerOutcome.On : PowerOutcome.Off, Reason: ""),
         });
         Leave(session);
         if (session.Step.Action == "reboot" && session.Fault != DeviceFaultKind.Error && HasCut(target.Id))
@@ -261,7 +263,7 @@ internal sealed class PowerDevice : IWorldPart
             || _world.Network.Cables.Unplugged.Contains(session.Requester.Id);
         Answer(session, fails
             ? new PowerReply(session.Call.Id, PowerOutcome.Failed, session.Step.Refusal ?? "the heuristic has failed")
-            : new PowerReply(session.Call.Id, Claimed(session.Call.Action), ""));
+            : new PowerReply(session.Call.Id, Claimed(session.Call.Action), Reason: ""));
         Leave(session);
     }
 

@@ -195,7 +195,7 @@ internal sealed class Prohibitions(World world)
     {
         var state = Decode(value);
         var word = state.WordOn(group);
-        Set(null, word.IsWanted == false, until: 0);
+        Set(node: null, word.IsWanted == false, until: 0);
         foreach (var node in world.Configuration.AllNodes)
             Set(node, word.Banned.Contains(node), state.Lifetimes.FirstOrDefault(each => each.Banned == node).Until);
 

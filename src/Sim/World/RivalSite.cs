@@ -16,7 +16,7 @@ internal sealed class RivalSite(World world, string name, ArbitratedTicket ticke
 {
     private const int MaxAttempts = 30;
 
-    private readonly NodeClock _clock = new(0, driftPpm: -90_000);
+    private readonly NodeClock _clock = new(offsetTicks: 0, driftPpm: -90_000);
     private readonly List<RivalAct> _faults = [];
 
     // The pending commands of a planned move: true for a grant, false for a revocation.
@@ -75,7 +75,8 @@ internal sealed class RivalSite(World world, string name, ArbitratedTicket ticke
         {
             IsActive = !IsActive;
             world.Truth.Changed |= Aspect.Resources;
-            world.Report(null, new Told("other-site", $"{Name} {(IsActive ? "starts" : "stops")} what needs {Ticket}"));
+            world.Report(
+                node: null, new Told("other-site", $"{Name} {(IsActive ? "starts" : "stops")} what needs {Ticket}"));
         }
 
         if (_faults.Contains(RivalAct.Crash)) return;
@@ -110,14 +111,14 @@ internal sealed class RivalSite(World world, string name, ArbitratedTicket ticke
         var witnesses = world.Witnesses;
         var host = call.Arbiter.Host;
         var isOpen = true;
-        witnesses.After(call.Timeout.Ticks, () => Reply(null, "timed out"));
+        witnesses.After(call.Timeout.Ticks, () => Reply(answer: null, "timed out"));
         witnesses.After(witnesses.DelayOf(host), Arrive);
 
         void Arrive()
         {
             if (_faults.Contains(RivalAct.Cut) || witnesses.Has(WitnessFaultKind.Cut, host)) return;
             if (witnesses.Has(WitnessFaultKind.Hang, host)) witnesses.Hang(Arrive);
-            else witnesses.Arbiter(host).Receive(new ArbiterCaller(name, default), call.Request, Return);
+            else witnesses.Arbiter(host).Receive(new ArbiterCaller(name, Node: default), call.Request, Return);
         }
 
         void Return(Message? answer, string fault) =>

@@ -26,7 +26,7 @@ internal sealed class SharedArbiters(World home, IOtherCluster rival)
         {
             if (IsCut(host, node)) return;
             if (home.Witnesses.Has(WitnessFaultKind.Hang, host)) home.Witnesses.Hang(Arrive);
-            else if (rival.World.Witnesses.Has(WitnessFaultKind.Down, host)) Return(null, "connection refused");
+            else if (rival.World.Witnesses.Has(WitnessFaultKind.Down, host)) Return(answer: null, "connection refused");
             else home.Witnesses.Arbiter(host).Receive(new ArbiterCaller(site, node), call.Request, Return);
         }
 

@@ -92,9 +92,9 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             call = call with { Definition = call.Definition with { Index = index } };
         if (call.Former is { } former && !RunningCopies.AreSameCopy(former, call.Definition))
         {
-            var reply = new AgentReply(call.Id, AgentOutcome.Exited, Unimplemented, "");
+            var reply = new AgentReply(call.Id, AgentOutcome.Exited, Unimplemented, Reason: "");
             _world.Simulation.Schedule(
-                0, new Occurrence(_node, NodeInput.Reply, _node.IncarnationCount, component, reply));
+                delay: 0, new Occurrence(_node, NodeInput.Reply, _node.IncarnationCount, component, reply));
             return;
         }
 
@@ -103,7 +103,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         {
             fault.HasShown = true;
             _world.Truth.Resource(call.Resource).IsDisturbed = true;
-            End(new AgentRun(component, call, fault), AgentOutcome.CouldNotRun, 0, "cannot allocate memory");
+            End(new AgentRun(component, call, fault), AgentOutcome.CouldNotRun, exitCode: 0, "cannot allocate memory");
             return;
         }
 
@@ -128,7 +128,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         var hangs = neverEnds || run.Fault?.How == ResourceFaultKind.Hang || duration > call.Timeout.Ticks;
         _world.Simulation.Schedule(
             hangs ? call.Timeout.Ticks + (neverEnds ? GivesUp : 0) : duration,
-            new Occurrence(this, hangs ? TimedOut : Ended, _node.IncarnationCount, 0, run));
+            new Occurrence(this, hangs ? TimedOut : Ended, _node.IncarnationCount, Number: 0, run));
     }
 
     public void Happen(in Occurrence occurrence)
@@ -169,7 +169,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         var run = _running[(int)_dice.Below(_running.Count)];
         _running.Remove(run);
         DrawEffect(run);
-        Reply(run, AgentOutcome.Broken, 0, "ended by signal 9");
+        Reply(run, AgentOutcome.Broken, exitCode: 0, "ended by signal 9");
     }
 
     public void LoseDaemon()
@@ -208,7 +208,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             if (isDone) run.Unprepared = null;
             var code = _world.Simulation.Now < run.Deadline ? Ended : TimedOut;
             _world.Simulation.Schedule(
-                isDone ? 0 : RetryPause, new Occurrence(this, code, _node.IncarnationCount, 0, run));
+                isDone ? 0 : RetryPause, new Occurrence(this, code, _node.IncarnationCount, Number: 0, run));
         });
     }
 
@@ -218,35 +218,36 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     /// </summary>
     private void LimitWrites(AgentRun run) => _world.Simulation.Schedule(
         Math.Max(0, run.Deadline - _world.Simulation.Now),
-        new Occurrence(this, WritesOverdue, _node.IncarnationCount, 0, run));
+        new Occurrence(this, WritesOverdue, _node.IncarnationCount, Number: 0, run));
 
     private void OnWritesOverdue(AgentRun run)
     {
         _running.Remove(run);
         _world.Truth.Resource(run.Call.Resource).IsDisturbed = true;
-        End(run, AgentOutcome.TimedOut, 0, "timed out");
+        End(run, AgentOutcome.TimedOut, exitCode: 0, "timed out");
     }
 
     private void AwaitElection(AgentRun run, SimKeeper keeper)
     {
-        var timeout = new Occurrence(this, TimedOut, _node.IncarnationCount, 0, run);
+        var timeout = new Occurrence(this, TimedOut, _node.IncarnationCount, Number: 0, run);
         _running.Add(run);
         _world.Simulation.Schedule(Math.Max(0, run.Deadline - _world.Simulation.Now), timeout);
-        keeper.BeginPromotion(code => _world.Simulation.Schedule(0, timeout with { Code = Answered, Number = code }));
+        keeper.BeginPromotion(
+            code => _world.Simulation.Schedule(delay: 0, timeout with { Code = Answered, Number = code }));
     }
 
     private void OnAnswered(AgentRun run, int exitCode)
     {
         if (exitCode == DatabaseSettings.Declined) _world.Truth.SeenUnpromoted(run.Call.Resource, _node.Id);
         if (exitCode == Success) OnEnded(run);
-        else Reply(run, AgentOutcome.Exited, exitCode, "");
+        else Reply(run, AgentOutcome.Exited, exitCode, reason: "");
     }
 
     private void OnTimedOut(AgentRun run)
     {
         // A hanging agent has done nothing; one that was merely slow may have done its work.
         DrawEffect(run);
-        Reply(run, AgentOutcome.TimedOut, 0, "timed out");
+        Reply(run, AgentOutcome.TimedOut, exitCode: 0, "timed out");
     }
 
     private void OnEnded(AgentRun run)
@@ -301,12 +302,12 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         var keeper = run.Call.Action == AgentAction.Start ? _world.Truth.Keeper(run.Call.Resource, _node.Id) : null;
         if (keeper is not { HoldsStart: true })
         {
-            Reply(run, AgentOutcome.Exited, Success, "");
+            Reply(run, AgentOutcome.Exited, Success, reason: "");
             return;
         }
 
         _running.Add(run);
-        _world.Simulation.Schedule(StartPoll, new Occurrence(this, Starting, _node.IncarnationCount, 0, run));
+        _world.Simulation.Schedule(StartPoll, new Occurrence(this, Starting, _node.IncarnationCount, Number: 0, run));
     }
 
     private bool DrawEffect(AgentRun run)
@@ -385,7 +386,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             {
                 var call = _node.Clients.Connect(new ScoreTold(() => End(run, outcome, exitCode, reason)));
                 var said = new SetAttribute(name, score, TimeSpan.Zero) { Call = call };
-                _node.Schedule(0, NodeInput.Command, 0, said);
+                _node.Schedule(delay: 0, NodeInput.Command, number: 0, said);
                 LimitWrites(run);
                 return;
             }
@@ -410,7 +411,11 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             if (_sent.GetValueOrDefault(name) == value && _node.Stack?.Of<IAttributes>().Find(name) == value) continue;
             _sent[name] = value;
             var call = _node.Clients.Connect(new ScoreTold(static () => { }));
-            _node.Schedule(0, NodeInput.Command, 0, new SetAttribute(name, value, attribute.Dampen) { Call = call });
+            _node.Schedule(
+                delay: 0,
+                NodeInput.Command,
+                number: 0,
+                new SetAttribute(name, value, attribute.Dampen) { Call = call });
         }
     }
 
@@ -447,7 +452,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         var reply = new AgentReply(run.Call.Id, outcome, exitCode, reason);
         var digest = (ulong)outcome << 32 | (uint)exitCode;
         _world.Simulation.Schedule(
-            0, new Occurrence(_node, NodeInput.Reply, _node.IncarnationCount, run.Component, reply, digest));
+            delay: 0, new Occurrence(_node, NodeInput.Reply, _node.IncarnationCount, run.Component, reply, digest));
         if (!SimService.IsNeeded(resource)) return;
         _services ??= new SimService?[_world.Configuration.Resources.Count];
         (_services[resource.Index] ??= new SimService(_world, _node, resource)).AgentEnded(run.Call, reply);
@@ -461,7 +466,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         if (Faults.Take(call) is { } fault) return fault;
         var fails = ModelOf(call.Resource).Fails;
         if (fails == Probability.Never || !_dice.Happens(fails)) return null;
-        return new AgentFault(call.Resource, call.Action, ResourceFaultKind.Fail, 1) { ExitCode = GeneralError };
+        return new AgentFault(call.Resource, call.Action, ResourceFaultKind.Fail, count: 1) { ExitCode = GeneralError };
     }
 
     private sealed record AgentRun(int Component, AgentCall Call, AgentFault? Fault)

@@ -94,7 +94,7 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
 
     void IDisk.Write(long sequence, Record record) => Persist(sequence, Encode(record), record);
 
-    void IDisk.Delete(long sequence, RecordRange range) => Persist(sequence, StoreChange.Delete(range), null);
+    void IDisk.Delete(long sequence, RecordRange range) => Persist(sequence, StoreChange.Delete(range), record: null);
 
     private StoreChange Encode(Record record)
     {
@@ -152,7 +152,8 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
             if (host != _host) return;
             if (Witnesses.Has(WitnessFaultKind.CrashOnWrite, name))
             {
-                world.Report(null, new Told("witness", $"the witness {name} crashes between a write and its answer"));
+                world.Report(
+                    node: null, new Told("witness", $"the witness {name} crashes between a write and its answer"));
                 Crash();
                 return;
             }

@@ -14,24 +14,24 @@ internal sealed class SimCall(SimNode node, Action<ClientAnswer?> then) : IClien
     {
         if (!node.IsRunning)
         {
-            End(null);
+            End(answer: null);
             return;
         }
 
         _call = node.Clients.Connect(this);
-        node.Schedule(0, NodeInput.Command, 0, request with { Call = _call, Caller = "uid=0" });
+        node.Schedule(delay: 0, NodeInput.Command, number: 0, request with { Call = _call, Caller = "uid=0" });
     }
 
     /// <summary>The client dies.</summary>
     public void Kill()
     {
-        if (!_isOver) node.Schedule(0, NodeInput.Command, 0, new CallEnded(_call, HasDied: true));
-        End(null);
+        if (!_isOver) node.Schedule(delay: 0, NodeInput.Command, number: 0, new CallEnded(_call, HasDied: true));
+        End(answer: null);
     }
 
     public void Told(ClientAnswer answer, bool isLast) => End(answer);
 
-    public void Ended() => End(null);
+    public void Ended() => End(answer: null);
 
     private void End(ClientAnswer? answer)
     {

@@ -24,7 +24,7 @@ internal sealed class SimClients : IClients
     public ClientCall Connect(IClient client)
     {
         _clients.Add(++_last, client);
-        return new ClientCall(_last, 1);
+        return new ClientCall(_last, Number: 1);
     }
 
     /// <param name="access">What the user of the client may do.</param>

@@ -13,8 +13,9 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, IWorldPart
 {
-    private static readonly SpanDistribution Quick = SpanDistribution.Uniform(default, TimeSpan.FromMilliseconds(20));
-    private static readonly SpanDistribution Slow = SpanDistribution.Uniform(default, TimeSpan.FromSeconds(3));
+    private static readonly SpanDistribution Quick = SpanDistribution.Uniform(
+        least: default, TimeSpan.FromMilliseconds(20));
+    private static readonly SpanDistribution Slow = SpanDistribution.Uniform(least: default, TimeSpan.FromSeconds(3));
 
     private static readonly TimeSpan EvidenceTakes = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan TrialTakes = TimeSpan.FromMilliseconds(1);
@@ -40,7 +41,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
             : dice.Draw(call is InstallRevision { IsLive: true } && dice.Below(8) == 0 ? Slow : Quick);
         if (call is InstallRevision or KeepEvidence or PrepareRevision or TryFile or KeyCall)
         {
-            world.Simulation.Schedule(takes, new(this, 0, node.IncarnationCount, component, call));
+            world.Simulation.Schedule(takes, new(this, Code: 0, node.IncarnationCount, component, call));
             return;
         }
 
@@ -57,7 +58,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
     /// </summary>
     public void Provision(SimFile file)
     {
-        node.Program.File = file.Cluster with { Agreed = new AgreedText(node.Program.File.Agreed.Number, "") };
+        node.Program.File = file.Cluster with { Agreed = new AgreedText(node.Program.File.Agreed.Number, Text: "") };
         node.Keys.Copy(file.KeyFiles);
         if (!node.IsRunning) return;
         node.StopDaemon("is restarted with the file that adds it");
@@ -69,8 +70,8 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
     /// </summary>
     public void Retry()
     {
-        while (_held.TryDequeue(out var call)) world.Simulation.Schedule(0, call);
-        if (node is { IsRunning: true, Disk.Error: "", Program.Written: not null }) SetWritten(null);
+        while (_held.TryDequeue(out var call)) world.Simulation.Schedule(delay: 0, call);
+        if (node is { IsRunning: true, Disk.Error: "", Program.Written: not null }) SetWritten(written: null);
     }
 
     public void Happen(in Occurrence occurrence)
@@ -90,7 +91,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         else Install(install, occurrence);
     }
 
-    private void Reply(in Occurrence call, Reply reply) => node.Schedule(0, NodeInput.Reply, call.Number, reply);
+    private void Reply(in Occurrence call, Reply reply) => node.Schedule(delay: 0, NodeInput.Reply, call.Number, reply);
 
     private void Install(InstallRevision install, in Occurrence occurrence)
     {
@@ -112,7 +113,8 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         if (install.IsLive)
         {
             // Deliver directly, because the simulation's queue may reorder inputs that are due at the same moment.
-            node.Happen(new(node, NodeInput.Command, occurrence.Incarnation, 0, new Reconfigured(next, node.Date)));
+            node.Happen(
+                new(node, NodeInput.Command, occurrence.Incarnation, Number: 0, new Reconfigured(next, node.Date)));
             node.Happen(
                 new(node, NodeInput.Reply, occurrence.Incarnation, occurrence.Number, new RevisionInstalled(id)));
         }
@@ -129,7 +131,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
     private void SetWritten(ClusterConfiguration? written)
     {
         var state = written is null ? FileState.Same : FileState.Unwritten;
-        node.Schedule(0, NodeInput.Command, 0, new FileCompared("cluster.yaml", state));
+        node.Schedule(delay: 0, NodeInput.Command, number: 0, new FileCompared("cluster.yaml", state));
         node.Program.Written = written;
     }
 
@@ -165,7 +167,8 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         ParseRevision parse => Parsed(call, world.Drafts.Find(parse.Revision.Text)),
         ReadStartFile => Parsed(call, world.Drafts.Find(node.Program.File.Agreed.Text) ?? Copy()),
         InspectChange inspect =>
-            new ChangeInspected(call.Id, [], inspect.Key is { } key ? node.Keys.FindWithout(key) : NodeSet.Empty),
+            new ChangeInspected(
+                call.Id, ParameterErrors: [], inspect.Key is { } key ? node.Keys.FindWithout(key) : NodeSet.Empty),
         EditFile edit => world.Drafts.Edit(edit),
         ReadRetiredKey read => node.Keys.Read(read),
         MakeKey make => node.Keys.Make(make),
@@ -173,6 +176,6 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
     };
 
     private FileParsed Parsed(ConfigurationCall call, SimFile? file) => file is null
-        ? new(call.Id, null, ["that is no cluster file"])
-        : new(call.Id, file with { Cluster = node.FenceAgents.Scope(file.Cluster, node.Program.File) }, []);
+        ? new(call.Id, File: null, ["that is no cluster file"])
+        : new(call.Id, file with { Cluster = node.FenceAgents.Scope(file.Cluster, node.Program.File) }, Errors: []);
 }

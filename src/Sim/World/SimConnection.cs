@@ -79,7 +79,7 @@ internal sealed class SimConnection(World world, SimNode node, ProgramCalls call
         Fill();
     }
 
-    private void Post(Event heard) => node.Schedule(0, NodeInput.Command, 0, heard);
+    private void Post(Event heard) => node.Schedule(delay: 0, NodeInput.Command, number: 0, heard);
 
     private void Fill()
     {
@@ -87,6 +87,6 @@ internal sealed class SimConnection(World world, SimNode node, ProgramCalls call
             _socket.Enqueue(told);
         if (HasEnded || _isWatched || !calls.HasNews) return;
         _isWatched = true;
-        world.Simulation.Schedule(ProgramCalls.Patience.Ticks, new Occurrence(this, 0, Number: _reads));
+        world.Simulation.Schedule(ProgramCalls.Patience.Ticks, new Occurrence(this, Code: 0, Number: _reads));
     }
 }

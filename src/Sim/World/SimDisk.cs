@@ -111,7 +111,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
     public void Fill(IEnumerable<Record> records)
     {
         Level = ProtocolLevel.Newest;
-        foreach (var record in records) Write(0, record);
+        foreach (var record in records) Write(sequence: 0, record);
         Flush();
     }
 
@@ -130,7 +130,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
         if (occurrence.Incarnation != _attempt) return;
         if (_how is DiskFaultKind.Full or DiskFaultKind.Eio || !Space.TrySpend(_pending.Peek().Change.Length))
         {
-            _node.Schedule(0, NodeInput.StoreFailed, 0, $"ends itself: the store failed: {Error}");
+            _node.Schedule(delay: 0, NodeInput.StoreFailed, number: 0, $"ends itself: the store failed: {Error}");
             return;
         }
 
@@ -138,7 +138,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
         var done = _pending.Dequeue();
         _waitingBytes -= done.Change.Length;
         Keep(done);
-        _node.Schedule(0, NodeInput.Durable, done.Sequence);
+        _node.Schedule(delay: 0, NodeInput.Durable, done.Sequence);
         Work();
     }
 
@@ -238,7 +238,11 @@ internal sealed class SimDisk : IDisk, IWorldPart
         Writes++;
         _pending.Enqueue(new Pending(sequence, change));
         if (_waitingBytes <= MaxWaiting && _waitingBytes + change.Length > MaxWaiting)
-            _node.Schedule(0, NodeInput.StoreFailed, 0, "ends itself: the store failed: too much waits for the disk");
+            _node.Schedule(
+                delay: 0,
+                NodeInput.StoreFailed,
+                number: 0,
+                "ends itself: the store failed: too much waits for the disk");
         _waitingBytes += change.Length;
         Work();
     }

@@ -113,7 +113,7 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
         if (world.Power.Find(device.Id)?.Take(node.Id, DeviceFaultKind.NoMetaData) is not { } fault)
             return SimulatedCluster.Describe(device);
         if (_failed.Add(device.Agent) && _failed.Count == 1)
-            world.Simulation.Schedule(NextRetry(), new Occurrence(this, 0, node.IncarnationCount));
+            world.Simulation.Schedule(NextRetry(), new Occurrence(this, Code: 0, node.IncarnationCount));
         _dice ??= new Dice(world.Choices, "meta-data", world.Configuration.NameOf(node.Id));
         _delay = Math.Max(_delay, Math.Min(MaxTime, _dice.Value.Draw(fault.Takes)));
         return null;

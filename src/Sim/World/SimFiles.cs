@@ -71,7 +71,8 @@ internal sealed class SimFiles(ClusterConfiguration first)
 
     public FileEdited Edit(EditFile call)
     {
-        if (Find(call.Content) is not { } file) return new FileEdited(call.Id, default, "that is no cluster file");
+        if (Find(call.Content) is not { } file)
+            return new FileEdited(call.Id, Content: default, "that is no cluster file");
         var recipe = call switch
         {
             EditInNode add => file.Recipe.With(add.Node.Id),

@@ -351,7 +351,7 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
     }
 
     private void Sleep(long ms) =>
-        world.Simulation.Schedule(ms * TimeSpan.TicksPerMillisecond, new Occurrence(this, 0, Number: ++_turn));
+        world.Simulation.Schedule(ms * TimeSpan.TicksPerMillisecond, new Occurrence(this, Code: 0, Number: ++_turn));
 
     private string Describe(SyncRule rule) => rule.IsAlone ? "commits alone"
         : rule.Awaited.Count == 0 ? "commits nothing"

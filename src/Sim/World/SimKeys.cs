@@ -52,11 +52,12 @@ internal sealed class SimKeys(World world, SimNode node)
     /// <param name="error">Why the machine cannot write its files; else empty.</param>
     public KeyResult Run(KeyStep step, string error)
     {
-        if (step.Action != KeyAction.Inspect && error != "") return new KeyResult(error, []);
-        if (step.Action == KeyAction.Store && step.Envelope != PublicKey) return new KeyResult("it has restarted", []);
+        if (step.Action != KeyAction.Inspect && error != "") return new KeyResult(error, Arbiters: []);
+        if (step.Action == KeyAction.Store && step.Envelope != PublicKey)
+            return new KeyResult("it has restarted", Arbiters: []);
         if (step.Action == KeyAction.Store) _stored.Add(step.File);
         if (step.Action == KeyAction.Delete && !InUse.Contains(step.File)) _stored.RemoveAll(key => key == step.File);
-        return new KeyResult("", [.. RotationRound.ArbitersOf(node.Program.File)], PublicKey);
+        return new KeyResult(Error: "", [.. RotationRound.ArbitersOf(node.Program.File)], PublicKey);
     }
 
     private static Payload ContentOf(string key) => new(System.Text.Encoding.UTF8.GetBytes(key));

@@ -77,7 +77,7 @@ internal sealed class SimNetwork
             if (link.Dice.Happens(loss))
                 return;
         var delay = link.Dice.Draw(link.Quality.Latency);
-        _world.Nodes[sender.Index].Schedule(delay, NodeInput.Command, 0, new PortClosed(machine));
+        _world.Nodes[sender.Index].Schedule(delay, NodeInput.Command, number: 0, new PortClosed(machine));
     }
 
     /// <summary>
@@ -126,7 +126,8 @@ internal sealed class SimNetwork
     public NodeSet EndsThatLookAlike(NodeId node)
     {
         var bad = BadLinks(node);
-        return bad.Those(end => (BadLinks(end) - node).Those(other => IsPoor(end, other, 500_000)).Count < bad.Count);
+        return bad.Those(
+            end => (BadLinks(end) - node).Those(other => IsPoor(end, other, many: 500_000)).Count < bad.Count);
     }
 
     private void OnCablesChanged()
@@ -134,7 +135,8 @@ internal sealed class SimNetwork
         var before = _unplugged;
         _unplugged = Cables.Unplugged;
         foreach (var node in (before - _unplugged) | (_unplugged - before))
-            _world.Nodes[node.Index].Schedule(0, NodeInput.Command, 0, new CarrierChanged(before.Contains(node)));
+            _world.Nodes[
+                node.Index].Schedule(delay: 0, NodeInput.Command, number: 0, new CarrierChanged(before.Contains(node)));
         _world.Truth.ConnectionsChanged();
     }
 
@@ -258,7 +260,7 @@ internal sealed class SimNetwork
         if (dice.Happens(quality.Reorder)) delay += dice.Below(1 + delay * ReorderFactor);
         var node = _world.Nodes[to.Index];
         if (!node.Keys.Understands(_world.Nodes[from.Index], sent.Original)) return;
-        var packet = new Occurrence(node, NodeInput.Message, 0, from.Index, sent.Copy, sent.Digest);
+        var packet = new Occurrence(node, NodeInput.Message, Incarnation: 0, from.Index, sent.Copy, sent.Digest);
         _world.Simulation.Schedule(delay + waits, packet);
     }
 

@@ -182,7 +182,7 @@ internal sealed class SimNode : IWorldPart, IClock
         HasPower = true;
         PowerGeneration++;
         _world.Power.GotPower(Id);
-        _world.Truth.PowerChanged(Id, true, "gets power and boots");
+        _world.Truth.PowerChanged(Id, on: true, "gets power and boots");
         _world.Simulation.Schedule(_dice.Draw(bootTime), new Occurrence(this, NodeInput.Boot, PowerGeneration));
     }
 
@@ -199,7 +199,7 @@ internal sealed class SimNode : IWorldPart, IClock
         Watchdog.LosePower();
         FenceAgents.Forget();
         _world.Power.RequesterLostPower(Id);
-        _world.Truth.PowerChanged(Id, false, why);
+        _world.Truth.PowerChanged(Id, on: false, why);
     }
 
     public void StartDaemon()
@@ -242,12 +242,13 @@ internal sealed class SimNode : IWorldPart, IClock
             Entropy = StableHash.Mix(StableHash.Mix(StableHash.Of($"{Id}"), (ulong)IncarnationCount), (ulong)now),
         };
         _refusedUpTo = 0;
-        _world.Truth.DaemonChanged(Id, true, "starts its daemon");
+        _world.Truth.DaemonChanged(Id, isRunning: true, "starts its daemon");
         var byClock = Incarnations.ByClock(Clock.ExactDate(now));
         host.Start(_world.Records.Decode(store), byClock, $"{PowerGeneration}.{_departures}", Date);
         Disk.NoteStart(host.Incarnation);
         Disk.Space.OnStart();
-        if (_world.Network.Cables.Unplugged.Contains(Id)) Schedule(0, NodeInput.Command, 0, new CarrierChanged(false));
+        if (_world.Network.Cables.Unplugged.Contains(Id))
+            Schedule(delay: 0, NodeInput.Command, number: 0, new CarrierChanged(IsUp: false));
         new MembershipWatcher(_world, Id).Begin(_host, Clients);
         EndIfHalted(_host);
     }
@@ -288,7 +289,7 @@ internal sealed class SimNode : IWorldPart, IClock
         if (!IsRunning || IsPaused) return;
         IsPaused = true;
         _inbox.Refresh();
-        _world.Truth.Frozen(Id, true);
+        _world.Truth.Frozen(Id, frozen: true);
     }
 
     public void Resume()
@@ -296,7 +297,7 @@ internal sealed class SimNode : IWorldPart, IClock
         if (!IsPaused) return;
         IsPaused = false;
         _world.Watcher.Coverage.Count(HostingProbes.Paused);
-        _world.Truth.Frozen(Id, false);
+        _world.Truth.Frozen(Id, frozen: false);
         _inbox.Refresh();
     }
 
@@ -349,7 +350,7 @@ internal sealed class SimNode : IWorldPart, IClock
         HasLeft = false;
         FenceAgents.Forget();
         Clients.End();
-        _world.Truth.DaemonChanged(Id, false, why);
+        _world.Truth.DaemonChanged(Id, isRunning: false, why);
     }
 
     public void CountStep()

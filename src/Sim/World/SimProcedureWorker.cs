@@ -31,7 +31,7 @@ internal sealed class SimProcedureWorker(SimReplication all, Dice dice)
     /// <param name="fetched">The WAL of other copies.</param>
     public void Examine(DatabaseProcedure procedure, SimWalRange[] fetched)
     {
-        Work = new(procedure.Round, null);
+        Work = new(procedure.Round, Failure: null);
         _endsAtMs = all.NowMs + dice.Between(50, 1500);
         _fetched = fetched;
     }
@@ -50,7 +50,7 @@ internal sealed class SimProcedureWorker(SimReplication all, Dice dice)
         }
 
         Replacement = new(procedure.Id);
-        Work = new(procedure.Round, null);
+        Work = new(procedure.Round, Failure: null);
         Job = procedure.From is null ? CopyJob.Restore : CopyJob.Upgrade;
         _endsAtMs = all.NowMs + dice.Between(500, 6000);
         _goal = procedure.Goal;
@@ -60,7 +60,7 @@ internal sealed class SimProcedureWorker(SimReplication all, Dice dice)
                 : null;
         else
             _result = old is { } source && source.Timeline.Number == record.Timeline
-                ? (new SimWal(new SimTimeline(all.NextId(), 1, null), source.End), source)
+                ? (new SimWal(new SimTimeline(all.NextId(), number: 1, parent: null), source.End), source)
                 : null;
     }
 

@@ -62,14 +62,16 @@ internal sealed class SimQuorumDisk(World world, string path)
     }
 
     private static void Fail(QuorumDiskCall call, WitnessExchange exchange) =>
-        exchange.Reply(TimeSpan.TicksPerMillisecond, new QuorumDiskReply(call.Id, 0, [], "input/output error"));
+        exchange.Reply(
+            TimeSpan.TicksPerMillisecond, new QuorumDiskReply(call.Id, Identity: 0, Sectors: [], "input/output error"));
 
     private void Store(NodeId node, QuorumDiskCall call)
     {
         if (call.Erases)
         {
             Wipe();
-            world.Report(null, new Told("witness", $"the witness {path} is erased for another cluster or generation"));
+            world.Report(
+                node: null, new Told("witness", $"the witness {path} is erased for another cluster or generation"));
             return;
         }
 

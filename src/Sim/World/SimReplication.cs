@@ -121,7 +121,7 @@ internal sealed class SimReplication : IDatabaseTruth
     /// Records a restart command, because the operator's command justifies each stop that its procedure needs, however
     /// late.
     /// </summary>
-    public void OnAdvancing() => _world.Truth.Orders.Add(OperatorAction.Restart, default, _resource);
+    public void OnAdvancing() => _world.Truth.Orders.Add(OperatorAction.Restart, node: default, _resource);
 
     /// <summary>
     /// Reports that two copies have different WAL at the same positions of one timeline, which nothing else would

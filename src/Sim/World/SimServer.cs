@@ -233,7 +233,7 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
     public void Create()
     {
         Erase();
-        Fill(new SimWal(new SimTimeline(all.NextId(), 1, null), FirstWrites));
+        Fill(new SimWal(new SimTimeline(all.NextId(), number: 1, parent: null), FirstWrites));
     }
 
     public void Erase()

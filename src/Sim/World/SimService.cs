@@ -37,7 +37,7 @@ internal sealed class SimService(World world, SimNode node, Resource resource) :
     public void Ended()
     {
         if (_call != 0 && resource.Watch.IsPassive)
-            node.Schedule(0, NodeInput.Command, 0, new ResourceProcessEnded(resource.Id, _call));
+            node.Schedule(delay: 0, NodeInput.Command, number: 0, new ResourceProcessEnded(resource.Id, _call));
         _call = 0;
     }
 
@@ -45,8 +45,13 @@ internal sealed class SimService(World world, SimNode node, Resource resource) :
     {
         _beats = _incarnation == node.IncarnationCount && world.Truth.IsActive(resource.Index, node.Id);
         if (!_beats) return;
-        node.Schedule(0, NodeInput.Command, 0, new ReportHealth(resource.Id, 0, ResourceHealth.Ok, "", ""));
+        node.Schedule(
+            delay: 0,
+            NodeInput.Command,
+            number: 0,
+            new ReportHealth(resource.Id, Token: 0, ResourceHealth.Ok, Reason: "", Evidence: ""));
         world.Simulation.Schedule(
-            resource.Watch.HeartbeatLimit.Ticks / 2, new Occurrence(this, 0, _incarnation, 0, null));
+            resource.Watch.HeartbeatLimit.Ticks / 2,
+            new Occurrence(this, Code: 0, _incarnation, Number: 0, Content: null));
     }
 }

@@ -26,7 +26,7 @@ internal sealed class SimSites : ITicketTruth
         {
             var record = new TicketRecord(
                 (ulong)slot, ticket.Id, [.. ticket.Sites.Order(StringComparer.Ordinal)], ticket.Arbiters.Count,
-                TicketTerm.None, "", TicketTerm.None, TimeSpan.Zero, IsQuarantined: false);
+                TicketTerm.None, Holder: "", TicketTerm.None, TimeSpan.Zero, IsQuarantined: false);
             foreach (var arbiter in ticket.Arbiters) world.Witnesses.Arbiter(arbiter.Host).Preload(record);
             foreach (var site in ticket.Sites.Where(each => each != world.Configuration.Name))
                 _rivals.Add(site == Cluster?.Name ? Cluster.RivalFor(ticket) : new RivalSite(world, site, ticket));

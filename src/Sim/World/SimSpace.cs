@@ -67,10 +67,11 @@ internal sealed class SimSpace(World world, SimNode node, Dice dice) : IWorldPar
     }
 
     private void MeasureSoon() =>
-        world.Simulation.Schedule(dice.Below(DiskMeasured.Interval.Ticks), new Occurrence(this, Measure, 0));
+        world.Simulation.Schedule(
+            dice.Below(DiskMeasured.Interval.Ticks), new Occurrence(this, Measure, Incarnation: 0));
 
     private void Report()
     {
-        if (node.IsRunning) node.Schedule(0, NodeInput.Command, 0, Measured);
+        if (node.IsRunning) node.Schedule(delay: 0, NodeInput.Command, number: 0, Measured);
     }
 }

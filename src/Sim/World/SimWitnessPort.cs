@@ -16,13 +16,15 @@ internal sealed class SimWitnessPort(World world, SimNode node) : IWitnesses
         switch (call)
         {
             case ArbiterCall { Request: TicketRequest } request when world.Options.Arbiters is { } shared:
-                shared.Ask(request, Begin(new ArbiterReply(call.Id, null, TimedOut)));
+                shared.Ask(request, Begin(new ArbiterReply(call.Id, Answer: null, TimedOut)));
                 break;
             case ArbiterCall request:
-                witnesses.Arbiter(request.Arbiter.Host).Ask(request, Begin(new ArbiterReply(call.Id, null, TimedOut)));
+                witnesses.Arbiter(request.Arbiter.Host)
+                    .Ask(request, Begin(new ArbiterReply(call.Id, Answer: null, TimedOut)));
                 break;
             case QuorumDiskCall request:
-                witnesses.Disk(request.Device).Ask(request, Begin(new QuorumDiskReply(call.Id, 0, [], TimedOut)));
+                witnesses.Disk(request.Device)
+                    .Ask(request, Begin(new QuorumDiskReply(call.Id, Identity: 0, Sectors: [], TimedOut)));
                 break;
             default:
                 Invariant.That(call is HeuristicsCall);
@@ -90,7 +92,7 @@ internal sealed class WitnessExchange(World world, SimNode node, int component, 
     {
         if (_hasTimer || _isReplied) return;
         _hasTimer = true;
-        world.Witnesses.After(Left, () => Reply(0, timedOut));
+        world.Witnesses.After(Left, () => Reply(delay: 0, timedOut));
     }
 
     public void Reply(long delay, Reply reply)

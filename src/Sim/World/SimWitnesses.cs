@@ -78,7 +78,7 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
         {
             OnFaultChanged();
             _faults.Remove(fault);
-            foreach (var request in _hanging) After(0, request);
+            foreach (var request in _hanging) After(delay: 0, request);
             _hanging.Clear();
         };
     }
@@ -122,11 +122,11 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
         if (Clones.Exists(clone => grant.Members == NodeSet.Of(clone.Node) && HoldsItsPlace(clone.Node, clone.Since)))
             StolenGrants.Add(grant);
         var members = world.Configuration.NamesOf(grant.Members & world.Configuration.AllNodes);
-        world.Report(null, new Told("witness", $"the witness {name} votes for {members} in view {grant.View}"));
+        world.Report(node: null, new Told("witness", $"the witness {name} votes for {members} in view {grant.View}"));
     }
 
     public void After(long delay, Action then) =>
-        world.Simulation.Schedule(delay, new Occurrence(this, 0, Content: then));
+        world.Simulation.Schedule(delay, new Occurrence(this, Code: 0, Content: then));
 
     public void Happen(in Occurrence occurrence) => (occurrence.Content as Action)?.Invoke();
 

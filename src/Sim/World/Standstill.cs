@@ -9,7 +9,7 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed record Standstill(TimeSpan At, IReadOnlyList<NodeWaits> Nodes)
 {
-    private static readonly MachineFacts Machine = new("simulated", [], []);
+    private static readonly MachineFacts Machine = new("simulated", Missing: [], Refused: []);
 
     /// <summary>Reads the status of each node between two events, as <c>ocf status</c> would there.</summary>
     public static Standstill Of(World world)
@@ -46,13 +46,14 @@ internal sealed record Standstill(TimeSpan At, IReadOnlyList<NodeWaits> Nodes)
     private static NodeWaits Read(World world, SimNode node)
     {
         var name = world.Configuration.NameOf(node.Id);
-        if (node.Stack is not { } stack) return new(name, node.HasPower ? "runs no daemon" : "has no power", [], []);
+        if (node.Stack is not { } stack)
+            return new(name, node.HasPower ? "runs no daemon" : "has no power", Waits: [], Warnings: []);
         var frozen = node.StandsStill ? "is frozen, and " : "";
         string[] warnings = [.. stack.Status.SelectMany(section => section.Warnings)];
 
         if (!node.HasManager
             || StatusBuilder.Read(new HostFacts(stack, node.Date, Machine), node.Now).Details is not { } status)
-            return new(name, $"{frozen}runs", [], warnings);
+            return new(name, $"{frozen}runs", Waits: [], warnings);
         var fencing = status.Fencing.Where(line => line.Outcome == FenceLine.Pending)
             .Select(line => $"the fencing of {line.Target}{(line.Text == "" ? "" : $" ({line.Text})")}");
         return new(

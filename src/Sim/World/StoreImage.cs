@@ -122,7 +122,7 @@ internal sealed class StoreImage
         }
 
         Invariant.That(_last == _folded + _journal.Count);
-        return new StoreReading([.. _written.Bytes], torn, "");
+        return new StoreReading([.. _written.Bytes], torn, Fault: "");
     }
 
     private void Spoil(int at, long reads)
@@ -166,5 +166,5 @@ internal sealed class StoreImage
 /// <param name="Fault">Why the store refuses to open; empty if it opens.</param>
 internal sealed record StoreReading(IReadOnlyList<byte[]> Records, int Torn, string Fault)
 {
-    public static StoreReading Refuse(string fault) => new([], 0, fault);
+    public static StoreReading Refuse(string fault) => new(Records: [], Torn: 0, fault);
 }

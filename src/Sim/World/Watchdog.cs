@@ -115,7 +115,7 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
         var (component, call) = _calls.Dequeue();
         var reply = isFailed && !_isResetting
             ? new PowerReply(call.Id, PowerOutcome.Failed, "input/output error")
-            : new PowerReply(call.Id, CarryOut(call), "");
+            : new PowerReply(call.Id, CarryOut(call), Reason: "");
         _lastFeed = call.Action == PowerAction.KeepOn ? reply : null;
         Reply(component, reply);
         if (_calls.Count > 0) Begin();
@@ -133,7 +133,7 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
         return _isResetting ? PowerOutcome.Off : PowerOutcome.On;
     }
 
-    private void Reply(int component, PowerReply reply) => node.Schedule(0, NodeInput.Reply, component, reply);
+    private void Reply(int component, PowerReply reply) => node.Schedule(delay: 0, NodeInput.Reply, component, reply);
 
-    private void Feed() => world.Simulation.Schedule(_timeout, new Occurrence(this, 0, Number: ++_number));
+    private void Feed() => world.Simulation.Schedule(_timeout, new Occurrence(this, Code: 0, Number: ++_number));
 }

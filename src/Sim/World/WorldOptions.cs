@@ -10,7 +10,7 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed record WorldOptions
 {
-    public NetworkModel Network { get; init; } = new(LinkQuality.Default, []);
+    public NetworkModel Network { get; init; } = new(LinkQuality.Default, Links: []);
 
     /// <summary>Defines what is observed and counted in the world.</summary>
     public Testbed Testbed { get; init; } = StandardTestbed.Testbed;

@@ -20,7 +20,7 @@ internal sealed class AgedState
     /// <summary>More than the number of results that the state keeps for commands with an idempotency key.</summary>
     private const int Results = 11_000;
 
-    private static readonly ulong Term = new ViewId(1, default).Packed;
+    private static readonly ulong Term = new ViewId(Epoch: 1, Founder: default).Packed;
 
     private readonly StateMachine _machine = new([EventService.Procedure]);
     private readonly long _date = DateTimeOffset.UtcNow.ToUnixTimeSeconds();
@@ -30,7 +30,7 @@ internal sealed class AgedState
     private AgedState(ClusterConfiguration cluster)
     {
         _cluster = cluster;
-        _editor = new StateEditor(_machine, new ComponentContext(default, cluster));
+        _editor = new StateEditor(_machine, new ComponentContext(Self: default, cluster));
     }
 
     /// <summary>Restores the aged state into the stores of the given nodes, before their first start.</summary>
@@ -51,8 +51,9 @@ internal sealed class AgedState
         state.FillTopics();
         state.FillTables();
         var (snapshot, pieces) = state._machine.Snapshot();
-        var head = new BackupHead(state._date, 1, 0, [.. state._cluster.Nodes.Select(_ => 1UL)], snapshot);
-        BackupPart[] parts = [.. pieces.Chunk(16).Select(some => new BackupPart(head, some, []))];
+        var head = new BackupHead(
+            state._date, Epoch: 1, Revision: 0, [.. state._cluster.Nodes.Select(_ => 1UL)], snapshot);
+        BackupPart[] parts = [.. pieces.Chunk(16).Select(some => new BackupPart(head, some, Entries: []))];
         return (new BackupFile(text, parts), state._cluster);
     }
 
@@ -60,7 +61,8 @@ internal sealed class AgedState
     {
         foreach (var topic in ClusterTopic.All)
             for (var i = 0; i < Topics.MaxEvents; i++)
-                Apply(new EventHeader("aged", $"{i}", 0, _date).Publishing(topic.Name, LineOf(topic.Name, i)));
+                Apply(
+                    new EventHeader("aged", $"{i}", Priority: 0, _date).Publishing(topic.Name, LineOf(topic.Name, i)));
     }
 
     /// <summary>
@@ -73,9 +75,10 @@ internal sealed class AgedState
         var sessions = _cluster.Properties.ClientSessions;
         for (var i = 0; i < Results; i++) Apply(Change(ClusterEntry.Prefix + "aged") with { Once = $"aged-{i:D32}" });
         for (var i = 0UL; i <= (ulong)sessions; i++)
-            Apply(Change("aged") with { Session = new(i, _machine.At.Position, 1), MaxSessions = sessions });
+            Apply(Change("aged") with { Session = new(i, _machine.At.Position, Sequence: 1), MaxSessions = sessions });
 
-        Groups.StateCommand Change(string key) => new([], [new(StateActionKind.Set, key, "aged")], Author: author);
+        Groups.StateCommand Change(string key) =>
+            new(Conditions: [], [new(StateActionKind.Set, key, "aged")], Author: author);
     }
 
     private string LineOf(string topic, int number)
@@ -105,7 +108,8 @@ internal sealed class AgedState
     private void Apply(Groups.StateCommand command)
     {
         var at = new LogPoint(Term, _machine.At.Position + 1);
-        var entry = new LogEntry(at, new ProgramCall(default, 1, at.Position), command, ProtocolLevel.Newest);
+        var entry = new LogEntry(
+            at, new ProgramCall(Node: default, Life: 1, at.Position), command, ProtocolLevel.Newest);
         Invariant.That(_machine.Apply(entry, _editor).Outcome == StateOutcome.Done);
     }
 }

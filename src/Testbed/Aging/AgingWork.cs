@@ -33,7 +33,8 @@ internal static class AgingWork
         var last = status.Nodes[^1].Name;
         var file = (await node.Configuration.GetAsync(stop)).File;
         for (var i = 0; i < Revisions; i++)
-            await node.Configuration.ChangeAsync(file = [.. file, .. "\n# aged\n"u8], null, null, stop);
+            await node.Configuration.ChangeAsync(
+                file = [.. file, .. "\n# aged\n"u8], expected: null, options: null, stop);
         for (var i = 0; i < Commands / 2; i++)
         {
             await node.Orders.StandbyAsync(last, stop);

@@ -32,7 +32,7 @@ internal static class BenchRuns
     public static IEnumerable<BenchRow> All(double scale)
     {
         // Warm up without measuring, because the first rounds are slow while the JIT compiles the code.
-        for (var round = 0; round < WarmUps; round++) IdleBench.Run(5, TimeSpan.FromHours(2) * scale);
+        for (var round = 0; round < WarmUps; round++) IdleBench.Run(nodes: 5, TimeSpan.FromHours(2) * scale);
         foreach (var (nodes, virtualTime) in Idle)
         {
             var result = IdleBench.Run(nodes, virtualTime * scale);
@@ -59,7 +59,7 @@ internal static class BenchRuns
 
     private static BenchRow Measure(string workload, Scenario scenario, TimeSpan enough)
     {
-        ScenarioRunner.Run(scenario, 0);
+        ScenarioRunner.Run(scenario, seed: 0);
         var virtualTime = TimeSpan.Zero;
         var events = 0L;
         var bytes = GC.GetAllocatedBytesForCurrentThread();

@@ -50,9 +50,9 @@ internal static class HistoryBench
             if (clients[at] is not { } client)
             {
                 if (history.Operations.Count == operations) continue;
-                var function = choices.Choose(stream, 2) == 0 ? "read" : "write";
+                var function = choices.Choose(stream, count: 2) == 0 ? "read" : "write";
                 var given = function == "read" ? HistoryValue.None : HistoryValue.Of(choices.Choose(stream, Values));
-                var entry = new HistoryEntry(time, at, EntryType.Invoke, function, "", given);
+                var entry = new HistoryEntry(time, at, EntryType.Invoke, function, Key: "", given);
                 clients[at] = new Client(entry);
                 history.Add(entry);
             }

@@ -38,7 +38,8 @@ internal static class SearchBench
         OrderedWork<ulong, RunResult>.Run(
             Seeds().TakeWhile(_ => clock.Elapsed < enough), seed => ScenarioRunner.Run(scenario, seed), Take,
             Environment.ProcessorCount);
-        return new BenchRow("explore", scenario.Cluster.Nodes.Count, virtualTime, clock.Elapsed, events, 0, runs);
+        return new BenchRow(
+            "explore", scenario.Cluster.Nodes.Count, virtualTime, clock.Elapsed, events, AllocatedBytes: 0, runs);
 
         void Take(RunResult run)
         {
@@ -52,9 +53,9 @@ internal static class SearchBench
     {
         var bytes = GC.GetAllocatedBytesForCurrentThread();
         var clock = Stopwatch.StartNew();
-        var events = Seeds().Take(schedules).Sum(seed => ScheduleBench.Run(seed, null));
+        var events = Seeds().Take(schedules).Sum(seed => ScheduleBench.Run(seed, choose: null));
         bytes = GC.GetAllocatedBytesForCurrentThread() - bytes;
-        return new BenchRow("schedules", 3, TimeSpan.Zero, clock.Elapsed, events, bytes, schedules);
+        return new BenchRow("schedules", Nodes: 3, TimeSpan.Zero, clock.Elapsed, events, bytes, schedules);
     }
 
     private static BenchRow Coyote(uint schedules)
@@ -62,8 +63,8 @@ internal static class SearchBench
         var seed = 0UL;
         var events = 0L;
         var clock = Stopwatch.StartNew();
-        CoyoteEngine.Run(1, schedules, choose => events += ScheduleBench.Run(++seed, choose));
-        return new BenchRow("coyote", 3, TimeSpan.Zero, clock.Elapsed, events, 0, schedules);
+        CoyoteEngine.Run(seed: 1, schedules, choose => events += ScheduleBench.Run(++seed, choose));
+        return new BenchRow("coyote", Nodes: 3, TimeSpan.Zero, clock.Elapsed, events, AllocatedBytes: 0, schedules);
     }
 
     private static IEnumerable<ulong> Seeds()

@@ -55,8 +55,8 @@ internal sealed record ComparedPhase(
             || Ocf.Views.Any(view => !view.IsQuorate && (view.Members.Contains(one) || view.Members.Contains(other))));
 
     private static string RoleOf(Reaction side, string resource, string node) =>
-        side.After.Contains(new(resource, node, true)) ? "promoted"
-        : side.After.Contains(new(resource, node, false)) ? "started"
+        side.After.Contains(new(resource, node, IsPromoted: true)) ? "promoted"
+        : side.After.Contains(new(resource, node, IsPromoted: false)) ? "started"
         : "";
 
     private static string TextOf(Reaction side, string resource, string node) =>
@@ -84,7 +84,7 @@ internal sealed record ComparedPhase(
             : [];
 
     private IEnumerable<Difference> OfFencing() => After.Cluster.Names.SelectMany(node => Compare(
-        DifferenceKind.Fencing, "", node, side => side.Fences(node) ? "fenced" : ""));
+        DifferenceKind.Fencing, resource: "", node, side => side.Fences(node) ? "fenced" : ""));
 
     private IEnumerable<Difference> OfOrder() =>
         from first in Pairs.Concat(FencingPairs())
@@ -103,7 +103,7 @@ internal sealed record ComparedPhase(
         };
 
     private bool TakesOver(RecordedCall call, string lost) => call.Node != lost && (call.Action == "promote"
-        ? Ocf.Before.Contains(new(call.Resource, lost, true))
+        ? Ocf.Before.Contains(new(call.Resource, lost, IsPromoted: true))
         : call.Action == "start" && Ocf.Before.Any(each => (each.Resource, each.Node) == (call.Resource, lost))
             && !Ocf.CallsOf(call.Resource, lost, "stop").Any(stop => stop.ExitCode == 0));
 
@@ -112,7 +112,8 @@ internal sealed record ComparedPhase(
         return Calls(Pacemaker).Join(Calls(Ocf), it => it.Node, it => it.Node, (theirs, ours) => (theirs, ours));
 
         static IEnumerable<RecordedCall> Calls(Reaction side) => side.Fencings.DistinctBy(each => each.Subject).Select(
-            it => new RecordedCall(it.Subject, "", "fence", it.At, new Dictionary<string, string>()) { End = it.At });
+            it => new RecordedCall(
+                it.Subject, Resource: "", "fence", it.At, new Dictionary<string, string>()) { End = it.At });
     }
 
     /// <summary>Finds instances that one stack monitored on time, while the other missed two intervals.</summary>

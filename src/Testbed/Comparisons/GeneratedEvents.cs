@@ -11,7 +11,7 @@ internal static class GeneratedEvents
 
     public static string Write(ulong seed)
     {
-        var dice = new Dice(new SeededChoices(seed), "comparison", "");
+        var dice = new Dice(new SeededChoices(seed), "comparison", owner: "");
         var resources = new GeneratedResources(dice);
         var (summary, steps) = Draw(dice, dice.OneOf<GeneratedResources.Item>([.. resources.Items]));
         var lines = steps.Select((step, i) => $"{{{(i == 0 ? "when: stable" : "after: 0s")}, {step}}}");

@@ -50,7 +50,7 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
                 && phase.Ocf.HasFailed(primary.Resource, primary.Node))),
         new("demotes-first", (it, _) => it is { Kind: Actions, Pacemaker: "promote", Ocf: "demote promote" }),
         new("keeps-monitoring", (it, phase) => it is { Kind: Monitors, Pacemaker: "" }
-            && phase.Pacemaker.Before.Contains(new(it.Resource, it.Node, true))
+            && phase.Pacemaker.Before.Contains(new(it.Resource, it.Node, IsPromoted: true))
             && phase.Pacemaker.CallsOf(it.Resource, it.Node, "promote").Any()),
         new("more-probes", (it, _) => it is { Kind: Probes, Pacemaker: "" }),
         new("cleanup-keeps-state", (it, phase) => it is { Kind: Probes, Ocf: "" } && phase.Verb == "config"

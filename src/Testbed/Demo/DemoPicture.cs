@@ -33,7 +33,7 @@ internal static class DemoPicture
         using var svg = XmlWriter.Create(stream, XmlOutput.Settings);
         svg.WriteStartElement("svg", "http://www.w3.org/2000/svg");
         Attributes(svg, ("viewBox", $"0 0 {Width} {height}"), ("font-family", "sans-serif"), ("font-size", "13"));
-        Rectangle(svg, 0, 0, Width, height, "#ffffff", "");
+        Rectangle(svg, 0, 0, Width, height, "#ffffff", title: "");
         DrawLegend(svg);
         for (var node = 0; node < frames[0].Nodes.Count; node++) DrawNode(svg, frames, node);
         DrawAxis(svg, frames[^1].At, axis);
@@ -56,7 +56,7 @@ internal static class DemoPicture
         var x = Left;
         foreach (var (state, color, height) in Legend)
         {
-            Rectangle(svg, x, 12, 14, height, color, "");
+            Rectangle(svg, x, 12, width: 14, height, color, title: "");
             Text(svg, x + 20, 24, state, "start");
             x += 110;
         }
@@ -72,8 +72,9 @@ internal static class DemoPicture
             var from = X(frames, frames[i].At);
             var width = X(frames, frames[i + 1].At) - from;
             if (width <= 0) continue;
-            Rectangle(svg, from, y, width, 26, ColorOf(shown), $"{shown.Name}: {shown.State}");
-            if (shown.Runs != "") Rectangle(svg, from, y + 30, width, 8, "#332288", $"{shown.Name} runs {shown.Runs}");
+            Rectangle(svg, from, y, width, height: 26, ColorOf(shown), $"{shown.Name}: {shown.State}");
+            if (shown.Runs != "")
+                Rectangle(svg, from, y + 30, width, height: 8, "#332288", $"{shown.Name} runs {shown.Runs}");
         }
     }
 

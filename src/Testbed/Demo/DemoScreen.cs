@@ -20,7 +20,7 @@ internal static class DemoScreen
     {
         var clock = System.Diagnostics.Stopwatch.StartNew();
         var end = frames[^1].At;
-        await console.Live(Draw(frames, 0, TimeSpan.Zero)).StartAsync(async live =>
+        await console.Live(Draw(frames, shown: 0, TimeSpan.Zero)).StartAsync(async live =>
         {
             var shown = 0;
             while (!stop.IsCancellationRequested)

@@ -55,7 +55,7 @@ internal sealed class Campaign(SearchOptions search, Shard shard, int jobs, bool
                     && FailureGroups.Headline(run) is { } line) progress.NoteFailure($"{scenario.Name}, {line}");
                 found.Add(seed, found.Runs, run, repeat, trace);
                 found.ChoicePoints = Math.Max(found.ChoicePoints, reordering?.Window?.ChoicePoints ?? 0);
-                if (found.Runs > 1) progress.Advance($"{scenario.Name}, run {found.Runs} of seed {seed}", 0);
+                if (found.Runs > 1) progress.Advance($"{scenario.Name}, run {found.Runs} of seed {seed}", count: 0);
                 found.AddLimits(
                     from limit in scenario.Expect.Limits
                     let values = run.ValuesForLimits.GetValueOrDefault(limit.Metric, [])

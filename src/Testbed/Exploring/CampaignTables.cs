@@ -69,10 +69,11 @@ internal static class CampaignTables
                 claim.Failures.FirstOrDefault()?.Seed);
         foreach (var (limit, _) in tally.Limits)
             yield return Row(
-                "limit", $"{limit.Metric} {limit.Bound.Text}", CampaignJson.VerdictOf(limit), "", "",
+                "limit", $"{limit.Metric} {limit.Bound.Text}", CampaignJson.VerdictOf(limit), failed: "", undecided: "",
                 limit.Count > 0 ? limit.WorstSeed : null);
         foreach (var remark in tally.ReportedRemarks)
-            yield return Row("remark", remark.Remark.Subject, remark.KindName, "", "", remark.FirstSeed);
+            yield return Row(
+                "remark", remark.Remark.Subject, remark.KindName, failed: "", undecided: "", remark.FirstSeed);
     }
 
     private static string ResultOf(ClaimTally claim)

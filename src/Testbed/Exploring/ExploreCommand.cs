@@ -87,7 +87,7 @@ internal static class ExploreCommand
         return new CampaignReport(covered, campaign.Shard, campaign.Search.ToString(), clock.Elapsed, tallies);
     }
 
-    private static SeedSet First(int count) => new([new SeedRange(1, (ulong)count)]);
+    private static SeedSet First(int count) => new([new SeedRange(First: 1, (ulong)count)]);
 
     public static Option<double?> Minutes()
     {

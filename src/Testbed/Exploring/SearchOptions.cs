@@ -127,13 +127,16 @@ internal sealed record SearchOptions(
         strategy.AcceptOnlyFromAmong(Random, Priorities, DepthFirst, Coyote);
         var slot = Time("--slot", "What a node gets within so long comes in any order, not for random (default: 5ms)");
         var depth = NumberOption.Create(
-            "--depth", "N", "pct: how many inputs must come in one certain order; coyote: the scheduler's bound", 3,
+            "--depth",
+            "N",
+            "pct: how many inputs must come in one certain order; coyote: the scheduler's bound",
+            usual: 3,
             most: 100);
         var from = Time("--from", "dfs: try orders from this virtual time on (default: the first fault)");
         var span = Time(
             "--span", "dfs: try them for so long; without --from, counted from the first race (default: 20ms)");
         var orders = NumberOption.Create(
-            "--orders", "N", "dfs: orders tried for a seed at most", 10_000, most: MostOrders);
+            "--orders", "N", "dfs: orders tried for a seed at most", usual: 10_000, most: MostOrders);
         var scheduler = new Option<string>("--scheduler")
         {
             Description = "coyote: random, probabilistic, prioritization, delay-bounding, portfolio (these four in "

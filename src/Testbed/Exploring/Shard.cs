@@ -8,7 +8,7 @@ internal sealed record Shard(int Index, int Count)
 {
     private const int Max = 100_000;
 
-    public static Shard Whole { get; } = new(1, 1);
+    public static Shard Whole { get; } = new(Index: 1, Count: 1);
 
     public static Option<Shard> Option() => new("--shard")
     {

@@ -86,11 +86,12 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
         }
 
         if (run.Bug == "") return;
-        var bug = new FoundFailure(seed, index, JsonText.Seconds(run.VirtualTime), "", run.Bug.Split('\n')[0], repeat)
+        var bug = new FoundFailure(
+            seed, index, JsonText.Seconds(run.VirtualTime), Kind: "", run.Bug.Split('\n')[0], repeat)
         {
             Trace = trace,
         };
-        ClaimFor(ClaimTally.Bug, ClaimTally.Bug, "Ocf itself goes on", 0).Add(Verdict.Failed, true, bug);
+        ClaimFor(ClaimTally.Bug, ClaimTally.Bug, "Ocf itself goes on", line: 0).Add(Verdict.Failed, seen: true, bug);
     }
 
     /// <summary>Records that the search has finished the single seed of this tally.</summary>

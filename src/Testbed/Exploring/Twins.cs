@@ -17,8 +17,8 @@ internal sealed class Twins(string file, int jobs)
     public async Task<IReadOnlyList<ulong>> CompareAsync(int runs, Action progress, CancellationToken stop)
     {
         string[] arguments = ["sim", "hash", file, "--seeds", $"1..{runs}", "--jobs", $"{jobs}"];
-        using var one = Start(false, arguments);
-        using var other = Start(true, [.. arguments, "--backwards"]);
+        using var one = Start(plainly: false, arguments);
+        using var other = Start(plainly: true, [.. arguments, "--backwards"]);
         var hashes = await Task.WhenAll(
             ReadAsync(one, runs, progress, stop), ReadAsync(other, runs, progress, stop));
         var different = new List<ulong>();
@@ -35,8 +35,8 @@ internal sealed class Twins(string file, int jobs)
     public async Task<(long Entry, string Left, string Right)> FirstDifferenceAsync(ulong seed, CancellationToken stop)
     {
         string[] arguments = ["sim", "hash", file, "--seeds", $"{seed}", "--trace"];
-        using var one = Start(false, arguments);
-        using var other = Start(true, arguments);
+        using var one = Start(plainly: false, arguments);
+        using var other = Start(plainly: true, arguments);
         for (var entry = 0L; ; entry++)
         {
             var left = await one.StandardOutput.ReadLineAsync(stop);

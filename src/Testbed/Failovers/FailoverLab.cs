@@ -24,7 +24,7 @@ internal sealed class FailoverLab
     public static IReadOnlyList<Failover> Run(int times, string folder, ProgressLine progress)
     {
         var lab = new FailoverLab(times, progress);
-        LabRun.Run(lab._scenario, 1, folder, lab.Receive, LogFormat.Json);
+        LabRun.Run(lab._scenario, seed: 1, folder, lab.Receive, LogFormat.Json);
         var logs = Directory.EnumerateFiles(Path.Combine(folder, "nodes"), "log", SearchOption.AllDirectories);
         var log = new FailoverLog(logs.SelectMany(File.ReadLines));
         var ends = lab._deaths.Skip(1).Select(death => death.At).Append(DateTimeOffset.MaxValue);

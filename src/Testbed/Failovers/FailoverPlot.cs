@@ -19,7 +19,7 @@ internal static class FailoverPlot
         {
             var phase = i;
             long[] sorted = [.. failovers.Select(each => each.Took(phase).Ticks).Order()];
-            var took = new TimeSpan(LimitJudge.Percentile(sorted, 50)).TotalMilliseconds;
+            var took = new TimeSpan(LimitJudge.Percentile(sorted, percentile: 50)).TotalMilliseconds;
             var bar = plot.Add.Bar(new Bar
             {
                 Position = -phase,

@@ -33,7 +33,7 @@ internal static class FailoverReport
             WriteRow(name, end, failovers.Select(each => each.Took(phase)), writer);
         }
 
-        WriteRow("all", "", failovers.Select(each => each.Total), writer);
+        WriteRow("all", end: "", failovers.Select(each => each.Total), writer);
     }
 
     public static void WriteCsv(IEnumerable<Failover> failovers, TextWriter writer) => CsvTable.Write(

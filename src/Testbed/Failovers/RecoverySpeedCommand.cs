@@ -10,7 +10,8 @@ internal static class RecoverySpeedCommand
 {
     public static Command Create(Terminal terminal)
     {
-        var times = NumberOption.Create("--times", "N", "How often the resource is moved, and how often it fails", 100);
+        var times = NumberOption.Create(
+            "--times", "N", "How often the resource is moved, and how often it fails", usual: 100);
         var folder = new Option<string>("--to")
         {
             Description = "Where moves.md goes",

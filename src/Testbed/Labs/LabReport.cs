@@ -21,12 +21,12 @@ internal static class LabReport
             scenario.FileName,
             scenario.Name,
             scenario.Summary,
-            new SeedSet([new SeedRange(result.Seed, 1)]),
+            new SeedSet([new SeedRange(result.Seed, Count: 1)]),
             ResultOf(scenario, result),
             result.Took,
             result.Took,
-            0,
-            "",
+            Events: 0,
+            TraceHash: "",
             [.. result.Promises.Select(invariant => Invariant(invariant, result, repeat)),
                 .. result.Claims.Select(claim => Claim(claim, result, repeat))],
             result.Limits,
@@ -56,9 +56,9 @@ internal static class LabReport
         var failures = new List<FailedRun>();
         if (violation is not null)
             failures.Add(new FailedRun(run.Seed, violation.At, violation.Kind, violation.Explanation, repeat));
-        if (result.Pending is { } pending) failures.Add(new FailedRun(run.Seed, run.Took, null, pending, repeat));
+        if (result.Pending is { } pending) failures.Add(new FailedRun(run.Seed, run.Took, Kind: null, pending, repeat));
         var report = new ClaimReport(
-            invariant.Id, "invariant", invariant.Sentence, 0, result.Verdict, failures.Count, failures);
+            invariant.Id, "invariant", invariant.Sentence, Line: 0, result.Verdict, failures.Count, failures);
         report.Judgements.Add(run.Seed, result);
         return report;
     }

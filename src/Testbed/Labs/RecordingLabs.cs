@@ -60,7 +60,15 @@ internal sealed class RecordingLabs(string? kept, int jobs) : IAsyncDisposable
                 kept is null ? null : folder);
             if (code == ExitCode.Success && RecordingFile.Read(file) is { } recording) return recording;
             if (code != ExitCode.Interrupted)
-                return new Recording(scenario.Text, seed, [], [], [], [], [], $"the lab ended with exit code {code}");
+                return new Recording(
+                    scenario.Text,
+                    seed,
+                    Calls: [],
+                    Fencings: [],
+                    Refusals: [],
+                    Outages: [],
+                    Rests: [],
+                    $"the lab ended with exit code {code}");
             _isEnding = true;
             throw new CommandFailure(code, "interrupted");
         }

@@ -21,7 +21,7 @@ internal sealed class GrayMatrix(SeedSet seeds, ProgressLine progress, Cancellat
     public TimeSpan QuietFailover(int nodes)
     {
         if (_quiet.TryGetValue(nodes, out var failover)) return failover;
-        var cell = new GrayCell(GrayWay.Quiet, false, nodes);
+        var cell = new GrayCell(GrayWay.Quiet, IsCoordinator: false, nodes);
         return _quiet[nodes] = new GrayRow(cell, RunAll(cell), TimeSpan.Zero).Failover(99);
     }
 

@@ -39,7 +39,7 @@ internal static class MatrixCommand
             var name = parsed.GetValue(only) ?? "";
             GrayCell[] cells = [.. GrayCell.All.Where(cell => cell.Name.Contains(name))];
             if (cells.Length == 0) throw new CommandFailure(ExitCode.Usage, $"no cell has '{name}' in its name");
-            var asked = parsed.GetValue(seeds) ?? new SeedSet([new SeedRange(1, 100)]);
+            var asked = parsed.GetValue(seeds) ?? new SeedSet([new SeedRange(First: 1, Count: 100)]);
             return Task.FromResult(parsed.GetValue(write) is { } target
                 ? WriteScenarios(cells, asked, target, terminal, stop)
                 : Run(cells, asked, parsed.GetValue(folder) ?? ".", terminal, stop));
@@ -72,7 +72,7 @@ internal static class MatrixCommand
     private static int WriteScenarios(
         GrayCell[] cells, SeedSet seeds, string folder, Terminal terminal, CancellationToken stop)
     {
-        using var progress = Progress(cells, 0, seeds, terminal);
+        using var progress = Progress(cells, running: 0, seeds, terminal);
         var matrix = new GrayMatrix(seeds, progress, stop);
         foreach (var cell in cells)
         {

@@ -33,7 +33,7 @@ internal sealed class SupposedScenario(SupposedCluster supposed, SchedulerInput 
               sometimes:
                 - that: stable
             """;
-        var read = ScenarioReader.Read(text, "");
+        var read = ScenarioReader.Read(text, fileName: "");
         return read.Value ?? throw new CommandFailure(ExitCode.Usage, $"--over-time: {read.FirstError}");
     }
 

@@ -67,7 +67,8 @@ internal sealed class Adviser(
             if (again.Failures.TrueForAll(each => each.Name != failure.Name) && IsHarmless(remedy, changed))
                 return failure with
                 {
-                    Remedy = $"{Advice.Describe(remedy.Text, [])} With that it happens in 0 of {again.Runs} runs.",
+                    Remedy =
+                        $"{Advice.Describe(remedy.Text, rejected: [])} With that it happens in 0 of {again.Runs} runs.",
                     Change = remedy.Text,
                     Fixes = remedy.Fixes,
                     Whose = _ownership?.Of(failure, remedy),
@@ -76,7 +77,8 @@ internal sealed class Adviser(
             rejected.Add(remedy.Text);
         }
 
-        return failure with { Remedy = Advice.Describe(null, rejected), Whose = _ownership?.Of(failure, null) };
+        return failure with { Remedy = Advice.Describe(
+            change: null, rejected), Whose = _ownership?.Of(failure, remedy: null) };
     }
 
     /// <summary>Advises on services that never ran. A remedy helps if it makes the service run.</summary>
@@ -85,7 +87,8 @@ internal sealed class Adviser(
         List<Remedy> remedies = idle.Count == 0 ? [] : [.. _remedies.For(idle)];
         return from row in idle
                let helpful = remedies.Find(each => Apply(each)?.Running.Any(it => it.Id == row.Service.Id) == true)
-               select AdviceOf(row, null, helpful, remedies.TakeWhile(each => each != helpful).Select(it => it.Text));
+               select AdviceOf(
+                   row, after: null, helpful, remedies.TakeWhile(each => each != helpful).Select(it => it.Text));
     }
 
     /// <summary>
@@ -114,7 +117,7 @@ internal sealed class Adviser(
         {
             if (open.Count == 0 || Apply(remedy) is not { } changed) continue;
             var worst = open.Select(row => row.Shown).MaxBy(each => each?.Severity)?.Seed ?? 1;
-            var helps = Improved(open, changed, Only(worst), "").Count > 0;
+            var helps = Improved(open, changed, Only(worst), phase: "").Count > 0;
             var isHarmful = helps && !IsHarmless(remedy, changed);
             var (least, gains) = Narrow(
                 remedy, helps && !isHarmful ? Improved(open, changed, runner.Seeds, $"trying: {remedy.Text}") : []);
@@ -128,7 +131,8 @@ internal sealed class Adviser(
         }
 
         foreach (var advice in SafeAtLeast(open)) yield return advice;
-        foreach (var row in open.Where(each => each.HasTrouble)) yield return AdviceOf(row, null, null, rejected);
+        foreach (var row in open.Where(each => each.HasTrouble))
+            yield return AdviceOf(row, after: null, remedy: null, rejected);
     }
 
     /// <summary>
@@ -160,7 +164,7 @@ internal sealed class Adviser(
             if (open.Count == 0 || Apply(remedy) is not { } changed || !IsHarmless(remedy, changed)) continue;
             foreach (var (before, after) in Trial(open, changed, runner.Seeds, $"trying: {remedy.Text}"))
                 if (after.Shown is { Broken: null } && open.Remove(before))
-                    yield return AdviceOf(before, after, remedy, []);
+                    yield return AdviceOf(before, after, remedy, rejected: []);
         }
     }
 
@@ -212,5 +216,5 @@ internal sealed class Adviser(
         return _changed[remedy.Key] = changed;
     }
 
-    private static SeedSet Only(ulong seed) => new([new SeedRange(seed, 1)]);
+    private static SeedSet Only(ulong seed) => new([new SeedRange(seed, Count: 1)]);
 }

@@ -39,7 +39,7 @@ internal sealed record DoctorFinding(Finding Finding, Attribution? Whose, IReadO
         "no-monitor" when IsDevice(place) => new(FindingOwner.OnlyPacemaker, "Ocf checks each fence device by itself"),
         "unknown-resource" or "opt-in-without-node" or "cluster-file-system" or "mount-before-promotion"
             when origin.IsPart => new(FindingOwner.Undecided, PacemakerOrigin.WhyPart),
-        _ => new(FindingOwner.Both, ""),
+        _ => new(FindingOwner.Both, Reason: ""),
     };
 
     private static bool IsDevice(XElement? place) => place is not null && Text(place, "class") == "stonith";

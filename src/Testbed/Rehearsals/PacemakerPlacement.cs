@@ -49,17 +49,29 @@ internal sealed class PacemakerPlacement(PacemakerOrigin origin, RehearsedCluste
         return input with
         {
             HasQuorum = true,
-            Tickets = [.. input.TicketConstraints.Select(each => new TicketState(each.Ticket, true, false)).Distinct()],
+            Tickets = [.. input.TicketConstraints.Select(
+                each => new TicketState(each.Ticket, Granted: true, Standby: false)).Distinct()],
             Nodes = [.. input.Nodes.Select(node => node with { Attributes = [StateOf(node), .. node.Attributes] })],
             Status =
             [
                 .. input.Nodes.Where(node => node.Kind != NodeKind.Remote).Select(node =>
-                    new NodeRecord(node.Id, node.Name, true, true, "member", "member", false, false, false, [], [])),
+                    new NodeRecord(
+                        node.Id,
+                        node.Name,
+                        InCluster: true,
+                        ProcessOnline: true,
+                        "member",
+                        "member",
+                        IsRemote: false,
+                        Fenced: false,
+                        UnderMaintenance: false,
+                        Attributes: [],
+                        Resources: [])),
             ],
         };
 
         AttributeBlock StateOf(NodeDefinition node) => new(
-            "", Resources.Score.Infinity, null,
+            Id: "", Resources.Score.Infinity, Rule: null,
             [new("standby", names.Contains(node.Name) ? "off" : "on"), .. AttributesOf(node)]);
 
         IEnumerable<KeyValuePair<string, string>> AttributesOf(NodeDefinition node) => attributes

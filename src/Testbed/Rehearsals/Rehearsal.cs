@@ -43,12 +43,12 @@ internal sealed record Rehearsal(
             .ToLookup(row => row.Service);
         var rows = cluster.Services.SelectMany(service => measured.Contains(service)
             ? measured[service]
-            : faults.Select(fault => new RehearsalRow(cluster, service, fault, []))).ToList();
+            : faults.Select(fault => new RehearsalRow(cluster, service, fault, outages: []))).ToList();
         var swarm = new RehearsalSwarm(cluster, runner.Seeds, cluster.AtRest);
         var clock = Stopwatch.StartNew();
         var seeds = minutes is null
             ? runner.Seeds.All()
-            : new SeedSet([new SeedRange(1, int.MaxValue)]).All()
+            : new SeedSet([new SeedRange(First: 1, int.MaxValue)]).All()
                 .TakeWhile(seed => seed == 1 || clock.Elapsed.TotalMinutes < minutes);
         runner.Run(swarm, seeds, (long)runner.Seeds.Count, "random faults");
         var adviser = new Adviser(cluster, rows, runner, input.Origin);

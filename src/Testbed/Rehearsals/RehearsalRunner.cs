@@ -78,7 +78,7 @@ internal sealed class RehearsalRunner(Terminal terminal, SeedSet seeds, int reso
             terminal.Error.WriteLine(phase);
         using var progress = new ProgressLine(terminal, total);
         var done = 0L;
-        progress.Advance(phase, 0);
+        progress.Advance(phase, count: 0);
         OrderedWork<TJob, TResult>.Run(jobs, work, Take, Environment.ProcessorCount, stop);
 
         void Take(TResult result)

@@ -115,7 +115,7 @@ internal sealed class RehearsalSwarm(RehearsedCluster cluster, SeedSet seeds, Ti
         {
             Runs = runs, KeepsCluster = true, IsTimeUp = () => stop.IsCancellationRequested,
         };
-        return Shrinker.Shrink(Scenario, failure.Seeds[0], RunOptions.Default, budget, null)?.Text ?? Text;
+        return Shrinker.Shrink(Scenario, failure.Seeds[0], RunOptions.Default, budget, search: null)?.Text ?? Text;
     }
 
     private string After(int seconds) => TimeText.Write(begin + TimeSpan.FromSeconds(seconds));

@@ -37,7 +37,7 @@ internal sealed class RehearsedCluster
             """);
         Services = RehearsedService.In(Cluster);
         var observer = new RunObserver(Services);
-        ScenarioRunner.Run(Baseline, 1, observer.Options(TimeSpan.Zero, Hold, Timeout));
+        ScenarioRunner.Run(Baseline, seed: 1, observer.Options(TimeSpan.Zero, Hold, Timeout));
         _homes = [.. Services.Select(service => observer.NodesBefore(service, TimeSpan.MaxValue))];
         Running = [.. Services.Where(service => !HomeOf(service).IsEmpty)];
         // Other seeds may take up to twice as long, and a watchdog is armed only by its first lease.

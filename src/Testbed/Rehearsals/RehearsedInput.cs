@@ -19,7 +19,10 @@ internal sealed record RehearsedInput(
             var findings = ClusterFileReader.IsMeant(Encoding.UTF8.GetBytes(text))
                 ? ClusterFileDoctor.Examine(path, text, new NoAgents())
                 : [];
-            return new(new(cluster, []), null, [.. findings.Select(each => new DoctorFinding(each, null, []))]);
+            return new(
+                new(cluster, Remarks: []),
+                Origin: null,
+                [.. findings.Select(each => new DoctorFinding(each, Whose: null, Commands: []))]);
         }
 
         var source = ClusterSource.Import(files, terminal);

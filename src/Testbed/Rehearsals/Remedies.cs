@@ -80,7 +80,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
             ],
             // No delay is tried, because it favours one node, which may be the unplugged one.
             { Cause: OutageCause.LostRace or OutageCause.NoQuorum or OutageCause.NoNode }
-                when fault.Name == "network" => [.. Quorum(), .. Both(Quorum(), Fallbacks(false))],
+                when fault.Name == "network" => [.. Quorum(), .. Both(Quorum(), Fallbacks(hitsSupply: false))],
             { Cause: OutageCause.NoQuorum } => [.. Delay(), .. Quorum(), .. Both(Quorum(), Fallbacks(hitsSupply))],
             { Cause: OutageCause.Unfenced } => Fallbacks(hitsSupply),
             { Cause: OutageCause.NoNode or OutageCause.Recurs } => [.. Delay(), .. HeadStart(), .. Quorum()],
@@ -88,7 +88,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
             _ when fault.Name == "stop" =>
             [
                 .. Fencing(), .. FenceOnStop(services), .. Both(Fencing(), FenceOnStop(services)),
-                .. MoreNodes(services), .. Quorum(), .. Fallbacks(false),
+                .. MoreNodes(services), .. Quorum(), .. Fallbacks(hitsSupply: false),
             ],
             _ when services.Exists(each => each.UsesDlm) => [.. Fencing(), .. MoreNodes(services), .. TicketArbiters()],
             _ => [.. MoreNodes(services), .. TicketArbiters()],
@@ -97,7 +97,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
 
     /// <param name="service">The service that stays down after random faults; null if they were unsafe.</param>
     public IEnumerable<Remedy> ForRandomFaults(RehearsedService? service) =>
-        service is null ? Safety() : [.. Recovery(service.Needs), .. Fallbacks(false), .. Quorum()];
+        service is null ? Safety() : [.. Recovery(service.Needs), .. Fallbacks(hitsSupply: false), .. Quorum()];
 
     /// <summary>
     /// Returns whether a shorter monitor interval would save enough time. A trial that gains more than the interval
@@ -226,7 +226,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     private static Remedy LastLevel(string text, string agent, TimeSpan timeout, Fix fix) => new(text, [fix], cluster =>
     {
         var device = new FencingDevice(
-            cluster.Fencing.Count, $"added-{agent}", agent, cluster.AllNodes, [], timeout,
+            cluster.Fencing.Count, $"added-{agent}", agent, cluster.AllNodes, Parameters: [], timeout,
             new TimeSpan[cluster.Nodes.Count]);
         var levels = cluster.Topology.Select(level => level.Target).Distinct()
             .Select(node => new FencingLevel(node, [device]));
@@ -385,7 +385,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
                 text(Rehearsal.List(some.Select(each => each.Id))),
                 some.ConvertAll<Fix>(it => lifts ? new Fix.Unban(it.Id, nodes(it)) : new Fix.Admit(it.Id, nodes(it))),
                 cluster => some.Aggregate(cluster, (last, it) =>
-                    lifts ? new Bans(last).Lift(it, nodes(it)) : new Bans(last).Raise(it, nodes(it), 1)));
+                    lifts ? new Bans(last).Lift(it, nodes(it)) : new Bans(last).Raise(it, nodes(it), least: 1)));
         }
     }
 

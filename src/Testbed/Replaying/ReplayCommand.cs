@@ -42,7 +42,7 @@ internal static class ReplayCommand
             else if (parsed.GetValue(time) is { } at) machine.GoTo(at);
             else return new ReplaySession(machine, scenario, text, terminal).Run();
             text.ShowPlace();
-            text.ShowState(null);
+            text.ShowState(node: null);
             return ExitCode.Success;
         });
         return command;

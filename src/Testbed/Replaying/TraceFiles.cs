@@ -28,7 +28,7 @@ internal static class TraceFiles
 
     public static void Record(string path, Scenario scenario, ulong seed, Terminal terminal)
     {
-        var (_, trace) = RunTrace.Record(scenario, seed, RunOptions.Default, ProgramText.Identity, "");
+        var (_, trace) = RunTrace.Record(scenario, seed, RunOptions.Default, ProgramText.Identity, search: "");
         Write(path, trace);
         terminal.Error.WriteLine($"wrote {path}");
     }

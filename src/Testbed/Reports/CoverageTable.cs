@@ -107,7 +107,7 @@ internal static class CoverageTable
             var index = 0;
             foreach (var (group, name, count) in coverage.Rows)
             {
-                if (index == rows.Count) rows.Add(new Row(group, name, 0, 0));
+                if (index == rows.Count) rows.Add(new Row(group, name, Count: 0, Scenarios: 0));
                 var row = rows[index];
                 var reached = count > 0 ? 1 : 0;
                 rows[index++] = row with { Count = row.Count + count, Scenarios = row.Scenarios + reached };

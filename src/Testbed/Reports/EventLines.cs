@@ -24,7 +24,7 @@ internal static class EventLines
     /// </summary>
     public static void WriteReal(ScenarioResults results, Stream stream)
     {
-        Write(stream, 0, "run", json =>
+        Write(stream, time: 0, "run", json =>
         {
             json.WriteString("scenario", results.Report.Name);
             json.WriteString("world", results.Report.World);
@@ -62,7 +62,7 @@ internal static class EventLines
         private long _beats;
         private long _second;
 
-        public void Begin() => Write(0, "run", json =>
+        public void Begin() => Write(time: 0, "run", json =>
         {
             json.WriteString("scenario", results.Scenario.Name);
             json.WriteNumber("seed", results.Shown.Seed);

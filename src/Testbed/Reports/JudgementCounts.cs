@@ -38,7 +38,7 @@ internal sealed class JudgementCounts
         if (result is null) return;
         _runs[(int)result.Judgement]++;
         if (result.Judgement != Judgement.NotJudged) return;
-        foreach (var name in result.Exemptions) Add(name, 1, seed);
+        foreach (var name in result.Exemptions) Add(name, runs: 1, seed);
         _unjudgedParts.UnionWith(result.UnjudgedParts);
     }
 

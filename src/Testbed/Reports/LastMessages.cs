@@ -17,11 +17,12 @@ internal static class LastMessages
         var arrived = recording.Events.Take((int)number).Reverse()
             .Where(each => EventWords.IsTelling(each.Content) && each.From is not null && each.Node is not null)
             .Take(Shown)
-            .Select(each => (each.Number, Line: Line(each.Time, each.From, each.Node, each.Content, false)));
+            .Select(each => (each.Number, Line: Line(each.Time, each.From, each.Node, each.Content, isLost: false)));
         var lost = recording.Lost.Reverse()
             .Where(packet => packet.Number <= number && EventWords.IsTelling(packet.Message))
             .Take(Shown)
-            .Select(packet => (packet.Number, Line: Line(packet.Time, packet.From, packet.To, packet.Message, true)));
+            .Select(packet =>
+                (packet.Number, Line: Line(packet.Time, packet.From, packet.To, packet.Message, isLost: true)));
         return [.. arrived.Concat(lost).OrderBy(each => each.Number).TakeLast(Shown).Select(each => each.Line)];
 
         MessageLine Line(long time, NodeId? from, NodeId? to, Event? content, bool isLost) => new(

@@ -55,7 +55,7 @@ internal sealed class RemarkTally
     public void Add(ulong seed, Verdict verdict, IEnumerable<Remark> remarks)
     {
         if (verdict == Verdict.Failed) return;
-        foreach (var remark in remarks) Add(new ReportedRemark(remark, 1, seed));
+        foreach (var remark in remarks) Add(new ReportedRemark(remark, Runs: 1, seed));
     }
 
     public void Add(RemarkTally other)

@@ -132,12 +132,12 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
             var line = claim.Line;
             if (kind != ClaimReport.Sometimes)
                 return new ClaimReport(id, kind, text, line, _worst, _count, _failures) { Judgements = _judgements };
-            if (_seen) return new ClaimReport(id, kind, text, line, Verdict.Held, 0, []);
+            if (_seen) return new ClaimReport(id, kind, text, line, Verdict.Held, FailureCount: 0, Failures: []);
             // If no seed at all saw it, the scenario does not test what it claims. For a subset of the seeds, that is
             // no error.
             return complete
                 ? new ClaimReport(id, kind, text, line, Verdict.Failed, _count, _failures)
-                : new ClaimReport(id, kind, text, line, Verdict.Undecided, 0, []);
+                : new ClaimReport(id, kind, text, line, Verdict.Undecided, FailureCount: 0, Failures: []);
         }
 
         private bool IsWorse(Verdict verdict) =>

@@ -31,7 +31,7 @@ internal sealed record SarifFinding(
                 limit.Limit.Line,
                 limit.Actual is null ? Verdict.Held : limit.Verdict,
                 limit.Explanation,
-                null,
+                Why: null,
                 scenario.Repeat);
         foreach (var remark in scenario.Remarks.Where(_ => scenario.RemarksFail))
             yield return new SarifFinding(
@@ -41,17 +41,17 @@ internal sealed record SarifFinding(
                 Math.Max(1, remark.Remark.Line),
                 Verdict.Failed,
                 remark.Remark.Text,
-                null,
+                Why: null,
                 scenario.Repeat);
         var isSound = scenario.Verdict is not (RunVerdict.Nondeterministic or RunVerdict.Bug);
         yield return new SarifFinding(
             "OCF/sound",
             "the same seed gives the same run, and Ocf itself does not break",
             "Something is wrong with Ocf, not with the scenario.",
-            1,
+            Line: 1,
             isSound ? Verdict.Held : Verdict.Failed,
             isSound ? "" : scenario.Note,
-            null,
+            Why: null,
             scenario.Repeat);
     }
 

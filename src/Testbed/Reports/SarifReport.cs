@@ -82,7 +82,7 @@ internal static class SarifReport
         json.WriteString("level", finding.Verdict == Verdict.Failed ? "error" : "none");
         WriteText(json, "message", finding.Message);
         json.WriteStartArray("locations");
-        WriteLocation(json, scenario.FileName, finding.Line, "");
+        WriteLocation(json, scenario.FileName, finding.Line, message: "");
         json.WriteEndArray();
         if (finding.Why is { } why)
         {

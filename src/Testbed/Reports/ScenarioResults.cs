@@ -35,5 +35,5 @@ internal sealed class ScenarioResults(Scenario scenario, RunReport run)
 
     private (RunResult Run, RunTrace Trace) Recorded => _shown ??= RunTrace.Record(
         Scenario, Report.ShownSeed, RunOptions.Default with { Record = Report.Options.StopAtBrokenClaim },
-        ProgramText.Identity, "");
+        ProgramText.Identity, search: "");
 }

@@ -59,11 +59,11 @@ internal static class SimulatedRun
         result.Promise.Id,
         "invariant",
         result.Promise.Sentence,
-        0,
+        Line: 0,
         result.Verdict,
         result.Violation?.Kind,
         result.Violation?.At ?? end,
         result.Violation?.Explanation ?? result.Pending ?? "",
-        true,
+        Seen: true,
         result);
 }

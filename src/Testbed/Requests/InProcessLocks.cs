@@ -21,14 +21,16 @@ internal sealed class InProcessLocks
 
     public InProcessLocks() =>
         Run(new QuorumDecided(
-            new View(new ViewId(1, Self), [new Member(Self, 1, 1)], [1], FeatureLevel.Locks), Quorate: true));
+            new View(new ViewId(Epoch: 1, Self), [new Member(Self, Incarnation: 1, Born: 1)], [1], FeatureLevel.Locks),
+            Quorate: true));
 
     /// <returns>How many ticks it took to take and release a lock.</returns>
     public long Turn()
     {
         var began = Stopwatch.GetTimestamp();
-        var call = new ClientCall(1, ++_calls);
-        var told = Run(new TakeLock("own", LockMode.Exclusive, Timeout.InfiniteTimeSpan, "", "") { Call = call });
+        var call = new ClientCall(Session: 1, ++_calls);
+        var told = Run(
+            new TakeLock("own", LockMode.Exclusive, Timeout.InfiniteTimeSpan, Text: "", Owner: "") { Call = call });
         Invariant.That(told is LockTold { Outcome: LockOutcome.Granted });
         Run(new CallEnded(call));
         return Stopwatch.GetElapsedTime(began).Ticks;
@@ -39,7 +41,7 @@ internal sealed class InProcessLocks
         ClientAnswer? answer = null;
         for (_events.Enqueue(first); _events.TryDequeue(out var next); _effects.Clear())
         {
-            _manager.Step(new Input(default, Self, next), _effects);
+            _manager.Step(new Input(Now: default, Self, next), _effects);
             for (var i = 0; i < _effects.Count; i++)
                 if (_effects[i].Event is Answered answered) answer = answered.Answer;
                 else if (_effects[i].Kind == EffectKind.Send) _events.Enqueue(_effects[i].Event);

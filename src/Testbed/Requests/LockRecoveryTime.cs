@@ -20,7 +20,8 @@ internal static class LockRecoveryTime
         Cluster[] nodes, IReadOnlyList<PinnedProcess> processes, int locks, CancellationToken stop)
     {
         var rules = new LockspaceOptions { Masters = ["n3"] };
-        var spaces = await Task.WhenAll(nodes.Select(node => node.Locks.OpenSpaceAsync("many", rules, false, stop)));
+        var spaces = await Task.WhenAll(
+            nodes.Select(node => node.Locks.OpenSpaceAsync("many", rules, isNew: false, stop)));
         Task<LockHold[]> TakeAsync(IEnumerable<int> numbers, Func<int, int> node) =>
             Task.WhenAll(numbers.Select(i => spaces[node(i)].AcquireAsync($"orders/{i}", cancellation: stop)));
 

@@ -25,9 +25,9 @@ internal static class LockSpeedCommand
             HelpName = "DIR",
             DefaultValueFactory = _ => "reports",
         };
-        var rounds = NumberOption.Create("--rounds", "N", $"How often {Turns} locks of each kind are taken", 10);
+        var rounds = NumberOption.Create("--rounds", "N", $"How often {Turns} locks of each kind are taken", usual: 10);
         var locks = NumberOption.Create(
-            "--recover", "N", "How many locks the node masters that is killed in the end", 100_000,
+            "--recover", "N", "How many locks the node masters that is killed in the end", usual: 100_000,
             least: 0, most: LockLimits.OnNode);
         var command = new Command("locks", "Measure how fast clients get locks, beside PostgreSQL")
         {
@@ -129,11 +129,11 @@ internal static class LockSpeedCommand
         for (var i = 0; i < Turns; i++)
         {
             var call = (ulong)i + 1;
-            var take = new TakeLock("own", LockMode.Exclusive, Timeout.InfiniteTimeSpan, "", "");
+            var take = new TakeLock("own", LockMode.Exclusive, Timeout.InfiniteTimeSpan, Text: "", Owner: "");
             var began = Stopwatch.GetTimestamp();
             socket.Send(ClientFrames.Encode(new ClientAsk(call, take)));
             socket.Receive(answer);
-            socket.Send(ClientFrames.Encode(new ClientAsk(call, null)));
+            socket.Send(ClientFrames.Encode(new ClientAsk(call, Request: null)));
             took[i] = Stopwatch.GetElapsedTime(began).Ticks;
         }
 

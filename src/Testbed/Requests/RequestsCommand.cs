@@ -106,7 +106,8 @@ internal static class RequestsCommand
         for (var key = "k"; ; key += "k")
         {
             var read = new ReadState(key, IsPrefix: false, IsNewest: false, IsWatch: false, After: 0);
-            if (ClientFrames.Encode(new ClientAsk(1, read)) is { Length: >= Bytes } request) return (request, key);
+            if (ClientFrames.Encode(new ClientAsk(Call: 1, read)) is { Length: >= Bytes } request)
+                return (request, key);
         }
     }
 }

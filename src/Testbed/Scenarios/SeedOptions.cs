@@ -15,7 +15,8 @@ internal static class SeedOptions
     {
         Description = "Run with this seed only",
         HelpName = "N",
-        CustomParser = result => Read(result, text => ParseNumber(text) is { } seed ? [new SeedRange(seed, 1)] : null),
+        CustomParser = result =>
+            Read(result, text => ParseNumber(text) is { } seed ? [new SeedRange(seed, Count: 1)] : null),
     };
 
     public static Option<SeedSet?> Many() => new("--seeds")
@@ -52,7 +53,7 @@ internal static class SeedOptions
     {
         var ends = text.Split("..");
         if (ends.Length > 2 || ParseNumber(ends[0]) is not { } first) return null;
-        if (ends.Length == 1) return new SeedRange(first, 1);
+        if (ends.Length == 1) return new SeedRange(first, Count: 1);
         if (ParseNumber(ends[1]) is not { } last || last < first || last - first >= MaxSeeds) return null;
         return new SeedRange(first, last - first + 1);
     }

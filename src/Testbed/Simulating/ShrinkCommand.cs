@@ -20,8 +20,8 @@ internal static class ShrinkCommand
             Description = "Where to write the small scenario (default: standard output)", HelpName = "FILE",
         };
         var seconds = NumberOption.Create(
-            "--seconds", "S", "Stop after so long, with the smallest found until then", 60);
-        var runs = NumberOption.Create("--runs", "N", "Stop after so many runs", 5_000);
+            "--seconds", "S", "Stop after so long, with the smallest found until then", usual: 60);
+        var runs = NumberOption.Create("--runs", "N", "Stop after so many runs", usual: 5_000);
         var command = new Command("shrink", "Make a failing run as small as it can be")
         {
             file, seed, target, seconds, runs,

@@ -39,7 +39,7 @@ internal static class ClaimBands
         if (held.Length == 0) yield break;
         var names = string.Join(", ", held);
         yield return new BandRow(
-            "claims", "claim", "standard invariants", [new Band(0, run.End, "claim-held", $"{names} held")]);
+            "claims", "claim", "standard invariants", [new Band(From: 0, run.End, "claim-held", $"{names} held")]);
     }
 
     private static Band Undecided((long From, long Until) window, string text) =>
@@ -95,7 +95,7 @@ internal static class ClaimBands
 
         if (claim.Window.During >= 0)
             return RunsOf(claim.Window.During, run).Select(deed => (deed.From, deed.Until < 0 ? run.End : deed.Until));
-        var from = Edge(claim.Window.From, 0, run);
+        var from = Edge(claim.Window.From, otherwise: 0, run);
         var until = Edge(claim.Window.Until, run.End, run);
         return from < until ? [(from, until)] : [];
     }

@@ -27,7 +27,7 @@ internal sealed class NodeBands
         _bands = [.. _states.Select(_ => new List<Band>())];
         _since = new long[count];
         _number = new long[count];
-        _shown = [.. _states.Select(state => state.Describe(false))];
+        _shown = [.. _states.Select(state => state.Describe(isSplit: false))];
     }
 
     /// <summary>Returns the bands of all nodes, by node index.</summary>
@@ -99,13 +99,19 @@ internal sealed class NodeBands
             var rank = told.What is DaemonChanged { IsRunning: false } or PowerChanged { IsOn: false } ? 2 : 0;
             var isFenced = run.Result.Fencing.Any(entry => entry.Target == node && entry.Time == told.Time
                 && entry.Kind is FencingKind.Cut or FencingKind.CutInstead);
-            changes.Add(new Change(told.Number, rank, told.Time, node, told.What, isFenced, null));
+            changes.Add(new Change(told.Number, rank, told.Time, node, told.What, isFenced, Decided: null));
         }
 
         foreach (var step in run.Recording.Steps)
             if (step.Happened is QuorumDecided decided)
                 changes.Add(new Change(
-                    step.Number, 1, run.Recording.Events[(int)step.Number - 1].Time, step.Node, null, false, decided));
+                    step.Number,
+                    Rank: 1,
+                    run.Recording.Events[(int)step.Number - 1].Time,
+                    step.Node,
+                    What: null,
+                    IsFenced: false,
+                    decided));
         return changes.OrderBy(change => change.Number).ThenBy(change => change.Rank);
     }
 

@@ -22,7 +22,7 @@ internal static class PowerBands
             else row.Add(band);
         }
 
-        return rows.Select((row, index) => new BandRow("power", "power", "", row));
+        return rows.Select((row, index) => new BandRow("power", "power", Title: "", row));
     }
 
     private static IEnumerable<Band> Sessions(TimelineRun run)

@@ -45,7 +45,7 @@ internal sealed record TimelineRun(Scenario Scenario, RunResult Result, Recordin
             if (invariant.Violation is { } violation)
                 broken.Add(new BrokenClaim(invariant.Promise.Id, violation.Kind, violation.At, violation.Explanation));
         if (run.Bug != "")
-            broken.Add(new BrokenClaim("a bug of Ocf itself", null, run.VirtualTime, run.Bug.Split('\n')[0]));
+            broken.Add(new BrokenClaim("a bug of Ocf itself", Kind: null, run.VirtualTime, run.Bug.Split('\n')[0]));
         // The scenario's own words come before the standard invariant that was broken in the same moment.
         return broken.OrderBy(one => one.At).FirstOrDefault();
     }

@@ -60,7 +60,7 @@ internal static class TimelineText
         var list = new StringBuilder();
         foreach (var (index, because) in why.Chain.Index())
             Add(index == 0 ? "broken" : "because", because.At, because.Node, because.Text, because.Event);
-        foreach (var fault in why.Faults) Add("needs", fault.Since, null, fault.Text, fault.Event);
+        foreach (var fault in why.Faults) Add("needs", fault.Since, node: null, fault.Text, fault.Event);
         return list.ToString();
 
         void Add(string word, TimeSpan at, NodeId? node, string text, long number) => list

@@ -35,7 +35,7 @@ internal sealed class EtcdStore : MeasuredStore
         return async (key, value, stop) =>
         {
             // A frame of gRPC: not compressed, four bytes of length, and the PutRequest.
-            byte[] request = [.. Field(1, key), .. Field(2, value)];
+            byte[] request = [.. Field(number: 1, key), .. Field(number: 2, value)];
             using var content = new ByteArrayContent([0, 0, 0, 0, (byte)request.Length, .. request]);
             content.Headers.TryAddWithoutValidation("content-type", "application/grpc");
             using var response = await _http.PostAsync(put, content, stop);

@@ -28,7 +28,7 @@ internal sealed class WriteLoad(MeasuredStore store, int clients)
     private TimeSpan _clientTime;
 
     /// <summary>Writes a second in the median round.</summary>
-    public long Rate => LimitJudge.Percentile([.. _rates.Order()], 50);
+    public long Rate => LimitJudge.Percentile([.. _rates.Order()], percentile: 50);
 
     public string Row()
     {

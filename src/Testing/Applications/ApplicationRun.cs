@@ -85,7 +85,7 @@ internal sealed class ApplicationRun
 
     private void OnWritten()
     {
-        if (Offence is null && Judge(_application.CheckAlways) is { } fault) Fail("", fault);
+        if (Offence is null && Judge(_application.CheckAlways) is { } fault) Fail(subject: "", fault);
     }
 
     private Exception? Judge(Action<StoreHistory> assertions)

@@ -24,11 +24,11 @@ internal sealed class ApplicationSlice(Func<ISimulatedApplication> create, Seria
         [
             new Promise(
                 "APP-ALWAYS", "application-always", FailureKind.Safety,
-                "the application throws no exception, and its assertions hold after each write", "",
+                "the application throws no exception, and its assertions hold after each write", Help: "",
                 _ => _current is null ? null : new AlwaysChecker(_current)),
             new Promise(
                 "APP-EVENTUALLY", "application-eventually", FailureKind.Liveness,
-                "after the last fault the application finishes its work", "",
+                "after the last fault the application finishes its work", Help: "",
                 _ => _current is null ? null : new EventuallyChecker(_current)),
         ],
     };

@@ -35,7 +35,8 @@ internal sealed class StoreServer(World world, Script script, StoreOptions optio
         var luck = random.NextDouble();
         var isLost = luck < options.LossRate;
         if (isLost)
-            script.After(Timeout, () => Answer(request, null, new TimeoutException($"the {request} has timed out")));
+            script.After(
+                Timeout, () => Answer(request, found: null, new TimeoutException($"the {request} has timed out")));
         if (luck < options.LossRate / 2) request.Sender.Report("store", $"sends a {request}, which is lost");
         else script.After(DrawDelay(), () => Serve(request, losesReply: isLost));
     }

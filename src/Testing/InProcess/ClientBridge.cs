@@ -76,7 +76,7 @@ internal sealed class ClientBridge(World world, SimNode node, object owner)
         while (_asks.TryDequeue(out var ask))
         {
             if (ask?.Request is GetConfiguration or ChangeConfiguration)
-                Write(new ClientTold(ask.Call, ClientStatus.Invalid, NoFile, default, IsLast: true));
+                Write(new ClientTold(ask.Call, ClientStatus.Invalid, NoFile, Standing: default, IsLast: true));
             else _connection.Send(ask);
         }
 

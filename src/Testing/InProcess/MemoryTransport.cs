@@ -113,7 +113,8 @@ internal sealed class MemoryTransport : ITransport
     public async ValueTask<byte[]> ReadExactlyAsync(int length)
     {
         var bytes = new byte[length];
-        for (var read = 0; read < length;) read += await ReadAsync(bytes.AsMemory(read), default).ConfigureAwait(false);
+        for (var read = 0; read < length;)
+            read += await ReadAsync(bytes.AsMemory(read), cancellation: default).ConfigureAwait(false);
         return bytes;
     }
 

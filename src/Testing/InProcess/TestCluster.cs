@@ -52,7 +52,7 @@ public sealed class TestCluster : IDisposable
         ArgumentNullException.ThrowIfNull(configuration);
         var read = FileReader.Read(configuration, "the configuration", static (root, values) =>
             values.Mapping(root, "the configuration") is { } cluster
-                ? new ClusterReader(values, []).Read(cluster, "test", addressesNeeded: false)
+                ? new ClusterReader(values, added: []).Read(cluster, "test", addressesNeeded: false)
                 : null);
         var parts = read.Value ?? throw new ScenarioException(string.Join('\n', read.Diagnostics));
         _configuration = SimulatedCluster.AsWired(parts.Configuration);
@@ -111,7 +111,8 @@ public sealed class TestCluster : IDisposable
             throw new ArgumentException("name the nodes of one side: at least one, and not all", nameof(nodes));
         _live.Change(world =>
         {
-            world.Report(null, new Told("partition", $"partition: {string.Join(", ", nodes)} against the others"));
+            world.Report(
+                node: null, new Told("partition", $"partition: {string.Join(", ", nodes)} against the others"));
             world.Network.Cables.Add(new LinkFault { Cut = true }, side, others, bothWays: true);
         });
     }
@@ -119,7 +120,7 @@ public sealed class TestCluster : IDisposable
     /// <summary>Ends all partitions. A node that is off stays off.</summary>
     public void Heal() => _live.Change(world =>
     {
-        world.Report(null, new Told("heal", "all links are healed"));
+        world.Report(node: null, new Told("heal", "all links are healed"));
         world.Network.Cables.Heal(_configuration.AllNodes);
     });
 

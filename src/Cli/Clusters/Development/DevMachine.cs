@@ -25,7 +25,7 @@ internal sealed class DevMachine(MachineFolder folder, bool hasMonitor, Terminal
         try
         {
             while (!end.Token.IsCancellationRequested
-                && Libc.Poll([new() { Wanted = Libc.Readable }], 1, interval) <= 0)
+                && Libc.Poll([new() { Wanted = Libc.Readable }], count: 1, interval) <= 0)
             {
                 Reap();
                 Serve("off", PowerOff);
@@ -108,7 +108,7 @@ internal sealed class DevMachine(MachineFolder folder, bool hasMonitor, Terminal
     private bool Reap()
     {
         int ended;
-        while ((ended = Libc.Wait(-1, out var status, Libc.WaitNoHang)) > 0)
+        while ((ended = Libc.Wait(process: -1, out var status, Libc.WaitNoHang)) > 0)
         {
             if (ended == _monitor) ForgetMonitor();
             if (ended != _node) continue;

@@ -19,11 +19,17 @@ internal static class RecoverCommand
             HelpName = "NODE,...",
         };
         var after = NumberOption.Optional(
-            "--after-epoch", "N", "The last known view of the lost nodes, before its dot: fencing tokens pass it", 1,
+            "--after-epoch",
+            "N",
+            "The last known view of the lost nodes, before its dot: fencing tokens pass it",
+            least: 1,
             (int)(Nodes.EpochGaps.MaxEpoch - Nodes.EpochGaps.Recovery));
         var timeout = SecondsOption.Create("--timeout", "Seconds to wait for the cluster");
         return ClientCommand.CreateVerdict(
-            "recover", "Go on with the survivors after a majority is permanently lost", [], [lost, after, timeout],
+            "recover",
+            "Go on with the survivors after a majority is permanently lost",
+            arguments: [],
+            [lost, after, timeout],
             async (parsed, cluster, stop) =>
             {
                 using var limit = ClientCommand.Limited(TimeSpan.FromSeconds(parsed.GetValue(timeout)), stop);
@@ -36,7 +42,8 @@ internal static class RecoverCommand
     private static async Task RecoverAsync(
         Cluster node, string? confirmed, ulong afterEpoch, TextWriter output, CancellationToken stop)
     {
-        var plan = (await node.CallAsync<RecoveryPlan>(new RecoverCluster(default, default, ""), stop)).Parts[0];
+        var plan = (await node.CallAsync<RecoveryPlan>(
+            new RecoverCluster(Lost: default, File: default, By: ""), stop)).Parts[0];
         if (plan.Refusal != "") throw new RequestRefusedException(plan.Refusal);
         var running = await node.Configuration.GetAsync(stop);
         var cluster = ConfigurationApplier.Read(running.File, "the running configuration").Cluster;

@@ -11,7 +11,7 @@ internal static class RestoreCommand
     {
         var file = new Argument<string>("FILE") { Description = "A file of 'ocf cluster backup'" };
         var after = NumberOption.Optional(
-            "--after-epoch", "N", "The last known view of the cluster, before its dot; the same on all nodes", 1,
+            "--after-epoch", "N", "The last known view of the cluster, before its dot; the same on all nodes", least: 1,
             (int)(Nodes.EpochGaps.MaxEpoch - Nodes.EpochGaps.Restore));
         var command = new Command("restore", "Write a backup onto this stopped, empty node; repeat on every node")
         {

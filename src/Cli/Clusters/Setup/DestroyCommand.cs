@@ -35,7 +35,7 @@ internal static class DestroyCommand
             {
                 if (await here.StatusOfAsync(node.Name) is { IsQuorate: true, IsOfEarlierRelease: false })
                     await ChangeCommand.SendAsync(
-                        new(OperatorAction.Leave), here.SocketOf(node.Name), isDryRun: true, terminal, default);
+                        new(OperatorAction.Leave), here.SocketOf(node.Name), isDryRun: true, terminal, stop: default);
                 return;
             }
 

@@ -45,7 +45,7 @@ internal sealed class Installation(ParseResult parsed, Terminal terminal)
     };
 
     public static Option<int> TimeoutOption(string description) =>
-        NumberOption.Create("--timeout", "SECONDS", description, 900, most: 3600);
+        NumberOption.Create("--timeout", "SECONDS", description, usual: 900, most: 3600);
 
     /// <summary>
     /// Adds the path options to a command, and an action that turns file and socket errors into command failures.
@@ -127,13 +127,13 @@ internal sealed class Installation(ParseResult parsed, Terminal terminal)
         if (StartFlags != "" && !IsService)
             throw new CommandFailure(
                 ExitCode.Usage, "--start and --enable need systemd and the default paths; omit them");
-        var hosts = new HostNames(null);
+        var hosts = new HostNames(dataDirectory: null);
         if (hosts.AddressesOf(address) is [] && !await hosts.LookUpAsync([address]))
             throw new ConfigurationFault(HostNames.NotResolved(address));
         if (!hosts.AddressesOf(address).Any(NodeSocket.IsLocal))
             throw new ConfigurationFault($"this machine is not {node}: it does not have the address {address}");
         // Check for write permission now, so that the join token is not spent in vain.
-        Create(Config, []);
+        Create(Config, content: []);
         File.Delete(Config);
     }
 

@@ -21,7 +21,7 @@ internal static class InviteCommand
         var words = NodeWords.Argument();
         var timeout = Installation.TimeoutOption("Seconds for which the nodes can join");
         var number = NumberOption.Optional(
-            "--number", "N", "Of a new node (default: the cluster picks a free one)", 0, NodeSet.Capacity - 1);
+            "--number", "N", "Of a new node (default: the cluster picks a free one)", least: 0, NodeSet.Capacity - 1);
         var zone = new Option<string>("--zone")
         {
             Description = "Of a new node, in a cluster with zones", HelpName = "ZONE",
@@ -133,7 +133,7 @@ internal static class InviteCommand
         if (!(await cluster.StatusAsync()).IsQuorate)
             throw new CommandFailure(ExitCode.Unsatisfied, "a cluster needs quorum to grow; see 'ocf status'");
         var atLeast = (await cluster.ReadHistoryAsync()).Values
-            .Select(change => ClusterFileReader.Read(change?.File, "").Value?.Cluster.Nodes.Count ?? 0)
+            .Select(change => ClusterFileReader.Read(change?.File, fileName: "").Value?.Cluster.Nodes.Count ?? 0)
             .Append(now.Nodes.Count).Max();
         try
         {

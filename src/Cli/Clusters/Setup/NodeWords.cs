@@ -46,6 +46,10 @@ internal static class NodeWords
     private static NodeConfiguration NodeOf(string name, (string Host, int? Port)[] addresses) =>
         addresses.Select(each => each.Port).OfType<int>().Distinct().DefaultIfEmpty(NodeConfiguration.DefaultPort)
             .ToList() is [var port]
-            ? new(name, 1, addresses[0].Host, port) { FurtherAddresses = [.. addresses[1..].Select(each => each.Host)] }
+            ? new(
+                name,
+                Votes: 1,
+                addresses[0].Host,
+                port) { FurtherAddresses = [.. addresses[1..].Select(each => each.Host)] }
             : throw new CommandFailure(ExitCode.Usage, $"'{name}' needs the same port in all networks");
 }

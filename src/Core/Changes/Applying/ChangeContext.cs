@@ -135,7 +135,7 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
 
     /// <summary>Whether the other members keep their quorum if that node leaves.</summary>
     public bool CanSpare(NodeId node) => (Present & Configuration.MemberNodes) - node is { IsEmpty: false } staying
-        && new QuorumForecast(Quorum, null).WouldWinAfterLeave(Configuration, staying);
+        && new QuorumForecast(Quorum, Claimants: null).WouldWinAfterLeave(Configuration, staying);
 
     /// <summary>Returns a new id for a call or a timer.</summary>
     public long NextId() => ++_lastId;

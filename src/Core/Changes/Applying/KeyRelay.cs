@@ -58,7 +58,7 @@ internal sealed class KeyRelay(ChangeContext context, RevisionFollower follower)
         effects.After(Timeout, new ChangeTimer(id));
     }
 
-    private static KeyResult Later(string why) => new(why, [], IsTransient: true);
+    private static KeyResult Later(string why) => new(why, Arbiters: [], IsTransient: true);
 
     /// <summary>
     /// Handles a step that a client requests, because the command line of 0.3.0 drives the rotation itself.
@@ -68,10 +68,10 @@ internal sealed class KeyRelay(ChangeContext context, RevisionFollower follower)
         (result, later) => later.Answer(request.Call, new KeyStepEnded(result)));
 
     private KeyResult? Refusal(NodeId? node) =>
-        context.IsRemote ? new("a remote node only runs resources: ask on a member", [])
+        context.IsRemote ? new("a remote node only runs resources: ask on a member", Arbiters: [])
         : !context.IsQuorate ? Later("this node has no quorum")
         : context.Level < FeatureLevel.KeyRotation
-            ? new($"a rotation needs protocol level {FeatureLevel.KeyRotation}; first upgrade all nodes", [])
+            ? new($"a rotation needs protocol level {FeatureLevel.KeyRotation}; first upgrade all nodes", Arbiters: [])
         : node is not { } known || !context.Present.Contains(known) ? Later("it is away")
         : _sent.Count == MaxWaiting ? Later($"{MaxWaiting} steps wait at this node")
         : null;

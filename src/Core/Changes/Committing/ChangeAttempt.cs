@@ -249,7 +249,7 @@ internal sealed class ChangeAttempt(
         if (_inspected is not null) return _inspected;
         var resources = request.SkipsAgents ? [] : ChangeRules.Redefined(context.Configuration, file.Cluster);
         var key = ChangeRules.KeyToProve(running, file);
-        if (resources.Count == 0 && key is null) return new ChangeInspected(0, [], NodeSet.Empty);
+        if (resources.Count == 0 && key is null) return new ChangeInspected(Id: 0, ParameterErrors: [], NodeSet.Empty);
         Ask(new InspectChange(context.NextId(), resources, key), effects);
         return null;
     }
@@ -297,7 +297,7 @@ internal sealed class ChangeAttempt(
         // Revision 0 is the file before the first change, for a rollback. No node applies it.
         var isFirst = !history.Numbers.Any() && running.Text.Length <= RevisionEntries.MaxTextAt(context.Level);
         var revision = isFirst
-            ? new AgreedText(0, running.Text)
+            ? new AgreedText(Number: 0, running.Text)
             : new AgreedText(Math.Max(context.Revision, history.LastPossibleAt(_historyAt)) + 1, file.Text);
         var preparations = isFirst
             ? null

@@ -77,7 +77,10 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
                 // Another member may drive the procedure in the next view, and may have ended it.
                 if (first.Request.IsOfProcedure && (_attempt is not null || first.View != context.View?.Id))
                 {
-                    End(0, Failure(context, ChangeOutcome.Unknown, "the members or the file have changed"), effects);
+                    End(
+                        index: 0,
+                        Failure(context, ChangeOutcome.Unknown, "the members or the file have changed"),
+                        effects);
                     continue;
                 }
 
@@ -88,14 +91,14 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
             if (_attempt.Answer is not { } answer) break;
             if (_isInDoubt && answer.Outcome is not (ChangeOutcome.Committed or ChangeOutcome.Unchanged))
                 answer = answer with { Outcome = ChangeOutcome.Unknown };
-            End(0, answer, effects);
+            End(index: 0, answer, effects);
         }
 
         ReportCorrection(effects);
     }
 
     private static ChangeDecided Failure(ChangeContext node, ChangeOutcome outcome, string why) =>
-        new(outcome, node.Revision, [new Objection(why)], [], []);
+        new(outcome, node.Revision, [new Objection(why)], RestartsFor: [], Reloadable: []);
 
     private void OnTimer(long id, Effects effects)
     {

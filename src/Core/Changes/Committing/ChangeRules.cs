@@ -229,14 +229,16 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         if (!next.Properties.FencingEnabled)
         {
             if (_now.Properties.FencingEnabled)
-                yield return new Objection("without fencing a resource can run on two nodes at once", true);
+                yield return new Objection(
+                    "without fencing a resource can run on two nodes at once", CanBeForced: true);
             yield break;
         }
 
         foreach (var node in next.AllNodes)
             if (!HasDevice(next, node) && (!_now.AllNodes.Contains(node) || HasDevice(_now, node)))
                 yield return new Objection(
-                    $"no device could fence '{next.NameOf(node)}', so nothing that it runs could be recovered", true);
+                    $"no device could fence '{next.NameOf(node)}', so nothing that it runs could be recovered",
+                    CanBeForced: true);
     }
 
     private IEnumerable<Objection> JudgeArming()
@@ -275,8 +277,8 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     {
         foreach (var node in (_now.AllNodes & next.AllNodes) - context.KnownOff)
         {
-            var now = ArmedBoot.Of("", _now.WatchdogOf(node));
-            var then = ArmedBoot.Of("", next.WatchdogOf(node));
+            var now = ArmedBoot.Of(boot: "", _now.WatchdogOf(node));
+            var then = ArmedBoot.Of(boot: "", next.WatchdogOf(node));
             if (now != then && context.View?.LastLifeOf(node) > 0 && JudgeWatchdog(node, now, then) is { } objection)
                 yield return objection;
         }
@@ -315,7 +317,8 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         if (_now.MemberNodes.Count > 1 && HasWinningSplit(_now) && !HasWinningSplit(next))
             yield return new Objection(
                 "no side of any split would have quorum, so the loss of one node would stop the others; " +
-                "add a node or an arbiter, or set 'two-node: true' under 'quorum' in a pair without zones", true);
+                "add a node or an arbiter, or set 'two-node: true' under 'quorum' in a pair without zones",
+                CanBeForced: true);
     }
 
     /// <summary>Whether there is a member whose loss leaves the others with quorum.</summary>

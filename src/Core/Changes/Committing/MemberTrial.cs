@@ -95,12 +95,13 @@ internal sealed class MemberTrial(ChangeContext context, ParsedFile file)
         return (_results[node.Index], _results[context.Self.Index]) switch
         {
             (null, _) => new(
-                $"'{name}' has not answered whether it can run this file; see its log, and try again", true),
+                $"'{name}' has not answered whether it can run this file; see its log, and try again",
+                CanBeForced: true),
             ({ Error: not "" and var error }, _) => new($"'{name}' cannot run this file: {error}"),
             ({ Key: var key }, { Error: "", Key: var own }) when key != own => new(
                 $"'{name}' has another key in {file.KeyFiles.FirstOrDefault()} than "
-                + $"'{context.Configuration.NameOf(context.Self)}'; copy one key to all nodes", true),
-            ({ Doubt: not "" and var doubt }, _) => new($"on '{name}', {doubt}", true),
+                + $"'{context.Configuration.NameOf(context.Self)}'; copy one key to all nodes", CanBeForced: true),
+            ({ Doubt: not "" and var doubt }, _) => new($"on '{name}', {doubt}", CanBeForced: true),
             _ => null,
         };
     }

@@ -70,7 +70,7 @@ internal sealed class CancellationCalls(ChangeContext context, RevisionFollower 
     }
 
     private ChangeDecided Answer(ChangeOutcome outcome, string text) =>
-        new(outcome, context.Revision, [new Objection(text)], [], []);
+        new(outcome, context.Revision, [new Objection(text)], RestartsFor: [], Reloadable: []);
 
     private sealed record Call(CancelProcedure Request, ProcedureGoal Goal, long Timer);
 }

@@ -70,7 +70,12 @@ internal sealed class ProcedureCalls(ChangeContext context, ProcedureDriver driv
         // The procedure gets 7/8 of the timeout, so that the driver's reasons for giving up still reach the client.
         var procedure = new Procedure(
             request.Goal, new TimeSpan(request.Timeout.Ticks - request.Timeout.Ticks / 8), request.IsForced, request.By,
-            request.Author, context.Self, context.GenerationNumber, context.Revision, ProcedureState.Running, []);
+            request.Author,
+            context.Self,
+            context.GenerationNumber,
+            context.Revision,
+            ProcedureState.Running,
+            Remarks: []);
         if (call.Check is null or { IsOutdated: true } || !ReferenceEquals(call.CheckedAfter, last))
         {
             call.Check = driver.RoundOf(procedure, request.Host.Stack);
@@ -81,7 +86,7 @@ internal sealed class ProcedureCalls(ChangeContext context, ProcedureDriver driv
         if (call.Check.End is not { } end) return null;
         call.Remarks = call.Check.Remarks;
         if (end == RoundEnd.Again) return null;
-        if (end == RoundEnd.Reached) return Answer(ChangeOutcome.Unchanged, []);
+        if (end == RoundEnd.Reached) return Answer(ChangeOutcome.Unchanged, objections: []);
         if (end != RoundEnd.Acceptable)
             return Answer(call.MayHaveBegun ? ChangeOutcome.Unknown : ChangeOutcome.Refused, call.Remarks);
         if (request.IsDryRun) return Answer(ChangeOutcome.Acceptable, call.Remarks);
@@ -100,7 +105,7 @@ internal sealed class ProcedureCalls(ChangeContext context, ProcedureDriver driv
         ended.State == ProcedureState.Abandoned
             ? [new($"the removal was given up; start {ended.Goal.Name} again if it has left"), .. ended.Remarks]
             : ended.Remarks,
-        [], []);
+        RestartsFor: [], Reloadable: []);
 
     private ChangeDecided TimeOut(Call call)
     {
@@ -113,8 +118,11 @@ internal sealed class ProcedureCalls(ChangeContext context, ProcedureDriver driv
     }
 
     private ChangeDecided Answer(ChangeOutcome outcome, IReadOnlyList<Objection> objections) => new(
-        outcome, context.Revision, [.. objections.OrderBy(each => each.CanBeForced).Take(ChangeDecided.MaxListed)], [],
-        []);
+        outcome,
+        context.Revision,
+        [.. objections.OrderBy(each => each.CanBeForced).Take(ChangeDecided.MaxListed)],
+        RestartsFor: [],
+        Reloadable: []);
 
     private sealed class Call(RunProcedure request, Instant due)
     {

@@ -96,7 +96,7 @@ internal sealed class ProcedureDriver(ProcedureTools tools)
         // Give up only if there is no newer revision, because an earlier round may have committed one unknown to this
         // node.
         if (next.State == ProcedureState.Refused || next is { IsCancelled: true, State: ProcedureState.Abandoned })
-            conditions.Add(new(ConfigurationChanges.KeyOf(tools.Follower.Newest + 1), 0));
+            conditions.Add(new(ConfigurationChanges.KeyOf(tools.Follower.Newest + 1), Revision: 0));
         var command = new StateCommand(conditions, [EntryText.WriteOf(Procedure.Key, next)]);
         if (IsStoring) effects.Raise(_context.InThisView(command, this));
         else Take(next);
@@ -151,7 +151,7 @@ internal sealed class ProcedureDriver(ProcedureTools tools)
         }
 
         if (_round is null or { IsOutdated: true })
-            _round = RoundOf(last, null, hasWaited: (now - _step.Since).Ticks > last.Timeout.Ticks / 5);
+            _round = RoundOf(last, asked: null, hasWaited: (now - _step.Since).Ticks > last.Timeout.Ticks / 5);
         if (_round.End is not null) return;
         _round.Advance(effects);
         var isSlow = last.Goal.Kind == ProcedureKind.RotateKey && now - _step.Since >= MaxRotationStep;

@@ -29,7 +29,8 @@ internal sealed partial record ProcedureGoal(
         ? "cluster rotate-key"
         : $"node {(Kind == ProcedureKind.AddNode ? "add" : "remove")} {Name}";
 
-    public static ProcedureGoal ToRemove(string node) => new(ProcedureKind.RemoveNode, new(default, node, [], 0));
+    public static ProcedureGoal ToRemove(string node) =>
+        new(ProcedureKind.RemoveNode, new(Id: default, node, Addresses: [], Port: 0));
 }
 
 /// <summary>

@@ -77,7 +77,7 @@ internal sealed class RemovalRound(ProcedureTools tools, Procedure procedure, St
         if (_leave is not null) return null;
         if (!Context.CanSpare(node)) return Because(RoundEnd.Blocked, QuorumLoss);
         if (CheckLeave(node, effects) is var end and not RoundEnd.Acceptable) return end;
-        _leave = new OperatorCommand(OperatorAction.Leave, node, 0)
+        _leave = new OperatorCommand(OperatorAction.Leave, node, Resource: 0)
         {
             Patience = Procedure.Timeout, IsForced = Procedure.IsForced, IsForRemoval = true,
         };

@@ -40,7 +40,7 @@ internal sealed class RotationRound(ProcedureTools tools, Procedure procedure, b
             return Because(
                 RoundEnd.Refused, $"the rotation to {key} is unfinished; first run it again without --key");
         var obstacle = isFirst || IsCheck ? RoundEnd.Blocked : RoundEnd.Again;
-        if (AskAll(KeyAction.Inspect, "", effects) is not { } reports) return null;
+        if (AskAll(KeyAction.Inspect, file: "", effects) is not { } reports) return null;
         if (FailureOf(reports) is { } failure)
             return Because(IsCheck && reports.Any(each => each.IsTransient) ? RoundEnd.Again : obstacle, failure);
         Remarks.Clear();
@@ -49,7 +49,9 @@ internal sealed class RotationRound(ProcedureTools tools, Procedure procedure, b
         if (HasObjection) return obstacle;
         if (IsCheck && !(isFirst && Goal.NewKey != "")) return RoundEnd.Acceptable;
         if (isFirst) return Introduce(running, reports, effects);
-        return hasBoth ? Change(id => new EditKeys(id, running.Content, key, ""), obstacle, effects) : Delete(effects);
+        return hasBoth
+            ? Change(id => new EditKeys(id, running.Content, key, FormerKey: ""), obstacle, effects)
+            : Delete(effects);
     }
 
     private IEnumerable<Objection> Absences() => (Cluster.AllNodes - Context.Present).Select(node =>

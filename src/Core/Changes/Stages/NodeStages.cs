@@ -229,7 +229,7 @@ internal sealed class NodeStages(ChangeContext context, RevisionFollower followe
         if (cluster.FindNode(entry.Node.Name) is null) actions.Add(ClearAttributes(entry));
         var next = ConfigurationChanges.KeyOf(Math.Max(entry.Awaits, context.Revision + 1));
         _isSettling = true;
-        effects.Raise(context.InThisView(new([new(entry.Key, known.Position), new(next, 0)], actions), this));
+        effects.Raise(context.InThisView(new([new(entry.Key, known.Position), new(next, Revision: 0)], actions), this));
     }
 
     /// <summary>

@@ -13,8 +13,8 @@ namespace Ocf.Changes;
 /// </summary>
 internal sealed class OwnStage(ChangeContext context, RevisionFollower follower, NodeStages stages)
 {
-    private StageRecord _last = new(NodeStage.Voter, 0, 0, 0);
-    private LearnerReport _answer = new(0, NodeSet.Empty);
+    private StageRecord _last = new(NodeStage.Voter, Generation: 0, Revision: 0, Position: 0);
+    private LearnerReport _answer = new(Position: 0, NodeSet.Empty);
     private bool _isSpoken;
     private bool _hasStoodDown;
     private bool _hearsPeers;
@@ -61,7 +61,7 @@ internal sealed class OwnStage(ChangeContext context, RevisionFollower follower,
         // Persist the removal now: this node will be gone at the commit, and may next start where no member can reach
         // it.
         if (!_isLeaving || !IsToBeRemoved || IsRemoved) return;
-        effects.Write(_last = new StageRecord(NodeStage.Removed, context.GenerationNumber, 0, 0));
+        effects.Write(_last = new StageRecord(NodeStage.Removed, context.GenerationNumber, Revision: 0, Position: 0));
         if (context.Level >= FeatureLevel.Tombstones) effects.Send(context.Present - context.Self, new StageStored());
     }
 

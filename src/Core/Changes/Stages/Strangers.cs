@@ -48,7 +48,7 @@ internal sealed class Strangers(ChangeContext context, NodeStages stages, Remova
         if (IsStranded) return;
         _timer = 0;
         Trusted = NodeSet.Empty;
-        stages.AcceptStrangers(false, effects);
+        stages.AcceptStrangers(accepts: false, effects);
     }
 
     private bool IsNewMember(OutsiderHeard heard) => (heard.Message, stages.EntryOf(heard.Node)) switch

@@ -139,18 +139,20 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
     /// </summary>
     private NodeNumberTold ChooseNumber(int atLeast)
     {
-        if (!context.IsQuorate) return new(default, "a cluster needs quorum to grow; see 'ocf status'");
+        if (!context.IsQuorate) return new(Number: default, "a cluster needs quorum to grow; see 'ocf status'");
         StageEntry[] removed = [.. stages.Tombstones.Select(each => each.Entry)];
         var used = removed.Aggregate(context.Configuration.AllNodes, (nodes, each) => nodes + each.Node.Id);
         var unused = Math.Max(atLeast, used.IndexLimit);
-        if (unused < NodeSet.Capacity) return new(new NodeId((byte)unused), "");
+        if (unused < NodeSet.Capacity) return new(new NodeId((byte)unused), Refusal: "");
         var free = removed.Where(each => each.Tombstone != TombstoneState.Open)
             .OrderByDescending(each => each.Tombstone).ThenBy(each => each.Revision).FirstOrDefault();
-        if (free is not null) return new(free.Node.Id, "");
+        if (free is not null) return new(free.Node.Id, Refusal: "");
         var skipped = NodeSet.FirstNodes(NodeSet.Capacity) - used;
         return !skipped.IsEmpty
-            ? new(skipped.Lowest, "")
-            : new(default, $"all {NodeSet.Capacity} node numbers have been used; wipe a removed machine, and run "
+            ? new(skipped.Lowest, Refusal: "")
+            : new(
+                Number: default,
+                $"all {NodeSet.Capacity} node numbers have been used; wipe a removed machine, and run "
                 + "'ocf node remove --wiped NODE' to free its number");
     }
 
@@ -181,5 +183,5 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
     }
 
     private ChangeDecided Answer(ChangeOutcome outcome, string? why = null) =>
-        new(outcome, context.Revision, why is null ? [] : [new Objection(why)], [], []);
+        new(outcome, context.Revision, why is null ? [] : [new Objection(why)], RestartsFor: [], Reloadable: []);
 }

@@ -29,7 +29,7 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
     private View? _headed;
     private bool _wasCurrent;
 
-    public static ComponentKind Kind { get; } = new("attribute-relay", "coordinator", 30)
+    public static ComponentKind Kind { get; } = new("attribute-relay", "coordinator", Family: 30)
     {
         RunsOnRemoteNodes = true,
         Create = node => node.IsRemote
@@ -134,7 +134,8 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
         {
             if (bytes >= PageBytes)
             {
-                effects.Send(node, new AttributesRelayed(_headed.Id, ++_sent[node.Index], isWhole, false, page));
+                effects.Send(
+                    node, new AttributesRelayed(_headed.Id, ++_sent[node.Index], isWhole, IsLast: false, page));
                 page = [];
                 bytes = 0;
             }
@@ -144,7 +145,7 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
         }
 
         Invariant.That(page.Count <= AttributesRelayed.MaxEntries);
-        effects.Send(node, new AttributesRelayed(_headed.Id, ++_sent[node.Index], isWhole, true, page));
+        effects.Send(node, new AttributesRelayed(_headed.Id, ++_sent[node.Index], isWhole, IsLast: true, page));
     }
 
     /// <param name="revision">The expected revision of the node's marker entry.</param>
@@ -153,7 +154,8 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
         Invariant.That(_headed is not null && _headed.Remotes.Contains(from));
         if (!IsRelayed(asked.Command))
         {
-            effects.Send(from, new RelayedCommandDone(asked.View, asked.Number, new(StateOutcome.Invalid, 0)));
+            effects.Send(
+                from, new RelayedCommandDone(asked.View, asked.Number, new(StateOutcome.Invalid, Revision: 0)));
             return;
         }
 

@@ -23,7 +23,7 @@ internal sealed class HeldAttributes
         if (!_holds.TryGetValue(name.Name, out var hold))
         {
             if (calm is null) return false;
-            _holds.Add(name.Name, hold = new Hold(now, calm.Value, []));
+            _holds.Add(name.Name, hold = new Hold(now, calm.Value, Names: []));
         }
 
         if (!hold.Names.Contains(name)) hold.Names.Add(name);

@@ -57,7 +57,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     // The boot to which the known attributes of this node belong.
     private string? _knownBoot;
 
-    public static ComponentKind Kind { get; } = new("attributes", "replicated", 16)
+    public static ComponentKind Kind { get; } = new("attributes", "replicated", Family: 16)
     {
         Interface = typeof(IAttributes),
         RunsOnRemoteNodes = true,
@@ -205,7 +205,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         // Only a view with quorum shows that the cluster is at a level without attributes. A new node begins there too.
         var isIncomplete = !_wasCurrent && (hasState || !_hasVotes);
         var head = new AttributesListed(
-            _self, _hasVotes, level, hasState && isBehind, nodes, [], _generation, isIncomplete);
+            _self, _hasVotes, level, hasState && isBehind, nodes, Attributes: [], _generation, isIncomplete);
         var parts = Visible(_knownBoot == _boot ? members : members - self)
             .Where(each => get.Name is null || each.Name.Name == get.Name)
             .Chunk(AttributesListed.MaxAttributes).DefaultIfEmpty([]).ToList();

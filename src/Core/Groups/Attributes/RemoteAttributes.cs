@@ -51,7 +51,7 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
             case RelayedCommandDone done when done.View == _view?.Id && done.Number == _done + 1 && _waiting.Count > 0:
                 _done++;
                 if (_waiting.Dequeue().Purpose is { } purpose)
-                    effects.Raise(new ComponentCommandDone(purpose, done.Result, []));
+                    effects.Raise(new ComponentCommandDone(purpose, done.Result, Seen: []));
                 SendNext(effects);
                 break;
         }

@@ -24,7 +24,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
     protected override void OnJoin(Payload data)
     {
         var rules = data.Unpack<BarrierRules>();
-        if (Members.Count == 0) Head = new BarrierHead(rules, State.Revision, 1, rules.Count, rules.Nodes);
+        if (Members.Count == 0) Head = new BarrierHead(rules, State.Revision, Generation: 1, rules.Count, rules.Nodes);
         Invariant.That(Head.Generation > 0);
         if (rules != Head.Rules)
         {
@@ -203,12 +203,13 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
         Invariant.That(party.Data.Arrival is not null);
         Send(party.Data.Request, answer, isLast: true);
         party.Data = new PartyEntry();
-        SetTimer(party, null);
+        SetTimer(party, delay: null);
     }
 
     private BarrierTold Told(BarrierOutcome outcome, Party party, NodeSet nodes = default)
     {
         Invariant.That(outcome != BarrierOutcome.Fence || nodes == Head.Condemned);
-        return new BarrierTold(outcome, Head.Created, Head.Generation, party.Id, [], nodes.Select(State.NameOf));
+        return new BarrierTold(
+            outcome, Head.Created, Head.Generation, party.Id, Parties: [], nodes.Select(State.NameOf));
     }
 }

@@ -19,7 +19,7 @@ public sealed class GroupBarriers(ClusterConfiguration configuration) : ICompone
     public static StateProcedure Procedure { get; } =
         new SessionProcedure<BarrierHead, PartyEntry>(Prefix, (state, key) => new CyclicBarrier(state, key), Accepts);
 
-    public static ComponentKind Kind { get; } = new("barriers", "replicated", 25)
+    public static ComponentKind Kind { get; } = new("barriers", "replicated", Family: 25)
     {
         Create = node => new GroupBarriers(node.Configuration),
         Messages =
@@ -43,7 +43,7 @@ public sealed class GroupBarriers(ClusterConfiguration configuration) : ICompone
                 var nodes = NodeSet.Empty;
                 foreach (var name in join.Nodes) nodes += configuration.FindNode(name) ?? default;
                 var rules = new BarrierRules(join.Parties, join.Count, nodes, join.OnLoss);
-                effects.Raise(new SessionRequest(join.Call, Prefix + join.Barrier, null, rules.Pack()));
+                effects.Raise(new SessionRequest(join.Call, Prefix + join.Barrier, Session: null, rules.Pack()));
                 break;
             case EnterBarrier enter:
                 effects.Raise(new SessionRequest(enter.Call, Prefix, enter.Party, enter.Arrival.Pack()));

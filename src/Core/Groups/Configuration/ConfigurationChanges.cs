@@ -57,7 +57,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     private (Started Start, Instant At, NodeSet Trusted)? _leftover;
     private bool _givesNothing;
 
-    public static ComponentKind Kind { get; } = new("configuration-changes", "replicated", 12)
+    public static ComponentKind Kind { get; } = new("configuration-changes", "replicated", Family: 12)
     {
         RunsOnRemoteNodes = true,
         Create = node => new ConfigurationChanges(node.Configuration, node.IsRemote),
@@ -76,7 +76,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     /// <summary>
     /// The newest revision that this node knows to be settled, by its own observation or from a peer.
     /// </summary>
-    public ChangeSettled Settled { get; private set; } = new(0, NodeSet.Empty);
+    public ChangeSettled Settled { get; private set; } = new(Number: 0, NodeSet.Empty);
 
     /// <summary>Returns the stored revisions after the given one, up to the one that this node runs.</summary>
     internal AgreedText[] HistoryAfter(ulong? known) =>
@@ -237,7 +237,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         if (_dropsEdit && number == _newest.Number) return true;
         if (number != _newest.Number || _newest.Text == "") return number > _newest.Number;
         var order = string.CompareOrdinal(text, 0, _newest.Text, 0, StateLimits.Value);
-        if (order < 0) Give(from, _newest, 0, effects);
+        if (order < 0) Give(from, _newest, part: 0, effects);
         return order > 0;
     }
 
@@ -269,9 +269,9 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     private void GiveNewer(NodeId to, ulong after, Effects effects)
     {
         var runs = configuration.Agreed;
-        if (runs.Number > after) Give(to, runs, 0, effects);
+        if (runs.Number > after) Give(to, runs, part: 0, effects);
         var isFetching = runs.Number > after && RevisionEntries.CountParts(runs.Text) > 1;
-        if (!isFetching && _newest.Number > Math.Max(after, runs.Number)) Give(to, _newest, 0, effects);
+        if (!isFetching && _newest.Number > Math.Max(after, runs.Number)) Give(to, _newest, part: 0, effects);
         if (Settled.Number > 0 && _level >= FeatureLevel.ConfigurationChanges) effects.Send(to, Settled);
     }
 
@@ -303,7 +303,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     {
         _cannotAsk += to;
         if (now < _nextOffer) return;
-        foreach (var node in _cannotAsk) GiveNewer(node, 0, effects);
+        foreach (var node in _cannotAsk) GiveNewer(node, after: 0, effects);
         _cannotAsk = NodeSet.Empty;
         _nextOffer = now + BetweenOffers;
     }
@@ -313,7 +313,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         Invariant.That(revision.Number >= _newest.Number);
         _newest = revision;
         _dropsEdit = false;
-        foreach (var remote in _remotes) Give(remote, revision, 0, effects);
+        foreach (var remote in _remotes) Give(remote, revision, part: 0, effects);
         effects.Raise(new ConfigurationAgreed(revision.Number, revision.Text));
     }
 }

@@ -72,7 +72,8 @@ internal sealed class GroupClients
         if (_seats.Find(ended.Call) is not { } seat) return;
         _seats.Remove(seat);
         var kind = ended.HasDied ? GroupItemKind.Died : GroupItemKind.Left;
-        if (seat.IsMember || seat.IsWithinMessage) _own.Add(new GroupItem(kind, seat.Group, seat.Id, 0, default));
+        if (seat.IsMember || seat.IsWithinMessage)
+            _own.Add(new GroupItem(kind, seat.Group, seat.Id, Number: 0, Content: default));
     }
 
     /// <summary>Prepares for the delivery of the view's remaining items.</summary>
@@ -100,7 +101,7 @@ internal sealed class GroupClients
         foreach (var (group, gone) in lost)
             _members.ReportGone(group, [.. gone.Select(id => new MemberGone(id, GoneReason.NodeGone))], _view, effects);
         if (_introductions.HaveEnded()) Unite(effects);
-        Quorum.Renew(_view, 0, effects);
+        Quorum.Renew(_view, place: 0, effects);
         foreach (var seat in _seats.All)
             if (seat is { IsMember: false, IsIn: false }) seat.ReportAll(view, _table.MembersOf(seat.Group), effects);
             // Ask again, because members that were not asked before may admit the client.
@@ -174,7 +175,8 @@ internal sealed class GroupClients
             case GroupItemKind.Changed:
                 var changed = _table.Change(item.Group, item.From, member => member with { Text = item.Content });
                 if (changed is null) break;
-                foreach (var seat in _seats.Of(item.Group)) seat.ReportJoined(_view, item.From, changed, true, effects);
+                foreach (var seat in _seats.Of(item.Group))
+                    seat.ReportJoined(_view, item.From, changed, wasThere: true, effects);
                 break;
             case GroupItemKind.Allowed or GroupItemKind.Refused:
                 _members.OnAnswered(item, effects);

@@ -32,7 +32,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     private readonly OwnItems _own;
     private readonly GroupClients _clients;
     private readonly SpeechKeys _keys;
-    private ItemStream _stream = new(default);
+    private ItemStream _stream = new(id: default);
 
     // _change is set between two views, and _turns within a view.
     private OrderChange? _change;
@@ -48,7 +48,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         _clients = new GroupClients(_node, _table, _own);
     }
 
-    public static ComponentKind Kind { get; } = new("messaging", "sequencer", 11)
+    public static ComponentKind Kind { get; } = new("messaging", "sequencer", Family: 11)
     {
         Create = node => new GroupMessaging(node),
         Messages =

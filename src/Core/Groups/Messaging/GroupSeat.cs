@@ -78,7 +78,13 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
 
     /// <summary>Creates the item with which the client joins, at once or after a member has admitted it.</summary>
     public GroupItem Joins(GroupItemKind kind) => new(
-        kind, Group, id, 0, Text, Rules: join.Rules, State: join.KeepsState ? MemberState.Wanted : MemberState.None,
+        kind,
+        Group,
+        id,
+        Number: 0,
+        Text,
+        Rules: join.Rules,
+        State: join.KeepsState ? MemberState.Wanted : MemberState.None,
         Process: join.Process);
 
     /// <summary>Buffers a message until <see cref="DeliverReceived"/>.</summary>
@@ -119,7 +125,7 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
         MemberJoined[] all =
             [.. members.Select(each => Told(each.Key, each.Value.Text, each.Value.Process, each.Key != id))];
         foreach (var part in all.Chunk(GroupChanged.MaxMembers).DefaultIfEmpty([]))
-            Send(new GroupChanged(view.Id.Packed, part, []), effects);
+            Send(new GroupChanged(view.Id.Packed, part, Gone: []), effects);
         ReportView(view, effects);
     }
 
@@ -132,7 +138,7 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
     }
 
     public void ReportJoined(ulong view, ProgramCall joined, MemberEntry member, bool wasThere, Effects effects) =>
-        Send(new GroupChanged(view, [Told(joined, member.Text, member.Process, wasThere)], []), effects);
+        Send(new GroupChanged(view, [Told(joined, member.Text, member.Process, wasThere)], Gone: []), effects);
 
     /// <summary>Reports the end of a view to the client, at most once per view.</summary>
     public void ReportEnds(GroupViewEnds ends, Effects effects)
@@ -147,7 +153,7 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
     public void ReportAsked(GroupItem item, Effects effects)
     {
         Invariant.That(item.Kind == GroupItemKind.Joined && item.Group == Group);
-        if (IsMember) Send(new GroupAsked(Told(item.From, item.Content, item.Process, false)), effects);
+        if (IsMember) Send(new GroupAsked(Told(item.From, item.Content, item.Process, wasThere: false)), effects);
     }
 
     /// <summary>Sends an answer to the client, after all buffered messages.</summary>

@@ -37,7 +37,15 @@ internal sealed class GroupSpeakers(GroupTable table, SeatList seats, OwnItems o
             var isRest = seat is { IsWithinMessage: true };
             var isPart = say.IsPart && i == say.Messages.Count - 1;
             var item = new GroupItem(
-                GroupItemKind.Said, say.Group, from, 0, content, say.IsSafe, isPart, IsRest: isRest, Process: process,
+                GroupItemKind.Said,
+                say.Group,
+                from,
+                Number: 0,
+                content,
+                say.IsSafe,
+                isPart,
+                IsRest: isRest,
+                Process: process,
                 Quorum: check.GetValueOrDefault());
             own.Add(item, speech);
             seat?.Unfinished = isPart ? (speech, (seat.Unfinished?.Bytes ?? 0) + content.Bytes.Length) : null;
@@ -46,7 +54,7 @@ internal sealed class GroupSpeakers(GroupTable table, SeatList seats, OwnItems o
         Invariant.That(say.IsPart == seat is { IsWithinMessage: true });
         if (seat is not { IsWithinMessage: true, IsWatched: false }) return;
         seat.IsWatched = true;
-        effects.After(Timeout, new RestDue(seat.Group, seat.Id, null));
+        effects.After(Timeout, new RestDue(seat.Group, seat.Id, Answered: null));
     }
 
     /// <summary>Handles a member's action other than sending a message.</summary>
@@ -72,9 +80,9 @@ internal sealed class GroupSpeakers(GroupTable table, SeatList seats, OwnItems o
 
         if (act.Kind == GroupItemKind.Changed) seat.Text = act.Content;
         var item = new GroupItem(
-            act.Kind, act.Group, seat.Id, 0, act.Content, IsPart: act.IsPart, To: act.To, About: act.About,
+            act.Kind, act.Group, seat.Id, Number: 0, act.Content, IsPart: act.IsPart, To: act.To, About: act.About,
             Quorum: check.Value);
-        own.Add(item, new Speech(act.Call, 1, needsQuorum));
+        own.Add(item, new Speech(act.Call, messages: 1, needsQuorum));
     }
 
     /// <summary>
@@ -109,7 +117,8 @@ internal sealed class GroupSpeakers(GroupTable table, SeatList seats, OwnItems o
     public void Abandon(GroupSeat seat, GroupOutcome? refusal)
     {
         Invariant.That(refusal != GroupOutcome.Done);
-        if (seat.IsWithinMessage) own.Add(new GroupItem(GroupItemKind.Abandoned, seat.Group, seat.Id, 0, default));
+        if (seat.IsWithinMessage)
+            own.Add(new GroupItem(GroupItemKind.Abandoned, seat.Group, seat.Id, Number: 0, Content: default));
         seat.Unfinished = null;
         seat.Refusal = refusal;
     }

@@ -64,13 +64,13 @@ internal sealed class Introductions(GroupTable table, OwnItems own, LongMessages
         Invariant.That(!_unannounced.IsEmpty);
         foreach (var (group, id) in messages.Unfinished)
             if (own.IsOwn(id))
-                own.AddAhead(new GroupItem(GroupItemKind.Unfinished, group, id, 0, default));
+                own.AddAhead(new GroupItem(GroupItemKind.Unfinished, group, id, Number: 0, Content: default));
         foreach (var group in table.Names)
         foreach (var (id, member) in table.MembersOf(group))
             if (own.IsOwn(id))
                 own.AddAhead(new GroupItem(
-                    GroupItemKind.Present, group, id, 0, member.Text, To: member.Donor, Rules: member.Rules,
+                    GroupItemKind.Present, group, id, Number: 0, member.Text, To: member.Donor, Rules: member.Rules,
                     State: member.State, About: member.Request, Process: member.Process));
-        own.AddAhead(new GroupItem(GroupItemKind.Announced, "", own.NextCall(), 0, default));
+        own.AddAhead(new GroupItem(GroupItemKind.Announced, Group: "", own.NextCall(), Number: 0, Content: default));
     }
 }

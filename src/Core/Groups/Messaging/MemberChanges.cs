@@ -54,7 +54,7 @@ internal sealed class MemberChanges(
         mine.ReportAll(view, table.MembersOf(item.Group), effects);
         if (quorum.IsQuorate(item.Group) is { } isQuorate) mine.Send(new GroupQuorumTold(isQuorate), effects);
         if (member.State != MemberState.Wanted) return;
-        mine.Send(new GroupStateTold(GroupStateStep.Coming, default, default), effects);
+        mine.Send(new GroupStateTold(GroupStateStep.Coming, Member: default, Content: default), effects);
         states.OnJoined(mine);
     }
 
@@ -115,7 +115,7 @@ internal sealed class MemberChanges(
         Invariant.That(gone.Length > 0 && !table.MembersOf(group).ContainsKey(gone[0].Id));
         foreach (var part in gone.Chunk(GroupChanged.MaxMembers))
         foreach (var seat in seats.Of(group))
-            seat.Send(new GroupChanged(view, [], part), effects);
+            seat.Send(new GroupChanged(view, Joined: [], part), effects);
         effects.Raise(new GroupSizeChanged(group, table.MembersOf(group).Count));
         states.Ask(group);
         // No member that was asked is left to let the client in.
@@ -140,7 +140,7 @@ internal sealed class MemberChanges(
     private void Refuse(GroupSeat seat, GroupOutcome why, Effects effects)
     {
         Invariant.That(seats.Find(seat.Call) == seat);
-        speakers.Abandon(seat, null);
+        speakers.Abandon(seat, refusal: null);
         seat.ReportRemoval(why, effects);
         seats.Remove(seat);
     }

@@ -46,7 +46,7 @@ internal sealed class OrderChange(NodeId self, ClusterConfiguration configuratio
     {
         if (_isBegun) return;
         _isBegun = true;
-        Send(0, effects);
+        Send(attempt: 0, effects);
     }
 
     /// <summary>
@@ -79,7 +79,8 @@ internal sealed class OrderChange(NodeId self, ClusterConfiguration configuratio
             if (_ends[node.Index] is not { } end) return;
             // Nodes that have just started have no previous order in common, so each gets its own plan.
             var key = (end.Last, end.Last == default ? node.Index : 0);
-            if (!plans.TryGetValue(key, out var plan)) plan = new PlannedEnd(end.Last, NodeSet.Empty, 0, node);
+            if (!plans.TryGetValue(key, out var plan))
+                plan = new PlannedEnd(end.Last, NodeSet.Empty, Received: 0, node);
             var isFurther = end.Received > plan.Received;
             plans[key] = new PlannedEnd(
                 end.Last, plan.Members + node, isFurther ? end.Received : plan.Received,

@@ -53,7 +53,7 @@ internal sealed class OwnItems(NodeId self)
     public void Add(GroupItem item, Speech? speech = null) => Add(_isHolding ? _held : _new, item, speech);
 
     /// <summary>Adds an item that passes those that are held back.</summary>
-    public void AddAhead(GroupItem item) => Add(_new, item, null);
+    public void AddAhead(GroupItem item) => Add(_new, item, speech: null);
 
     /// <summary>The next items to send, as many as fit a message.</summary>
     public IReadOnlyList<GroupItem> NextBatch()
@@ -143,7 +143,7 @@ internal sealed class OwnItems(NodeId self)
     {
         { Speech: not { NeedsQuorum: true } } => own,
         { Content: ({ IsPart: true } or { IsRest: true }) and var part } =>
-            new Item(new(GroupItemKind.Abandoned, part.Group, part.From, part.Number, default), null),
+            new Item(new(GroupItemKind.Abandoned, part.Group, part.From, part.Number, Content: default), Speech: null),
         _ => null,
     };
 

@@ -37,7 +37,7 @@ internal sealed class StateTransfers(GroupTable table, SeatList seats, OwnItems 
             Invariant.That(keeper != seat.Id);
             seat.Asked = keeper;
             var kind = keeper == default ? GroupItemKind.StateLost : GroupItemKind.StateWanted;
-            own.Add(new GroupItem(kind, group, seat.Id, 0, default, To: keeper));
+            own.Add(new GroupItem(kind, group, seat.Id, Number: 0, Content: default, To: keeper));
         }
     }
 
@@ -55,10 +55,10 @@ internal sealed class StateTransfers(GroupTable table, SeatList seats, OwnItems 
         }
 
         table.Change(item.Group, item.From, member => member with { Donor = item.To, Request = item.Number });
-        joiner?.Send(new GroupStateTold(GroupStateStep.Begins, item.To, default), effects);
+        joiner?.Send(new GroupStateTold(GroupStateStep.Begins, item.To, Content: default), effects);
         var donor = seats.Find(item.Group, item.To);
         Invariant.That(donor is null or { IsIn: true }); // Otherwise the donor would miss the request.
-        donor?.Send(new GroupStateTold(GroupStateStep.Wanted, item.From, default, item.Number), effects);
+        donor?.Send(new GroupStateTold(GroupStateStep.Wanted, item.From, Content: default, item.Number), effects);
     }
 
     public void OnGiven(GroupItem item, Effects effects)
@@ -80,12 +80,12 @@ internal sealed class StateTransfers(GroupTable table, SeatList seats, OwnItems 
         var joiner = seats.Find(item.Group, item.From);
         if (table.KeeperOf(item.Group) is not null)
         {
-            AskAgain(joiner, default);
+            AskAgain(joiner, asked: default);
             return;
         }
 
         SetKept(item.Group, item.From);
-        joiner?.Send(new GroupStateTold(GroupStateStep.Lost, default, default), effects);
+        joiner?.Send(new GroupStateTold(GroupStateStep.Lost, Member: default, Content: default), effects);
     }
 
     private void SetKept(string group, ProgramCall id) =>

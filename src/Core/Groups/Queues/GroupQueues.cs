@@ -16,7 +16,7 @@ public sealed class GroupQueues : IComponent
 {
     public static StateProcedure Procedure { get; } = new QueueProcedure();
 
-    public static ComponentKind Kind { get; } = new("queues", "replicated", 27)
+    public static ComponentKind Kind { get; } = new("queues", "replicated", Family: 27)
     {
         Create = _ => new GroupQueues(),
         Messages =
@@ -65,10 +65,10 @@ public sealed class GroupQueues : IComponent
                 effects.Raise(new StateQueried(list.Call, list));
                 break;
             case JoinQueue join:
-                effects.Raise(new SessionRequest(join.Call, prefix + join.Queue, null, default));
+                effects.Raise(new SessionRequest(join.Call, prefix + join.Queue, Session: null, Data: default));
                 break;
             case TakeFromQueue take:
-                var wish = new WorkerAct(null).Pack();
+                var wish = new WorkerAct(Finished: null).Pack();
                 effects.Raise(new SessionRequest(take.Call, prefix, take.Worker, wish) { CanUndo = true });
                 break;
             case ReturnToQueue unseen:
@@ -86,7 +86,7 @@ public sealed class GroupQueues : IComponent
 
     private static ProgramCommand CommandOf(
         StateAction action, string once, SessionSequence? session, ClientCall call, TimeSpan timeout) =>
-        new(new StateCommand([], [action], once, Session: session), call, timeout);
+        new(new StateCommand(Conditions: [], [action], once, Session: session), call, timeout);
 
     private static string? Objection(ClientRequest request) => request switch
     {

@@ -48,7 +48,7 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
         // Half of the state stays for the cluster itself, and half of the names for queues that have only workers.
         var isFull = Head.Length == MaxLength || State.Room < StateLimits.Total / 2
             || (Head.Length == 0 && State.Below(Prefix).Count() >= SessionLimits.Entries / 2);
-        if (isFull) return new StateResult(StateOutcome.Full, 0);
+        if (isFull) return new StateResult(StateOutcome.Full, Revision: 0);
         var place = _messages + entry.Priority.ToString(CultureInfo.InvariantCulture);
         State.Put(StateTopic.KeyOf(place, State.Revision), text, entry.Pack());
         Head = new QueueHead(Head.Length + 1);

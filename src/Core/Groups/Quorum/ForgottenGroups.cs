@@ -66,7 +66,7 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
 
         if (_voters != configured) effects.Write(new VotersRecord(_voters = configured));
         Invariant.That(configured.Contains(_unheard), configured, _unheard); // A removed node would never answer.
-        if (_unheard.Overlaps(view.Nodes)) effects.Send(_unheard & view.Nodes, new GroupNamesWanted(_view, ""));
+        if (_unheard.Overlaps(view.Nodes)) effects.Send(_unheard & view.Nodes, new GroupNamesWanted(_view, After: ""));
     }
 
     /// <summary>Handles a page of a peer's group names, after the caller has marked those groups.</summary>

@@ -44,7 +44,7 @@ public sealed class GroupQuorum : IComponent
         _forgotten = new ForgottenGroups(self, configuration.MemberNodes);
     }
 
-    public static ComponentKind Kind { get; } = new("group-quorum", "rules", 19)
+    public static ComponentKind Kind { get; } = new("group-quorum", "rules", Family: 19)
     {
         Create = node => new GroupQuorum(node.Self, node.Configuration),
         Messages =
@@ -114,7 +114,7 @@ public sealed class GroupQuorum : IComponent
         if (started.Recovering() is not null)
         {
             // Forget the primaries, because none could succeed one whose majority is among the lost nodes.
-            effects.Delete(new RecordRange(PrimaryRecord.Wire.Tag, 0, ulong.MaxValue));
+            effects.Delete(new RecordRange(PrimaryRecord.Wire.Tag, First: 0, ulong.MaxValue));
             return;
         }
 
@@ -150,9 +150,10 @@ public sealed class GroupQuorum : IComponent
     /// </summary>
     private void ForgetPrimaries(Effects effects)
     {
-        effects.Delete(new RecordRange(PrimaryRecord.Wire.Tag, 0, ulong.MaxValue));
+        effects.Delete(new RecordRange(PrimaryRecord.Wire.Tag, First: 0, ulong.MaxValue));
         foreach (var group in _votes.Keys.ToArray())
-            _votes[group] = new GroupVote(_self, new PrimaryRecord(++_lastNumber, group, default, [], []));
+            _votes[group] = new GroupVote(
+                _self, new PrimaryRecord(++_lastNumber, group, Last: default, Tried: [], Disks: []));
     }
 
     /// <summary>
@@ -187,7 +188,7 @@ public sealed class GroupQuorum : IComponent
         switch (changed.Rules.Quorum)
         {
             case GroupQuorumRule.Cluster:
-                Decide(changed.Group, true, effects);
+                Decide(changed.Group, isOwn: true, effects);
                 break;
             case GroupQuorumRule.Majority:
                 Decide(changed.Group, HasMajority(changed), effects);
@@ -196,7 +197,7 @@ public sealed class GroupQuorum : IComponent
                 Decide(changed.Group, changed.Rules.Own?.Sets.Any(changed.Nodes.Nodes.Contains) == true, effects);
                 break;
             case GroupQuorumRule.LastView:
-                if (!goesOn) Decide(changed.Group, false, effects);
+                if (!goesOn) Decide(changed.Group, isOwn: false, effects);
                 var vote = VoteOf(changed.Group);
                 var voters = VotersOf(changed.Rules);
                 // All nodes must number primaries alike, and the last changes of a view arrive after the next one is
@@ -230,7 +231,7 @@ public sealed class GroupQuorum : IComponent
         if (formed is not { } primary) return;
         Invariant.That(primary.Nodes.Contains(_self) && primary.Number > 0, primary.Nodes, _self, primary.Number);
         effects.Raise(new GroupPrimaryFormed(group, primary));
-        Decide(group, true, effects);
+        Decide(group, isOwn: true, effects);
         // Write last, so that the members do not wait for the disk a second time.
         _votes[group].KeepFormed(effects);
     }
@@ -269,7 +270,7 @@ public sealed class GroupQuorum : IComponent
     private GroupVote? VoteOf(string group)
     {
         if (_votes.TryGetValue(group, out var vote) || _votes.Count >= MaxRemembered) return vote;
-        var first = new PrimaryRecord(++_lastNumber, group, default, [], []);
+        var first = new PrimaryRecord(++_lastNumber, group, Last: default, Tried: [], Disks: []);
         _votes.Add(group, vote = new GroupVote(_self, first));
         return vote;
     }

@@ -40,7 +40,8 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
         _now = now;
         _attempt = null;
         _guarding = guarding;
-        if (known.Last.Number == 0 && !voters.IsEmpty) known = known with { Last = new GroupPrimary(0, voters) };
+        if (known.Last.Number == 0 && !voters.IsEmpty)
+            known = known with { Last = new GroupPrimary(Number: 0, voters) };
         Send(forgetting, effects);
         return GoOn(effects);
     }

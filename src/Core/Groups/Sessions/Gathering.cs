@@ -168,7 +168,7 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
                 OnGone([member], call.Step == SessionStep.Die);
                 break;
             case SessionStep.Overdue or SessionStep.NodesOff when member.Timer == call.About:
-                SetTimer(member, null);
+                SetTimer(member, delay: null);
                 OnTimer(member, call.Step == SessionStep.NodesOff);
                 break;
         }

@@ -10,7 +10,7 @@ namespace Ocf.Groups;
 /// <param name="idle">The <see cref="Idle"/> session of an earlier change; null if the client has none.</param>
 public sealed class ChangeRetry(SessionSequence? idle)
 {
-    private static readonly StateResult Unknown = new(StateOutcome.Unknown, 0);
+    private static readonly StateResult Unknown = new(StateOutcome.Unknown, Revision: 0);
 
     /// <summary>Whether the client must send <see cref="OpenClientSession"/> before its next attempt.</summary>
     public bool NeedsSession => Session is null;
@@ -26,13 +26,13 @@ public sealed class ChangeRetry(SessionSequence? idle)
     public bool IsInDoubt { get; private set; }
 
     /// <summary>The result if the client stops now.</summary>
-    public StateResult AtTimeout => IsInDoubt ? Unknown : new StateResult(StateOutcome.Unavailable, 0);
+    public StateResult AtTimeout => IsInDoubt ? Unknown : new StateResult(StateOutcome.Unavailable, Revision: 0);
 
     /// <param name="id">A random number.</param>
     public void OnOpened(ClientSessionOpened opened, ulong id)
     {
         Invariant.That(NeedsSession && !IsInDoubt); // A new session would not recognise a retry.
-        if (opened.Revision is { } revision) Session = new SessionSequence(id, revision, 1);
+        if (opened.Revision is { } revision) Session = new SessionSequence(id, revision, Sequence: 1);
     }
 
     /// <param name="answer">Null if the change was sent, and no answer came.</param>

@@ -41,7 +41,7 @@ internal sealed class ComponentCommands(StateMachine machine, RequestsUnderWay r
     {
         var bytes = asked.Command.CountBytes();
         Invariant.That(bytes <= StateLimits.Command, bytes);
-        _given.Add(requests.Give(asked.Command, null, effects, asked.OnlyIn), asked);
+        _given.Add(requests.Give(asked.Command, call: null, effects, asked.OnlyIn), asked);
     }
 
     /// <summary>A command of this node has been applied.</summary>

@@ -28,7 +28,7 @@ public sealed record DecisionsWanted(ViewId View) : Event;
 /// </remarks>
 internal sealed class DecisionEntries(ReplicatedLog log, StateMachine machine)
 {
-    private DecisionsLogged _told = new([], ViewId.None, true);
+    private DecisionsLogged _told = new(Entries: [], ViewId.None, IsAgreed: true);
     private LogPoint _seen;
 
     // The position of the last command about these entries, if that was not applied when it was seen.
@@ -84,6 +84,6 @@ internal sealed class DecisionEntries(ReplicatedLog log, StateMachine machine)
                 else values.Remove(action.Key);
         }
 
-        return [.. values.Select(each => new ClusterEntry(each.Key, each.Value, 0))];
+        return [.. values.Select(each => new ClusterEntry(each.Key, each.Value, Revision: 0))];
     }
 }

@@ -44,7 +44,7 @@ internal sealed class ExpiringEntries(StateMachine machine, RequestsUnderWay req
     {
         _byKey.Clear();
         _byTurn.Clear();
-        foreach (var entry in machine.Select("", isPrefix: true)) Follow(entry.Key, entry, now);
+        foreach (var entry in machine.Select(key: "", isPrefix: true)) Follow(entry.Key, entry, now);
     }
 
     /// <summary>
@@ -61,7 +61,7 @@ internal sealed class ExpiringEntries(StateMachine machine, RequestsUnderWay req
             var command = _byTurn.Values.First() is { IsTimer: true } timer
                 ? StateCommand.Of(new StateAction(StateActionKind.Call, timer.Key, Number: timer.Revision))
                 : CommandAt(now);
-            _command = requests.Give(command, null, effects, onlyIn: view);
+            _command = requests.Give(command, call: null, effects, onlyIn: view);
         }
         else if (_wakesAt is not { } set || next < set)
         {

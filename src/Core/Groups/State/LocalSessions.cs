@@ -69,7 +69,7 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
             effects.Answer(call.Call, new ProgramRefused(RefusalReason.Lost, why));
             if (!call.IsSession) continue;
             UndoUnanswered(call, level, effects);
-            Give(call, SessionStep.Die, 0, effects);
+            Give(call, SessionStep.Die, about: 0, effects);
         }
 
         _calls.Clear();
@@ -145,7 +145,7 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
             if (lost.IsEmpty || call.ReportedIn == view.Id) continue;
             call.ReportedIn = view.Id;
             var report = new SessionCall(SessionStep.NodesLost, call.Session, lost.Bits);
-            requests.Give(CommandOf(call.Key, report), null, effects, onlyIn: view.Id);
+            requests.Give(CommandOf(call.Key, report), call: null, effects, onlyIn: view.Id);
         }
     }
 
@@ -155,7 +155,7 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
         var isKnown = session is { IsSession: true } && session.Key.StartsWith(request.Key, StringComparison.Ordinal);
         var step = session is null ? SessionStep.Open : SessionStep.Act;
         var key = session?.Key ?? request.Key;
-        var command = CommandOf(key, new SessionCall(step, session?.Number ?? 0, 0, request.Data));
+        var command = CommandOf(key, new SessionCall(step, session?.Number ?? 0, About: 0, request.Data));
         ProgramRefused? refusal =
             request.Session is not null && !isKnown ? new(RefusalReason.Invalid, "no such call has joined")
             : !isAvailable ? new(RefusalReason.TryAgain, "this node has no quorum")
@@ -167,7 +167,7 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
             return;
         }
 
-        var number = requests.Give(command, null, effects);
+        var number = requests.Give(command, call: null, effects);
         Invariant.That(session is null || session.Number < number, session?.Number, number);
         _calls.Add(number, new OpenCall(request.Call, key, number, session?.Number ?? number, request.CanUndo));
     }
@@ -225,7 +225,7 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
     }
 
     private void Give(OpenCall call, SessionStep step, ulong about, Effects effects) =>
-        requests.Give(CommandOf(call.Key, new SessionCall(step, call.Session, about)), null, effects);
+        requests.Give(CommandOf(call.Key, new SessionCall(step, call.Session, about)), call: null, effects);
 
     private OpenCall? Find(ClientCall call) => _calls.Values.FirstOrDefault(each => each.Call == call);
 

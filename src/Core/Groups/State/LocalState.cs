@@ -31,7 +31,7 @@ internal sealed class LocalState(ComponentContext node)
 
     private bool HasSessions => _level >= FeatureLevel.ClientSessions;
 
-    private StateMachine Machine => _machine ??= new StateMachine([]);
+    private StateMachine Machine => _machine ??= new StateMachine(procedures: []);
 
     private StateReaders Readers => _readers ??= new StateReaders(node, Machine);
 
@@ -62,7 +62,8 @@ internal sealed class LocalState(ComponentContext node)
                 Readers.Answer(read, effects);
                 return true;
             case ChangeState change when KeysOf(change).Any(IsMeant):
-                if (Objection(change) is { } refused) effects.Answer(change.Call, new StateChanged(new(refused, 0)));
+                if (Objection(change) is { } refused)
+                    effects.Answer(change.Call, new StateChanged(new(refused, Revision: 0)));
                 else _waiting.Add(change);
                 Write(effects);
                 return true;
@@ -129,11 +130,11 @@ internal sealed class LocalState(ComponentContext node)
     {
         Invariant.That(_incarnation > 0 && _level >= FeatureLevel.ReplicatedState, _incarnation, _level);
         if (Machine.Recall(command) is { } known) return known;
-        if (BytesAfter(command) > StateLimits.LocalTotal) return new StateResult(StateOutcome.Full, 0);
+        if (BytesAfter(command) > StateLimits.LocalTotal) return new StateResult(StateOutcome.Full, Revision: 0);
         command = command with { MaxSessions = ClientSessions.InPiece };
         var position = Machine.At.Position + 1;
         var entry =
-            new LogEntry(new LogPoint(0, position), new ProgramCall(node.Self, _incarnation, position), command);
+            new LogEntry(new LogPoint(Term: 0, position), new ProgramCall(node.Self, _incarnation, position), command);
         var result = Machine.Apply(entry, new StateEditor(Machine, node));
         Readers.OnApplied(effects);
         return result;

@@ -80,7 +80,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
     }
 
     /// <param name="procedures">The rules of upper components, which run where the log is applied.</param>
-    public static ComponentKind With(params StateProcedure[] procedures) => new("state", "replicated", 10)
+    public static ComponentKind With(params StateProcedure[] procedures) => new("state", "replicated", Family: 10)
     {
         Create = node => new ReplicatedState(node.Self, node.Configuration, procedures),
         Messages =
@@ -138,7 +138,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
 
     /// <summary>The keys that clients on those nodes hold, such as those of elections.</summary>
     internal IEnumerable<string> HeldOn(NodeSet nodes) =>
-        from each in _machine.Select("", isPrefix: true)
+        from each in _machine.Select(key: "", isPrefix: true)
         where each.Holder is { } holder && nodes.Contains(holder.Node)
         select each.Key;
 
@@ -317,7 +317,12 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
                 Change(command, effects);
                 break;
             case StateQueried(var call, var query):
-                _requests.Read(new("", false, IsNewest: true, false, 0) { Call = call, Query = query }, effects);
+                _requests.Read(new(
+                    Key: "",
+                    IsPrefix: false,
+                    IsNewest: true,
+                    IsWatch: false,
+                    After: 0) { Call = call, Query = query }, effects);
                 break;
             case HoldPermit permit:
                 _holds.Begin(permit, effects);
@@ -355,7 +360,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
         // A node without quorum may not know the level of the cluster yet.
         else if (command.Call is { } call)
             effects.Answer(call, _member.View is null
-                ? new StateChanged(new StateResult(StateOutcome.Unavailable, 0))
+                ? new StateChanged(new StateResult(StateOutcome.Unavailable, Revision: 0))
                 : new ProgramRefused(
                     RefusalReason.Invalid,
                     $"that needs protocol level {command.Level}, and the cluster runs at {_level}; upgrade all nodes"));
@@ -410,7 +415,8 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
     {
         // A faulty leader has accepted a request twice. The duplicate is committed, so every member applies it twice.
         if (entry.Caller is { } again && again == _machine.LastOf(again.Node))
-            effects.Dispute(_member.Leader ?? _self, new CommandGiven(_followedIn, again.Number, entry.Command, 0));
+            effects.Dispute(
+                _member.Leader ?? _self, new CommandGiven(_followedIn, again.Number, entry.Command, Previous: 0));
         var result = _machine.Apply(entry, _editor);
         _news.ReportChanges(effects);
         if (entry.Caller is { } caller && caller.Node == _self && caller.Life == _requests.Incarnation)

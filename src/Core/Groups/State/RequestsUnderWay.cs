@@ -66,7 +66,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
         if (call is not null && ClusterEntry.IsMeant(command.Once)) outcome = StateOutcome.Invalid;
         if (outcome is { } refused)
         {
-            if (call is not null) effects.Answer(call.Value, new StateChanged(new StateResult(refused, 0)));
+            if (call is not null) effects.Answer(call.Value, new StateChanged(new StateResult(refused, Revision: 0)));
             return;
         }
 
@@ -129,7 +129,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
         // Commands are sent in the order of their numbers.
         Invariant.That(command.IsGiven == number <= _lastGiven, command.IsGiven, number, _lastGiven);
         var outcome = command.IsGiven ? StateOutcome.Unknown : StateOutcome.Unavailable;
-        effects.Answer(call, new StateChanged(new StateResult(outcome, 0)));
+        effects.Answer(call, new StateChanged(new StateResult(outcome, Revision: 0)));
         // Drop a command that was never sent to a leader, so that it cannot take effect later.
         if (command.IsGiven) command.Call = null;
         else _commands.Remove(number);

@@ -23,11 +23,12 @@ internal sealed class StateHolds(
     public void Begin(HoldPermit permit, Effects effects)
     {
         if (!permit.IsSound)
-            effects.Answer(permit.Call, new HoldTold(HoldState.Ended, 0, StateOutcome.Invalid));
+            effects.Answer(permit.Call, new HoldTold(HoldState.Ended, Token: 0, StateOutcome.Invalid));
         else if (LineOf(permit.Key).Length >= HoldPermit.MaxLine)
-            effects.Answer(permit.Call, new HoldTold(HoldState.Ended, 0, StateOutcome.Full));
+            effects.Answer(permit.Call, new HoldTold(HoldState.Ended, Token: 0, StateOutcome.Full));
         else
-            Begin(new HoldEntry(permit.Key, permit.Text, true) { Call = permit.Call, Permits = permit.Limit }, effects);
+            Begin(new HoldEntry(
+                permit.Key, permit.Text, IsExclusive: true) { Call = permit.Call, Permits = permit.Limit }, effects);
     }
 
     public void Begin(HoldEntry hold, Effects effects)
@@ -36,7 +37,7 @@ internal sealed class StateHolds(
             new StateAction(StateActionKind.Hold, hold.Key, hold.Value, hold.IsExclusive));
         if ((authority.IsLeaving ? StateOutcome.Unavailable : requests.Objection(command)) is { } refused)
         {
-            effects.Answer(hold.Call, new HoldTold(HoldState.Ended, 0, refused));
+            effects.Answer(hold.Call, new HoldTold(HoldState.Ended, Token: 0, refused));
             return;
         }
 
@@ -46,9 +47,9 @@ internal sealed class StateHolds(
             return;
         }
 
-        var number = requests.Give(command, null, effects);
+        var number = requests.Give(command, call: null, effects);
         Invariant.That(requests.IsUnderWay(number), number); // Else the hold would miss its result.
-        _holds.Add(number, new Hold(hold, null));
+        _holds.Add(number, new Hold(hold, Told: null));
     }
 
     /// <summary>
@@ -148,8 +149,8 @@ internal sealed class StateHolds(
             }
         }
 
-        if (actions.Count > 0) leading.Propose(new StateCommand([], actions), effects);
-        if (afterwards.Count > 0) leading.Propose(new StateCommand([], afterwards), effects);
+        if (actions.Count > 0) leading.Propose(new StateCommand(Conditions: [], actions), effects);
+        if (afterwards.Count > 0) leading.Propose(new StateCommand(Conditions: [], afterwards), effects);
     }
 
     private static bool FreesPermit(StateChange change) =>
@@ -213,7 +214,7 @@ internal sealed class StateHolds(
     {
         Invariant.That(!_holds.ContainsKey(number), number);
         var release = new StateAction(StateActionKind.Release, hold.Key, Number: number);
-        requests.Give(StateCommand.Of(release), null, effects);
+        requests.Give(StateCommand.Of(release), call: null, effects);
     }
 
     private void End(ulong number, Hold hold, StateOutcome outcome, Effects effects)
@@ -222,7 +223,7 @@ internal sealed class StateHolds(
         Invariant.That(authority.IsLeaving || !requests.IsUnderWay(number), number);
         var isKnown = _holds.Remove(number);
         Invariant.That(isKnown, number);
-        effects.Answer(hold.Call, new HoldTold(HoldState.Ended, 0, outcome));
+        effects.Answer(hold.Call, new HoldTold(HoldState.Ended, Token: 0, outcome));
     }
 
     /// <param name="Told">The state last reported to the client; null while its command is pending.</param>

@@ -49,7 +49,7 @@ internal sealed class StateNews(StateMachine machine)
     /// <summary>Flushes the collected audit records. Called after the last command of a step.</summary>
     public void EndBatch(Effects effects)
     {
-        if (_audited.Count > 0) Mirror([], [], effects);
+        if (_audited.Count > 0) Mirror(written: [], removed: [], effects);
     }
 
     /// <summary>Raises events with all internal and mirrored entries.</summary>
@@ -61,12 +61,13 @@ internal sealed class StateNews(StateMachine machine)
     {
         var entries = new List<ClusterEntry>();
         var mirrored = new List<StateEntry>();
-        foreach (var entry in machine.Select("", isPrefix: true))
+        foreach (var entry in machine.Select(key: "", isPrefix: true))
             if (IsMirrored(machine, entry.Key)) mirrored.Add(entry);
             else if (ClusterEntry.IsMeant(entry.Key)) entries.Add(new(entry.Key, entry.Value, entry.Changed));
         effects.Raise(new ClusterEntriesChanged(entries, IsWhole: true, isCurrent));
         if (isReplaced || mirrored.Count > 0 || machine.Trail.Last > 0)
-            effects.Raise(new MirroredEntriesChanged(mirrored, [], IsWhole: true) { Audited = machine.Trail.After(0) });
+            effects.Raise(
+                new MirroredEntriesChanged(mirrored, Removed: [], IsWhole: true) { Audited = machine.Trail.After(0) });
     }
 
     private void Mirror(IReadOnlyList<StateEntry> written, IReadOnlyList<StateEntry> removed, Effects effects)

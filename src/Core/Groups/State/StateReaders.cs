@@ -67,7 +67,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
             if (!watch.Read.IsPrefix || watch.Told >= (keepsRemovals ? _removed.LastUnder(watch.Read.Key) : _applied))
                 continue;
             watch.Told = _applied;
-            Send(watch.Read, _applied, isWhole: false, [], [], effects);
+            Send(watch.Read, _applied, isWhole: false, entries: [], gone: [], effects);
         }
 
         return keepsRemovals ? _removed.ToStored() : default;
@@ -145,7 +145,13 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         if (CoversTrail(read))
             entries = entries.Concat(machine.Trail.After(0).Select(record => record.ToEntry()))
                 .OrderBy(entry => entry.Key, StringComparer.Ordinal);
-        Send(read, machine.At.Position, isWhole: true, entries.Where(entry => IsMeant(read, entry.Key)), [], effects);
+        Send(
+            read,
+            machine.At.Position,
+            isWhole: true,
+            entries.Where(entry => IsMeant(read, entry.Key)),
+            gone: [],
+            effects);
     }
 
     private void ReportSince(ReadState watch, Effects effects)
@@ -155,7 +161,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
             if (change.Revision > watch.After)
                 Send(watch, change, effects);
         // The client learns that it has everything, even if nothing was changed.
-        Send(watch, machine.At.Position, isWhole: false, [], [], effects);
+        Send(watch, machine.At.Position, isWhole: false, entries: [], gone: [], effects);
     }
 
     /// <summary>Sends a command's changes to the entries that the client watches.</summary>
@@ -195,13 +201,14 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         }
 
         Invariant.That(there.Count + away.Count <= StatePiece.MaxParts, there.Count, away.Count);
-        effects.Answer(read.Call, new StateTold(revision, isWhole, false, there, away), !read.IsWatch);
+        effects.Answer(read.Call, new StateTold(revision, isWhole, IsMore: false, there, away), !read.IsWatch);
 
         void MakeRoom(int needed)
         {
             if (bytes >= StatePiece.Length || there.Count + away.Count == StatePiece.MaxParts)
             {
-                effects.Answer(read.Call, new StateTold(revision, isWhole, true, [.. there], [.. away]), false);
+                effects.Answer(
+                    read.Call, new StateTold(revision, isWhole, IsMore: true, [.. there], [.. away]), isLast: false);
                 isWhole = false;
                 bytes = 0;
                 there.Clear();
@@ -242,9 +249,9 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         [
             .. Parts,
             .. Audited.Select(record => record.ToEntry())
-                .Select(entry => new StateChange(entry.Key, null, entry, StateChangeReason.Set)),
+                .Select(entry => new StateChange(entry.Key, Before: null, entry, StateChangeReason.Set)),
             .. Forgotten.Select(record => record.ToEntry())
-                .Select(entry => new StateChange(entry.Key, entry, null, StateChangeReason.Removed)),
+                .Select(entry => new StateChange(entry.Key, entry, After: null, StateChangeReason.Removed)),
         ];
     }
 }

@@ -15,7 +15,7 @@ internal static class BranchRecovery
         var keys = new SortedSet<string>(entries.Select(entry => entry.Key), StringComparer.Ordinal);
         if (entries.FirstOrDefault(entry => entry.Key == TransactionEntries.Domain) is not { Value: var domain })
             return []; // There never was a transaction.
-        var own = TransactionEntries.Commit(asked.Participant, "");
+        var own = TransactionEntries.Commit(asked.Participant, branch: "");
         var orders = new List<BranchOrder>();
         var inDoubt = new SortedSet<string?>(Subordinates.InDoubt(entries), StringComparer.Ordinal);
         foreach (var entry in entries)

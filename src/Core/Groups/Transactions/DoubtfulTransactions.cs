@@ -54,9 +54,9 @@ internal sealed class DoubtfulTransactions
         var doubtful = new SortedDictionary<string, DoubtfulTransaction>(StringComparer.Ordinal);
         foreach (var (key, value) in _entries)
             if (SubordinateEntry.Read(key, value) is not { } known)
-                doubtful[NameIn(key)] = new(NameIn(key), false, BeganAt(value));
+                doubtful[NameIn(key)] = new(NameIn(key), IsPrepared: false, BeganAt(value));
             else if (known.State == SubordinateState.Prepared)
-                doubtful[known.Name] = new(known.Name, true, BeganAt(known.Text));
+                doubtful[known.Name] = new(known.Name, IsPrepared: true, BeganAt(known.Text));
         return
         [
             .. doubtful.Values.OrderBy(each => each.BeganAt is null)

@@ -54,21 +54,21 @@ internal sealed class StoreTable
 
     public BranchTold Prepare(PrepareBranch asked, Effects effects)
     {
-        if (_prepared.ContainsKey(asked.Branch)) return new BranchTold(BranchState.Prepared, "");
+        if (_prepared.ContainsKey(asked.Branch)) return new BranchTold(BranchState.Prepared, Why: "");
         var once = asked.IsAlone ? asked.Once : "";
-        if (_keys.Contains(once)) return new BranchTold(BranchState.Done, "");
+        if (_keys.Contains(once)) return new BranchTold(BranchState.Done, Why: "");
         if (asked.IsRetry && _keys.HasForgotten)
             return new BranchTold(BranchState.Unreachable, "the store cannot tell whether it has committed the branch");
         if (Objection(asked) is { } why) return new BranchTold(BranchState.Refused, why);
-        if (asked.Reads.Count + asked.Writes.Count == 0) return new BranchTold(BranchState.ReadOnly, "");
+        if (asked.Reads.Count + asked.Writes.Count == 0) return new BranchTold(BranchState.ReadOnly, Why: "");
         var version = asked.IsAlone ? ++_lastVersion : 0;
         string[] reads = [.. asked.Reads.Select(read => read.Key)];
         var branch = new BranchRecord(_lastBranch + 1, asked.Branch, reads, asked.Writes, version, once);
         effects.Write(branch);
         Hold(branch);
-        if (!asked.IsAlone) return new BranchTold(BranchState.Prepared, "");
+        if (!asked.IsAlone) return new BranchTold(BranchState.Prepared, Why: "");
         CarryOut(branch, effects);
-        return new BranchTold(BranchState.Done, "");
+        return new BranchTold(BranchState.Done, Why: "");
     }
 
     /// <summary>

@@ -26,7 +26,7 @@ internal static class Subordinates
     /// </summary>
     public static SubordinatesListed List(ListSubordinates asked, IReadOnlyList<StateEntry> entries)
     {
-        var prefix = TransactionEntries.Subordinate(asked.Participant, "");
+        var prefix = TransactionEntries.Subordinate(asked.Participant, branch: "");
         var branches =
             from entry in entries
             where entry.Key.StartsWith(prefix, StringComparison.Ordinal)
@@ -59,7 +59,7 @@ internal static class Subordinates
         };
         if (outcome is { } answer)
         {
-            effects.Answer(asked.Call, new TransactionTold(answer, "", []));
+            effects.Answer(asked.Call, new TransactionTold(answer, Id: "", Orders: []));
             return;
         }
 

@@ -40,7 +40,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
         Phase = TransactionPhase.Working;
         _revision = revision;
         _id = TransactionEntries.BranchPrefixOf(domain) + name;
-        effects.Answer(Call, new TransactionTold(TransactionOutcome.Open, _id, []), isLast: false);
+        effects.Answer(Call, new TransactionTold(TransactionOutcome.Open, _id, Orders: []), isLast: false);
     }
 
     public void OnReport(ReportBranches report, Effects effects)
@@ -48,7 +48,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
         var isNamed = report.Superior is null || TransactionEntries.IsParticipant(report.Superior.Participant);
         if (_asks is not null || !isNamed || !CanReport(report.Branches))
         {
-            effects.Answer(report.Call, new TransactionTold(TransactionOutcome.Invalid, _id, []));
+            effects.Answer(report.Call, new TransactionTold(TransactionOutcome.Invalid, _id, Orders: []));
             return;
         }
 
@@ -74,7 +74,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
     {
         Invariant.That(Phase == TransactionPhase.Beginning);
         GiveUp(effects);
-        effects.Answer(Call, new TransactionTold(TransactionOutcome.Unavailable, "", []));
+        effects.Answer(Call, new TransactionTold(TransactionOutcome.Unavailable, Id: "", Orders: []));
     }
 
     /// <summary>Handles the result of the command that decides the transaction.</summary>
@@ -86,7 +86,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
             case StateOutcome.Done when _superior is not null:
                 Phase = TransactionPhase.Over;
                 _outcome = TransactionOutcome.Prepared;
-                Send(null, effects);
+                Send(action: null, effects);
                 break;
             case StateOutcome.Done:
                 Phase = TransactionPhase.Over;
@@ -116,11 +116,11 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
         else if (Phase == TransactionPhase.Deciding)
         {
             _outcome = TransactionOutcome.Unknown;
-            Send(null, effects);
+            Send(action: null, effects);
         }
         else if (_outcome == TransactionOutcome.Mixed)
         {
-            Send(null, effects);
+            Send(action: null, effects);
         }
     }
 
@@ -130,7 +130,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
     public void OnContradictionKept(Effects effects)
     {
         Invariant.That(_outcome == TransactionOutcome.Mixed);
-        Send(null, effects);
+        Send(action: null, effects);
     }
 
     /// <summary>A request of the client has ended, and perhaps the client with it.</summary>
@@ -232,7 +232,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
         Invariant.That(outcome != TransactionOutcome.Committed || _branches.Count <= 1);
         GiveUp(effects);
         _outcome = outcome;
-        Send(null, effects);
+        Send(action: null, effects);
     }
 
     /// <summary>Removes the open transaction's entry, so that no decision to commit can succeed any more.</summary>

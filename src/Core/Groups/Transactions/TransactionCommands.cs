@@ -15,7 +15,7 @@ internal static class TransactionCommands
     /// </summary>
     public static ComponentCommand NameDomain(ulong number, ulong revision, string domain) => new(
         new StateCommand(
-            [new StateCondition(TransactionEntries.Domain, 0)],
+            [new StateCondition(TransactionEntries.Domain, Revision: 0)],
             [new StateAction(StateActionKind.Set, TransactionEntries.Domain, domain)]),
         new Naming(number, revision), TransactionEntries.Domain);
 
@@ -38,7 +38,7 @@ internal static class TransactionCommands
         {
             var key = TransactionEntries.Subordinate(superior.Participant, superior.Branch);
             var entry = new SubordinateEntry(SubordinateState.Prepared, name, text);
-            conditions.Add(new StateCondition(key, 0));
+            conditions.Add(new StateCondition(key, Revision: 0));
             actions.Add(new StateAction(StateActionKind.Set, key, entry.Value));
         }
 
@@ -65,7 +65,7 @@ internal static class TransactionCommands
                     StateActionKind.Set, TransactionEntries.Contradicted(participant, branch), text));
         }
 
-        return new StateCommand([], actions);
+        return new StateCommand(Conditions: [], actions);
     }
 }
 

@@ -33,7 +33,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
     private long _committed;
     private bool _isQuorate;
 
-    public static ComponentKind Kind { get; } = new("transactions", "replicated", 14)
+    public static ComponentKind Kind { get; } = new("transactions", "replicated", Family: 14)
     {
         Create = node => new TransactionMonitor(node.Self),
         Messages =
@@ -78,7 +78,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
                     Refuse(report, TransactionOutcome.Invalid, effects);
                 break;
             case RecoverBranches recover when Admit(recover, recover.Participant, effects):
-                var finished = TransactionCommands.Finish(recover.Branches, "");
+                var finished = TransactionCommands.Finish(recover.Branches, text: "");
                 effects.Raise(new ComponentCommand(finished, recover, TransactionEntries.Prefix));
                 break;
             case DecideSubordinate decide when Admit(decide, decide.Participant, effects):
@@ -127,7 +127,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
         each => each.Call.Session == begun.Session && each.Call.Number == begun.Number);
 
     private static void Refuse(ClientRequest asked, TransactionOutcome outcome, Effects effects) =>
-        effects.Answer(asked.Call, new TransactionTold(outcome, "", []));
+        effects.Answer(asked.Call, new TransactionTold(outcome, Id: "", Orders: []));
 
     /// <returns>False if the request is refused.</returns>
     private bool Admit(ClientRequest asked, string participant, Effects effects)
@@ -192,7 +192,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
                 break;
             case RecoverBranches recover:
                 var orders = BranchRecovery.Judge(recover, done.Seen);
-                effects.Answer(recover.Call, new TransactionTold(TransactionOutcome.Open, "", orders));
+                effects.Answer(recover.Call, new TransactionTold(TransactionOutcome.Open, Id: "", orders));
                 break;
         }
     }

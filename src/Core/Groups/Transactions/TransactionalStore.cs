@@ -13,7 +13,7 @@ public sealed class TransactionalStore : IComponent
     private readonly StoreTable _table = new();
     private int _level;
 
-    public static ComponentKind Kind { get; } = new("store", "serialisable", 20)
+    public static ComponentKind Kind { get; } = new("store", "serialisable", Family: 20)
     {
         Create = _ => new TransactionalStore(),
         Messages =
@@ -52,7 +52,7 @@ public sealed class TransactionalStore : IComponent
                 break;
             case EndBranch end:
                 _table.End(end, effects);
-                effects.Answer(end.Call, new BranchTold(BranchState.Done, ""));
+                effects.Answer(end.Call, new BranchTold(BranchState.Done, Why: ""));
                 break;
             case ListBranches list:
                 effects.Answer(list.Call, new BranchesTold([.. _table.Prepared]));

@@ -23,7 +23,7 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
     public static StateProcedure Procedure { get; } =
         new SessionProcedure<VotingHead, VoterEntry>(Prefix, (state, key) => new VotingProtocol(state, key), Accepts);
 
-    public static ComponentKind Kind { get; } = new("voting", "replicated", 24)
+    public static ComponentKind Kind { get; } = new("voting", "replicated", Family: 24)
     {
         Create = node => new GroupVoting(node.Configuration),
         Messages =
@@ -50,11 +50,12 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
                 OnJoin(join, effects);
                 break;
             case ProposeVote(var member, var proposal) propose:
-                var act = new VoterAct(proposal, null, UnequalVotes(), configuration.MemberNodes);
+                var act = new VoterAct(proposal, Ballot: null, UnequalVotes(), configuration.MemberNodes);
                 effects.Raise(new SessionRequest(propose.Call, Prefix, member, act.Pack()));
                 break;
             case CastVote(var member, var ballot) cast:
-                effects.Raise(new SessionRequest(cast.Call, Prefix, member, new VoterAct(null, ballot, []).Pack()));
+                effects.Raise(new SessionRequest(
+                    cast.Call, Prefix, member, new VoterAct(Proposal: null, ballot, Votes: []).Pack()));
                 break;
         }
     }
@@ -62,7 +63,13 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
     private void OnJoin(JoinVoting join, Effects effects)
     {
         var named = new JoinGroup(
-            join.Group, "", true, new GroupRules(false, false, join.Quorum), false, join.Voters, join.Sets);
+            join.Group,
+            Text: "",
+            IsMember: true,
+            new GroupRules(IsClosed: false, AsksMembers: false, join.Quorum),
+            KeepsState: false,
+            join.Voters,
+            join.Sets);
         if (GroupRequestRules.Resolve(named, configuration) is not { Rules: var rules })
         {
             const string why = "a quorum rule names members of the cluster, and any two of its sets share a node";
@@ -74,7 +81,7 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
         var voter = new VoterEntry(
             join.Text, join.Weight, Quorum: quorum, Admission: join.Weight > 0 ? join.Admission : null).Pack();
         Invariant.That(voter.Bytes.Length < StateLimits.Data);
-        effects.Raise(new SessionRequest(join.Call, Prefix + join.Group, null, voter));
+        effects.Raise(new SessionRequest(join.Call, Prefix + join.Group, Session: null, voter));
     }
 
     private List<int> UnequalVotes()
@@ -106,11 +113,11 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
     /// </summary>
     private static bool Accepts(SessionCall call) => call.Step == SessionStep.Open
         ? call.Data.Holds<VoterEntry>(voter => voter is { Vote: null, Message: "", IsTardy: false }
-            && Objection(new JoinVoting(Prefix, "", voter.Weight, Admission: voter.Admission)) is null
+            && Objection(new JoinVoting(Prefix, Text: "", voter.Weight, Admission: voter.Admission)) is null
             && (voter.Quorum is not { } quorum || (quorum.Last.IsEmpty && AreVotesOf(quorum.Voters, quorum.Votes)
                 && (quorum.Votes.Count == 0 || quorum.Rule == GroupQuorumRule.Majority))))
         : call.Data.Holds<VoterAct>(act => AreVotesOf(act.Nodes, act.Votes)
-            && (act.Proposal is null || Objection(new ProposeVote(0, act.Proposal)) is null));
+            && (act.Proposal is null || Objection(new ProposeVote(Member: 0, act.Proposal)) is null));
 
     private static bool AreVotesOf(NodeSet nodes, IReadOnlyList<int> votes) =>
         votes.Count == 0 || (votes.Count == nodes.Count && votes.All(each => each >= 0));

@@ -104,9 +104,9 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         Invariant.That(State.Revision > Head.Last && Voters.All(voter => voter.Id < State.Revision));
         var (limit, approvesByDefault, needsMajority) = applicant.Data.Admission;
         var proposal = new Proposal(
-            applicant.Data.Text, limit, null, approvesByDefault, needsMajority, Admit: applicant.Id);
+            applicant.Data.Text, limit, State: null, approvesByDefault, needsMajority, Admit: applicant.Id);
         Head = Head with { Proposal = proposal, Number = State.Revision };
-        BeginPhase(proposal, []);
+        BeginPhase(proposal, before: []);
     }
 
     private void Admit(VoterSession applicant)
@@ -145,8 +145,8 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         {
             Invariant.That(Head.Phase == 0 && State.Revision > Head.Last);
             Head = Head with { Proposal = proposal, Number = State.Revision, Proposer = State.Caller };
-            if (proposal.Limit is null) Decide(proposal, [], isApproved: true);
-            else BeginPhase(proposal, []);
+            if (proposal.Limit is null) Decide(proposal, votes: [], isApproved: true);
+            else BeginPhase(proposal, before: []);
         }
     }
 
@@ -161,7 +161,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
 
         Invariant.That(voter.Data.Weight > 0 && voter.Id < Head.Number);
         voter.Data = voter.Data with { Vote = ballot.Vote, Message = ballot.Message };
-        SetTimer(voter, null);
+        SetTimer(voter, delay: null);
         // A voter that is outvoted must not decide what the others approve.
         if (ballot.Vote != Vote.Reject) proposal = proposal with { State = ballot.State ?? proposal.State };
         if (ballot.ApprovesByDefault is { } approves) proposal = proposal with { ApprovesByDefault = approves };

@@ -26,7 +26,7 @@ public sealed partial record VotingQuorum(
         if (rules.Quorum is GroupQuorumRule.None or GroupQuorumRule.Cluster) return null;
         var voters = rules.Voters.IsEmpty ? configuration.MemberNodes : rules.Voters;
         Invariant.That(rules.Own is not null == (rules.Quorum == GroupQuorumRule.Sets));
-        return new VotingQuorum(rules.Quorum, voters, [], rules.Own, HasAllNodes: rules.Voters.IsEmpty);
+        return new VotingQuorum(rules.Quorum, voters, Votes: [], rules.Own, HasAllNodes: rules.Voters.IsEmpty);
     }
 
     /// <summary>Whether the rule that a joining client names is the same as this one.</summary>

@@ -108,10 +108,10 @@ internal sealed class LockClients(
         Invariant.That((terms is null) == (open.Rules is null));
         var key = LockKey.OfSpace(open.Name);
         if (!locks.HasRoomFor(key)) return LockTold.Of(LockOutcome.Full);
-        var take = new TakeLock(open.Name, LockMode.Null, Forever, open.Text, "") { Call = open.Call };
-        var own = locks.Add(key, take, null, now);
+        var take = new TakeLock(open.Name, LockMode.Null, Forever, open.Text, Owner: "") { Call = open.Call };
+        var own = locks.Add(key, take, parent: null, now);
         own.IsPrivileged = open.Needs == ClientAccess.Administer;
-        var wish = new LockWish(take.Mode, default, Forever, terms?.Content, now)
+        var wish = new LockWish(take.Mode, Flags: default, Forever, terms?.Content, now)
         {
             Call = open.Call, IsTry = open.IsNew,
         };

@@ -44,7 +44,7 @@ internal sealed class LockLists
         {
             var locks = report.Select(question.In(ViewId.None), now);
             var isMore = locks.Count == ListLocks.MaxLocks;
-            effects.Answer(question.Asked.Call, new LocksListed(locks, isMore, [], IsTooEarly: true));
+            effects.Answer(question.Asked.Call, new LocksListed(locks, isMore, AwaitedNodes: [], IsTooEarly: true));
         }
 
         _open.Clear();

@@ -70,7 +70,7 @@ internal sealed class LockWishes(
         Invariant.That(!own.HasChildren);
         var unclean = own.Mode is null ? LockOutcome.Unavailable : LockOutcome.Lost;
         Detach(own, isClean ? LockOutcome.Released : unclean, effects);
-        if (own is { IsSpace: true, Mode: not null }) effects.Raise(new LockspaceUsed(own.Taken.Name, false));
+        if (own is { IsSpace: true, Mode: not null }) effects.Raise(new LockspaceUsed(own.Taken.Name, IsOpen: false));
         var parent = own.Parent;
         locks.Remove(own);
         SendFarewell(own, isClean, effects);
@@ -83,7 +83,8 @@ internal sealed class LockWishes(
     public void DropIfUnneeded(OwnLock? parent, Effects effects)
     {
         Invariant.That(parent is null or { Mode: not null });
-        if (parent is { IsOrphan: true, IsPersistent: false, HasChildren: false }) Drop(parent, false, effects);
+        if (parent is { IsOrphan: true, IsPersistent: false, HasChildren: false })
+            Drop(parent, isClean: false, effects);
     }
 
     public void OnTimeout(LockPatienceOver over, Effects effects)
@@ -214,7 +215,8 @@ internal sealed class LockWishes(
                 Drop(own, isClean: true, effects);
                 break;
             case LockOutcome.Granted:
-                if (own is { IsSpace: true, Mode: null }) effects.Raise(new LockspaceUsed(own.Taken.Name, true));
+                if (own is { IsSpace: true, Mode: null })
+                    effects.Raise(new LockspaceUsed(own.Taken.Name, IsOpen: true));
                 own.Grant(news);
                 Grants++;
                 Answer(own, LockOutcome.Granted, effects);

@@ -33,7 +33,7 @@ internal sealed class MasterSearch
     {
         Invariant.That(!_open.Contains(master));
         if (_wanted.Contains(master)) return;
-        if ((_wanted - _open).IsEmpty) effects.After(_pause, new MastersDue(_view, 1));
+        if ((_wanted - _open).IsEmpty) effects.After(_pause, new MastersDue(_view, Attempt: 1));
         _wanted += master;
         effects.Send(master, new MasterWanted(_view));
     }

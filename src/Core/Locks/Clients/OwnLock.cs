@@ -126,8 +126,8 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant 
 
     private void Recount<T>(ref T counted, T value)
     {
-        Tally?.Count(this, -1);
+        Tally?.Count(this, sign: -1);
         counted = value;
-        Tally?.Count(this, 1);
+        Tally?.Count(this, sign: 1);
     }
 }

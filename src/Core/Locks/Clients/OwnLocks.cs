@@ -14,7 +14,7 @@ internal sealed class OwnLocks
     private readonly SortedDictionary<(ulong Session, ulong Number), OwnLock> _byCall = [];
     private readonly SortedSet<(string? Key, ulong Number)> _byKey = new(ByKey);
     private readonly SortedDictionary<string, LockspaceTally> _spaces = new(StringComparer.Ordinal);
-    private readonly LockspaceTally _defaultSpace = new("");
+    private readonly LockspaceTally _defaultSpace = new(name: "");
     private ulong _last;
 
     public int Count => _locks.Count;
@@ -59,7 +59,7 @@ internal sealed class OwnLocks
     {
         var isKnown = _locks.Remove(own.Number) && _byKey.Remove((own.Key, own.Number));
         Invariant.That(isKnown && own is { IsOrphan: true, HasChildren: false });
-        own.MoveBelow(null);
+        own.MoveBelow(parent: null);
         own.IsOver = true;
         if (own.Tally is { Entries: 1, Name: not "" } last) _spaces.Remove(last.Name);
         own.Tally = null;
@@ -88,7 +88,7 @@ internal sealed class OwnLocks
 
     private LockspaceTally TallyOf(string key)
     {
-        if (LockKey.IsBelow(key, "")) return _defaultSpace;
+        if (LockKey.IsBelow(key, stem: "")) return _defaultSpace;
         var name = LockKey.Split(key).Space;
         return _spaces.TryGetValue(name, out var known) ? known : _spaces[name] = new LockspaceTally(name);
     }

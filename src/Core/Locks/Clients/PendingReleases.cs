@@ -13,9 +13,9 @@ internal sealed class PendingReleases(LockPost post)
     private readonly List<Reply> _unsent = [];
     private readonly Queue<(PostMark[] Marks, Reply[] Replies)> _sent = [];
 
-    public void Answer(ClientCall call, LockTold told) => _unsent.Add(new Reply(told, call, default));
+    public void Answer(ClientCall call, LockTold told) => _unsent.Add(new Reply(told, call, To: default));
 
-    public void Send(NodeId to, PurgeDone done) => _unsent.Add(new Reply(done, default, to));
+    public void Send(NodeId to, PurgeDone done) => _unsent.Add(new Reply(done, Call: default, to));
 
     /// <summary>Called at the end of each step.</summary>
     public void Advance(Effects effects)

@@ -73,7 +73,7 @@ internal sealed class Delegations(View view)
     /// <summary>
     /// Returns a placeholder for an unknown writer on the node. It uses the number zero, which no lock has.
     /// </summary>
-    private ProgramCall WriterOn(NodeId node) => new(node, view.IncarnationOf(node), 0);
+    private ProgramCall WriterOn(NodeId node) => new(node, view.IncarnationOf(node), Number: 0);
 
     private sealed record Delegation(NodeId Delegate, ulong Token)
     {

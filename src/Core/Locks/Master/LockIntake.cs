@@ -24,7 +24,7 @@ internal sealed class LockIntake(View view, TimeSpan pause)
         if (IsBegun) return;
         Invariant.That(_complete.IsEmpty);
         IsBegun = true;
-        Ask(0, effects);
+        Ask(attempt: 0, effects);
     }
 
     public void OnDue(IntakeDue due, Effects effects)

@@ -106,7 +106,7 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
         if (_delegations.TryHold(from, order, post, effects)) return;
         var decides = Decides(order.Name);
         if (!decides && order.Newest is { } newest)
-            NameOf(order.Name).Learn(new BroughtValue(order.Name, newest, default));
+            NameOf(order.Name).Learn(new BroughtValue(order.Name, newest, Writer: default));
         var isAsk = order.Kind == LockOrderKind.Ask;
         Invariant.That(decides || !isAsk);
         var name = isAsk ? NameOf(order.Name) : _names.GetValueOrDefault(order.Name);
@@ -137,7 +137,8 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
         {
             var name = NameOf(news.Delegated);
             name.Learn(news.Value);
-            var known = new ReturnedLock(news.Number, news.Mode, news.Token, own.Taken.Range, null, (uint)own.Lasting);
+            var known = new ReturnedLock(
+                news.Number, news.Mode, news.Token, own.Taken.Range, Wanted: null, (uint)own.Lasting);
             Restore(name, post.Self, known with { IsWitness = news.IsWitness });
             Witnesses.Watch(name, effects);
         }

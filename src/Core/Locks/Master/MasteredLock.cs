@@ -141,7 +141,7 @@ internal sealed class MasteredLock(string name)
                 : LockOutcome.Mismatch;
         if (order.Value is not { } terms) return LockOutcome.NotFound;
         Invariant.That(new SpaceTerms(terms).ValueLength is >= 0 and <= LockLimits.Value);
-        Value = new LockValue(terms, token, false);
+        Value = new LockValue(terms, token, IsStale: false);
         return null;
     }
 }

@@ -196,5 +196,5 @@ public sealed partial record LockTold(
     internal override bool IsRevocation => Outcome == LockOutcome.Lost;
 
     internal static LockTold Of(LockOutcome outcome, string why = "") =>
-        new(outcome, LockMode.Null, 0, LockValue.None, Why: why);
+        new(outcome, LockMode.Null, Token: 0, LockValue.None, Why: why);
 }

@@ -13,7 +13,7 @@ internal readonly record struct SpaceTerms(Payload Content)
     /// <summary>The character that encodes zero. Each number is one character, counted from this one.</summary>
     private const char Zero = '0';
 
-    public static SpaceTerms Default { get; } = Of(LockLimits.Value, false, false, []);
+    public static SpaceTerms Default { get; } = Of(LockLimits.Value, isFair: false, isRestricted: false, masters: []);
 
     public int ValueLength => Content.Bytes.Span[0] - Zero;
 

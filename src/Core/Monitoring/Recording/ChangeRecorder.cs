@@ -73,7 +73,8 @@ internal sealed class ChangeRecorder : IHostObserver
                 History.Incarnation = started.Incarnation;
                 StartedAt = History.Date;
                 Views.Began = _now;
-                History.Add(new(ChangeKind.DaemonStarted, History.Self, "", "started", $"{History.Self} has started"));
+                History.Add(
+                    new(ChangeKind.DaemonStarted, History.Self, Subject: "", "started", $"{History.Self} has started"));
                 break;
             case AgentReply reply:
                 Instances.OnReply(reply);
@@ -90,7 +91,7 @@ internal sealed class ChangeRecorder : IHostObserver
                 Instances.OnReconfigured();
                 Fencing.OnReconfigured();
                 History.Add(new(
-                    ChangeKind.ConfigurationChanged, History.Self, "", "applied",
+                    ChangeKind.ConfigurationChanged, History.Self, Subject: "", "applied",
                     $"{History.Self} has applied revision {revision} of the configuration", Count: (long)revision));
                 break;
         }
@@ -130,7 +131,7 @@ internal sealed class ChangeRecorder : IHostObserver
                 break;
             case LeftCluster left:
                 var how = left.Detaches ? "detached" : "left";
-                History.Add(new(ChangeKind.DaemonStopped, History.Self, "", how, $"{History.Self} has {how}"));
+                History.Add(new(ChangeKind.DaemonStopped, History.Self, Subject: "", how, $"{History.Self} has {how}"));
                 break;
         }
     }

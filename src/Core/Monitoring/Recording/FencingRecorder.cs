@@ -42,7 +42,7 @@ internal sealed class FencingRecorder(ChangeHistory history)
             case FenceBegun begun:
                 Add(new FenceLine(
                     cluster.NameOf(begun.Target), history.Self, cluster.NameOf(begun.Executor), begun.Device,
-                    begun.Attempt, FenceLine.Pending, "", _why, 0));
+                    begun.Attempt, FenceLine.Pending, Text: "", _why, At: 0));
                 break;
             case FenceEnded ended:
                 var news = FenceNews.Of(ended.Entry, cluster);

@@ -21,7 +21,7 @@ internal sealed class LinkRecorder(ChangeHistory history)
         var link = $"the link from {history.Self} to {peer.Node}";
         if (TryChange($"{node.Index}", state, initial: Down))
             history.Add(new(
-                state == Suspect ? ChangeKind.NodeSuspected : ChangeKind.LinkChanged, peer.Node, "", state,
+                state == Suspect ? ChangeKind.NodeSuspected : ChangeKind.LinkChanged, peer.Node, Subject: "", state,
                 state == Suspect ? $"{peer.Node} is {peer.Verdict}"
                 : state == Up ? $"{link} is up"
                 : $"{link} is {state} ({peer.Verdict})",

@@ -33,7 +33,11 @@ internal sealed class TopicTail(string topic, ChangeHistory history)
 
         if (WasCurrent && last - _last > (ulong)(events?.Count ?? 0))
             history.Add(new(
-                ChangeKind.Gap, history.Self, topic, "", $"{history.Self} has missed events of the topic {topic}"));
+                ChangeKind.Gap,
+                history.Self,
+                topic,
+                State: "",
+                $"{history.Self} has missed events of the topic {topic}"));
         _last = last;
         return events is null ? Array.Empty<StateEntry>() : events;
     }

@@ -49,7 +49,7 @@ internal sealed class ViewRecorder(ChangeHistory history)
 
     public void CheckFirstQuorum(Instant now)
     {
-        if (!_hasReportedQuorum && now - Began >= FirstQuorumTimeout) AddQuorum("", has: false);
+        if (!_hasReportedQuorum && now - Began >= FirstQuorumTimeout) AddQuorum(scope: "", has: false);
     }
 
     private void AddQuorum(string scope, bool has)
@@ -64,7 +64,7 @@ internal sealed class ViewRecorder(ChangeHistory history)
     {
         string[] names = [.. view.Members.Select(member => history.Configuration.NameOf(member.Node))];
         history.Add(new(
-            ChangeKind.ViewInstalled, names[0], "", "installed", $"view {view.Id}: {string.Join(", ", names)}",
+            ChangeKind.ViewInstalled, names[0], Subject: "", "installed", $"view {view.Id}: {string.Join(", ", names)}",
             Count: names.Length));
         foreach (var (place, member) in (_view?.Members ?? []).Index())
         {
@@ -72,14 +72,18 @@ internal sealed class ViewRecorder(ChangeHistory history)
             var name = _recent[^1].Members[place];
             var isClean = _departed[member.Node.Index] == member.Incarnation;
             history.Add(new(
-                ChangeKind.NodeLeft, name, "", isClean ? "left" : "lost", name + (isClean ? " has left" : " is lost")));
+                ChangeKind.NodeLeft,
+                name,
+                Subject: "",
+                isClean ? "left" : "lost",
+                name + (isClean ? " has left" : " is lost")));
         }
 
         foreach (var (member, name) in view.Members.Zip(names))
             if (_view?.IncarnationOf(member.Node) != member.Incarnation)
-                history.Add(new(ChangeKind.NodeJoined, name, "", "member", $"{name} is a member"));
+                history.Add(new(ChangeKind.NodeJoined, name, Subject: "", "member", $"{name} is a member"));
         if (_recent.Count == Inventory.MaxViews) _recent.RemoveAt(0);
-        _recent.Add(new ViewSummary(view.Id.Packed, history.Date, false, names));
+        _recent.Add(new ViewSummary(view.Id.Packed, history.Date, IsQuorate: false, names));
         _view = view;
     }
 }

@@ -33,9 +33,10 @@ internal sealed class InventoryReader(
         var actions = recorder.Actions.Version == known ? [] : recorder.Actions.All;
         return
         [
-            new(inventory, [], [], recorder.Actions.Version),
-            new(null, [], [.. PreferencesOf(cluster).Take(InventoryPart.MaxPreferences)]),
-            .. actions.Chunk(InventoryPart.MaxActions).Select(some => new InventoryPart(null, some, [])),
+            new(inventory, Actions: [], Preferences: [], recorder.Actions.Version),
+            new(Inventory: null, Actions: [], [.. PreferencesOf(cluster).Take(InventoryPart.MaxPreferences)]),
+            .. actions.Chunk(InventoryPart.MaxActions)
+                .Select(some => new InventoryPart(Inventory: null, some, Preferences: [])),
         ];
     }
 

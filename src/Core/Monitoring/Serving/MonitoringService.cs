@@ -23,7 +23,7 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
 
     public int Watchers => _watchers.Count;
 
-    public static ComponentKind With(Func<ComponentKind, bool> isBuiltIn) => new("monitoring", "local", 44)
+    public static ComponentKind With(Func<ComponentKind, bool> isBuiltIn) => new("monitoring", "local", Family: 44)
     {
         Interface = typeof(IMonitoring),
         RunsOnRemoteNodes = true,
@@ -54,7 +54,7 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
         {
             case GetInventory request:
                 var parts = _inventory?.Read(request.Host.Stack, input.Now, request.Known)
-                    ?? [new InventoryPart(null, [], [])];
+                    ?? [new InventoryPart(Inventory: null, Actions: [], Preferences: [])];
                 foreach (var (i, part) in parts.Index()) effects.Answer(request.Call, part, i == parts.Count - 1);
                 break;
             case GetAddresses request:
@@ -90,7 +90,8 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
     {
         if (_recorder?.History is not { } history)
         {
-            effects.Answer(request.Call, new ChangeBatch("", 0, 0, 0, 0, 0, []));
+            effects.Answer(request.Call, new ChangeBatch(
+                Node: "", NodeNumber: 0, Incarnation: 0, PreviousIncarnation: 0, Missed: 0, Last: 0, Changes: []));
             return;
         }
 

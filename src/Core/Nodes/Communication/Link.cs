@@ -22,7 +22,7 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
     /// <summary>The most messages that are queued for one peer. Beyond that the peer counts as stuck.</summary>
     public const int MaxQueued = 1024;
 
-    public static ComponentKind Kind { get; } = new("communication", "link", 2)
+    public static ComponentKind Kind { get; } = new("communication", "link", Family: 2)
     {
         RunsOnRemoteNodes = true,
         Create = node => new Link(node.Self, node.Configuration.AllNodes, node.Configuration.Timing),
@@ -35,8 +35,8 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
     private const int MaxBackoff = 5;
     private const int AttemptsToStall = 3;
 
-    private Outbox[] _out = Filled<Outbox>([], members);
-    private Inbox[] _in = Filled<Inbox>([], members);
+    private Outbox[] _out = Filled<Outbox>(boxes: [], members);
+    private Inbox[] _in = Filled<Inbox>(boxes: [], members);
     private ulong _incarnation;
     private NodeSet _reachable;
 

@@ -19,7 +19,7 @@ namespace Ocf.Nodes;
 /// </remarks>
 public sealed class ConfigurationComparison(ClusterConfiguration configuration) : IConfigurationComparison, IDescribed
 {
-    public static ComponentKind Kind { get; } = new("configuration", "comparison", 8)
+    public static ComponentKind Kind { get; } = new("configuration", "comparison", Family: 8)
     {
         Interface = typeof(IConfigurationComparison),
         RunsOnRemoteNodes = true,
@@ -81,7 +81,7 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
         {
             var result = new ConfigurationDiffers(
                 differs.Node, differs.IsKeptOut, differs.Release, differs.Release != "");
-            comparison = new Comparison(differs.Incarnation, 0, result);
+            comparison = new Comparison(differs.Incarnation, Compared: 0, result);
             effects.Raise(result);
         }
 

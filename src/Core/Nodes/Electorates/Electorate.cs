@@ -70,7 +70,7 @@ public sealed partial record Electorate(
     {
         var voters = cluster.MemberNodes.Those(node => cluster.Nodes[node.Index].Votes > 0);
         var isWeighted = cluster.Nodes.Any(node => node.Votes > 1);
-        return new Electorate(voters, isWeighted ? [.. cluster.Nodes.Select(node => node.Votes)] : [], []);
+        return new Electorate(voters, isWeighted ? [.. cluster.Nodes.Select(node => node.Votes)] : [], Zones: []);
     }
 
     /// <summary>Whether the cluster file has quorum rules beyond a plain majority or <c>two-node</c>.</summary>
@@ -101,7 +101,7 @@ public sealed partial record Electorate(
             return Ruling.Of(answer > 0, DecidingRule.PlugIn);
         if (!TieBreaker.IsEmpty) return Ruling.Of(nodes.Contains(TieBreaker), DecidingRule.AutoTieBreaker);
         return Witness == WitnessScope.None
-            ? Ruling.Of(false, DecidingRule.Majority)
+            ? Ruling.Of(isWon: false, DecidingRule.Majority)
             : new Ruling(Identity == 0 ? QuorumOutcome.Lost : QuorumOutcome.NeedsWitness, DecidingRule.Witness);
     }
 

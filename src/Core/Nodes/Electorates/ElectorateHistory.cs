@@ -25,7 +25,8 @@ public sealed partial record ElectorateHistory(
 {
     internal const int MaxAttempts = 4;
 
-    internal static ElectorateHistory Initial { get; } = new([new(0, 0, new(NodeSet.Empty, [], []))], NodeSet.Empty);
+    internal static ElectorateHistory Initial { get; } = new(
+        [new(View: 0, Number: 0, new(NodeSet.Empty, Votes: [], Zones: []))], NodeSet.Empty);
 
     internal Electorate Newest => Attempts[^1].Electorate;
 

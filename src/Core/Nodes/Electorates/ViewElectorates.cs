@@ -57,6 +57,6 @@ public sealed partial record ViewElectorates(
     internal ViewElectorates WithZonesFromTheStart(ulong view, NodeSet members, ClusterConfiguration votes) =>
         this is { History.Attempts: [{ View: 0 }], Target: { Zones.Count: > 0 } target }
         && target.Decide(members, votes).Outcome == QuorumOutcome.Won
-            ? this with { History = History.With(new ElectorateAttempt(view, 0, target)) }
+            ? this with { History = History.With(new ElectorateAttempt(view, Number: 0, target)) }
             : this;
 }

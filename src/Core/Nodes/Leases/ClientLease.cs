@@ -39,7 +39,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     private NodeSet _waitingForFencing;
     private bool _isTimerSet;
 
-    public static ComponentKind Kind { get; } = new("client-lease", "majority", 37)
+    public static ComponentKind Kind { get; } = new("client-lease", "majority", Family: 37)
     {
         HearsLate = true,
         Create = node => new ClientLease(node.Self, node.Configuration),

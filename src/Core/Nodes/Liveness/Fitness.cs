@@ -80,7 +80,7 @@ internal sealed class Fitness(ulong configuration, TimingOptions timing)
         }
 
         if (WhyUnfit(heartbeat, level) is not { Length: > 0 } reason) return true;
-        effects.Raise(new PeerDiffers(from, heartbeat.Incarnation, true, reason));
+        effects.Raise(new PeerDiffers(from, heartbeat.Incarnation, IsKeptOut: true, reason));
         return false;
     }
 

@@ -35,7 +35,7 @@ public sealed class HeartbeatLiveness(
     private Heartbeat[] _heard = [.. Enumerable.Repeat(Heartbeat.None, members.IndexLimit)];
     private NodeSet _others = members - self;
     private ulong _incarnation;
-    private BeaconSet _beacon = new(0, 0, NodeSet.Empty, false);
+    private BeaconSet _beacon = new(0, Level: 0, NodeSet.Empty, IsMajority: false);
     private BeaconSet? _told;
     private PeersIgnored? _ignored;
     private Instant _beatAt;
@@ -391,7 +391,7 @@ public sealed class HeartbeatLiveness(
             || said.Narrow != narrow || said.HasStalled != _probes.HasStalled || !ReferenceEquals(_told, _beacon))
             _heard[self.Index] = new Heartbeat(
                 _incarnation, _fitness.Configuration, Hears, _beacon.Value, _fitness.Speaks.Oldest,
-                _fitness.Speaks.Newest, _beacon.Level, round, Doubts, _beacon.Refuses, isSlow, null, narrow,
+                _fitness.Speaks.Newest, _beacon.Level, round, Doubts, _beacon.Refuses, isSlow, Echo: null, narrow,
                 _probes.HasStalled, _histories.Generation, history, history is null ? 0 : Watchdog);
         _told = _beacon;
         var beat = _heard[self.Index];

@@ -62,7 +62,7 @@ internal sealed record NewerGenerationSeen(ClusterGeneration Generation) : Event
 internal sealed record RivalsChanged(
     NodeSet Serving, NodeSet Contending, bool IsOwnServed, ClusterGeneration? Generation) : Event
 {
-    public static RivalsChanged None { get; } = new(NodeSet.Empty, NodeSet.Empty, false, null);
+    public static RivalsChanged None { get; } = new(NodeSet.Empty, NodeSet.Empty, IsOwnServed: false, Generation: null);
 
     /// <summary>Whether a node that has no quorum is forbidden to gain it.</summary>
     public bool BarsQuorum => !IsOwnServed && !(Serving | Contending).IsEmpty;

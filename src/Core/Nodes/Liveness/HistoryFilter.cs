@@ -48,7 +48,7 @@ internal sealed class HistoryFilter
 
     public ClusterGeneration? Generation { get; private set; }
 
-    public HistoryReport Report { get; private set; } = new(0, false, ServiceState.Idle);
+    public HistoryReport Report { get; private set; } = new(Cluster: 0, IsOriginal: false, ServiceState.Idle);
 
     public void Restore(Started started)
     {

@@ -48,7 +48,8 @@ public sealed partial record Heartbeat(
     [Since(FeatureLevel.ArmedWatchdogs)] ulong Watchdog = 0) : Message
 {
     /// <summary>A placeholder for the heartbeat of a node that was never heard.</summary>
-    public static Heartbeat None { get; } = new(0, 0, NodeSet.Empty, 0, 0, 0, 0);
+    public static Heartbeat None { get; } = new(
+        Incarnation: 0, Configuration: 0, NodeSet.Empty, Beacon: 0, Oldest: 0, Newest: 0, Level: 0);
 
     /// <summary>
     /// Restricts an array of heartbeats, indexed by node, to the given nodes, and pads it to have an entry for each.

@@ -8,10 +8,10 @@ namespace Ocf.Nodes;
 public static class LivenessKinds
 {
     /// <summary>Each peer may be silent for a token.</summary>
-    public static ComponentKind Fixed { get; } = new("liveness", "heartbeat", 1)
+    public static ComponentKind Fixed { get; } = new("liveness", "heartbeat", Family: 1)
     {
         RunsOnRemoteNodes = true,
-        Create = node => Make(node, null),
+        Create = node => Make(node, detectors: null),
         Messages =
         [
             Heartbeat.Wire, Goodbye.Wire, GetLiveness.Wire, LivenessTold.Wire, NetworkBeat.Wire, ProbesAsked.Wire,

@@ -42,7 +42,7 @@ internal sealed class RoundTrips(NodeId self, NodeSet nodes)
     {
         Invariant.That(nodes.Contains(_asking));
         _askedAt[round % KeptRounds] = now;
-        if (_asking.IsEmpty) return new Echo(self, 0, 0);
+        if (_asking.IsEmpty) return new Echo(self, Round: 0, HeldMicroseconds: 0);
         if (_answered.Contains(_asking)) _answered = NodeSet.Empty;
         var peer = (_asking - _answered).Lowest;
         _asking -= peer;

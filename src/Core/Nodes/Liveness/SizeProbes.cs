@@ -99,7 +99,8 @@ internal sealed class SizeProbes(NodeId self)
             _proven -= peer;
         }
         _tested = AbleToAnswer((_tested | _losing) & peers, heard);
-        foreach (var peer in _tested - _awaited) effects.Send(peer, new ProbesAsked(false, _stalled.Contains(peer)));
+        foreach (var peer in _tested - _awaited)
+            effects.Send(peer, new ProbesAsked(IsForAll: false, _stalled.Contains(peer)));
         _awaited |= _tested;
         Invariant.That(Narrow.Contains(_losing));
         // A large probe would hold up the heartbeats of a slow link (a-slow-link-gets-no-routine-probes).

@@ -133,7 +133,7 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
         HasWon = true;
         Store(_view.Electorates.History, _view.Id, effects);
         if (Quorum is null) return;
-        SendReady(0, effects);
+        SendReady(attempt: 0, effects);
         if (_proposer is not null && configuration.Quorum.LastManStanding is { } options)
             effects.After(options.Window, new ShrinkDue(_view.Id));
     }

@@ -28,7 +28,7 @@ public sealed class Membership : IMembership, IDescribed, IInspected
         + "earlier release{missing}",
         "start or remove the absent nodes");
 
-    public static ComponentKind Kind { get; } = new("membership", "agreed-views", 3)
+    public static ComponentKind Kind { get; } = new("membership", "agreed-views", Family: 3)
     {
         Interface = typeof(IMembership),
         Create = node => new Membership(node.Self, node.Configuration),

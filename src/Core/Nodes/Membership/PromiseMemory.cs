@@ -26,7 +26,8 @@ public sealed partial record PromiseMemory(
     /// Returns the memory of a new store, which is responsible only for incarnations after the given one. The earlier
     /// ones had another disk.
     /// </summary>
-    internal static PromiseMemory After(ulong incarnation) => new([new PromiseMark(incarnation, ulong.MaxValue)], []);
+    internal static PromiseMemory After(ulong incarnation) =>
+        new([new PromiseMark(incarnation, ulong.MaxValue)], Peers: []);
 
     internal bool Lacks(PromiseMark mark) => Own.Count > 0 && mark.Incarnation >= Own[0].Incarnation
         && !Own.Any(own => own.Incarnation == mark.Incarnation && own.Epoch >= mark.Epoch);

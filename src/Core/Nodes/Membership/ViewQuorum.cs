@@ -43,14 +43,16 @@ internal sealed class ViewQuorum
     {
         get
         {
-            if (Members.Contains(_given.Configured)) return Ruling.Of(true, DecidingRule.Majority);
+            if (Members.Contains(_given.Configured)) return Ruling.Of(isWon: true, DecidingRule.Majority);
             var isFirst = InForce is [{ IsPlain: true }] || _given.History.Attempts[^1].View == _view.Id.Packed;
             var ruling = Decide(Remembering.IsEmpty && InForce[0].IsPlain && isFirst ? Members : Remembering);
             if (ruling.Outcome != QuorumOutcome.NeedsWitness) return ruling;
-            if (_given.Inherits) return Ruling.Of(true, DecidingRule.Witness);
+            if (_given.Inherits) return Ruling.Of(isWon: true, DecidingRule.Witness);
 
             // The witness has no grant for the view that made an attempt, so it could not refuse a stale half.
-            return Undecided.All(each => each.View <= _given.Known) ? ruling : Ruling.Of(false, DecidingRule.Witness);
+            return Undecided.All(each => each.View <= _given.Known)
+                ? ruling
+                : Ruling.Of(isWon: false, DecidingRule.Witness);
         }
     }
 
@@ -92,7 +94,7 @@ internal sealed class ViewQuorum
     /// <summary>Returns this view's quorum rules after it has established the given electorate.</summary>
     public ViewQuorum? After(Electorate established)
     {
-        var attempt = new ElectorateAttempt(_view.Id.Packed, 0, established);
+        var attempt = new ElectorateAttempt(_view.Id.Packed, Number: 0, established);
         var history = new ElectorateHistory([attempt], _given.History.Informed).EstablishedBy(Members);
         var enrolled = Target is null
             ? null

@@ -210,7 +210,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
         string name,
         Func<ClusterConfiguration, string?> refuses,
         Func<ClusterConfiguration, IQuorumRule> rule,
-        bool waitForAll) => new("quorum", name, 4)
+        bool waitForAll) => new("quorum", name, Family: 4)
     {
         Interface = typeof(IQuorum),
         Create = node => new NodeQuorum(

@@ -32,7 +32,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
     private bool _isSpent;
     private bool _isOver;
 
-    public static ComponentKind Kind { get; } = new("attachment", "coordinator", 29)
+    public static ComponentKind Kind { get; } = new("attachment", "coordinator", Family: 29)
     {
         RunsOnRemoteNodes = true,
         Create = node => node.IsRemote
@@ -101,7 +101,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
             case DetachedTooLong due when View is { } view && due.View == view.Id:
                 View = null;
                 Report(isSpent: true, effects);
-                effects.Raise(new QuorumDecided(view, false));
+                effects.Raise(new QuorumDecided(view, Quorate: false));
                 break;
             case DiskAsked:
                 if (_level >= FeatureLevel.RemoteNodes) effects.Write(new AttachedRecord(_level));
@@ -123,8 +123,9 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
         Invariant.That(configuration.RemoteNodes.Contains(self) && _started is null);
         _started = started;
         _level = started.Level;
-        var alone = new View(new ViewId(0, self), [new Member(self, started.Incarnation, 0)], [], _level);
-        effects.Raise(new QuorumDecided(alone, false));
+        var alone = new View(
+            new ViewId(Epoch: 0, self), [new Member(self, started.Incarnation, Born: 0)], LastSeen: [], _level);
+        effects.Raise(new QuorumDecided(alone, Quorate: false));
     }
 
     private bool IsForThisIncarnation(NodeId from, View view) =>
@@ -145,7 +146,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
         effects.Write(new AttachedRecord(_level));
         Report(isSpent: false, effects);
         effects.Raise(new ViewInstalled(view.WithRemotes()));
-        effects.Raise(new QuorumDecided(view, true));
+        effects.Raise(new QuorumDecided(view, Quorate: true));
         Check(isStuck: false, effects);
     }
 
@@ -157,7 +158,8 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
     {
         if (View is not { } view) return;
         Invariant.That(view.Id == Last);
-        if (!_isSpent && (isStuck || _picture?.Reachable.Contains(view.Coordinator) != true)) Report(true, effects);
+        if (!_isSpent && (isStuck || _picture?.Reachable.Contains(view.Coordinator) != true))
+            Report(isSpent: true, effects);
         var said = _picture?.Said.ElementAtOrDefault(view.Coordinator.Index) ?? Heartbeat.None;
         var hasMovedOn = said.Incarnation > view.IncarnationOf(view.Coordinator)
             || ViewId.FromPacked(said.Beacon).CompareTo(view.Id) > 0;
@@ -170,6 +172,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
     {
         Invariant.That(Last != ViewId.None && (isSpent || View?.Id == Last));
         _isSpent = isSpent;
-        effects.Raise(new BeaconSet(Last.Packed | (isSpent ? ViewId.Spent : 0), _level, NodeSet.Empty, false));
+        effects.Raise(
+            new BeaconSet(Last.Packed | (isSpent ? ViewId.Spent : 0), _level, NodeSet.Empty, IsMajority: false));
     }
 }

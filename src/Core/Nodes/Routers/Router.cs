@@ -57,8 +57,14 @@ internal sealed class Router(string address, Instant heardAt)
 
     public PeerEvidence EvidenceAt(Instant now) => new(
         address, Condition, now - heardAt, 100 * MissedInRow / MissedToDie,
-        BitOperations.PopCount(_missed << (32 - BeatHistory.KeptBeats)), false, false, false, false, false, false,
-        IsReached ? _roundTrip : null, false, [], IsRouter: true);
+        BitOperations.PopCount(_missed << (32 - BeatHistory.KeptBeats)),
+        IsPortClosed: false,
+        IsLossy: false,
+        IsLossyThere: false,
+        IsOneWay: false,
+        HasSlowDisk: false,
+        HasSlowProcessor: false,
+        IsReached ? _roundTrip : null, LacksCarrier: false, Networks: [], IsRouter: true);
 
     private void Count(bool isAnswered)
     {

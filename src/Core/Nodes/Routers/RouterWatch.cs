@@ -21,7 +21,7 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
     // Routers rate-limit their replies, so a short token must not speed up the pings.
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
-    public static ComponentKind Kind { get; } = new("routers", "ping", 36)
+    public static ComponentKind Kind { get; } = new("routers", "ping", Family: 36)
     {
         RunsOnRemoteNodes = true,
         Create = node => new RouterWatch(node.Configuration),

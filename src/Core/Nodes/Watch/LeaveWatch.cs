@@ -26,7 +26,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
     // Caps each step, because a service manager allows half an hour for a stop, which a database may need.
     private static readonly TimeSpan LongestStep = TimeSpan.FromMinutes(2);
 
-    public static ComponentKind Kind { get; } = new("leave-watch", "local", 35)
+    public static ComponentKind Kind { get; } = new("leave-watch", "local", Family: 35)
     {
         RunsOnRemoteNodes = true,
         Create = node => new LeaveWatch(node),
@@ -45,7 +45,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
     private SortedDictionary<(NodeId From, int Tag), (ViewId View, Message Said)>? _early;
     private PeerLeaves? _others;
     private View? _view;
-    private LeaveStepTold _current = new(LeaveStep.Staying, 0);
+    private LeaveStepTold _current = new(LeaveStep.Staying, Number: 0);
 
     // The shortest timeout of the pending commands; null while no command waits for clients.
     private TimeSpan? _timeout;
@@ -99,7 +99,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
 
                 // Without quorum a node may be powered off soon, unless it has left by then.
                 _lacksQuorum = decided.IsLost;
-                if (_lacksQuorum && _timeout is not null && _current.Step == LeaveStep.Start) Decide("", effects);
+                if (_lacksQuorum && _timeout is not null && _current.Step == LeaveStep.Start) Decide(veto: "", effects);
                 break;
             case Departing:
                 Send(LeaveStep.Completed, effects);
@@ -216,7 +216,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
         Invariant.That(_current.Step is LeaveStep.Validate or LeaveStep.Start);
         if (_awaited.Count > 0) return;
         if (_current.Step == LeaveStep.Validate) Begin(LeaveStep.Start, effects);
-        else Decide("", effects);
+        else Decide(veto: "", effects);
     }
 
     private void Decide(string veto, Effects effects)

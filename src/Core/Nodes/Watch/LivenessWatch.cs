@@ -10,7 +10,7 @@ namespace Ocf.Nodes;
 /// </summary>
 public sealed class LivenessWatch(ComponentContext node) : IComponent, IDescribed, IReported
 {
-    public static ComponentKind Kind { get; } = new("liveness-watch", "local", 34)
+    public static ComponentKind Kind { get; } = new("liveness-watch", "local", Family: 34)
     {
         RunsOnRemoteNodes = true,
         Create = node => new LivenessWatch(node),

@@ -18,7 +18,7 @@ namespace Ocf.Nodes;
 /// </remarks>
 public sealed class MembershipWatch(NodeId self, ClusterConfiguration configuration) : IStanding, IDescribed
 {
-    public static ComponentKind Kind { get; } = new("membership-watch", "local", 9)
+    public static ComponentKind Kind { get; } = new("membership-watch", "local", Family: 9)
     {
         Create = node => new MembershipWatch(node.Self, node.Configuration),
         Messages = [WatchMembership.Wire, MembershipTold.Wire],
@@ -28,7 +28,7 @@ public sealed class MembershipWatch(NodeId self, ClusterConfiguration configurat
 
     private readonly SortedSet<ClientCall> _watchers = [];
     private readonly Authority _authority = new(configuration);
-    private MembershipTold _current = new(configuration.NameOf(self), 0, false, []);
+    private MembershipTold _current = new(configuration.NameOf(self), View: 0, IsQuorate: false, Members: []);
     private QuorumDecided? _decided;
     private bool _hasLeft;
 

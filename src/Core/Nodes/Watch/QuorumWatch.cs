@@ -6,7 +6,7 @@ namespace Ocf.Nodes;
 /// <summary>Answers clients' questions about quorum (paper 4.2.4), also where a plug-in decides it.</summary>
 internal sealed class QuorumWatch : IComponent
 {
-    public static ComponentKind Kind { get; } = new("quorum-watch", "local", 43)
+    public static ComponentKind Kind { get; } = new("quorum-watch", "local", Family: 43)
     {
         Create = _ => new QuorumWatch(),
         Messages = [GetQuorum.Wire, QuorumReport.Wire],

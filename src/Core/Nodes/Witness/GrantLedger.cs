@@ -20,14 +20,14 @@ internal sealed partial record GrantLedger(
     /// <summary>The number of grants that fit in a sector of a quorum disk.</summary>
     public const int MaxGrants = 12;
 
-    public static GrantLedger Empty { get; } = new(0, []);
+    public static GrantLedger Empty { get; } = new(Generation: 0, Grants: []);
 
     public WitnessGrant Newest => Grants.Count == 0 ? default : Grants[^1];
 
     /// <summary>
     /// Returns the ledger for a generation. It is empty for a newer one, because a recovery voids the earlier history.
     /// </summary>
-    public GrantLedger In(ulong generation) => generation > Generation ? new GrantLedger(generation, []) : this;
+    public GrantLedger In(ulong generation) => generation > Generation ? new GrantLedger(generation, Grants: []) : this;
 
     public bool HasGranted(PartitionReport report) =>
         report.Generation == Generation && Newest == new WitnessGrant(report.View, report.Members);

@@ -42,12 +42,13 @@ internal sealed class VoteService(Func<ulong> newIdentity) : IArbiterService
         if (history is null && report.Provenance is { IsAwaited: true })
         {
             var outcome = report.IsAnonymous ? VoteOutcome.Noted : VoteOutcome.NotEnrolled;
-            return new VoteVerdict(report.View, 0, outcome, Namesakes: Namesakes.None);
+            return new VoteVerdict(report.View, Identity: 0, outcome, Namesakes: Namesakes.None);
         }
 
         history ??= all.Where(each => each.Has(report)).MaxBy(each => each.Record.Owner == report.Cluster)
             ?? Add(now, caller.Cluster, all, poll, effects);
-        if (history is null) return new VoteVerdict(report.View, 0, VoteOutcome.Full, Namesakes: Namesakes.None);
+        if (history is null)
+            return new VoteVerdict(report.View, Identity: 0, VoteOutcome.Full, Namesakes: Namesakes.None);
 
         var wasNew = history.Record.Standing == VoteStanding.New;
         var verdict = history.Answer(now, caller.Node, poll, effects);
@@ -107,7 +108,7 @@ internal sealed class VoteService(Func<ulong> newIdentity) : IArbiterService
 
         var report = poll.Report;
         var record = new ArbiterVotesRecord(
-            name, newIdentity(), new GrantLedger(report.Generation, []), report.Cluster,
+            name, newIdentity(), new GrantLedger(report.Generation, Grants: []), report.Cluster,
             report.Provenance is { IsOriginal: true }, VoteStanding.New);
         effects.Write(record);
         (_clusters[name] = all).Add(new ServedHistory(now, record));

@@ -51,7 +51,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         "heuristics-fail", "fails its heuristics: {why}",
         "fix what the failing command of the quorum heuristics checks");
 
-    public static ComponentKind Kind { get; } = new("witness", "polling", 41)
+    public static ComponentKind Kind { get; } = new("witness", "polling", Family: 41)
     {
         Create = node => new WitnessClient(node),
         Messages = [VotePoll.Wire, VoteVerdict.Wire, VoteRelayed.Wire],
@@ -77,7 +77,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     private VoteWanted? _wanted;
     private VoteVerdict? _verdict;
     private NodeSet _reachable;
-    private Started _started = new(0, []);
+    private Started _started = new(Incarnation: 0, Records: []);
     private Instant _startedAt;
     private ClusterIdentity? _cluster;
 
@@ -357,7 +357,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         var generation = _started.Generation?.Number ?? 0;
         // A node of an earlier release reports no services, and on a disk would rank the sides differently.
         var weight = _view is { Level: >= FeatureLevel.ServiceWeights } ? _weight : 0;
-        var report = new PartitionReport(generation, ViewId, Members, state, health, null, Provenance, weight);
+        var report = new PartitionReport(generation, ViewId, Members, state, health, Claim: null, Provenance, weight);
         var poll = new VotePoll(report, terms, (now - _startedAt).Ticks / TimeSpan.TicksPerMillisecond);
         if (Link != voter) Link?.Poll(now, poll, effects);
         voter.Poll(now, MayClaim(now) ? poll with { Report = report with { Claim = claim } } : poll, effects);

@@ -190,7 +190,8 @@ internal sealed partial record QuorumSector(ulong Beat, PartitionReport Report, 
 internal sealed partial record VoteRegister(
     ulong Promised, ulong Accepted, [Fixed64] ulong Identity, GrantLedger Ledger, ViewId Floor)
 {
-    public static VoteRegister Empty { get; } = new(0, 0, 0, GrantLedger.Empty, ViewId.None);
+    public static VoteRegister Empty { get; } = new(
+        Promised: 0, Accepted: 0, Identity: 0, GrantLedger.Empty, ViewId.None);
 
     public VoteRegister Accept(ulong identity, GrantLedger ledger) => new(
         Promised, Promised, identity, ledger,

@@ -13,7 +13,7 @@ internal sealed class Cleanup(ClusterState state, ActionGraph graph, StepTable t
     {
         foreach (var (id, node) in state.Obsolete)
             if (!state.Options.Maintenance && state.Find(id)?.Meta.Flag("maintenance") != true)
-                Delete(id, node, null);
+                Delete(id, node, steps: null);
         if (state.Options is { ShutdownLock: true, ShutdownLockLimit: > 0 }) DeleteExpiredLocks();
         foreach (var instance in state.Primitives)
         {
@@ -33,7 +33,12 @@ internal sealed class Cleanup(ClusterState state, ActionGraph graph, StepTable t
         foreach (var node in state.Nodes)
         foreach (var record in node.Record?.Resources ?? [])
             if (record.ShutdownLock > 0 && state.Input.Now > record.ShutdownLock + state.Options.ShutdownLockLimit)
-                graph.Add("lrm_delete", null, node, true, "the shutdown lock has expired").RecordId = record.Id;
+                graph.Add(
+                    "lrm_delete",
+                    instance: null,
+                    node,
+                    isRequired: true,
+                    "the shutdown lock has expired").RecordId = record.Id;
     }
 
     /// <summary>
@@ -49,7 +54,7 @@ internal sealed class Cleanup(ClusterState state, ActionGraph graph, StepTable t
     private void Delete(string id, Node node, ResourceSteps? steps)
     {
         if (!IsReachable(node) || node.IsStandby || node.IsShuttingDown || state.Find(id) is { IsFailed: true }) return;
-        var delete = graph.Add("delete", steps?.Instance, node, true, "no longer configured");
+        var delete = graph.Add("delete", steps?.Instance, node, isRequired: true, "no longer configured");
         delete.RecordId = id;
         foreach (var stop in steps?.Stops ?? [])
             if (stop.Node == node)
@@ -74,7 +79,7 @@ internal sealed class Cleanup(ClusterState state, ActionGraph graph, StepTable t
                 && Operations.Find(instance, each.Task, each.IntervalMs) is not null
                 && _changes.HasChanged(instance, node, each));
         if (isOutdated || (failures.Count > 0 && isOver))
-            graph.Add("clear_failcount", instance, node, true, "the failure has expired").RecordId =
+            graph.Add("clear_failcount", instance, node, isRequired: true, "the failure has expired").RecordId =
                 instance.EnclosingClone is { Clone.IsUnique: false } ? instance.Definition.Id : instance.Id;
     }
 }

@@ -32,7 +32,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
             else if (node is not null && Fits(operation.Role, role)
                 && (isFresh || IsReconnected(node) || !IsUpToDate(instance, node, operation.IntervalMs)))
             {
-                var monitor = graph.Add("monitor", instance, node, true, "recurring", operation.IntervalMs);
+                var monitor = graph.Add("monitor", instance, node, isRequired: true, "recurring", operation.IntervalMs);
                 if (isFresh && steps.Start is { } start) ClusterAction.Connect(start, monitor, Link.Order);
                 if (steps.Promote is { IsPlanned: true } promote) ClusterAction.Connect(promote, monitor, Link.Order);
             }
@@ -74,7 +74,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
     private static bool IsRecorded(Instance instance, Node node, long interval)
     {
         Invariant.That(interval > 0);
-        var since = LastChange(instance, node, false);
+        var since = LastChange(instance, node, inAnyRole: false);
         var all = instance.Records[node.Index]?.Operations ?? [];
         for (var index = 0; index < all.Count; index++)
             if (all[index].IntervalMs == interval && IsRunning(all[index], since))
@@ -85,7 +85,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
     private bool IsUpToDate(Instance instance, Node node, long interval)
     {
         Invariant.That(interval > 0);
-        var since = LastChange(instance, node, false);
+        var since = LastChange(instance, node, inAnyRole: false);
         var all = instance.Records[node.Index]?.Operations ?? [];
         for (var index = 0; index < all.Count; index++)
             if (all[index] is var operation && operation.IntervalMs == interval && IsRunning(operation, since)
@@ -124,7 +124,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
     {
         Invariant.That(instance.RunningOn.Contains(node));
         var operations = instance.Definition.Operations;
-        var since = LastChange(instance, node, true);
+        var since = LastChange(instance, node, inAnyRole: true);
         var recorded = instance.Records[node.Index]?.Operations ?? [];
         for (var i = 0; i < recorded.Count; i++)
         {
@@ -144,7 +144,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
             // Pacemaker treats an outdated monitor of the other role as already ended.
             if (isConfigured && role != Role.Unknown && _changes.HasChanged(instance, node, old)) continue;
             if (isConfigured || state.Options.StopOrphanActions)
-                graph.Add("cancel", instance, node, true, "no longer configured", old.IntervalMs);
+                graph.Add("cancel", instance, node, isRequired: true, "no longer configured", old.IntervalMs);
         }
     }
 
@@ -160,9 +160,9 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
             var isRecorded = IsRecorded(instance, node, operation.IntervalMs)
                 && steps.StopOn(node) is not { IsPlanned: true };
             if (node == active && isRecorded)
-                graph.Add("cancel", instance, node, true, "active there", operation.IntervalMs);
+                graph.Add("cancel", instance, node, isRequired: true, "active there", operation.IntervalMs);
             if (node != active && !isRecorded)
-                graph.Add("monitor", instance, node, true, "must stay stopped there", operation.IntervalMs);
+                graph.Add("monitor", instance, node, isRequired: true, "must stay stopped there", operation.IntervalMs);
         }
     }
 }

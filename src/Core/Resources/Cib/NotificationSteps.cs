@@ -15,9 +15,9 @@ internal sealed class NotificationSteps(ActionGraph graph, FencingSteps fencing,
         {
             var told = Array.FindAll(steps.Instance.RunningOn, node => (node.IsOnline || node.IsAvailable)
                 && Placement.IsManaged(steps.Instance) && !fencing.WillFence(node));
-            foreach (var node in told) graph.Add("notify", steps.Instance, node, true, "peers change");
+            foreach (var node in told) graph.Add("notify", steps.Instance, node, isRequired: true, "peers change");
             if (steps.Start is { IsPlanned: true, Node: { } entered } && !told.Contains(entered))
-                graph.Add("notify", steps.Instance, entered, true, "peers have changed");
+                graph.Add("notify", steps.Instance, entered, isRequired: true, "peers have changed");
         }
     }
 

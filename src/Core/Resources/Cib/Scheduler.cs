@@ -67,7 +67,12 @@ public static class Scheduler
         // Reload only if no start is planned, because a restart applies the new parameters too.
         foreach (var steps in table.All)
             if (steps.Reloads && steps.Start is { IsPlanned: false, IsPossible: true })
-                graph.Add("reload-agent", steps.Instance, steps.Instance.Target, true, "resource definition change");
+                graph.Add(
+                    "reload-agent",
+                    steps.Instance,
+                    steps.Instance.Target,
+                    isRequired: true,
+                    "resource definition change");
         new Cleanup(state, graph, table).Add();
         var monitors = new MonitorSteps(state, graph, table);
         foreach (var steps in table.All) monitors.Add(steps);
@@ -86,7 +91,7 @@ public static class Scheduler
         {
             if (!node.IsShuttingDown || !node.IsOnline || node.IsRemote
                 || (node.IsUnclean && !state.Options.Maintenance)) continue;
-            var shutdown = graph.Add("do_shutdown", null, node, true, "the node leaves");
+            var shutdown = graph.Add("do_shutdown", instance: null, node, isRequired: true, "the node leaves");
             foreach (var steps in table.All)
                 foreach (var stop in steps.Stops)
                     if (stop.Node == node)

@@ -39,7 +39,7 @@ internal sealed class UnfencingSteps(ClusterState state, ActionGraph graph)
 
     private void Unfence(Node node, string reason, List<ClusterAction> actions)
     {
-        var unfencing = graph.Add("on", null, node, true, reason);
+        var unfencing = graph.Add("on", instance: null, node, isRequired: true, reason);
         foreach (var action in actions)
             ClusterAction.Connect(unfencing, action, action.IsMigration ? Link.Order : Link.RequiresThen);
     }

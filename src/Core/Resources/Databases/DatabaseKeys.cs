@@ -13,7 +13,7 @@ internal static class DatabaseKeys
 {
     public const string RecordName = ClusterEntry.DatabaseRecord;
 
-    public static string PrefixOf(string resource) => new AttributeName(AttributeName.Database, resource, "").Key;
+    public static string PrefixOf(string resource) => new AttributeName(AttributeName.Database, resource, Name: "").Key;
 
     public static string Record(string resource) => PrefixOf(resource) + RecordName;
 

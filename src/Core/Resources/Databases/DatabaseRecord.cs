@@ -22,13 +22,13 @@ internal sealed partial record SyncRule(bool IsAlone, [Max(SyncRule.MaxAwaited)]
     /// </summary>
     public const int MaxAwaited = 2;
 
-    public static SyncRule Alone { get; } = new(true, []);
+    public static SyncRule Alone { get; } = new(IsAlone: true, Awaited: []);
 
-    public static SyncRule Never { get; } = new(false, []);
+    public static SyncRule Never { get; } = new(IsAlone: false, Awaited: []);
 
     /// <summary>Awaits the first of those copies.</summary>
     public static SyncRule Awaiting(IEnumerable<CopyName> ranked) =>
-        new(false, [.. ranked.Distinct().Take(MaxAwaited).OrderBy(each => each.Node.Index)]);
+        new(IsAlone: false, [.. ranked.Distinct().Take(MaxAwaited).OrderBy(each => each.Node.Index)]);
 }
 
 /// <summary>
@@ -66,7 +66,8 @@ internal sealed partial record DatabaseRecord(
     [Since(FeatureLevel.VerifiedRestores)] FinishedRestore? Restored = null,
     [Since(FeatureLevel.VerifiedRestores), Fixed64] ulong NewSystem = 0)
 {
-    public static DatabaseRecord None { get; } = new(0, 0, 0, null, SyncRule.Never, [], []);
+    public static DatabaseRecord None { get; } = new(
+        Generation: 0, System: 0, Timeline: 0, Primary: null, SyncRule.Never, Holders: [], Near: []);
 
     /// <summary>
     /// Identifies the last election. It combines attempt and term, because terms repeat after a restore and one attempt

@@ -11,7 +11,7 @@ internal sealed record DatabaseState(DatabaseRecord Record, ulong Revision, IRea
     /// <summary>Returns the initial state, before any entry is read.</summary>
     /// <param name="generation">See <see cref="AttributesListed.Generation"/>.</param>
     public static DatabaseState In(ulong generation) =>
-        new(DatabaseRecord.None with { Generation = generation }, 0, []);
+        new(DatabaseRecord.None with { Generation = generation }, Revision: 0, Reports: []);
 
     /// <summary>The report of the elected primary, if it says that the copy serves.</summary>
     public CopyReport? Serving => Record is { IsElecting: false, Primary: { } primary }

@@ -178,7 +178,7 @@ internal sealed partial record CopyReport(NodeId Node, [Fixed64] ulong Election,
     public CopyReport AfterStop() => this with
     {
         Copy = new LocalCopy(
-            [], Copy.Data, Copy.System, Copy.Id, ServerState.Down, Copy.Position, Copy.NewestTimeline,
+            Streams: [], Copy.Data, Copy.System, Copy.Id, ServerState.Down, Copy.Position, Copy.NewestTimeline,
             IsIncomplete: Copy.IsIncomplete, Forks: Copy.Forks, Version: Copy.Version),
     };
 

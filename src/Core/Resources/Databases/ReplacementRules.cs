@@ -58,7 +58,8 @@ internal static class ReplacementRules
         CopyStep BeginRestore()
         {
             var current = state.With(new CopyReport(input.Self, record.Election, input.Local));
-            var end = KnownWal.OfCopies(current, KnownWal.OfCopies(state, default, input.Nodes).End, input.Nodes).End;
+            var end = KnownWal.OfCopies(
+                current, KnownWal.OfCopies(state, atLeast: default, input.Nodes).End, input.Nodes).End;
             if (procedure.Goal.Time != DatabaseGoal.Latest) return Hold(procedure with { FormerEnd = end });
             var present = (procedure.Nodes & input.Members).Those(state.Runs) + input.Self;
             if (!KnownWal.MayBeAheadOf(current, input.Nodes, present).IsEmpty)
@@ -114,7 +115,7 @@ internal static class ReplacementRules
         CopyInput input, DatabaseState state, DatabaseProcedure procedure, Replacement made)
     {
         var record = state.Record;
-        var next = Naming(record, made.System, made.Timeline, new(input.Self, made.Id), []);
+        var next = Naming(record, made.System, made.Timeline, new(input.Self, made.Id), holders: []);
         if (procedure.From is { } place && record.Primary is { } primary)
             return next with
             {

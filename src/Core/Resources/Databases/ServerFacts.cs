@@ -21,5 +21,5 @@ internal sealed partial record ServerFacts(
 {
     public const int MaxSettings = 8, MaxSlots = 32, MaxName = 64;
 
-    public static ServerFacts None { get; } = new([], [], []);
+    public static ServerFacts None { get; } = new(Pending: [], Differing: [], Slots: []);
 }

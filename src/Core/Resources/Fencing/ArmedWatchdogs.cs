@@ -221,7 +221,9 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
             : fact;
 
     private WatchdogFact Of(NodeId node) =>
-        _facts.TryGetValue(node.Index, out var fact) ? fact : new WatchdogFact(node, default, 0, 0, default);
+        _facts.TryGetValue(node.Index, out var fact)
+            ? fact
+            : new WatchdogFact(node, Configured: default, Doubted: 0, Incarnation: 0, Armed: default);
 
     private void Set(WatchdogFact fact)
     {

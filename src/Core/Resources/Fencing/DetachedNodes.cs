@@ -23,7 +23,7 @@ internal sealed class DetachedNodes
         }
     }
 
-    public static DetachedNodes None { get; } = new(NodeSet.Empty, []);
+    public static DetachedNodes None { get; } = new(NodeSet.Empty, records: []);
 
     public NodeSet Nodes { get; }
 

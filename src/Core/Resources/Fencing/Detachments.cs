@@ -80,7 +80,10 @@ internal sealed class Detachments(OffKnowledge off)
                 Reattach(effects);
                 break;
             case DetachAnnounced announced when off.View is { } view && IsFromMember(input.From, announced.View):
-                Store(new DetachFact(input.From, view.IncarnationOf(input.From), true), announced.Instances, effects);
+                Store(
+                    new DetachFact(input.From, view.IncarnationOf(input.From), IsDetached: true),
+                    announced.Instances,
+                    effects);
                 _witnessed += input.From;
                 effects.Send(input.From, new DetachStored(view.Id));
                 break;
@@ -101,7 +104,7 @@ internal sealed class Detachments(OffKnowledge off)
         if (facts.Count == 0 || off.View is not { Level: >= FeatureLevel.Detaching }) return;
         foreach (var fact in facts)
             if (!_records.TryGetValue(fact.Node.Index, out var known) || known.Fact.IsOlderThan(fact))
-                Store(fact, [], effects);
+                Store(fact, instances: [], effects);
     }
 
     /// <summary>
@@ -137,7 +140,7 @@ internal sealed class Detachments(OffKnowledge off)
         if (!_records.TryGetValue(off.Self.Index, out var own) || !own.Fact.IsDetached) return;
         if (!off.IsQuorate || off.View is not { } view || own.Fact.Incarnation >= view.IncarnationOf(off.Self)) return;
         if (!_hasHeldLease && Cluster.WatchdogOf(off.Self) is not null) return;
-        Store(new DetachFact(off.Self, view.IncarnationOf(off.Self), false), [], effects);
+        Store(new DetachFact(off.Self, view.IncarnationOf(off.Self), IsDetached: false), instances: [], effects);
         off.Notify(effects);
         effects.Raise(new Reattached());
     }

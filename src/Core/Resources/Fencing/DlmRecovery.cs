@@ -16,7 +16,8 @@ internal static class DlmRecovery
             : KernelDlm.ObjectionTo(cluster);
         if (refusal is not null || off.View is not { } view) return new DlmRecoveryTold(refusal ?? "");
 
-        var told = new DlmRecoveryTold("", off.IsQuorate && (view.Nodes | off.KnownOff).Contains(cluster.MemberNodes));
+        var told = new DlmRecoveryTold(
+            Refusal: "", off.IsQuorate && (view.Nodes | off.KnownOff).Contains(cluster.MemberNodes));
         // A later incarnation alone proves nothing, because the kernel outlives a restart of the daemon. A fenced one
         // must have left the view: else dlm_controld begins a recovery with it, and never completes the next.
         if (request.Incarnation > 0 && off.Facts.Any(fact =>

@@ -50,9 +50,9 @@ internal sealed class FenceCommands(OffKnowledge off, ClusterConfiguration confi
         if (request.IsOff)
         {
             off.Learn(new OffFact(target, incarnation, OffReason.Fenced), effects);
-            effects.Answer(request.Call, new NodeFenced(FenceOutcome.Confirmed, ""));
+            effects.Answer(request.Call, new NodeFenced(FenceOutcome.Confirmed, Why: ""));
             return new FenceEntry(
-                target, off.Self, off.Self, "", 0, FenceOutcome.Confirmed, TimeSpan.Zero,
+                target, off.Self, off.Self, Device: "", Attempt: 0, FenceOutcome.Confirmed, TimeSpan.Zero,
                 $"{request.Operator} says that it is off", $"confirmed by {request.Operator}", Id: incarnation + 1);
         }
 
@@ -105,7 +105,7 @@ internal sealed class FenceCommands(OffKnowledge off, ClusterConfiguration confi
         foreach (var order in _waiting.ToArray())
             foreach (var fact in off.Facts)
                 if (fact.Node == order.Target && fact.Life >= order.Incarnation)
-                    End(order, FenceOutcome.Confirmed, "", effects);
+                    End(order, FenceOutcome.Confirmed, why: "", effects);
     }
 
     private void Forward(Effects effects)
@@ -159,7 +159,7 @@ internal sealed class FenceCommands(OffKnowledge off, ClusterConfiguration confi
             return new NodeFenced(FenceOutcome.Failed, $"name the incarnation of {request.Node}: {newest}", newest);
         // Do not confirm: the caller would conclude that the node is off, but it is running again.
         if (incarnation < newest) return new NodeFenced(FenceOutcome.Failed, $"{request.Node} has started again");
-        return off.IsOver(target) ? new NodeFenced(FenceOutcome.Confirmed, "") : null;
+        return off.IsOver(target) ? new NodeFenced(FenceOutcome.Confirmed, Why: "") : null;
     }
 
     private void End(Order order, FenceOutcome outcome, string why, Effects effects)

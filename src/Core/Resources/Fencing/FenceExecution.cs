@@ -231,7 +231,8 @@ internal sealed class FenceExecution(
         if (off.HaveAllNoticed)
         {
             if (off.Watchdogs.WhyNoProof(order.Target, call.Device) is { } why) return Reply(PowerOutcome.Failed, why);
-            if (left-- == 0 || absences.HasBeenReset(order.Target, times.Wait)) return Reply(PowerOutcome.Off, "");
+            if (left-- == 0 || absences.HasBeenReset(order.Target, times.Wait))
+                return Reply(PowerOutcome.Off, reason: "");
         }
 
         effects.After(times.Period, due with { Steps = left });

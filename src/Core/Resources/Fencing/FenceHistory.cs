@@ -64,7 +64,7 @@ public sealed partial record FenceLine(
     /// <summary>Creates a line without a reason and a time.</summary>
     public FenceLine(
         string Target, string Coordinator, string Executor, string Device, int Attempt, string Outcome, string Text)
-        : this(Target, Coordinator, Executor, Device, Attempt, Outcome, Text, "", 0)
+        : this(Target, Coordinator, Executor, Device, Attempt, Outcome, Text, Why: "", At: 0)
     {
     }
 

@@ -25,7 +25,7 @@ namespace Ocf.Resources;
 /// </remarks>
 public sealed class Fencer : IFencing, IDescribed, IInspected
 {
-    public static ComponentKind Kind { get; } = new("fencing", "power-off", 5)
+    public static ComponentKind Kind { get; } = new("fencing", "power-off", Family: 5)
     {
         Interface = typeof(IFencing),
         RunsOnRemoteNodes = true,
@@ -328,7 +328,14 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
         foreach (var lost in generation.Lost)
             _backlog.Add(
                 new FenceEntry(
-                    lost, _self, _self, "", 0, FenceOutcome.Confirmed, TimeSpan.Zero, "an operator says that it is off",
+                    lost,
+                    _self,
+                    _self,
+                    Device: "",
+                    Attempt: 0,
+                    FenceOutcome.Confirmed,
+                    TimeSpan.Zero,
+                    "an operator says that it is off",
                     "declared lost by 'ocf cluster recover'", started.Date * 1000, generation.Number),
                 effects);
     }
@@ -393,7 +400,8 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
         var mayFence = _off.IsQuorate || _attempts.Removed.Contains(execute.Target);
         if (!mayFence || view?.Id != execute.View || from != view.Coordinator || execute.Target == _self)
         {
-            effects.Send(from, new FenceExecuted(execute.Id, FenceOutcome.Failed, 0, "not a member of that view"));
+            effects.Send(
+                from, new FenceExecuted(execute.Id, FenceOutcome.Failed, Life: 0, "not a member of that view"));
             return;
         }
 
@@ -414,7 +422,7 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
         {
             case (ValueTuple<NodeId, FenceExecute>(var from, var execute), var why):
                 if (why is null) OnFenceExecute(now, from, execute, effects);
-                else effects.Send(from, new FenceExecuted(execute.Id, FenceOutcome.Failed, 0, why));
+                else effects.Send(from, new FenceExecuted(execute.Id, FenceOutcome.Failed, Life: 0, why));
                 break;
             case (FenceResult result, var why):
                 Report(now, why is null ? result : result with { Outcome = FenceOutcome.Failed, Text = why }, effects);

@@ -20,7 +20,7 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
 
     // The latest report of each peer. A report may arrive before its view is installed.
     private readonly List<(NodeId From, AdmissionReport Report)> _reports = [];
-    private AdmissionReport _sent = new(ViewId.None, NodeStage.Admitted, false, NodeSet.Empty);
+    private AdmissionReport _sent = new(ViewId.None, NodeStage.Admitted, IsArmed: false, NodeSet.Empty);
     private AdmissionChanged _told = AdmissionChanged.Admitted;
     private SelfFencingChanged? _own;
     private NodeSet _holders;
@@ -95,7 +95,7 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
         var isShared = view.Level >= FeatureLevel.Admission;
         if (view.Id != _sent.View)
         {
-            _sent = new(view.Id, NodeStage.Admitted, false, default);
+            _sent = new(view.Id, NodeStage.Admitted, IsArmed: false, Cutting: default);
             _holders = NodeSet.Of(off.Self);
         }
         Answer(view, effects);
@@ -153,9 +153,9 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
 
     private AdmissionChanged Judge()
     {
-        if (Cutting.Contains(off.Self)) return new(false, "a request to fence it is still open");
+        if (Cutting.Contains(off.Self)) return new(IsAdmitted: false, "a request to fence it is still open");
         if (_own is null || (_isStored && _own.IsReady)) return AdmissionChanged.Admitted;
-        return new(false, _own.Obstacle == "" && _isOverdue ? "it cannot be fenced yet" : _own.Obstacle);
+        return new(IsAdmitted: false, _own.Obstacle == "" && _isOverdue ? "it cannot be fenced yet" : _own.Obstacle);
     }
 }
 

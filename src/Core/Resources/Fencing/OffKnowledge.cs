@@ -111,7 +111,7 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
         }
 
         // The lost nodes may have known later incarnations of the others, so only the operator's declaration counts.
-        effects.Delete(new RecordRange(OffRecord.Wire.Tag, 0, NodeSet.Capacity));
+        effects.Delete(new RecordRange(OffRecord.Wire.Tag, First: 0, NodeSet.Capacity));
         foreach (var node in generation.Lost)
         {
             var fact = new OffFact(node, _seenBeforeStart.ElementAtOrDefault(node.Index), OffReason.Fenced);

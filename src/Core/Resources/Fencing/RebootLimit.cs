@@ -92,7 +92,7 @@ internal sealed class RebootLimit(OffKnowledge off)
         {
             _resetting.Remove(reset);
             effects.Send(
-                reset.Node, new ReturnNotice(reset.Node, view.IncarnationOf(reset.Node), default, WasReset: true));
+                reset.Node, new ReturnNotice(reset.Node, view.IncarnationOf(reset.Node), Age: default, WasReset: true));
         }
     }
 

@@ -32,7 +32,7 @@ internal sealed partial record DefinitionRecord(
     public override ulong Key => Slot;
 
     public static DefinitionRecord Of(Resource resource, Dependencies dependencies, bool isManaged, bool isInDoubt) =>
-        new(0, resource.Id, resource.Agent, Join(resource.Parameters), resource.Process.User,
+        new(Slot: 0, resource.Id, resource.Agent, Join(resource.Parameters), resource.Process.User,
             Join(resource.Process.Limits), resource.Process.HasCgroup, resource.StopTimeout, resource.MonitorTimeout,
             resource.OnFail.Stop, resource.Requires, StoredClone.Of(resource), dependencies, isManaged, isInDoubt);
 
@@ -40,7 +40,16 @@ internal sealed partial record DefinitionRecord(
     public Resource ToResource()
     {
         var resource = new Resource(
-            0, Resource, Agent, Split(Parameters), default, StopTimeout, StopTimeout, MonitorTimeout, 0, default)
+            Index: 0,
+            Resource,
+            Agent,
+            Split(Parameters),
+            Monitor: default,
+            StopTimeout,
+            StopTimeout,
+            MonitorTimeout,
+            MigrationThreshold: 0,
+            FailureTimeout: default)
         {
             Process = new ProcessOptions(User, Split(Limits), HasCgroup),
             OnFail = new FailurePolicy(Stop: OnFailedStop),
@@ -64,17 +73,29 @@ internal readonly partial record struct StoredClone(
 {
     public static StoredClone? Of(Resource resource) => resource switch
     {
-        { CloneOptions: { } clone } => new(clone.Max, clone.PromotedMax, clone.Notifies, 0, 0, 0, false),
+        { CloneOptions: { } clone } => new(
+            clone.Max, clone.PromotedMax, clone.Notifies, NodeMax: 0, PromotedNodeMax: 0, Number: 0, IsBundle: false),
         { Instance: var (clone, number) } =>
-            new(clone.Max, clone.PromotedMax, false, clone.NodeMax, clone.PromotedNodeMax, number, clone.IsBundle),
+            new(
+                clone.Max,
+                clone.PromotedMax,
+                Notifies: false,
+                clone.NodeMax,
+                clone.PromotedNodeMax,
+                number,
+                clone.IsBundle),
         _ => null,
     };
 
     public Resource ApplyTo(Resource resource)
     {
         if (NodeMax == 0)
-            return resource with { CloneOptions = new(Max, PromotedMax, false, false) { Notifies = Notifies } };
-        var clone = new UniqueClone(new ResourceGroup(0, resource.Id, [resource], [], 0, false), Max, NodeMax)
+            return resource with { CloneOptions = new(
+                Max, PromotedMax, IsInterleaved: false, IsOrdered: false) { Notifies = Notifies } };
+        var clone = new UniqueClone(
+            new ResourceGroup(Index: 0, resource.Id, [resource], Scores: [], Stickiness: 0, Started: false),
+            Max,
+            NodeMax)
         {
             PromotedMax = PromotedMax,
             PromotedNodeMax = PromotedNodeMax,

@@ -67,7 +67,7 @@ internal sealed partial record Dependencies(
             from order in configuration.Orders
             where order.Sets.Count > 0
             from id in order.Firsts
-            select StopOrder.StepOf(configuration, id, ^1, "stop").Resource);
+            select StopOrder.StepOf(configuration, id, member: ^1, "stop").Resource);
         // A resource that follows any one of several is not stopped for one of them.
         var users = edges.Where(edge => edge.IsMandatory && !alternatives.Contains(edge.Then.Resource))
             .ToLookup(edge => edge.Then.Resource);
@@ -77,7 +77,8 @@ internal sealed partial record Dependencies(
         {
             var dependents = Reach(resource, after);
             var chain = ChainOfUsers(resource);
-            return new Dependencies(Reach(resource, before), dependents, BitsOf(false), BitsOf(true));
+            return new Dependencies(
+                Reach(resource, before), dependents, BitsOf(isPromoted: false), BitsOf(isPromoted: true));
 
             ulong BitsOf(bool isPromoted) => chain.Where(user => user.IsDemotion == isPromoted)
                 .Select(user => Array.IndexOf(dependents, configuration.Resources[user.Resource].Id))

@@ -31,7 +31,7 @@ internal sealed class DetachCheck(LocalResources resources, AgentCalls calls, St
         if (!resources.IsLeaving || alone.MayRejoin || resources.View is not { } view) return;
         var active = resources.All.Where(each => each.State != ResourceState.Stopped);
         if (view.Level < FeatureLevel.Detaching || !active.Any() || active.Any(resources.IsManaged))
-            Report(null, effects);
+            Report(instances: null, effects);
         else if (!active.Any(IsBusy) && !resources.Tickets.AreInUse) Report(Instances(), effects);
     }
 

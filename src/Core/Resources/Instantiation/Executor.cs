@@ -26,7 +26,7 @@ namespace Ocf.Resources;
 /// </remarks>
 public sealed class Executor : IInstantiation, IDescribed
 {
-    public static ComponentKind Kind { get; } = new("instantiation", "agents", 6)
+    public static ComponentKind Kind { get; } = new("instantiation", "agents", Family: 6)
     {
         Interface = typeof(IInstantiation),
         RunsOnRemoteNodes = true,

@@ -101,7 +101,7 @@ public sealed record LeaseChanged(bool IsHeld) : TopicNews
     internal override string TopicName => Topics.Nodes;
 
     internal override Announcement Announce(ComponentContext node) =>
-        Announcement.OfPart(node, "lease", "", IsHeld ? "held" : "none");
+        Announcement.OfPart(node, "lease", name: "", IsHeld ? "held" : "none");
 }
 
 /// <summary>
@@ -136,5 +136,5 @@ internal sealed record ReturnedFromReset : Event;
 /// <param name="Obstacle">Why it may not. Empty while the admission is imminent, and planning waits for it.</param>
 internal sealed record AdmissionChanged(bool IsAdmitted, string Obstacle) : Event
 {
-    public static AdmissionChanged Admitted { get; } = new(true, "");
+    public static AdmissionChanged Admitted { get; } = new(IsAdmitted: true, Obstacle: "");
 }

@@ -23,7 +23,7 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
     private string _boot = "";
     private bool _hasRecalled;
 
-    public static ComponentKind Kind { get; } = new("failure-memory", "replicated", 21)
+    public static ComponentKind Kind { get; } = new("failure-memory", "replicated", Family: 21)
     {
         RunsOnRemoteNodes = true,
         Create = node => new FailureMemory(node.Configuration.NameOf(node.Self), node.Configuration),
@@ -44,7 +44,8 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
             case Reconfigured reconfigured:
                 configuration = reconfigured.Next;
                 foreach (var id in _kept.Where(each => configuration.FindResource(each) < 0).ToArray())
-                    Keep(new FailuresChanged(id, 0, ResourceBan.None, OnFail.Ignore, "", null), effects);
+                    Keep(new FailuresChanged(
+                        id, FailCount: 0, ResourceBan.None, OnFail.Ignore, Reason: "", Failed: null), effects);
                 break;
             case AttributesChanged { IsCurrent: true } changed when !_hasRecalled:
                 Recall(changed, effects);

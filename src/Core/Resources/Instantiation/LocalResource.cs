@@ -247,7 +247,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         var mayHaveRole = Instance.IsPromotable && State != ResourceState.Stopped;
         _lastPromotable = mayHaveRole && !next.IsPromotable ? Instance : null;
         if (IsOrphan || !next.HasSameDefinition(last)) RetireDefinition();
-        PassOn(null);
+        PassOn(successor: null);
         Definition = next;
         IsUnprobed = isNowUnprobed;
         OrphanDependencies = null;
@@ -281,7 +281,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     /// </param>
     public void Succeed(LocalResource former, Effects? effects = null)
     {
-        former.PassOn(null);
+        former.PassOn(successor: null);
         (Predecessor, former.Successor) = (former, this);
         Token = Math.Max(Token, former.Token);
         StartToken = former.StartToken;

@@ -308,7 +308,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         {
             if (resource.Successor is { IsOrphan: false } successor) Report(successor, effects);
             if (View.Level >= FeatureLevel.Definitions)
-                effects.Send(View.Coordinator, new OrphanReport(View.Id, 0, [OrphanStatusOf(resource, View.Id)]));
+                effects.Send(View.Coordinator, new OrphanReport(View.Id, Part: 0, [OrphanStatusOf(resource, View.Id)]));
             return;
         }
 
@@ -360,7 +360,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
             return status with { MayBeFenced = Storage == StorageAccess.Unclear };
         Invariant.That(Storage != StorageAccess.Open);
         const string why = "has no access to its storage";
-        return new ResourceStatus(ResourceState.Stopped, 0, ResourceBan.Here, status.ActionId, why);
+        return new ResourceStatus(ResourceState.Stopped, FailCount: 0, ResourceBan.Here, status.ActionId, why);
     }
 
     private OrphanStatus OrphanStatusOf(LocalResource orphan, ViewId view)

@@ -28,7 +28,8 @@ internal sealed class OwnNotices(NodeSet self, NodeSet nodes)
 
     public void Begin(AgentAction action, bool isUrgent)
     {
-        _news = new PeerNews(true, action, self, nodes, action == AgentAction.Demote ? self : NodeSet.Empty, null);
+        _news = new PeerNews(
+            IsBefore: true, action, self, nodes, action == AgentAction.Demote ? self : NodeSet.Empty, Transition: null);
         IsAnnounced = false;
         IsUrgent = isUrgent;
     }

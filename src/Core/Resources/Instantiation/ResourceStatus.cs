@@ -112,7 +112,8 @@ public readonly partial record struct ResourceStatus(
     /// <summary>The prefix of the reason of a degraded resource.</summary>
     public const string Degraded = "degraded: ";
 
-    public static ResourceStatus Unknown => new(ResourceState.Unknown, 0, ResourceBan.None, 0, "");
+    public static ResourceStatus Unknown =>
+        new(ResourceState.Unknown, FailCount: 0, ResourceBan.None, ActionId: 0, Reason: "");
 
     /// <summary>Whether no action is in progress, so that the state lasts until the next request or failure.</summary>
     public bool IsAtRest => State != ResourceState.Unknown && !State.IsChanging();

@@ -53,7 +53,7 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
                 Traces.Report(resource.Number, trace, effects);
                 break;
             case TraceResource trace:
-                effects.Answer(trace.Call, new ResourceTraced(false, []));
+                effects.Answer(trace.Call, new ResourceTraced(Exists: false, Entries: []));
                 break;
             case CallEnded ended when _traces is { IsFollowed: true }:
                 _traces.End(ended.Call);
@@ -187,7 +187,7 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
         Invariant.That(health is not null);
         Invariant.That(resources.IsWatched(failure.Resource));
         health.Failure ??= failure;
-        Traces.Add(number, new TraceEntry(DateOf(now), true, failure.Reason, failure.Evidence), effects);
+        Traces.Add(number, new TraceEntry(DateOf(now), IsFailure: true, failure.Reason, failure.Evidence), effects);
     }
 
     private long DateOf(Instant now) =>

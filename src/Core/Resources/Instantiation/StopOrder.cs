@@ -60,9 +60,9 @@ internal sealed class StopOrder
         var isMandatory = order is { Kind: OrderKind.Mandatory, Symmetrical: true };
         foreach (var first in order.Firsts)
             if (Ends(earlier) && Ends(later))
-                yield return new(StepOf(first, 0, earlier), StepOf(order.Then, ^1, later), isMandatory);
+                yield return new(StepOf(first, member: 0, earlier), StepOf(order.Then, member: ^1, later), isMandatory);
             else if (order is { Symmetrical: true, Kind: not OrderKind.Serialize } && !Ends(earlier) && !Ends(later))
-                yield return new(StepOf(order.Then, 0, later), StepOf(first, ^1, earlier), isMandatory);
+                yield return new(StepOf(order.Then, member: 0, later), StepOf(first, member: ^1, earlier), isMandatory);
     }
 
     private StopStep StepOf(string id, Index member, string action) => StepOf(_cluster, id, member, action);

@@ -79,7 +79,9 @@ internal sealed class StopPlan(int count, Func<int, StopSubject> subject, Func<S
         if (_waits[step.Index] is { } known) return known;
         (path ??= []).Add(step.Index);
         var wait = Wait.None;
-        var edges = step.IsDemotion ? before(step) : before(step).Append(new(new(step.Resource, true), step, true));
+        var edges = step.IsDemotion
+            ? before(step)
+            : before(step).Append(new(new(step.Resource, IsDemotion: true), step, IsMandatory: true));
         foreach (var (first, _, isMandatory) in edges.Where(edge => !path.Contains(edge.First.Index)))
         {
             var caused = WaitOf(first, path);

@@ -44,7 +44,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
         "node-degraded", "finds {peer} degraded, so resources prefer other nodes",
         "see 'ocf node liveness' for its links, disk and processor");
 
-    public static ComponentKind Kind { get; } = new("manager", "coordinator", 7)
+    public static ComponentKind Kind { get; } = new("manager", "coordinator", Family: 7)
     {
         Interface = typeof(IManager),
         RunsOnRemoteNodes = true,

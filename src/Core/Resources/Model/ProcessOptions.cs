@@ -6,7 +6,7 @@ namespace Ocf.Resources;
 /// <param name="HasCgroup">A timeout and a stop also end processes that have left the session of the agent.</param>
 public sealed record ProcessOptions(string User, IReadOnlyList<KeyValuePair<string, string>> Limits, bool HasCgroup)
 {
-    public static ProcessOptions None { get; } = new("", [], false);
+    public static ProcessOptions None { get; } = new(User: "", Limits: [], HasCgroup: false);
 
     /// <summary>The most actions of the same class that may run at once on a node; zero for no limit.</summary>
     public int AtOnce { get; init; }

@@ -46,9 +46,19 @@ internal static class ResourceOptions
 
     /// <summary>The defaults include a monitor, as with <c>pcs</c>: without one a failure is never noticed.</summary>
     public static Resource Defaults { get; } =
-        new(0, "", "", [], TimeSpan.FromSeconds(10), Timeout, Timeout, Timeout, 0, TimeSpan.Zero);
+        new(
+            Index: 0,
+            Id: "",
+            Agent: "",
+            Parameters: [],
+            TimeSpan.FromSeconds(10),
+            Timeout,
+            Timeout,
+            Timeout,
+            MigrationThreshold: 0,
+            TimeSpan.Zero);
 
-    public static OptionTable<Resource> Operations { get; } = new OptionTable<Resource>("", Defaults)
+    public static OptionTable<Resource> Operations { get; } = new OptionTable<Resource>(section: "", Defaults)
         .Add(
             "monitor", Duration, it => it.Monitor, (it, value) => it with { Monitor = value },
             "The interval of the monitor action; 0s turns it off.", OptionTraits.AlwaysListed)
@@ -98,7 +108,7 @@ internal static class ResourceOptions
 
     /// <summary>Meta attributes of a whole group, or of a primitive that stands alone.</summary>
     public static OptionTable<ResourceGroup> Group { get; } = new OptionTable<ResourceGroup>(
-        "meta", new(0, "", [], [], 0, true))
+        "meta", new(Index: 0, Id: "", Members: [], Scores: [], Stickiness: 0, Started: true))
         .Add(
             "resource-stickiness", AnyScore, it => it.Stickiness, (it, value) => it with { Stickiness = value },
             "The score by which the resource prefers the node on which it runs. The default is that of the "
@@ -143,7 +153,7 @@ internal static class ResourceOptions
     /// nodes.
     /// </summary>
     public static OptionTable<CloneOptions> Clone { get; } = new OptionTable<CloneOptions>(
-        "clone", new(0, 0, false, false))
+        "clone", new(Max: 0, PromotedMax: 0, IsInterleaved: false, IsOrdered: false))
         .Add(
             "interleave", Flag, it => it.IsInterleaved, (it, value) => it with { IsInterleaved = value },
             "Whether an instance waits only for the instances on its own node of the clones before it.",
@@ -166,7 +176,8 @@ internal static class ResourceOptions
             "cgroup", Flag, it => it.HasCgroup, (it, value) => it with { HasCgroup = value },
             "A timeout and a stop also end processes that have left the session of the agent.")
         .Add(
-            "at-once", new NumberType(1, int.MaxValue), it => it.AtOnce, (it, value) => it with { AtOnce = value },
+            "at-once", new NumberType(Least: 1, int.MaxValue), it =>
+                it.AtOnce, (it, value) => it with { AtOnce = value },
             "An action waits while so many ordered actions of the same agent are under way on its node. All "
             + "services of systemd count as one agent, and so do all init scripts.");
 
@@ -198,7 +209,7 @@ internal static class ResourceOptions
             "The resource has failed when this control group is empty, such as /system.slice/nginx.service for a "
             + "unit of systemd.")
         .Add(
-            "port", new NumberType(1, ushort.MaxValue), it => it.Port, (it, value) => it with { Port = value },
+            "port", new NumberType(Least: 1, ushort.MaxValue), it => it.Port, (it, value) => it with { Port = value },
             "The resource has failed when no program listens at this TCP port any more.")
         .Add(
             "file", Text, it => it.File, (it, value) => it with { File = value },

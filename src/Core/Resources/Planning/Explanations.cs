@@ -57,10 +57,10 @@ internal sealed class Explanations(ClusterSchedule schedule, ResourceTable table
         {
             ResourceState.Promoted => new(node, "runs it, promoted", schedule.ScoreOn(group, node)),
             ResourceState.Started => new(node, "runs it", schedule.ScoreOn(group, node)),
-            _ when BanOn(group, node) is { } ban => new(node, ban, null),
+            _ when BanOn(group, node) is { } ban => new(node, ban, Score: null),
             _ => schedule.ScoreOn(group, node) is >= 0 and var score
                 ? new(node, "could run it", score)
-                : new PlaceVerdict(node, "could run it", null),
+                : new PlaceVerdict(node, "could run it", Score: null),
         });
 
     /// <summary>Why the step is planned, as a clause.</summary>

@@ -57,7 +57,7 @@ internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan pla
         if (_situation.Table[node, step.Resource].State != ResourceState.Started) return false;
         var yields = false;
         foreach (var rival in model.KeptApart[step.Resource]) yields |= steps.Contain(AgentAction.Start, rival, node);
-        foreach (var rival in model.RoleRivals[new StopStep(step.Resource, false).Index])
+        foreach (var rival in model.RoleRivals[new StopStep(step.Resource, IsDemotion: false).Index])
             yields |= steps.Contain(AgentAction.Promote, rival.Resource, node);
         foreach (var group in yields ? model.RelatedGroups[model.Related[step.Resource]] : [])
             if (steps.Contain(AgentAction.Promote, group.Members[0].Index, node)

@@ -83,7 +83,7 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
                 && situation.Table[target, resource].State == ResourceState.Expected
                 && !situation.IsPending(resource, target)
                 && HasRoom(resource, target, definition.MaxActive, NotStopped(resource) - node),
-            (AgentAction.Monitor, ResourceState.Expected) => HasRoom(resource, node, 1, MayStillSend(resource)),
+            (AgentAction.Monitor, ResourceState.Expected) => HasRoom(resource, node, most: 1, MayStillSend(resource)),
             _ => false,
         };
         if (isAllowed && action is AgentAction.Start or AgentAction.Expect) _load.Add(definition, node);

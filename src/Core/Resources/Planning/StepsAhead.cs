@@ -60,7 +60,7 @@ internal sealed class StepsAhead(SchedulerModel model)
             while (_queues.Count <= step.Queue) _queues.Add([]);
             if (step.Resource < 0 || IsOpen(step)) continue;
             _open[(int)step.Action, step.Resource] += step.Node;
-            Tally(step.Action, 1);
+            Tally(step.Action, change: 1);
         }
 
         for (var i = 0; i < _steps.Length; i++)
@@ -94,7 +94,7 @@ internal sealed class StepsAhead(SchedulerModel model)
         if (Lead(before.State, now.State) is not { } action || !Contain(action, resource, node)) return false;
         if (now.State.IsChanging()) return true;
         _open[(int)action, resource] -= node;
-        Tally(action, -1);
+        Tally(action, change: -1);
         for (var i = _lastOf[resource]; i >= 0; i = _steps[i].Previous)
         {
             if ((_steps[i].Action, _steps[i].Node, _steps[i].Awaited) != (action, node, 0)) continue;

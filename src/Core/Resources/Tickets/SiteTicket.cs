@@ -118,23 +118,27 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
     public TicketLease LeaseAt(Instant now, bool awaitsPeers) =>
         now < Client.Lease.Until ? new(Id, Client.StateAt(now), Client.Lease.Until)
         : now < _graceUntil ? new(Id, LeaseState.Pending, _graceUntil)
-        : new(Id, awaitsPeers ? LeaseState.Pending : LeaseState.None, default);
+        : new(Id, awaitsPeers ? LeaseState.Pending : LeaseState.None, Until: default);
 
     public TicketStatus StatusAt(Instant now)
     {
         if (Client.StateAt(now) == LeaseState.Held) return new(Id, TicketStatus.Granted, site, "this site holds it");
         if (Client.Holder is not { } holder)
             return new(
-                Id, TicketStatus.Unknown, "", "this node has no lease, and no majority of the arbiters names a holder");
+                Id,
+                TicketStatus.Unknown,
+                Holder: "",
+                "this node has no lease, and no majority of the arbiters names a holder");
         if (holder != "" && Client.Answers.All(each => each.Holder != holder || each.HeldIn.Precedes(Client.Term)))
             return new(
                 Id, TicketStatus.Releasing, holder,
                 $"{holder} keeps it until its resources have stopped, or it expires");
         if (Client.IsHeldElsewhere) return new(Id, TicketStatus.Elsewhere, holder, $"{holder} holds it");
         if (Client.IsHeldByNamesake) return new(Id, TicketStatus.Elsewhere, holder, $"it is {Namesake}");
-        if (!Client.Term.IsGrant) return new(Id, TicketStatus.Revoked, "", "no site takes it until it is granted");
+        if (!Client.Term.IsGrant)
+            return new(Id, TicketStatus.Revoked, Holder: "", "no site takes it until it is granted");
         var wait = Client.Answers.Select(each => each.Quarantine.Ticks).Order().ElementAt(Client.Ticket.Majority - 1);
-        return new(Id, "vacant", "", wait > 0
+        return new(Id, "vacant", Holder: "", wait > 0
             ? $"it is new to the arbiters, which lease it in {wait / TimeSpan.TicksPerSecond + 1} s"
             : "a site with quorum is to take it, if it can run the resources");
     }

@@ -19,7 +19,7 @@ internal sealed class TicketChange(string site, TicketClient client, ChangeTicke
     {
         if (client.IsAsking) return null;
         if (_proposed is { } proposed)
-            return client.Term == proposed ? new(OperatorOutcome.Done, "")
+            return client.Term == proposed ? new(OperatorOutcome.Done, Why: "")
                 : proposed.Precedes(client.Term) ? Refuse("another command has overtaken it; see 'ocf ticket list'")
                 : new(OperatorOutcome.Unknown, "too few arbiters have confirmed it; it may still take effect");
         if (_hasAsked && Judge() is { } answer) return answer;
@@ -39,7 +39,7 @@ internal sealed class TicketChange(string site, TicketClient client, ChangeTicke
             ? client.Holder
             : "";
         if (client.Term == client.Newest && (request.IsGrant ? holder == site : !client.Term.IsGrant))
-            return new OrderAnswered(OperatorOutcome.Done, "", WasSoAlready: true);
+            return new OrderAnswered(OperatorOutcome.Done, Why: "", WasSoAlready: true);
         if (!request.IsGrant) return null;
         if (holder != "" && holder != site)
             return Refuse($"the site '{holder}' holds it; first run: ocf ticket revoke {request.Ticket}");

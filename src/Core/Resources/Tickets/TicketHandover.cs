@@ -25,7 +25,7 @@ internal sealed class TicketHandover(string site, TicketClient client)
     /// <summary>How long a service must run to end a streak of handovers.</summary>
     private static readonly TimeSpan ProvingTime = TimeSpan.FromMinutes(10);
 
-    private TicketUse _use = new(client.Ticket.Id, 0);
+    private TicketUse _use = new(client.Ticket.Id, Shortfall: 0);
     private TicketTerm _servedIn = TicketTerm.None;
     private Instant? _servingSince;
 

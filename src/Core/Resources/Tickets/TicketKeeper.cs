@@ -52,7 +52,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     private Instant _timerAt;
     private long _lastCall;
 
-    public static ComponentKind Kind { get; } = new("tickets", "arbitrated", 42)
+    public static ComponentKind Kind { get; } = new("tickets", "arbitrated", Family: 42)
     {
         RunsOnRemoteNodes = true,
         Create = node => new TicketKeeper(node.Self, node.Configuration),
@@ -215,7 +215,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
         foreach (var ticket in next.ArbitratedTickets)
         {
             var kept = former.Find(each => each.Client.Ticket.IsSameAs(ticket))
-                ?? new(next.Name, ticket, default, _lessee);
+                ?? new(next.Name, ticket, graceUntil: default, _lessee);
             kept.Client.Ticket = ticket;
             former.Remove(kept);
             _tickets.Add(kept);
@@ -313,7 +313,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
         }
 
         var use = _uses?.FirstOrDefault(each => each.Ticket == ticket.Id, new(ticket.Id, TicketUse.Unusable));
-        ticket.Handover.Advance(_now, use ?? new(ticket.Id, 0), mayAct);
+        ticket.Handover.Advance(_now, use ?? new(ticket.Id, Shortfall: 0), mayAct);
         return true;
     }
 

@@ -20,7 +20,7 @@ internal readonly partial record struct TicketTerm(ulong Number, [Max(Arbitrated
     private const ulong HandoverStep = 1UL << 20;
     private const ulong StreakStep = 1UL << 16;
 
-    public static TicketTerm None => new(0, "");
+    public static TicketTerm None => new(Number: 0, Site: "");
 
     public bool IsGrant => Site != "";
 

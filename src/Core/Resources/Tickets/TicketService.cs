@@ -44,7 +44,7 @@ internal sealed class TicketService : IArbiterService
 
         if (known is not null) Remove(known.Record, effects);
         var record = new TicketRecord(
-            ++_lastSlot, asked.Ticket, asked.Sites, asked.Arbiters, TicketTerm.None, "", TicketTerm.None,
+            ++_lastSlot, asked.Ticket, asked.Sites, asked.Arbiters, TicketTerm.None, Holder: "", TicketTerm.None,
             TimeSpan.Zero, IsQuarantined: true);
         return (_tickets[asked.Ticket] = new ServedTicket(now, record)).Answer(now, site, asked, effects);
     }

@@ -19,7 +19,7 @@ internal sealed class ResourceTraces
         Invariant.That(entry.Text != "");
         foreach (var follower in _followers)
             if (follower.Resource == resource)
-                effects.Answer(follower.Call, new ResourceTraced(true, [entry]), isLast: false);
+                effects.Answer(follower.Call, new ResourceTraced(Exists: true, [entry]), isLast: false);
         if (!entry.IsFailure) return;
         if (!_failures.TryGetValue(resource, out var failures)) _failures.Add(resource, failures = []);
         if (failures.Count == ResourceTraced.MaxEntries) failures.RemoveAt(1);
@@ -30,7 +30,7 @@ internal sealed class ResourceTraces
     {
         Invariant.That(resource >= 0);
         TraceEntry[] failures = _failures.TryGetValue(resource, out var kept) ? [.. kept] : [];
-        effects.Answer(request.Call, new ResourceTraced(true, failures), !request.Follows);
+        effects.Answer(request.Call, new ResourceTraced(Exists: true, failures), !request.Follows);
         if (request.Follows) _followers.Add((resource, request.Call));
     }
 
@@ -46,7 +46,7 @@ internal sealed class ResourceTraces
                 Forget(resource);
         foreach (var follower in _followers.FindAll(each => isDeleted(each.Resource)))
         {
-            effects.Answer(follower.Call, new ResourceTraced(false, []));
+            effects.Answer(follower.Call, new ResourceTraced(Exists: false, Entries: []));
             End(follower.Call);
         }
 

@@ -58,7 +58,7 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
         // Release 0.1.0 names neither agents nor clones.
         if (resource is { InClone: not { IsPromotable: true }, Agent: not "" }) return false;
         if (InstanceOf(resource, node) is { } instance)
-            return instance.State == ResourceState.Promoted ? IfWithStorage(true, node)
+            return instance.State == ResourceState.Promoted ? IfWithStorage(isActive: true, node)
                 : instance.State == ResourceState.Started || instance.IsActive == false ? false
                 : null;
         var most = snapshot.Facts.Targets.FirstOrDefault(each => each.Group == resource.Group)?.Promoted ?? 1;

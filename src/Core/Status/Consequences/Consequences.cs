@@ -26,15 +26,17 @@ internal static class Consequences
         foreach (var each in OfDetachedDlm(run)) yield return each;
         var down = Lost(run, (table, index) => table.RunningOn(index));
         var demoted = Lost(run, (table, index) => table.In(index, ResourceState.Promoted)).Except(down).ToList();
-        if (down.Count > 0) yield return new(Consequence.Outage, $"run {List(down)} on no node", true);
-        if (demoted.Count > 0) yield return new(Consequence.Outage, $"have no primary of {List(demoted)}", true);
+        if (down.Count > 0) yield return new(Consequence.Outage, $"run {List(down)} on no node", IsHarmful: true);
+        if (demoted.Count > 0)
+            yield return new(Consequence.Outage, $"have no primary of {List(demoted)}", IsHarmful: true);
         var held = LeasedTickets(run);
         var unused = from each in TicketBinding.Of(cluster)
             where down.Contains(each.Resource.Id) || demoted.Contains(each.Resource.Id)
             select each.Ticket;
         if (!run.KeepsQuorum && List(held) is not "" and var lost) yield return OfLostTickets(lost);
         else if (List(held.Intersect(unused)) is not "" and var idle)
-            yield return new(Consequence.Site, $"lack a resource of the ticket {idle}, and may hand that over", true);
+            yield return new(
+                Consequence.Site, $"lack a resource of the ticket {idle}, and may hand that over", IsHarmful: true);
         var gone = run.Before.Members - (run.KeepsQuorum ? after.Members : NodeSet.Empty);
         if (!gone.IsEmpty) yield return OfClients(gone, cluster, heldOn(gone));
     }
@@ -50,7 +52,8 @@ internal static class Consequences
         {
             yield return new(
                 Consequence.Node,
-                $"wait, because a stop has failed; first run 'ocf resource cleanup' for {List(stuck)}", true);
+                $"wait, because a stop has failed; first run 'ocf resource cleanup' for {List(stuck)}",
+                IsHarmful: true);
             yield break;
         }
 
@@ -66,7 +69,7 @@ internal static class Consequences
     public static Consequence OfLostQuorum(ClusterConfiguration cluster)
     {
         var policy = cluster.Properties.NoQuorumPolicy.ToString().ToLowerInvariant();
-        return new(Consequence.Quorum, $"lose its quorum, and act by no-quorum-policy: {policy}", true);
+        return new(Consequence.Quorum, $"lose its quorum, and act by no-quorum-policy: {policy}", IsHarmful: true);
     }
 
     public static IEnumerable<Consequence> OfArming(ClusterConfiguration now, ClusterConfiguration next)
@@ -84,11 +87,14 @@ internal static class Consequences
                 Consequence.Site,
                 $"leave the resources of the ticket {leased} running if a daemon dies, while another site may start "
                 + "them too",
-                true);
+                IsHarmful: true);
     }
 
     public static Consequence OfAllClients() =>
-        new(Consequence.Clients, "interrupt the locks, elections and groups of any clients on all nodes", true);
+        new(
+            Consequence.Clients,
+            "interrupt the locks, elections and groups of any clients on all nodes",
+            IsHarmful: true);
 
     /// <summary>
     /// Warns against maintenance on a node that runs the kernel's DLM. The maintenance itself is harmless, but the
@@ -97,7 +103,7 @@ internal static class Consequences
     public static Consequence OfMaintainedDlm(string node) => new(
         Consequence.Outage,
         $"block the kernel's DLM on all nodes until {node} is fenced, if Ocf stops there during the maintenance; "
-        + "to restart or upgrade Ocf, use 'systemctl restart ocf' without maintenance", true);
+        + "to restart or upgrade Ocf, use 'systemctl restart ocf' without maintenance", IsHarmful: true);
 
     /// <summary>
     /// Warns if the run detaches a node that runs <c>dlm_controld</c>. That process exits when it loses its connection
@@ -113,11 +119,12 @@ internal static class Consequences
         if (List(nodes) is not "" and var names)
             yield return new(
                 Consequence.Outage,
-                $"block the kernel's DLM until the fencing of {names}; first let the cluster manage it again", true);
+                $"block the kernel's DLM until the fencing of {names}; first let the cluster manage it again",
+                IsHarmful: true);
     }
 
     private static Consequence OfLostTickets(string ids) =>
-        new(Consequence.Site, $"lose the ticket {ids}, so that another site may start its resources", true);
+        new(Consequence.Site, $"lose the ticket {ids}, so that another site may start its resources", IsHarmful: true);
 
     /// <summary>
     /// Adds to a preview what granting or revoking a ticket means for other sites. The arbiters apply the command to

@@ -36,9 +36,10 @@ internal sealed partial record OrderDatabase(DatabaseOrder Order, bool IsDryRun 
     internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster) =>
         ResourceIn(cluster) is null
             ? Previewed.Refusal($"there is no database '{Order.Resource}' with the agent {DatabaseSettings.Agent}")
-        : Judge(cluster).Verdict is not { } verdict ? Previewed.Of(null)
-        : verdict.Refusal != "" ? [new Previewed(OperatorOutcome.Done, "", []) { Objection = verdict.Refusal }]
-        : Previewed.Of([], verdict.Consequences, isSoAlready: verdict.Consequences.Count == 0);
+        : Judge(cluster).Verdict is not { } verdict ? Previewed.Of(steps: null)
+        : verdict.Refusal != ""
+            ? [new Previewed(OperatorOutcome.Done, Why: "", Steps: []) { Objection = verdict.Refusal }]
+        : Previewed.Of(steps: [], verdict.Consequences, isSoAlready: verdict.Consequences.Count == 0);
 
     private Resource? ResourceIn(ClusterConfiguration cluster) =>
         cluster.Resources.FirstOrDefault(each => each.IsDatabase && each.Id == Order.Resource);

@@ -67,7 +67,7 @@ internal sealed partial record PreviewStop : PreviewRequest
             ? Previewed.Of(
                 (run.Stuck.Any() ? [] : run.Steps).Concat(run.LeftRunning), Consequences.OfClusterStop(run),
                 isSoAlready: false)
-            : Previewed.Of(null);
+            : Previewed.Of(steps: null);
 }
 
 /// <summary>What would the cluster do after an operator's command? The fields are those of the command.</summary>
@@ -84,7 +84,7 @@ public sealed partial record PreviewCommand(
             : Action == OperatorAction.Move || kind.IsSwitchover ? []
             : [.. CommandSubjects.InstancesOf(kind, Subject, cluster)];
         if (subjects is []) return Previewed.Refusal(CommandSubjects.WhyNotFound(kind, Subject, cluster));
-        if (kind.IsSwitchover) return Now is { } known ? OfSwitchover(known, node) : Previewed.Of(null);
+        if (kind.IsSwitchover) return Now is { } known ? OfSwitchover(known, node) : Previewed.Of(steps: null);
         if (Now is not { } now)
             return Previewed.Of(CommandSubjects.IndexOf(kind, Subject, cluster) is >= 0 and var subject
                 ? Manager.Foresee(kind, node, subject)?.Select(step => PreviewStep.Of(step, cluster))
@@ -101,7 +101,7 @@ public sealed partial record PreviewCommand(
         var why = (Manager as IPlanningManager)?.View.Current?.Level < FeatureLevel.Switchovers
             ? OperatorCommands.TooNew
             : check.WhyRefused(node);
-        if (why is not null) return [new Previewed(OperatorOutcome.Done, "", []) { Objection = why }];
+        if (why is not null) return [new Previewed(OperatorOutcome.Done, Why: "", Steps: []) { Objection = why }];
         var run = check.Foresee(node);
         return Previewed.Of(
             run.Steps, Consequences.Of(run, HeldOn).Concat(check.LossOf(node)).Concat(check.SlotsLostTo(node)),
@@ -111,7 +111,8 @@ public sealed partial record PreviewCommand(
     private string? ObjectionTo(Situation now, NodeId node, string subject) => Action switch
     {
         OperatorAction.Move when (Manager as IPlanningManager)?.View.Current?.Level >= FeatureLevel.CheckedMoves =>
-            MoveCheck.WhyRefused(now, Manager.Decisions, new OperatorRequest(default, 0, Action, node, subject)),
+            MoveCheck.WhyRefused(
+                now, Manager.Decisions, new OperatorRequest(View: default, Id: 0, Action, node, subject)),
         OperatorAction.Restart when now.Configuration.Properties.MaintenanceMode
             || !now.IsManaged[now.Configuration.FindGroupWith(subject)] => OperatorCommands.Unmanaged,
         OperatorAction.Leave when !(now.Members | now.KnownOff | now.Away).Contains(node) =>
@@ -154,7 +155,7 @@ public sealed partial record PreviewAttribute(
         if (cluster.FindNode(name.Owner) is null) return Previewed.Refusal("there is no such node");
         var present = Host.Stack.Of<IAttributes>().All;
         var supposed = present with { Changes = [.. present.Changes, new AttributeValue(name, Value)] };
-        return Describe(Manager.Foresee(cluster, supposed, Host.Date, []), cluster, cluster, IsSoAlready(name));
+        return Describe(Manager.Foresee(cluster, supposed, Host.Date, toStop: []), cluster, cluster, IsSoAlready(name));
     }
 
     private bool IsSoAlready(AttributeName name) => Value == Host.Stack.Of<IAttributes>().All.Changes
@@ -176,12 +177,12 @@ public sealed partial record PreviewAttribute(
                 Consequences.Of(run, HeldOn).Where(it => it.Kind is not (Consequence.Outage or Consequence.Site)),
                 isSoAlready)
             : Previewed.Of(Manager.Foresee(ticket, next) is var (fenced, steps)
-                ? fenced.Select(node => new PreviewStep(PreviewStep.Fence, "", cluster.NameOf(node)))
+                ? fenced.Select(node => new PreviewStep(PreviewStep.Fence, Resource: "", cluster.NameOf(node)))
                     .Concat(steps.Select(step => PreviewStep.Of(step, cluster)))
                 : null);
         if (!isArbitrated) return parts;
         var known = Host.Stack.Components.OfType<ITicketStates>().SelectMany(each => each.Tickets)
-            .FirstOrDefault(each => each.Ticket == ticket, new TicketStatus(ticket, "", "", ""));
+            .FirstOrDefault(each => each.Ticket == ticket, new TicketStatus(ticket, State: "", Holder: "", Detail: ""));
         parts[0] = Consequences.AtOtherSites(parts[0], known, next is not null, cluster.Name);
         return parts;
     }
@@ -211,11 +212,12 @@ public sealed partial record Previewed(
 
     internal override bool IsObservation => true;
 
-    internal static Previewed[] Refusal(string why) => [new(OperatorOutcome.Refused, why, [])];
+    internal static Previewed[] Refusal(string why) => [new(OperatorOutcome.Refused, why, Steps: [])];
 
     internal static Previewed[] Of(IEnumerable<PreviewStep>? steps) => steps is null
-        ? [new(OperatorOutcome.Unknown, NotKnown, [])]
-        : [.. steps.Chunk(MaxSteps).DefaultIfEmpty([]).Select(some => new Previewed(OperatorOutcome.Done, "", some))];
+        ? [new(OperatorOutcome.Unknown, NotKnown, Steps: [])]
+        : [.. steps.Chunk(MaxSteps).DefaultIfEmpty([])
+            .Select(some => new Previewed(OperatorOutcome.Done, Why: "", some))];
 
     internal static Previewed[] Of(
         IEnumerable<PreviewStep>? steps, IEnumerable<Consequence> consequences, bool isSoAlready)

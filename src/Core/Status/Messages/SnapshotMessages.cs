@@ -62,7 +62,19 @@ internal sealed partial record HealthFacts(
     private const int MaxFindings = 30;
 
     /// <summary>Empty facts, which stand in for those of a node that runs an earlier release.</summary>
-    public static HealthFacts None { get; } = new(false, [], [], [], [], [], [], [], NodeSet.Empty, [], "", []);
+    public static HealthFacts None { get; } = new(
+        IsFencingDisabled: false,
+        Silent: [],
+        Warnings: [],
+        Targets: [],
+        Disabled: [],
+        Databases: [],
+        Findings: [],
+        Members: [],
+        NodeSet.Empty,
+        StorageDevices: [],
+        EndOfMaintenance: "",
+        Notices: []);
 
     /// <summary>False for the answer of an earlier release, which has only sentences.</summary>
     public bool HasFindings => Members.Count > 0;

@@ -56,7 +56,28 @@ public sealed partial record StatusDetails(
     private const int MaxDevices = 40;
 
     public static StatusDetails Empty { get; } =
-        new("", "", "", 0, null, false, false, false, false, [], [], [], [], [], [], [], [], [], [], 0, "");
+        new(
+            Cluster: "",
+            Node: "",
+            Version: "",
+            Revision: 0,
+            View: null,
+            IsQuorate: false,
+            IsCoordinator: false,
+            IsStable: false,
+            HasLeft: false,
+            Fencing: [],
+            Devices: [],
+            Bans: [],
+            Moves: [],
+            Places: [],
+            Components: [],
+            Missing: [],
+            Mismatches: [],
+            Concerns: [],
+            Waits: [],
+            ChangedAt: 0,
+            ChangedBy: "");
 
     internal static StatusDetails? Join(IReadOnlyList<StatusDetails> parts) =>
         parts is [var first, ..] ? first.WithListsOf(parts) : null;

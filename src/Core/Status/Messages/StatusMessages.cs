@@ -30,16 +30,16 @@ public sealed partial record GetStatus(
     public static readonly TimeSpan InteractiveTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>Creates a request with the fields of protocol level 2.</summary>
-    public GetStatus() : this(false, TimeSpan.Zero)
+    public GetStatus() : this(IsDetailed: false, TimeSpan.Zero)
     {
     }
 
     /// <summary>Creates a request with the fields of protocol level 3.</summary>
-    public GetStatus(bool IsDetailed, TimeSpan Timeout, string Explain) : this(IsDetailed, Timeout, Explain, [])
+    public GetStatus(bool IsDetailed, TimeSpan Timeout, string Explain) : this(IsDetailed, Timeout, Explain, Only: [])
     {
     }
 
-    public GetStatus(bool IsDetailed, TimeSpan Timeout) : this(IsDetailed, Timeout, "")
+    public GetStatus(bool IsDetailed, TimeSpan Timeout) : this(IsDetailed, Timeout, Explain: "")
     {
     }
 
@@ -78,7 +78,7 @@ public sealed partial record StatusTold(
     [
         .. Resources.Chunk(MaxResources).DefaultIfEmpty([])
             .Select((some, index) => new StatusTold(index == 0 ? Nodes : [], some)),
-        .. (Details?.Split() ?? []).Select(part => new StatusTold([], [], part)),
+        .. (Details?.Split() ?? []).Select(part => new StatusTold(Nodes: [], Resources: [], part)),
     ];
 }
 

@@ -25,7 +25,7 @@ internal static class ReleasedTexts
     {
         [[.. var node, ':'], var clause] => OfClause(node, clause),
         [var node, var text] => OfWarning(node, text),
-        _ => OfWarning("", sentence),
+        _ => OfWarning(node: "", sentence),
     };
 
     /// <summary>The reverse of <see cref="OfSentence"/>. An earlier release expects a node before each text.</summary>

@@ -253,10 +253,10 @@ internal sealed class Waits(
     private IEnumerable<Advice> ForNode(ResourceGroup group, NodeId node, Situation now)
     {
         var name = cluster.NameOf(node);
-        if (now.Locked.Contains(node)) yield return Order(OperatorAction.Unlock, "", name);
-        else if (now.Standby.Contains(node)) yield return Order(OperatorAction.Unstandby, "", name);
+        if (now.Locked.Contains(node)) yield return Order(OperatorAction.Unlock, subject: "", name);
+        else if (now.Standby.Contains(node)) yield return Order(OperatorAction.Unstandby, subject: "", name);
         else if (!members.Contains(node)) yield return Start(node);
-        if (now.Maintenance.Contains(node)) yield return Order(OperatorAction.Unmaintenance, "", name);
+        if (now.Maintenance.Contains(node)) yield return Order(OperatorAction.Unmaintenance, subject: "", name);
         if (now.Banned[group.Index].Contains(node)) yield return Order(OperatorAction.Unmove, group.Id);
         if (!members.Contains(node)) yield break;
         foreach (var member in group.Members)

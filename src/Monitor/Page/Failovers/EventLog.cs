@@ -33,7 +33,7 @@ internal sealed class EventLog(EventRow[] rows)
         // What came before the loss of a node must not be counted among its consequences.
         var similar = rows.TakeWhile(each => IsLoss(entry) || !IsLoss(each.Entry))
             .FirstOrDefault(each => AreOfOneBurst(each.Entry, entry));
-        var row = new EventRow(entry, entry.Sequence, IsRepeat: similar is not null, [], 0);
+        var row = new EventRow(entry, entry.Sequence, IsRepeat: similar is not null, Folded: [], FoldedCount: 0);
         if (similar is { IsRepeat: true })
         {
             kept.Remove(similar);

@@ -27,10 +27,10 @@ internal sealed class HistoryRecorder(IClusterObserver observer, TimeProvider ti
 
     private readonly SemaphoreSlim _reading = new(1), _changed = new(0);
     private readonly FailoverLog _log = new();
-    private NodeHistory _nodes = new([]);
+    private NodeHistory _nodes = new(bands: []);
     private Snapshot _last = Snapshot.None;
     private DateTimeOffset? _since;
-    private volatile EventLog _events = new([]);
+    private volatile EventLog _events = new(rows: []);
 
     /// <summary>Reads and records a snapshot. Calls are serialized, so that snapshots are recorded in order.</summary>
     public async Task<(Snapshot Snapshot, RecentHistory History)> ReadAsync(CancellationToken cancellation)
@@ -57,7 +57,7 @@ internal sealed class HistoryRecorder(IClusterObserver observer, TimeProvider ti
 
     public async Task FollowAsync(CancellationToken stop)
     {
-        await foreach (var entry in observer.FollowAsync(0, stop))
+        await foreach (var entry in observer.FollowAsync(after: 0, stop))
         {
             if (entry.Change is { Kind: ChangeKind.AttributeChanged or ChangeKind.GroupChanged }
                 or { Kind: ChangeKind.OperationEnded, State: "ok" }) continue;

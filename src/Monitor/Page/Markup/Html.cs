@@ -14,7 +14,7 @@ internal sealed class Html(int literalLength, int formattedCount)
 {
     private readonly StringBuilder _text = new(literalLength + 16 * formattedCount);
 
-    public static Html Empty => new(0, 0);
+    public static Html Empty => new(literalLength: 0, formattedCount: 0);
 
     public static Html If(bool condition, Html markup) => condition ? markup : Empty;
 

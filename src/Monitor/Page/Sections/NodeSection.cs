@@ -40,7 +40,7 @@ internal sealed class NodeSection(Assessment cluster)
         {
             0 when node.IsUnclean || node.IsMember != node.HasReported => "resources unknown",
             0 => "no resources",
-            var count => IsDense ? Count(count, "resource") : Some(_resources[name], 6),
+            var count => IsDense ? Count(count, "resource") : Some(_resources[name], limit: 6),
         };
         return $"""
             <a data-node="{name}" data-condition="{node.Condition}" data-survives="{survives}" data-key="{name}"

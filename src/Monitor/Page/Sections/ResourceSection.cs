@@ -57,7 +57,7 @@ internal sealed class ResourceSection(Assessment cluster, ResourceQuery query)
             <details data-resource="{id}" data-runs-on="{string.Join(' ', resource.RunsOn)}" data-key="{id}"
             class="{health.Level}"{(isOpen ? " open" : "")}><summary><span><b>{id}</b>
             {Html.If(resource.Group != id, $"<span class=\"quiet\">in {resource.Group}</span>")}</span>
-            <span class="sign">{health.State}</span><span>{Some(nodes, 3)}</span>
+            <span class="sign">{health.State}</span><span>{Some(nodes, limit: 3)}</span>
             <span class="quiet why">{why}</span>{Html.Each(Failures(resource).Take(isOpen ? int.MaxValue : 1), Note)}
             </summary>{(isOpen ? Details(resource, places) : Html.Empty)}</details>
             """;

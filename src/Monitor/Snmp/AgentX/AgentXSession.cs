@@ -81,7 +81,7 @@ internal sealed class AgentXSession : IAsyncDisposable
     private async Task<Pdu> RequestAsync(PduType type, PduWriter payload, CancellationToken cancellation)
     {
         var request = _pending = new((_pending.Packet % int.MaxValue) + 1);
-        await SendAsync(payload.ToPdu(type, _id, 0, request.Packet), cancellation);
+        await SendAsync(payload.ToPdu(type, _id, transaction: 0, request.Packet), cancellation);
         await await Task.WhenAny(request.Response.Task, Ended).WaitAsync(cancellation);
         return await request.Response.Task;
     }

@@ -11,7 +11,8 @@ internal static class MembershipTables
         [Cluster(snapshot, snapshot.Judge()), Nodes(snapshot), Links(snapshot), Views(snapshot), Quorum(snapshot)];
 
     private static MibTable Cluster(Snapshot snapshot, HealthVerdict verdict) => MibTable
-        .Of<StatusDetails>(3, "Cluster", snapshot.IsAnswering ? [snapshot.Status.Details] : [], "The whole cluster.")
+        .Of<StatusDetails>(
+            number: 3, "Cluster", snapshot.IsAnswering ? [snapshot.Status.Details] : [], "The whole cluster.")
         .Text("View", _ => snapshot.Status.ViewName, "The id of the view, as in ocf status; empty without one.")
         .Truth("Quorate", row => row.IsQuorate, "Whether the partition of this node has quorum.")
         .Text("Coordinator", _ => snapshot.Status.Coordinator, "The oldest member; empty without a view.")
@@ -38,7 +39,7 @@ internal static class MembershipTables
         NodeSurvival Survival(NodeSummary node) => snapshot.Survival.FirstOrDefault(each => each.Node == node.Name)
             ?? NodeSurvival.Unknown(node.Name, node.IsMember ? "it has not been reported" : "it is not a member");
 
-        return MibTable.Of(4, "Node", snapshot.Status.Nodes, "The configured nodes.")
+        return MibTable.Of(number: 4, "Node", snapshot.Status.Nodes, "The configured nodes.")
             .Key("Name", row => row.Name, "The name of the node.")
             .Choice<NodeCondition>("State", row => row.Condition, "An unclean node is lost and not yet fenced.")
             .Truth("Remote", row => row.IsRemote, "Whether it is a remote node.")
@@ -56,7 +57,11 @@ internal static class MembershipTables
     }
 
     private static MibTable Links(Snapshot snapshot) => MibTable
-        .Of(5, "Link", snapshot.Peers.SelectMany(LinksTo), "The links from this node to other nodes and to routers.")
+        .Of(
+            number: 5,
+            "Link",
+            snapshot.Peers.SelectMany(LinksTo),
+            "The links from this node to other nodes and to routers.")
         .Key("Peer", row => row.Peer.Node, "The name of the node, or the address of the router.")
         .Key("Network", row => row.Network,
             "Empty for all networks together. Each of several networks also has a row while the peer is reachable.")
@@ -71,7 +76,7 @@ internal static class MembershipTables
     {
         var state = !peer.IsHeard ? NetworkCondition.Down
             : peer.IsImpaired ? NetworkCondition.Lossy : NetworkCondition.Up;
-        yield return new(peer, "", state, peer.Missed);
+        yield return new(peer, Network: "", state, peer.Missed);
         foreach (var each in peer.Networks)
         {
             var isImpaired = each is { Condition: NetworkCondition.Up, IsImpairedThere: true };
@@ -80,7 +85,7 @@ internal static class MembershipTables
     }
 
     private static MibTable Views(Snapshot snapshot) => MibTable
-        .Of(6, "View", snapshot.Inventory?.Views, "The last views of this node since ocfDaemonStartTime.")
+        .Of(number: 6, "View", snapshot.Inventory?.Views, "The last views of this node since ocfDaemonStartTime.")
         .Index("Epoch", row => (long)ViewId.FromPacked(row.Id).Epoch, "The epoch of the view.")
         .Index("Founder", row => ViewId.FromPacked(row.Id).Founder.Index, "The number of the node that proposed it.")
         .Time("Time", row => row.At, "When this node installed it.")
@@ -90,7 +95,11 @@ internal static class MembershipTables
         .Build();
 
     private static MibTable Quorum(Snapshot snapshot) => MibTable
-        .Of(7, "Zone", snapshot.Quorum?.Zones, "Quorum by zone. The other scopes are ocfQuorate and ocfGroupQuorate.")
+        .Of(
+            number: 7,
+            "Zone",
+            snapshot.Quorum?.Zones,
+            "Quorum by zone. The other scopes are ocfQuorate and ocfGroupQuorate.")
         .Key("Name", row => row.Name, "The name of the zone.")
         .Truth("Quorate", row => row.IsQuorate, "Whether the partition of this node has the quorum of the zone.")
         .Choice<LossEffect>("Loss", row => row.Loss, "What the loss of the whole zone would mean for the other nodes.")

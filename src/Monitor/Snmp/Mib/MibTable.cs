@@ -34,7 +34,7 @@ internal sealed record MibTable(
     {
         var column = ColumnOf(name);
         if (column >= Columns.Length) return [];
-        if (column < 0) return From(0, 0);
+        if (column < 0) return From(column: 0, row: 0);
         var row = RowOf(name);
         return From((int)column, row < 0 ? ~row : isInclusive ? row : row + 1);
     }

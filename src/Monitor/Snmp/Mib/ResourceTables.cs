@@ -32,7 +32,7 @@ internal static class ResourceTables
     ];
 
     private static MibTable Resources(ClusterStatus status, bool isComplete) => MibTable
-        .Of(8, "Resource", status.Resources, "The resources, as far as they run in the partition of this node.")
+        .Of(number: 8, "Resource", status.Resources, "The resources, as far as they run in the partition of this node.")
         .Key("Name", row => row.Id, "The id of the resource.")
         .Choice<Summary>("State", row => Summarize(row, isComplete),
             "The first that holds for any instance: failed, degraded, promoted, started, changing, unknown, stopped.")
@@ -58,7 +58,10 @@ internal static class ResourceTables
     }
 
     private static MibTable Instances(ClusterStatus status) => MibTable
-        .Of(9, "Instance", from each in status.Resources from instance in each.Instances select (each.Id, instance),
+        .Of(
+            number: 9,
+            "Instance",
+            from each in status.Resources from instance in each.Instances select (each.Id, instance),
             "Each resource on each member, unless it is stopped there and has not failed.")
         .Key("Resource", row => row.Id, "The id of the resource.")
         .Key("Node", row => row.instance.Node, "The name of the node.")
@@ -70,7 +73,10 @@ internal static class ResourceTables
         .Build();
 
     private static MibTable Groups(ClusterStatus status) => MibTable
-        .Of(10, "ResourceGroup", status.Resources.Where(each => each.Group != each.Id).GroupBy(each => each.Group),
+        .Of(
+            number: 10,
+            "ResourceGroup",
+            status.Resources.Where(each => each.Group != each.Id).GroupBy(each => each.Group),
             "The resource groups.")
         .Key("Name", row => row.Key, "The id of the group.")
         .Number("Size", row => row.Count(), "The number of its resources.")
@@ -84,7 +90,7 @@ internal static class ResourceTables
         static DeviceState State(DeviceSummary device) =>
             device.IsUsable switch { true => DeviceState.Ok, false => DeviceState.Failed, null => DeviceState.Unknown };
 
-        return MibTable.Of(11, "Device", snapshot.Status.Details.Devices, "The fence devices.")
+        return MibTable.Of(number: 11, "Device", snapshot.Status.Details.Devices, "The fence devices.")
             .Key("Name", row => row.Id, "The id of the device.")
             .Choice<DeviceState>("State", row => State(row), "Failed if any member cannot rely on it.")
             .Text("Agent", row => row.Agent, "Its fence agent.")
@@ -98,7 +104,8 @@ internal static class ResourceTables
     {
         var rows = status.Details.Fencing.Reverse().GroupBy(line => (line.At / 1000, line.Target))
             .SelectMany(same => same.Index());
-        return MibTable.Of(12, "Fence", rows, "The last attempts at fencing, and those that this node has pending.")
+        return MibTable.Of(
+            number: 12, "Fence", rows, "The last attempts at fencing, and those that this node has pending.")
             .Index("Second", row => row.Item.At / 1000, "ocfFenceTime in seconds since 1970; zero without one.")
             .Key("Target", row => row.Item.Target, "The node to be fenced.")
             .Index("Ordinal", row => row.Index + 1, "Distinguishes the attempts within one second.")
@@ -118,7 +125,8 @@ internal static class ResourceTables
             from outage in node.Outages
             from service in outage.Down.Concat(outage.WithoutPrimary)
             select (node.Node, service, outage);
-        return MibTable.Of(13, "Outage", rows, "The services that would be lost if a node failed now; 200 per node.")
+        return MibTable.Of(
+            number: 13, "Outage", rows, "The services that would be lost if a node failed now; 200 per node.")
             .Key("Node", row => row.Node, "The node that would fail.")
             .Key("Service", row => row.service, "The resource, resource group or clone that would be lost.")
             .Truth("PrimaryOnly", row => row.outage.WithoutPrimary.Contains(row.service),

@@ -12,7 +12,7 @@ internal static class ServiceTables
     ];
 
     private static MibTable Groups(Inventory? inventory) => MibTable
-        .Of(14, "Group", inventory?.Groups, $"The first {Inventory.MaxRows} process groups by name.")
+        .Of(number: 14, "Group", inventory?.Groups, $"The first {Inventory.MaxRows} process groups by name.")
         .Key("Name", row => row.Name, "The name of the group.")
         .Number("Size", row => row.Size, "The number of its members.")
         .Truth("Quorate", row => row.IsQuorate,
@@ -20,7 +20,7 @@ internal static class ServiceTables
         .Build();
 
     private static MibTable Members(IReadOnlyList<GroupSummary> groups) => MibTable
-        .Of(15, "Member", from each in groups from member in each.Members select (each.Name, member),
+        .Of(number: 15, "Member", from each in groups from member in each.Members select (each.Name, member),
             $"The first {Inventory.MaxMembers} members of process groups.")
         .Key("Group", row => row.Name, "The name of the group.")
         .Key("Node", row => row.member.Node, "The node of the member.")
@@ -30,7 +30,11 @@ internal static class ServiceTables
         .Build();
 
     private static MibTable Lockspaces(Inventory? inventory) => MibTable
-        .Of(16, "Lockspace", inventory?.Lockspaces, $"The first {Inventory.MaxRows} lockspaces in use on this node.")
+        .Of(
+            number: 16,
+            "Lockspace",
+            inventory?.Lockspaces,
+            $"The first {Inventory.MaxRows} lockspaces in use on this node.")
         .Key("Name", row => row.Name, "The name of the lockspace; empty for the default one.")
         .Gauge("Clients", row => row.Clients, "The clients of this node that have opened it by name.")
         .Gauge("Granted", row => row.Granted, "The locks that clients of this node hold.")
@@ -38,7 +42,11 @@ internal static class ServiceTables
         .Build();
 
     private static MibTable InDoubt(Inventory? inventory) => MibTable
-        .Of(17, "InDoubt", inventory?.InDoubt, $"The oldest {Inventory.MaxRows} transactions in doubt in the cluster.")
+        .Of(
+            number: 17,
+            "InDoubt",
+            inventory?.InDoubt,
+            $"The oldest {Inventory.MaxRows} transactions in doubt in the cluster.")
         .Key("Name", row => row.Name, "The id of the transaction.")
         .Truth("Prepared", row => row.IsPrepared,
             "Whether it waits for a superior coordinator. If not, it is committed, but not yet in every store.")
@@ -46,20 +54,20 @@ internal static class ServiceTables
         .Build();
 
     private static MibTable Components(Inventory? inventory) => MibTable
-        .Of(18, "Component", inventory?.Components, "The components and plug-ins that this node runs.")
+        .Of(number: 18, "Component", inventory?.Components, "The components and plug-ins that this node runs.")
         .Key("Role", row => row.Role, "The role, such as quorum.")
         .Text("Name", row => row.Name, "The implementation.")
         .Truth("Plugin", row => row.IsPlugin, "Whether it is a plug-in.")
         .Build();
 
     private static MibTable Events(Inventory? inventory) => MibTable
-        .Of(19, "Event", inventory?.Events, "The changes that this node has seen, by kind.")
+        .Of(number: 19, "Event", inventory?.Events, "The changes that this node has seen, by kind.")
         .Key("Kind", row => row.Kind.Name(), "The kind, such as node-left.")
         .Counter("Occurrences", row => row.Count, "How many there were since ocfDaemonStartTime.")
         .Build();
 
     private static MibTable Statistics(Snapshot snapshot) => MibTable
-        .Of(20, "Statistics", [snapshot.Counters], "Locks, transactions, the replicated state and the journal.")
+        .Of(number: 20, "Statistics", [snapshot.Counters], "Locks, transactions, the replicated state and the journal.")
         .Gauge("Locks", row => row?.Locks, "The locks that clients of this node hold or wait for.")
         .Counter("LockGrants", row => row?.LockGrants, "The locks granted to clients of this node.")
         .Counter("Deadlocks", row => row?.Deadlocks, "The deadlocks that this node has broken.")

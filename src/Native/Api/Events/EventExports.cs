@@ -39,11 +39,11 @@ internal static unsafe class EventExports
     public static int Subscribe(byte* topic, delegate* unmanaged<nint, void> fn) => DraftCall(() =>
     {
         var name = Arguments.Text(topic);
-        var session = new Session(null);
+        var session = new Session(socket: null);
         try
         {
-            var source = OpenSource(session, name, null, SubscribeTimeout);
-            return new EventSubscription(session, ownsSession: true, source, Wrap(fn), 0).Open();
+            var source = OpenSource(session, name, wanted: null, SubscribeTimeout);
+            return new EventSubscription(session, ownsSession: true, source, Wrap(fn), context: 0).Open();
         }
         catch
         {

@@ -23,7 +23,8 @@ internal sealed class MembershipSource(Session session) : IEventSource
     });
 
     public IAsyncEnumerable<TopicEvent> ReadAsync(CancellationToken cancellation) => Topic.ReadAsync(cancellation)
-        .Select(view => new TopicEvent(view.Sequence, "", 0, "", 0, "", "", null)
+        .Select(view => new TopicEvent(
+            view.Sequence, Text: "", Missed: 0, Subject: "", Priority: 0, Publisher: "", Node: "", At: null)
         {
             Topic = Name, Binary = new Payload(view.Body),
         });

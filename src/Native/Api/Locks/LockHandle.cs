@@ -19,7 +19,7 @@ internal sealed unsafe class LockHandle
         _space = space;
         _callbacks = callbacks;
         _context = context;
-        _lock = new AsyncLock(space.Client, name, "", OnBlocking);
+        _lock = new AsyncLock(space.Client, name, owner: "", OnBlocking);
     }
 
     public int Id { get; private set; }
@@ -36,7 +36,7 @@ internal sealed unsafe class LockHandle
             _space.Add(this);
         }
 
-        if (waiter is null || Await(waiter, timeout, () => BeginRelease(null, null))) return Id;
+        if (waiter is null || Await(waiter, timeout, () => BeginRelease(waiter: null, null))) return Id;
         throw Unanswered(Errno.ETIMEDOUT);
     }
 

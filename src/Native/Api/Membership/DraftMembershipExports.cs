@@ -19,7 +19,7 @@ internal static unsafe class DraftMembershipExports
     {
         Arguments.Require(us);
         if (handle is not null) throw new ErrnoException(Errno.EINVAL, "the cluster handle must be NULL");
-        using var session = new Session(null);
+        using var session = new Session(socket: null);
         *us = DraftId.Of(MembershipExports.Read(session, Session.ConnectTimeout).Local);
     });
 

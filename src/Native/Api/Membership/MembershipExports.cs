@@ -10,7 +10,7 @@ internal static unsafe class MembershipExports
     {
         Arguments.Require(membership);
         var view = Read(Handles.Get<Session>(session), Arguments.Timeout(timeout));
-        *membership = Results.Give<Membership>(arena => [Encode(new ViewHistory().Add(view), 0, arena)]);
+        *membership = Results.Give<Membership>(arena => [Encode(new ViewHistory().Add(view), error: 0, arena)]);
     });
 
     [UnmanagedCallersOnly(EntryPoint = "ocf_membership_watch")]

@@ -25,7 +25,7 @@ internal sealed class QuorumStream(Session session, Action<bool, Errno> callback
         bool? previous = null;
         await foreach (var isQuorate in Session.Stack.WatchQuorumAsync(cancellation))
         {
-            if (isQuorate != previous) Post(0, () => callback(isQuorate, 0));
+            if (isQuorate != previous) Post(bytes: 0, () => callback(isQuorate, 0));
             previous = isQuorate;
         }
     }

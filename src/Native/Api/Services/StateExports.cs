@@ -32,7 +32,7 @@ internal static unsafe class StateExports
 
     [UnmanagedCallersOnly(EntryPoint = "ocf_state_set")]
     public static int Set(int session, byte* key, byte* value, nuint length, ulong* revision, int timeout) =>
-        Posix.Do(() => Change(session, ReadWrite(key, value, length), null, revision, timeout));
+        Posix.Do(() => Change(session, ReadWrite(key, value, length), expected: null, revision, timeout));
 
     [UnmanagedCallersOnly(EntryPoint = "ocf_state_compare_and_set")]
     public static int CompareAndSet(
@@ -41,7 +41,7 @@ internal static unsafe class StateExports
 
     [UnmanagedCallersOnly(EntryPoint = "ocf_state_delete")]
     public static int Delete(int session, byte* key, int timeout) =>
-        Posix.Do(() => Change(session, new(Arguments.Text(key), null), null, null, timeout));
+        Posix.Do(() => Change(session, new(Arguments.Text(key), null), expected: null, revision: null, timeout));
 
     [UnmanagedCallersOnly(EntryPoint = "ocf_state_watch")]
     public static int Watch(

@@ -12,7 +12,7 @@ internal sealed unsafe class CfgHandle(nint onShutdown) : NodeHandle
     private const int ShutdownRequest = 0, ShutdownRegardless = 1;
 
     private ulong? _watch;
-    private LeaveStepTold _step = new(LeaveStep.Staying, 0);
+    private LeaveStepTold _step = new(LeaveStep.Staying, Number: 0);
 
     /// <summary>
     /// Returns a node's addresses, to which the kernel's DLM connects. They are requested from the local node, because

@@ -12,7 +12,10 @@ internal static unsafe class CpgExports
 
     [UnmanagedCallersOnly(EntryPoint = "cpg_initialize")]
     public static CsError Initialize(long* handle, CpgFunctions* callbacks) =>
-        Open(handle, new CpgModel(CpgModel.V1, callbacks is null ? default : *callbacks, 0, 0), 0);
+        Open(
+            handle,
+            new CpgModel(CpgModel.V1, callbacks is null ? default : *callbacks, RingChange: 0, Flags: 0),
+            context: 0);
 
     [UnmanagedCallersOnly(EntryPoint = "cpg_model_initialize")]
     public static CsError InitializeModel(long* handle, int version, CpgModel* model, nint context) =>

@@ -39,7 +39,7 @@ internal sealed class CpgMember
         _name = CpgName.Of(group).GetValueOrDefault();
         _reader = new GroupReader(group, skipsOwn: false);
         // Ask for views too, because a long member list arrives in parts and the view marks its end.
-        _call = handle.Begin(new JoinGroup(group, "", IsMember: true, WantsViews: true), OnAnswer);
+        _call = handle.Begin(new JoinGroup(group, Text: "", IsMember: true, WantsViews: true), OnAnswer);
         Outbox = new CpgOutbox(handle, group, _call);
     }
 
@@ -69,7 +69,7 @@ internal sealed class CpgMember
         // would end delivery at once.
         _isLeaveAsked = true;
         _handle.Begin(
-            new ActInGroup(Group, _call, GroupItemKind.Expelled, own.Call, default, IsPart: false),
+            new ActInGroup(Group, _call, GroupItemKind.Expelled, own.Call, Content: default, IsPart: false),
             told => _isLeaveAsked = told.Answer is SaidInGroup { Outcome: GroupOutcome.Done });
     }
 
@@ -91,7 +91,7 @@ internal sealed class CpgMember
                     break;
                 case GroupView view when !HasJoined && _reader.Own is { } own:
                     HasJoined = true;
-                    Post(new GroupMembers(_members, [own], [], view.View));
+                    Post(new GroupMembers(_members, [own], Gone: [], view.View));
                     if (_callbacks.WantsInitialRing) _rings.Post(view.View, view.Nodes);
                     break;
                 case GroupMembers change when change.Joined.Count + change.Gone.Count > 0:

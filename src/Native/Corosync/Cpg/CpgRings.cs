@@ -22,7 +22,7 @@ internal sealed class CpgRings(CorosyncHandle handle, CpgCallbacks callbacks)
     public void Watch()
     {
         var views = 0;
-        handle.Begin(new JoinGroup("libcpg rings", "", IsMember: false, WantsViews: true), told =>
+        handle.Begin(new JoinGroup("libcpg rings", Text: "", IsMember: false, WantsViews: true), told =>
         {
             if (told.IsLast) throw new CsException(CsError.Library, "the node has ended the watch of its views");
             if (told.Answer is GroupViewBegins view && views++ > 0) Post(view.View, view.Nodes);

@@ -22,8 +22,9 @@ internal abstract class NodeHandle : CorosyncHandle
     /// <summary>Reads the cluster file from the node. Only administrators may do this.</summary>
     protected ClusterConfiguration ReadConfiguration()
     {
-        var parts = AskAll<ConfigurationTold>(new GetConfiguration(0, TimeSpan.FromSeconds(30)));
-        return ClusterFileReader.Read([.. parts.SelectMany(each => each.Part.Bytes.ToArray())], "").Value?.Cluster
+        var parts = AskAll<ConfigurationTold>(new GetConfiguration(AtLeast: 0, TimeSpan.FromSeconds(30)));
+        return ClusterFileReader.Read(
+            [.. parts.SelectMany(each => each.Part.Bytes.ToArray())], fileName: "").Value?.Cluster
             ?? throw new CsException(CsError.NotSupported, "this library cannot read the node's cluster file");
     }
 

@@ -7,7 +7,8 @@ namespace Ocf.Native;
 internal static unsafe class LibquorumExports
 {
     [UnmanagedCallersOnly(EntryPoint = "quorum_initialize")]
-    public static CsError Initialize(long* handle, nint* callbacks, uint* type) => Open(handle, 0, callbacks, type, 0);
+    public static CsError Initialize(long* handle, nint* callbacks, uint* type) =>
+        Open(handle, model: 0, callbacks, type, context: 0);
 
     [UnmanagedCallersOnly(EntryPoint = "quorum_model_initialize")]
     public static CsError InitializeModel(long* handle, int model, nint* data, uint* type, nint context) =>

@@ -18,7 +18,7 @@ internal sealed record QuorumView(ViewId Id, bool IsQuorate, (uint Id, ulong Inc
         ? new(
             view.Id, nodes.IsQuorate,
             [.. view.Members.Select(each => (NodeList.IdOf(each.Node.Index), each.Incarnation)).Order()])
-        : new(ViewId.None, false, [(NodeList.IdOf(nodes.Self.Number), 0)]);
+        : new(ViewId.None, IsQuorate: false, [(NodeList.IdOf(nodes.Self.Number), 0)]);
 
     /// <summary>
     /// Builds the view from a membership update. Returns null if a fresh status is needed, because a member is not in

@@ -16,7 +16,8 @@ internal static class FenceRace
     private static IEnumerable<Finding> Find(ClusterFiles files)
     {
         var devices = files.EnabledFenceDevices.ToList();
-        if (files.Members.Count != 2 || devices.Count == 0 || !files.IsOn("stonith-enabled", true)) yield break;
+        if (files.Members.Count != 2 || devices.Count == 0 || !files.IsOn("stonith-enabled", otherwise: true))
+            yield break;
         if (files.Option("priority-fencing-delay") is { } delay
             && Written.Milliseconds(ClusterFiles.Text(delay, "value")) > 0) yield break;
         if (!BothMayFence(files)) yield break;

@@ -12,7 +12,7 @@ internal static class NoFencing
 
     private static IEnumerable<Finding> Find(ClusterFiles files)
     {
-        if (!files.IsOn("stonith-enabled", true))
+        if (!files.IsOn("stonith-enabled", otherwise: true))
             yield return Finding.Warning(
                 files.Option("stonith-enabled") ?? files.Whole,
                 "fencing is off: after a cut link both sides may write to the same data",

@@ -10,7 +10,8 @@ internal static class NoStartupFencing
 
     private static IEnumerable<Finding> Find(ClusterFiles files)
     {
-        if (!files.IsOn("stonith-enabled", true) || files.IsOn("startup-fencing", true)) yield break;
+        if (!files.IsOn("stonith-enabled", otherwise: true) || files.IsOn("startup-fencing", otherwise: true))
+            yield break;
         yield return Finding.Warning(
             files.Option("startup-fencing") ?? files.Whole,
             "a node that is not seen after a boot counts as off, although it may run the resources",

@@ -35,7 +35,7 @@ internal static class UnfencedNode
     /// device lists the nodes.
     /// </summary>
     private static bool HasWatchdogs(ClusterFiles files) =>
-        files.Option("stonith-watchdog-timeout") is { } wait && files.IsOn("have-watchdog", true)
+        files.Option("stonith-watchdog-timeout") is { } wait && files.IsOn("have-watchdog", otherwise: true)
         && CibValue.Timeout(ClusterFiles.Text(wait, "value").TrimStart('-')) is not null
         && files.FenceDevices.All(device => files.TypeOf(device) != FencingDevice.WatchdogAgent);
 

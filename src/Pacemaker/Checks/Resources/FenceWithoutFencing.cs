@@ -7,7 +7,7 @@ internal static class FenceWithoutFencing
 
     private static IEnumerable<Finding> Find(ClusterFiles files) =>
         from resource in files.Primitives
-        where !files.IsOn("stonith-enabled", true)
+        where !files.IsOn("stonith-enabled", otherwise: true)
         from operation in files.Operations(resource)
         where ClusterFiles.Text(operation, "on-fail") == "fence"
         select Finding.Error(

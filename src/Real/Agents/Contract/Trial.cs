@@ -23,7 +23,8 @@ internal sealed class Trial(
     /// The agent's meta-data, or an empty description if it has none. The other rules are still tested, as a manager
     /// would still run the agent.
     /// </summary>
-    public AgentDescription Description { get; } = agent.Description ?? new AgentDescription("", "", "", [], []);
+    public AgentDescription Description { get; } = agent.Description
+        ?? new AgentDescription(Version: "", ShortText: "", LongText: "", Parameters: [], Actions: []);
 
     public bool IsService => agent.Agent.IsService;
 
@@ -47,7 +48,7 @@ internal sealed class Trial(
             return false;
         }
 
-        Report(new RuleResult(id, text, RuleVerdict.Held, "", Stopwatch.GetElapsedTime(began)));
+        Report(new RuleResult(id, text, RuleVerdict.Held, Detail: "", Stopwatch.GetElapsedTime(began)));
         return true;
     }
 
@@ -73,12 +74,14 @@ internal sealed class Trial(
     public async Task CleanUpAsync()
     {
         foreach (var instance in _touched)
-            await bench.RunAsync(CallOf(instance, Step.Stop, null));
+            await bench.RunAsync(CallOf(instance, Step.Stop, endAfter: null));
     }
 
     private AgentInvocation CallOf(TestedInstance instance, Step step, TimeSpan? endAfter)
     {
-        var clone = HasRoles ? new CloneOptions(Max: 1, PromotedMax: 1, false, false) { Notifies = true } : null;
+        var clone = HasRoles
+            ? new CloneOptions(Max: 1, PromotedMax: 1, IsInterleaved: false, IsOrdered: false) { Notifies = true }
+            : null;
         var self = new NotifiedInstance(
             instance.Name, AgentBench.Node, step.Action != "start", step.Action == "demote", IsSubject: true);
         var notification = step.Action switch

@@ -11,15 +11,15 @@ internal static class MetaDataSchema
     private static readonly Dictionary<string, Form> Forms = new()
     {
         ["resource-agent"] = new(["name"], ["version"], ["version", "parameters", "actions", "special", .. Texts]),
-        ["version"] = new([], [], []),
-        ["parameters"] = new([], [], ["parameter", .. Texts]),
+        ["version"] = new(Required: [], Optional: [], Children: []),
+        ["parameters"] = new(Required: [], Optional: [], ["parameter", .. Texts]),
         ["parameter"] = new(
             ["name"], ["required", "unique", "unique-group", "reloadable"], ["content", "deprecated", .. Texts]),
-        ["deprecated"] = new([], [], ["replaced-with", .. Texts]),
-        ["replaced-with"] = new(["name"], [], []),
+        ["deprecated"] = new(Required: [], Optional: [], ["replaced-with", .. Texts]),
+        ["replaced-with"] = new(["name"], Optional: [], Children: []),
         ["content"] = new(["type"], ["default"], ["option"]),
-        ["option"] = new(["value"], [], []),
-        ["actions"] = new([], [], ["action", .. Texts]),
+        ["option"] = new(["value"], Optional: [], Children: []),
+        ["actions"] = new(Required: [], Optional: [], ["action", .. Texts]),
         ["action"] = new(["name", "timeout"], ["interval", "start-delay", "depth", "role"], Texts),
     };
 

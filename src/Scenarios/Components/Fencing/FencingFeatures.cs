@@ -19,7 +19,7 @@ internal static class FencingFeatures
 
     private static readonly Feature[] Kinds =
     [
-        new("no fencing", 20, draft =>
+        new("no fencing", OneIn: 20, draft =>
         {
             // Most resources could run twice without fencing, so stop all. Two features below run the ones that cannot.
             draft.SetProperty("stop-all-resources", "true");
@@ -30,35 +30,36 @@ internal static class FencingFeatures
             Fits = draft => !draft.HasAllObjects,
             Excludes = NeedFencing,
         },
-        new("storage fencing", 8, draft => Use(draft, "id: san, agent: fence_scsi")),
-        new("an agent that asks for unfencing", 20, draft => Use(draft, "id: lun, agent: 'sim:unfencing'")),
-        new("network fencing", 16, draft => Use(draft, "id: port, agent: fence_ifmib, cuts: network")),
-        new("a poison pill", 8, draft => Use(draft, $"id: pill, agent: fence_poison_pill, timeout: {Timeout(draft)}")),
-        new("watchdogs", 4, draft => Use(draft, $"id: dog, agent: fence_watchdog, timeout: {Timeout(draft)}"))
+        new("storage fencing", OneIn: 8, draft => Use(draft, "id: san, agent: fence_scsi")),
+        new("an agent that asks for unfencing", OneIn: 20, draft => Use(draft, "id: lun, agent: 'sim:unfencing'")),
+        new("network fencing", OneIn: 16, draft => Use(draft, "id: port, agent: fence_ifmib, cuts: network")),
+        new("a poison pill", OneIn: 8, draft =>
+            Use(draft, $"id: pill, agent: fence_poison_pill, timeout: {Timeout(draft)}")),
+        new("watchdogs", OneIn: 4, draft => Use(draft, $"id: dog, agent: fence_watchdog, timeout: {Timeout(draft)}"))
         {
             Fits = draft => !draft.IsPair,
             Excludes = ["a pair"],
         },
         // Not for a pair, whose fencing delays would not decide a race between two kinds of device.
-        new("mixed kinds of fencing", 4, Mix) { Fits = draft => !draft.IsPair, Excludes = ["a pair"] },
-        new("fencing levels", 8, draft =>
+        new("mixed kinds of fencing", OneIn: 4, Mix) { Fits = draft => !draft.IsPair, Excludes = ["a pair"] },
+        new("fencing levels", OneIn: 8, draft =>
         {
             Use(draft, [.. "board left right".Split().Select(id => $"id: {id}, agent: 'sim:power-switch'")]);
             draft.Set("fencing-topology", "{all: [board, [left, right]]}");
         }),
-        new("a fenced path", 16, draft =>
+        new("a fenced path", OneIn: 16, draft =>
         {
             draft.Add("resources", "id: share, agent: 'ocf:heartbeat:Dummy', meta: {requires: unfencing}");
             Use(draft, "id: export, agent: 'sim:storage', resources: [share]", "id: san, agent: 'sim:storage'");
             draft.Set("fencing-topology", "{all: [[export, san]]}");
         }),
-        new("fencing by reboot", 3, draft =>
+        new("fencing by reboot", OneIn: 3, draft =>
         {
             draft.SetOnEach("fencing", "action", "reboot");
             var requires = draft.OneOf("network", "fencing");
             draft.Add("resources", $"id: strict, agent: 'ocf:heartbeat:Dummy', meta: {{requires: {requires}}}");
         }),
-        new("unreliable switches", 8, draft =>
+        new("unreliable switches", OneIn: 8, draft =>
         {
             draft.SetOnEach("fencing", "status-takes", "100ms..1s");
             draft.SetOnEach("fencing", "fails", "20%");
@@ -68,12 +69,12 @@ internal static class FencingFeatures
             Fits = draft => !draft.IsPair,
             Excludes = ["a pair"],
         },
-        new("kdump", 8, draft =>
+        new("kdump", OneIn: 8, draft =>
         {
             Use(draft, "id: dump, agent: fence_kdump, timeout: 5s", "id: pdu, agent: 'sim:power-switch'");
             draft.Set("fencing-topology", "{all: [dump, pdu]}");
         }),
-        new("a fencing heuristic", 16, draft =>
+        new("a fencing heuristic", OneIn: 16, draft =>
         {
             var agent = draft.OneOf("'sim:power-switch'", "fence_scsi");
             Use(draft, $"id: main, agent: {agent}", "id: ping, agent: fence_heuristics_ping");
@@ -92,7 +93,7 @@ internal static class FencingFeatures
             Fits = draft => draft.Get("properties", "no-quorum-policy") != "ignore",
             Excludes = ["no fencing"],
         },
-        new("random fencing delays", 8, draft =>
+        new("random fencing delays", OneIn: 8, draft =>
         {
             draft.SetOnEach("fencing", "delay-max", draft.OneOf("1s", "3s"));
             draft.SetOnEach("fencing", "target-delay", $"{{{draft.OneOf(draft.Members)}: 2s}}");
@@ -102,18 +103,18 @@ internal static class FencingFeatures
             Fits = draft => !draft.IsPair,
             Excludes = ["a pair"],
         },
-        new("a pair without a fencing delay", 4, draft => draft.SetOnEach("fencing", "delay", "{}"))
+        new("a pair without a fencing delay", OneIn: 4, draft => draft.SetOnEach("fencing", "delay", "{}"))
         {
             IsLate = true, Fits = draft => draft.IsPair,
             Excludes = ["watchdogs", "mixed kinds of fencing", "random fencing delays"],
         },
-        new("links that stay lossy", 24, draft => draft.AddStep(
+        new("links that stay lossy", OneIn: 24, draft => draft.AddStep(
             $"at: 20s, for: 60s..100s, link: {{from: {draft.OneOf(draft.Members)}, both-ways: true, loss: 35%}}"))
         {
             IsLate = true, Fits = draft => draft.ChoosesFaults && draft.Members.Length > 1 && !IsUnfenced(draft),
             Excludes = ["no fencing", "a cluster at rest"],
         },
-        new("a leave beside a node that returns", 12, draft =>
+        new("a leave beside a node that returns", OneIn: 12, draft =>
         {
             var first = draft.OneOf(draft.Members);
             var second = draft.OneOf([.. draft.Members.Except([first])]);
@@ -124,8 +125,8 @@ internal static class FencingFeatures
             IsLate = true, Fits = draft => draft.ChoosesFaults && draft.Members.Length > 1,
             Excludes = ["a node that never starts"],
         },
-        new("changes of fence devices", 5, ChangeDevice),
-        new("a node that an agent terminates", 16, draft =>
+        new("changes of fence devices", OneIn: 5, ChangeDevice),
+        new("a node that an agent terminates", OneIn: 16, draft =>
             draft.AddStep($"at: 5s..25s, for: 5s..10s, terminate: {draft.OneOf(draft.Nodes)}"))
         {
             Excludes = ["no fencing", "an upgrade", "an upgrade by clean restarts"],
@@ -144,7 +145,7 @@ internal static class FencingFeatures
             draft.Add("resources", "id: everywhere, agent: 'ocf:heartbeat:Dummy', monitor: 3s, clone: {}");
         }),
         // A fenced node restarts, so only a node that was not fenced can rejoin with its clients' earlier requests.
-        new("elections without fencing", 1, draft =>
+        new("elections without fencing", OneIn: 1, draft =>
         {
             draft.AddWorkload(
                 $"id: candidates, kind: state-holder, clients: 9, keys: 2, think: 500ms..3s, until: {Draft.End}");
@@ -164,7 +165,7 @@ internal static class FencingFeatures
     private static bool IsUnfenced(Draft draft) => draft.Get("properties", "fencing-enabled") == "false";
 
     /// <summary>Creates a feature that runs resources in a cluster without fencing.</summary>
-    private static Feature Unfenced(string name, string[] excludes, Action<Draft> add) => new(name, 1, draft =>
+    private static Feature Unfenced(string name, string[] excludes, Action<Draft> add) => new(name, OneIn: 1, draft =>
     {
         draft.SetProperty("stop-all-resources", "false");
         add(draft);

@@ -9,28 +9,28 @@ internal static class HostingFeatures
     [
         // A full disk keeps the node from sending even a heartbeat. A power-off would not do, because the swarm undoes
         // it.
-        new("a node that never starts", 10, draft =>
+        new("a node that never starts", OneIn: 10, draft =>
             draft.AddStep($"at: 0s, disk: {{node: {draft.OneOf(draft.Nodes)}, how: full}}")),
-        new("a late node", 10, draft =>
+        new("a late node", OneIn: 10, draft =>
         {
             var node = draft.OneOf(draft.Nodes);
             draft.AddStep($"at: 0s, power-off: {node}");
             draft.AddStep($"at: 5s..35s, power-on: {node}");
         }),
-        new("a restart of all nodes", 5, draft => draft.AddStep(
+        new("a restart of all nodes", OneIn: 5, draft => draft.AddStep(
             $"at: 8s..30s, {draft.OneOf("kill", "crash")}: {{node: all, down-for: 100ms..4s}}")),
         // A kill completes immediately, so without a pause all nodes restart together and releases are never mixed.
-        new("an upgrade", 12, draft =>
+        new("an upgrade", OneIn: 12, draft =>
             AddUpgrade(draft, draft.OneOf("", "after: 1s..4s, ") + "kill: {node: $node, down-for: 100ms..2s}")),
-        new("a clean restart of all nodes", 16, draft => draft.AddStep($"at: 8s..30s, {CleanRestart("all")}")),
-        new("a rolling restart", 20, draft =>
+        new("a clean restart of all nodes", OneIn: 16, draft => draft.AddStep($"at: 8s..30s, {CleanRestart("all")}")),
+        new("a rolling restart", OneIn: 20, draft =>
             draft.AddStep($"at: 5s..15s, rolling: {{each: [{{{CleanRestart("$node")}}}]}}")),
-        new("an upgrade by clean restarts", 20, draft => AddUpgrade(draft, CleanRestart("$node")))
+        new("an upgrade by clean restarts", OneIn: 20, draft => AddUpgrade(draft, CleanRestart("$node")))
         {
             Excludes = ["an upgrade", "a rolling restart"],
         },
         // No peer can supply the state, so the node coordinates while it is still waiting for its own log.
-        new("a single node that restarts on a slow disk", 3, draft =>
+        new("a single node that restarts on a slow disk", OneIn: 3, draft =>
         {
             var node = draft.Nodes[0];
             var at = draft.OneOf("6s", "12s", "24s");
@@ -41,9 +41,9 @@ internal static class HostingFeatures
             Fits = draft => draft.Nodes.Length == 1,
             Excludes = ["a pair", "remote nodes", "an outage"],
         },
-        new("a wrong clock", 8, draft =>
+        new("a wrong clock", OneIn: 8, draft =>
             draft.SetOnNode(draft.OneOf(draft.Nodes), "clock", $"{{offset: {draft.OneOf("-20s", "1h")}}}")),
-        new("a disk that fills", 10, draft =>
+        new("a disk that fills", OneIn: 10, draft =>
         {
             var node = draft.OneOf(draft.OneOf(draft.Nodes), "all");
             draft.AddStep($"at: 0s..3s, disk: {{node: {node}, how: low-space}}");
@@ -52,7 +52,7 @@ internal static class HostingFeatures
         {
             Excludes = ["a node that never starts"],
         },
-        new("a disk whose reserve runs out", 16, draft => draft.AddStep(
+        new("a disk whose reserve runs out", OneIn: 16, draft => draft.AddStep(
             $"at: 1s..25s, for: 5s..20s, disk: {{node: {draft.OneOf(draft.Nodes)}, how: no-space, takes: 100ms..4s}}"))
         {
             Excludes = ["a node that never starts", "a disk that fills"],

@@ -11,13 +11,13 @@ internal static class PortFeatures
 
     public static IReadOnlyList<Feature> All { get; } =
     [
-        new("a disk without inodes", 16, draft => draft.AddStep(
+        new("a disk without inodes", OneIn: 16, draft => draft.AddStep(
             $"at: 1s..25s, for: 2s..20s, disk: {{node: {draft.OneOf(draft.Nodes)}, how: no-inodes"
             + $"{draft.OneOf("", ", takes: 100ms..4s")}}}"))
         {
             Excludes = ["a node that never starts"],
         },
-        new("a change while all disks are full", 24, draft =>
+        new("a change while all disks are full", OneIn: 24, draft =>
         {
             draft.AddStep(
                 $"at: 4s, for: 10s..25s, disk: {{node: all, how: no-space{draft.OneOf("", ", takes: 100ms..8s")}}}");
@@ -26,13 +26,13 @@ internal static class PortFeatures
         {
             Excludes = ["a node that never starts"], IsLate = true,
         },
-        new("a cluster file that hangs or fails", 8, draft => draft.AddStep(
+        new("a cluster file that hangs or fails", OneIn: 8, draft => draft.AddStep(
             $"at: {draft.OneOf("0s", "2s..20s", "2s..20s")}, for: 2s..20s, "
             + $"disk: {{node: {DrawNodes(draft)}, how: {draft.OneOf("config-stall", "config-error")}}}"))
         {
             Excludes = ["a node that never starts"],
         },
-        new("a node that cannot follow a change", 16, draft =>
+        new("a node that cannot follow a change", OneIn: 16, draft =>
         {
             draft.AddStep($"at: 6s, for: 10s..30s, disk: {{node: {draft.OneOf(draft.Nodes)}, how: config-stall}}");
             // Change a non-vital setting, or a vital one that moves no resource.
@@ -44,13 +44,13 @@ internal static class PortFeatures
         {
             Excludes = ["a node that never starts"], IsLate = true,
         },
-        new("an agent that cannot be started", 10, AddUnstartableAgent) { IsLate = true },
-        new("a fence agent that acts and fails", 8, draft =>
+        new("an agent that cannot be started", OneIn: 10, AddUnstartableAgent) { IsLate = true },
+        new("a fence agent that acts and fails", OneIn: 8, draft =>
             BreakDevices(draft, isWatchdog: false, "at: 3s..25s, for: 5s..20s", "partial, count: 1"))
         {
             IsLate = true,
         },
-        new("a fence agent without meta-data", 6, draft => BreakDevices(
+        new("a fence agent without meta-data", OneIn: 6, draft => BreakDevices(
             draft, isWatchdog: false, $"at: {draft.OneOf("0s", "3s..15s")}, for: 5s..25s",
             $"no-meta-data{draft.OneOf("", ", takes: 10s")}"))
         {
@@ -61,7 +61,7 @@ internal static class PortFeatures
             Fits = draft => draft.File.Find("protocol-levels") is null || !draft.Cluster.ItemsOf("fencing")
                 .Any(each => (each as YamlMapping)?.TextOf("agent") == SimulatedCluster.UnfencingAgent),
         },
-        new("a node that starts without the disk of its pill", 3, draft =>
+        new("a node that starts without the disk of its pill", OneIn: 3, draft =>
         {
             var node = draft.OneOf(draft.Members);
             draft.AddStep($"at: 5s, for: 10s..25s, fail-device: {{device: pill, from: {node}}}");
@@ -71,7 +71,7 @@ internal static class PortFeatures
             IsLate = true, Excludes = ["a node that never starts", "storage fencing", "fencing by reboot"],
             Fits = draft => draft.Cluster.ItemsOf("fencing").Any(each => (each as YamlMapping)?.TextOf("id") == "pill"),
         },
-        new("a faulty driver of a watchdog", 3, draft => BreakDevices(
+        new("a faulty driver of a watchdog", OneIn: 3, draft => BreakDevices(
             draft, isWatchdog: true, $"at: {draft.OneOf("0s", "3s..25s", "3s..25s")}, for: 1s..15s",
             draft.OneOf("driver-error", "driver-slow, takes: 20ms..2s", "driver-slow, takes: 1s..8s")))
         {

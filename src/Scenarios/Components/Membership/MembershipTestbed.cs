@@ -21,7 +21,7 @@ public static class MembershipTestbed
         "view_count",
         MetricUnit.Count,
         "how many different views were installed in a run",
-        static truth => new ViewCounter(truth, 1));
+        static truth => new ViewCounter(truth, leastMembers: 1));
 
     /// <summary>
     /// Counts only views of two or more members, because a node that is alone for a while disturbs no other.
@@ -30,7 +30,7 @@ public static class MembershipTestbed
         "shared_view_count",
         MetricUnit.Count,
         "how many different views of two or more members were installed in a run",
-        static truth => new ViewCounter(truth, 2));
+        static truth => new ViewCounter(truth, leastMembers: 2));
 
     /// <summary>
     /// Counts epochs. Far more epochs than views means that nodes keep making proposals that the others reject.

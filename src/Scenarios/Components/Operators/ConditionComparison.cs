@@ -92,7 +92,7 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth f
     /// <summary>The value of a fact, or its bounds if only those are known.</summary>
     private object? Ask(Fact fact, Argument[] arguments)
     {
-        var scope = new Scope(truth, default);
+        var scope = new Scope(truth, LoopNode: default);
         return fact.Make(arguments, "") switch
         {
             TruthNode holds => holds.Holds(scope),

@@ -7,9 +7,9 @@ internal static class OperatorFeatures
 {
     public static IReadOnlyList<Feature> All { get; } =
     [
-        new("operators' commands", 3, draft =>
+        new("operators' commands", OneIn: 3, draft =>
             draft.AddStep("at: 4s, for: 30s, chaos: {mean-gap: 4s, mix: operators, then: nothing}")),
-        new("commands that are taken back", 12, draft =>
+        new("commands that are taken back", OneIn: 12, draft =>
         {
             var node = draft.OneOf(draft.Members);
             draft.AddStep($"at: 4s..15s, standby: {node}");
@@ -18,32 +18,32 @@ internal static class OperatorFeatures
             draft.AddStep("at: 15s..35s, unmove: g1");
             draft.AddStep("at: 15s..35s, heal: all");
         }),
-        new("commands in a calm cluster", 8, draft => draft.AddStep(
+        new("commands in a calm cluster", OneIn: 8, draft => draft.AddStep(
             "at: 70s, for: 40s, chaos: {mean-gap: 8s, mix: [ban, disable, leave, move, standby], then: nothing}"))
         {
             IsLate = true, Fits = draft => draft.Members.Length > 1,
             Excludes = ["a single node that restarts on a slow disk"],
         },
-        new("configuration changes", 5, draft =>
+        new("configuration changes", OneIn: 5, draft =>
             draft.AddStep("at: 4s, for: 30s, chaos: {mean-gap: 6s, mix: [reconfigure], then: nothing}")),
-        new("parameter changes", 5, draft =>
+        new("parameter changes", OneIn: 5, draft =>
             draft.AddStep("at: 4s, for: 30s, chaos: {mean-gap: 8s, mix: [set-parameter], then: nothing}")),
-        new("a client that dies in an update", 12, draft =>
+        new("a client that dies in an update", OneIn: 12, draft =>
         {
             var second = draft.OneOf("6", "14", "25");
             draft.AddStep($"at: {second}s, edit: property set batch-limit=2");
             draft.AddStep($"at: {second}s..{second}010ms, kill-client: config");
         }),
-        new("a restart under maintenance", 6, RestartUnderMaintenance),
-        new("a stop of the cluster", 12, draft => draft.AddStep(
+        new("a restart under maintenance", OneIn: 6, RestartUnderMaintenance),
+        new("a stop of the cluster", OneIn: 12, draft => draft.AddStep(
             $"at: 5s..25s, for: 3s..15s, cluster-stop: {draft.OneOf(draft.Members)}")),
-        new("a removed node", 6, RemoveNode)
+        new("a removed node", OneIn: 6, RemoveNode)
         {
             Fits = draft => (draft.Members.Length > 2 || draft.IsPair || draft.HasRemotes)
                 && !draft.Cluster.ItemsOf("constraints").Any(each => (each as YamlMapping)?.Find("location") != null),
             Excludes = ["routers", "an opt-in cluster"],
         },
-        new("a key rotation", 8, draft => AddProcedure(draft, $"rotate-key: {draft.OneOf(draft.Members)}")),
+        new("a key rotation", OneIn: 8, draft => AddProcedure(draft, $"rotate-key: {draft.OneOf(draft.Members)}")),
     ];
 
     /// <summary>Restarts a node under maintenance. The maintenance may end before or after the node is back.</summary>

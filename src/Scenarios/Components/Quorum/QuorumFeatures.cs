@@ -17,7 +17,7 @@ internal static class QuorumFeatures
         Feature.Trait(
             "resources that outlast quorum",
             cluster => cluster.Properties.NoQuorumPolicy is NoQuorumPolicy.Freeze or NoQuorumPolicy.Demote),
-        new("no-quorum-policy", 10, draft => draft.SetProperty(
+        new("no-quorum-policy", OneIn: 10, draft => draft.SetProperty(
             "no-quorum-policy", draft.HasAllObjects ? "demote" : draft.OneOf("demote", "fence", "ignore"))),
     ];
 }

@@ -19,11 +19,11 @@ internal static class RuleFeatures
 
     private static readonly Rule[] Rules =
     [
-        new("last-man-standing", 5, LastManStanding, [.. Zoned, "unequal votes", "a replaced disk"], CanShrink),
-        new("auto-tie-breaker", 15, AutoTieBreaker, [], _ => true),
-        new("an arbiter with ffsplit", 14, draft => Device(draft, "ffsplit"), [], _ => true),
-        new("an arbiter with lms", 15, draft => Device(draft, "lms"), Zoned, draft => !HasZones(draft)),
-        new("a quorum disk", 14, Disk, [], _ => true),
+        new("last-man-standing", OneIn: 5, LastManStanding, [.. Zoned, "unequal votes", "a replaced disk"], CanShrink),
+        new("auto-tie-breaker", OneIn: 15, AutoTieBreaker, Excludes: [], _ => true),
+        new("an arbiter with ffsplit", OneIn: 14, draft => Device(draft, "ffsplit"), Excludes: [], _ => true),
+        new("an arbiter with lms", OneIn: 15, draft => Device(draft, "lms"), Zoned, draft => !HasZones(draft)),
+        new("a quorum disk", OneIn: 14, Disk, Excludes: [], _ => true),
     ];
 
     public static IReadOnlyList<Feature> All { get; } =
@@ -33,21 +33,21 @@ internal static class RuleFeatures
             Fits = draft => draft.Members.Length > 1 && rule.Fits(draft),
             Excludes = [.. WithoutRules, .. rule.Excludes, .. Rules.Select(each => each.Name)],
         }),
-        new("an added quorum rule", 25, AddChange)
+        new("an added quorum rule", OneIn: 25, AddChange)
         {
             IsLate = true,
             Fits = draft => draft.Members.Length > 1,
             Excludes = [.. Rules.Select(each => each.Name)],
         },
-        Aimed("a change of quorum rules", 4, AddChange),
+        Aimed("a change of quorum rules", oneIn: 4, AddChange),
         Aimed("alternating halves", 3, AddAlternation, "failover without fencing"),
         Aimed("a last split", 4, AddLastSplit, Endings),
         Aimed("successive losses", 4, AddLosses, Endings),
-        AtWitness("a replaced witness", 4, AddNewWitness),
-        AtWitness("a change of witness after a loss", 3, AddChangeOfWitness),
-        AtWitness("a reinstalled cluster", 5, AddReinstallation),
+        AtWitness("a replaced witness", oneIn: 4, AddNewWitness),
+        AtWitness("a change of witness after a loss", oneIn: 3, AddChangeOfWitness),
+        AtWitness("a reinstalled cluster", oneIn: 5, AddReinstallation),
         AtWitness("a copy at the witness", 4, AddCopy, "an arbitrated ticket"),
-        Aimed("a planned reboot of each half", 4, AddReboots),
+        Aimed("a planned reboot of each half", oneIn: 4, AddReboots),
     ];
 
     public static bool HasRule(Draft draft) => All.Take(Rules.Length).Any(draft.Has);

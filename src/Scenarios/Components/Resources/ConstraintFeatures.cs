@@ -11,23 +11,24 @@ internal static class ConstraintFeatures
     private static readonly string[] Upgrades = ["an upgrade", "an upgrade by clean restarts"];
 
     private static readonly Feature Stack =
-        new("a file system on replicated storage", 6, AddStack) { Excludes = Upgrades };
+        new("a file system on replicated storage", OneIn: 6, AddStack) { Excludes = Upgrades };
 
     public static IReadOnlyList<Feature> All { get; } =
     [
         Stack,
-        OnStack("a failed primary under its users", 3, draft => draft.AddStep(
+        OnStack("a failed primary under its users", oneIn: 3, draft => draft.AddStep(
             "at: 3s..30s, fail-resource: {id: disk, node: primary(disk), action: monitor, count: 1, "
             + $"rc: {draft.OneOf("9", "1")}}}")),
-        OnStack("a role that changes by itself", 3, draft => draft.AddStep("at: 3s..30s, by-hand: {id: disk, "
+        OnStack("a role that changes by itself", oneIn: 3, draft => draft.AddStep("at: 3s..30s, by-hand: {id: disk, "
             + draft.OneOf("node: random, action: promote}", "node: primary(disk), action: demote}"))),
-        OnStack("disabled storage", 4, draft => draft.AddStep("at: 3s..20s, for: 2s..10s, config: {disable: disk}")),
-        OnStack("renames", 2, AddRename),
-        new("a move by hand", 16, AddMoveByHand)
+        OnStack(
+            "disabled storage", oneIn: 4, draft => draft.AddStep("at: 3s..20s, for: 2s..10s, config: {disable: disk}")),
+        OnStack("renames", oneIn: 2, AddRename),
+        new("a move by hand", OneIn: 16, AddMoveByHand)
         {
             Excludes = Upgrades, Fits = draft => draft.Get("properties", "fencing-enabled") != "false",
         },
-        new("replicas that promote themselves", 24, draft =>
+        new("replicas that promote themselves", OneIn: 24, draft =>
         {
             draft.Add(
                 "resources",
@@ -40,13 +41,13 @@ internal static class ConstraintFeatures
             draft.AddStep($"at: {moved}, for: 3s, move: {{resource: rogue, to: {draft.Nodes[^1]}}}");
             draft.AddStep($"at: {promoted}, by-hand: {{id: rogue, node: random, action: promote}}");
         }),
-        new("a rename of a single resource", 24, draft =>
+        new("a rename of a single resource", OneIn: 24, draft =>
         {
             draft.Add("resources", $"id: single, {Service}, params: {{binfile: single}}");
             draft.AddStep("at: 3s..15s, reconfigure: {rename: single}");
         }) { Excludes = Upgrades },
-        new("full nodes", 20, AddFullNodes),
-        OnStack("a rival of the promoted role", 4, draft =>
+        new("full nodes", OneIn: 20, AddFullNodes),
+        OnStack("a rival of the promoted role", oneIn: 4, draft =>
         {
             draft.Add("resources", $"id: backup, {Service}, params: {{binfile: backup}}");
             draft.Add("constraints", "colocation: backup with promoted disk, score: -INFINITY");

@@ -23,38 +23,38 @@ internal static class ResourceFeatures
         Feature.Trait("live migration", cluster => cluster.Resources.Any(each => each.AllowsMigration)),
         Feature.Trait("colocations", cluster => cluster.Colocations.Count > 0),
         Feature.Trait("orders", cluster => cluster.Orders.Count > 0),
-        new("a database", 2, AddDatabase),
-        new("a ticket", 5, draft =>
+        new("a database", OneIn: 2, AddDatabase),
+        new("a ticket", OneIn: 5, draft =>
         {
             draft.Add("resources", $"id: sited, {Dummy}");
             draft.Add("constraints", $"ticket: sited needs site, loss-policy: {draft.OneOf("stop", "stop", "fence")}");
             draft.AddStep("at: 2s..5s, for: 5s..35s, grant: {ticket: site}");
         }),
-        new("node attributes", 8, AddAttributes),
-        new("node health", 20, AddHealth),
-        new("a watched resource", 12, AddWatched),
-        new("a unit that keeps dying", 12, draft =>
+        new("node attributes", OneIn: 8, AddAttributes),
+        new("node health", OneIn: 20, AddHealth),
+        new("a watched resource", OneIn: 12, AddWatched),
+        new("a unit that keeps dying", OneIn: 12, draft =>
         {
             draft.Add("resources", "id: unit, agent: 'systemd:unit', monitor: 1s");
             foreach (var second in (int[])[5, 10, 15, 20])
                 draft.AddStep($"at: {second}s, fail-resource: {{id: unit, how: die}}");
         }),
         Feature.Property("agent-environment", 20, "{TZ: UTC}"),
-        new("on-fail", 12, AddOnFail),
-        new("rare resource options", 20, AddRareOptions),
-        new("a node without the software", 20, draft =>
+        new("on-fail", OneIn: 12, AddOnFail),
+        new("rare resource options", OneIn: 20, AddRareOptions),
+        new("a node without the software", OneIn: 20, draft =>
         {
             var node = draft.OneOf(draft.Nodes);
             var code = draft.OneOf("2", "5");
             draft.Add("resources", $"id: picky, {Dummy}, avoid: {{{node}: INFINITY}}");
             draft.AddStep($"at: 0s, for: 30s, fail-resource: {{id: picky, node: {node}, action: monitor, rc: {code}}}");
         }),
-        new("a virtual machine", 16, draft =>
+        new("a virtual machine", OneIn: 16, draft =>
         {
             draft.Add("resources", "id: vm, agent: 'ocf:heartbeat:VirtualDomain', meta: {allow-migrate: true}");
             draft.AddStep("at: 5s..25s, for: 2s..10s, move: {resource: vm, to: random}");
         }),
-        new("shutdown-lock", 20, draft =>
+        new("shutdown-lock", OneIn: 20, draft =>
         {
             draft.SetProperty("shutdown-lock", "true");
             draft.SetProperty("shutdown-lock-limit", "20s");
@@ -62,38 +62,38 @@ internal static class ResourceFeatures
         {
             Fits = draft => draft.Get("properties", "no-quorum-policy") != "ignore",
         },
-        new("an opt-in cluster", 30, draft =>
+        new("an opt-in cluster", OneIn: 30, draft =>
         {
             draft.SetProperty("symmetric-cluster", "false");
             draft.Add("constraints", $"location: g1 on {draft.OneOf(draft.Nodes)}, score: 0");
         }),
-        new("a cluster at rest", 50, draft =>
+        new("a cluster at rest", OneIn: 50, draft =>
             draft.SetProperty(draft.OneOf("maintenance-mode", "stop-all-resources"), "true")),
-        new("permanent promotion scores", 16, draft => draft.Add(
+        new("permanent promotion scores", OneIn: 16, draft => draft.Add(
             "resources", "id: paf, agent: 'ocf:heartbeat:pgsqlms', monitor: 3s, clone: {promotable: true}"))
         {
             Fits = draft => !draft.UsesReservations,
             Excludes = NotWithPostgreSql,
         },
-        new("promotion bans", 10, AddPromotionBans) { Fits = draft => PromotableClones(draft).Length > 0 },
-        new("a primary that serves until its stop", 10, AddLingeringPrimary),
-        new("a database that heals itself", 6, AddPostgreSql)
+        new("promotion bans", OneIn: 10, AddPromotionBans) { Fits = draft => PromotableClones(draft).Length > 0 },
+        new("a primary that serves until its stop", OneIn: 10, AddLingeringPrimary),
+        new("a database that heals itself", OneIn: 6, AddPostgreSql)
         {
             Fits = draft => !draft.UsesReservations,
             Excludes = NotWithPostgreSql,
         },
-        new("switchovers", 2, AddSwitchovers) { Fits = draft => Switchable(draft).Length > 0 },
-        new("a forced promotion", 4, AddForcedPromotion)
+        new("switchovers", OneIn: 2, AddSwitchovers) { Fits = draft => Switchable(draft).Length > 0 },
+        new("a forced promotion", OneIn: 4, AddForcedPromotion)
         {
             Fits = draft => draft.Members.Length > 1 && Switchable(draft).Contains("pg"),
             Excludes = ["storage fencing"],
         },
-        new("procedures of a database", 2, AddDatabaseProcedures)
+        new("procedures of a database", OneIn: 2, AddDatabaseProcedures)
         {
             Fits = draft => Switchable(draft).Contains("pg"),
             Excludes = NotWithPostgreSql,
         },
-        new("faults of a database", 2, AddDatabaseFaults)
+        new("faults of a database", OneIn: 2, AddDatabaseFaults)
         {
             Fits = draft => Switchable(draft).Contains("pg"),
             Excludes = NotWithPostgreSql,

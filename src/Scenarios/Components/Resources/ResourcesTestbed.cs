@@ -99,7 +99,7 @@ public static class ResourcesTestbed
         [.. Enumerable.Range(0, truth.ResourceCount).Select(truth.Resource).Select(measure)];
 
     private static long Downtime(ClientService service, ITruth truth) =>
-        truth.Availability.OutagesSince(service.Id, 0).Sum(each => each.Until - each.From)
+        truth.Availability.OutagesSince(service.Id, time: 0).Sum(each => each.Until - each.From)
         / TimeSpan.TicksPerMicrosecond;
 
     private static long Unavailability(ResourceTruth resource, ITruth truth) =>

@@ -36,7 +36,7 @@ public static class StateTestbed
         Features =
         [
             // At any moment most nodes host a leader, and other candidates wait for each lead.
-            new("long-lived leaders", 3, draft => draft.AddWorkload(
+            new("long-lived leaders", OneIn: 3, draft => draft.AddWorkload(
                 $"id: leaders, kind: state-holder, clients: 12, keys: 4, think: 5s..15s, until: {Draft.End}")),
         ],
         Promises = [StateAgreement],

@@ -11,15 +11,15 @@ internal static class AbsenceFeatures
 {
     public static IReadOnlyList<Feature> All { get; } =
     [
-        Absence("a missed change of a watchdog", 6, draft => WatchdogOf(draft) != "", AddMissedChange),
-        Absence("a crash loop", 8, draft => WatchdogOf(draft) != "", AddCrashLoop),
+        Absence("a missed change of a watchdog", oneIn: 6, draft => WatchdogOf(draft) != "", AddMissedChange),
+        Absence("a crash loop", oneIn: 8, draft => WatchdogOf(draft) != "", AddCrashLoop),
         Absence(
             "a return with an old file", 5, draft => WatchdogOf(draft) != "" && !draft.IsPair, AddOldFile, "a pair"),
         Absence("a hang that cannot be fenced", 8, draft => draft.Members.Length > 2, AddHang, "a pair"),
-        Absence("a missed command", 12, _ => true, AddMissedCommand),
-        Absence("work on the network", 10, _ => true, AddNetworkWork),
+        Absence("a missed command", oneIn: 12, _ => true, AddMissedCommand),
+        Absence("work on the network", oneIn: 10, _ => true, AddNetworkWork),
         Absence("an outdated coordinator", 4, MayLeadWithOldState, AddOutdatedCoordinator, "a pair"),
-        Absence("a missed attribute", 16, draft => draft.IsPair && WatchdogOf(draft) == "", AddMissedAttribute),
+        Absence("a missed attribute", oneIn: 16, draft => draft.IsPair && WatchdogOf(draft) == "", AddMissedAttribute),
     ];
 
     private static Feature Absence(

@@ -39,13 +39,13 @@ internal static class AimedFeatures
 
     public static IReadOnlyList<Feature> All { get; } =
     [
-        Aimed("faults at transitions", 2, AimInSwarm),
-        Aimed("faults during the founding", 8, draft => Aim(draft, Agreements, "0ms..300ms", "3s")),
-        Aimed("faults during a procedure", 2, AimAtProcedures) with
+        Aimed("faults at transitions", oneIn: 2, AimInSwarm),
+        Aimed("faults during the founding", oneIn: 8, draft => Aim(draft, Agreements, "0ms..300ms", "3s")),
+        Aimed("faults during a procedure", oneIn: 2, AimAtProcedures) with
         {
             Fits = draft => draft.ChoosesFaults && Procedures(draft).Any(),
         },
-        Aimed("faults during a recovery", 2, AimAtRepairs) with
+        Aimed("faults during a recovery", oneIn: 2, AimAtRepairs) with
         {
             Fits = draft => draft.ChoosesFaults && Repairs(draft).Any(),
             Excludes =

@@ -8,14 +8,14 @@ internal static class ChaosFeatures
 
     public static IReadOnlyList<Feature> All { get; } =
     [
-        new("a burst of faults", 12, draft => draft.AddStep(
+        new("a burst of faults", OneIn: 12, draft => draft.AddStep(
             "at: 8s..30s, for: 8s, chaos: {mean-gap: 400ms, mix: [kill, fast-reboot, pause, move], then: nothing}")),
-        End("a node stays degraded", 20, "sick-node") with
+        End("a node stays degraded", oneIn: 20, "sick-node") with
         {
             Fits = draft => draft.ChoosesFaults && draft.Members.Length > 2, Excludes = [.. Ends, "a pair"],
         },
-        End("all nodes return", 12, "heal-all"),
-        End("a core returns", 1, "heal-core"),
+        End("all nodes return", oneIn: 12, "heal-all"),
+        End("a core returns", oneIn: 1, "heal-core"),
     ];
 
     private static Feature End(string name, int oneIn, string then) =>

@@ -9,19 +9,19 @@ internal static class DisasterFeatures
 {
     public static IReadOnlyList<Feature> All { get; } =
     [
-        Disaster("a blackout of a pair", 20, draft => draft.IsPair, AddBlackout),
-        Disaster("a pair that serves by turns", 12, draft => draft.IsPair, AddTurns),
-        Disaster("a lost majority", 25, draft => draft.Members.Length > 1, AddRecovery),
-        Disaster("a restore", 50, _ => true, draft =>
+        Disaster("a blackout of a pair", oneIn: 20, draft => draft.IsPair, AddBlackout),
+        Disaster("a pair that serves by turns", oneIn: 12, draft => draft.IsPair, AddTurns),
+        Disaster("a lost majority", oneIn: 25, draft => draft.Members.Length > 1, AddRecovery),
+        Disaster("a restore", oneIn: 50, _ => true, draft =>
         {
             draft.AddStep("at: 160s, backup: all");
             draft.AddStep("at: 162s, restore: all");
         }),
-        Disaster("a reinstalled node", 20, draft => draft.Members.Length > 1, AddReinstallation),
-        Disaster("a rolled-back disk", 20, draft => draft.Members.Length > 1, AddRollback),
-        Disaster("a rebuilt majority", 30, draft => draft.Members.Length > 2, AddRebuilding),
-        Disaster("two recoveries", 30, draft => draft.Members.Length > 1, AddTwoRecoveries),
-        Disaster("a store of a former cluster", 20, HasPlainMajority, AddFormerStore) with
+        Disaster("a reinstalled node", oneIn: 20, draft => draft.Members.Length > 1, AddReinstallation),
+        Disaster("a rolled-back disk", oneIn: 20, draft => draft.Members.Length > 1, AddRollback),
+        Disaster("a rebuilt majority", oneIn: 30, draft => draft.Members.Length > 2, AddRebuilding),
+        Disaster("two recoveries", oneIn: 30, draft => draft.Members.Length > 1, AddTwoRecoveries),
+        Disaster("a store of a former cluster", oneIn: 20, HasPlainMajority, AddFormerStore) with
         {
             Excludes = [.. SwarmEndings.All, "an added quorum rule", "an upgrade", "an upgrade by clean restarts"],
         },

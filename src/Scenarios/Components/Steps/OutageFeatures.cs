@@ -8,12 +8,12 @@ internal static class OutageFeatures
 {
     public static IReadOnlyList<Feature> All { get; } =
     [
-        new("an outage", 5, AddOutage)
+        new("an outage", OneIn: 5, AddOutage)
         {
             IsLate = true, Fits = draft => draft.Members.Length > 1, Excludes = ["failover without fencing"],
         },
         // Only for two members: in a larger cluster this disk and one that the swarm replaces could be a majority.
-        new("a replaced disk", 8, AddNewDisk)
+        new("a replaced disk", OneIn: 8, AddNewDisk)
         {
             IsLate = true,
             Fits = draft => draft.IsPair || (RuleFeatures.HasRule(draft) && draft.Members is [_, _]
@@ -24,11 +24,11 @@ internal static class OutageFeatures
                 "unreliable switches", "a removed node", "a node stays degraded", "mixed kinds of fencing",
             ],
         },
-        new("out of memory", 10, AddOutOfMemory) { IsLate = true, Excludes = ["failover without fencing"] },
+        new("out of memory", OneIn: 10, AddOutOfMemory) { IsLate = true, Excludes = ["failover without fencing"] },
         DisasterFeatures.Disaster(
-            "a primary that restarts without its address", 8,
+            "a primary that restarts without its address", oneIn: 8,
             draft => draft.Members.Length > 1 && draft.HasResource("vip"), AddRestartOfPrimary),
-        new("slow monitors of clones", 5, AddSlowMonitors) { IsLate = true },
+        new("slow monitors of clones", OneIn: 5, AddSlowMonitors) { IsLate = true },
     ];
 
     /// <summary>

@@ -8,7 +8,7 @@ public static class StepsTestbed
     /// <summary>Not a standing invariant: it is judged only where a step of the scenario waits for something.</summary>
     public static Promise Wait { get; } = new(
         "wait",
-        "",
+        Word: "",
         FailureKind.Liveness,
         "what a step waits for comes true in its time",
         "A step waited in vain. Look at what kept its condition from becoming true.",

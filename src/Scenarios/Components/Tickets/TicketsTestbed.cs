@@ -47,14 +47,17 @@ internal static class TicketsTestbed
         ],
         Features =
         [
-            new("an arbitrated ticket", 12, AddTicket) { Fits = draft => draft.ChoosesFaults },
-            new("a whole cluster at the other site", 2, OtherClusterFeature.Add) { IsLate = true, Fits = HasTicket },
-            new("a change of tickets", 2, AddChange) { IsLate = true, Fits = HasTicket },
-            new("a site that cannot serve", 2, AddOutage) { IsLate = true, Fits = HasTicket },
-            new("a member without arbiters", 3, AddCut) { IsLate = true, Fits = HasTicket },
+            new("an arbitrated ticket", OneIn: 12, AddTicket) { Fits = draft => draft.ChoosesFaults },
+            new(
+                "a whole cluster at the other site",
+                OneIn: 2,
+                OtherClusterFeature.Add) { IsLate = true, Fits = HasTicket },
+            new("a change of tickets", OneIn: 2, AddChange) { IsLate = true, Fits = HasTicket },
+            new("a site that cannot serve", OneIn: 2, AddOutage) { IsLate = true, Fits = HasTicket },
+            new("a member without arbiters", OneIn: 3, AddCut) { IsLate = true, Fits = HasTicket },
 
             // Not with a witness, because a cloned site can take the vote from a node that cannot reach the witness.
-            new("a cloned site", 2, draft => AddCopy(draft, "cloned"))
+            new("a cloned site", OneIn: 2, draft => AddCopy(draft, "cloned"))
             {
                 IsLate = true,
                 Fits = HasTicket,
@@ -64,7 +67,7 @@ internal static class TicketsTestbed
                     "a change of quorum rules",
                 ],
             },
-            new("a restore drill", 3, draft => AddCopy(draft, "restored"))
+            new("a restore drill", OneIn: 3, draft => AddCopy(draft, "restored"))
             {
                 IsLate = true,
                 Fits = draft => HasTicket(draft) || (draft.ChoosesFaults && HasWitness(draft)),

@@ -26,7 +26,7 @@ internal sealed class ScopedStarts(IServiceTruth truth)
             // Use the view in which the action was ordered, because a slow disk may delay it until the sender has
             // another view.
             if (file.Groups[index] is { IsScoped: true } group && _members.TryGetValue(order.View, out var members)
-                && !ZoneVotes.Admitted(group, members | truth.RemoteNodes, true, file).Contains(node))
+                && !ZoneVotes.Admitted(group, members | truth.RemoteNodes, isQuorate: true, file).Contains(node))
                 return $"{truth.Cluster.NameOf(node)} activates {id} outside the zone {group.QuorumScope}, or without "
                     + "its quorum";
         }

@@ -11,12 +11,12 @@ internal static class ZonesTestbed
     private static readonly string[] WithoutScopes =
         [.. WithoutZones, "watchdogs", "a poison pill", "mixed kinds of fencing", "no fencing"];
 
-    private static readonly Feature Zones = new("zones", 4, AddZones)
+    private static readonly Feature Zones = new("zones", OneIn: 4, AddZones)
     {
         Fits = draft => draft.Members.Length > 2, Excludes = WithoutZones,
     };
 
-    private static readonly Feature Scopes = new("quorum scopes", 1, AddScopes)
+    private static readonly Feature Scopes = new("quorum scopes", OneIn: 1, AddScopes)
     {
         Fits = draft => draft.Has(Zones) && draft.Get("properties", "no-quorum-policy") is not ("fence" or "ignore"),
         Excludes = WithoutScopes,
@@ -28,17 +28,17 @@ internal static class ZonesTestbed
         [
             Zones,
             Scopes,
-            new("a site is cut off", 2, CutOffSite)
+            new("a site is cut off", OneIn: 2, CutOffSite)
             {
                 Fits = draft => draft.Has(Zones), Excludes = [.. WithoutZones, "failover without fencing"],
             },
-            new("a change of zones", 3, draft => draft.AddStep(
+            new("a change of zones", OneIn: 3, draft => draft.AddStep(
                 "at: 5s..25s, for: 3s..15s, reconfigure: {zones: "
                 + $"[{(draft.Has(Scopes) ? Paths(draft) : draft.OneOf(Paths(draft), ""))}]}}"))
             {
                 Fits = draft => draft.Has(Zones), Excludes = WithoutZones,
             },
-            new("a change of scope", 3, ChangeScope)
+            new("a change of scope", OneIn: 3, ChangeScope)
             {
                 Fits = draft => draft.Has(Scopes), Excludes = WithoutScopes,
             },

@@ -63,7 +63,8 @@ internal sealed class FileDemands
     private static IEnumerable<Prerequisite> NeedsWithin(ResourceGroup group) =>
         from member in @group.Members.Skip(1)
         from isPromoted in @group.IsPromotable ? (bool[])[false, true] : [false]
-        select new Prerequisite(new(member.Index - 1, isPromoted), new(member.Index, isPromoted), true, IsLocal: true);
+        select new Prerequisite(
+            new(member.Index - 1, isPromoted), new(member.Index, isPromoted), IsSymmetrical: true, IsLocal: true);
 
     private IEnumerable<Prerequisite> NeedsOf(OrderConstraint order)
     {

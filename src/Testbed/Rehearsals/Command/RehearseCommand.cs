@@ -85,7 +85,8 @@ internal static class RehearseCommand
     }
 
     private static SeedSet UsualSeeds(int resources) =>
-        new([new SeedRange(1, (ulong)Math.Clamp(UsualRuns * UsualResources / resources, FewestRuns, UsualRuns))]);
+        new([new SeedRange(
+            First: 1, (ulong)Math.Clamp(UsualRuns * UsualResources / resources, FewestRuns, UsualRuns))]);
 
     private static KnownTimes ReadTimes(string? agents, string? devices, ImportedCluster source, Terminal terminal) =>
         new(

@@ -29,7 +29,10 @@ internal sealed class ReportOptions(Terminal terminal)
     };
 
     private readonly Option<int?> _timelines = NumberOption.Optional(
-        "--timelines", "N", $"With --results: write every event of the N worst rows (default: {UsualTimelines})", 0);
+        "--timelines",
+        "N",
+        $"With --results: write every event of the N worst rows (default: {UsualTimelines})",
+        least: 0);
 
     private readonly Option<string> _format = FormatOption.Create("text", "json", "html", "failures");
 
@@ -72,7 +75,7 @@ internal sealed class ReportOptions(Terminal terminal)
         new(parsed.GetValue(_format), parsed.GetValue(_folder), parsed.GetValue(_timelines) ?? UsualTimelines, jobs);
 
     public AcceptedFailures ReadAccepted(ParseResult parsed, ClusterConfiguration cluster) =>
-        parsed.GetValue(_accept) is { } path ? AcceptedFailures.Read(path, cluster) : new([]);
+        parsed.GetValue(_accept) is { } path ? AcceptedFailures.Read(path, cluster) : new(all: []);
 
     public void Write(ParseResult parsed, RehearsalReport report, RehearsalRunner runner, CancellationToken stop)
     {
@@ -82,7 +85,7 @@ internal sealed class ReportOptions(Terminal terminal)
         var timelines = parsed.GetValue(_timelines) ?? UsualTimelines;
         if (folder is not null) new RehearsalFolder(folder, report, runner).Save(charts, timelines, stop);
         if (format == "json") terminal.WriteBytes(stream => RehearsalJson.Write(report, stream));
-        else if (format == "html") new RehearsalPage(report, charts, [], terminal.Output).Write();
+        else if (format == "html") new RehearsalPage(report, charts, files: [], terminal.Output).Write();
         else if (format == "text") new RehearsalText(report, terminal).Write(folder);
         else foreach (var line in report.Unaccepted) terminal.Output.WriteLine(line);
     }

@@ -76,8 +76,12 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
     {
         var scenario = space.Scenario;
         var step = new Step(
-            scenario.Steps.Count, "", new(SpanDistribution.Zero, SpanDistribution.Zero, null), null, null,
-            new Course(this), 0);
+            scenario.Steps.Count,
+            Id: "",
+            new(SpanDistribution.Zero, SpanDistribution.Zero, When: null),
+            Repeat: null,
+            For: null,
+            new Course(this), Line: 0);
         var run = ScenarioRunner.Run(
             scenario with { Steps = [.. scenario.Steps, step] }, seed,
             new RunOptions { StopAtFailure = false, Listener = Observe });

@@ -16,7 +16,7 @@ internal static class MatrixTables
     public static void WriteJUnit(MatrixReport report, Stream stream)
     {
         var suites = CellsWithRuns(report).GroupBy(cell => cell.First).Select(row => new JUnitSuite(
-            $"{report.Matrix.Cluster}.{row.Key}", "", TimeSpan.Zero,
+            $"{report.Matrix.Cluster}.{row.Key}", File: "", TimeSpan.Zero,
             [.. row.Select(cell => Case(cell, report))]));
         JUnitDocument.Write(suites, TimeSpan.FromSeconds((double)report.Matrix.WallSeconds), stream);
     }

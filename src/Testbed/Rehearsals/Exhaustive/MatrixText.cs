@@ -55,8 +55,8 @@ internal sealed class MatrixText(MatrixReport report, Terminal terminal)
             var signs = string.Concat(report.Columns.Skip(1).Select(second => SignOf(report.CellOf(fault, second))));
             var number = $"{report.NumberOf(fault.Name)}";
             _output.WriteLine(report.WhyNoRow(fault) is { } why
-                ? Line(number, fault.Title, "", terminal.Dim($"({why})"))
-                : Line(number, fault.Title, Alone(report.CellOf(fault, null)), signs));
+                ? Line(number, fault.Title, alone: "", terminal.Dim($"({why})"))
+                : Line(number, fault.Title, Alone(report.CellOf(fault, second: null)), signs));
         }
 
         _output.WriteLine();

@@ -44,7 +44,7 @@ internal sealed class Moments(bool tellsNodesApart)
 
         for (var entries = world.Truth.Fencing.Entries; _fencings < entries.Count; _fencings++)
             if (entries[_fencings] is var entry && Describe(entry, cluster.NameOf(entry.Target)) is { } text
-                && IsNew(text, entry.By, 0))
+                && IsNew(text, entry.By, subject: 0))
                 found ??= $"{cluster.NameOf(entry.By)} {text}";
         foreach (var (node, resource, action, _, _) in world.Truth.NewlyBegun)
             if (IsNew(Verb(action), node, resource))
@@ -53,7 +53,7 @@ internal sealed class Moments(bool tellsNodesApart)
         var started = cluster.AllNodes.Those(facts.IsUp) - _up;
         _up = cluster.AllNodes.Those(facts.IsUp);
         foreach (var node in started)
-            if (IsNew("boot", node, 0))
+            if (IsNew("boot", node, subject: 0))
                 found ??= $"the cluster process of {cluster.NameOf(node)} starts";
         return found;
     }

@@ -67,7 +67,7 @@ internal sealed class SearchSpace
         var passing = Faults.SelectMany(each => each.Passing);
         var steps = lasting.Select(each => $"for: 1s, {each}").Concat(passing)
             .Select(each => $"at: 1s, {each}").ToList();
-        var all = RehearsedCluster.ReadWhole(Frame.Write("exhaustive", "", 1, steps));
+        var all = RehearsedCluster.ReadWhole(Frame.Write("exhaustive", comment: "", seed: 1, steps));
         _steps = lasting.Concat(passing).Zip(all.Steps.TakeLast(steps.Count))
             .DistinctBy(each => each.First).ToDictionary();
         Scenario = all with { Steps = [.. all.Steps.SkipLast(steps.Count)], Expect = all.Expect with { Claims = [] } };

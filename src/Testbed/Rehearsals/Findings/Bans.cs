@@ -48,7 +48,7 @@ internal sealed class Bans(ClusterConfiguration cluster)
     {
         var lifted = service.Groups.SelectMany(LocationsOf)
             .Where(each => ScoreOf(each) < 0 && NodesOf(each).Overlaps(nodes));
-        return Raise(service, nodes, 0) with { Locations = [.. cluster.Locations.Except(lifted)] };
+        return Raise(service, nodes, least: 0) with { Locations = [.. cluster.Locations.Except(lifted)] };
     }
 
     public ClusterConfiguration Raise(RehearsedService service, NodeSet nodes, int least)

@@ -60,7 +60,7 @@ internal sealed class PacemakerOrigin
 
     /// <summary>How long Pacemaker waits for SBD without a disk; null if the CIB gives no such time.</summary>
     public TimeSpan? WatchdogWait =>
-        Files.IsOn("have-watchdog", true) ? CibValue.Timeout(Option("stonith-watchdog-timeout")) : null;
+        Files.IsOn("have-watchdog", otherwise: true) ? CibValue.Timeout(Option("stonith-watchdog-timeout")) : null;
 
     /// <summary>Whether the import has made the element up.</summary>
     public bool IsGuess(XElement element) => _cib.IsGuess(((IXmlLineInfo)element).LineNumber);

@@ -24,13 +24,16 @@ internal sealed class RehearsalSummary(RehearsalReport report, Terminal terminal
 
     public void Write()
     {
-        var verdict = Fit($"{report.Verdict} {report.Proviso}".TrimEnd(), 2);
+        var verdict = Fit($"{report.Verdict} {report.Proviso}".TrimEnd(), rows: 2);
         string[] head =
         [
             report.Passes ? terminal.Good(verdict) : terminal.Bad(verdict),
-            Fit($"{_rehearsal.Name}: {_rehearsal.Size}", 2), Rehearsal.Caveat, "", "Worst downtime of each service",
+            Fit($"{_rehearsal.Name}: {_rehearsal.Size}", rows: 2),
+            Rehearsal.Caveat,
+            "",
+            "Worst downtime of each service",
         ];
-        string[] tail = [Fit($"Random faults: {_rehearsal.Swarm.Summary}", 1), .. Fixes()];
+        string[] tail = [Fit($"Random faults: {_rehearsal.Swarm.Summary}", rows: 1), .. Fixes()];
         var room = Rows - head.Concat(tail).Sum(line => LineWrapping.Height(line, Columns));
         foreach (var line in head.Concat(Services(room)).Concat(tail)) terminal.Output.WriteLine(line);
     }
@@ -58,7 +61,7 @@ internal sealed class RehearsalSummary(RehearsalReport report, Terminal terminal
         var width = Math.Min(MostNameColumns, shown.Select(row => row.Service.Id.Length).DefaultIfEmpty().Max());
         foreach (var row in shown)
         {
-            var line = Fit($"  {row.Service.Id.PadRight(width)}  {report.ResultOf(row)}{When(row)}", 1);
+            var line = Fit($"  {row.Service.Id.PadRight(width)}  {report.ResultOf(row)}{When(row)}", rows: 1);
             yield return report.Fails(row) ? terminal.Bad(line) : line;
         }
 
@@ -87,8 +90,8 @@ internal sealed class RehearsalSummary(RehearsalReport report, Terminal terminal
         yield return fixes.Count > MostFixes ? $"Fix first ({MostFixes} of {fixes.Count})" : "Fix first";
         foreach (var (place, fix) in fixes.Take(MostFixes).Index())
         {
-            yield return Fit($"{place + 1}. {Advice.Describe(fix.Change, [])}", 2);
-            yield return Fit($"   {fix.Effect}", 2);
+            yield return Fit($"{place + 1}. {Advice.Describe(fix.Change, rejected: [])}", rows: 2);
+            yield return Fit($"   {fix.Effect}", rows: 2);
         }
     }
 
@@ -127,7 +130,7 @@ internal sealed class RehearsalSummary(RehearsalReport report, Terminal terminal
            where finding.Cure != ""
            orderby finding.IsError descending
            group finding by finding.Cure into same
-           select new RankedFix(same.Key, $"'ocf doctor' finds: {same.First().Problem}.", Harm.Slowness, []),
+           select new RankedFix(same.Key, $"'ocf doctor' finds: {same.First().Problem}.", Harm.Slowness, Parts: []),
     ];
 
     private static Harm HarmOf(RehearsalRow row) =>

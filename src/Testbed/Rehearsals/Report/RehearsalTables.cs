@@ -16,8 +16,8 @@ internal static class RehearsalTables
         var name = report.Rehearsal.Name;
         var suites = report.Rows
             .Select(rows => new JUnitSuite(
-                $"{name}.{rows.Key.Id}", "", TimeSpan.Zero, [.. rows.Select(row => Case(row, report))]))
-            .Append(new JUnitSuite($"{name}.{RehearsalSwarm.Name}", "", TimeSpan.Zero, [.. RandomCases(report)]));
+                $"{name}.{rows.Key.Id}", File: "", TimeSpan.Zero, [.. rows.Select(row => Case(row, report))]))
+            .Append(new JUnitSuite($"{name}.{RehearsalSwarm.Name}", File: "", TimeSpan.Zero, [.. RandomCases(report)]));
         JUnitDocument.Write(suites, TimeSpan.Zero, stream);
     }
 

@@ -67,7 +67,7 @@ internal sealed class LogLeader
         // leader could still overwrite them.
         _firstOfView = log.Last.Position + 1;
         var first = new LogPoint(view.Id.Packed, _firstOfView);
-        log.Append(new LogEntry(first, null, StateCommand.Nothing, view.Level, offer), effects);
+        log.Append(new LogEntry(first, Caller: null, StateCommand.Nothing, view.Level, offer), effects);
         Send(_self, effects);
     }
 
@@ -138,7 +138,7 @@ internal sealed class LogLeader
     public void Propose(StateCommand command, Effects effects)
     {
         Invariant.That(IsOpen, _view.Id);
-        Append(null, command, effects);
+        Append(caller: null, command, effects);
     }
 
     /// <summary>

@@ -44,7 +44,7 @@ internal sealed class LogMember(
     private readonly CommitRule _rule = new(authority);
     private readonly SnapshotIntake _intake = new();
     private LogReport?[] _reports = new LogReport?[configuration.Nodes.Count];
-    private BehindRecord _behind = new(false);
+    private BehindRecord _behind = new(IsBehind: false);
     private ulong _commitIndex;
     private ulong _generation;
     private bool _hasCaughtUp;
@@ -119,7 +119,7 @@ internal sealed class LogMember(
         machine.Restore(log.Snapshot);
         _commitIndex = machine.At.Position;
         _behind = records.OfType<BehindRecord>().SingleOrDefault() ?? _behind;
-        if (IsBehind) effects.Raise(new StateBehind(true));
+        if (IsBehind) effects.Raise(new StateBehind(IsBehind: true));
         if (started.Recovering() is not null) AcceptLoss(effects);
         Invariant.That(machine.At == log.Snapshot.At, machine.At, log.Snapshot.At);
     }
@@ -135,7 +135,7 @@ internal sealed class LogMember(
         if (_hasCaughtUp || view.Newcomers == view.Nodes) return;
         if (!(view.Newcomers.Contains(self) || (_rule.CommitsAlone && view.Members.Count > 1))) return;
         var term = _rule.CommitsAlone || view.Level < FeatureLevel.ForgottenTerms ? 0 : view.Id.Packed;
-        Store(new BehindRecord(true, term), effects);
+        Store(new BehindRecord(IsBehind: true, term), effects);
     }
 
     public void OnQuorumDecided(QuorumDecided decided, Effects effects)
@@ -152,7 +152,7 @@ internal sealed class LogMember(
         _rule.Quorum = view is null ? null : ViewQuorum.Of(view, configuration);
         _intake.Forget();
         Array.Clear(_reports);
-        if (view is not null) Report(0, effects);
+        if (view is not null) Report(attempt: 0, effects);
     }
 
     /// <summary>
@@ -176,7 +176,7 @@ internal sealed class LogMember(
     /// Clears the behind flag, because the operator or the configuration has accepted the loss of changes that only
     /// absent nodes may have.
     /// </summary>
-    public void AcceptLoss(Effects effects) => Store(new BehindRecord(false), effects);
+    public void AcceptLoss(Effects effects) => Store(new BehindRecord(IsBehind: false), effects);
 
     /// <summary>
     /// Starts leading after a gap in the epochs, if this node is the named leader and has not started yet. It commits
@@ -291,7 +291,7 @@ internal sealed class LogMember(
         }
 
         Invariant.That(snapshot.At.Position <= log.Last.Position, snapshot.At.Position, log.Last.Position);
-        effects.Send(from, new EntriesKept(View.Id, snapshot.At.Position, 0));
+        effects.Send(from, new EntriesKept(View.Id, snapshot.At.Position, Round: 0));
         return isNew;
     }
 
@@ -387,7 +387,7 @@ internal sealed class LogMember(
     {
         Invariant.That(Leader is not null, View);
         _hasCaughtUp = true;
-        if (IsBehind) Store(new BehindRecord(false), effects);
+        if (IsBehind) Store(new BehindRecord(IsBehind: false), effects);
         if (View is not { } view || view.Id == _reportedIn) return;
         if (!view.Required.IsEmpty || view.Electorates is not null || (view.Level >= FeatureLevel.NewDisks
             && (view.Newcomers.Contains(self) || (_rule.CommitsAlone && view.Members.Count > 1))))

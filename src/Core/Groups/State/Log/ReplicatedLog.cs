@@ -144,7 +144,7 @@ internal sealed class ReplicatedLog
         effects.Write(new SnapshotRecord(_generation, snapshot.Head));
         effects.Delete(RecordRange.Before(
             SnapshotPieceRecord.Wire.Tag, _generation << SnapshotPieceRecord.IndexBits));
-        effects.Delete(new RecordRange(LogRecord.Wire.Tag, 0, isPart ? snapshot.At.Position : ulong.MaxValue));
+        effects.Delete(new RecordRange(LogRecord.Wire.Tag, First: 0, isPart ? snapshot.At.Position : ulong.MaxValue));
         if (isPart) MoveToFolded((int)(snapshot.At.Position - Snapshot.At.Position));
         else Forget();
         Snapshot = snapshot;

@@ -28,7 +28,14 @@ internal sealed partial record AuditRecord(
 
     /// <summary>Converts the record to the form that clients read: an ordinary event of a topic.</summary>
     public StateEntry ToEntry() =>
-        new(StateTopic.KeyOf(AuditTrail.Topic, Number), Text, Revision, Revision, null, false, []);
+        new(
+            StateTopic.KeyOf(AuditTrail.Topic, Number),
+            Text,
+            Revision,
+            Revision,
+            Holder: null,
+            IsExclusive: false,
+            Waiting: []);
 
     public int CountBytes()
     {

@@ -17,7 +17,7 @@ internal sealed class ClientSessions
 {
     public const int InPiece = 128;
 
-    private static readonly StateResult Expired = new(StateOutcome.SessionExpired, 0);
+    private static readonly StateResult Expired = new(StateOutcome.SessionExpired, Revision: 0);
 
     private readonly SortedDictionary<(ulong Opened, ulong Id), LinkedListNode<SessionResult>> _byId = [];
 

@@ -44,14 +44,22 @@ internal static class CommandJudge
         foreach (var action in Enumerable.Reverse(command.Actions).DistinctBy(action => action.Key))
         {
             var known = machine.Find(action.Key);
-            var written = new StateEntry(action.Key, action.Value, 0, 0, null, false, [], action.Data);
+            var written = new StateEntry(
+                action.Key,
+                action.Value,
+                Created: 0,
+                Changed: 0,
+                Holder: null,
+                IsExclusive: false,
+                Waiting: [],
+                action.Data);
             changes.Add((known, action.Kind switch
             {
                 StateActionKind.Set or StateActionKind.Renew => written,
                 StateActionKind.Add => written with { Value = StateValue.TextOf(StateValue.SumOf(known, action) ?? 0) },
                 StateActionKind.Hold when known is null =>
                     written with { Holder = default(ProgramCall), IsExclusive = action.IsExclusive },
-                StateActionKind.Hold => known with { Waiting = [.. known.Waiting, new(default, action.Value)] },
+                StateActionKind.Hold => known with { Waiting = [.. known.Waiting, new(Caller: default, action.Value)] },
                 StateActionKind.Remove when known is { Waiting.Count: 0 } => null,
                 _ => known,
             }));

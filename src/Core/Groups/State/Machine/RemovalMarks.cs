@@ -101,7 +101,7 @@ internal sealed class RemovalMarks
                 closest = i;
                 longest = common;
             }
-        Add(Cut(_marks[closest].Prefix, longest), 0);
+        Add(Cut(_marks[closest].Prefix, longest), revision: 0);
         Invariant.That(_marks.Count < Most, _marks.Count);
     }
 }

@@ -30,12 +30,12 @@ public sealed partial record StateCommand(
     public const int MaxOnce = 64;
 
     /// <summary>Changes nothing.</summary>
-    public static StateCommand Nothing { get; } = new([], []);
+    public static StateCommand Nothing { get; } = new(Conditions: [], Actions: []);
 
     /// <summary>See <see cref="DecisionEntries"/>.</summary>
     internal bool IsDecision => Actions.Count > 0 && ClusterEntry.IsDecision(Actions[0].Key);
 
-    public static StateCommand Of(params StateAction[] actions) => new([], actions);
+    public static StateCommand Of(params StateAction[] actions) => new(Conditions: [], actions);
 
     /// <summary>Returns the approximate size of the command in a message, in bytes.</summary>
     public int CountBytes()

@@ -5,7 +5,7 @@ internal static class StateDigest
 {
     public static ulong Of(StateEntry entry)
     {
-        var hash = Add(Add(14695981039346656037UL, entry.Key), entry.Value);
+        var hash = Add(Add(hash: 14695981039346656037UL, entry.Key), entry.Value);
         hash = Add(Add(hash, entry.Created), entry.Changed);
         hash = Add(hash, entry.Holder ?? default);
         foreach (var (caller, value) in entry.Waiting) hash = Add(Add(hash, caller), value);
@@ -13,7 +13,7 @@ internal static class StateDigest
         return entry.Type == StateType.Text ? hash : Add(hash, (ulong)entry.Type);
     }
 
-    public static ulong Of(string text) => Add(14695981039346656037UL, text);
+    public static ulong Of(string text) => Add(hash: 14695981039346656037UL, text);
 
     public static ulong Of(SessionResult session)
     {

@@ -58,7 +58,8 @@ internal sealed class StateEditor(StateMachine machine, ComponentContext context
     {
         Invariant.That(machine.OwnerOf(key) is not null); // A procedure changes only its own entries.
         Invariant.That(data.Bytes.Length <= StateLimits.Data, data.Bytes.Length);
-        machine.Put(new StateEntry(key, value, Find(key)?.Created ?? Revision, Revision, holder, false, [], data));
+        machine.Put(new StateEntry(
+            key, value, Find(key)?.Created ?? Revision, Revision, holder, IsExclusive: false, Waiting: [], data));
     }
 
     /// <summary>Renames an entry, and keeps its creation revision.</summary>

@@ -138,7 +138,9 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
 
     /// <summary>What became of a command that has been applied; unknown if its result is not kept.</summary>
     public StateResult ResultOf(StateCommand command) =>
-        Recall(command) is { Outcome: not StateOutcome.SessionExpired } known ? known : new(StateOutcome.Unknown, 0);
+        Recall(command) is { Outcome: not StateOutcome.SessionExpired } known
+            ? known
+            : new(StateOutcome.Unknown, Revision: 0);
 
     /// <summary>Returns the answer to a command that is, or may be, a retry; null if the command is new.</summary>
     public StateResult? Recall(StateCommand command)
@@ -187,16 +189,17 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
             entries.Add(entry);
             bytes += entry.CountBytes();
             if (bytes < length && entries.Count < StatePiece.MaxParts) continue;
-            pieces.Add(new StatePiece([.. entries], []));
+            pieces.Add(new StatePiece([.. entries], Results: []));
             entries.Clear();
             bytes = 0;
         }
 
-        if (entries.Count > 0) pieces.Add(new StatePiece([.. entries], []));
+        if (entries.Count > 0) pieces.Add(new StatePiece([.. entries], Results: []));
         foreach (var results in _resultsInOrder.Chunk(StatePiece.Length / StateLimits.Overhead / 2))
-            pieces.Add(new StatePiece([], results));
-        foreach (var sessions in _sessions.Snapshot()) pieces.Add(new StatePiece([], [], sessions));
-        foreach (var records in Trail.Snapshot()) pieces.Add(new StatePiece([], [], null, records.Pack()));
+            pieces.Add(new StatePiece(Entries: [], results));
+        foreach (var sessions in _sessions.Snapshot()) pieces.Add(new StatePiece(Entries: [], Results: [], sessions));
+        foreach (var records in Trail.Snapshot())
+            pieces.Add(new StatePiece(Entries: [], Results: [], Sessions: null, records.Pack()));
         Invariant.That(pieces.Count <= SnapshotHead.MaxPieces, pieces.Count);
         Invariant.That(pieces.Sum(piece => piece.Entries.Count) == Count, pieces.Count, Count);
         ProgramCall[] callers = [.. _callers.Where(each => each.Life > 0)];
@@ -249,7 +252,13 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
             case StateActionKind.Set:
                 Invariant.That(known?.Holder is null, known?.Holder, At);
                 Put(new StateEntry(
-                    action.Key, action.Value, known?.Created ?? At.Position, At.Position, null, false, [],
+                    action.Key,
+                    action.Value,
+                    known?.Created ?? At.Position,
+                    At.Position,
+                    Holder: null,
+                    IsExclusive: false,
+                    Waiting: [],
                     Level < FeatureLevel.TimesToLive ? default : action.Data, action.Type));
                 break;
             case StateActionKind.Age:
@@ -272,7 +281,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
                 break;
             case StateActionKind.Hold when known is null:
                 Put(new StateEntry(
-                    action.Key, action.Value, At.Position, At.Position, caller, action.IsExclusive, []));
+                    action.Key, action.Value, At.Position, At.Position, caller, action.IsExclusive, Waiting: []));
                 break;
             case StateActionKind.Hold:
                 Invariant.That(
@@ -332,14 +341,20 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         if (entry.Waiting is not [var next, ..])
         {
             _entries.Remove(entry.Key);
-            Account(entry, -1);
-            _changes.Add(new StateChange(entry.Key, entry, null, reason));
+            Account(entry, sign: -1);
+            _changes.Add(new StateChange(entry.Key, entry, After: null, reason));
             return;
         }
 
         // The next holder gets a new fencing token, which must differ from the previous holder's.
         Put(new StateEntry(
-            entry.Key, next.Value, At.Position, At.Position, next.Caller, true, [.. entry.Waiting.Skip(1)]), reason);
+            entry.Key,
+            next.Value,
+            At.Position,
+            At.Position,
+            next.Caller,
+            IsExclusive: true,
+            [.. entry.Waiting.Skip(1)]), reason);
     }
 
     public void Put(StateEntry entry, StateChangeReason reason = StateChangeReason.Set) =>
@@ -361,8 +376,8 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
             entry.Created, entry.Changed, entry.Waiting.Count);
         Invariant.That(entry.Changed <= At.Position, entry.Changed, At.Position);
         var known = _entries.Put(entry);
-        if (known is not null) Account(known, -1);
-        Account(entry, 1);
+        if (known is not null) Account(known, sign: -1);
+        Account(entry, sign: 1);
         return known;
     }
 

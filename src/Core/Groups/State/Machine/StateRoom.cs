@@ -53,7 +53,8 @@ internal sealed class StateRoom(Func<string, StateProcedure?> ownerOf)
         Bytes += sign * bytes;
         if (ReserveOf(entry) is not { } reserve) return;
         if (ReferenceEquals(reserve, Elections))
-            bytes = CountCandidate(entry.Key, entry.Value) + entry.Waiting.Sum(each => CountCandidate("", each.Value));
+            bytes = CountCandidate(
+                entry.Key, entry.Value) + entry.Waiting.Sum(each => CountCandidate(key: "", each.Value));
         var before = _used.GetValueOrDefault(reserve.Name);
         var after = _used[reserve.Name] = before + sign * bytes;
         _reserved += Math.Min(after, reserve.Bytes) - Math.Min(before, reserve.Bytes);
@@ -86,8 +87,8 @@ internal sealed class StateRoom(Func<string, StateProcedure?> ownerOf)
 
     private void Replace(StateEntry? before, StateEntry? after)
     {
-        if (before is not null) Count(before, -1);
-        if (after is not null) Count(after, 1);
+        if (before is not null) Count(before, sign: -1);
+        if (after is not null) Count(after, sign: 1);
     }
 
     private StateReserve? ReserveOf(StateEntry entry)

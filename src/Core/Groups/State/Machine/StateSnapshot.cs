@@ -5,7 +5,8 @@ namespace Ocf.Groups;
 /// <summary>The whole state as it was at one point of the log, in pieces that fit a message.</summary>
 internal sealed record StateSnapshot(SnapshotHead Head, IReadOnlyList<StatePiece> Pieces)
 {
-    public static StateSnapshot Empty { get; } = new(new SnapshotHead(default, 0, 0, 0, []), []);
+    public static StateSnapshot Empty { get; } = new(
+        new SnapshotHead(At: default, Digest: 0, Pieces: 0, Bytes: 0, Callers: []), Pieces: []);
 
     public LogPoint At => Head.At;
 

@@ -97,7 +97,7 @@ public static class ClusterDescription
         Invariant.That(definition.Operations.Count == 0);
         return definition with
         {
-            Parameters = [new AttributeBlock("", 0, null, resource.Parameters)],
+            Parameters = [new AttributeBlock(Id: "", Score: 0, Rule: null, resource.Parameters)],
             Operations = [.. OperationsOf(resource)],
         };
     }
@@ -110,18 +110,19 @@ public static class ClusterDescription
         if (resource.AllowsMigration) yield return Operation("migrate_to");
         if (resource.AllowsMigration) yield return Operation("migrate_from");
         var monitor = Operation("monitor");
-        if (resource.Monitor > TimeSpan.Zero) yield return monitor with { IntervalMs = IntervalOf(resource, false) };
+        if (resource.Monitor > TimeSpan.Zero)
+            yield return monitor with { IntervalMs = IntervalOf(resource, isPromoted: false) };
         if (!resource.IsPromotable) yield break;
         yield return Operation("promote");
         yield return Operation("demote");
         if (resource.Monitor > TimeSpan.Zero)
-            yield return monitor with { IntervalMs = IntervalOf(resource, true), Role = Role.Promoted };
+            yield return monitor with { IntervalMs = IntervalOf(resource, isPromoted: true), Role = Role.Promoted };
 
         OperationDefinition Operation(string name) => new(
-            "", name, 0, Role.Unknown, true,
+            Id: "", name, IntervalMs: 0, Role.Unknown, Enabled: true,
             resource.OnFail.Special.Where(each => each.Action == name).Select(each => Word(each.Response))
                 .FirstOrDefault(),
-            FormattableString.Invariant($"{TimeoutOf(name).Ticks / TimeSpan.TicksPerMillisecond}ms"), []);
+            FormattableString.Invariant($"{TimeoutOf(name).Ticks / TimeSpan.TicksPerMillisecond}ms"), Meta: []);
 
         TimeSpan TimeoutOf(string name) => (TimeSpan)ResourceOptions.TimeoutOf(name).Get(resource);
     }

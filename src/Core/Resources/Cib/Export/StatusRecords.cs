@@ -30,11 +30,20 @@ internal static class StatusRecords
             if (status.FailCount > 0)
                 attributes.Add(($"fail-count-{resource.Id}", SchedulerModel.Text(status.FailCount)));
             if (resource.Monitor > TimeSpan.Zero) history = WithMonitor(history, resource, status.State);
-            records.Add(new ResourceRecord(resource.Id, agent.Class, agent.Provider, agent.Type, null, history));
+            records.Add(
+                new ResourceRecord(resource.Id, agent.Class, agent.Provider, agent.Type, Container: null, history));
         }
 
         return new NodeRecord(
-            name, name, now.IsPresent, now.IsPresent, join, join, false, false, now.IsUnderMaintenance,
+            name,
+            name,
+            now.IsPresent,
+            now.IsPresent,
+            join,
+            join,
+            IsRemote: false,
+            Fenced: false,
+            now.IsUnderMaintenance,
             [SchedulerModel.Block(attributes), input.AttributesOf(node, withScores: true)], records);
     }
 
@@ -76,5 +85,18 @@ internal static class StatusRecords
     }
 
     private static OperationRecord Done(string task, int call, int code = 0) =>
-        new(task, task, 0, code, 0, OperationStatus.Done, call, 0, null, null, null, null, null);
+        new(
+            task,
+            task,
+            IntervalMs: 0,
+            code,
+            Expected: 0,
+            OperationStatus.Done,
+            call,
+            ChangedAt: 0,
+            Digest: null,
+            RestartDigest: null,
+            RestartParameters: null,
+            MigrateSource: null,
+            MigrateTarget: null);
 }

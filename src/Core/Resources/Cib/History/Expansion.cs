@@ -91,12 +91,19 @@ internal sealed class Expansion
             Operations =
             [
                 new OperationDefinition(
-                    id + "-monitor", "monitor", Written.Milliseconds(interval), Role.Unknown, true, null, null, []),
+                    id + "-monitor",
+                    "monitor",
+                    Written.Milliseconds(interval),
+                    Role.Unknown,
+                    Enabled: true,
+                    OnFail: null,
+                    Timeout: null,
+                    Meta: []),
             ],
         };
 
     private static AttributeBlock Block(params IEnumerable<(string Name, string Value)> values) =>
-        new("", 0, null, [.. values.Select(pair => KeyValuePair.Create(pair.Name, pair.Value))]);
+        new(Id: "", Score: 0, Rule: null, [.. values.Select(pair => KeyValuePair.Create(pair.Name, pair.Value))]);
 
     private static string Text(int number) => number.ToString(CultureInfo.InvariantCulture);
 

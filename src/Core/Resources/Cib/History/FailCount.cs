@@ -14,7 +14,7 @@ internal sealed class FailCount
         _instance = instance;
         _isAnonymous = instance.EnclosingClone is { Clone.IsUnique: false };
         if (node.Failures.Count == 0) return;
-        Count = Sum(node, 0);
+        Count = Sum(node, count: 0);
         if (instance is { IsContainer: true, Definition.IsImplied: false })
         {
             // What fails in a container counts as its failure.

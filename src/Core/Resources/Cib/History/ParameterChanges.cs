@@ -28,7 +28,7 @@ internal sealed class ParameterChanges(ClusterState state)
         Invariant.That(last.Digest is not null);
         var parameters = Parameters(instance, node, last);
         if (IsSame(parameters, last.Digest) || IsSameWithoutSecrets(parameters, last)) return Change.None;
-        if (Operations.Find(instance, last.Task, 0) is { Parameters.Count: > 0 }) return Change.Restart;
+        if (Operations.Find(instance, last.Task, interval: 0) is { Parameters.Count: > 0 }) return Change.Restart;
         if (last.RestartDigest is null) return Change.Restart;
         var names = last.RestartParameters?.Split(' ', StringSplitOptions.RemoveEmptyEntries);
         return IsSame(parameters.Where(pair => names?.Contains(pair.Key) != false), last.RestartDigest)

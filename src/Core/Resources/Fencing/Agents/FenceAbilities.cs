@@ -7,7 +7,7 @@ public sealed record FenceAbilities(IReadOnlyList<string> Actions, IReadOnlyList
     /// The abilities of an agent without meta-data. It is assumed to implement the whole FenceAgentAPI, so only its
     /// <c>status</c> confirms a fencing.
     /// </summary>
-    public static FenceAbilities Unknown { get; } = new([], []);
+    public static FenceAbilities Unknown { get; } = new(Actions: [], Parameters: []);
 
     /// <summary>Its <c>on</c> is an unfencing, which reconnects a node that still runs.</summary>
     public bool Unfences { get; init; }

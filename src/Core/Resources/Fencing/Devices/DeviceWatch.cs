@@ -51,7 +51,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
     private View? _view;
     private bool _hasAskedAll;
 
-    public static ComponentKind Kind { get; } = new("fence-devices", "watched", 17)
+    public static ComponentKind Kind { get; } = new("fence-devices", "watched", Family: 17)
     {
         Interface = typeof(IFenceDevices),
         Create = node => new DeviceWatch(node.Self, node.Configuration),
@@ -84,7 +84,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
                 WithdrawForLost(installed.View, effects);
                 _view = installed.View;
                 Invariant.That(_view.Contains(self));
-                effects.After(Settling, new DevicesDue(_view.Id, 0));
+                effects.After(Settling, new DevicesDue(_view.Id, Round: 0));
                 foreach (var id in _delegated.Keys.ToArray())
                     OnResponse(new(id, "the members have changed meanwhile; repeat the test"), effects);
                 break;
@@ -113,7 +113,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
                 _hasAskedAll = false;
                 break;
             case RecheckDue when !_hasAskedAll:
-                AskInTurn(0, effects);
+                AskInTurn(round: 0, effects);
                 break;
             case TestDevices test:
                 OnTest(test, effects);
@@ -170,7 +170,8 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         if (check.Requester is var (requester, id))
         {
             if (_view?.Level >= FeatureLevel.PlugChecks)
-                effects.Send(requester, new PlugCheckResponse(id, PlugCheck.Describe(problems, 1, configuration)));
+                effects.Send(
+                    requester, new PlugCheckResponse(id, PlugCheck.Describe(problems, asked: 1, configuration)));
             return;
         }
 
@@ -182,7 +183,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         var isOfRemoteNodes = check.Asked.All(configuration.RemoteNodes.Contains);
         if (_view?.Level >= FeatureLevel.DeviceChecks && (check.Client is not null || !isOfRemoteNodes))
             effects.Send(_view.Nodes - self, new DeviceSeen(check.Device.Id, problem));
-        if (check.Client is not null && !TryDelegate(check, effects)) AnswerTest(check, null, effects);
+        if (check.Client is not null && !TryDelegate(check, effects)) AnswerTest(check, ownProblem: null, effects);
     }
 
     /// <summary>Tests every plug of each device that can fence a node which is up.</summary>
@@ -205,7 +206,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
             ? "there is no such fence device"
             : !configuration.Fencing.Any(device => device.IsShared) ? "the cluster has no fence device to ask"
             : "a node tests only devices that fence another member which is up; try it on another node";
-        effects.Answer(test.Call, new DeviceTested(test.Device, "", why, []));
+        effects.Answer(test.Call, new DeviceTested(test.Device, Target: "", why, Asked: []));
     }
 
     /// <summary>Has another member check this node's plug. Returns false if that is needless or impossible.</summary>

@@ -29,7 +29,7 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     /// <summary>A node that has quorum this long after a loss of contact was not fenced for that loss.</summary>
     private static readonly TimeSpan Aftermath = TimeSpan.FromMinutes(1);
 
-    private static readonly ProbationRecord Clean = new("", NodeSet.Empty, 0, false);
+    private static readonly ProbationRecord Clean = new(Boot: "", NodeSet.Empty, Relapses: 0, IsInForce: false);
 
     private ProbationRecord _record = Clean;
     private ProbationRecord _stored = Clean;

@@ -77,7 +77,7 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
                 _gates.Add(new Gate(device));
     }
 
-    public static ComponentKind Kind { get; } = new("unfencing", "storage", 18)
+    public static ComponentKind Kind { get; } = new("unfencing", "storage", Family: 18)
     {
         RunsOnRemoteNodes = true,
         Create = node => new Unfencing(node.Self, node.Configuration),

@@ -48,8 +48,8 @@ internal sealed partial record ArmedBoot(
 
     /// <summary>Reconstructs enough of the device to stop it.</summary>
     public FencingDevice DeviceOf(NodeId node) => new(
-        0, "watchdog", FencingDevice.WatchdogAgent, NodeSet.Of(node),
-        File == "" ? [] : [KeyValuePair.Create(FileParameter, File)], Terms.Timeout, []);
+        Index: 0, "watchdog", FencingDevice.WatchdogAgent, NodeSet.Of(node),
+        File == "" ? [] : [KeyValuePair.Create(FileParameter, File)], Terms.Timeout, Delays: []);
 
     private static string ParameterOf(FencingDevice? device, string name) =>
         device?.Parameters.FirstOrDefault(each => each.Key == name).Value ?? "";

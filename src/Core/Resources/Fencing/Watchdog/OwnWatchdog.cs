@@ -12,7 +12,7 @@ namespace Ocf.Resources;
 /// <param name="device">Null if the configuration has no watchdog; an earlier configuration may have had one.</param>
 internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
 {
-    private ArmedBoot _own = ArmedBoot.Of("", device);
+    private ArmedBoot _own = ArmedBoot.Of(boot: "", device);
     private ArmedBoot? _stored;
     private WatchdogTerms? _reported;
     private string? _whyNotStopped = "the node has had no quorum since its daemon started";
@@ -93,7 +93,7 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
         if (_stored is not { } former || (device is not null && former.File == _own.File)) return;
         AskToStop(former, effects);
         _stored = null;
-        if (device is null) effects.Delete(new RecordRange(ArmedBoot.Wire.Tag, 0, 0));
+        if (device is null) effects.Delete(new RecordRange(ArmedBoot.Wire.Tag, First: 0, Last: 0));
     }
 
     /// <summary>

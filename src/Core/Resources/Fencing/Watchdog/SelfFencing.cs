@@ -77,7 +77,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
         if (_watchdog is { IsPoisonPill: true }) _pill = new SharedPoisonPill(self, _watchdog);
     }
 
-    public static ComponentKind Kind { get; } = new("self-fencing", "watchdog", 15)
+    public static ComponentKind Kind { get; } = new("self-fencing", "watchdog", Family: 15)
     {
         RunsOnRemoteNodes = true,
         Create = node => new SelfFencing(node.Self, node.Configuration),
@@ -163,7 +163,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
                 break;
             case LeaseDue due when due.Number == _number && (_decided?.Quorate == true || _pill is not null):
                 // If the last request got no lease, the lease is at risk, and no new action should start.
-                if (!_isFed) Hold(false, effects);
+                if (!_isFed) Hold(isHeld: false, effects);
                 AskForLease(effects);
                 break;
             case LeaseRepeatDue due when due.Number == _number && !_isFed:
@@ -216,7 +216,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
         _incarnation = started.Incarnation;
         _device.OnStarted(started);
         if (_watchdog is null) return;
-        effects.Raise(new LeaseChanged(false));
+        effects.Raise(new LeaseChanged(IsHeld: false));
         _pill?.OnStarted(started, _device.HasChanged);
         // In the same boot, the watchdog has kept running since the node's previous process ended.
         _isArmed = _pill is { IsSameBoot: true };
@@ -254,7 +254,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
 
         if (!decided.Quorate)
         {
-            Hold(false, effects);
+            Hold(isHeld: false, effects);
             return;
         }
 

@@ -37,7 +37,7 @@ internal sealed class ActionLimits(ClusterConfiguration configuration, ResourceT
         for (var i = 0; i < situation.Configuration.Resources.Count; i++)
             foreach (var node in situation.Table.ChangingOn(i) & situation.Members)
                 if (situation.UnderWay(i, node) is { } action)
-                    limits.Add(new PlannedAction(i, node, action), null);
+                    limits.Add(new PlannedAction(i, node, action), news: null);
         return limits;
     }
 
@@ -75,14 +75,14 @@ internal sealed class ActionLimits(ClusterConfiguration configuration, ResourceT
     public void Add(in PlannedAction action, PeerNews? news)
     {
         _underWay.Add((action, UrgencyOf(action, news)));
-        Count(action.Node, _underWay[^1].Urgency, 1);
+        Count(action.Node, _underWay[^1].Urgency, change: 1);
     }
 
     public void Remove(int resource, NodeId node)
     {
         var at = 0;
         while (_underWay[at].Action.Resource != resource || _underWay[at].Action.Node != node) at++;
-        Count(node, _underWay[at].Urgency, -1);
+        Count(node, _underWay[at].Urgency, change: -1);
         _underWay.RemoveAt(at);
     }
 

@@ -57,7 +57,9 @@ internal sealed class Reprobes(ManagerView view)
     public void Ask(Effects effects)
     {
         if (!IsUnderWay || _decided is not { } decided) return;
-        effects.Send(_awaited, new ProbesWanted(view.Id, _round, decided.Maintenance, With(false), With(true)));
+        effects.Send(
+            _awaited,
+            new ProbesWanted(view.Id, _round, decided.Maintenance, With(isManaged: false), With(isManaged: true)));
 
         string[] With(bool isManaged) =>
             [.. decided.Overrides.Where(each => each.IsManaged == isManaged).Select(each => each.Group)];

@@ -33,7 +33,8 @@ internal sealed class CommandCalls(ManagerView view, Action<OperatorCommand, Eff
             : null;
         if ((notFound ?? ObjectionTo(order, kind)) is { } why)
         {
-            effects.Answer(order.Call, new OrderAnswered(OperatorOutcome.Refused, why, false, notFound is not null));
+            effects.Answer(
+                order.Call, new OrderAnswered(OperatorOutcome.Refused, why, WasSoAlready: false, notFound is not null));
             return;
         }
 
@@ -58,7 +59,7 @@ internal sealed class CommandCalls(ManagerView view, Action<OperatorCommand, Eff
 
     public void OnAwaitSettled(AwaitSettled request, Effects effects)
     {
-        var wait = new OperatorCommand(default, view.Self, 0)
+        var wait = new OperatorCommand(Action: default, view.Self, Resource: 0)
         {
             OnlyWaits = true, Patience = request.Timeout, Call = request.Call,
         };
@@ -81,11 +82,12 @@ internal sealed class CommandCalls(ManagerView view, Action<OperatorCommand, Eff
             return;
         }
 
-        var leave = new OperatorCommand(OperatorAction.Leave, view.Self, 0)
+        var leave = new OperatorCommand(OperatorAction.Leave, view.Self, Resource: 0)
         {
             StopsCluster = true, IsForced = true, Patience = request.Timeout, Call = request.Call,
         };
-        _batches.Add(new Batch(request.Call, leave, [], now + request.Timeout) { Submitted = view.Members.Count });
+        _batches.Add(
+            new Batch(request.Call, leave, Rest: [], now + request.Timeout) { Submitted = view.Members.Count });
         foreach (var node in view.Members) submit(leave with { Node = node }, effects);
     }
 
@@ -119,7 +121,7 @@ internal sealed class CommandCalls(ManagerView view, Action<OperatorCommand, Eff
     private static OrderAnswered Combine(List<OrderAnswered> answers)
     {
         if (answers.Find(each => each.Outcome != OperatorOutcome.Done) is not { } failed)
-            return new OrderAnswered(OperatorOutcome.Done, "", answers.TrueForAll(each => each.WasSoAlready));
+            return new OrderAnswered(OperatorOutcome.Done, Why: "", answers.TrueForAll(each => each.WasSoAlready));
         // With mixed outcomes report Unknown, because Refused would imply that nothing has changed.
         return answers.TrueForAll(each => each.Outcome == failed.Outcome)
             ? failed

@@ -20,7 +20,7 @@ internal sealed class DecisionLog(ManagerView view)
     /// <summary>The number of maximum-size entries that fit into one command.</summary>
     private const int PerCommand = 4;
 
-    private DecisionsLogged _logged = new([], default, true);
+    private DecisionsLogged _logged = new(Entries: [], WholeIn: default, IsAgreed: true);
     private bool _hasAsked;
 
     // What the entries are once the commands of this view are applied; null before the first of them.
@@ -126,7 +126,7 @@ internal sealed class DecisionLog(ManagerView view)
     }
 
     private static ClusterEntry Entry(string key, OperatorState part) =>
-        new(key, Convert.ToBase64String(part.Pack().Bytes.Span), 0);
+        new(key, Convert.ToBase64String(part.Pack().Bytes.Span), Revision: 0);
 
     /// <summary>
     /// Validates writes, so that the log never holds an entry that the nodes could not read, now or after a restart.

@@ -134,7 +134,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         kept.WasSoAlready = done.WasSoAlready && kept.FirstSentIn == done.View;
         if (done.Veto != "")
             End(kept, kept.IsLeave ? OperatorOutcome.Refused : OperatorOutcome.Unknown, done.Veto, effects);
-        else if (!kept.Command.IsToBeCarriedOut) End(kept, OperatorOutcome.Done, "", effects);
+        else if (!kept.Command.IsToBeCarriedOut) End(kept, OperatorOutcome.Done, why: "", effects);
         else if (kept.IsChecked) Forward(kept, effects);
         else if (!kept.IsLeave)
             effects.Send(view.Coordinator, new ClusterSettledWanted(view.Id));
@@ -158,7 +158,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
     {
         if (!view.IsFromCoordinator(from, settled.View)) return;
         foreach (var waiting in _waiting.FindAll(each => each.AwaitsSettling))
-            End(waiting, OperatorOutcome.Done, "", effects);
+            End(waiting, OperatorOutcome.Done, why: "", effects);
     }
 
     /// <summary>
@@ -170,7 +170,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         {
             var endsMembership = waiting.IsLeave || waiting is { IsKept: true, Command.Action: OperatorAction.Lock };
             if (endsMembership && waiting.Command.Node == view.Self)
-                End(waiting, OperatorOutcome.Done, "", effects);
+                End(waiting, OperatorOutcome.Done, why: "", effects);
             else
                 GiveUp(waiting, "this node has left the cluster", effects);
         }
@@ -266,7 +266,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         {
             if (!(view.Standings.Current.Off | _detached).Contains(node)) return;
             waiting.WasSoAlready = !waiting.IsSent;
-            End(waiting, OperatorOutcome.Done, "", effects);
+            End(waiting, OperatorOutcome.Done, why: "", effects);
             return;
         }
 
@@ -317,7 +317,8 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         bool isWithdrawn = false)
     {
         if (command.Call is { } call)
-            Calls.OnAnswered(call, new OrderAnswered(outcome, why, wasSoAlready, false, isWithdrawn), effects);
+            Calls.OnAnswered(
+                call, new OrderAnswered(outcome, why, wasSoAlready, IsNotFound: false, isWithdrawn), effects);
         else if (command.IsForRemoval) effects.Raise(new RemovalLeaveEnded(command, outcome, why));
         else effects.Raise(new OperatorAnswer(command, outcome, why, wasSoAlready));
     }

@@ -179,7 +179,7 @@ internal sealed class OperatorDecisions
     /// <summary>Keeps the move of a group that is <see cref="GroupOverride.Moving"/>, or withdraws it.</summary>
     public void EndMove(GroupOverride word, bool hasSucceeded, Effects effects)
     {
-        var next = State.Numbered(_view.Id.Packed, "").Overriding(word.Lasting with { Moving = null });
+        var next = State.Numbered(_view.Id.Packed, once: "").Overriding(word.Lasting with { Moving = null });
         Decide(hasSucceeded ? next : next.Without(word.Group, word.IsMovingAway ? word.Moving : null), effects);
     }
 
@@ -246,7 +246,7 @@ internal sealed class OperatorDecisions
         // Merely recording the remaining time must not give an uncommitted state a newer number.
         var decides = _view.IsCoordinator && isNewest
             && (left <= 0 || (State.Lifetimes.Any(Countdowns.IsRecordDue) && TryConfirm(effects)));
-        if (decides) Decide(Countdowns.Apply(State.Numbered(_view.Id.Packed, "")), effects);
+        if (decides) Decide(Countdowns.Apply(State.Numbered(_view.Id.Packed, once: "")), effects);
         else ArmLifetimes(Math.Clamp(left, 1, DateRules.RecheckSeconds), effects);
         return decides;
     }
@@ -262,9 +262,9 @@ internal sealed class OperatorDecisions
     {
         Invariant.That(_view.IsHead);
         if (_view.IsCoordinator && State.Epoch > 0 && State.Pruned(_view.Configuration) is { } pruned)
-            Decide(pruned.Numbered(_view.Id.Packed, ""), effects);
+            Decide(pruned.Numbered(_view.Id.Packed, once: ""), effects);
         else if (_view.IsCoordinator && State.Followed > Own.Followed && !State.IsNewerThan(Own))
-            Decide(State.Numbered(_view.Id.Packed, ""), effects);
+            Decide(State.Numbered(_view.Id.Packed, once: ""), effects);
         if (_holders.IsLevelOne) effects.Send(Behind, new OperatorStateChosen(_view.Id, State));
         else if (_view.IsCoordinator && State.IsNewerThan(_log.State ?? OperatorState.Initial)) Log(effects);
         return !Behind.IsEmpty;
@@ -284,7 +284,7 @@ internal sealed class OperatorDecisions
         if (!_log.IsWhole) return;
         // The decisions of protocol level 1 move into the log.
         Invariant.That(_hasDecided || _log.State is null);
-        if (!_hasDecided) Decide(State.Numbered(_view.Id.Packed, ""), effects);
+        if (!_hasDecided) Decide(State.Numbered(_view.Id.Packed, once: ""), effects);
         _log.Write(State, effects);
     }
 
@@ -316,7 +316,7 @@ internal sealed class OperatorDecisions
         var isArmed = state.Number == State.Number && State.Lifetimes.Count > 0;
         State = state;
         Index();
-        if (!isArmed) ArmLifetimes(0, effects);
+        if (!isArmed) ArmLifetimes(seconds: 0, effects);
         ReportCare(effects);
     }
 

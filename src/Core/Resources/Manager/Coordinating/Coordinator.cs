@@ -199,7 +199,7 @@ internal sealed class Coordinator
         if (!Reports.IsNextPart(from, report)) return;
         for (var i = 0; i < report.Statuses.Count; i++)
             if (Reports.ResourceAt(report, i) is >= 0 and var resource)
-                Absorb(from, resource, report.Statuses[i].Status, false);
+                Absorb(from, resource, report.Statuses[i].Status, refused: false);
         var hadAll = Reports.AreComplete;
         if (!Reports.TakePart(from, report)) return;
         if (Reports.AreComplete && !hadAll) Spread(effects);

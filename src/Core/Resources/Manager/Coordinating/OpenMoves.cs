@@ -113,7 +113,7 @@ internal sealed class OpenMoves(ManagerView view, OperatorDecisions decisions, C
             var id = view.Configuration.Resources[i].Id;
             var word = decisions.State.WordOn(view.Configuration.Groups[view.Configuration.FindGroupWith(id)].Id);
             if ((word.IsSwitchover && word.Moving == node) || IsBeingReplaced(id, state)) continue;
-            Permit(id, state, null, effects);
+            Permit(id, state, node: null, effects);
         }
     }
 

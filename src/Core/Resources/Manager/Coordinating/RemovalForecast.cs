@@ -26,7 +26,7 @@ internal sealed class RemovalForecast(ClusterPicture picture, OperatorDecisions 
         var groups = now.Configuration.Groups;
         foreach (var question in _open.Where(each => now.Members.Contains(each.Node)))
             effects.Raise(question.IsDraining && groups.Any(each => IsMoving(each, question.Node, now))
-                ? new RemovalForeseen(question, LeaveObstacle.StillDraining, [])
+                ? new RemovalForeseen(question, LeaveObstacle.StillDraining, Lost: [])
                 : Foresee(question, now));
         _open.Clear();
     }

@@ -18,7 +18,7 @@ internal sealed class SurvivalCalls(ManagerView view)
 
     private readonly Queue<(ClientCall Call, long AskedBefore, Instant Due)> _waiting = new();
     private readonly List<NodeSurvival> _results = [];
-    private SurvivalReport _last = new(ViewId.None, 0, 0, "", null);
+    private SurvivalReport _last = new(ViewId.None, Number: 0, Survey: 0, WhyUnknown: "", Next: null);
     private long _asked;
     private Instant? _busyUntil;
 
@@ -36,7 +36,7 @@ internal sealed class SurvivalCalls(ManagerView view)
     {
         if (_last.View != view.Id)
         {
-            _last = new(view.Id, 0, 0, "", null);
+            _last = new(view.Id, Number: 0, Survey: 0, WhyUnknown: "", Next: null);
             _busyUntil = null;
             _results.Clear();
         }
@@ -78,11 +78,11 @@ internal sealed class SurvivalCalls(ManagerView view)
         {
             var next = _waiting.Dequeue();
             var isConfirmed = _last.Number > next.AskedBefore;
-            if (WhyNoSurvey is { } why) Answer(next.Call, 0, why, effects);
+            if (WhyNoSurvey is { } why) Answer(next.Call, known: 0, why, effects);
             else if (isConfirmed && IsComplete) Answer(next.Call, _results.Count, _last.WhyUnknown, effects);
             else if (now < next.Due && left <= MaxWaiting) _waiting.Enqueue(next);
             else if (isConfirmed) Answer(next.Call, _results.Count, "it is still being computed; ask again", effects);
-            else Answer(next.Call, 0, "the coordinator has not answered in time", effects);
+            else Answer(next.Call, known: 0, "the coordinator has not answered in time", effects);
         }
     }
 

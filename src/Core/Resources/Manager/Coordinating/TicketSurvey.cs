@@ -28,7 +28,7 @@ internal sealed class TicketSurvey(ManagerView view, Coordinator coordinator)
     public void OnChanged(Effects effects)
     {
         if (view.Configuration.ArbitratedTickets.Count == 0) return;
-        if (_raised is null || !view.IsCoordinator) Report([], effects);
+        if (_raised is null || !view.IsCoordinator) Report(uses: [], effects);
         if (_isArmed || !view.IsCoordinator) return;
         _isArmed = true;
         effects.After(TimeSpan.FromMilliseconds(250 + view.Configuration.Resources.Count), new TicketSurveyDue());

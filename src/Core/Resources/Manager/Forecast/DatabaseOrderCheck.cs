@@ -25,7 +25,7 @@ internal sealed partial record DatabaseOrder(
 /// <param name="Next">The record that begins or cancels the procedure; null if there is nothing to commit.</param>
 internal sealed record OrderVerdict(DatabaseRecord? Next, IReadOnlyList<Consequence> Consequences, string Refusal = "")
 {
-    public static OrderVerdict Refused(string why) => new(null, [], why);
+    public static OrderVerdict Refused(string why) => new(Next: null, Consequences: [], why);
 }
 
 /// <summary>
@@ -56,7 +56,8 @@ internal sealed class DatabaseOrderCheck(
         if (order.Reported != 0) return NoteReported();
         if (order.Goal is not { } asked) return Cancel();
         // A repeated command begins nothing new: repeating a finished restore would discard the commits since then.
-        if (Record.Procedure?.Id == order.Id) return new(null, [Step($"go on with the {copies.Procedure?.Name}")]);
+        if (Record.Procedure?.Id == order.Id)
+            return new(Next: null, [Step($"go on with the {copies.Procedure?.Name}")]);
         if (order.Node != "" && !(Named is { } named && copies.Present.Contains(named)))
             return Refused($"no copy runs on '{order.Node}'");
         if (Record.Procedure is { IsOpen: true, IsCheckOnly: false } open && copies.Stranded is null)
@@ -144,15 +145,15 @@ internal sealed class DatabaseOrderCheck(
             && restored.Procedure.Id == order.Reported
             ? new(
                 Record with { Restored = restored with { Procedure = restored.Procedure with { Watch = default } } },
-                [])
-            : new(null, []);
+                Consequences: [])
+            : new(Next: null, Consequences: []);
 
     private OrderVerdict Cancel()
     {
-        if (copies.UndoneInPart is { } place) return new(null, [Step($"set {place.Parameters[0]} again")]);
+        if (copies.UndoneInPart is { } place) return new(Next: null, [Step($"set {place.Parameters[0]} again")]);
         if (Record.Procedure is { Stage: DatabaseStage.Failed, IsCheckOnly: false } && Primary is not null)
             return new(Record with { Procedure = null }, [Step($"forget the failed {copies.Procedure?.Name}")]);
-        if (Record.Procedure is not { IsOpen: true } open) return new(null, []);
+        if (Record.Procedure is not { IsOpen: true } open) return new(Next: null, Consequences: []);
         if (open.Stage == DatabaseStage.Following)
             return new(Record.In(DatabaseStage.Done), [Step("stop waiting for the standbys, and undo nothing")]);
         if (open.Stage != DatabaseStage.Checking && NeedsUndo(open))
@@ -224,7 +225,7 @@ internal sealed class DatabaseOrderCheck(
     {
         if (Record.Restored is not { Procedure: var last })
             return OrderVerdict.Refused("the cluster knows of no restore whose former data it could return to");
-        if (last.Goal.UndoesRestore) return new(null, []);
+        if (last.Goal.UndoesRestore) return new(Next: null, Consequences: []);
         if (last.FormerEnd.Timeline == 0) return OrderVerdict.Refused("no copy had data before the last restore");
         // Prefer the node of the last restore. Another node recreates the same data from a backup.
         var isUsable = copies.Present.Contains(last.Node) && WhyNotRestoring(last.Node) is null;
@@ -270,7 +271,7 @@ internal sealed class DatabaseOrderCheck(
         if (asked.Place is not { } given) return OrderVerdict.Refused("an upgrade needs a version");
         if (Primary is not { } primary) return Refused("it has no primary; enable it if it is disabled");
         var from = ServerPlace.Of(copies.CopyOn(primary).Version, DatabaseSettings.ParametersOf(_resource));
-        if (given.Version == from.Version) return new(null, []);
+        if (given.Version == from.Version) return new(Next: null, Consequences: []);
         if (given.Version < from.Version)
             return OrderVerdict.Refused($"it runs version {from.Version}, and only 'undo-upgrade' leads back");
         var to = Over(given, from);
@@ -285,7 +286,10 @@ internal sealed class DatabaseOrderCheck(
                 From: from),
             [
                 Step($"set {Changes(from, to)}"),
-                new(Consequence.Outage, $"stop the database until pg_upgrade has copied it on {NameOf(primary)}", true),
+                new(
+                    Consequence.Outage,
+                    $"stop the database until pg_upgrade has copied it on {NameOf(primary)}",
+                    IsHarmful: true),
                 .. from.Version < 17 ? AllSlotsLost() : [],
                 Step($"copy the standbys anew, and keep the data of version {from.Version} on all nodes"),
             ]);
@@ -299,7 +303,7 @@ internal sealed class DatabaseOrderCheck(
         if (unfinished is not null)
             return Begin(UndoTo(unfinished, Record.Primary?.Node ?? default), [RestartWith(unfinished)]);
         return Record.Procedure is { Goal.Task: DatabaseTask.Undo, Stage: DatabaseStage.Done }
-            ? new(null, [])
+            ? new(Next: null, Consequences: [])
             : OrderVerdict.Refused("the cluster knows of no upgrade");
     }
 

@@ -257,5 +257,5 @@ internal sealed class DryRun : IForecastLog
     }
 
     private void Add(string action, NodeSet nodes) =>
-        Steps.AddRange(nodes.Select(node => new PreviewStep(action, "", Cluster.NameOf(node))));
+        Steps.AddRange(nodes.Select(node => new PreviewStep(action, Resource: "", Cluster.NameOf(node))));
 }

@@ -85,7 +85,7 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
         // A copy that was promoted by hand has the highest timeline, and lacks what the primary has written since.
         var isUnelected = State.Record.Primary is not null && own.Position.Timeline > State.Record.Timeline;
         var best = peers.Where(each => !isUnelected || each.Copy.Position.Timeline <= State.Record.Timeline)
-            .MaxBy(each => each.Copy.Position.Rank) ?? new CopyReport(node, 0, own);
+            .MaxBy(each => each.Copy.Position.Rank) ?? new CopyReport(node, Election: 0, own);
         var newest = best.Copy.Position;
         var unfetched = $"that {name} cannot fetch from a running copy";
         if (SharedEnd(own, best.Copy) is not { } fork)

@@ -190,7 +190,11 @@ internal sealed class Forecast(Situation initial)
         foreach (var (ticket, bound, isPromotedOnly) in _now.Leaving.IsEmpty ? [] : TicketBinding.Of(_configuration))
         foreach (var node in _now.Table.RunningOn(bound.Index))
             if (TicketBinding.EndsWithDaemon(_now.Leaving.Contains(node), IsManaged(bound.Index, node)))
-                StopAlone(node, $"nothing would renew the ticket {ticket}", true, [new(bound.Index, isPromotedOnly)]);
+                StopAlone(
+                    node,
+                    $"nothing would renew the ticket {ticket}",
+                    isUrgent: true,
+                    [new(bound.Index, isPromotedOnly)]);
     }
 
     private bool IsManaged(int resource, NodeId node) =>

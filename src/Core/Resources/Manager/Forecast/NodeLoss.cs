@@ -46,10 +46,11 @@ internal sealed class NodeLoss(
         }
 
         var name = Cluster.NameOf(node);
-        yield return losses.Count > 0 ? new NodeSurvival(name, SurvivalVerdict.Outage, "", [.. Summarize(losses)])
+        yield return losses.Count > 0
+            ? new NodeSurvival(name, SurvivalVerdict.Outage, WhyUnknown: "", [.. Summarize(losses)])
             : doubtful.FindReliance(now, after) is { } doubt ? NodeSurvival.Unknown(name, doubt)
             : UncheckedDevice() is { } id ? NodeSurvival.Unknown(name, $"the fence device {id} awaits its first check")
-            : new NodeSurvival(name, SurvivalVerdict.Survives, "", []);
+            : new NodeSurvival(name, SurvivalVerdict.Survives, WhyUnknown: "", Outages: []);
     }
 
     private static IEnumerable<Outage> Summarize(List<Loss> losses)

@@ -16,7 +16,7 @@ internal sealed class Readiness(ManagerView view)
     private readonly SortedDictionary<string, (NodeSet Failed, NodeSet Unproven)> _devices =
         new(StringComparer.Ordinal);
 
-    private ReadinessReport _own = new(ViewId.None, false, false);
+    private ReadinessReport _own = new(ViewId.None, LacksLease: false, LacksStorage: false);
     private NodeSet _declaredLost;
     private bool _lacksLease;
     private bool _isUnarmed;

@@ -85,7 +85,8 @@ internal sealed class TicketOutlook(string ticket, Situation now, Plan plan)
         var next = start with
         {
             Table = Foresight.Settled(start), PendingTickets = [],
-            Tickets = [.. granted.Select(id => new TicketState(id, true, false)).UnionBy(now.Tickets, each => each.Id)],
+            Tickets = [.. granted.Select(id => new TicketState(id, Granted: true, Standby: false))
+                .UnionBy(now.Tickets, each => each.Id)],
         };
         return MissingIn(Foresight.Rounds(next, static (_, _) => { }).Last().Table);
     }

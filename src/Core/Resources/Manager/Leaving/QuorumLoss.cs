@@ -33,7 +33,7 @@ internal sealed class QuorumLoss(ManagerView view)
     {
         Invariant.That(view.Current is not null);
         if (view.Decided is { IsPending: true }) return;
-        if (_wasQuorate && !view.IsQuorate && IsPolicy) effects.After(Timeout, new SelfFenceDue(++_loss, 0));
+        if (_wasQuorate && !view.IsQuorate && IsPolicy) effects.After(Timeout, new SelfFenceDue(++_loss, Attempt: 0));
         _wasQuorate = view.IsQuorate;
     }
 

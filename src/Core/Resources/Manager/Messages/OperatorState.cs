@@ -58,7 +58,8 @@ public sealed partial record OperatorState(
     /// <summary>The state travels in one datagram, which also needs room for the keys and the envelope.</summary>
     private const int MaxBytes = WireWriter.MaxLength - 10_000;
 
-    public static OperatorState Initial { get; } = new(0, 0, NodeSet.Empty, [], NodeSet.Empty, [], []);
+    public static OperatorState Initial { get; } = new(
+        Epoch: 0, Change: 0, NodeSet.Empty, Overrides: [], NodeSet.Empty, Taken: [], Lifetimes: []);
 
     /// <summary>The nodes that are to run nothing.</summary>
     public NodeSet Emptied => Standby | Locked;
@@ -152,7 +153,7 @@ public sealed partial record OperatorState(
         var kind = OperatorActionKind.Of(action);
         if (kind.Change is null || kind.Subject == OperatorSubject.Node || action == OperatorAction.Unmove) return true;
         var writer = new WireWriter();
-        new OperatorRecord(After(Epoch, action, node, group, "", until) with { Taken = [] }).Encode(writer);
+        new OperatorRecord(After(Epoch, action, node, group, once: "", until) with { Taken = [] }).Encode(writer);
         return writer.Length <= MaxBytes;
     }
 
@@ -174,7 +175,7 @@ public sealed partial record OperatorState(
     /// <summary>Returns the state without a move or ban and its lifetime.</summary>
     /// <param name="banned">The node of the ban; null for the move.</param>
     internal OperatorState Without(string group, NodeId? banned) =>
-        Overriding(new Lifetime(group, banned, 0).End(WordOn(group))) with
+        Overriding(new Lifetime(group, banned, Until: 0).End(WordOn(group))) with
         {
             Lifetimes = [.. Lifetimes.Where(each => (each.Group, each.Banned) != (group, banned))],
         };
@@ -193,7 +194,8 @@ public sealed partial record OperatorState(
             Standby = Standby & nodes,
             Maintenance = Maintenance & nodes,
             Locked = Locked & nodes,
-            Overrides = [.. Overrides.Select(Prune).Where(word => word != new GroupOverride(word.Group, null))],
+            Overrides =
+                [.. Overrides.Select(Prune).Where(word => word != new GroupOverride(word.Group, IsWanted: null))],
             Lifetimes = [.. Lifetimes.Where(each => configuration.FindGroup(each.Group) >= 0)],
         };
         Invariant.That(next.Overrides.Count <= Overrides.Count);
@@ -226,7 +228,7 @@ public sealed partial record OperatorState(
         foreach (var entry in Overrides)
             if (entry.Group == group)
                 return entry;
-        return new GroupOverride(group, null);
+        return new GroupOverride(group, IsWanted: null);
     }
 
     internal OperatorState Overriding(GroupOverride word)

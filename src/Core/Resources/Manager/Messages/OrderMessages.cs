@@ -76,7 +76,7 @@ public sealed partial record OrderAnswered(
     /// <summary>Creates an answer with the fields of protocol level 2.</summary>
     [SuppressMessage("ApiDesign", "RS0027", Justification = "The longer overloads have no optional parameters.")]
     public OrderAnswered(OperatorOutcome Outcome, string Why, bool WasSoAlready = false)
-        : this(Outcome, Why, WasSoAlready, false, false)
+        : this(Outcome, Why, WasSoAlready, IsNotFound: false, IsWithdrawn: false)
     {
     }
 

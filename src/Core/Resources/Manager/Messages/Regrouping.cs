@@ -131,6 +131,6 @@ internal sealed partial record Regrouping(
         Inheritance.All => word,
         Inheritance.Placement => word with { IsWanted = null },
         Inheritance.Disable => new(word.Group, word.IsWanted == false ? false : null),
-        _ => new(word.Group, null, IsManaged: word.IsManaged == false ? false : null, Banned: word.Banned),
+        _ => new(word.Group, IsWanted: null, IsManaged: word.IsManaged == false ? false : null, Banned: word.Banned),
     };
 }

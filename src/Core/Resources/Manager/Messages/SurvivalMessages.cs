@@ -35,7 +35,7 @@ public sealed partial record NodeSurvival(
     /// <summary>How many services would stay down or without a primary.</summary>
     public int Services => Outages.Sum(each => each.Services);
 
-    public static NodeSurvival Unknown(string node, string why) => new(node, SurvivalVerdict.Unknown, why, []);
+    public static NodeSurvival Unknown(string node, string why) => new(node, SurvivalVerdict.Unknown, why, Outages: []);
 }
 
 /// <summary>Whether all services that run now would run after the failure of a node.</summary>

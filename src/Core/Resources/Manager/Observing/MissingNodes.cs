@@ -70,12 +70,12 @@ internal sealed class MissingNodes(ManagerView view)
         _hasLasted = false;
         _hasTimedOut = false;
         var timing = view.Configuration.Timing;
-        effects.After(timing.Join + timing.Join, new ViewLasted(begun.Id, false));
+        effects.After(timing.Join + timing.Join, new ViewLasted(begun.Id, IsPatienceOver: false));
         // A node with a slow disk is left out at first, and must persist a promise before it can rejoin.
         var isSlow = _contacts?.SlowDisks.Overlaps(_heard - begun.Nodes) == true;
         _waitsForBadLinks = HasMemberWithBadLinks();
         var timeout = (_waitsForBadLinks ? 4 : isSlow ? 2 : 1) * timing.Patience;
-        effects.After(timeout, new ViewLasted(begun.Id, true));
+        effects.After(timeout, new ViewLasted(begun.Id, IsPatienceOver: true));
         Invariant.That(!Missed.Overlaps(begun.Nodes));
     }
 
@@ -253,7 +253,7 @@ internal sealed class MissingNodes(ManagerView view)
         if (back.IsEmpty || view.Current is null) return false;
         _hasTimedOut = false;
         _patientUntil = now + view.Configuration.Timing.Patience;
-        effects.After(view.Configuration.Timing.Patience, new ViewLasted(view.Current.Id, true));
+        effects.After(view.Configuration.Timing.Patience, new ViewLasted(view.Current.Id, IsPatienceOver: true));
         return true;
     }
 }

@@ -72,9 +72,9 @@ internal sealed class TicketStates(ClusterConfiguration configuration)
     {
         All =
         [
-            .. _states.Select(each => new TicketState(each.Key, true, each.Value != AttributeName.Granted)),
+            .. _states.Select(each => new TicketState(each.Key, Granted: true, each.Value != AttributeName.Granted)),
             .. _leases.Where(each => each.State == LeaseState.Held)
-                .Select(each => new TicketState(each.Ticket, true, false)),
+                .Select(each => new TicketState(each.Ticket, Granted: true, Standby: false)),
         ];
         Pending = [.. _leases.Where(each => each.State == LeaseState.Pending).Select(each => each.Ticket)];
     }

@@ -21,7 +21,8 @@ internal sealed class FencingSteps
             if (!node.IsUnclean || state.Options.Maintenance) continue;
             if (!state.Options.FencingEnabled && node.Kind != NodeKind.Guest) continue;
             if (state.Has(Quirk.FencingNeedsResources) && !state.Resources.Exists(Placement.IsManaged)) continue;
-            var fence = graph.Add(state.Options.FencingAction, null, node, true, node.FenceReason ?? "unclean");
+            var fence = graph.Add(
+                state.Options.FencingAction, instance: null, node, isRequired: true, node.FenceReason ?? "unclean");
             fence.IsPseudo = node.Kind == NodeKind.Guest;
             if (!state.CanFence(node)) graph.Forbid(fence, "no quorum");
             _fences[node.Index] = fence;

@@ -58,8 +58,10 @@ internal sealed class MigrationSteps(ActionGraph graph)
         var half = instance.PartialMigration;
         var source = half?.Source ?? instance.RunningOn[0];
         Invariant.That(source != start.Node);
-        var arrive = graph.Add(AgentAction.MigrateFrom, instance, start.Node, true, "moves alive");
-        var first = half is null ? graph.Add(AgentAction.MigrateTo, instance, source, true, "moves alive") : arrive;
+        var arrive = graph.Add(AgentAction.MigrateFrom, instance, start.Node, isRequired: true, "moves alive");
+        var first = half is null
+            ? graph.Add(AgentAction.MigrateTo, instance, source, isRequired: true, "moves alive")
+            : arrive;
         if (first != arrive) ClusterAction.Connect(first, arrive, Link.NeedsFirst);
         (_moves ??= []).Add(instance.Index, new Move(steps, first, arrive));
         start.IsPseudo = true;

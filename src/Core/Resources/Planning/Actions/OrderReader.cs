@@ -100,7 +100,7 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
         var restarts = !StopOrder.Ends(firstTask) && !StopOrder.Ends(thenTask)
             && !state.Has(Quirk.StopOrdersRestartNothing);
         var link = constraint.Kind != OrderKind.Mandatory ? Link.Order : restarts ? Mandatory : Link.NeedsFirst;
-        Order(then, thenTask, first, firstTask, link, true);
+        Order(then, thenTask, first, firstTask, link, requiresAll: true);
         Applied.Add((then, thenTask, first, firstTask));
     }
 
@@ -157,7 +157,7 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
 
         // One running instance is enough for what follows, or as many as clone-min demands.
         var least = state.Has(Quirk.CloneMinIsStrict) ? first.Clone.Min : Math.Min(first.Clone.Min, first.Clone.Max);
-        var gate = graph.Add("running", first, null, false, least: Math.Max(1, least));
+        var gate = graph.Add("running", first, node: null, isRequired: false, least: Math.Max(1, least));
         // A group runs once its last member does.
         var toGate = then.Clone is null || !requiresAll ? Link.Order : Link.RequiresThen;
         foreach (var each in first.Children.Select(child => child.Primitives[^1]))

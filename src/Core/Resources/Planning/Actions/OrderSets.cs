@@ -36,7 +36,7 @@ internal sealed class OrderSets(ClusterState state, ActionGraph graph, OrderRead
             // A stop or a demotion that has no step is done already.
             if (TaskOf(earlier) is "stop" or "demote" && first.Exists(one => Array.TrueForAll(
                 one.Primitives, each => orders.StepsOf(each).Of(TaskOf(earlier)).Length == 0))) return;
-            var gate = graph.Add("one-or-more", null, null, false, least: 1);
+            var gate = graph.Add("one-or-more", instance: null, node: null, isRequired: false, least: 1);
             foreach (var one in first.SelectMany(each => each.Primitives))
                 foreach (var action in orders.StepsOf(one).Of(TaskOf(earlier)))
                     ClusterAction.Connect(action, gate, Link.Order);

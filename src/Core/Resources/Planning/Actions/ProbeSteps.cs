@@ -17,7 +17,7 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
             var isReached = node.IsOnline || node is { Kind: NodeKind.Remote, Connection.Target: not null }
                 || node is { Connection: { Target: not null, Container: { IsActive: true, IsFailed: false } } };
             if (!isReached || node.IsUnclean || node.Connection is { IsOrphan: true }) continue;
-            if (!node.Attributes.Flag("probe_complete", true)) continue;
+            if (!node.Attributes.Flag("probe_complete", otherwise: true)) continue;
             // A guest that is about to move or to be recovered comes back with nothing inside.
             if (node.Connection is { Container: { RunningOn: [var host, ..] } container } connection
                 && (container.Target != host || container.MustRestart || connection.Target is null)) continue;
@@ -63,7 +63,7 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
     {
         Invariant.That(instance.IsPrimitive);
         if (!instance.IsProbedOn(node)) return;
-        var probe = graph.Add(AgentAction.Monitor, instance, node, true, "probe");
+        var probe = graph.Add(AgentAction.Monitor, instance, node, isRequired: true, "probe");
         if (table.Of(instance).Start is { } start)
             ClusterAction.Connect(probe, start, instance.IsActive ? Link.Order : Link.NeedsFirstToAct);
         // A connection needs its container before it can be tried.

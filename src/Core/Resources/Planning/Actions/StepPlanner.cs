@@ -25,8 +25,8 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
     /// </summary>
     private void LeaveAlone(Instance instance, ResourceSteps steps)
     {
-        steps.Start = graph.Add(AgentAction.Start, instance, steps.Node, false);
-        steps.Promote = graph.Add(AgentAction.Promote, instance, steps.Node, false);
+        steps.Start = graph.Add(AgentAction.Start, instance, steps.Node, isRequired: false);
+        steps.Promote = graph.Add(AgentAction.Promote, instance, steps.Node, isRequired: false);
         steps.Start.IsFixed = steps.Promote.IsFixed = true;
         if (instance.RunningOn is not [{ IsOnline: true, IsPending: false }, ..])
             graph.Forbid(steps.Start, "unmanaged");
@@ -35,14 +35,15 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         if (instance is not { Role: Role.Promoted, RunningOn: [{ IsOnline: true }, ..] }
             || ((instance.IsOrphan || instance.IsFrozen) && state.Has(Quirk.FrozenIsNoCompany)))
             graph.Forbid(steps.Promote, "unmanaged");
-        if (instance.Target is not null && Refusal(instance, true) is { } refusal) graph.Forbid(steps.Start, refusal);
+        if (instance.Target is not null && Refusal(instance, stays: true) is { } refusal)
+            graph.Forbid(steps.Start, refusal);
         // A group stops from its last member backwards, and never past a member that must keep running.
         var holdsGroup = instance.Parent is { Kind: ResourceKind.Group };
         var holdsAll = instance.IsBlocked || instance.IsFrozen;
         if (!holdsAll && !holdsGroup) return;
         foreach (var node in instance.RunningOn)
         {
-            var stop = graph.Add(AgentAction.Stop, instance, node, false);
+            var stop = graph.Add(AgentAction.Stop, instance, node, isRequired: false);
             graph.Forbid(stop, instance.IsBlocked ? "a failure blocks " + instance.Id : "unmanaged");
             if (holdsAll) steps.Stops = [.. steps.Stops, stop];
             else steps.Stays = [.. steps.Stays, stop];
@@ -68,7 +69,7 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
             : isBroken ? "failed" : target is null ? "node availability" : "";
         foreach (var node in instance.RunningOn)
             AddStop(instance, node, leaves || instance.Leftovers.Contains(node), reason, steps);
-        foreach (var node in instance.Leftovers) AddStop(instance, node, true, reason, steps);
+        foreach (var node in instance.Leftovers) AddStop(instance, node, isRequired: true, reason, steps);
         AddStart(instance, leaves || !instance.IsActive || instance.IsStarting, stays, steps);
         if (steps.Start is { } arrival && MigrationSteps.IsPossible(instance)
             && !(state.Has(Quirk.LeftoverPreventsMigration) && instance.Leftovers is [_, ..]))

@@ -216,7 +216,8 @@ internal sealed class Instance(
         if (IsExclusive && Mentions[node.Index] != Mention.Exclusive) return false;
         if (node.Kind == NodeKind.Guest && (Definition.IsImplied || Guest is not null)) return false;
         return !node.IsRemote
-            || (!IsFenceDevice && RemoteNode is null && node.Attributes.Flag("resource-discovery-enabled", true));
+            || (!IsFenceDevice && RemoteNode is null
+            && node.Attributes.Flag("resource-discovery-enabled", otherwise: true));
     }
 
     public void PreferPromotion(Node node, int score, Reason reason) =>
@@ -278,9 +279,9 @@ internal sealed class Instance(
     public void Place(Node? node)
     {
         Invariant.That(IsPrimitive);
-        if (Target is not null) Target.Use(Needs, -1);
+        if (Target is not null) Target.Use(Needs, sign: -1);
         Target = node;
-        node?.Use(Needs, 1);
+        node?.Use(Needs, sign: 1);
         Phase = PlacingPhase.Placed;
     }
 

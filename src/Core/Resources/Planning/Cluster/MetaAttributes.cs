@@ -30,20 +30,20 @@ internal static class MetaAttributes
 
     public static ClusterOptions OfCluster(Values values) => new()
     {
-        FencingEnabled = values.Flag("stonith-enabled", true),
+        FencingEnabled = values.Flag("stonith-enabled", otherwise: true),
         HasWatchdog = values.Flag("have-watchdog"),
         HasWatchdogFencing = values.Milliseconds("stonith-watchdog-timeout") > 0,
         FencingAction = values["stonith-action"] is "off" or "poweroff" ? "off" : "reboot",
         ConcurrentFencing = values.Flag("concurrent-fencing"),
-        StartupFencing = values.Flag("startup-fencing", true),
-        StartupProbes = values.Flag("enable-startup-probes", true),
-        Symmetric = values.Flag("symmetric-cluster", true),
+        StartupFencing = values.Flag("startup-fencing", otherwise: true),
+        StartupProbes = values.Flag("enable-startup-probes", otherwise: true),
+        Symmetric = values.Flag("symmetric-cluster", otherwise: true),
         Maintenance = values.Flag("maintenance-mode"),
         StopAll = values.Flag("stop-all-resources"),
         ShutdownLock = values.Flag("shutdown-lock"),
         ShutdownLockLimit = values.Milliseconds("shutdown-lock-limit") / 1000,
-        StopOrphans = values.Flag("stop-orphan-resources", true),
-        StopOrphanActions = values.Flag("stop-orphan-actions", true),
+        StopOrphans = values.Flag("stop-orphan-resources", otherwise: true),
+        StopOrphanActions = values.Flag("stop-orphan-actions", otherwise: true),
         PlacementStrategy = values["placement-strategy"] switch
         {
             "utilization" => PlacementStrategy.Utilization,
@@ -62,7 +62,7 @@ internal static class MetaAttributes
             "ignore" => QuorumPolicy.Ignore,
             "freeze" => QuorumPolicy.Freeze,
             "demote" => QuorumPolicy.Demote,
-            "suicide" when values.Flag("stonith-enabled", true) => QuorumPolicy.Suicide,
+            "suicide" when values.Flag("stonith-enabled", otherwise: true) => QuorumPolicy.Suicide,
             _ => QuorumPolicy.Stop,
         },
         ResourceDefaults =
@@ -79,15 +79,15 @@ internal static class MetaAttributes
 
     private static CloneSettings OfClone(Values meta, int nodes) => new(
         Math.Max(0, meta.Number("clone-max", Math.Max(1, nodes))), meta.Flag("promotable"),
-        meta.Number("promoted-max", meta.Number("master-max", 1)))
+        meta.Number("promoted-max", meta.Number("master-max", otherwise: 1)))
     {
         IsUnique = meta.Flag("globally-unique"),
         HasNamedInstances = meta.Flag(CloneSettings.NamedInstances),
         IsInterleaved = meta.Flag("interleave"),
         Notifies = meta.Flag("notify"),
-        NodeMax = meta.Flag("globally-unique") ? Math.Max(1, meta.Number("clone-node-max", 1)) : 1,
-        Min = Math.Max(0, meta.Number("clone-min", 0)),
-        PromotedNodeMax = meta.Number("promoted-node-max", meta.Number("master-node-max", 1)),
+        NodeMax = meta.Flag("globally-unique") ? Math.Max(1, meta.Number("clone-node-max", otherwise: 1)) : 1,
+        Min = Math.Max(0, meta.Number("clone-min", otherwise: 0)),
+        PromotedNodeMax = meta.Number("promoted-node-max", meta.Number("master-node-max", otherwise: 1)),
     };
 
     private static bool? Flag(Values values, string name) => values[name] is { } text ? Written.IsTrue(text) : null;

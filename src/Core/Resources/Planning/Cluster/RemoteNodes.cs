@@ -101,7 +101,7 @@ internal static class RemoteNodes
 
         // The node is under maintenance too, because its resources cannot be managed without the connection.
         if (!connection.IsManaged || Array.Exists(connection.RunningOn, at => at.IsUnderMaintenance)
-            || connection.Container?.Meta.Flag("is-managed", true) == false)
+            || connection.Container?.Meta.Flag("is-managed", otherwise: true) == false)
             node.IsUnderMaintenance = true;
         var host = connection.Container ?? connection;
         node.IsOnline = connection.IsActive && host.IsActive && !connection.IsFailed && !host.IsFailed;

@@ -11,7 +11,8 @@ internal sealed class ResourceTree(ClusterState state)
     public void Build(IReadOnlyList<ResourceDefinition> definitions)
     {
         Invariant.That(state.Resources.Count == 0);
-        for (var i = 0; i < definitions.Count; i++) state.Resources.Add(Build(definitions[i], null, -1));
+        for (var i = 0; i < definitions.Count; i++)
+            state.Resources.Add(Build(definitions[i], parent: null, number: -1));
         if (state.Resources.TrueForAll(resource => resource.Priority == 0)) return;
         // Sort by descending priority. The order of the configuration breaks ties.
         var sorted = state.Resources.OrderByDescending(resource => resource.Priority).ToList();
@@ -37,7 +38,7 @@ internal sealed class ResourceTree(ClusterState state)
             Provider = record.Provider,
             Type = record.Type,
         };
-        var instance = Build(definition, null, -1, isOrphan: true);
+        var instance = Build(definition, parent: null, number: -1, isOrphan: true);
         if (!state.Options.StopOrphans) instance.IsManaged = false;
         state.Resources.Add(instance);
         return instance;

@@ -65,7 +65,10 @@ internal sealed class MandatoryOrders
     public IEnumerable<OrderNeed> UsersOf(ResourceRole provider) => _byProvider[provider.Index];
 
     private static IEnumerable<OrderNeed> PromotionsWithin(ResourceGroup group) => group.Members.Skip(1).Select(
-        member => new OrderNeed(new(member.Index, true), [new(member.Index - 1, true)], true) { IsLocal = true });
+        member => new OrderNeed(
+            new(member.Index, IsPromoted: true),
+            [new(member.Index - 1, IsPromoted: true)],
+            IsSymmetrical: true) { IsLocal = true });
 
     /// <summary>
     /// Returns the requirements of an order. A symmetrical order of two stops also orders the two starts, in reverse.
@@ -76,13 +79,13 @@ internal sealed class MandatoryOrders
         if (firstEnds != StopOrder.Ends(order.ThenAction)) return [];
         if (!firstEnds)
         {
-            var providers = order.Firsts.Select(id => RoleOf(id, ^1, order.FirstAction));
-            return [NeedOf(order, RoleOf(order.Then, 0, order.ThenAction), [.. providers])];
+            var providers = order.Firsts.Select(id => RoleOf(id, member: ^1, order.FirstAction));
+            return [NeedOf(order, RoleOf(order.Then, member: 0, order.ThenAction), [.. providers])];
         }
 
         if (order is not { Symmetrical: true, Sets: [] }) return [];
-        var user = RoleOf(order.First, 0, order.FirstAction);
-        return [NeedOf(order, user, [RoleOf(order.Then, ^1, order.ThenAction)])];
+        var user = RoleOf(order.First, member: 0, order.FirstAction);
+        return [NeedOf(order, user, [RoleOf(order.Then, member: ^1, order.ThenAction)])];
     }
 
     private OrderNeed NeedOf(OrderConstraint order, ResourceRole user, ResourceRole[] providers)
@@ -118,7 +121,8 @@ internal sealed class MandatoryOrders
     /// </summary>
     private IEnumerable<ResourceRole> WithSiblings(ResourceRole role) =>
         role.IsPromoted && GroupOf(role) is { Instance: not null } group
-            ? group.SiblingsIn(_cluster.Groups).Select(each => new ResourceRole(each.Members[^1].Index, true))
+            ? group.SiblingsIn(_cluster.Groups)
+                .Select(each => new ResourceRole(each.Members[^1].Index, IsPromoted: true))
             : [role];
 
     private ResourceGroup GroupOf(ResourceRole role) =>

@@ -92,7 +92,7 @@ internal sealed class PlacementRules
         var isApart = colocation.Score < 0;
         var needsReplica = colocation.PrimaryRole == Role.Unpromoted;
         if (colocation.DependentRole == Role.Unpromoted || (needsReplica && isApart)) return [];
-        var dependent = RoleOf(colocation.Dependent, 0, colocation.DependentRole);
+        var dependent = RoleOf(colocation.Dependent, member: 0, colocation.DependentRole);
         var primary = RoleOf(colocation.Primary, isApart ? 0 : ^1, colocation.PrimaryRole);
         if (IsShared(dependent) || IsShared(primary)) return [];
         var rule = new PlacementRule(dependent, [primary], colocation.NodeAttribute ?? PlacementRule.SameNode)

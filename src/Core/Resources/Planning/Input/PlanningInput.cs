@@ -56,8 +56,9 @@ internal sealed class PlanningInput
         var detached = losses.Spared & situation.Detached.Described;
         foreach (var node in cluster.AllNodes)
             Nodes[node.Index] = situation.Members.Contains(node) ? OfMember(situation, node, failed, losses.Fence)
-                : detached.Contains(node) ? new(ReasonKind.Absent, true, true, situation.Facts?[node.Index])
-                : new(ReasonKind.Absent, false, false, null);
+                : detached.Contains(node)
+                    ? new(ReasonKind.Absent, IsPresent: true, IsUnderMaintenance: true, situation.Facts?[node.Index])
+                : new(ReasonKind.Absent, IsPresent: false, IsUnderMaintenance: false, Facts: null);
         for (var i = 0; i < cluster.Resources.Count; i++)
             foreach (var node in situation.Members | detached)
                 _copies[i * Nodes.Length + node.Index] = detached.Contains(node)

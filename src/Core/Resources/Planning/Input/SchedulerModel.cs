@@ -120,7 +120,7 @@ internal sealed class SchedulerModel
     {
         var pairs = new KeyValuePair<string, string>[values.Count];
         for (var i = 0; i < pairs.Length; i++) pairs[i] = new(values[i].Name, values[i].Value);
-        return new AttributeBlock("", 0, null, pairs);
+        return new AttributeBlock(Id: "", Score: 0, Rule: null, pairs);
     }
 
     /// <summary>
@@ -128,11 +128,11 @@ internal sealed class SchedulerModel
     /// substitute for a rule, admits the resource to the node.
     /// </summary>
     public LocationConstraint LocationOf(in Wish wish, NodeId node) => new(
-        "", wish.Member < 0 ? _names[wish.Group] : [Cluster.Resources[wish.Member].Id], Cluster.NameOf(node),
+        Id: "", wish.Member < 0 ? _names[wish.Group] : [Cluster.Resources[wish.Member].Id], Cluster.NameOf(node),
         wish.Score, wish.Role,
         Cluster.Properties.SymmetricCluster || wish.Reason.Kind is ReasonKind.NegativeScore or ReasonKind.StaleState
             ? LocationConstraint.Always
-            : LocationConstraint.ScoreOnly, []) { Reason = wish.Reason };
+            : LocationConstraint.ScoreOnly, Rules: []) { Reason = wish.Reason };
 
     public NodeId IdOf(Node node) => _nodes[node.Index];
 
@@ -159,7 +159,8 @@ internal sealed class SchedulerModel
                 var (score, reason) = ScopeRules.Outside(group, configuration).Contains(node)
                     ? (Score.MinusInfinity, new Reason(ReasonKind.Zone, group.QuorumScope))
                     : (group.Scores[node.Index], new Reason(ReasonKind.NegativeScore));
-                if (score != 0) locations.Add(LocationOf(new(group.Index, -1, default, score, default, reason), node));
+                if (score != 0) locations.Add(
+                    LocationOf(new(group.Index, Member: -1, Nodes: default, score, Role: default, reason), node));
             }
 
         locations.AddRange(configuration.Locations.Select(
@@ -214,8 +215,12 @@ internal sealed class SchedulerModel
         if (order.Sets is not [var any, var next]) return [order];
         Invariant.That(!any.RequireAll && any.Action == order.FirstAction);
         var stops = any.Resources.Where(_ => order.Symmetrical).Select(id => new OrderConstraint(
-            "", then, OrderConstraint.Inverse(order.ThenAction), NameOf(configuration, id, isOfRole),
-            OrderConstraint.Inverse(order.FirstAction), OrderKind.Optional, false, true, []));
+            Id: "", then, OrderConstraint.Inverse(order.ThenAction), NameOf(configuration, id, isOfRole),
+            OrderConstraint.Inverse(order.FirstAction),
+            OrderKind.Optional,
+            Symmetrical: false,
+            RequireAll: true,
+            Sets: []));
         string[] ends = [.. any.Resources.Select(EndOf)];
         return [order with { Sets = [any with { Resources = ends }, next with { Resources = [then] }] }, .. stops];
 

@@ -46,7 +46,7 @@ internal readonly struct Wishes(SchedulerModel model, Situation situation, Losse
     }
 
     private void Add(ResourceGroup group, NodeSet nodes, int score, ReasonKind why, Role role = Role.Unknown) =>
-        all.Add(new Wish(group.Index, -1, nodes, score, role, new(why)));
+        all.Add(new Wish(group.Index, Member: -1, nodes, score, role, new(why)));
 
     private void Ban(ResourceGroup group, NodeSet nodes, ReasonKind why, string? subject = null, int member = -1)
     {

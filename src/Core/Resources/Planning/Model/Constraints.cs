@@ -71,13 +71,13 @@ public sealed record OrderConstraint(
     public static OrderConstraint AfterAny(
         IReadOnlyList<string> firsts, string firstAction, string then, string thenAction, bool symmetrical) => new(
         $"{string.Join(" or ", firsts.Select(id => Word(firstAction) + id))} then {Word(thenAction)}{then}",
-        firsts[0], firstAction, then, thenAction, OrderKind.Mandatory, symmetrical, false,
+        firsts[0], firstAction, then, thenAction, OrderKind.Mandatory, symmetrical, RequireAll: false,
         firsts.Count == 1
             ? []
             :
             [
-                new(firsts, false, false, firstAction, Role.Unknown, null),
-                new([then], true, true, thenAction, Role.Unknown, null),
+                new(firsts, Sequential: false, RequireAll: false, firstAction, Role.Unknown, Score: null),
+                new([then], Sequential: true, RequireAll: true, thenAction, Role.Unknown, Score: null),
             ]);
 
     /// <summary>The action as it stands before a resource in the sentence of an order.</summary>

@@ -142,8 +142,8 @@ internal sealed class ClonePlacement(
             foreach (var extra in here.OrderByDescending(each => RunsOn(each, node)).Skip(limit))
             foreach (var each in extra.Primitives.Where(Placement.IsManaged))
             {
-                each.Target?.Use(each.Needs, 1);
-                each.Place(null);
+                each.Target?.Use(each.Needs, sign: 1);
+                each.Place(node: null);
                 each.NextRole = Role.Stopped;
             }
         }
@@ -196,7 +196,7 @@ internal sealed class ClonePlacement(
         if (MayBeOverlooked(instance) && !RunsOn(clone, other)) return;
         foreach (var (each, role, scores) in before)
         {
-            each.Place(null);
+            each.Place(node: null);
             scores.CopyTo(each.Scores, 0);
             each.Phase = PlacingPhase.Open;
             each.NextRole = role;
@@ -225,7 +225,7 @@ internal sealed class ClonePlacement(
         placement.Place(instance);
         if (_placed >= _settings.Max && state.Has(Quirk.SurplusHasNoLoad))
             foreach (var each in instance.Primitives)
-                each.Place(null);
+                each.Place(node: null);
         if ((instance.Primitives[0].Target ?? (instance.IsPrimitive ? null : held)) is not { } target) return;
         _onNode[target.Index]++;
         _placed++;

@@ -11,7 +11,14 @@ internal sealed class ColocationReader(ClusterState state)
         foreach (var inside in state.Primitives)
             if (inside is { Container: { } container } && inside.Parent is null)
                 Add(new Colocation(
-                    "container", inside, Role.Unknown, container, Role.Unknown, Score.Infinity, "#uname", true));
+                    "container",
+                    inside,
+                    Role.Unknown,
+                    container,
+                    Role.Unknown,
+                    Score.Infinity,
+                    "#uname",
+                    Influences: true));
         foreach (var constraint in state.Input.Colocations)
         {
             if (constraint.Sets.Count > 0) ReadSets(constraint);
@@ -25,7 +32,7 @@ internal sealed class ColocationReader(ClusterState state)
     {
         Invariant.That(instance.Phase == PlacingPhase.Open);
         foreach (var child in instance.Children) ReadGroups(child);
-        if (instance.Kind != ResourceKind.Group || !instance.Meta.Flag("collocated", true)) return;
+        if (instance.Kind != ResourceKind.Group || !instance.Meta.Flag("collocated", otherwise: true)) return;
         for (var index = 1; index < instance.Children.Length; index++)
             Add(new Colocation(Colocation.OfGroup, instance.Children[index], Role.Unknown, instance.Children[index - 1],
                 Role.Unknown, Score.Infinity, "#uname", instance.Children[index].Settings.IsCritical != false

@@ -161,7 +161,7 @@ internal sealed class ColocationScores(ClusterState state)
         var dependents = instance.IsPrimitive ? DependentsOf(instance) : instance.Dependents;
         foreach (var colocation in dependents)
             if (Influences(colocation, instance) && (instance.Clone is null || colocation.Score > 0))
-                Add(colocation, instance.Scores, 1, 0, owner: instance);
+                Add(colocation, instance.Scores, sign: 1, depth: 0, owner: instance);
     }
 
     /// <summary>
@@ -173,7 +173,7 @@ internal sealed class ColocationScores(ClusterState state)
         var scores = (int[])clone.Scores.Clone();
         foreach (var colocation in clone.Dependents)
             if (colocation is { Influences: true, Score: > 0, PrimaryRole: Role.Promoted })
-                Add(colocation, scores, 1, 0);
+                Add(colocation, scores, sign: 1, depth: 0);
         return scores;
     }
 
@@ -186,7 +186,7 @@ internal sealed class ColocationScores(ClusterState state)
         var scores = new int[state.Nodes.Count];
         foreach (var colocation in (instance.EnclosingClone ?? instance).Dependents)
             if (colocation.PrimaryRole == Role.Promoted && colocation.Influences)
-                Add(colocation, scores, 1, 0);
+                Add(colocation, scores, sign: 1, depth: 0);
         // A dependent that may not run there is no reason against the promotion.
         var sum = Math.Max(0, Score.Add(score, scores[node.Index]));
         Array.Clear(scores);

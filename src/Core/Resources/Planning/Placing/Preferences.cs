@@ -100,7 +100,7 @@ internal sealed class Preferences(ClusterState state)
             return;
         }
 
-        Add(constraint, instance, node, score, true);
+        Add(constraint, instance, node, score, counts: true);
     }
 
     /// <summary>

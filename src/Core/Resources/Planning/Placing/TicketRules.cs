@@ -44,7 +44,7 @@ internal sealed class TicketRules(ClusterState state)
                 break;
             case "freeze" when instance.Primitives.Any(each => each.IsActive):
                 foreach (var each in instance.Primitives)
-                    if (Array.Exists(each.RunningOn, node => node.IsLeaving)) Forbid(each, false);
+                    if (Array.Exists(each.RunningOn, node => node.IsLeaving)) Forbid(each, isRoleOnly: false);
                     else
                     {
                         each.IsManaged = false;

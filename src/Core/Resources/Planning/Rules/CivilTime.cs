@@ -40,7 +40,7 @@ internal readonly struct CivilTime
     /// <summary>The start of a day of an ISO week, of which the first has the fourth of January.</summary>
     public static long? AtWeek(int year, int week, int day)
     {
-        if (AtOrdinal(year, 4) is not { } fourth || day is < 1 or > 7) return null;
+        if (AtOrdinal(year, day: 4) is not { } fourth || day is < 1 or > 7) return null;
         var start = fourth + (7L * (week - 1) + day - new CivilTime(fourth).WeekDay) * SecondsOfDay;
         return new CivilTime(start).WeekYear == year ? start : null;
     }
@@ -95,7 +95,7 @@ internal readonly struct CivilTime
     };
 
     /// <summary>Monday is 1.</summary>
-    private long WeekDay => Modulo(_day + 3, 7) + 1;
+    private long WeekDay => Modulo(_day + 3, by: 7) + 1;
 
     private long YearDay => _day - ToDays(Year) + 1;
 
@@ -110,7 +110,7 @@ internal readonly struct CivilTime
     private static long ToDays(long year)
     {
         var before = year - 1;
-        return before * 365 + Floor(before, 4) - Floor(before, 100) + Floor(before, 400) - 719_162;
+        return before * 365 + Floor(before, by: 4) - Floor(before, by: 100) + Floor(before, by: 400) - 719_162;
     }
 
     private static (int Year, int Month, int Day) FromDays(long day)

@@ -22,17 +22,18 @@ internal static class DateText
         Invariant.That(first is "date" or "date-spec");
         if (first == "date-spec")
             return ReadParts(rest) is { Count: > 0 } parts && parts.TrueForAll(each => CivilTime.IsPart(each.Key))
-                ? new DateCondition("date_spec", null, null, new DateSpecification(parts))
+                ? new DateCondition("date_spec", Start: null, End: null, new DateSpecification(parts))
                 : null;
         if (!rest.TryDequeue(out var operation) || !rest.TryDequeue(out var word)) return null;
         var date = ReadDate(word);
         if (operation is "gt" or "lt")
             return date is null ? null
-                : new DateCondition(operation, operation == "gt" ? date : null, operation == "lt" ? date : null, null);
+                : new DateCondition(
+                    operation, operation == "gt" ? date : null, operation == "lt" ? date : null, Specification: null);
         if (operation != "in_range" || (date is null) != (word == "to")) return null;
         if (date is not null && !(rest.TryDequeue(out var to) && to == "to")) return null;
         return rest.TryDequeue(out var end) && (ReadDate(end) ?? ReadEnd(end, date, rest)) is { } last
-            ? new DateCondition("in_range", date, last, null)
+            ? new DateCondition("in_range", date, last, Specification: null)
             : null;
     }
 
@@ -83,8 +84,8 @@ internal static class DateText
         int?[] time = halves.Length > 1 ? [.. halves[1].Split(':').Select(ReadNumber)] : [0, 0];
         return halves.Length > 2 ? null : ReadDay(halves[0]) + time switch
         {
-            [{ } hour, { } minute] => CivilTime.At(1970, 1, 1, hour, minute, 0),
-            [{ } hour, { } minute, { } second] => CivilTime.At(1970, 1, 1, hour, minute, second),
+            [{ } hour, { } minute] => CivilTime.At(year: 1970, month: 1, day: 1, hour, minute, second: 0),
+            [{ } hour, { } minute, { } second] => CivilTime.At(year: 1970, month: 1, day: 1, hour, minute, second),
             _ => null,
         };
     }
@@ -95,7 +96,7 @@ internal static class DateText
         var parts = text.Split('-');
         return Array.ConvertAll(parts, ReadNumber) switch
         {
-            [{ } year, { } month, { } day] => CivilTime.At(year, month, day, 0, 0, 0),
+            [{ } year, { } month, { } day] => CivilTime.At(year, month, day, hour: 0, minute: 0, second: 0),
             [{ } year, { } day] when parts[1].Length == 3 => CivilTime.AtOrdinal(year, day),
             [{ } year, null, { } day] when parts[1] is ['W', .. var rest] && ReadNumber(rest) is { } week =>
                 CivilTime.AtWeek(year, week, day),

@@ -67,19 +67,20 @@ public static class RuleText
         if (!rest.TryDequeue(out var first)) return null;
         if (first == "(")
             return ReadAny(rest) is { } inner && rest.TryDequeue(out var end) && end == ")" ? inner : null;
-        if (first is "date" or "date-spec") return DateText.Read(first, rest) is { } date ? Of(false, [date]) : null;
+        if (first is "date" or "date-spec")
+            return DateText.Read(first, rest) is { } date ? Of(any: false, [date]) : null;
         if (first == ")" || !rest.TryDequeue(out var second) || second == ")") return null;
         if (first is "defined" or "not_defined")
-            return Of(false, [new AttributeCondition(second, first, null, "", "")]);
+            return Of(any: false, [new AttributeCondition(second, first, null, Type: "", Source: "")]);
         if (!Comparisons.Contains(second) || !rest.TryDequeue(out var value) || value == ")") return null;
         var type = rest.Count > 0 && Types.Contains(value) && rest.Peek() is not ("and" or "or" or ")") ? value : "";
         if (type != "") value = rest.Dequeue();
-        return Of(false, [new AttributeCondition(first, second, value, type, "")]);
+        return Of(any: false, [new AttributeCondition(first, second, value, type, Source: "")]);
     }
 
     private static Condition AsCondition(Rule rule) =>
         rule.Conditions.Count == 1 ? rule.Conditions[0] : new NestedCondition(rule);
 
     private static Rule Of(bool any, IReadOnlyList<Condition> conditions) =>
-        new("", any, 0, null, Role.Unknown, conditions);
+        new(Id: "", any, Score: 0, ScoreAttribute: null, Role.Unknown, conditions);
 }

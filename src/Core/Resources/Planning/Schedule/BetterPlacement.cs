@@ -121,7 +121,7 @@ internal sealed class BetterPlacement
 
             if (group is not { IsPromotable: true, Instance: null }) continue;
             var unpromoted = _model.Cluster.AllNodes - placement[new ResourceRole(first, IsPromoted: true)];
-            bans.Add(new Wish(group.Index, -1, unpromoted, Score.MinusInfinity, Role.Promoted, reason));
+            bans.Add(new Wish(group.Index, Member: -1, unpromoted, Score.MinusInfinity, Role.Promoted, reason));
         }
 
         return bans;

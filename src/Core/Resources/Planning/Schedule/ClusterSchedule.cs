@@ -42,7 +42,7 @@ internal sealed class ClusterSchedule
         Steps = Array.ConvertAll(ExecutionOrder.Of(_transition.Graph), step =>
             step is { IsPseudo: false, Action: { } action, Instance: { } instance, Node: { } node }
                 ? new ScheduledStep(instance.Definition.Index, Model.IdOf(node), action, step.PlacesBefore())
-                : new ScheduledStep(-1, default, default, step.PlacesBefore()));
+                : new ScheduledStep(Resource: -1, Node: default, Action: default, step.PlacesBefore()));
         _nodesAfter = new NodeSet[2 * Model.Related.Length];
         foreach (var instance in State.Primitives)
         {

@@ -33,9 +33,9 @@ internal static class VanishingScores
             {
                 var started = new ResourceRole(group.Members[0].Index);
                 if (FindUnusedNodes(started, schedule, next) is { } unused)
-                    bans.Add(new Wish(group.Index, -1, unused, Score.MinusInfinity, Role.Unknown, reason));
+                    bans.Add(new Wish(group.Index, Member: -1, unused, Score.MinusInfinity, Role.Unknown, reason));
                 if (FindUnusedNodes(started with { IsPromoted = true }, schedule, next) is { } unpromoted)
-                    bans.Add(new Wish(group.Index, -1, unpromoted, Score.MinusInfinity, Role.Promoted, reason));
+                    bans.Add(new Wish(group.Index, Member: -1, unpromoted, Score.MinusInfinity, Role.Promoted, reason));
             }
         }
 

@@ -71,7 +71,16 @@ internal static class InstanceLimits
         where later.Instance is { Owner.IsOrdered: true }
         from first in later.SiblingsIn(groups)
         where first.Index < later.Index
-        select new OrderConstraint("", first.Id, "start", later.Id, "start", OrderKind.Optional, true, true, []);
+        select new OrderConstraint(
+            Id: "",
+            first.Id,
+            "start",
+            later.Id,
+            "start",
+            OrderKind.Optional,
+            Symmetrical: true,
+            RequireAll: true,
+            Sets: []);
 
     /// <summary>Whether something of the instance is on the node, or has been ordered there.</summary>
     private static bool IsOn(NodeId node, ResourceGroup group, in Situation situation)

@@ -27,7 +27,7 @@ public sealed record PlacementLock(int Group, NodeId? Node)
         if (!MayConcern(group, properties) || !situation.IsManaged[group.Index]) return null;
         var held = situation.LockOn(group);
         if (group.MultipleActive == MultipleActivePolicy.StopOnly && !situation.RunsTwiceOn(group).IsEmpty)
-            return held is { Node: null } ? null : new PlacementLock(group.Index, null);
+            return held is { Node: null } ? null : new PlacementLock(group.Index, Node: null);
         var running = situation.Table.RunningOn(group.Members[0].Index);
         return properties.ShutdownLock && held is null && running.Count == 1 && situation.Leaving.Contains(running)
             && !FollowsPrimary(group, situation.Configuration)
