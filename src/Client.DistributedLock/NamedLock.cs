@@ -27,54 +27,54 @@ internal sealed class NamedLock(ILockScope locks, string name, ProviderRules rul
     public string Name { get; } = SafeName(name);
 
     public IHandle? TryAcquire(TimeSpan timeout, CancellationToken cancellationToken) =>
-        TryTakeAsync<IHandle>(Write, rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+        TryAcquireHandleAsync<IHandle>(Write, rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
 
     public ValueTask<IHandle?> TryAcquireAsync(TimeSpan timeout, CancellationToken cancellationToken) =>
-        new(TryTakeAsync<IHandle>(Write, rules.Checked(timeout), cancellationToken));
+        new(TryAcquireHandleAsync<IHandle>(Write, rules.Checked(timeout), cancellationToken));
 
     public IHandle Acquire(TimeSpan? timeout, CancellationToken cancellationToken) =>
-        TakeAsync<IHandle>(Write, rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+        AcquireHandleAsync<IHandle>(Write, rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
 
     public ValueTask<IHandle> AcquireAsync(TimeSpan? timeout, CancellationToken cancellationToken) =>
-        new(TakeAsync<IHandle>(Write, rules.Checked(timeout), cancellationToken));
+        new(AcquireHandleAsync<IHandle>(Write, rules.Checked(timeout), cancellationToken));
 
     public IHandle? TryAcquireWriteLock(TimeSpan timeout, CancellationToken cancellationToken) =>
-        TryTakeAsync<IHandle>(Write, rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+        TryAcquireHandleAsync<IHandle>(Write, rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
 
     public ValueTask<IHandle?> TryAcquireWriteLockAsync(TimeSpan timeout, CancellationToken cancellationToken) =>
-        new(TryTakeAsync<IHandle>(Write, rules.Checked(timeout), cancellationToken));
+        new(TryAcquireHandleAsync<IHandle>(Write, rules.Checked(timeout), cancellationToken));
 
     public IHandle AcquireWriteLock(TimeSpan? timeout, CancellationToken cancellationToken) =>
-        TakeAsync<IHandle>(Write, rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+        AcquireHandleAsync<IHandle>(Write, rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
 
     public ValueTask<IHandle> AcquireWriteLockAsync(TimeSpan? timeout, CancellationToken cancellationToken) =>
-        new(TakeAsync<IHandle>(Write, rules.Checked(timeout), cancellationToken));
+        new(AcquireHandleAsync<IHandle>(Write, rules.Checked(timeout), cancellationToken));
 
     public IHandle? TryAcquireReadLock(TimeSpan timeout, CancellationToken cancellationToken) =>
-        TryTakeAsync<IHandle>(Read, rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+        TryAcquireHandleAsync<IHandle>(Read, rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
 
     public ValueTask<IHandle?> TryAcquireReadLockAsync(TimeSpan timeout, CancellationToken cancellationToken) =>
-        new(TryTakeAsync<IHandle>(Read, rules.Checked(timeout), cancellationToken));
+        new(TryAcquireHandleAsync<IHandle>(Read, rules.Checked(timeout), cancellationToken));
 
     public IHandle AcquireReadLock(TimeSpan? timeout, CancellationToken cancellationToken) =>
-        TakeAsync<IHandle>(Read, rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+        AcquireHandleAsync<IHandle>(Read, rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
 
     public ValueTask<IHandle> AcquireReadLockAsync(TimeSpan? timeout, CancellationToken cancellationToken) =>
-        new(TakeAsync<IHandle>(Read, rules.Checked(timeout), cancellationToken));
+        new(AcquireHandleAsync<IHandle>(Read, rules.Checked(timeout), cancellationToken));
 
     public IUpgradeable? TryAcquireUpgradeableReadLock(TimeSpan timeout, CancellationToken cancellationToken) =>
-        TryTakeAsync<IUpgradeable>(Upgradeable, rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+        TryAcquireHandleAsync<IUpgradeable>(Upgradeable, rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
 
     public ValueTask<IUpgradeable?> TryAcquireUpgradeableReadLockAsync(
         TimeSpan timeout, CancellationToken cancellationToken) =>
-        new(TryTakeAsync<IUpgradeable>(Upgradeable, rules.Checked(timeout), cancellationToken));
+        new(TryAcquireHandleAsync<IUpgradeable>(Upgradeable, rules.Checked(timeout), cancellationToken));
 
     public IUpgradeable AcquireUpgradeableReadLock(TimeSpan? timeout, CancellationToken cancellationToken) =>
-        TakeAsync<IUpgradeable>(Upgradeable, rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+        AcquireHandleAsync<IUpgradeable>(Upgradeable, rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
 
     public ValueTask<IUpgradeable> AcquireUpgradeableReadLockAsync(
         TimeSpan? timeout, CancellationToken cancellationToken) =>
-        new(TakeAsync<IUpgradeable>(Upgradeable, rules.Checked(timeout), cancellationToken));
+        new(AcquireHandleAsync<IUpgradeable>(Upgradeable, rules.Checked(timeout), cancellationToken));
 
     /// <summary>
     /// Returns the name, or its hash if the cluster would refuse it, because a provider must accept any name.
@@ -88,11 +88,11 @@ internal sealed class NamedLock(ILockScope locks, string name, ProviderRules rul
             : $"sha256:{Convert.ToHexStringLower(SHA256.HashData(bytes))}";
     }
 
-    private async Task<T> TakeAsync<T>(LockMode mode, TimeSpan? timeout, CancellationToken cancellation)
+    private async Task<T> AcquireHandleAsync<T>(LockMode mode, TimeSpan? timeout, CancellationToken cancellation)
         where T : class, IHandle =>
-        await TryTakeAsync<T>(mode, timeout, cancellation).ConfigureAwait(false) ?? throw TimedOut(Name, timeout);
+        await TryAcquireHandleAsync<T>(mode, timeout, cancellation).ConfigureAwait(false) ?? throw TimedOut(Name, timeout);
 
-    private async Task<T?> TryTakeAsync<T>(LockMode mode, TimeSpan? timeout, CancellationToken cancellation)
+    private async Task<T?> TryAcquireHandleAsync<T>(LockMode mode, TimeSpan? timeout, CancellationToken cancellation)
         where T : class, IHandle
     {
         ILockHold? hold = null;

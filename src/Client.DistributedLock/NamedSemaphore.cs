@@ -23,22 +23,22 @@ internal sealed class NamedSemaphore : IDistributedSemaphore
     public int MaxCount { get; }
 
     public IHandle? TryAcquire(TimeSpan timeout, CancellationToken cancellationToken) =>
-        TryTakeAsync(_rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+        TryAcquirePermitAsync(_rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
 
     public ValueTask<IHandle?> TryAcquireAsync(TimeSpan timeout, CancellationToken cancellationToken) =>
-        new(TryTakeAsync(_rules.Checked(timeout), cancellationToken));
+        new(TryAcquirePermitAsync(_rules.Checked(timeout), cancellationToken));
 
     public IHandle Acquire(TimeSpan? timeout, CancellationToken cancellationToken) =>
-        TakeAsync(_rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+        AcquirePermitAsync(_rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
 
     public ValueTask<IHandle> AcquireAsync(TimeSpan? timeout, CancellationToken cancellationToken) =>
-        new(TakeAsync(_rules.Checked(timeout), cancellationToken));
+        new(AcquirePermitAsync(_rules.Checked(timeout), cancellationToken));
 
-    private async Task<IHandle> TakeAsync(TimeSpan? timeout, CancellationToken cancellation) =>
-        await TryTakeAsync(timeout, cancellation).ConfigureAwait(false) ?? throw new TimeoutException(
+    private async Task<IHandle> AcquirePermitAsync(TimeSpan? timeout, CancellationToken cancellation) =>
+        await TryAcquirePermitAsync(timeout, cancellation).ConfigureAwait(false) ?? throw new TimeoutException(
             $"the semaphore '{Name}' had no permit within {timeout}; see 'ocf state list semaphores/'");
 
-    private async Task<IHandle?> TryTakeAsync(TimeSpan? timeout, CancellationToken cancellation)
+    private async Task<IHandle?> TryAcquirePermitAsync(TimeSpan? timeout, CancellationToken cancellation)
     {
         IHold? permit = null;
         await RunAsync(AttemptAsync, timeout, cancellation).ConfigureAwait(false);

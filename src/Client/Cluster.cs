@@ -99,7 +99,7 @@ public sealed class Cluster : ICluster, INodeLink
     /// <param name="text">What others can read about the leader under <c>elections/NAME</c>.</param>
     /// <param name="cancellation">Ends the wait.</param>
     public Task<Hold> LeadAsync(string election, string text = "", CancellationToken cancellation = default) =>
-        Hold.TakeAsync(ElectionLines, new HoldEntry($"elections/{election}", text, IsExclusive: true), cancellation);
+        Hold.AcquireAsync(ElectionLines, new HoldEntry($"elections/{election}", text, IsExclusive: true), cancellation);
 
     /// <summary>
     /// Takes part in an election, and leads for as long as this client renews a lease, which it does in the background.
@@ -112,7 +112,7 @@ public sealed class Cluster : ICluster, INodeLink
     /// <param name="cancellation">Ends the wait.</param>
     public Task<Hold> LeadAsync(
         string election, TimeSpan lease, string text = "", CancellationToken cancellation = default) =>
-        new Lease(ElectionLines, Leases, election, lease).TakeAsync(text, cancellation);
+        new Lease(ElectionLines, Leases, election, lease).AcquireAsync(text, cancellation);
 
     /// <summary>
     /// Joins a process group, through which clients on all nodes find each other and exchange messages. The client is a

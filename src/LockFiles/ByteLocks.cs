@@ -27,7 +27,7 @@ internal sealed class ByteLocks
     public async Task<bool> SetAsync(
         OpenLockFile file, LockRange range, LockMode? mode, bool mayWait, LockOptions options, CancellationToken signal)
     {
-        var added = mode is { } wanted ? await TakeAsync(file, range, wanted, mayWait, options, signal) : null;
+        var added = mode is { } wanted ? await AcquireAsync(file, range, wanted, mayWait, options, signal) : null;
         if (mode is not null && added is null) return false;
         try
         {
@@ -73,7 +73,7 @@ internal sealed class ByteLocks
         foreach (var range in rests.OfType<LockRange>())
         {
             if (!_pieces.Contains(piece) || piece.Hold.Lost.IsCancellationRequested) break;
-            if (await TakeAsync(piece.File, range, piece.Hold.Mode, mayWait: true, options, signal) is not { } rest)
+            if (await AcquireAsync(piece.File, range, piece.Hold.Mode, mayWait: true, options, signal) is not { } rest)
                 continue;
             // Another thread may have closed the file meanwhile.
             if (_pieces.Contains(piece)) _pieces.Add(rest);
@@ -84,11 +84,11 @@ internal sealed class ByteLocks
         await ReleaseAsync(piece);
     }
 
-    private static async Task<Piece?> TakeAsync(
+    private static async Task<Piece?> AcquireAsync(
         OpenLockFile file, LockRange range, LockMode mode, bool mayWait, LockOptions options, CancellationToken signal)
     {
         options = options with { Range = range, Owner = $"fcntl/{range.Holder:x}" };
-        return await file.TakeAsync(NameOf(file.Inode), mode, mayWait, options, signal) is { } hold
+        return await file.AcquireAsync(NameOf(file.Inode), mode, mayWait, options, signal) is { } hold
             ? new Piece(file, range, hold)
             : null;
     }

@@ -23,7 +23,7 @@ internal sealed class OpenLockFile(LockInode inode, LockTree tree, FuseSession s
     public bool IsLost => _holds.Any(hold => hold.Lost.IsCancellationRequested);
 
     /// <returns>Null if the call may not wait, and others have the lock.</returns>
-    public async Task<LockHold?> TakeAsync(
+    public async Task<LockHold?> AcquireAsync(
         string name, LockMode mode, bool mayWait, LockOptions options, CancellationToken signal)
     {
         using var end = CancellationTokenSource.CreateLinkedTokenSource(signal);
@@ -57,7 +57,7 @@ internal sealed class OpenLockFile(LockInode inode, LockTree tree, FuseSession s
         if (_whole?.Mode == mode) return true;
         await ReleaseAsync(Interlocked.Exchange(ref _whole, null));
         if (mode is not { } wanted) return true;
-        if (await TakeAsync(inode.Name, wanted, mayWait, options, signal) is not { } hold) return false;
+        if (await AcquireAsync(inode.Name, wanted, mayWait, options, signal) is not { } hold) return false;
         await ReleaseAsync(Interlocked.Exchange(ref _whole, hold)); // Another thread may have locked meanwhile.
         return true;
     }

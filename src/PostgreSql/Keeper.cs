@@ -121,7 +121,7 @@ internal sealed class Keeper : IDisposable
 
         var state = _login is null ? null : _cluster.State;
         var members = _cluster.Membership.Members;
-        if (state is not null) TakeIn(state);
+        if (state is not null) ApplyClusterState(state);
         var before = _reloads;
         _reloads = _goal.Reloads;
         _upkeep.IsDue |= _reloads != before;
@@ -147,7 +147,7 @@ internal sealed class Keeper : IDisposable
             Wake();
         }
 
-        if (TryTake(step, input))
+        if (TryExecute(step, input))
         {
             _sinceStep.Restart();
             return TimeSpan.Zero;
@@ -161,7 +161,7 @@ internal sealed class Keeper : IDisposable
     }
 
     /// <summary>Applies the parts of the replicated state that need no decision by the rules.</summary>
-    private void TakeIn(DatabaseState state)
+    private void ApplyClusterState(DatabaseState state)
     {
         var record = state.Record;
         _copy.Procedures.Follow(record);
@@ -202,7 +202,7 @@ internal sealed class Keeper : IDisposable
 
     /// <summary>Executes the step if it can be executed now.</summary>
     /// <returns>False if there is nothing to do now.</returns>
-    private bool TryTake(CopyStep step, CopyInput input)
+    private bool TryExecute(CopyStep step, CopyInput input)
     {
         switch (step)
         {
@@ -223,12 +223,12 @@ internal sealed class Keeper : IDisposable
                 return false;
             default:
                 ServerLog.Write(step, _goal.Context);
-                Take(step, input);
+                Execute(step, input);
                 return true;
         }
     }
 
-    private void Take(CopyStep step, CopyInput input)
+    private void Execute(CopyStep step, CopyInput input)
     {
         var record = input.State?.Record ?? DatabaseRecord.None;
         try

@@ -37,19 +37,19 @@ public static class ScenarioReader
         if (values.Mapping(root, "the scenario") is not { } file) return null;
         values.Number(file.Require("ocf"), "'ocf' (the version of the format)", otherwise: 1, least: 1, most: 1);
         var name = ReadName(values, file.Require("name"));
-        var summary = ReadSummary(values, file.Take("summary"));
-        var tags = ReadTags(values, file.Take("tags"));
-        var seeds = SeedsReader.Read(values, file.Take("seeds"));
-        var limit = values.Time(file.Take("limit"), "'limit'", UsualLimit);
+        var summary = ReadSummary(values, file.Get("summary"));
+        var tags = ReadTags(values, file.Get("tags"));
+        var seeds = SeedsReader.Read(values, file.Get("seeds"));
+        var limit = values.Time(file.Get("limit"), "'limit'", UsualLimit);
         var outcome = values.Word(
-            file.Take("outcome"), "'outcome'", Outcome.Pass,
+            file.Get("outcome"), "'outcome'", Outcome.Pass,
             ("pass", Outcome.Pass), ("fail", Outcome.Fail), ("unknown", Outcome.Unknown));
-        var levels = ReadLevels(values, file.Take("protocol-levels"));
+        var levels = ReadLevels(values, file.Get("protocol-levels"));
         var clusterNode = file.Require("cluster");
-        var otherNode = file.Take("other-cluster");
-        var networkNode = file.Take("network");
-        var agents = AgentModels.Read(values, file.Take("agents"));
-        var workloadNode = file.Take("workload");
+        var otherNode = file.Get("other-cluster");
+        var networkNode = file.Get("network");
+        var agents = AgentModels.Read(values, file.Get("agents"));
+        var workloadNode = file.Get("workload");
         var stepsNode = file.Require("steps");
         var expectNode = file.Require("expect");
         file.NotYet("version");
@@ -113,7 +113,7 @@ public static class ScenarioReader
         if (node is null || values.Mapping(node, "'protocol-levels'") is not { } levels) return null;
         var (oldest, newest) = LevelRange.Ours;
         var from = values.Number(levels.Require("from"), "'from'", oldest, oldest, newest);
-        var to = values.Number(levels.Take("to"), "'to'", newest, from, newest);
+        var to = values.Number(levels.Get("to"), "'to'", newest, from, newest);
         levels.Finish();
         return new LevelRange(from, to);
     }

@@ -21,7 +21,7 @@ internal sealed class ToolCall
         var known = (Common + SyntaxOf(tool)).Split(' ', StringSplitOptions.RemoveEmptyEntries);
         for (var rest = new Stack<string>(words.Reverse()); rest.TryPop(out var word);)
         {
-            if (word is ['-', _, ..]) TakeOption(word, rest, known);
+            if (word is ['-', _, ..]) ParseOption(word, rest, known);
             else Operands.Add(word);
         }
     }
@@ -87,7 +87,7 @@ internal sealed class ToolCall
         _ => throw new UnsupportedCall(tool),
     };
 
-    private void TakeOption(string word, Stack<string> rest, string[] known)
+    private void ParseOption(string word, Stack<string> rest, string[] known)
     {
         var isLong = word[1] == '-';
         var parts = isLong ? word[2..].Split('=', 2) : word.Length == 2 ? [word[1..]] : [word[1..2], word[2..]];

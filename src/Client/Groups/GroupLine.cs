@@ -153,7 +153,7 @@ internal sealed class GroupLine
     {
         if (!_callers.TryGetValue(told.Call, out var caller)) return;
         if (told.Call != caller.Call) EndRequest(told.Call);
-        caller.Take(told, Connection.LastLength);
+        caller.Receive(told, Connection.LastLength);
     }
 
     private void EndRequest(ulong call)

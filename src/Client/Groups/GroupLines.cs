@@ -21,13 +21,13 @@ internal sealed class GroupLines(INodeLink link)
     public async Task<GroupPlace> JoinAsync(JoinGroup join, bool readsInPlace, CancellationToken cancellation)
     {
         var place = await link.Node
-            .RetryAsync(stop => TakePlaceAsync(readsInPlace, stop), link.Node.WaitLimit, cancellation)
+            .RetryAsync(stop => ReservePlaceAsync(readsInPlace, stop), link.Node.WaitLimit, cancellation)
             .ConfigureAwait(false);
         await place.JoinAsync(join, cancellation).ConfigureAwait(false);
         return place;
     }
 
-    private async Task<GroupPlace> TakePlaceAsync(bool readsInPlace, CancellationToken cancellation)
+    private async Task<GroupPlace> ReservePlaceAsync(bool readsInPlace, CancellationToken cancellation)
     {
         await _turn.WaitAsync(cancellation).ConfigureAwait(false);
         try

@@ -67,7 +67,7 @@ internal sealed class GroupPlace(GroupLine line)
     /// <summary>
     /// Queues an answer from a shared connection. A member whose queue overflows is evicted from the group.
     /// </summary>
-    public void Take(ClientTold told, int length)
+    public void Receive(ClientTold told, int length)
     {
         if (_answers is null || IsOver) return;
         if (Interlocked.Add(ref _bytes, length) <= MaxBytes && _answers.Writer.TryWrite(new(told, length))) return;

@@ -47,7 +47,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
 
     public IEnumerable<GroupEvent> Read(Message? answer)
     {
-        if (answer is GroupStateTold told) return TakeState(told);
+        if (answer is GroupStateTold told) return HandleStateTransfer(told);
         var events = EventsOf(answer);
         if (_early is null) return events;
         // A reply is for this client alone, and changes no state of the group.
@@ -66,7 +66,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
     /// </summary>
     public void DropBacklog()
     {
-        TakeEarly();
+        DrainHeldEvents();
         _parts.Clear();
         _state.Clear();
         _state.TrimExcess();
@@ -131,7 +131,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
         return new GroupMembers(_members = listed.ToImmutable(), joined, gone, changed.View) { Met = met };
     }
 
-    private IEnumerable<GroupEvent> TakeState(GroupStateTold told)
+    private IEnumerable<GroupEvent> HandleStateTransfer(GroupStateTold told)
     {
         switch (told.Step)
         {
@@ -139,20 +139,20 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
                 return [new StateAsked(told.Member, told.Request)];
             case GroupStateStep.Coming or GroupStateStep.Begins:
                 // Drop the messages held so far, because the state will include their effects.
-                var before = TakeEarly().Where(happened => happened is not GroupMessage);
+                var before = DrainHeldEvents().Where(happened => happened is not GroupMessage);
                 _early = [];
                 Donor = Find(told.Member);
                 _state.Clear();
                 return before;
             case GroupStateStep.Lost:
-                return TakeEarly();
+                return DrainHeldEvents();
             default:
                 _state.AddRange(told.Content.Bytes.Span);
-                return told.Step == GroupStateStep.Part ? [] : [new GroupState(_state.ToArray()), .. TakeEarly()];
+                return told.Step == GroupStateStep.Part ? [] : [new GroupState(_state.ToArray()), .. DrainHeldEvents()];
         }
     }
 
-    private List<GroupEvent> TakeEarly()
+    private List<GroupEvent> DrainHeldEvents()
     {
         var early = _early ?? [];
         _early = null;

@@ -114,7 +114,7 @@ public sealed class ClusterLocks : LockScope, IClusterLocks
         {
             var line = await ConnectAsync(Timeout.InfiniteTimeSpan, cancellation).ConfigureAwait(false);
             var hold = new LockHold(line, open.Name, LockOptions.Default);
-            var outcome = await hold.TakeAsync(open, cancellation).ConfigureAwait(false);
+            var outcome = await hold.AcquireAsync(open, cancellation).ConfigureAwait(false);
             if (outcome == LockOutcome.Granted) return new Lockspace(Link, Lines, hold);
             if (outcome == LockOutcome.NotFound) return null;
             await ClientEnvironment.DelayAsync(Pause, cancellation).ConfigureAwait(false);

@@ -99,7 +99,7 @@ public sealed class Hold : IHold
         Renewed?.Invoke();
     }
 
-    internal static async Task<Hold> TakeAsync(ElectionLines lines, HoldEntry entry, CancellationToken cancellation)
+    internal static async Task<Hold> AcquireAsync(ElectionLines lines, HoldEntry entry, CancellationToken cancellation)
     {
         TextLimit.Check(entry.Key, StateLimits.Key, entry.IsExclusive ? "the key of an election" : "a key");
         TextLimit.Check(entry.Value, StateLimits.Value, entry.IsExclusive ? "the text of a leader" : "a value");
@@ -113,7 +113,7 @@ public sealed class Hold : IHold
             {
                 // Retry otherwise: a candidate is dropped from the queue while its node is out of the view, or if the
                 // queue is full.
-                if (await hold.TryTakeAsync(entry, waited: default, cancellation).ConfigureAwait(false)) return hold;
+                if (await hold.TryAcquireAsync(entry, waited: default, cancellation).ConfigureAwait(false)) return hold;
             }
             catch (RequestRefusedException) when (mayBeLeftover)
             {
@@ -134,7 +134,7 @@ public sealed class Hold : IHold
     {
         var line = await lines.ReserveAsync(cancellation).ConfigureAwait(false);
         var hold = new Hold(lines, line, permit.Key);
-        return await hold.TryTakeAsync(permit, waited, cancellation).ConfigureAwait(false) ? hold : null;
+        return await hold.TryAcquireAsync(permit, waited, cancellation).ConfigureAwait(false) ? hold : null;
     }
 
     /// <summary>Why a request cannot succeed if it is sent again; null if it may.</summary>
@@ -146,7 +146,7 @@ public sealed class Hold : IHold
         _ => null,
     };
 
-    private async Task<bool> TryTakeAsync(
+    private async Task<bool> TryAcquireAsync(
         ClientRequest request, CancellationToken waited, CancellationToken cancellation)
     {
         try

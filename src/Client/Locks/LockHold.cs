@@ -204,7 +204,7 @@ public sealed class LockHold : ILockHold
     }
 
     /// <summary>Asks for the lock, and waits for the first answer.</summary>
-    internal async ValueTask<LockOutcome> TakeAsync(
+    internal async ValueTask<LockOutcome> AcquireAsync(
         LockRequest request, CancellationToken cancellation, TimeSpan? limit = null)
     {
         var call = await Line.AskAsync(request, OnTold).ConfigureAwait(false);

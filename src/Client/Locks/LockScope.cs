@@ -59,7 +59,7 @@ public abstract class LockScope : ILockScope
         while (true)
         {
             var forever = Timeout.InfiniteTimeSpan;
-            if (await TakeAsync(name, mode, forever, options, cancellation).ConfigureAwait(false) is { } hold)
+            if (await RequestLockAsync(name, mode, forever, options, cancellation).ConfigureAwait(false) is { } hold)
                 return hold;
             if (options?.Flags.HasFlag(LockFlags.Adopt) == true)
                 throw new RequestRefusedException($"this node has no orphan of '{name}' in mode {mode}");
@@ -83,7 +83,7 @@ public abstract class LockScope : ILockScope
         CancellationToken cancellation = default)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(wait, TimeSpan.Zero);
-        return TakeAsync(name, mode, wait, options, cancellation);
+        return RequestLockAsync(name, mode, wait, options, cancellation);
     }
 
     /// <summary>Takes over a persistent lock that a client on this node has left, with its token and value.</summary>
@@ -98,7 +98,7 @@ public abstract class LockScope : ILockScope
     {
         options ??= LockOptions.Default;
         options = options with { Flags = options.Flags | LockFlags.Adopt | LockFlags.Persistent };
-        return TakeAsync(name, mode, TimeSpan.Zero, options, cancellation);
+        return RequestLockAsync(name, mode, TimeSpan.Zero, options, cancellation);
     }
 
     /// <summary>Releases orphaned locks in this lockspace. If one had a write mode, its value becomes stale.</summary>
@@ -157,7 +157,7 @@ public abstract class LockScope : ILockScope
         }
     }
 
-    private async Task<LockHold?> TakeAsync(
+    private async Task<LockHold?> RequestLockAsync(
         string name, LockMode mode, TimeSpan wait, LockOptions? options, CancellationToken cancellation)
     {
         options ??= LockOptions.Default;
@@ -181,7 +181,7 @@ public abstract class LockScope : ILockScope
             options.Priority, options.Signal);
         var hold = new LockHold(line, name, options);
         parent?.MayHaveChildren = true;
-        var outcome = await hold.TakeAsync(take, adopts ? default : cancellation, isTimed ? wait + Overtime : null)
+        var outcome = await hold.AcquireAsync(take, adopts ? default : cancellation, isTimed ? wait + Overtime : null)
             .ConfigureAwait(false);
         if (outcome == LockOutcome.Granted) return hold;
         if (line.WhyFrozen is { } why && (parent is not null || wait >= TimeSpan.Zero))

@@ -43,14 +43,14 @@ public sealed class SafResource : IAsyncDisposable
         };
         var mayWait = !flags.HasFlag(SafLockFlags.NoQueue);
         if (mode == SafLockMode.ProtectedRead)
-            return await TakeAsync(LockMode.ProtectedRead, mayWait, options, cancellation).ConfigureAwait(false);
+            return await AcquireAsync(LockMode.ProtectedRead, mayWait, options, cancellation).ConfigureAwait(false);
         var all = _service.Exclusive;
         var key = _space.Name;
         if (all.GetValueOrDefault(key) is { Lost.IsCancellationRequested: true } old) all.TryRemove(new(key, old));
         if (!all.TryAdd(key, null)) return new SafLock(SafLockStatus.DuplicateExclusive);
         try
         {
-            var taken = await TakeAsync(LockMode.Exclusive, mayWait, options, cancellation).ConfigureAwait(false);
+            var taken = await AcquireAsync(LockMode.Exclusive, mayWait, options, cancellation).ConfigureAwait(false);
             all[key] = taken;
             taken.Lost.Register(() => all.TryRemove(new(key, taken)));
             return taken;
@@ -68,7 +68,7 @@ public sealed class SafResource : IAsyncDisposable
     /// <summary><c>saLckResourceClose</c>: its locks are released, or become orphans.</summary>
     public ValueTask DisposeAsync() => _space.DisposeAsync();
 
-    private async Task<SafLock> TakeAsync(
+    private async Task<SafLock> AcquireAsync(
         LockMode mode, bool mayWait, LockOptions options, CancellationToken cancellation)
     {
         try

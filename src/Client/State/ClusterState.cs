@@ -94,7 +94,7 @@ public sealed class ClusterState : IClusterState
     /// <param name="cancellation">Ends the wait. Without quorum the call waits until there is one.</param>
     /// <exception cref="RequestRefusedException">The entry exists, or the state is full.</exception>
     public Task<Hold> HoldAsync(string key, string value, CancellationToken cancellation = default) =>
-        Hold.TakeAsync(_lines, new HoldEntry(key, value, IsExclusive: false), cancellation);
+        Hold.AcquireAsync(_lines, new HoldEntry(key, value, IsExclusive: false), cancellation);
 
     /// <summary>Atomically adds to an integer entry. A missing entry counts as zero.</summary>
     /// <returns>The sum.</returns>

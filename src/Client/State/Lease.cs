@@ -12,7 +12,7 @@ internal sealed class Lease(ElectionLines lines, LeaseTraffic traffic, string el
 {
     private readonly LeaseTerms _terms = new(election, length);
 
-    public async Task<Hold> TakeAsync(string text, CancellationToken cancellation)
+    public async Task<Hold> AcquireAsync(string text, CancellationToken cancellation)
     {
         if (length < TimeSpan.FromMilliseconds(100) || length > TimeSpan.FromHours(1))
             throw new RequestRefusedException($"a lease lasts from 0.1 to 3600 seconds, not {length.TotalSeconds}");
@@ -39,7 +39,7 @@ internal sealed class Lease(ElectionLines lines, LeaseTraffic traffic, string el
         traffic.AddCandidate(election, length);
         try
         {
-            return await Hold.TakeAsync(lines, entry, cancellation).ConfigureAwait(false);
+            return await Hold.AcquireAsync(lines, entry, cancellation).ConfigureAwait(false);
         }
         finally
         {

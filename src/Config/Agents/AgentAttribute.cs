@@ -27,10 +27,10 @@ internal sealed record AgentAttribute(string Name, string Started)
             var name = values.Scalar(given.Require("name"), "'name'")?.Value ?? "";
             var read = new AgentAttribute(name, values.Scalar(given.Require("started"), "'started'")?.Value ?? "")
             {
-                Promoted = values.Scalar(given.Take("promoted"), "'promoted'")?.Value,
-                Unreachable = values.Scalar(given.Take("unreachable"), "'unreachable'")?.Value,
-                Stopped = values.Scalar(given.Take("stopped"), "'stopped'")?.Value,
-                Dampen = values.Time(given.Take("dampen"), "'dampen'", TimeSpan.Zero, zeroAllowed: true),
+                Promoted = values.Scalar(given.Get("promoted"), "'promoted'")?.Value,
+                Unreachable = values.Scalar(given.Get("unreachable"), "'unreachable'")?.Value,
+                Stopped = values.Scalar(given.Get("stopped"), "'stopped'")?.Value,
+                Dampen = values.Time(given.Get("dampen"), "'dampen'", TimeSpan.Zero, zeroAllowed: true),
             };
             given.Finish();
             all = [.. all, read];

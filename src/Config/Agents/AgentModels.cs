@@ -52,16 +52,16 @@ public sealed class AgentModels(AgentModel? usual = null)
             if (values.Scalar(agent.Require("agent"), "'agent'") is not { } name) continue;
             var usual = AgentModel.Usual;
             var model = new AgentModel(
-                values.Span(agent.Take("start"), "'start'") ?? usual.Start,
-                values.Span(agent.Take("stop"), "'stop'") ?? usual.Stop,
-                values.Span(agent.Take("monitor"), "'monitor'") ?? usual.Monitor)
+                values.Span(agent.Get("start"), "'start'") ?? usual.Start,
+                values.Span(agent.Get("stop"), "'stop'") ?? usual.Stop,
+                values.Span(agent.Get("monitor"), "'monitor'") ?? usual.Monitor)
             {
-                Promote = values.Span(agent.Take("promote"), "'promote'"),
-                Demote = values.Span(agent.Take("demote"), "'demote'"),
+                Promote = values.Span(agent.Get("promote"), "'promote'"),
+                Demote = values.Span(agent.Get("demote"), "'demote'"),
                 IsPrimaryUntilStopped =
-                    values.Flag(agent.Take("primary-until-stopped"), "'primary-until-stopped'", otherwise: false),
-                Fails = values.Percent(agent.Take("fails"), "'fails'") ?? Probability.Never,
-                Attributes = AgentAttribute.Read(values, agent.Take("attributes")),
+                    values.Flag(agent.Get("primary-until-stopped"), "'primary-until-stopped'", otherwise: false),
+                Fails = values.Percent(agent.Get("fails"), "'fails'") ?? Probability.Never,
+                Attributes = AgentAttribute.Read(values, agent.Get("attributes")),
             };
             agent.Finish();
             if (!models._models.TryAdd(name.Value, model))

@@ -64,10 +64,10 @@ internal sealed class AlertsText(ValueReader values)
         if (id is not null && Names.Check(id.Value, "name of an alert") is { } wrong) Error(id, Codes.BadName, wrong);
         if (path is { Value: not ['/', ..] })
             Error(path, Codes.BadName, "'path' must be absolute, such as /usr/local/bin/alert_smtp.sh");
-        var kinds = ReadKinds(given.Take("select"));
-        var attributes = ReadAttributes(given.Take("select-attributes"), kinds);
+        var kinds = ReadKinds(given.Get("select"));
+        var attributes = ReadAttributes(given.Get("select-attributes"), kinds);
         var options = ReadOptions(given, AlertOptions.Default);
-        var recipients = values.List(given.Take("recipients"), "'recipients'")
+        var recipients = values.List(given.Get("recipients"), "'recipients'")
             .Select(each => ReadRecipient(each, options)).ToList();
         given.Finish();
         return id is null || path is null ? null : new(id.Value, path.Value, kinds, attributes, options, recipients);
@@ -104,12 +104,12 @@ internal sealed class AlertsText(ValueReader values)
 
     private AlertOptions ReadOptions(MappingReader given, AlertOptions inherited)
     {
-        var timeout = given.Take("timeout");
-        var parameters = given.Take("params");
+        var timeout = given.Get("timeout");
+        var parameters = given.Get("params");
         var options = new AlertOptions(
-            values.Flag(given.Take("enabled"), "'enabled'", otherwise: true),
+            values.Flag(given.Get("enabled"), "'enabled'", otherwise: true),
             values.Time(timeout, "'timeout'", inherited.Timeout),
-            ReadText(given.Take("timestamp-format"), "'timestamp-format'")?.Value ?? inherited.TimestampFormat,
+            ReadText(given.Get("timestamp-format"), "'timestamp-format'")?.Value ?? inherited.TimestampFormat,
             ParameterText.Read(values, parameters));
         if (timeout is not null && options.Timeout > Alert.MaxTimeout)
             Error(timeout, Codes.OutOfBounds, $"'timeout' must be at most {TimeText.Write(Alert.MaxTimeout)}");

@@ -13,8 +13,8 @@ internal static class ArbiterText
         var host = values.Scalar(given.Require("host"), "'host'");
         if (host is not null && Uri.CheckHostName(host.Value) == UriHostNameType.Unknown)
             values.Diagnostics.Error(host.Place, Codes.BadName, $"'{host.Value}' is no host name or IP address");
-        var port = values.Number(given.Take("port"), "'port'", ArbiterAddress.DefaultPort, least: 1, ushort.MaxValue);
-        var fingerprint = values.Scalar(given.Take("fingerprint"), "'fingerprint'");
+        var port = values.Number(given.Get("port"), "'port'", ArbiterAddress.DefaultPort, least: 1, ushort.MaxValue);
+        var fingerprint = values.Scalar(given.Get("fingerprint"), "'fingerprint'");
         if (fingerprint?.Value is { } digits ? digits.Length != 64 || !digits.All(char.IsAsciiHexDigit) : isReal)
             values.Diagnostics.Error(
                 fingerprint?.Place ?? given.Mapping.Place, fingerprint is null ? Codes.MissingKey : Codes.WrongType,

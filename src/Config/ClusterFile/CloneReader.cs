@@ -9,13 +9,13 @@ internal static class CloneReader
     public static CloneOptions? Read(ValueReader values, YamlNode? node, string where, int nodes)
     {
         if (values.Mapping(node, $"'clone' of {where}") is not { } clone) return null;
-        var max = values.Number(clone.Take("clone-max"), "'clone-max'", nodes, least: 1, nodes);
+        var max = values.Number(clone.Get("clone-max"), "'clone-max'", nodes, least: 1, nodes);
         var promoted = ReadPromotedMax(values, clone, where, nodes);
         var options = ResourceOptions.Clone.Read(values, clone, ResourceOptions.Clone.Defaults);
-        var min = values.Number(clone.Take("clone-min"), "'clone-min'", otherwise: 0, least: 0, max);
-        values.Flag(clone.Take("globally-unique"), "'globally-unique'", otherwise: false);
+        var min = values.Number(clone.Get("clone-min"), "'clone-min'", otherwise: 0, least: 0, max);
+        values.Flag(clone.Get("globally-unique"), "'globally-unique'", otherwise: false);
         foreach (var key in (string[])["clone-node-max", "promoted-node-max"])
-            if (clone.Take(key) is { } most and not YamlScalar { Value: "1" })
+            if (clone.Get(key) is { } most and not YamlScalar { Value: "1" })
                 values.Diagnostics.Error(
                     most.Place,
                     Codes.Contradiction,
@@ -27,8 +27,8 @@ internal static class CloneReader
     /// <summary>Reads <c>promoted-max</c>. Returns zero if the clone is not promotable.</summary>
     public static int ReadPromotedMax(ValueReader values, MappingReader clone, string where, int most)
     {
-        var isPromotable = values.Flag(clone.Take("promotable"), "'promotable'", otherwise: false);
-        var promotedNode = clone.Take("promoted-max");
+        var isPromotable = values.Flag(clone.Get("promotable"), "'promotable'", otherwise: false);
+        var promotedNode = clone.Get("promoted-max");
         var promoted = values.Number(promotedNode, "'promoted-max'", otherwise: 1, least: 1, most);
         if (promotedNode is not null && !isPromotable)
             values.Diagnostics.Error(

@@ -50,9 +50,9 @@ public static class ClusterFileReader
     private static AccessOptions ReadAccess(ValueReader values, YamlNode? node)
     {
         if (values.Mapping(node, "'access'") is not { } access) return new AccessOptions();
-        var read = values.Scalar(access.Take("read"), "'read'");
-        var use = values.Scalar(access.Take("use"), "'use'");
-        var administer = values.Scalar(access.Take("administer"), "'administer'");
+        var read = values.Scalar(access.Get("read"), "'read'");
+        var use = values.Scalar(access.Get("use"), "'use'");
+        var administer = values.Scalar(access.Get("administer"), "'administer'");
         access.Finish();
         return new AccessOptions(read?.Value ?? "", use?.Value ?? "", administer?.Value ?? "");
     }
@@ -64,11 +64,11 @@ public static class ClusterFileReader
     internal static (string KeyFile, string FormerKeyFile, AccessOptions Access) ReadLocalKeys(
         ValueReader values, MappingReader file, bool isKeyNeeded)
     {
-        values.Number(file.Take("ocf"), "'ocf' (the version of the format)", otherwise: 1, least: 1, most: 1);
-        var keyFile = values.Scalar(isKeyNeeded ? file.Require("key-file") : file.Take("key-file"), "'key-file'");
-        var former = values.Scalar(file.Take("former-key-file"), "'former-key-file'");
+        values.Number(file.Get("ocf"), "'ocf' (the version of the format)", otherwise: 1, least: 1, most: 1);
+        var keyFile = values.Scalar(isKeyNeeded ? file.Require("key-file") : file.Get("key-file"), "'key-file'");
+        var former = values.Scalar(file.Get("former-key-file"), "'former-key-file'");
         foreach (var key in file.Mapping.Entries.Select(each => each.Key.Value).Where(IsExtension)) file.Ignore(key);
-        return (keyFile?.Value ?? "", former?.Value ?? "", ReadAccess(values, file.Take("access")));
+        return (keyFile?.Value ?? "", former?.Value ?? "", ReadAccess(values, file.Get("access")));
     }
 
     private static ClusterFile? ReadFile(YamlNode root, ValueReader values)

@@ -30,29 +30,29 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
     public ClusterParts? Read(MappingReader cluster, string defaultName, bool addressesNeeded)
     {
         if (!addressesNeeded) ClusterFileReader.ReadLocalKeys(values, cluster, isKeyNeeded: false);
-        var name = ReadName(cluster.Take("name")) ?? defaultName;
+        var name = ReadName(cluster.Get("name")) ?? defaultName;
         var revision = values.Number(
-            cluster.Take("revision"), "'revision'", otherwise: 0, least: 0, most: 1_000_000_000);
-        var networks = NetworksText.ReadNames(values, cluster.Take("networks"));
+            cluster.Get("revision"), "'revision'", otherwise: 0, least: 0, most: 1_000_000_000);
+        var networks = NetworksText.ReadNames(values, cluster.Get("networks"));
         var nodes = new NodesReader(values, networks).Read(cluster.Require("nodes"), addressesNeeded);
         if (nodes is null) return null;
 
         var names = new NodeNames(nodes, values.Diagnostics);
         var options = new OptionsReader(values);
         var quorum = new QuorumReader(values, [.. nodes.Where(node => !node.IsRemote)], addressesNeeded)
-            .Read(cluster.Take("quorum"));
-        var timing = options.ReadTiming(cluster.Take("timing"));
-        var properties = options.ReadProperties(cluster.Take("properties"));
+            .Read(cluster.Get("quorum"));
+        var timing = options.ReadTiming(cluster.Get("timing"));
+        var properties = options.ReadProperties(cluster.Get("properties"));
         CheckRemoteNodes(nodes, properties);
         var fencing = new FencingReader(values, names, properties, quorum, timing);
-        var devices = fencing.Read(cluster.Take("fencing"));
+        var devices = fencing.Read(cluster.Get("fencing"));
         fencing.Check(cluster.Mapping);
-        var topology = new TopologyReader(values, names, devices).Read(cluster.Take("fencing-topology"));
+        var topology = new TopologyReader(values, names, devices).Read(cluster.Get("fencing-topology"));
         var (groups, constraints) = ReadResources(cluster, names, properties);
-        var plugins = options.ReadPlugins(cluster.Take("plugins"), out var mayLoad);
-        var components = cluster.Take("components");
-        var tickets = cluster.Take("tickets");
-        var alerts = new AlertsText(values).Read(cluster.Take("alerts"));
+        var plugins = options.ReadPlugins(cluster.Get("plugins"), out var mayLoad);
+        var components = cluster.Get("components");
+        var tickets = cluster.Get("tickets");
+        var alerts = new AlertsText(values).Read(cluster.Get("alerts"));
         cluster.NotYet("dlm");
         cluster.Finish();
 
@@ -102,9 +102,9 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
         MappingReader cluster, NodeNames names, ClusterProperties properties)
     {
         var sets = new ResourceSets(values);
-        sets.ReadTemplates(cluster.Take("templates"));
+        sets.ReadTemplates(cluster.Get("templates"));
         var resources = new ResourcesReader(values, names, properties, sets);
-        var groups = resources.Read(cluster.Take("resources"));
+        var groups = resources.Read(cluster.Get("resources"));
         var hasLocks = properties.ShutdownLock
             || groups.Any(group => group.MultipleActive == MultipleActivePolicy.StopOnly);
         if (hasLocks && properties.NoQuorumPolicy == NoQuorumPolicy.Ignore)
@@ -113,12 +113,12 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
                 "'shutdown-lock' and 'multiple-active: stop_only' need quorum to keep their locks; remove them, or "
                 + "choose another 'no-quorum-policy' than 'ignore'");
         sets.ReadTags(
-            cluster.Take("tags"), [
+            cluster.Get("tags"), [
                 .. groups.SelectMany(each => each.Members.Select(one => one.Id).Append(each.Id)),
                 .. groups.Select(each => each.Instance?.Owner.Id).OfType<string>(),
             ]);
         var constraints = new ConstraintsReader(values, new GroupIndex(groups), sets, names, resources.Admitted);
-        constraints.Read(cluster.Take("constraints"));
+        constraints.Read(cluster.Get("constraints"));
         return (groups, constraints);
     }
 

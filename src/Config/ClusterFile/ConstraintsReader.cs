@@ -37,10 +37,10 @@ internal sealed class ConstraintsReader(
         foreach (var item in values.List(node, "'constraints'"))
         {
             if (values.Mapping(item, "a constraint") is not { } constraint) continue;
-            var location = constraint.Take("location");
-            var ticket = constraint.Take("ticket");
-            var colocation = constraint.Take("colocation");
-            var order = constraint.Take("order");
+            var location = constraint.Get("location");
+            var ticket = constraint.Get("ticket");
+            var colocation = constraint.Get("colocation");
+            var order = constraint.Get("order");
             if (new[] { location, ticket, colocation, order }.Count(each => each is not null) != 1)
                 values.Diagnostics.Error(
                     item.Place, Codes.NotOneVerb,
@@ -73,7 +73,7 @@ internal sealed class ConstraintsReader(
     private void ReadTicket(MappingReader constraint, YamlNode node)
     {
         var loss = values.Word(
-            constraint.Take("loss-policy"), "'loss-policy'", "stop", ("stop", "stop"), ("demote", "demote"),
+            constraint.Get("loss-policy"), "'loss-policy'", "stop", ("stop", "stop"), ("demote", "demote"),
             ("freeze", "freeze"), ("fence", TicketConstraint.Fences));
         if (values.Scalar(node, "'ticket'") is not { } text) return;
         var parts = Split(text, "needs");
@@ -90,9 +90,9 @@ internal sealed class ConstraintsReader(
 
     private void ReadColocation(MappingReader constraint, YamlNode node)
     {
-        var score = ScoreText.Read(values, constraint.Take("score"), "'score'", Score.Infinity);
-        var attribute = values.Scalar(constraint.Take("node-attribute"), "'node-attribute'")?.Value;
-        bool? influence = constraint.Take("influence") is { } flag
+        var score = ScoreText.Read(values, constraint.Get("score"), "'score'", Score.Infinity);
+        var attribute = values.Scalar(constraint.Get("node-attribute"), "'node-attribute'")?.Value;
+        bool? influence = constraint.Get("influence") is { } flag
             ? values.Flag(flag, "'influence'", otherwise: true)
             : null;
         if (values.Scalar(node, "'colocation'") is not { } text) return;
@@ -128,11 +128,11 @@ internal sealed class ConstraintsReader(
     private void ReadOrder(MappingReader constraint, YamlNode? node)
     {
         var kind = values.Word(
-            constraint.Take("kind"), "'kind'", OrderKind.Mandatory,
+            constraint.Get("kind"), "'kind'", OrderKind.Mandatory,
             ("Mandatory", OrderKind.Mandatory), ("Optional", OrderKind.Optional), ("Serialize", OrderKind.Serialize));
         var isSymmetrical = values.Flag(
-            constraint.Take("symmetrical"), "'symmetrical'", kind != OrderKind.Serialize);
-        var needsAll = values.Flag(constraint.Take("require-all"), "'require-all'", otherwise: true);
+            constraint.Get("symmetrical"), "'symmetrical'", kind != OrderKind.Serialize);
+        var needsAll = values.Flag(constraint.Get("require-all"), "'require-all'", otherwise: true);
         if (values.Scalar(node, "'order'") is not { } text) return;
         var parts = Split(text, "then");
         if (parts.Length < 2)

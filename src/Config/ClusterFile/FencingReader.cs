@@ -46,10 +46,10 @@ internal sealed class FencingReader(
     }
 
     public static DeviceModel ReadModel(ValueReader values, MappingReader device) =>
-        new(values.Span(device.Take("off-takes"), "'off-takes'") ?? UsualModel.OffTakes)
+        new(values.Span(device.Get("off-takes"), "'off-takes'") ?? UsualModel.OffTakes)
         {
-            StatusTakes = values.Span(device.Take("status-takes"), "'status-takes'"),
-            Fails = values.Percent(device.Take("fails"), "'fails'") ?? Probability.Never,
+            StatusTakes = values.Span(device.Get("status-takes"), "'status-takes'"),
+            Fails = values.Percent(device.Get("fails"), "'fails'") ?? Probability.Never,
         };
 
     private void ReadDevice(MappingReader device)
@@ -57,22 +57,22 @@ internal sealed class FencingReader(
         var id = ReadId(device);
         var agentNode = device.Require("agent");
         var agent = ReadAgent(agentNode);
-        var targets = ReadTargets(device.Take("targets"));
-        var cutsNode = device.Take("cuts");
+        var targets = ReadTargets(device.Get("targets"));
+        var cutsNode = device.Get("cuts");
         var usualScope = FencingScopes.Of(agent);
         var cuts = values.Word(
             cutsNode, "'cuts'", usualScope,
             ("power", FencingScope.Power), ("network", FencingScope.Network), ("storage", FencingScope.Storage));
-        var resources = ReadResources(device.Take("resources"), cuts);
-        var parameters = ParameterText.Read(values, device.Take("params"));
+        var resources = ReadResources(device.Get("resources"), cuts);
+        var parameters = ParameterText.Read(values, device.Get("params"));
         var model = ReadModel(values, device);
-        var timeout = values.Time(device.Take("timeout"), "'timeout'", properties.FencingTimeout);
+        var timeout = values.Time(device.Get("timeout"), "'timeout'", properties.FencingTimeout);
         if (agent is FencingDevice.WatchdogAgent or FencingDevice.PoisonPillAgent && agentNode is not null)
             CheckWatchdog(agentNode.Place, agent, timeout);
         var delays = ReadDelays(device, "delay");
         var targetDelays = ReadDelays(device, "target-delay");
-        var delayMax = values.Time(device.Take("delay-max"), "'delay-max'", TimeSpan.Zero, zeroAllowed: true);
-        var reboots = ReadAction(device.Take("action"), agent, cuts);
+        var delayMax = values.Time(device.Get("delay-max"), "'delay-max'", TimeSpan.Zero, zeroAllowed: true);
+        var reboots = ReadAction(device.Get("action"), agent, cuts);
         device.NotYet("on-takes");
         device.Finish();
         var index = _devices.Count;
@@ -176,7 +176,7 @@ internal sealed class FencingReader(
     private TimeSpan[] ReadDelays(MappingReader device, string name)
     {
         var delays = new TimeSpan[nodes.Ids.IndexLimit];
-        if (values.Mapping(device.Take(name), $"'{name}'") is not { } mapping) return delays;
+        if (values.Mapping(device.Get(name), $"'{name}'") is not { } mapping) return delays;
         foreach (var (key, value) in mapping.Mapping.Entries)
         {
             if (nodes.Find(key.Value, key.Place) is not { } found) continue;

@@ -12,14 +12,14 @@ internal sealed class LocationReader(ValueReader values, GroupIndex groups, Subj
 
     public List<LocationConstraint> Read(MappingReader constraint, YamlNode node)
     {
-        var given = constraint.Take("score");
-        var attribute = constraint.Take("score-attribute");
+        var given = constraint.Get("score");
+        var attribute = constraint.Get("score-attribute");
         if (given is null == attribute is null)
             values.Diagnostics.Error(
                 node.Place, Codes.Contradiction, "a location needs 'score' or 'score-attribute', such as -INFINITY");
         var score = ScoreText.Read(values, given, "'score'", otherwise: 0);
         var discovery = values.Word(
-            constraint.Take("resource-discovery"), "'resource-discovery'", LocationConstraint.Always,
+            constraint.Get("resource-discovery"), "'resource-discovery'", LocationConstraint.Always,
             ("always", LocationConstraint.Always), ("never", LocationConstraint.Never),
             ("exclusive", LocationConstraint.Exclusive));
         if (values.Scalar(node, "'location'") is not { } text) return [];

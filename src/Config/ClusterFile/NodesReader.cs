@@ -81,10 +81,10 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
     private List<NodeEntry>? ReadCount(YamlMapping mapping, YamlNode countNode)
     {
         var reader = new MappingReader(mapping, "'nodes'", values.Diagnostics);
-        reader.Take("count");
+        reader.Get("count");
         var count = values.Number(countNode, "'count'", otherwise: 0, least: 1, NodeSet.Capacity);
         var pattern = "n{i}";
-        if (values.Scalar(reader.Take("name"), "'name'") is { } given)
+        if (values.Scalar(reader.Get("name"), "'name'") is { } given)
         {
             if (given.Value.Contains("{i}", StringComparison.Ordinal)) pattern = given.Value;
             else values.Diagnostics.Error(
@@ -122,18 +122,18 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
     private NodeEntry ReadNode(YamlScalar name, MappingReader node, int position)
     {
         var number = values.Number(
-            node.Take("number"), "'number'", position % NodeSet.Capacity, least: 0, NodeSet.Capacity - 1);
-        var isRemote = values.Flag(node.Take("remote"), "'remote'", otherwise: false);
-        var votes = values.Number(node.Take("votes"), "'votes'", isRemote ? 0 : 1, least: 0, most: 255);
+            node.Get("number"), "'number'", position % NodeSet.Capacity, least: 0, NodeSet.Capacity - 1);
+        var isRemote = values.Flag(node.Get("remote"), "'remote'", otherwise: false);
+        var votes = values.Number(node.Get("votes"), "'votes'", isRemote ? 0 : 1, least: 0, most: 255);
         if (isRemote && votes > 0)
             values.Diagnostics.Error(
                 name.Place, Codes.Contradiction, $"the remote node '{name.Value}' cannot vote; remove 'votes'");
-        var addresses = NetworksText.ReadAddresses(values, node.Take("address"), networks);
-        var port = values.Number(node.Take("port"), "'port'", NodeConfiguration.DefaultPort, least: 1, most: 65535);
-        var clock = ReadClock(node.Take("clock"));
-        var utilization = UtilizationText.Read(values, node.Take("utilization"));
-        var zone = ZoneCheck.Read(values, node.Take("zone"));
-        var attributes = NodeAttributesText.Read(values, node.Take("attributes"), name.Value);
+        var addresses = NetworksText.ReadAddresses(values, node.Get("address"), networks);
+        var port = values.Number(node.Get("port"), "'port'", NodeConfiguration.DefaultPort, least: 1, most: 65535);
+        var clock = ReadClock(node.Get("clock"));
+        var utilization = UtilizationText.Read(values, node.Get("utilization"));
+        var zone = ZoneCheck.Read(values, node.Get("zone"));
+        var attributes = NodeAttributesText.Read(values, node.Get("attributes"), name.Value);
         node.NotYet("disk");
         node.Finish();
         return new NodeEntry(name.Value, name.Place, votes, addresses.Count == 0 ? 0 : port, clock)
@@ -150,8 +150,8 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
     private ClockModel ReadClock(YamlNode? node)
     {
         if (values.Mapping(node, "'clock'") is not { } clock) return ClockModel.Right;
-        var drift = values.RatePpm(clock.Take("drift"), "'drift'");
-        var offset = values.SignedTime(clock.Take("offset"), "'offset'");
+        var drift = values.RatePpm(clock.Get("drift"), "'drift'");
+        var offset = values.SignedTime(clock.Get("offset"), "'offset'");
         clock.Finish();
         return new ClockModel(offset, drift);
     }

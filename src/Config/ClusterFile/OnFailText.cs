@@ -32,7 +32,7 @@ internal static class OnFailText
 
         OnFail One(string action, OnFail[] allowed, OnFail otherwise)
         {
-            var given = mapping.Take(action);
+            var given = mapping.Get(action);
             var value = values.Word(given, $"'{action}'", otherwise, [.. allowed.Select(each => (Word(each), each))]);
             if (given is not null && value == OnFail.Fence && !properties.FencingEnabled)
                 values.Diagnostics.Error(

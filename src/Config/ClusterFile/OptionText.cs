@@ -11,7 +11,7 @@ internal static class OptionText
         this OptionTable<TOwner> table, ValueReader values, MappingReader? mapping, TOwner owner)
     {
         foreach (var option in table.Options)
-            if (mapping?.Take(option.Name) is { } node)
+            if (mapping?.Get(option.Name) is { } node)
                 owner = option.With(owner, Read(values, node, $"'{option.Name}'", option.Type, option.Get(owner)));
         return owner;
     }

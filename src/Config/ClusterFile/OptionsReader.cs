@@ -27,7 +27,7 @@ internal sealed class OptionsReader(ValueReader values)
     {
         if (values.Mapping(node, "'plugins'") is not { } plugins) return null;
         var folder = values.Scalar(plugins.Require("folder"), "'folder'");
-        var licenses = values.List(plugins.Take("licenses"), "'licenses'")
+        var licenses = values.List(plugins.Get("licenses"), "'licenses'")
             .Select(each => values.Scalar(each, "a licence")?.Value ?? "")
             .ToList();
         plugins.Finish();
@@ -46,11 +46,11 @@ internal sealed class OptionsReader(ValueReader values)
     {
         var usual = TimingOptions.Default;
         if (values.Mapping(node, "'timing'") is not { } timing) return usual;
-        var tokenNode = timing.Take("token");
+        var tokenNode = timing.Get("token");
         var token = values.Time(tokenNode, "'token'", usual.Token);
-        var consensusNode = timing.Take("consensus");
+        var consensusNode = timing.Get("consensus");
         var consensus = values.Time(consensusNode, "'consensus'", token * 12 / 10);
-        var joinNode = timing.Take("join");
+        var joinNode = timing.Get("join");
         var join = values.Time(joinNode, "'join'", usual.Join);
         if (token < LeastToken && tokenNode is not null)
             values.Diagnostics.Error(
@@ -62,7 +62,7 @@ internal sealed class OptionsReader(ValueReader values)
                 $"'consensus' must be at least 1.2 times 'token', that is {TimeText.Write(token * 12 / 10)}");
         if (join >= consensus && joinNode is not null)
             values.Diagnostics.Error(joinNode.Place, Codes.OutOfBounds, "'join' must be shorter than 'consensus'");
-        bool? isFast = timing.Take("fast-detection") is { } fast
+        bool? isFast = timing.Get("fast-detection") is { } fast
             ? values.Flag(fast, "'fast-detection'", otherwise: false)
             : null;
         timing.NotYet("token-retransmits-before-loss-const", "merge", "hold", "knet-ping-interval", "max-messages");
@@ -74,7 +74,7 @@ internal sealed class OptionsReader(ValueReader values)
     {
         var usual = ClusterProperties.Default;
         if (values.Mapping(node, "'properties'") is not { } properties) return usual;
-        var fencingNode = properties.Take("fencing-enabled");
+        var fencingNode = properties.Get("fencing-enabled");
         var fencing = values.Flag(fencingNode, "'fencing-enabled'", usual.FencingEnabled);
         if (!fencing && fencingNode is not null)
             values.Diagnostics.Warning(
@@ -82,42 +82,42 @@ internal sealed class OptionsReader(ValueReader values)
                 Codes.NoFencing,
                 "without fencing a lost node counts as off, and nothing keeps a resource from running twice");
         var health = values.Word(
-            properties.Take("node-health-strategy"), "'node-health-strategy'", NodeHealthStrategy.None,
+            properties.Get("node-health-strategy"), "'node-health-strategy'", NodeHealthStrategy.None,
             [.. NodeHealthStrategies.All]);
         var read = new ClusterProperties(
             fencing,
-            ReadPolicy(properties.Take("no-quorum-policy"), fencing),
-            values.Time(properties.Take("fencing-timeout"), "'fencing-timeout'", usual.FencingTimeout),
-            values.Flag(properties.Take("startup-fencing"), "'startup-fencing'", usual.StartupFencing),
-            values.Time(properties.Take("dc-deadtime"), "'dc-deadtime'", usual.DcDeadtime),
-            ScoreText.Read(values, properties.Take("resource-stickiness"), "'resource-stickiness'", usual.Stickiness))
+            ReadPolicy(properties.Get("no-quorum-policy"), fencing),
+            values.Time(properties.Get("fencing-timeout"), "'fencing-timeout'", usual.FencingTimeout),
+            values.Flag(properties.Get("startup-fencing"), "'startup-fencing'", usual.StartupFencing),
+            values.Time(properties.Get("dc-deadtime"), "'dc-deadtime'", usual.DcDeadtime),
+            ScoreText.Read(values, properties.Get("resource-stickiness"), "'resource-stickiness'", usual.Stickiness))
         {
-            PlacementStrategy = ReadStrategy(properties.Take("placement-strategy")),
+            PlacementStrategy = ReadStrategy(properties.Get("placement-strategy")),
             NodeHealthStrategy = health,
             HealthScores = ReadHealthScores(properties, health),
             StartFailureIsFatal = values.Flag(
-                properties.Take("start-failure-is-fatal"), "'start-failure-is-fatal'", usual.StartFailureIsFatal),
+                properties.Get("start-failure-is-fatal"), "'start-failure-is-fatal'", usual.StartFailureIsFatal),
             MaintenanceMode = values.Flag(
-                properties.Take("maintenance-mode"), "'maintenance-mode'", usual.MaintenanceMode),
+                properties.Get("maintenance-mode"), "'maintenance-mode'", usual.MaintenanceMode),
             IsFencingDisarmed = values.Flag(
-                properties.Take("fencing-disarmed"), "'fencing-disarmed'", otherwise: false),
+                properties.Get("fencing-disarmed"), "'fencing-disarmed'", otherwise: false),
             StopAllResources = values.Flag(
-                properties.Take("stop-all-resources"), "'stop-all-resources'", otherwise: false),
+                properties.Get("stop-all-resources"), "'stop-all-resources'", otherwise: false),
             SymmetricCluster = values.Flag(
-                properties.Take("symmetric-cluster"), "'symmetric-cluster'", otherwise: true),
-            ShutdownLock = values.Flag(properties.Take("shutdown-lock"), "'shutdown-lock'", otherwise: false),
+                properties.Get("symmetric-cluster"), "'symmetric-cluster'", otherwise: true),
+            ShutdownLock = values.Flag(properties.Get("shutdown-lock"), "'shutdown-lock'", otherwise: false),
             ShutdownLockLimit = TimeOrZero("shutdown-lock-limit"),
             IsFounded = values.Word(
-                properties.Take("initial-cluster-state"), "'initial-cluster-state'", false,
+                properties.Get("initial-cluster-state"), "'initial-cluster-state'", false,
                 [("new", false), ("existing", true)]),
-            Routers = ReadRouters(properties.Take("routers")),
-            AgentEnvironment = EnvironmentText.Read(values, properties.Take(EnvironmentText.Key)),
+            Routers = ReadRouters(properties.Get("routers")),
+            AgentEnvironment = EnvironmentText.Read(values, properties.Get(EnvironmentText.Key)),
             SickNodeHandover = TimeOrZero("sick-node-handover"),
             ImpairedNodeWaits = values.Flag(
-                properties.Take("impaired-node-waits"), "'impaired-node-waits'", otherwise: true),
+                properties.Get("impaired-node-waits"), "'impaired-node-waits'", otherwise: true),
             PriorityFencingDelay = TimeOrZero("priority-fencing-delay"),
             FenceLoopWindow = values.Time(
-                properties.Take("fence-loop-window"), "'fence-loop-window'", usual.FenceLoopWindow, zeroAllowed: true),
+                properties.Get("fence-loop-window"), "'fence-loop-window'", usual.FenceLoopWindow, zeroAllowed: true),
             BatchLimit = Limit("batch-limit", otherwise: 0, least: 0),
             NodeActionLimit = Limit("node-action-limit", usual.NodeActionLimit, least: 1),
             MigrationLimit = Limit("migration-limit", otherwise: 0, least: 0),
@@ -129,10 +129,10 @@ internal sealed class OptionsReader(ValueReader values)
         return read;
 
         TimeSpan TimeOrZero(string key) =>
-            values.Time(properties.Take(key), $"'{key}'", otherwise: default, zeroAllowed: true);
+            values.Time(properties.Get(key), $"'{key}'", otherwise: default, zeroAllowed: true);
 
         int Limit(string key, int otherwise, int least, int most = 1000) =>
-            values.Number(properties.Take(key), $"'{key}'", otherwise, least, most);
+            values.Number(properties.Get(key), $"'{key}'", otherwise, least, most);
     }
 
     private string[] ReadRouters(YamlNode? node)
@@ -165,11 +165,11 @@ internal sealed class OptionsReader(ValueReader values)
     private HealthScores ReadHealthScores(MappingReader properties, NodeHealthStrategy strategy) =>
         HealthScores.Read((key, otherwise) =>
         {
-            if (!strategy.Counts(key) && properties.Take(key) is { } given)
+            if (!strategy.Counts(key) && properties.Get(key) is { } given)
                 values.Diagnostics.Error(
                     given.Place, Codes.Contradiction,
                     $"'{key}' counts for nothing here; remove it, or write 'node-health-strategy: progressive'");
-            return ScoreText.Read(values, properties.Take(key), $"'{key}'", otherwise);
+            return ScoreText.Read(values, properties.Get(key), $"'{key}'", otherwise);
         });
 
     private NoQuorumPolicy ReadPolicy(YamlNode? node, bool hasFencing)

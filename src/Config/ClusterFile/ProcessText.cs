@@ -12,7 +12,7 @@ internal static class ProcessText
         if (values.Mapping(node, "'process'") is not { } text) return ProcessOptions.None;
         var options = ResourceOptions.Process.Read(values, text, ProcessOptions.None) with
         {
-            Limits = [.. ReadLimits(values, text.Take("limits"))],
+            Limits = [.. ReadLimits(values, text.Get("limits"))],
         };
         text.Finish();
         if (options.User != "" && agent is YamlScalar name && name.Value.Split(':') is [not "ocf", _])
@@ -32,7 +32,7 @@ internal static class ProcessText
         if (values.Mapping(node, "'limits'") is not { } limits) yield break;
         foreach (var name in Limits)
         {
-            if (values.Scalar(limits.Take(name), $"'{name}'") is not { Value: var value } limit) continue;
+            if (values.Scalar(limits.Get(name), $"'{name}'") is not { Value: var value } limit) continue;
             if (value != "unlimited" && !(value.All(char.IsAsciiDigit) && ulong.TryParse(value, out _)))
                 values.Diagnostics.Error(limit.Place, Codes.OutOfBounds, $"'{name}' is a whole number, or unlimited");
             yield return KeyValuePair.Create(name, value);

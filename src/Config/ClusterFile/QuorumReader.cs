@@ -17,9 +17,9 @@ internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> 
     public QuorumOptions Read(YamlNode? node)
     {
         if (values.Mapping(node, "'quorum'") is not { } quorum) return new QuorumOptions();
-        var flag = quorum.Take("two-node");
+        var flag = quorum.Get("two-node");
         var twoNode = values.Flag(flag, "'two-node'", otherwise: false);
-        var waitForAll = values.Flag(quorum.Take("wait-for-all"), "'wait-for-all'", twoNode);
+        var waitForAll = values.Flag(quorum.Get("wait-for-all"), "'wait-for-all'", twoNode);
         if (twoNode && flag is not null && (members.Count != 2 || members.Any(each => each.Votes != 1)))
             Error(flag, Codes.BadCluster,
                 $"'two-node' needs exactly two nodes with one vote each; there are {members.Count}");
@@ -27,13 +27,13 @@ internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> 
         {
             AutoTieBreaker = ReadAutoTieBreaker(quorum),
             LastManStanding = ReadLastManStanding(quorum),
-            Device = ReadDevice(quorum.Take("device")),
-            Disk = ReadDisk(quorum.Take("disk")),
+            Device = ReadDevice(quorum.Get("device")),
+            Disk = ReadDisk(quorum.Get("disk")),
         };
         quorum.NotYet("expected-votes", "allow-downscale");
         quorum.Finish();
         if (ConflictIn(options) is var (key, reason))
-            Error(quorum.Take(key) ?? quorum.Mapping, Codes.Contradiction, $"'{key}' {reason}");
+            Error(quorum.Get(key) ?? quorum.Mapping, Codes.Contradiction, $"'{key}' {reason}");
         return options;
     }
 
@@ -65,8 +65,8 @@ internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> 
     /// </summary>
     private bool IsOn(MappingReader quorum, string rule, string parameter, out YamlNode? given)
     {
-        var isOn = values.Flag(quorum.Take(rule), $"'{rule}'", otherwise: false);
-        given = quorum.Take(parameter);
+        var isOn = values.Flag(quorum.Get(rule), $"'{rule}'", otherwise: false);
+        given = quorum.Get(parameter);
         if (given is not null && !isOn)
             Error(given, Codes.Contradiction, $"'{parameter}' needs '{rule}: true'; add that, or remove it");
         return isOn;
@@ -90,7 +90,7 @@ internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> 
     {
         if (values.Mapping(node, "'device'") is not { } device) return null;
         var algorithm = values.Word(
-            device.Take("algorithm"), "'algorithm'", DeviceAlgorithm.FfSplit,
+            device.Get("algorithm"), "'algorithm'", DeviceAlgorithm.FfSplit,
             ("ffsplit", DeviceAlgorithm.FfSplit), ("lms", DeviceAlgorithm.Lms));
         return ReadWitness(device, new QuorumDeviceOptions(ArbiterText.Read(values, device, isReal), algorithm));
     }
@@ -109,9 +109,9 @@ internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> 
     {
         witness = witness with
         {
-            TieBreaker = ReadTieBreaker(given.Take("tie-breaker"), "tie-breaker", isAlone: true),
+            TieBreaker = ReadTieBreaker(given.Get("tie-breaker"), "tie-breaker", isAlone: true),
             Timeout = ReadTime(given, "timeout", witness.Timeout),
-            Heuristics = ReadHeuristics(given.Take("heuristics")),
+            Heuristics = ReadHeuristics(given.Get("heuristics")),
         };
         given.Finish();
         return witness;
@@ -122,9 +122,9 @@ internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> 
         var defaults = new HeuristicsOptions();
         if (values.Mapping(node, "'heuristics'") is not { } given) return defaults;
         var mode = values.Word(
-            given.Take("mode"), "'mode'", HeuristicsMode.On,
+            given.Get("mode"), "'mode'", HeuristicsMode.On,
             ("on", HeuristicsMode.On), ("sync", HeuristicsMode.Sync), ("off", HeuristicsMode.Off));
-        var entries = values.Mapping(given.Take("exec"), "'exec'")?.Mapping.Entries ?? [];
+        var entries = values.Mapping(given.Get("exec"), "'exec'")?.Mapping.Entries ?? [];
         if (entries.Count > MaxHeuristics || (entries.Count == 0 && mode != HeuristicsMode.Off))
             Error(given.Mapping, Codes.OutOfBounds,
                 $"'heuristics' needs 1 to {MaxHeuristics} commands, as in 'exec: {{router: /bin/ping -c1 10.0.0.1}}'");
@@ -166,7 +166,7 @@ internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> 
 
     private TimeSpan ReadTime(MappingReader given, string key, TimeSpan otherwise)
     {
-        if (given.Take(key) is not { } node) return otherwise;
+        if (given.Get(key) is not { } node) return otherwise;
         var time = values.Time(node, $"'{key}'", otherwise);
         if (time < TimeSpan.FromMilliseconds(100) || time > TimeSpan.FromHours(1))
             Error(node, Codes.OutOfBounds, $"'{key}' must be from 100ms to 1h");

@@ -20,7 +20,7 @@ internal sealed class ResourceSets(ValueReader values)
         {
             if (values.Named(item, "template") is not { } template) continue;
             template.Require("agent");
-            if (template.Take("template") is { } nested)
+            if (template.Get("template") is { } nested)
                 values.Diagnostics.Error(
                     nested.Place, Codes.Contradiction, "a template cannot have a template; write its settings out");
             if (values.Scalar(template.Require("id"), "'id'") is { } id && TryDeclare(id))

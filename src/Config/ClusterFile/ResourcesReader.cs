@@ -28,9 +28,9 @@ internal sealed class ResourcesReader(
     {
         var id = ReadId(reader);
         var where = $"resource '{id}'";
-        var members = reader.Take("group");
+        var members = reader.Get("group");
         var scores = ReadScores(reader, id);
-        var cloneNode = reader.Take("clone");
+        var cloneNode = reader.Get("clone");
         var isUnique = cloneNode is YamlMapping options && options.FlagOf("globally-unique") == true;
         var clone = isUnique ? null : CloneReader.Read(values, cloneNode, where, nodes.Count);
         // Reserve 'ID-clone', which is the clone's name in the scheduler and its reports.
@@ -40,9 +40,9 @@ internal sealed class ResourcesReader(
                 Codes.DuplicateName,
                 $"'{id}-clone' is the name of the clone; rename the other resource");
         reader.NotYet("with", "start-after", "order", "colocation");
-        reader.Take("bundle");
+        reader.Get("bundle");
         List<Resource> resources = [];
-        var meta = values.Mapping(reader.Take("meta"), $"'meta' of {where}");
+        var meta = values.Mapping(reader.Get("meta"), $"'meta' of {where}");
         var group = ResourceOptions.Group.Read(
             values, meta, ResourceOptions.Group.Defaults with { Stickiness = properties.Stickiness });
         var inherited = FinishMeta(meta, ResourceOptions.DefaultsOf(reader.Mapping.TextOf("agent")));
@@ -57,7 +57,7 @@ internal sealed class ResourcesReader(
                     reader.Mapping.Place,
                     Codes.Contradiction,
                     $"{where} has both 'agent' and 'group'; it is one or the other");
-            reader.Take("agent");
+            reader.Get("agent");
             foreach (var item in values.List(members, "'group'"))
                 if (values.Named(sets.Fill(item), "resource") is { } member)
                     resources.Add(ReadMember(member, inherited));
@@ -75,12 +75,12 @@ internal sealed class ResourcesReader(
     private void Add(MappingReader reader, bool isUnique, ResourceGroup group)
     {
         var where = $"resource '{group.Id}'";
-        var bundle = reader.Take("bundle");
-        if (bundle is not null && (reader.Take("group") is null || reader.Take("clone") is not null))
+        var bundle = reader.Get("bundle");
+        if (bundle is not null && (reader.Get("group") is null || reader.Get("clone") is not null))
             values.Diagnostics.Error(
                 bundle.Place, Codes.Contradiction, "a bundle has its resources under 'group', and has no 'clone'");
         var unique = isUnique
-            ? UniqueCloneText.ReadClone(values, reader.Take("clone"), where, group, nodes.Count)
+            ? UniqueCloneText.ReadClone(values, reader.Get("clone"), where, group, nodes.Count)
             : UniqueCloneText.ReadBundle(values, bundle, where, group);
         if (unique is null || group.Members.Count == 0) _groups.Add(group);
         else AddInstances(unique, reader.Mapping.Place);
@@ -119,9 +119,9 @@ internal sealed class ResourcesReader(
     private Resource ReadMember(MappingReader reader, Resource inherited)
     {
         var id = ReadId(reader);
-        var meta = values.Mapping(reader.Take("meta"), $"'meta' of resource '{id}'");
+        var meta = values.Mapping(reader.Get("meta"), $"'meta' of resource '{id}'");
         foreach (var key in ResourceOptions.Group.Options.Select(option => option.Name))
-            if (meta?.Take(key) is { } node && ResourceOptions.Member.Options.All(option => option.Name != key))
+            if (meta?.Get(key) is { } node && ResourceOptions.Member.Options.All(option => option.Name != key))
                 values.Diagnostics.Error(
                     node.Place,
                     Codes.Contradiction,
@@ -153,13 +153,13 @@ internal sealed class ResourcesReader(
             Index = _resources++,
             Id = id,
             Agent = ReadAgent(agent),
-            Parameters = ParameterText.Read(values, reader.Take("params")),
-            OnFail = OnFailText.Read(values, reader.Take("on-fail"), properties),
-            Process = ProcessText.Read(values, reader.Take("process"), agent),
-            Utilization = UtilizationText.Read(values, reader.Take("utilization")),
+            Parameters = ParameterText.Read(values, reader.Get("params")),
+            OnFail = OnFailText.Read(values, reader.Get("on-fail"), properties),
+            Process = ProcessText.Read(values, reader.Get("process"), agent),
+            Utilization = UtilizationText.Read(values, reader.Get("utilization")),
         };
         if (resource.RestartsWithoutLimit) resource = resource.WithExplicitThreshold();
-        return WatchText.Read(values, reader.Take("watch"), resource);
+        return WatchText.Read(values, reader.Get("watch"), resource);
     }
 
     private string ReadId(MappingReader reader)
@@ -202,8 +202,8 @@ internal sealed class ResourcesReader(
     private int[] ReadScores(MappingReader reader, string id)
     {
         var scores = new int[nodes.Ids.IndexLimit];
-        Add(reader.Take("prefer"), "'prefer'", sign: 1);
-        Add(reader.Take("avoid"), "'avoid'", sign: -1);
+        Add(reader.Get("prefer"), "'prefer'", sign: 1);
+        Add(reader.Get("avoid"), "'avoid'", sign: -1);
         return scores;
 
         void Add(YamlNode? node, string where, int sign)

@@ -76,7 +76,7 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
 
     private TimeSpan ReadTime(MappingReader given, string key, TimeSpan otherwise)
     {
-        if (given.Take(key) is not { } node) return otherwise;
+        if (given.Get(key) is not { } node) return otherwise;
         var time = values.Time(node, $"'{key}'", otherwise);
         if (time >= TimeSpan.FromSeconds(1) && time <= ArbitratedTicket.MaxTime) return time;
         Error(node, Codes.OutOfBounds, $"'{key}' must be from 1s to 24h");

@@ -41,16 +41,16 @@ public static class UniqueCloneText
         ValueReader values, YamlNode? node, string where, ResourceGroup pattern, int nodes)
     {
         if (values.Mapping(node, $"'clone' of {where}") is not { } clone) return null;
-        clone.Take("globally-unique");
-        var max = values.Number(clone.Take("clone-max"), "'clone-max'", nodes, least: 1, UniqueClone.MostInstances);
+        clone.Get("globally-unique");
+        var max = values.Number(clone.Get("clone-max"), "'clone-max'", nodes, least: 1, UniqueClone.MostInstances);
         var nodeMax = values.Number(
-            clone.Take("clone-node-max"), "'clone-node-max'", otherwise: 1, least: 1, UniqueClone.MostInstances);
-        var isOrdered = values.Flag(clone.Take("ordered"), "'ordered'", otherwise: false);
+            clone.Get("clone-node-max"), "'clone-node-max'", otherwise: 1, least: 1, UniqueClone.MostInstances);
+        var isOrdered = values.Flag(clone.Get("ordered"), "'ordered'", otherwise: false);
         var promoted = CloneReader.ReadPromotedMax(values, clone, where, max);
         var promotedOnNode = values.Number(
-            clone.Take("promoted-node-max"), "'promoted-node-max'", otherwise: 1, least: 1, nodeMax);
+            clone.Get("promoted-node-max"), "'promoted-node-max'", otherwise: 1, least: 1, nodeMax);
         foreach (var key in (string[])["notify", "interleave", "clone-min"])
-            if (clone.Take(key) is { } given and not YamlScalar { Flag: false })
+            if (clone.Get(key) is { } given and not YamlScalar { Flag: false })
                 values.Diagnostics.Error(
                     given.Place, Codes.Contradiction,
                     $"only an anonymous clone has '{key}'; remove it, or 'globally-unique'");
@@ -65,26 +65,26 @@ public static class UniqueCloneText
     {
         if (values.Mapping(node, $"'bundle' of {where}") is not { } bundle) return null;
         var max = values.Number(
-            bundle.Take("replicas"), "'replicas'", otherwise: 1, least: 1, UniqueClone.MostInstances);
+            bundle.Get("replicas"), "'replicas'", otherwise: 1, least: 1, UniqueClone.MostInstances);
         var nodeMax = values.Number(
-            bundle.Take("replicas-per-host"), "'replicas-per-host'", otherwise: 1, least: 1, UniqueClone.MostInstances);
+            bundle.Get("replicas-per-host"), "'replicas-per-host'", otherwise: 1, least: 1, UniqueClone.MostInstances);
         var network = new List<KeyValuePair<string, string>>();
-        if (values.Mapping(bundle.Take("network"), "'network'") is { } given)
+        if (values.Mapping(bundle.Get("network"), "'network'") is { } given)
         {
             given.Require(FirstAddress);
             foreach (var (key, _) in NetworkKeys)
-                if (values.Scalar(given.Take(key), $"'{key}'") is { } value)
+                if (values.Scalar(given.Get(key), $"'{key}'") is { } value)
                     network.Add(new(key, value.Value));
             given.Finish();
         }
 
-        if (bundle.Take("image") is { } image)
+        if (bundle.Get("image") is { } image)
             values.Diagnostics.Error(
                 image.Place,
                 Codes.Contradiction,
                 "a bundle starts no container by itself; put an agent such as ocf:heartbeat:podman into its 'group'");
         foreach (var key in (string[])["promotable", "promoted-max", "notify"])
-            if (bundle.Take(key) is { } unfit)
+            if (bundle.Get(key) is { } unfit)
                 values.Diagnostics.Error(
                     unfit.Place, Codes.Contradiction,
                     $"replicas have no '{key}'; remove it, or write a 'clone' in the place of the 'bundle'");

@@ -17,14 +17,14 @@ internal static class WatchText
     {
         if (values.Mapping(node, $"'watch' of resource '{resource.Id}'") is not { } text) return resource;
         var failures = values.Number(
-            text.Take("failures"), "'failures'", otherwise: 1, least: 1, WatchOptions.MaxWindow);
+            text.Get("failures"), "'failures'", otherwise: 1, least: 1, WatchOptions.MaxWindow);
         var watch = ResourceOptions.Watch.Read(values, text, WatchOptions.None) with
         {
-            Monitors = [.. ReadMonitors(values, text.Take("monitors"), resource.MonitorTimeout)],
+            Monitors = [.. ReadMonitors(values, text.Get("monitors"), resource.MonitorTimeout)],
             Failures = failures,
-            Window = values.Number(text.Take("out-of"), "'out-of'", failures, failures, WatchOptions.MaxWindow),
+            Window = values.Number(text.Get("out-of"), "'out-of'", failures, failures, WatchOptions.MaxWindow),
         };
-        if (text.Take("reports") is null) watch = watch with { TakesReports = DefaultsOf(watch).TakesReports };
+        if (text.Get("reports") is null) watch = watch with { TakesReports = DefaultsOf(watch).TakesReports };
         text.Finish();
         foreach (var (key, fault) in FaultsOf(watch, resource.Monitor))
             values.Diagnostics.Error(
@@ -58,9 +58,9 @@ internal static class WatchText
             if (values.Mapping(item, "a monitor") is not { } monitor) continue;
             yield return new RecurringMonitor(
                 values.Time(monitor.Require("interval"), "'interval'", TimeSpan.Zero),
-                values.Time(monitor.Take("timeout"), "'timeout'", timeout),
-                values.Number(monitor.Take("depth"), "'depth'", otherwise: 0, least: 0, MaxDepth),
-                values.Word(monitor.Take("role"), "'role'", MonitorRole.Started, Roles));
+                values.Time(monitor.Get("timeout"), "'timeout'", timeout),
+                values.Number(monitor.Get("depth"), "'depth'", otherwise: 0, least: 0, MaxDepth),
+                values.Word(monitor.Get("role"), "'role'", MonitorRole.Started, Roles));
             monitor.Finish();
         }
     }

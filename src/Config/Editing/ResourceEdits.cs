@@ -10,7 +10,7 @@ public sealed record CreateResource(string Id, string Agent, IReadOnlyList<strin
     {
         if (WhyTaken(file, Id, Agent) is { } taken) return taken;
         var words = new ResourceWords(new MappingBuilder().Add("id", Id).Add("agent", Agent).Mapping);
-        if (words.Take(Words) is { } wrong) return EditFault.Misread(wrong);
+        if (words.Apply(Words) is { } wrong) return EditFault.Misread(wrong);
         var resource = words.Resource;
         file = words.Group == "" ? ResourceTree.Add(file, resource) : ResourceTree.AddTo(words.Group, file, resource);
         return null;
@@ -40,7 +40,7 @@ public sealed record UpdateResource(string Id, IReadOnlyList<string> Words) : Fi
         var changed = ResourceTree.Replace(file, Id, resource =>
         {
             var words = new ResourceWords(resource);
-            wrong = words.Take(Words) ?? (words.Group == "" ? null : "a resource cannot go to another group");
+            wrong = words.Apply(Words) ?? (words.Group == "" ? null : "a resource cannot go to another group");
             return words.Resource;
         });
         if (changed is null) return ResourceTree.Unknown(file, Id);

@@ -23,7 +23,7 @@ internal sealed class ResourceWords(YamlMapping resource)
     public string Group { get; private set; } = "";
 
     /// <summary>Applies the words to the resource. Returns the error, or null on success.</summary>
-    public string? Take(IEnumerable<string> words)
+    public string? Apply(IEnumerable<string> words)
     {
         foreach (var word in words)
             if ((word.Split('=', 2) is [var name, var value] ? Put(name, value) : Begin(word)) is { } wrong)

@@ -14,7 +14,7 @@ internal sealed class MappingReader(YamlMapping mapping, string where, Diagnosti
     /// <summary>How messages refer to this mapping, such as "step 'cut'".</summary>
     public string Where => where;
 
-    public YamlNode? Take(string key)
+    public YamlNode? Get(string key)
     {
         _known.Add(key);
         return mapping.Find(key);
@@ -24,7 +24,7 @@ internal sealed class MappingReader(YamlMapping mapping, string where, Diagnosti
 
     public YamlNode? Require(string key)
     {
-        var value = Take(key);
+        var value = Get(key);
         if (value is null) diagnostics.Error(mapping.Place, Codes.MissingKey, $"{where} lacks the key '{key}'");
         return value;
     }

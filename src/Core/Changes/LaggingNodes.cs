@@ -41,7 +41,7 @@ internal sealed class LaggingNodes(ChangeContext context, RevisionFollower follo
             ? OwnLag.Of($"{lag.Report.Revision}", lag.Report.Why)
             : PeerLag.About(context.LastNameOf(lag.Node), $"{lag.Report.Revision}", lag.Report.Why);
 
-    public void Take(Instant now, NodeId node, RevisionFailed report)
+    public void RecordReport(Instant now, NodeId node, RevisionFailed report)
     {
         var index = _lags.FindIndex(each => each.Node == node);
         if (report.Why == "") _lags.RemoveAll(each => each.Node == node);
@@ -72,7 +72,7 @@ internal sealed class LaggingNodes(ChangeContext context, RevisionFollower follo
         var isSpoken = context.Level >= FeatureLevel.MemberTrials;
         if (isSpoken && (own.Why != "" || Nodes.Contains(context.Self)))
             effects.Send(cluster.AllNodes - context.Self, own);
-        Take(now, context.Self, own);
+        RecordReport(now, context.Self, own);
         _lags.RemoveAll(each => now - each.At > cluster.Timing.Patience);
         if (isSpoken) Avoid(now, effects);
         return true;

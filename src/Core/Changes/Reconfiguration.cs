@@ -175,18 +175,18 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRec
                 _trials.OnTried(tried, effects);
                 break;
             case RevisionFailed failed:
-                _lagging.Take(input.Now, input.From, failed);
+                _lagging.RecordReport(input.Now, input.From, failed);
                 break;
             case QuorumDecided decided:
                 _removal.OnViewEnding(input.Now);
-                _context.Take(decided);
+                _context.Apply(decided);
                 _strangers.OnQuorumDecided(effects);
                 break;
             case ElectorateEstablished established:
-                _context.Take(established);
+                _context.Apply(established);
                 break;
             case FencingChanged changed:
-                _context.Take(changed);
+                _context.Apply(changed);
                 break;
             case DecisionsLogged logged:
                 _context.Decisions = logged;

@@ -95,7 +95,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
                 own.OnDone(effects);
                 break;
             case PeerJudged judged:
-                if (_nodes.Take(judged) && IsOpen(Topics.Liveness) && node.Knows(judged.Peer))
+                if (_nodes.Apply(judged) && IsOpen(Topics.Liveness) && node.Knows(judged.Peer))
                     _common?.Add(_nodes.JudgementOf(judged.Peer));
                 break;
             case GroupSizeChanged(var group, var members) when IsOpen(Topics.Groups):

@@ -15,7 +15,7 @@ internal sealed class NodeNews(ComponentContext node)
     private long? _lostAt;
 
     /// <returns>True if the peer's condition has changed; false if only a complaint about it has.</returns>
-    public bool Take(PeerJudged judged)
+    public bool Apply(PeerJudged judged)
     {
         Invariant.That(judged.Peer != node.Self);
         NodeSet.Of(judged.Peer).MakeRoomIn(ref _conditions);

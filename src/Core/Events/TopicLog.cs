@@ -65,7 +65,7 @@ internal sealed class TopicLog
             var lowest = Array.FindLastIndex(_kept, kept => kept > 0);
             if (isChronicle && lowest < header.Priority && count < Topics.MaxEvents) break;
             // Usually all events have the same priority, and then no header has to be decoded.
-            Drop(_kept[lowest] == count ? Events.First() : TakeOldest(lowest), lowest);
+            Drop(_kept[lowest] == count ? Events.First() : FindOldest(lowest), lowest);
         }
 
         _kept[header.Priority]++;
@@ -76,7 +76,7 @@ internal sealed class TopicLog
         return Save(_last);
     }
 
-    public StateResult Take(TopicCall call)
+    public StateResult Apply(TopicCall call)
     {
         var cursor = _key + Topics.Cursor + call.Cursor;
         var number = call.Number ?? _last;
@@ -138,7 +138,7 @@ internal sealed class TopicLog
     /// Finds the oldest event of a priority, which the caller drops. The search resumes where the last one ended;
     /// otherwise each new event would decode the headers of all the higher-priority events that have accumulated.
     /// </summary>
-    private StateEntry TakeOldest(int priority)
+    private StateEntry FindOldest(int priority)
     {
         var from = StateTopic.KeyOf(_key, _oldest?[priority] ?? 0);
         var oldest = _state.Below(StateTopic.PrefixOf(_key), from).First(each => HeaderOf(each).Priority == priority);

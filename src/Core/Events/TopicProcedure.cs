@@ -35,6 +35,6 @@ internal sealed class TopicProcedure : StateProcedure
         var log = new TopicLog(state, call.Key);
         return call.Kind == StateActionKind.Publish
             ? log.Publish(call.Value, call.Data.Unpack<EventHeader>())
-            : log.Take(call.Data.Unpack<TopicCall>());
+            : log.Apply(call.Data.Unpack<TopicCall>());
     }
 }

@@ -53,7 +53,7 @@ internal sealed class HeldEffects(int most)
     /// Removes and returns the effects that wait for no write later than the given one. The list is valid until the
     /// next call.
     /// </summary>
-    public List<HeldEffect> Take(long durable)
+    public List<HeldEffect> TakeDurable(long durable)
     {
         _taken.Clear();
         var kept = 0;

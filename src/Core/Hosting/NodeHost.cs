@@ -209,7 +209,7 @@ public sealed class NodeHost
         Invariant.That(sequence <= _written);
         _durable = Math.Max(_durable, sequence);
         _diskSilentSince = _ports.Clock.Now;
-        foreach (var held in _held.Take(_durable))
+        foreach (var held in _held.TakeDurable(_durable))
             if (!IsHalted && IsActive(held.Component)) Release(held);
         if (!IsHalted) Drain();
     }

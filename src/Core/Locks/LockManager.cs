@@ -133,7 +133,7 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
 
     public void Step(in Input input, Effects effects)
     {
-        OnTenure(_tenure.Take(input), input.Now, effects);
+        OnTenure(_tenure.Handle(input), input.Now, effects);
         switch (input.Event)
         {
             case LockMessage message:
@@ -144,7 +144,7 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
                 break;
             case Reconfigured changed:
                 _node.Configuration = changed.Next;
-                _wishes.Take(changed.Next.Timing.Token);
+                _wishes.SetTimeout(changed.Next.Timing.Token);
                 break;
             case LockPostDue:
                 _term?.Send(effects);
@@ -173,7 +173,7 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
 
         if (_isTooEarly) _lists.AnswerTooEarly(_report, input.Now, effects);
         if (_term is { IsReady: true } && _isQuorate && Awaited.IsEmpty) _term.Open(effects);
-        TakeOwnPost(effects);
+        HandleOwnMessages(effects);
         _releases.Advance(effects);
     }
 
@@ -201,14 +201,14 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
                 break;
             case TenureChange.Confirmed:
                 _wishes.GiveWaiting(_locks.All, now, effects);
-                TakeEarly(now, effects);
+                HandleEarlyMessages(now, effects);
                 break;
         }
 
-        TakeOwnPost(effects);
+        HandleOwnMessages(effects);
     }
 
-    private void TakeOwnPost(Effects effects)
+    private void HandleOwnMessages(Effects effects)
     {
         while (_term is { } term && _post.TryTakeOwn(out var orders, out var news))
         {
@@ -231,11 +231,11 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
         _wishes.Begin(view, now, effects);
         _purges.Abort(effects);
         _lists.Begin(view, effects);
-        TakeEarly(now, effects);
+        HandleEarlyMessages(now, effects);
         Invariant.That(!_term.IsOpen && _delegated.Count == 0);
     }
 
-    private void TakeEarly(Instant now, Effects effects)
+    private void HandleEarlyMessages(Instant now, Effects effects)
     {
         var early = _early.ToArray();
         _early.Clear();

@@ -64,7 +64,7 @@ internal sealed class LockTerm(
     {
         Invariant.That(news.Outcome == LockOutcome.Granted);
         Master.Follow(news.Token);
-        if (news.Delegated != "") Master.Take(news, locks.Find(news.Number), effects);
+        if (news.Delegated != "") Master.AcceptDelegation(news, locks.Find(news.Number), effects);
     }
 
     public void Send(Effects effects) => post.Send(view.Id, Master.LastToken, effects);
@@ -104,7 +104,7 @@ internal sealed class LockTerm(
             case LocksWanted wanted:
                 effects.Send(from, Handover.Part(from, wanted.From, locks));
                 break;
-            case LocksBrought brought when Intake.TryTake(from, brought, effects):
+            case LocksBrought brought when Intake.TryAccept(from, brought, effects):
                 Master.Restore(from, brought, effects);
                 break;
             case LocksOrdered ordered:

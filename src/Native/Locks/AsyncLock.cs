@@ -44,7 +44,7 @@ internal sealed class AsyncLock(LockspaceClient space, string name, string owner
         space.Add(this);
         _isPersistent = operation.Flags.HasFlag(LockFlags.Persistent);
         Begin(operation);
-        _call = Take(operation.Mode, operation.WaitTimeout, operation.Flags, told => OnAnswer(operation, told));
+        _call = SendAcquire(operation.Mode, operation.WaitTimeout, operation.Flags, told => OnAnswer(operation, told));
     }
 
     public void Convert(LockOperation operation)
@@ -57,7 +57,7 @@ internal sealed class AsyncLock(LockspaceClient space, string name, string owner
         Begin(operation);
         if (!becomesPersistent) SendConversion(operation, told => OnAnswer(operation, told));
         else
-            Take(
+            SendAcquire(
                 LockMode.Null, operation.WaitTimeout, LockFlags.Persistent | LockFlags.NoOrder,
                 told => OnReplacement(operation, told));
     }
@@ -120,7 +120,7 @@ internal sealed class AsyncLock(LockspaceClient space, string name, string owner
                 Cancel(Errno.ETIMEDOUT);
     }
 
-    private ulong Take(LockMode mode, TimeSpan timeout, LockFlags flags, Action<ClientTold> answered)
+    private ulong SendAcquire(LockMode mode, TimeSpan timeout, LockFlags flags, Action<ClientTold> answered)
     {
         var take = new TakeLock(name, mode, timeout, LockspaceClient.Program, owner, (uint)flags, space.Root);
         return space.Channel.Ask(take, told =>

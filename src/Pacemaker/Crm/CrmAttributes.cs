@@ -16,7 +16,7 @@ internal static class CrmAttributes
     /// Parses a description, or a list that begins with one of the keywords, into the parent. Returns false if neither
     /// comes next.
     /// </summary>
-    public static bool TakeList(this CibStatement words, XElement parent, params string[] keywords)
+    public static bool ParseList(this CibStatement words, XElement parent, params string[] keywords)
     {
         if (words.TakePair("description") is { } description) description.SetOn(parent);
         else if (words.TakeKeyword(keywords) is not { } keyword) return false;
@@ -30,18 +30,18 @@ internal static class CrmAttributes
         return true;
     }
 
-    public static XElement TakeLists(this CibStatement words, XElement parent, params string[] keywords)
+    public static XElement ParseLists(this CibStatement words, XElement parent, params string[] keywords)
     {
-        while (words.TakeList(parent, keywords)) continue;
+        while (words.ParseList(parent, keywords)) continue;
         return parent;
     }
 
     /// <summary>Parses the content of a list into the attribute set, and returns the set.</summary>
     public static XElement Fill(this CibStatement words, XElement set)
     {
-        if (words.TakeOptions(set, "$id", "$id-ref").Attribute("id-ref") is not null) return set;
+        if (words.ParseOptions(set, "$id", "$id-ref").Attribute("id-ref") is not null) return set;
         set.SetAttributeValue("score", words.TakeScore());
-        words.TakeRules(set);
+        words.ParseRules(set);
         while (words.TakeIf(word => !word.Is(Keywords) && !word.IsLabel && word.Text is not ['=', ..]) is { } pair)
             set.Add(Pair(pair));
         return set;

@@ -28,12 +28,12 @@ internal static partial class CrmConstraints
             location.SetAttributeValue("rsc-pattern", pattern.Text[1..^1]);
         else location.SetAttributeValue("rsc", words.TakeName("a resource").Text);
 
-        words.TakeOptions(location, "role", "resource-discovery");
+        words.ParseOptions(location, "role", "resource-discovery");
         if (words.TakeScore() is { } score)
             location.Add(new XAttribute("score", score), new XAttribute("node", words.TakeName("a node").Text));
-        else if (words.Next?.Is("rule") == true) words.TakeRules(location);
+        else if (words.Next?.Is("rule") == true) words.ParseRules(location);
         else throw words.Expected("'rule', or a score such as 100: or -inf:");
-        return words.TakeOptions(location, "role", "resource-discovery");
+        return words.ParseOptions(location, "role", "resource-discovery");
     }
 
     public static XElement Colocation(CibStatement words)

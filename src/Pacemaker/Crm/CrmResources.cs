@@ -24,14 +24,14 @@ internal static class CrmResources
         var primitive = words.Begin(kind);
         if (words.Next?.Is(CrmAttributes.Keywords) == true) throw words.Expected("an agent");
         SetAgent(primitive, words.TakeName("an agent"));
-        words.TakeOptions(primitive, "description");
+        words.ParseOptions(primitive, "description");
         if (words.Next is { IsPair: true } first) primitive.Add(words.Fill(first.Element("instance_attributes")));
         while (true)
         {
-            words.TakeLists(primitive, "params", "meta", "utilization");
+            words.ParseLists(primitive, "params", "meta", "utilization");
             if (words.TakeKeyword("op", "operations") is not { } keyword) return primitive;
             if (keyword.Is("op")) OperationsOf(primitive, keyword).Add(Operation(keyword, words));
-            else words.TakeOptions(OperationsOf(primitive, keyword), "$id", "$id-ref");
+            else words.ParseOptions(OperationsOf(primitive, keyword), "$id", "$id-ref");
         }
     }
 
@@ -41,7 +41,7 @@ internal static class CrmResources
         var container = words.Begin(kind);
         do container.Add(Member(words));
         while (kind == "group" && words.Next is { IsPair: false } next && !next.Is("meta", "params", "utilization"));
-        return words.TakeLists(container, "meta", "params", "utilization");
+        return words.ParseLists(container, "meta", "params", "utilization");
     }
 
     public static XElement Bundle(CibStatement words)
@@ -49,13 +49,13 @@ internal static class CrmResources
         var bundle = words.Begin("bundle");
         while (true)
         {
-            words.TakeLists(bundle, "meta");
+            words.ParseLists(bundle, "meta");
             if (words.TakeKeyword("primitive") is not null) bundle.Add(Member(words));
             else if (words.TakeKeyword("docker", "podman", "rkt", "network", "storage") is { } keyword)
             {
-                var part = words.TakeOptions(keyword.Element(keyword.Text));
+                var part = words.ParseOptions(keyword.Element(keyword.Text));
                 while (words.TakeKeyword(keyword.Is("network") ? "port-mapping" : "storage-mapping") is { } mapping)
-                    part.Add(words.TakeOptions(mapping.Element(mapping.Text)));
+                    part.Add(words.ParseOptions(mapping.Element(mapping.Text)));
                 bundle.Add(part);
             }
             else return bundle;
@@ -138,6 +138,6 @@ internal static class CrmResources
             else parameters.Add(CrmAttributes.Pair(pair));
         if (operation.Attribute("interval") is null) operation.SetAttributeValue("interval", "0");
         if (parameters.HasElements) operation.Add(parameters);
-        return words.TakeLists(operation, "op_params", "op_meta");
+        return words.ParseLists(operation, "op_params", "op_meta");
     }
 }

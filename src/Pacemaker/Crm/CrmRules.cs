@@ -26,11 +26,11 @@ internal static class CrmRules
     public static string? TakeScore(this CibStatement words) =>
         words.TakeIf(word => word.IsLabel && ScoreOf(word) is not null) is { } label ? ScoreOf(label) : null;
 
-    public static void TakeRules(this CibStatement words, XElement parent)
+    public static void ParseRules(this CibStatement words, XElement parent)
     {
         while (words.TakeKeyword("rule") is { } keyword)
         {
-            var rule = words.TakeOptions(keyword.Element("rule"), "$id", "$id-ref", "$role", "role");
+            var rule = words.ParseOptions(keyword.Element("rule"), "$id", "$id-ref", "$role", "role");
             parent.Add(rule);
             if (rule.Attribute("id-ref") is not null) continue;
             var score = words.TakeScore();

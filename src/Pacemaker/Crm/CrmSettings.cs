@@ -15,7 +15,7 @@ internal static class CrmSettings
         var node = words.Keyword.Element(
             "node", ("id", id ?? named[0]), ("uname", named[0]),
             ("type", named is [_, not "normal"] ? named[1] : null));
-        return words.TakeLists(node, "attributes", "utilization");
+        return words.ParseLists(node, "attributes", "utilization");
     }
 
     /// <summary>
@@ -64,7 +64,7 @@ internal static class CrmSettings
         alert.SetAttributeValue("path", words.TakeName("the path of an alert agent").Text);
         while (true)
         {
-            words.TakeLists(alert, "attributes", "meta");
+            words.ParseLists(alert, "attributes", "meta");
             if (words.TakeKeyword("select", "to") is not { } keyword) return alert;
             alert.Add(keyword.Is("to") ? Recipient(keyword, words) : Selection(keyword, words));
         }
@@ -97,7 +97,7 @@ internal static class CrmSettings
     {
         var hasBraces = words.TakeKeyword("{") is not null;
         var recipient = keyword.Element("recipient", ("value", words.Take("a recipient").Text));
-        words.TakeLists(recipient, "attributes", "meta");
+        words.ParseLists(recipient, "attributes", "meta");
         return hasBraces && words.TakeKeyword("}") is null ? throw words.Expected("'}'") : recipient;
     }
 

@@ -81,14 +81,14 @@ internal sealed record CorosyncSection(string File, string Name, int Line)
     /// Returns a numeric value and marks its key as handled. If the value is not a number, returns null and leaves the
     /// key unmarked.
     /// </summary>
-    public int? TakeNumber(string key)
+    public int? ConsumeNumber(string key)
     {
         var number = CibValue.Count(this[key] ?? "");
         if (number is not null) Taken.Add(key);
         return number;
     }
 
-    public string? Take(string key)
+    public string? Consume(string key)
     {
         Taken.Add(key);
         return this[key];

@@ -54,7 +54,7 @@ internal sealed class AlertImport(ImportLedger ledger)
     private AlertOptions OptionsOf(CibAlertSettings given, AlertOptions inherited)
     {
         var meta = new Attributes(ledger, given.Meta) { Impact = Operation };
-        var timeout = meta.Take("timeout", CibValue.Timeout) ?? inherited.Timeout;
+        var timeout = meta.Consume("timeout", CibValue.Timeout) ?? inherited.Timeout;
         if (timeout > Alert.MaxTimeout)
         {
             timeout = Alert.MaxTimeout;
@@ -64,7 +64,7 @@ internal sealed class AlertImport(ImportLedger ledger)
         // The ledger reports any parameter that is not imported here.
         var parameters = new Attributes(ledger, given.Parameters);
         return new AlertOptions(
-            meta.Flag("enabled", otherwise: true), timeout, meta.Take("timestamp-format") ?? inherited.TimestampFormat,
-            parameters.TakeAll(parameters.Names.Where(name => ParameterText.IsName(name) && !Alert.IsReserved(name))));
+            meta.Flag("enabled", otherwise: true), timeout, meta.Consume("timestamp-format") ?? inherited.TimestampFormat,
+            parameters.ConsumeAll(parameters.Names.Where(name => ParameterText.IsName(name) && !Alert.IsReserved(name))));
     }
 }

@@ -54,7 +54,7 @@ internal sealed class Attributes
     /// </param>
     public string? Peek(string name) => Find(name).FirstOrDefault().Value;
 
-    public string? Take(string name)
+    public string? Consume(string name)
     {
         foreach (var (index, pair) in Find(name).Index())
             if (pair.Source is { } source && index == 0) _ledger.Consume(source);
@@ -65,9 +65,9 @@ internal sealed class Attributes
     /// <summary>
     /// Consumes and parses a value. Returns null if it is missing or invalid, and reports an invalid one.
     /// </summary>
-    public T? Take<T>(string name, Func<string, T?> parse) where T : struct
+    public T? Consume<T>(string name, Func<string, T?> parse) where T : struct
     {
-        if (Take(name) is not { } text) return null;
+        if (Consume(name) is not { } text) return null;
         var value = parse(text);
         if (value is null) Remark(name, ImpactOf(name, Impact), "is left out: Ocf has no such value");
         return value;
@@ -79,18 +79,18 @@ internal sealed class Attributes
     public T? Unless<T>(T? own, string name, Func<string, T?> parse) where T : struct
     {
         foreach (var source in Find(name).Select(each => each.Source).OfType<CibElement>()) _ledger.Override(source);
-        return own ?? Take(name, parse);
+        return own ?? Consume(name, parse);
     }
 
-    public bool Flag(string name, bool otherwise) => Take(name, CibValue.Flag) ?? otherwise;
+    public bool Flag(string name, bool otherwise) => Consume(name, CibValue.Flag) ?? otherwise;
 
-    public int Score(string name, int otherwise) => Take(name, CibValue.Score) ?? otherwise;
+    public int Score(string name, int otherwise) => Consume(name, CibValue.Score) ?? otherwise;
 
-    public TimeSpan Time(string name) => Take(name, CibValue.Time) ?? TimeSpan.Zero;
+    public TimeSpan Time(string name) => Consume(name, CibValue.Time) ?? TimeSpan.Zero;
 
     public int Number(string name, int otherwise, int least, int most, ImportImpact? impact = null)
     {
-        var given = Take(name, text => CibValue.Count(text) ?? CibValue.Score(text)) ?? otherwise;
+        var given = Consume(name, text => CibValue.Count(text) ?? CibValue.Score(text)) ?? otherwise;
         var bounded = Math.Clamp(given, least, most);
         if (bounded != given) Remark(name, impact ?? Impact, $"became {bounded}: it can be {least} to {most} here");
         return bounded;
@@ -99,17 +99,17 @@ internal sealed class Attributes
     /// <summary>
     /// Consumes all pairs as utilization amounts: the capacity of a node, or the demand of a resource.
     /// </summary>
-    public List<KeyValuePair<string, int>> TakeAmounts() =>
+    public List<KeyValuePair<string, int>> ConsumeAmounts() =>
         [.. Names.Select(
             name => KeyValuePair.Create(PlainName.Of(name), Number(name, otherwise: 0, least: 0, most: 1_000_000)))];
 
     /// <summary>Consumes the named pairs and returns them unparsed, as agent parameters or node attributes.</summary>
-    public List<KeyValuePair<string, string>> TakeAll(IEnumerable<string> names)
+    public List<KeyValuePair<string, string>> ConsumeAll(IEnumerable<string> names)
     {
         var taken = new List<KeyValuePair<string, string>>();
         foreach (var name in names)
         {
-            if (Take(name) is not { } value) continue;
+            if (Consume(name) is not { } value) continue;
             taken.Add(new(name, value));
             // crmsh masks passwords, and cibsecret keeps them on the nodes.
             if (value is "******" or "lrm://")
@@ -123,11 +123,11 @@ internal sealed class Attributes
 
     /// <summary>Consumes the options of the table, and returns the record with their values set.</summary>
     /// <param name="record">Supplies the values of the options that the CIB does not set.</param>
-    public TRecord Take<TRecord>(OptionTable<TRecord> table, TRecord record)
+    public TRecord Consume<TRecord>(OptionTable<TRecord> table, TRecord record)
     {
         foreach (var option in table.Options)
         {
-            if (option.Traits.HasFlag(OptionTraits.NotImported) || Take(option.Name) is not { } text) continue;
+            if (option.Traits.HasFlag(OptionTraits.NotImported) || Consume(option.Name) is not { } text) continue;
             // Pacemaker treats the promoted target role as Started: both allow a promotion, and neither forces it.
             if (option.Name == "target-role" && CibValue.RoleOf(text) is { } role)
                 text = $"{(role == Role.Promoted ? Role.Started : role)}";
@@ -141,7 +141,7 @@ internal sealed class Attributes
     /// <summary>Consumes the pair, if there is one, and adds a remark about what happened to it.</summary>
     public void Remark(string name, ImportImpact impact, string what)
     {
-        Take(name);
+        Consume(name);
         foreach (var (found, value, source) in Find(name).Take(1))
             _ledger.Add(source, impact, $"{ImportLedger.Describe(found, value, source)} {what}");
     }

@@ -40,7 +40,7 @@ internal sealed class ClusterImport(
         var members = _nodes.All.Where(node => !node.IsRemote).ToList();
         var properties = PropertyImport.Of(_options, new Attributes(ledger, input.ResourceDefaults));
         var operations = new OperationImport(
-            input.OperationDefaults, _options.Take("default-action-timeout", CibValue.Timeout), properties, ledger);
+            input.OperationDefaults, _options.Consume("default-action-timeout", CibValue.Timeout), properties, ledger);
         var resources = new ResourceImport(input, _nodes, properties, operations, ledger);
         foreach (var definition in input.Resources.Where(each => !NodeImport.IsConnection(each)))
             if (FencingImport.WithoutDevices(definition) is { } rest)
@@ -48,7 +48,7 @@ internal sealed class ClusterImport(
         foreach (var (id, plain) in resources.Names) Names[id] = plain;
         foreach (var (former, node) in _nodes.FormerNames.Zip(_nodes.All)) Names[former] = node.Name;
         var quorum = corosync is null ? AssumedQuorum(members) : new QuorumImport(corosync, members, ledger).Make();
-        if (_options.Peek(ExpectedVotes) == $"{members.Sum(node => node.Votes)}") _options.Take(ExpectedVotes);
+        if (_options.Peek(ExpectedVotes) == $"{members.Sum(node => node.Votes)}") _options.Consume(ExpectedVotes);
         var cluster = new ClusterConfiguration(
             name, _nodes.All, quorum, Timing(corosync?.Nodes.Count() ?? members.Count), properties, Fencing: [],
             resources.Groups);
@@ -87,8 +87,8 @@ internal sealed class ClusterImport(
 
     private string Name()
     {
-        var recorded = _options.Take("cluster-name");
-        var name = _totem.Take("cluster_name") ?? recorded ?? "imported";
+        var recorded = _options.Consume("cluster-name");
+        var name = _totem.Consume("cluster_name") ?? recorded ?? "imported";
         if (PlainName.Of(name) != recorded)
             _options.Remark("cluster-name", ImportImpact.Cosmetic, $"became {PlainName.Of(name)}");
         return name;
@@ -113,16 +113,16 @@ internal sealed class ClusterImport(
 
     private TimingOptions Timing(int listedNodes)
     {
-        var coefficient = _totem.TakeNumber("token_coefficient") ?? DefaultCoefficientMs;
+        var coefficient = _totem.ConsumeNumber("token_coefficient") ?? DefaultCoefficientMs;
         var token = TimeSpan.FromMilliseconds(
-            (_totem.TakeNumber("token") ?? DefaultTokenMs) + Math.Max(0L, listedNodes - 2) * coefficient);
+            (_totem.ConsumeNumber("token") ?? DefaultTokenMs) + Math.Max(0L, listedNodes - 2) * coefficient);
         var least = token * 12 / 10;
-        var consensus = _totem.TakeNumber("consensus") is { } given ? TimeSpan.FromMilliseconds(given) : least;
+        var consensus = _totem.ConsumeNumber("consensus") is { } given ? TimeSpan.FromMilliseconds(given) : least;
         if (consensus < least)
             ledger.Add(
                 _totem, "consensus", ImportImpact.Operation,
                 $"consensus became {TimeText.Write(least)}: it is at least 1.2 times the token with its coefficient");
-        var join = _totem.TakeNumber("join") is { } ms ? TimeSpan.FromMilliseconds(ms) : TimingOptions.Default.Join;
+        var join = _totem.ConsumeNumber("join") is { } ms ? TimeSpan.FromMilliseconds(ms) : TimingOptions.Default.Join;
         return new TimingOptions(token, consensus < least ? least : consensus, join);
     }
 

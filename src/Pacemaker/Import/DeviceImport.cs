@@ -41,7 +41,7 @@ internal sealed class DeviceImport(
     public FencingDevice? Make(bool reboots, NodeSet likelyTarget, SbdImport sbd)
     {
         var agent = SbdImport.HasDisk(path[0]) ? FencingDevice.PoisonPillAgent : _legacy?.Agent ?? path[0].Type;
-        if (_meta.Take("target-role", CibValue.RoleOf) == Role.Stopped) return Omit("it is disabled");
+        if (_meta.Consume("target-role", CibValue.RoleOf) == Role.Stopped) return Omit("it is disabled");
         if (!agent.StartsWith("fence_", StringComparison.Ordinal) || agent == "fence_legacy")
             return Omit($"no fence agent is known to replace {agent}; add a device with a fence_* agent");
         if (agent == FencingDevice.WatchdogAgent && cluster.Quorum.TwoNode) return Omit(SbdImport.NoPair);
@@ -53,13 +53,13 @@ internal sealed class DeviceImport(
             Index: 0, PlainName.Of(_id), agent, nodes.Ids, Parameters: [], Timeout: default, Delays: []);
         if (device.Id != _id)
             ledger.Add(_id, ImportImpact.Cosmetic, $"{_id} is called {device.Id} here: {PlainName.WhyChanged(_id)}");
-        if (device.LeavesPower && _meta.Peek("provides") == "unfencing") _meta.Take("provides");
+        if (device.LeavesPower && _meta.Peek("provides") == "unfencing") _meta.Consume("provides");
         if (device.IsHeuristic)
             ledger.Add(
                 _id, ImportImpact.Operation,
                 $"the heuristic {_id} guards all devices of its level, also those that are listed before it, "
                 + "but does not keep a node without quorum from fencing itself");
-        var map = HostMap.Read(_parameters.Take(HostMap.Parameter) ?? "");
+        var map = HostMap.Read(_parameters.Consume(HostMap.Parameter) ?? "");
         if (_legacy is not null) map = [.. _legacy.HostsIn(_parameters), .. map];
         device = WithAction(device with { Parameters = device.IsWatchdog ? [] : Parameters(device) }, reboots);
         device = WithDelays(device with { Targets = Targets(device, map, likelyTarget) });
@@ -83,7 +83,7 @@ internal sealed class DeviceImport(
             ledger.Add(
                 _id, _legacy.Missing is null ? ImportImpact.Setup : ImportImpact.Fencing,
                 $"{path[0].Type} of {_id} became {device.Agent}: {_legacy.Missing ?? "install and test that agent"}");
-        return [.. _legacy?.Translate(_parameters) ?? [], .. _parameters.TakeAll(obeyed)];
+        return [.. _legacy?.Translate(_parameters) ?? [], .. _parameters.ConsumeAll(obeyed)];
     }
 
     /// <summary>
@@ -102,23 +102,23 @@ internal sealed class DeviceImport(
         var isCustom = device.Parameters.Any(each => each.Key == RebootAction);
         var isSwitch = device is { IsWatchdog: false, IsKdump: false, IsHeuristic: false }
             && !new FenceAgent(device, FenceAbilities.Unknown).IsFabric;
-        var own = isCustom || _parameters.Take($"{RebootAction}|action", Reboots) != false;
+        var own = isCustom || _parameters.Consume($"{RebootAction}|action", Reboots) != false;
         var timeout = reboots && own ? "pcmk_reboot_timeout|pcmk_off_timeout" : "pcmk_off_timeout|pcmk_reboot_timeout";
         return device with
         {
             Reboots = reboots && own && isSwitch,
-            Timeout = _parameters.Take(timeout, CibValue.Timeout) ?? cluster.Properties.FencingTimeout,
+            Timeout = _parameters.Consume(timeout, CibValue.Timeout) ?? cluster.Properties.FencingTimeout,
         };
     }
 
     private NodeSet Targets(FencingDevice device, IReadOnlyList<(string Node, string Plug)> map, NodeSet likely)
     {
-        var listed = (_parameters.Take(HostList) ?? "")
+        var listed = (_parameters.Consume(HostList) ?? "")
             .Split([' ', ',', ';', '\t', '\n'], StringSplitOptions.RemoveEmptyEntries);
         string[] named = [.. listed.Concat(map.Select(entry => entry.Node))];
         foreach (var name in named.Where(each => nodes.Find(each) is null && map.All(entry => entry.Plug != each)))
             ledger.Add(_id, ImportImpact.Fencing, $"the target {name} of {_id} is left out: no node has that name");
-        var fencesAll = _parameters.Take<bool>(
+        var fencesAll = _parameters.Consume<bool>(
             "pcmk_host_check", it => it is "none" or "status" or "static-list" or "dynamic-list" ? it == "none" : null);
         var plug = new FenceParameters(device).FixedPlug;
         var isOfOneMachine = plug is not null || (Leftovers.Matches(Boards, device.Agent)
@@ -151,7 +151,7 @@ internal sealed class DeviceImport(
     {
         var byTarget = new TimeSpan[nodes.All.Count];
         var most = _parameters.Time("pcmk_delay_max");
-        var text = _parameters.Take(DelayBase) ?? "0";
+        var text = _parameters.Consume(DelayBase) ?? "0";
         foreach (var (name, value) in text.Contains(':') ? HostMap.Read(text) : [("", text)])
         {
             var targets = name == "" ? device.Targets : device.Targets & nodes.FindAll([name]);

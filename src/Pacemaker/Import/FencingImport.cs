@@ -31,7 +31,7 @@ internal sealed class FencingImport(
     public ClusterConfiguration AddTo(ClusterConfiguration cluster, CorosyncSection sbdFile)
     {
         var sbd = new SbdImport(sbdFile, options, cluster, ledger);
-        var reboots = options.Take(Action, DeviceImport.IsReboot) ?? true;
+        var reboots = options.Consume(Action, DeviceImport.IsReboot) ?? true;
         foreach (var resource in input.Resources) Collect([resource]);
         var watchdog = sbd.ImpliedWatchdog(_devices);
         if (watchdog is not null) _devices.Add(watchdog);

@@ -13,7 +13,7 @@ internal static class GroupImport
     /// <param name="metas">The meta attributes of each member, including inherited ones.</param>
     public static ResourceGroup Merge(ResourceGroup group, List<Attributes> metas, ClusterProperties properties)
     {
-        var members = metas.ConvertAll(meta => meta.Take(ResourceOptions.Group, group));
+        var members = metas.ConvertAll(meta => meta.Consume(ResourceOptions.Group, group));
         var isStarted = group.Started || members[0].Started;
         // Each running member adds the stickiness that it inherits.
         var heirs = members.TakeWhile(each => each.Started || !isStarted)

@@ -34,24 +34,24 @@ internal sealed record LegacyAgent(string Type, string Agent, string Hosts, stri
     public static LegacyAgent? Find(string type) => Array.Find(All, each => each.Type == type);
 
     public IReadOnlyList<(string Node, string Plug)> HostsIn(Attributes parameters) =>
-        HostMap.Read(parameters.Take(Hosts) is { } list and not "AUTO" ? list.Replace(',', ' ') : "");
+        HostMap.Read(parameters.Consume(Hosts) is { } list and not "AUTO" ? list.Replace(',', ' ') : "");
 
     public IEnumerable<KeyValuePair<string, string>> Translate(Attributes parameters)
     {
-        var isInFile = parameters.Take<bool>("passwd_method", it => it is "file" or "param" ? it == "file" : null);
+        var isInFile = parameters.Consume<bool>("passwd_method", it => it is "file" or "param" ? it == "file" : null);
         foreach (var names in Renames.Split(' ').Select(each => each.Split(':')))
-        foreach (var (_, value) in parameters.TakeAll([names[0]]))
+        foreach (var (_, value) in parameters.ConsumeAll([names[0]]))
             yield return names[^1] switch
             {
                 "password" when isInFile == true => new("password" + ParameterName.FileSuffix, value),
                 "privlvl" => new("privlvl", value.ToLowerInvariant()),
                 var name => new(name, value),
             };
-        if (parameters.Take<bool>("interface", it => it is "lan" or "lanplus" ? it == "lanplus" : null) == true)
+        if (parameters.Consume<bool>("interface", it => it is "lan" or "lanplus" ? it == "lanplus" : null) == true)
             yield return new("lanplus", "1");
         if (!Uri.TryCreate(parameters.Peek("hypervisor_uri"), UriKind.Absolute, out var uri) || uri.Host == "")
             yield break;
-        parameters.Take("hypervisor_uri");
+        parameters.Consume("hypervisor_uri");
         yield return new("ip", uri.Host);
         yield return new("username", uri.UserInfo == "" ? "root" : uri.UserInfo);
     }

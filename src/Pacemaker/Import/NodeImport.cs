@@ -112,10 +112,10 @@ internal sealed class NodeImport
 
     private void AddListed(CorosyncSection section, NodeDefinition? node, CorosyncSection? quorum)
     {
-        var given = section.Take("name");
-        var address = section.Take("ring0_addr") ?? "";
+        var given = section.Consume("name");
+        var address = section.Consume("ring0_addr") ?? "";
         var name = node?.Name ?? given ?? address;
-        if (uint.TryParse(section.Take("nodeid") ?? node?.Id, out var id)) CorosyncIds[PlainName.Of(name)] = id;
+        if (uint.TryParse(section.Consume("nodeid") ?? node?.Id, out var id)) CorosyncIds[PlainName.Of(name)] = id;
         if (!AddressText.IsHost(address))
         {
             address = Placeholder;
@@ -123,10 +123,10 @@ internal sealed class NodeImport
                 section, "ring0_addr", ImportImpact.Setup, $"the IP address of {name} is not known: replace {address}");
         }
 
-        var votes = section.TakeNumber("quorum_votes") ?? quorum?.TakeNumber("votes") ?? 1;
+        var votes = section.ConsumeNumber("quorum_votes") ?? quorum?.ConsumeNumber("votes") ?? 1;
         Add(node, new NodeConfiguration(name, votes, address)
         {
-            FurtherAddresses = [.. Enumerable.Range(1, Rings - 1).Select(i => section.Take($"ring{i}_addr") ?? "")],
+            FurtherAddresses = [.. Enumerable.Range(1, Rings - 1).Select(i => section.Consume($"ring{i}_addr") ?? "")],
         });
     }
 
@@ -143,7 +143,7 @@ internal sealed class NodeImport
     {
         var name = connection.Id;
         var parameters = new Attributes(_ledger, connection.Parameters);
-        var address = parameters.Take("server|addr") ?? name;
+        var address = parameters.Consume("server|addr") ?? name;
         foreach (var key in (string[])["port", "reconnect_interval"])
             parameters.Remark(key, ImportImpact.Operation, "is left out: a remote node connects by itself here");
         foreach (var each in connection.Operations)
@@ -173,8 +173,8 @@ internal sealed class NodeImport
         {
             Name = name,
             Port = NodeConfiguration.DefaultPort,
-            Utilization = new Attributes(_ledger, source?.Utilization ?? []).TakeAmounts(),
-            Attributes = attributes.TakeAll(attributes.Names.Where(it => NodeAttributesText.Check(name, it) is null)),
+            Utilization = new Attributes(_ledger, source?.Utilization ?? []).ConsumeAmounts(),
+            Attributes = attributes.ConsumeAll(attributes.Names.Where(it => NodeAttributesText.Check(name, it) is null)),
         });
     }
 }

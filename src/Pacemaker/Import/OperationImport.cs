@@ -167,7 +167,7 @@ internal sealed class OperationImport(
     private static int DepthOf(Operation monitor) =>
         monitor.Meta.Number("OCF_CHECK_LEVEL", otherwise: 0, least: 0, MaxDepth);
 
-    private static TimeSpan StartDelay(Operation monitor) => monitor.Take("start-delay", CibValue.Time) ?? default;
+    private static TimeSpan StartDelay(Operation monitor) => monitor.Consume("start-delay", CibValue.Time) ?? default;
 
     /// <summary>
     /// Returns the longest timeout of the operations that share one timeout in Ocf, and reports each timeout that
@@ -196,7 +196,7 @@ internal sealed class OperationImport(
     private OnFail Response(string action, List<Operation> operations, bool isPromotable)
     {
         var usual = action == "stop" ? OnFail.Fence : OnFail.Restart;
-        var given = operations.ConvertAll(each => each.Take("on-fail", CibValue.Choice<OnFail>));
+        var given = operations.ConvertAll(each => each.Consume("on-fail", CibValue.Choice<OnFail>));
         var response = given.Where(each => each is { } value && IsPossible(value)).Max() ?? usual;
         // An administrator who ignores a failed stop does not want the node fenced for it.
         if (action == "stop" && given.Contains(OnFail.Ignore)) response = OnFail.Block;
@@ -230,7 +230,7 @@ internal sealed class OperationImport(
 
         public TimeSpan Interval => TimeSpan.FromMilliseconds(Source.IntervalMs);
 
-        public T? Take<T>(string name, Func<string, T?> parse) where T : struct =>
+        public T? Consume<T>(string name, Func<string, T?> parse) where T : struct =>
             Meta.Unless(Element?.Value(name, parse), name, parse);
     }
 }

@@ -11,18 +11,18 @@ internal static class PropertyImport
     public static ClusterProperties Of(Attributes options, Attributes defaults)
     {
         var usual = ClusterProperties.Default;
-        var health = options.Take("node-health-strategy", Health) ?? usual.NodeHealthStrategy;
+        var health = options.Consume("node-health-strategy", Health) ?? usual.NodeHealthStrategy;
         return new ClusterProperties(
             options.Flag("fencing-enabled|stonith-enabled", usual.FencingEnabled),
-            options.Take(Policy, text => CibValue.Choice<NoQuorumPolicy>(text == "suicide" ? "fence" : text))
+            options.Consume(Policy, text => CibValue.Choice<NoQuorumPolicy>(text == "suicide" ? "fence" : text))
                 ?? usual.NoQuorumPolicy,
-            options.Take("fencing-timeout|stonith-timeout", CibValue.Timeout) ?? usual.FencingTimeout,
+            options.Consume("fencing-timeout|stonith-timeout", CibValue.Timeout) ?? usual.FencingTimeout,
             options.Flag("startup-fencing", usual.StartupFencing),
-            options.Take("dc-deadtime", CibValue.Timeout) ?? usual.DcDeadtime,
-            defaults.Take("resource-stickiness", CibValue.Score)
+            options.Consume("dc-deadtime", CibValue.Timeout) ?? usual.DcDeadtime,
+            defaults.Consume("resource-stickiness", CibValue.Score)
                 ?? options.Score("default-resource-stickiness", otherwise: 0))
         {
-            PlacementStrategy = options.Take("placement-strategy", CibValue.Choice<PlacementStrategy>) ?? default,
+            PlacementStrategy = options.Consume("placement-strategy", CibValue.Choice<PlacementStrategy>) ?? default,
             NodeHealthStrategy = health,
             HealthScores = HealthScores.Read(
                 (name, otherwise) => health.Counts(name) ? options.Score(name, otherwise) : otherwise),

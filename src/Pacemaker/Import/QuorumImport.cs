@@ -82,7 +82,7 @@ internal sealed partial class QuorumImport(
 
     private QuorumDeviceOptions? Device(bool isDisabled)
     {
-        if (isDisabled || _device.Take("model") != "net" || _net.Take("host") is not { } host)
+        if (isDisabled || _device.Consume("model") != "net" || _net.Consume("host") is not { } host)
         {
             foreach (var section in new[] { _device, _net, _heuristics })
             foreach (var key in section.Values.Keys)
@@ -120,7 +120,7 @@ internal sealed partial class QuorumImport(
         foreach (var key in _heuristics.Values.Keys.Where(key => key.StartsWith("exec_", StringComparison.Ordinal)))
             commands.Add(new(
                 PlainName.Of(key["exec_".Length..].ToLowerInvariant()),
-                ForShell(_heuristics.Take(key) ?? "")));
+                ForShell(_heuristics.Consume(key) ?? "")));
         if (commands.Count == 0)
         {
             foreach (var key in _heuristics.Values.Keys) Omit(_heuristics, key, "there is no command");
@@ -148,7 +148,7 @@ internal sealed partial class QuorumImport(
     /// </summary>
     private string[] Preference(CorosyncSection section, string key)
     {
-        var text = section.Take(key) ?? WitnessOptions.Lowest;
+        var text = section.Consume(key) ?? WitnessOptions.Lowest;
         if (text is WitnessOptions.Lowest or WitnessOptions.Highest)
         {
             var byId = _nodes.OrderBy(node => node.Id);
@@ -172,19 +172,19 @@ internal sealed partial class QuorumImport(
 
     private TimeSpan Time(CorosyncSection section, string key, TimeSpan otherwise)
     {
-        if (NumberIn(section.Take(key)) is { } number) return TimeSpan.FromMilliseconds(number);
+        if (NumberIn(section.Consume(key)) is { } number) return TimeSpan.FromMilliseconds(number);
         Omit(section, key, "it is no number of milliseconds");
         return otherwise;
     }
 
     private void Expect(CorosyncSection section, string key, string why, params string[] obeyed)
     {
-        if (section.Take(key) is { } value && !obeyed.Contains(value)) Omit(section, key, why);
+        if (section.Consume(key) is { } value && !obeyed.Contains(value)) Omit(section, key, why);
     }
 
     private void Omit(CorosyncSection section, string key, string why)
     {
-        if (section.Take(key) is not null) Remark(section, key, $"{key} of '{section.Name}' is left out: {why}");
+        if (section.Consume(key) is not null) Remark(section, key, $"{key} of '{section.Name}' is left out: {why}");
     }
 
     private void Remark(CorosyncSection section, string key, string what) =>

@@ -135,7 +135,7 @@ internal sealed class ResourceImport(
         var max = Math.Max(1, meta.Number("clone-max", count, least: 0, count, ImportImpact.Cosmetic));
         meta.Number("clone-node-max", otherwise: 1, least: 1, most: 1);
         if (isPromotable) meta.Number(NodeMax, otherwise: 1, least: 0, most: 1, ImportImpact.Cosmetic);
-        return meta.Take(ResourceOptions.Clone, ResourceOptions.Clone.Defaults) with
+        return meta.Consume(ResourceOptions.Clone, ResourceOptions.Clone.Defaults) with
         {
             Max = max,
             PromotedMax = isPromotable
@@ -174,7 +174,7 @@ internal sealed class ResourceImport(
         }).ToList();
         foreach (var (part, member) in parts.Zip(members)) _names[part[0].Id] = clone is null ? member.Id : id;
         var defaults = ResourceOptions.Group.Defaults with { Stickiness = properties.Stickiness };
-        var group = MetaOf(path).Take(ResourceOptions.Group, defaults) with
+        var group = MetaOf(path).Consume(ResourceOptions.Group, defaults) with
         {
             Index = _groups.Count, Id = id, Members = members, Scores = new int[nodes.All.Count],
         };
@@ -191,13 +191,13 @@ internal sealed class ResourceImport(
             ledger.Add(
                 definition.Id, ImportImpact.Placement,
                 $"{definition.Id} may not start on a real node: its daemon is untested on Ocf's Corosync libraries");
-        var resource = MetaOf(path).Take(ResourceOptions.Meta, ResourceOptions.Defaults) with
+        var resource = MetaOf(path).Consume(ResourceOptions.Meta, ResourceOptions.Defaults) with
         {
             Agent = definition.Class == "ocf"
                 ? $"ocf:{definition.Provider}:{definition.Type}"
                 : $"{definition.Class}:{definition.Type}",
-            Parameters = parameters.TakeAll(parameters.Names),
-            Utilization = new Attributes(ledger, definition.Utilization).TakeAmounts(),
+            Parameters = parameters.ConsumeAll(parameters.Names),
+            Utilization = new Attributes(ledger, definition.Utilization).ConsumeAmounts(),
             CloneOptions = clone,
         };
         if (MetaOf(path).Peek("migration-threshold") is not null) resource = resource.WithExplicitThreshold();

@@ -68,7 +68,7 @@ internal sealed class SbdImport(
         var id = resource.Id;
         var hasDisk = HasDisk(resource);
         var wait = hasDisk ? MessageWait(device) : device.IsPoisonPill ? device.Timeout : Wait() ?? device.Timeout;
-        var own = hasDisk ? [new("disk", Disk(id, parameters))] : parameters.TakeAll(["disk", "device"]);
+        var own = hasDisk ? [new("disk", Disk(id, parameters))] : parameters.ConsumeAll(["disk", "device"]);
         var timeout = Sufficient(
             wait, device.IsPoisonPill, what => ledger.Add(id, ImportImpact.Fencing, $"the wait of {id} {what}"));
         if (hasDisk)
@@ -82,11 +82,11 @@ internal sealed class SbdImport(
     /// Returns the watchdog timeout, or null without watchdog fencing. A negative value means that it is derived from
     /// SBD's own setting.
     /// </summary>
-    private TimeSpan? Wait() => options.Take(WatchdogTimeout, it => it is ['-', ..] ? UsualWait() : CibValue.Time(it))
+    private TimeSpan? Wait() => options.Consume(WatchdogTimeout, it => it is ['-', ..] ? UsualWait() : CibValue.Time(it))
         is { Ticks: > 0 } wait ? wait : null;
 
     private TimeSpan UsualWait() =>
-        2 * TimeSpan.FromSeconds(file.TakeNumber("SBD_WATCHDOG_TIMEOUT") ?? DefaultWatchdogSeconds);
+        2 * TimeSpan.FromSeconds(file.ConsumeNumber("SBD_WATCHDOG_TIMEOUT") ?? DefaultWatchdogSeconds);
 
     /// <summary>
     /// Estimates msgwait, which is stored only on the disk. Vendors advise a fencing timeout that exceeds it by a
@@ -110,11 +110,11 @@ internal sealed class SbdImport(
     }
 
     private KeyValuePair<string, string>[] Watchdog() =>
-        file.Take("SBD_WATCHDOG_DEV") is { } path and not "/dev/watchdog" ? [new("device", path)] : [];
+        file.Consume("SBD_WATCHDOG_DEV") is { } path and not "/dev/watchdog" ? [new("device", path)] : [];
 
     private string Disk(string id, Attributes parameters)
     {
-        var disks = $"{parameters.Take("devices|sbd_device")};{file.Take("SBD_DEVICE")}"
+        var disks = $"{parameters.Consume("devices|sbd_device")};{file.Consume("SBD_DEVICE")}"
             .Split([';', ',', ' '], StringSplitOptions.RemoveEmptyEntries).Distinct().ToList();
         if (disks.Count > 1)
             ledger.Add(

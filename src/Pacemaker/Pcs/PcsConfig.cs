@@ -95,7 +95,7 @@ internal sealed partial class PcsConfig
 
     private void Nodes(PcsLine section)
     {
-        foreach (var name in section.Take("").Prepend(section).SelectMany(line => line.Words().TakeAll(_ => true)))
+        foreach (var name in section.Consume("").Prepend(section).SelectMany(line => line.Words().TakeAll(_ => true)))
         {
             // Corosync may know the same nodes by other names. Pacemaker's names come later, and replace them.
             if (section.Label == "Pacemaker Nodes" && !section.IsRead) _draft.Section("nodes").RemoveNodes();
@@ -107,7 +107,7 @@ internal sealed partial class PcsConfig
 
     private void OfNodes(PcsLine section, string kind)
     {
-        foreach (var line in section.Take(each => each.Label != "" && each.Rest.IsPair))
+        foreach (var line in section.Consume(each => each.Label != "" && each.Rest.IsPair))
             _draft.Node(line.Whole.With(line.Label)).PutIn(kind, line.Values().Pairs);
     }
 
@@ -116,8 +116,8 @@ internal sealed partial class PcsConfig
 
     private void Levels(PcsLine section)
     {
-        foreach (var target in section.Take("Node", "Target", "Target (node)", "Target (regexp)", "Target (attribute)"))
-        foreach (var level in target.Take(each => Level().IsMatch(each.Whole.Text)))
+        foreach (var target in section.Consume("Node", "Target", "Target (node)", "Target (regexp)", "Target (attribute)"))
+        foreach (var level in target.Consume(each => Level().IsMatch(each.Whole.Text)))
         {
             var name = target.Rest.Text;
             var parts = Level().Match(level.Whole.Text).Groups;
@@ -132,10 +132,10 @@ internal sealed partial class PcsConfig
 
     private void Alerts(PcsLine section)
     {
-        foreach (var line in section.Take("Alert"))
+        foreach (var line in section.Consume("Alert"))
         {
             var alert = Add(line, "alert", _draft.Section("alerts"));
-            foreach (var each in line.Take("Recipients").SelectMany(list => list.Take("Recipient")))
+            foreach (var each in line.Consume("Recipients").SelectMany(list => list.Consume("Recipient")))
                 Add(each, "recipient", alert);
         }
 
@@ -144,7 +144,7 @@ internal sealed partial class PcsConfig
             var parts = line.Rest.Text.Split(" (", 2);
             var element = line.Rest.Element(kind, ("id", parts[0]));
             if (parts is [_, [.. var option, ')']]) line.Rest.With(option).SetOn(element);
-            foreach (var each in line.Take("Path", "Value"))
+            foreach (var each in line.Consume("Path", "Value"))
                 element.SetAttributeValue(each.Label.ToLowerInvariant(), each.Rest.Text);
             PcsConfigResources.ReadSets(line, element);
             return _draft.Add(parent, element);
@@ -153,36 +153,36 @@ internal sealed partial class PcsConfig
 
     private void Defaults(PcsLine section, string name)
     {
-        foreach (var line in section.Take("Meta Attrs", "Meta Attributes"))
+        foreach (var line in section.Consume("Meta Attrs", "Meta Attributes"))
             _draft.Section(name).Add(PcsConfigResources.Set(line, "meta_attributes"));
-        if (section.TakeSettings() is [_, ..] pairs) _draft.UsualSet(name, section.Whole).Put(pairs);
+        if (section.ConsumeSettings() is [_, ..] pairs) _draft.UsualSet(name, section.Whole).Put(pairs);
     }
 
     private void Properties(PcsLine section)
     {
-        if (section.Rest.Text == "") _draft.UsualSet("crm_config", section.Whole).Put(section.TakeSettings());
+        if (section.Rest.Text == "") _draft.UsualSet("crm_config", section.Whole).Put(section.ConsumeSettings());
         else _draft.Section("crm_config").Add(PcsConfigResources.Set(section, "cluster_property_set"));
     }
 
     private void Tags(PcsLine section)
     {
-        foreach (var line in section.Take(each => each is { Label: "", Children: [_, ..] }))
+        foreach (var line in section.Consume(each => each is { Label: "", Children: [_, ..] }))
             _draft.Add(_draft.Section("tags"), line.Whole.Element("tag", ("id", line.Whole.Text)))
-                .Add(line.Take("").Select(each => each.Whole.Element("obj_ref", ("id", each.Whole.Text))));
+                .Add(line.Consume("").Select(each => each.Whole.Element("obj_ref", ("id", each.Whole.Text))));
     }
 
     private void Votes(PcsLine section)
     {
         var setup = _draft.Setup;
-        foreach (var line in section.Take("Options")) setup.Set("quorum", line.TakeSettings());
-        foreach (var device in section.Take("Device"))
+        foreach (var line in section.Consume("Options")) setup.Set("quorum", line.ConsumeSettings());
+        foreach (var device in section.Consume("Device"))
         {
-            setup.Set("device", device.TakeSettings());
-            foreach (var line in device.Take("Heuristics")) setup.Set("heuristics", line.TakeSettings());
-            foreach (var model in device.Take("Model"))
+            setup.Set("device", device.ConsumeSettings());
+            foreach (var line in device.Consume("Heuristics")) setup.Set("heuristics", line.ConsumeSettings());
+            foreach (var model in device.Consume("Model"))
             {
                 setup.Set("device", model.Rest.With($"model={model.Rest.Text}"));
-                setup.Set(model.Rest.Text, model.TakeSettings());
+                setup.Set(model.Rest.Text, model.ConsumeSettings());
             }
         }
 

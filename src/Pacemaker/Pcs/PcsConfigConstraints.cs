@@ -22,13 +22,13 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
     public static XElement Rule(PcsLine line)
     {
         var rule = Finish(line, line.Words(), line.Whole.Element("rule"));
-        rule.Add(line.Take("Rule", "Expression").Select(each => each.Label == "Rule" ? Rule(each) : Expression(each)));
+        rule.Add(line.Consume("Rule", "Expression").Select(each => each.Label == "Rule" ? Rule(each) : Expression(each)));
         return rule.HasElements ? rule : throw line.Whole.Fault("no expression is indented below this rule");
     }
 
     public void Read(PcsLine section)
     {
-        foreach (var line in section.Take("", "Resource Sets", "Set Constraint", "Resource", "Resource pattern"))
+        foreach (var line in section.Consume("", "Resource Sets", "Set Constraint", "Resource", "Resource pattern"))
             if (line.Label == "Resource Sets") Read(line);
             else if (line.Label == "Set Constraint") ReadSets(line);
             else if (line.Label != "") ReadLocations(line);
@@ -45,20 +45,20 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
             : words.TakeExpression();
         // The id after 'to duration' belongs to the expression.
         expression.Elements().Attributes("id").Remove();
-        foreach (var each in line.Take("Date Spec", "Duration"))
+        foreach (var each in line.Consume("Date Spec", "Duration"))
             Finish(each, each.Words(), expression.Part(each.Label == "Duration" ? "duration" : "date_spec"));
         return Finish(line, words, expression);
     }
 
     private static XElement Finish(PcsLine line, CibStatement words, XElement element)
     {
-        words.TakeOptions(element).WithOptions(line.TakePairs());
+        words.ParseOptions(element).WithOptions(line.ConsumePairs());
         return words.Next is null ? element : throw words.Expected("an option, or the end of the line");
     }
 
     private void Add(PcsLine line, CibStatement words, XElement constraint)
     {
-        constraint.Add(line.Take("Rules").Append(line).SelectMany(each => each.Take("Rule")).Select(Rule));
+        constraint.Add(line.Consume("Rules").Append(line).SelectMany(each => each.Consume("Rule")).Select(Rule));
         draft.AddConstraint(Finish(line, words, constraint));
     }
 
@@ -67,7 +67,7 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
     /// </summary>
     private XElement? Sentence(CibStatement words, XElement constraint)
     {
-        if (words.Next?.Is("set") == true) return words.TakeSets(constraint);
+        if (words.Next?.Is("set") == true) return words.ParseSets(constraint);
         if (kind == "rsc_location") return Location(words, constraint);
         var (first, joint, second) = kind == "rsc_order" ? ("first", "then", "then") : ("rsc", "with", "with-rsc");
         Side(first);
@@ -75,7 +75,7 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
         {
             if (words.TakeKeyword(joint) is null) return null;
             Side(second);
-            TakeUnlabelledStrength(words, constraint);
+            ParseUnlabelledStrength(words, constraint);
         }
         else if (words.TakeAll(word => word.Is("depends", "on")) is [_, _] && words.TakeKeyword("ticket") is not null)
             constraint.SetAttributeValue("ticket", words.Take("a ticket").Text);
@@ -97,7 +97,7 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
     }
 
     /// <summary>Early releases of pcs 0.9 print <c>(Mandatory)</c> and <c>(INFINITY)</c> without a label.</summary>
-    private void TakeUnlabelledStrength(CibStatement words, XElement constraint)
+    private void ParseUnlabelledStrength(CibStatement words, XElement constraint)
     {
         if (kind == "rsc_order" && words.TakeKeyword("Mandatory", "Optional", "Serialize") is { } orderKind)
             constraint.SetAttributeValue("kind", orderKind.Text);
@@ -125,8 +125,8 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
     private void ReadLocations(PcsLine resource)
     {
         var named = (resource.Label == "Resource" ? "rsc" : "rsc-pattern", resource.Rest.Text);
-        foreach (var list in resource.Take("Enabled on", "Disabled on", "Constraint"))
-        foreach (var line in list.Rest.Text == "" ? list.Take("Node") : [list])
+        foreach (var list in resource.Consume("Enabled on", "Disabled on", "Constraint"))
+        foreach (var line in list.Rest.Text == "" ? list.Consume("Node") : [list])
         {
             var words = line.Words();
             var first = (list.Label == "Constraint" ? "id" : "node", words.Take("a name").Text);
@@ -138,10 +138,10 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
     {
         var words = line.Words();
         var constraint = line.Whole.Element(kind, ("id", words.TakeIf(word => !word.IsPair)?.Text));
-        foreach (var each in line.Take("Resource Set"))
+        foreach (var each in line.Consume("Resource Set"))
         {
-            var set = each.Whole.Element("resource_set").WithOptions(each.TakePairs());
-            var members = each.Take("Resources").SelectMany(list => list.Take("").Prepend(list))
+            var set = each.Whole.Element("resource_set").WithOptions(each.ConsumePairs());
+            var members = each.Consume("Resources").SelectMany(list => list.Consume("").Prepend(list))
                 .SelectMany(list => list.Words().TakeAll(_ => true)).ToList();
             set.Add(members.Select(member => member.Element("resource_ref", ("id", member.Text))));
             constraint.Add(set);

@@ -9,18 +9,18 @@ internal sealed class PcsConfigResources(PcsDraft draft)
     {
         // A device in a group or clone is printed there, and again among the devices.
         if (parent.Label == "Stonith Devices")
-            foreach (var again in parent.Take(line => line.Label == "Resource"
+            foreach (var again in parent.Consume(line => line.Label == "Resource"
                 && draft.Find(line.Rest.Text.Split(' ')[0]) is { } first && first.Text("class") == "stonith"
                 && first.Parent != outer))
                 again.Children.Clear();
-        foreach (var line in parent.Take("Resource", "Group", "Clone", "Master", "Bundle"))
+        foreach (var line in parent.Consume("Resource", "Group", "Clone", "Master", "Bundle"))
         {
             var words = line.Words();
             var kind = line.Label == "Resource" ? "primitive" : line.Label.ToLowerInvariant();
-            var resource = draft.Add(outer, words.TakeOptions(words.Begin(kind)));
+            var resource = draft.Add(outer, words.ParseOptions(words.Begin(kind)));
             if (words.Next is not null) throw words.Expected("the end of the line");
             ReadSets(line, resource);
-            foreach (var list in line.Take("Operations")) ReadOperations(list, resource.Part("operations"));
+            foreach (var list in line.Consume("Operations")) ReadOperations(list, resource.Part("operations"));
             if (kind == "primitive") continue;
             if (kind == "bundle") ReadContainer(line, resource);
             else if (!line.Children.Exists(child => child.Label is "Resource" or "Group"))
@@ -32,11 +32,11 @@ internal sealed class PcsConfigResources(PcsDraft draft)
 
     public static void ReadSets(PcsLine parent, XElement owner)
     {
-        foreach (var line in parent.Take("Description")) owner.SetAttributeValue("description", line.Rest.Text);
-        owner.Add(parent.Take("Attributes", "Options").Select(line => Set(line, "instance_attributes")));
+        foreach (var line in parent.Consume("Description")) owner.SetAttributeValue("description", line.Rest.Text);
+        owner.Add(parent.Consume("Attributes", "Options").Select(line => Set(line, "instance_attributes")));
         owner.Add(
-            parent.Take("Meta Attrs", "Meta Attributes", "Meta options").Select(it => Set(it, "meta_attributes")));
-        owner.Add(parent.Take("Utilization").Select(line => Set(line, "utilization")));
+            parent.Consume("Meta Attrs", "Meta Attributes", "Meta options").Select(it => Set(it, "meta_attributes")));
+        owner.Add(parent.Consume("Utilization").Select(line => Set(line, "utilization")));
     }
 
     /// <summary>
@@ -46,10 +46,10 @@ internal sealed class PcsConfigResources(PcsDraft draft)
     {
         var (id, pairs) = line.Values();
         var set = line.Whole.Element(kind, ("id", id?.Text));
-        set.Add(line.Take("Rule").Select(PcsConfigConstraints.Rule));
+        set.Add(line.Consume("Rule").Select(PcsConfigConstraints.Rule));
         if (id is null) set.Put(pairs);
         else set.WithOptions(pairs);
-        set.Put(line.TakePairs());
+        set.Put(line.ConsumePairs());
         return set;
     }
 
@@ -59,14 +59,14 @@ internal sealed class PcsConfigResources(PcsDraft draft)
     /// </summary>
     private static void ReadOperations(PcsLine list, XElement operations)
     {
-        var lines = list.Take(_ => true);
+        var lines = list.Consume(_ => true);
         foreach (var line in list.Rest.Text == "" ? lines : lines.Prepend(list))
         {
             var (name, pairs) = line.Values(hasId: true);
             var isBlock = line != list && line.Label != "";
             if (isBlock && name is not null) pairs.Add(name.With($"id={name.Text}"));
             var action = isBlock ? line.Whole.With(line.Label) : name ?? throw line.Rest.Fault("expected an action");
-            var operation = PcsElements.Operation(action, [.. pairs, .. line.TakePairs()]);
+            var operation = PcsElements.Operation(action, [.. pairs, .. line.ConsumePairs()]);
             ReadSets(line, operation);
             operations.Add(operation);
         }
@@ -74,15 +74,15 @@ internal sealed class PcsConfigResources(PcsDraft draft)
 
     private static void ReadContainer(PcsLine parent, XElement bundle)
     {
-        foreach (var line in parent.Take("Docker", "Podman", "Rkt", "Network"))
+        foreach (var line in parent.Consume("Docker", "Podman", "Rkt", "Network"))
             bundle.Add(Element(line, line.Label.ToLowerInvariant()));
-        foreach (var list in parent.Take("Port Mapping"))
-            bundle.Part("network").Add(list.Take("").Select(line => Element(line, "port-mapping")));
-        foreach (var list in parent.Take("Storage Mapping"))
-            bundle.Part("storage").Add(list.Take("").Select(line => Element(line, "storage-mapping")));
+        foreach (var list in parent.Consume("Port Mapping"))
+            bundle.Part("network").Add(list.Consume("").Select(line => Element(line, "port-mapping")));
+        foreach (var list in parent.Consume("Storage Mapping"))
+            bundle.Part("storage").Add(list.Consume("").Select(line => Element(line, "storage-mapping")));
 
         static XElement Element(PcsLine line, string kind) => line.Values(hasId: true) is (null, var pairs)
-            ? line.Whole.Element(kind).WithOptions([.. pairs, .. line.TakePairs()])
+            ? line.Whole.Element(kind).WithOptions([.. pairs, .. line.ConsumePairs()])
             : throw line.Rest.Fault("expected NAME=VALUE");
     }
 }

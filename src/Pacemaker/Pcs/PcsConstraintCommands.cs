@@ -22,7 +22,7 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
         else if (words.TakePhrase("location")) Location(TakeTarget());
         else if (words.TakeKeyword("order", "colocation", "ticket") is { } kind)
         {
-            var constraint = words.Next?.Is("set") == true ? words.TakeSets(kind.Element($"rsc_{kind.Text}"))
+            var constraint = words.Next?.Is("set") == true ? words.ParseSets(kind.Element($"rsc_{kind.Text}"))
                 : kind.Is("order") ? Order(kind)
                 : kind.Is("ticket") ? Ticket(words.Require("add")) : Colocation(words.Require("add"));
             if (kind.Is("colocation") && constraint.Attribute("score") is null)
@@ -44,7 +44,7 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
         var parts => ("rsc", parts[^1]),
     };
 
-    private void AddLocation(CibWord id, (string, string) target) => draft.AddConstraint(words.TakeOptions(
+    private void AddLocation(CibWord id, (string, string) target) => draft.AddConstraint(words.ParseOptions(
         id.Element("rsc_location", ("id", id.Text), target, ("node", Name()), ("score", TakeScore()))));
 
     private void Location((string Attribute, string Name) target)
@@ -88,7 +88,7 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
     private XElement Order(CibWord place)
     {
         var (action, first, _) = (words.TakeAction(), Name(), words.Require("then"));
-        return words.TakeOptions(place.Element(
+        return words.ParseOptions(place.Element(
             "rsc_order", ("first-action", action), ("first", first), ("then-action", words.TakeAction()),
             ("then", Name())));
     }
@@ -103,12 +103,12 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
         var otherRole = words.TakeRole();
         var other = Name();
         var usual = (role ?? otherRole) is null ? null : "Started";
-        return words.TakeOptions(place.Element(
+        return words.ParseOptions(place.Element(
             "rsc_colocation", ("rsc", name), ("rsc-role", role ?? usual), ("with-rsc", other),
             ("with-rsc-role", otherRole ?? usual), ("score", TakeScore())));
     }
 
-    private XElement Ticket(CibWord place) => words.TakeOptions(
+    private XElement Ticket(CibWord place) => words.ParseOptions(
         place.Element("rsc_ticket", ("ticket", Name()), ("rsc-role", words.TakeRole()), ("rsc", Name())));
 
     private void RemoveColocation(string one, string other) => draft.Section("constraints").Elements("rsc_colocation")

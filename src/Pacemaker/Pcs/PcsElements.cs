@@ -85,7 +85,7 @@ internal static class PcsElements
         words.TakeKeyword("start", "stop", "promote", "demote")?.Text ?? otherwise;
 
     /// <summary><c>set RESOURCE... [OPTION...] ... [setoptions OPTION...]</c>.</summary>
-    public static XElement TakeSets(this CibStatement words, XElement constraint)
+    public static XElement ParseSets(this CibStatement words, XElement constraint)
     {
         while (words.TakeKeyword("set") is { } keyword)
         {
@@ -104,6 +104,6 @@ internal static class PcsElements
         }
 
         words.TakeKeyword("setoptions");
-        return words.TakeOptions(constraint);
+        return words.ParseOptions(constraint);
     }
 }

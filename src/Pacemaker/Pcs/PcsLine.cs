@@ -61,9 +61,9 @@ internal sealed partial class PcsLine
     }
 
     /// <summary>Marks the children with those labels as read.</summary>
-    public List<PcsLine> Take(params string[] labels) => Take(child => labels.Contains(child.Label));
+    public List<PcsLine> Consume(params string[] labels) => Consume(child => labels.Contains(child.Label));
 
-    public List<PcsLine> Take(Predicate<PcsLine> fits)
+    public List<PcsLine> Consume(Predicate<PcsLine> fits)
     {
         var taken = Children.FindAll(child => !child.IsRead && fits(child));
         taken.ForEach(child => child.IsRead = true);
@@ -105,20 +105,20 @@ internal sealed partial class PcsLine
     }
 
     /// <summary>Consumes the child lines that consist of pairs, and returns the pairs.</summary>
-    public List<CibWord> TakePairs() =>
+    public List<CibWord> ConsumePairs() =>
     [
-        .. Take(child => child.Label == "" && Pair().IsMatch(child.Rest.Text))
+        .. Consume(child => child.Label == "" && Pair().IsMatch(child.Rest.Text))
             .SelectMany(child => new PcsLine(child.Whole.With(PairId().Replace(child.Whole.Text, ""))).Values().Pairs
-                .Concat(child.TakePairs())),
+                .Concat(child.ConsumePairs())),
     ];
 
     /// <summary>Consumes the child lines that are <c>name: value</c> or pairs, and returns them all as pairs.</summary>
-    public List<CibWord> TakeSettings() =>
+    public List<CibWord> ConsumeSettings() =>
     [
-        .. Take(child => child is { Label: not ("" or "Model"), Children: [], Rest.Text: not "" }
+        .. Consume(child => child is { Label: not ("" or "Model"), Children: [], Rest.Text: not "" }
                 && !child.Label.Contains(' '))
             .Select(child => child.Whole.With($"{child.Label}={child.Rest.Text}")),
-        .. TakePairs(),
+        .. ConsumePairs(),
     ];
 
     [GeneratedRegex(@"^([\w./-]+(?: [A-Za-z]+){0,2}(?: \((?:regexp|attribute|node)\))?)(?: \([a-z ]+\))?:(?:\s+|$)")]

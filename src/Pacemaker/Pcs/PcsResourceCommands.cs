@@ -244,11 +244,11 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         var bundle = words.Begin("bundle");
         while (words.TakeKeyword("container", "network", "port-map", "storage-map", "meta") is { } part)
             if (part.Is("meta")) bundle.PutIn(Meta, words.TakePairs());
-            else if (part.Is("network")) words.TakeOptions(bundle.Part("network"));
+            else if (part.Is("network")) words.ParseOptions(bundle.Part("network"));
             else if (part.Is("container"))
-                words.TakeOptions(bundle.Part(words.TakeKeyword("docker", "podman", "rkt")?.Text ?? "docker"));
-            else if (part.Is("port-map")) bundle.Part("network").Add(words.TakeOptions(part.Element("port-mapping")));
-            else bundle.Part("storage").Add(words.TakeOptions(part.Element("storage-mapping")));
+                words.ParseOptions(bundle.Part(words.TakeKeyword("docker", "podman", "rkt")?.Text ?? "docker"));
+            else if (part.Is("port-map")) bundle.Part("network").Add(words.ParseOptions(part.Element("port-mapping")));
+            else bundle.Part("storage").Add(words.ParseOptions(part.Element("storage-mapping")));
         if (flags.Take("--disabled") is { } flag) bundle.PutIn(Meta, flag.With("target-role=Stopped"));
         draft.Add(Resources, bundle);
     }

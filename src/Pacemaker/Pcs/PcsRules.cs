@@ -28,7 +28,7 @@ internal static partial class PcsRules
         if (first.Is("date-spec"))
         {
             var date = first.Element("date_expression", ("operation", "date_spec"));
-            words.TakeOptions(date.Part("date_spec"));
+            words.ParseOptions(date.Part("date_spec"));
             return date;
         }
 
@@ -39,7 +39,7 @@ internal static partial class PcsRules
                 ("value", words.Take("a value").Text));
         if (!first.Is("defined", "not_defined", "op", "resource")) throw words.Expected("lt, gt, lte, gte, eq or ne");
         var name = words.Take("a name").Text;
-        if (first.Is("op")) return words.TakeOptions(first.Element("op_expression", ("name", name)), "interval");
+        if (first.Is("op")) return words.ParseOptions(first.Element("op_expression", ("name", name)), "interval");
         if (!first.Is("resource")) return first.Element("expression", ("operation", first.Text), ("attribute", name));
         return name.Split(':', 3).Select(part => part == "" ? null : part).ToList() is [var kind, var by, var type]
             ? first.Element("rsc_expression", ("class", kind), ("provider", by), ("type", type))
@@ -85,7 +85,7 @@ internal static partial class PcsRules
             date.SetAttributeValue(operation == "lt" ? "end" : "start", TakeDate(words));
         if (operation != "in_range" || words.TakeKeyword("to") is null) return date;
         if (words.TakeKeyword("duration") is null) date.SetAttributeValue("end", TakeDate(words));
-        else words.TakeOptions(date.Part("duration"));
+        else words.ParseOptions(date.Part("duration"));
         return date;
     }
 

@@ -45,7 +45,7 @@ internal sealed class PcsSettingCommands(CibStatement words, PcsFlags flags, Pcs
     private void Defaults(string section)
     {
         var isNew = words.TakePhrase("set create");
-        var set = isNew ? words.TakeOptions(words.Keyword.Element("meta_attributes"))
+        var set = isNew ? words.ParseOptions(words.Keyword.Element("meta_attributes"))
             : words.TakePhrase("set update") ? draft.Get(words.TakeName("a set"), "meta_attributes")
             : draft.UsualSet(section, words.Keyword);
         words.TakeKeyword("update", "meta");
@@ -60,7 +60,7 @@ internal sealed class PcsSettingCommands(CibStatement words, PcsFlags flags, Pcs
     {
         CibWord[] devices = [words.TakeName("a fence device"), .. words.TakeAll(word => !word.IsPair)];
         var level = PcsElements.Level(index, target is [var kind, _] ? kind : "node", target[^1], devices);
-        draft.Section("fencing-topology").Add(words.TakeOptions(level, "id"));
+        draft.Section("fencing-topology").Add(words.ParseOptions(level, "id"));
     }
 
     private void SetOnNodes(string setting)
@@ -74,7 +74,7 @@ internal sealed class PcsSettingCommands(CibStatement words, PcsFlags flags, Pcs
 
     private void Alert(XElement parent, string kind)
     {
-        var element = words.TakeOptions(words.Keyword.Element(kind));
+        var element = words.ParseOptions(words.Keyword.Element(kind));
         while (words.TakeKeyword("options", "meta") is { } list)
             element.PutIn(list.Is("meta") ? "meta_attributes" : Attributes, words.TakePairs());
         draft.Add(parent, element, $"{parent.Text("id")}-{kind}".TrimStart('-'));

@@ -13,8 +13,8 @@ internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDr
     public bool Apply(string subject)
     {
         if (Is("cluster", "setup")) SetUp(flags.Take("--name"));
-        else if (Is("cluster", "config update")) TakeSections();
-        else if (Is("cluster", "node add") && _setup.Nodes.Count > 0) TakeNodes();
+        else if (Is("cluster", "config update")) ParseSections();
+        else if (Is("cluster", "node add") && _setup.Nodes.Count > 0) ParseNodes();
         else if (Is("cluster", "node add-remote")) AddRemote(words.TakeName("a node"));
         else if (Is("quorum", "update")) _setup.Set("quorum", words.TakePairs());
         else if (Is("quorum", "device add|update")) Device();
@@ -41,12 +41,12 @@ internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDr
             draft.Assume(name, ImportImpact.Operation, "the token is assumed to be 3s; with pcs 0.9 it was 1s");
         _setup.Set("totem", totem);
         _setup.Set("quorum", flags.TakePairs(PcsFlags.Quorum));
-        TakeNodes();
-        TakeSections();
+        ParseNodes();
+        ParseSections();
     }
 
     /// <summary><c>NAME addr=ADDRESS...</c>, or in pcs 0.9 <c>NAME,ADDRESS</c> for a second ring.</summary>
-    private void TakeNodes()
+    private void ParseNodes()
     {
         while (words.TakeIf(word => !word.IsPair && !word.Is(Sections)) is { } node)
         {
@@ -57,7 +57,7 @@ internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDr
         }
     }
 
-    private void TakeSections()
+    private void ParseSections()
     {
         while (words.TakeKeyword(Sections) is { } section)
         {

@@ -53,7 +53,7 @@ internal sealed class CibStatement(IReadOnlyList<CibWord> words)
     public XElement Begin(string element) => Keyword.Element(element, ("id", TakeName("an id").Text));
 
     /// <summary>Consumes pairs and sets them as XML attributes of the element. Returns the element.</summary>
-    public XElement TakeOptions(XElement element, params string[] names)
+    public XElement ParseOptions(XElement element, params string[] names)
     {
         while (TakePair(names) is { } pair) pair.SetOn(element);
         return element;

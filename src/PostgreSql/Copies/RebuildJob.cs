@@ -62,7 +62,7 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
             throw GiveUp(source, "the diverged WAL is not complete");
         Former.SetWalAside(diverged, end.Timeline, fork);
         if (!TryStopPast(fork)) throw GiveUp(source, $"the server does not stop cleanly; see {paths.Log}");
-        _unarchived.TakeReady();
+        _unarchived.EnqueueReady();
         if (!_unarchived.IsEmpty) _unarchived.Unshare(source.WalNames());
         for (var waiting = Stopwatch.StartNew(); ; work.Cancellation.WaitHandle.WaitOne(Pause))
         {
@@ -102,7 +102,7 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
             if (_data.IsPristine) Former.SetConfigurationAside();
             // The WAL of another database would spoil the archive.
             if (IsOfAnotherDatabase(upstream)) _unarchived.Abandon();
-            else _unarchived.TakeReady();
+            else _unarchived.EnqueueReady();
             Former.Clear(isOnlyBehind);
         }
 
@@ -212,7 +212,7 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
     private string? RunRewind(UpstreamServer upstream, StagedData staged, Dictionary<string, string> spaces)
     {
         var mark = work.Mark(RebuildStage.Repairing, spaces.Values);
-        staged.Take();
+        staged.StageCurrentData();
         string? why;
         try
         {

@@ -81,7 +81,7 @@ internal sealed class StagedData(
     }
 
     /// <summary>Moves the current data into the staging area. The rebuild mark must already be written.</summary>
-    public void Take()
+    public void StageCurrentData()
     {
         // Move this file first: without it, the rest does not count as a database, even for RebuildMark.
         OwnedFiles.Data(paths.Data).Only(Version).MoveTo(Data);

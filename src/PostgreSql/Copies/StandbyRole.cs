@@ -39,7 +39,7 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
         if (isAttached != _wasAttached) _stall.Reset();
         _wasAttached = isAttached;
         if (isAttached || isFetching || replay?.Lsn > _end?.Position.Lsn) _end = null;
-        var hasMoved = replay is not null && TakeProgress(replay.Lsn);
+        var hasMoved = replay is not null && UpdateProgress(replay.Lsn);
         var isStreaming = isAttached && (replay?.IsStreaming ?? IsReceiving());
         if (!isAttached && !isFetching) _end ??= TryFreeze();
         _position = _end?.Position ?? _position;
@@ -85,7 +85,7 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     }
 
     /// <returns>Whether the replay has moved.</returns>
-    private bool TakeProgress(ulong replayed)
+    private bool UpdateProgress(ulong replayed)
     {
         // No function of SQL gives the timeline of the last record that was replayed.
         if (replayed > _position.Lsn && _position.Timeline == _wal.NewestTimeline)

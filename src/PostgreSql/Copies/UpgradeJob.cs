@@ -109,7 +109,7 @@ internal sealed class UpgradeJob(
         var upgrade = new PgUpgrade(paths, old, paths, _context.Options.User);
         upgrade.Prepare(
             work.Programs, staged.Data, staged.Wal, $"{new CarriedFiles(paths).Settings}\n{server.OwnSettings.Common}");
-        new ArchiveQueue(old).TakeReady();
+        new ArchiveQueue(old).EnqueueReady();
         try
         {
             upgrade.StopOldAsPrimary(work.Cancellation);

@@ -48,7 +48,7 @@ internal sealed class RestoreJob(
         // An attempt that was interrupted begins again with the former data in its place.
         ReplacementMark.Read(paths)?.PutBack(paths);
         var queue = new ArchiveQueue(paths);
-        queue.TakeReady();
+        queue.EnqueueReady();
 
         var source = new RestoreSource(paths, _context, work, facts, files);
         var mark = files.Prepared is null && source.NeedsRoomOfPresentData ? SetPresentDataAside() : null;

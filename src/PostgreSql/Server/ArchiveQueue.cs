@@ -66,19 +66,19 @@ internal sealed class ArchiveQueue(ServerPaths paths)
     }
 
     /// <summary>Moves the files that wait for a stopped server's archiver into this queue.</summary>
-    public void TakeReady() => Take(Ready, Own);
+    public void EnqueueReady() => Enqueue(Ready, Own);
 
     /// <summary>
     /// Queues the files that wait for the archiver, before a start as a standby. With <c>archive_mode = always</c> the
     /// standby archives them itself, so they are left alone.
     /// </summary>
-    public void TakeReadyBeforeStart(string config)
+    public void EnqueueReadyBeforeStart(string config)
     {
-        if (Ready is not [] && new ServerPrograms(paths).ReadSetting("archive_mode", config) == "on") TakeReady();
+        if (Ready is not [] && new ServerPrograms(paths).ReadSetting("archive_mode", config) == "on") EnqueueReady();
     }
 
     public void Inherit(IEnumerable<string> names) =>
-        Take([.. names.Except(Ready).Where(each => !File.Exists(Path.Combine(Own, each)))], Inherited);
+        Enqueue([.. names.Except(Ready).Where(each => !File.Exists(Path.Combine(Own, each)))], Inherited);
 
     public bool IsInherited(string file) => Path.GetDirectoryName(file) == Inherited;
 
@@ -179,7 +179,7 @@ internal sealed class ArchiveQueue(ServerPaths paths)
     private static IEnumerable<string> FilesIn(string folder) => ServerFiles.EntriesOf(folder)
         .Where(each => char.IsAsciiHexDigitUpper(Path.GetFileName(each)[0]));
 
-    private void Take(string[] names, string folder)
+    private void Enqueue(string[] names, string folder)
     {
         names = Array.FindAll(names, each => File.Exists(Path.Combine(paths.Wal, each)));
         if (names is []) return;

@@ -283,7 +283,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     private void StartStandby(string upstream)
     {
         Prepare(SyncRule.Never, upstream);
-        new ArchiveQueue(paths).TakeReadyBeforeStart(OwnSettings.Usable);
+        new ArchiveQueue(paths).EnqueueReadyBeforeStart(OwnSettings.Usable);
         Launch(_raised);
     }
 

@@ -72,7 +72,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
             if (isPrimary && archiver.Mode == "on")
             {
                 Range = Inherit(history, archiver.SegmentSize);
-                TakeUnmarked(history, archiver.SegmentSize);
+                HandleUnmarkedSegments(history, archiver.SegmentSize);
             }
 
             _timeline = isPrimary ? local.NewestTimeline : 0;
@@ -158,7 +158,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     /// a broken stream. A checkpoint would hand them to the archiver. Past its last record such a file differs from the
     /// archived one, so the archive would refuse it, which blocks all later WAL forever.
     /// </summary>
-    private void TakeUnmarked(TimelineHistory history, ulong segmentSize)
+    private void HandleUnmarkedSegments(TimelineHistory history, ulong segmentSize)
     {
         var earlier = ServerFiles.EntriesOf(paths.Wal).Where(each => Path.GetFileName(each) is var name
             && WalFolder.IsSegment(name) && WalText.Hex(name[..8]) < (ulong)history.End.Timeline

@@ -51,7 +51,7 @@ internal sealed class AgentHost(
     /// <summary>
     /// Applies the parts of the cluster configuration that agents receive besides their own parameters.
     /// </summary>
-    public void Take(ClusterConfiguration cluster)
+    public void ApplyConfiguration(ClusterConfiguration cluster)
     {
         Variables = cluster.Properties.AgentEnvironment;
         var services = cluster.Resources.Select(each => AgentName.TryParse(each.Agent)).OfType<AgentName>()

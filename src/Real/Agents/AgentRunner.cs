@@ -26,10 +26,10 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
     /// <summary>Called when an agent has ended, with the resource, the action, the reply and the duration.</summary>
     public Action<Resource, AgentAction, AgentReply, TimeSpan>? Ran { get; init; }
 
-    public void Take(ClusterConfiguration next)
+    public void ApplyConfiguration(ClusterConfiguration next)
     {
         configuration = next;
-        host.Take(next);
+        host.ApplyConfiguration(next);
         Processes?.KeepThoseOf(next);
     }
 

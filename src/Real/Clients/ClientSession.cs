@@ -96,7 +96,7 @@ internal sealed class ClientSession(
                     ask = ask with { Request = file with { By = _user?.AddTo(file.By) ?? file.By } };
                 if (ask?.Request is RunProcedure run)
                     ask = ask with { Request = run with { By = _user?.AddTo(run.By) ?? run.By } };
-                if (!TryTake(ask)) break;
+                if (!TryHandle(ask)) break;
                 if (taken % ProgramCalls.MaxOpen == 0)
                     await port.CatchUpAsync().WaitAsync(stopping).ConfigureAwait(false);
             }
@@ -176,7 +176,7 @@ internal sealed class ClientSession(
     }
 
     /// <summary>Handles a request. Returns false if the client must be disconnected.</summary>
-    private bool TryTake(ClientAsk? ask)
+    private bool TryHandle(ClientAsk? ask)
     {
         lock (calls)
         {

@@ -40,7 +40,7 @@ internal sealed class FenceRunner(
     public delegate void Answer(int component, PowerReply reply);
 
     /// <summary>Applies a new configuration. Called on the node's thread.</summary>
-    public void Take(ClusterConfiguration next) => configuration = next;
+    public void ApplyConfiguration(ClusterConfiguration next) => configuration = next;
 
     /// <summary>Where fence agents are installed.</summary>
     public string Folder { get; init; } = DefaultFolder;

@@ -57,7 +57,7 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
     /// </summary>
     public void ExpectDifferences() => _differUntil = Environment.TickCount64 + Changeover;
 
-    public void Take(ClusterConfiguration next)
+    public void ApplyConfiguration(ClusterConfiguration next)
     {
         configuration = next;
         _strangers = new StrangerText(next);

@@ -282,23 +282,23 @@ internal sealed class RealNode : IClusterFile, IDisposable
 
     /// <summary>Applies a new configuration, between two steps.</summary>
     /// <param name="addresses">Null if no node has another address.</param>
-    public void Take(ClusterConfiguration next, NodeAddresses? addresses)
+    public void ApplyConfiguration(ClusterConfiguration next, NodeAddresses? addresses)
     {
-        _agents.Take(next);
+        _agents.ApplyConfiguration(next);
         Missing = FindMissing(next);
         WrongParameters = [];
         ShortTimeouts = [];
         Pump.PostCall(() =>
         {
             if (addresses is not null) Move(addresses, next.Timing);
-            _events?.Take(next);
-            _power.Take(next);
+            _events?.ApplyConfiguration(next);
+            _power.ApplyConfiguration(next);
             _host.OnCommand(new Reconfigured(next, Clock.Date));
         });
     }
 
     /// <summary>Applies new node addresses for the same configuration.</summary>
-    public void Take(NodeAddresses addresses) => Pump.PostCall(() => Move(addresses, Configuration.Timing));
+    public void ApplyAddresses(NodeAddresses addresses) => Pump.PostCall(() => Move(addresses, Configuration.Timing));
 
     /// <inheritdoc cref="AgentRunner.FindReloadableAsync"/>
     public Task<IReadOnlyList<string>> FindReloadableAsync(ClusterConfiguration next) =>
@@ -350,7 +350,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
     private AgentHost CreateAgentHost(ClusterConfiguration configuration, RealNodePlace place)
     {
         var host = new AgentHost(place.AgentRoot, configuration.NameOf(Self), _commands, _children, place.Socket);
-        host.Take(configuration);
+        host.ApplyConfiguration(configuration);
         return host;
     }
 

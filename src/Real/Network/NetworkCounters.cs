@@ -19,7 +19,7 @@ public sealed class NetworkCounters
     public long this[FrameFault fault] => _faults[(int)fault];
 
     /// <summary>Counts packets as unsent that were counted as sent, after the kernel has refused them.</summary>
-    internal void TakeBack(int packets)
+    internal void CountAsUnsent(int packets)
     {
         Sent -= packets;
         Unsent += packets;

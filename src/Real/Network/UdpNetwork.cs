@@ -45,7 +45,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
     public UdpNetwork(NodeId self, EndPoints endPoints, ClusterKey key, Codec codec, Action<NodeId, Message> deliver)
     {
         (_codec, _deliver) = (codec, deliver);
-        _paths = new NetworkPaths(self, endPoints, packets => Counters.TakeBack(packets));
+        _paths = new NetworkPaths(self, endPoints, packets => Counters.CountAsUnsent(packets));
         _channel = new SecureChannel(self, endPoints.Nodes, key, Transmit);
         _retired = new RetiredChannels(self, _channel, Transmit);
         _configured = endPoints.Nodes;

@@ -449,7 +449,7 @@ internal sealed class ClusterFilePort(
 
         node.Network.Replace(_preparedKey);
         node.Witnesses.Replace(_preparedKey);
-        node.Take(next, addresses);
+        node.ApplyConfiguration(next, addresses);
         _settings = file.Settings;
         _installed = next;
         Running = kept;
@@ -492,7 +492,7 @@ internal sealed class ClusterFilePort(
             {
                 var all = addresses.EndPoints.Networks.SelectMany(each => each).Where(each => each is not null);
                 log.Notice("network", $"a host name has a new address; the nodes are at {string.Join(", ", all)}");
-                node.Take(addresses);
+                node.ApplyAddresses(addresses);
             }
 
             hosts.Save(_installed);

@@ -78,7 +78,7 @@ internal sealed class ControlServer : IDisposable
     /// and the rights that it already has.
     /// </summary>
     /// <returns>Why the mode of the socket's file could not be set; null if it was.</returns>
-    public string? Take(PeerAccess access)
+    public string? ApplyAccess(PeerAccess access)
     {
         lock (_sessions)
         {
@@ -142,7 +142,7 @@ internal sealed class ControlServer : IDisposable
             if (_access is not { LacksGroup: true } seen) continue;
             var next = new PeerAccess(seen.Options);
             lock (_sessions)
-                if (_access == seen && Take(next) is { } why)
+                if (_access == seen && ApplyAccess(next) is { } why)
                     _warn?.Invoke(why);
         }
     }

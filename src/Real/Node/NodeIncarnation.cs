@@ -95,7 +95,7 @@ internal sealed class NodeIncarnation(
         FollowFenceAgents(node, port, unfencing, log);
         port.Installed += access =>
         {
-            if (control.Take(RulesOf(access, log)) is { } why) log.Error("config", why);
+            if (control.ApplyAccess(RulesOf(access, log)) is { } why) log.Error("config", why);
         };
         if (agreed is { Text: not "" })
         {

@@ -58,8 +58,8 @@ internal sealed partial class SystemGate : IGate
         _isWaitedAt = true;
         _mutex.Exit();
         if (_poller is not null) _poller.Wait(milliseconds);
-        else if (milliseconds < 0) _ = Take(_semaphore);
-        else _ = Take(_semaphore, ClockReading.Monotonic, ClockReading.After(milliseconds));
+        else if (milliseconds < 0) _ = WaitSemaphore(_semaphore);
+        else _ = WaitSemaphore(_semaphore, ClockReading.Monotonic, ClockReading.After(milliseconds));
         Enter();
         _isWaitedAt = false;
     }
@@ -73,10 +73,10 @@ internal sealed partial class SystemGate : IGate
     private static partial int Post(Span<long> semaphore);
 
     [LibraryImport("libc", EntryPoint = "sem_wait")]
-    private static partial int Take(Span<long> semaphore);
+    private static partial int WaitSemaphore(Span<long> semaphore);
 
     [LibraryImport("libc", EntryPoint = "sem_clockwait")]
-    private static partial int Take(Span<long> semaphore, int clock, in ClockReading deadline);
+    private static partial int WaitSemaphore(Span<long> semaphore, int clock, in ClockReading deadline);
 
     public readonly struct Held(SystemGate gate) : IDisposable
     {

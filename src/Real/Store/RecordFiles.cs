@@ -48,7 +48,7 @@ internal sealed class RecordFiles : IDisposable
             throw new StoreFault(
                 $"{Log}: format {journal.Version} cannot continue a snapshot of format {version}; restore both files "
                 + "from one backup");
-        foreach (var batch in journal.Batches) TakeNext(batch);
+        foreach (var batch in journal.Batches) ApplyNextBatch(batch);
         TornBytes = bytes.Length - journal.GoodLength;
         Reserve.OnWritten(_records.Length, Reserve.Ahead);
         using (Reserve.Lend())
@@ -145,7 +145,7 @@ internal sealed class RecordFiles : IDisposable
             throw new StoreFault(
                 $"{Snapshot}: damaged. It was whole when it was put in place, so the disk lost what it had " +
                 "confirmed. " + StoreFault.NodeRemedy);
-        Take(content.Batches[0]);
+        ApplyBatch(content.Batches[0]);
         _snapshotLength = bytes.Length;
         return content.Version;
     }
@@ -192,15 +192,15 @@ internal sealed class RecordFiles : IDisposable
         _journal.Seek(0, SeekOrigin.End);
     }
 
-    private void TakeNext(in JournalBatch batch)
+    private void ApplyNextBatch(in JournalBatch batch)
     {
         if (batch.Number <= _batch) return;
         if (batch.Number != _batch + 1)
             throw new StoreFault($"{Log}: batch {batch.Number} follows batch {_batch}: a part of the store is missing");
-        Take(batch);
+        ApplyBatch(batch);
     }
 
-    private void Take(in JournalBatch batch)
+    private void ApplyBatch(in JournalBatch batch)
     {
         foreach (var change in batch.Changes) _records.Apply(change);
         _batch = batch.Number;

@@ -16,7 +16,7 @@ internal sealed class ReserveShare(string folder, int first)
     public bool HasHalfOf(long wanted) => 2 * _bytes >= wanted && 2 * _inodes >= Inodes;
 
     /// <summary>Allocates the missing blocks and inodes, as far as there is space.</summary>
-    public void Take(long wanted)
+    public void Allocate(long wanted)
     {
         // An operator who needed space may have deleted the file.
         if (!File.Exists(FileOf(0)))

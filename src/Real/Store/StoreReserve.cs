@@ -63,7 +63,7 @@ internal sealed class StoreReserve(string directory)
     {
         lock (_lock)
             if (_borrowers == 0)
-                Try(Take);
+                Try(AllocateShares);
     }
 
     /// <summary>
@@ -75,7 +75,7 @@ internal sealed class StoreReserve(string directory)
         {
             // Do not measure during a loan, because the released space would count as free.
             if (_borrowers > 0) return _last is not null && _isJournalSpent ? _last with { HasReserve = false } : _last;
-            Try(Take);
+            Try(AllocateShares);
             var hasReserve = !_isJournalSpent && _forStore.HasHalfOf(Wanted - Ahead);
             return _last = FileSpace.Of(directory) is { Bytes: > 0 } space
                 ? new DiskMeasured(space.Bytes, space.FreeBytes, space.Files, space.FreeFiles, hasReserve)
@@ -97,10 +97,10 @@ internal sealed class StoreReserve(string directory)
         }
     }
 
-    private void Take()
+    private void AllocateShares()
     {
-        _forStore.Take(Wanted - Ahead);
-        _forFiles.Take(Ahead);
+        _forStore.Allocate(Wanted - Ahead);
+        _forFiles.Allocate(Ahead);
     }
 
     private Loan Release(params ReserveShare[] shares)
@@ -113,18 +113,18 @@ internal sealed class StoreReserve(string directory)
         }
     }
 
-    private void TakeBack()
+    private void EndLoan()
     {
         lock (_lock)
         {
             if (--_borrowers > 0) return;
             Try(() => DurableFile.SyncEntry(Path.Combine(directory, FolderName)));
-            Try(Take);
+            Try(AllocateShares);
         }
     }
 
     public readonly struct Loan(StoreReserve? lender) : IDisposable
     {
-        public void Dispose() => lender?.TakeBack();
+        public void Dispose() => lender?.EndLoan();
     }
 }

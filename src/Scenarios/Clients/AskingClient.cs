@@ -8,7 +8,7 @@ internal sealed class AskingClient(ClientWorkload workload, NodeId node, Dice di
 {
     private bool _isAnswered;
 
-    protected override void TakeTurn()
+    protected override void OnTurn()
     {
         if (_isAnswered) Ask(next(Dice));
         _isAnswered = false;

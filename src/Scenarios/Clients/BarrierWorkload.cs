@@ -32,7 +32,7 @@ internal sealed class BarrierWorkload(IClientStage stage, Workload workload) : C
         private int _arrivals;
         private ulong _entry;
 
-        protected override void TakeTurn()
+        protected override void OnTurn()
         {
             if (IsWaiting && Dice.Below(8) == 0) Ask(new WithdrawFromBarrier(_entry));
             if (!_hasJoined || IsWaiting) return;

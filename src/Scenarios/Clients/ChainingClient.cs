@@ -11,7 +11,7 @@ internal abstract class ChainingClient(ClientWorkload workload, NodeId node, Dic
     /// <returns>The next request; null if the client has ended.</returns>
     protected abstract ClientRequest? After(ClientAnswer answer);
 
-    protected sealed override void TakeTurn()
+    protected sealed override void OnTurn()
     {
         if (_next is null) return;
         Ask(_next);

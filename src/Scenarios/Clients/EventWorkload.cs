@@ -54,7 +54,7 @@ internal sealed class EventWorkload(IClientStage stage, Workload workload) : Cli
         private readonly TopicPlace[] _places = [.. first.Places];
         private bool _isAnswered;
 
-        protected override void TakeTurn()
+        protected override void OnTurn()
         {
             if (!_isAnswered) return;
             Ask(first with { After = _places[0].After, Others = new OtherTopics(_places[1..]) });

@@ -41,12 +41,12 @@ internal sealed class GroupReplica(ulong number, Func<HeardInGroup, ulong, bool>
                 var lost = changed.Gone.Aggregate(
                     (ulong)changed.Joined.Count,
                     (hash, gone) => StableHash.Mix(StableHash.Mix(hash, gone.Id.Node.Index + 1UL), gone.Id.Number));
-                return Take(new HeardInGroup(From: default, unchecked((int)lost), isLoss));
+                return Apply(new HeardInGroup(From: default, unchecked((int)lost), isLoss));
             case GroupSaid said:
                 for (var i = 0; i < said.Messages.Count; i++)
                 {
                     var message = said.Messages[i];
-                    if (!Take(new HeardInGroup(message.From, BitConverter.ToInt32(message.Content.Bytes.Span))))
+                    if (!Apply(new HeardInGroup(message.From, BitConverter.ToInt32(message.Content.Bytes.Span))))
                         return false;
                 }
 
@@ -58,21 +58,21 @@ internal sealed class GroupReplica(ulong number, Func<HeardInGroup, ulong, bool>
             case GroupStateTold { Step: GroupStateStep.Ends, Content.Bytes: var content }:
                 _digest = BitConverter.ToUInt64(content.Span);
                 _line = BitConverter.ToUInt64(content.Span[8..]);
-                return TakeEarly();
+                return ApplyBuffered();
             case GroupStateTold { Step: GroupStateStep.Lost }:
-                return TakeEarly();
+                return ApplyBuffered();
             default:
                 return true;
         }
     }
 
-    private bool TakeEarly()
+    private bool ApplyBuffered()
     {
         _isWaiting = false;
-        return _early.All(Take);
+        return _early.All(Apply);
     }
 
-    private bool Take(HeardInGroup heard)
+    private bool Apply(HeardInGroup heard)
     {
         if (_isWaiting)
         {

@@ -42,7 +42,7 @@ internal abstract class JudgedClient(ClientWorkload workload, NodeId node, Dice 
             return;
         }
 
-        if (workload.HasMore) TakeTurn();
+        if (workload.HasMore) OnTurn();
         workload.Work(this, dice);
     }
 
@@ -64,7 +64,7 @@ internal abstract class JudgedClient(ClientWorkload workload, NodeId node, Dice 
         workload.BeginAnother(dice);
     }
 
-    protected abstract void TakeTurn();
+    protected abstract void OnTurn();
 
     protected abstract void Receive(ClientAnswer answer);
 

@@ -24,7 +24,7 @@ internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : Cli
     {
         private bool _hasOrdered;
 
-        protected override void TakeTurn()
+        protected override void OnTurn()
         {
         }
 
@@ -66,7 +66,7 @@ internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : Cli
             _hangs = dice.Below(6) == 0;
         }
 
-        protected override void TakeTurn()
+        protected override void OnTurn()
         {
             if (_hangs || _open is not [var told, ..]) return;
             _open.RemoveAt(0);

@@ -34,7 +34,7 @@ internal sealed class QuorumWorkload(IClientStage stage, Workload workload) : Cl
     private sealed class Member(QuorumWorkload workload, NodeId node, Dice dice, string group)
         : JudgedClient(workload, node, dice)
     {
-        protected override void TakeTurn()
+        protected override void OnTurn()
         {
             // The client does nothing, because only its membership matters.
         }

@@ -40,7 +40,7 @@ internal sealed class TransientKeyWorkload(IClientStage stage, Workload workload
     {
         private bool _isWritten;
 
-        protected override void TakeTurn()
+        protected override void OnTurn()
         {
             if (_isWritten) Ask(Dice.Below(2) == 0 ? Write(key, Dice) : Read(key, isWatch: true));
             _isWritten = false;

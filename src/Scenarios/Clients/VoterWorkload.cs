@@ -32,7 +32,7 @@ internal sealed class VoterWorkload(IClientStage stage, Workload workload) : Cli
             Begin(join);
         }
 
-        protected override void TakeTurn()
+        protected override void OnTurn()
         {
             var state = Dice.Below(3) == 0 ? $"s{Dice.Below(1000)}" : null;
             if (_asked is { } asked)

@@ -53,16 +53,16 @@ public sealed record ClusterDraw(
     {
         if (cluster is not YamlMapping mapping || mapping.Find(Key) is null) return null;
         var reader = new MappingReader(mapping, "a drawn 'cluster'", values.Diagnostics);
-        var generated = values.Mapping(reader.Take(Key), $"'{Key}'");
+        var generated = values.Mapping(reader.Get(Key), $"'{Key}'");
         reader.Finish();
         if (generated is null) return Usual;
-        var nodes = values.Scalar(generated.Take("nodes"), "'nodes'");
+        var nodes = values.Scalar(generated.Get("nodes"), "'nodes'");
         var draw = Usual with
         {
-            HasDependencies = values.Flag(generated.Take("dependencies"), "'dependencies'", otherwise: false),
-            HasAllObjects = values.Flag(generated.Take("all-objects"), "'all-objects'", otherwise: false),
-            HasEverything = values.Flag(generated.Take("everything"), "'everything'", otherwise: false),
-            HasArchitectures = values.Flag(generated.Take("architectures"), "'architectures'", otherwise: false),
+            HasDependencies = values.Flag(generated.Get("dependencies"), "'dependencies'", otherwise: false),
+            HasAllObjects = values.Flag(generated.Get("all-objects"), "'all-objects'", otherwise: false),
+            HasEverything = values.Flag(generated.Get("everything"), "'everything'", otherwise: false),
+            HasArchitectures = values.Flag(generated.Get("architectures"), "'architectures'", otherwise: false),
         };
         generated.Finish();
         if (nodes is null) return draw;

@@ -17,15 +17,15 @@ internal sealed class ExpectationsReader(
     {
         if (context.Values.Mapping(node, "'expect'") is not { } expect)
             return new Expectations(testbed.Promises, Claims: [], Limits: []);
-        var (invariants, named) = ReadInvariants(expect.Take("invariants"));
-        var unexcused = ReadUnexcused(expect.Take("no-exemptions"), invariants);
-        ReadClaims(expect.Take("always"), "always", ClaimKind.Always);
-        ReadClaims(expect.Take("never"), "never", ClaimKind.Never);
-        ReadClaims(expect.Take("eventually"), "eventually", ClaimKind.Eventually);
-        ReadClaims(expect.Take("recovers"), "recovers", ClaimKind.Recovers);
-        ReadClaims(expect.Take("sometimes"), "sometimes", ClaimKind.Sometimes);
-        ReadHistories(expect.Take("history"));
-        var limits = new LimitsReader(context, testbed).Read(expect.Take("limits"));
+        var (invariants, named) = ReadInvariants(expect.Get("invariants"));
+        var unexcused = ReadUnexcused(expect.Get("no-exemptions"), invariants);
+        ReadClaims(expect.Get("always"), "always", ClaimKind.Always);
+        ReadClaims(expect.Get("never"), "never", ClaimKind.Never);
+        ReadClaims(expect.Get("eventually"), "eventually", ClaimKind.Eventually);
+        ReadClaims(expect.Get("recovers"), "recovers", ClaimKind.Recovers);
+        ReadClaims(expect.Get("sometimes"), "sometimes", ClaimKind.Sometimes);
+        ReadHistories(expect.Get("history"));
+        var limits = new LimitsReader(context, testbed).Read(expect.Get("limits"));
         expect.Finish();
         if (expect.Mapping.Entries.Count == 0)
             context.Error(
@@ -107,7 +107,7 @@ internal sealed class ExpectationsReader(
 
     private string ReadId(MappingReader reader, string otherwise)
     {
-        if (context.Values.Scalar(reader.Take("id"), "'id'") is not { } id) return otherwise;
+        if (context.Values.Scalar(reader.Get("id"), "'id'") is not { } id) return otherwise;
         if (Names.Check(id.Value, "claim's id") is { } wrong) context.Error(id.Place, Codes.BadName, wrong);
         if (_claims.Any(each => each.Id == id.Value))
             context.Error(id.Place, Codes.DuplicateName, $"another claim has the id '{id.Value}' already");
@@ -116,9 +116,9 @@ internal sealed class ExpectationsReader(
 
     private Claim? ReadTimed(MappingReader reader, string id, Condition? that, int line)
     {
-        var after = reader.Take("after") is { } node ? context.Step(node, "'after'") : -1;
+        var after = reader.Get("after") is { } node ? context.Step(node, "'after'") : -1;
         var within = ReadWithin(reader, id, "eventually");
-        var hold = context.Values.Time(reader.Take("hold"), "'hold'", TimeSpan.Zero, zeroAllowed: true);
+        var hold = context.Values.Time(reader.Get("hold"), "'hold'", TimeSpan.Zero, zeroAllowed: true);
         RefuseKeys(
             reader, ["from", "until", "during", "outside"],
             "belongs to always, never and sometimes; 'eventually' has 'after' and 'within'");
@@ -129,9 +129,9 @@ internal sealed class ExpectationsReader(
 
     private Claim? ReadRecovery(MappingReader reader, string id, Condition? that, int line)
     {
-        var after = reader.Take("after") is { } node ? context.Step(node, "'after'") : -1;
+        var after = reader.Get("after") is { } node ? context.Step(node, "'after'") : -1;
         var within = ReadWithin(reader, id, "recovers");
-        var window = Window.Whole with { Until = ReadEdge(reader.Take("until"), "'until'") };
+        var window = Window.Whole with { Until = ReadEdge(reader.Get("until"), "'until'") };
         RefuseKeys(
             reader, ["hold", "from", "during", "outside"],
             "does not belong to 'recovers', which has 'after', 'within' and 'until'");
@@ -147,13 +147,13 @@ internal sealed class ExpectationsReader(
     private void RefuseKeys(MappingReader reader, ReadOnlySpan<string> keys, string why)
     {
         foreach (var key in keys)
-            if (reader.Take(key) is { } value)
+            if (reader.Get(key) is { } value)
                 context.Error(value.Place, Codes.Contradiction, $"'{key}' {why}");
     }
 
     private TimeSpan ReadWithin(MappingReader reader, string id, string kind)
     {
-        var node = reader.Take("within");
+        var node = reader.Get("within");
         if (node is null)
             context.Error(
                 reader.Mapping.Place,
@@ -180,10 +180,10 @@ internal sealed class ExpectationsReader(
     private Claim? ReadWindowed(MappingReader reader, ClaimKind kind, string id, Condition? that, int line)
     {
         var window = new Window(
-            ReadEdge(reader.Take("from"), "'from'"),
-            ReadEdge(reader.Take("until"), "'until'"),
-            reader.Take("during") is { } during ? context.Step(during, "'during'") : -1,
-            reader.Take("outside") is { } outside ? context.Step(outside, "'outside'") : -1);
+            ReadEdge(reader.Get("from"), "'from'"),
+            ReadEdge(reader.Get("until"), "'until'"),
+            reader.Get("during") is { } during ? context.Step(during, "'during'") : -1,
+            reader.Get("outside") is { } outside ? context.Step(outside, "'outside'") : -1);
         RefuseKeys(
             reader, ["after", "within", "hold"],
             "belongs to 'eventually'; here it is from, until, during or outside");

@@ -13,7 +13,7 @@ internal sealed class HistoryReader(ReadContext context, IReadOnlyList<Workload>
         string[] later = ["sequential", "lock-service", "fair", "total-order", "no-lost-writes"];
         if (!context.Values.IsLater(checkNode, "a check of histories", later))
             context.Values.Word(checkNode, "'check'", true, ("linearizable", true));
-        context.Values.Word(reader.Take("per"), "'per'", true, ("key", true));
+        context.Values.Word(reader.Get("per"), "'per'", true, ("key", true));
         reader.Finish();
         if (workload < 0) return null;
         var text = $"what the clients of '{workloads[workload].Id}' saw is linearizable";

@@ -23,11 +23,11 @@ internal sealed class LimitsReader(ReadContext context, Testbed testbed)
         foreach (var (key, value) in reader.Mapping.Entries)
         {
             if (StatisticOf(key.Value) is not { } statistic) continue;
-            reader.Take(key.Value);
+            reader.Get(key.Value);
             if (metric is not null && ReadBound(key.Value, statistic, value, metric) is { } bound) bounds.Add(bound);
         }
 
-        foreach (var known in Statistics) reader.Take(known);
+        foreach (var known in Statistics) reader.Get(known);
         reader.NotYet("outside", "during", "from", "until");
         if (reader.Finish() && metric is not null && bounds.Count == 0 && !context.Values.Diagnostics.HasErrors)
             context.Error(

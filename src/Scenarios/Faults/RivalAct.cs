@@ -5,5 +5,5 @@ internal enum RivalAct
 {
     Cut,
     Crash,
-    Take,
+    AcquireTicket,
 }

@@ -61,7 +61,7 @@ public static class JepsenReader
             return $"'time' must be whole nanoseconds, not {timeValue.GetRawText()}";
         var value = HistoryValue.None;
         if (entry.TryGetProperty("value", out var given) && ReadValue(given, out value) is { } wrong) return wrong;
-        var key = TakeKey(function, ref value);
+        var key = ExtractKey(function, ref value);
         var error = entry.TryGetProperty("error", out var reason) ? TextOf(entry, "error") ?? reason.GetRawText() : "";
         var read = new HistoryEntry(time, process, type, function, key, value, error);
         if (history.Add(read) is { } misplaced) return misplaced;
@@ -77,7 +77,7 @@ public static class JepsenReader
     /// If the value is a <c>[key, value]</c> pair, returns the key and leaves the inner value. Otherwise returns an
     /// empty key. The value of <c>cas</c> is itself a pair, so it has a key only if the pair is nested.
     /// </summary>
-    private static string TakeKey(string function, ref HistoryValue value)
+    private static string ExtractKey(string function, ref HistoryValue value)
     {
         if (value is not HistoryValue.Many { Items: [var key, var rest] }) return "";
         if (function == "cas" && rest is not HistoryValue.Many) return "";

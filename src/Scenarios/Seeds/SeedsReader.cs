@@ -20,7 +20,7 @@ internal static class SeedsReader
 
     private static SeedSet ReadCount(ValueReader values, MappingReader seeds)
     {
-        var from = seeds.Take("from") is { } first ? ReadText(values, first).First : 1;
+        var from = seeds.Get("from") is { } first ? ReadText(values, first).First : 1;
         var count = values.Number(seeds.Require("count"), "'count'", otherwise: 1, least: 1, most: 1_000_000_000);
         seeds.Finish();
         return new SeedSet([new SeedRange(from, (ulong)count)]);

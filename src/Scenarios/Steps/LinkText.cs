@@ -9,8 +9,8 @@ internal static class LinkText
     /// <summary>Reads the link properties that a mapping sets.</summary>
     public static LinkChange ReadChange(ValueReader values, MappingReader link)
     {
-        var bandwidth = values.Rate(link.Take("bandwidth"), "'bandwidth'");
-        var queueNode = link.Take("queue");
+        var bandwidth = values.Rate(link.Get("bandwidth"), "'bandwidth'");
+        var queueNode = link.Get("queue");
         var queue = values.Size(queueNode, "'queue'");
         if (queueNode is not null && bandwidth is null)
             values.Diagnostics.Error(
@@ -19,23 +19,23 @@ internal static class LinkText
                 "'queue' needs 'bandwidth': nothing waits for a link without one");
         return new LinkChange
         {
-            Latency = values.Span(link.Take("latency"), "'latency'"),
-            Loss = values.Percent(link.Take("loss"), "'loss'"),
-            Duplicate = values.Percent(link.Take("duplicate"), "'duplicate'"),
-            Reorder = values.Percent(link.Take("reorder"), "'reorder'"),
-            Corrupt = values.Percent(link.Take("corrupt"), "'corrupt'"),
+            Latency = values.Span(link.Get("latency"), "'latency'"),
+            Loss = values.Percent(link.Get("loss"), "'loss'"),
+            Duplicate = values.Percent(link.Get("duplicate"), "'duplicate'"),
+            Reorder = values.Percent(link.Get("reorder"), "'reorder'"),
+            Corrupt = values.Percent(link.Get("corrupt"), "'corrupt'"),
             Bandwidth = bandwidth,
             Queue = queue ?? (bandwidth is null ? null : UsualQueue),
-            DropLarger = values.Size(link.Take("drop-larger"), "'drop-larger'"),
+            DropLarger = values.Size(link.Get("drop-larger"), "'drop-larger'"),
         };
     }
 
     /// <summary>Reads a link rule: its endpoints and the properties that it changes.</summary>
     public static LinkRule? ReadRule(VerbReading reading, MappingReader link)
     {
-        var from = reading.Nodes(link.Take("from"), "'from'") ?? NodeSelector.All;
-        var to = reading.Nodes(link.Take("to"), "'to'") ?? NodeSelector.All;
-        var bothWays = reading.Values.Flag(link.Take("both-ways"), "'both-ways'", otherwise: false);
+        var from = reading.Nodes(link.Get("from"), "'from'") ?? NodeSelector.All;
+        var to = reading.Nodes(link.Get("to"), "'to'") ?? NodeSelector.All;
+        var bothWays = reading.Values.Flag(link.Get("both-ways"), "'both-ways'", otherwise: false);
         var change = ReadChange(reading.Values, link);
         link.Finish();
         CheckEnds(reading, link.Mapping, from, to);

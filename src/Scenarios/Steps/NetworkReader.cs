@@ -8,7 +8,7 @@ internal static class NetworkReader
         var quality = LinkQuality.Default;
         var links = new List<LinkRule>();
         if (context.Values.Mapping(node, "'network'") is not { } network) return new NetworkModel(quality, links);
-        var usualNode = network.Take("default");
+        var usualNode = network.Get("default");
         if (context.Values.Mapping(usualNode, "'default'") is { } usual)
         {
             quality = quality.With(LinkText.ReadChange(context.Values, usual));
@@ -16,7 +16,7 @@ internal static class NetworkReader
         }
 
         var reading = new VerbReading(context, "links", inRolling: false, lasts: null);
-        foreach (var item in context.Values.List(network.Take("links"), "'links'"))
+        foreach (var item in context.Values.List(network.Get("links"), "'links'"))
             if (context.Values.Mapping(item, "a link") is { } link && LinkText.ReadRule(reading, link) is { } rule)
                 links.Add(CheckNamed(context, item, rule) with { Line = item.Place.Line });
         network.Finish();

@@ -47,9 +47,9 @@ internal sealed class StepReader(ReadContext context)
         for (var i = 0; i < items.Count; i++)
         {
             if (context.Values.Mapping(items[i], $"step {i + 1} of 'each'") is not { } reader) continue;
-            var after = context.Values.Span(reader.Take("after"), "'after'") ?? SpanDistribution.Zero;
+            var after = context.Values.Span(reader.Get("after"), "'after'") ?? SpanDistribution.Zero;
             var verb = new VerbReader(context, inRolling: true).Read(reader);
-            reader.Take("note");
+            reader.Get("note");
             RefuseInEach(reader);
             reader.Finish();
             if (verb is { } read)
@@ -70,7 +70,7 @@ internal sealed class StepReader(ReadContext context)
     private void RefuseInEach(MappingReader step)
     {
         foreach (var key in Keys.Except(["note", "after", "for"]))
-            if (step.Take(key) is { } node)
+            if (step.Get(key) is { } node)
                 context.Error(
                     node.Place,
                     Codes.Contradiction,
@@ -82,8 +82,8 @@ internal sealed class StepReader(ReadContext context)
         var id = context.Names.Steps[index];
         var where = id == "" ? $"step {index + 1}" : $"step '{id}'";
         if (context.Values.Mapping(item, where) is not { } reader) return null;
-        context.Values.Scalar(reader.Take("id"), "'id'");
-        context.Values.Scalar(reader.Take("note"), "'note'");
+        context.Values.Scalar(reader.Get("id"), "'id'");
+        context.Values.Scalar(reader.Get("note"), "'note'");
         var repeat = ReadRepeat(reader);
         var trigger = ReadTrigger(reader, repeat);
         var isAimed = Transition.In(trigger.When).Any();
@@ -96,9 +96,9 @@ internal sealed class StepReader(ReadContext context)
 
     private Trigger ReadTrigger(MappingReader step, Repeat? repeat)
     {
-        var atNode = step.Take("at");
-        var afterNode = step.Take("after");
-        var whenNode = step.Take("when");
+        var atNode = step.Get("at");
+        var afterNode = step.Get("after");
+        var whenNode = step.Get("when");
         var at = context.Values.Span(atNode, "'at'");
         var after = context.Values.Span(afterNode, "'after'");
         var when = ConditionBinder.Read(context.Values, whenNode, "'when'", context.Names);
@@ -124,7 +124,7 @@ internal sealed class StepReader(ReadContext context)
 
     private SpanDistribution? ReadEdge(MappingReader step, string key)
     {
-        if (step.Take(key) is not { } node) return null;
+        if (step.Get(key) is not { } node) return null;
         if (step.Mapping.Find("when") is null)
             context.Error(
                 node.Place,
@@ -135,11 +135,11 @@ internal sealed class StepReader(ReadContext context)
 
     private Repeat? ReadRepeat(MappingReader step)
     {
-        var everyNode = step.Take("every");
-        var timesNode = step.Take("times");
-        var duringNode = step.Take("during");
-        var chanceNode = step.Take("chance");
-        var onceNode = step.Take("once");
+        var everyNode = step.Get("every");
+        var timesNode = step.Get("times");
+        var duringNode = step.Get("during");
+        var chanceNode = step.Get("chance");
+        var onceNode = step.Get("once");
         var every = context.Values.Span(everyNode, "'every'");
         var during = duringNode is null ? -1 : context.Step(duringNode, "'during'");
         var chance = context.Values.Percent(chanceNode, "'chance'") ?? Probability.Always;

@@ -12,7 +12,7 @@ internal sealed class VerbReader(ReadContext context, bool inRolling, bool isAim
     public (Verb Verb, SpanDistribution? For)? Read(MappingReader step)
     {
         var found = step.Mapping.Entries.Where(entry => _verbs.Find(entry.Key.Value) is not null).ToList();
-        foreach (var verb in _verbs.Kinds) step.Take(verb.Name);
+        foreach (var verb in _verbs.Kinds) step.Get(verb.Name);
         if (found.Count > 1)
             context.Error(
                 found[1].Key.Place,
@@ -20,12 +20,12 @@ internal sealed class VerbReader(ReadContext context, bool inRolling, bool isAim
                 $"{step.Where} has two verbs, '{found[0].Key.Value}' and '{found[1].Key.Value}'; make two steps of it");
         if (ReadLater(step) || found.Count > 1)
         {
-            step.Take("for");
+            step.Get("for");
             return null;
         }
 
         if (found is not [var (key, value)] || _verbs.Find(key.Value) is not { } kind) return Missing(step);
-        var lasts = context.Values.Span(step.Take("for"), "'for'");
+        var lasts = context.Values.Span(step.Get("for"), "'for'");
         var reading = new VerbReading(context, kind.Name, inRolling, lasts, isAimed);
         var read = kind.Read(reading, value);
         CheckFor(step, key, kind, reading.For, read);
@@ -38,7 +38,7 @@ internal sealed class VerbReader(ReadContext context, bool inRolling, bool isAim
         foreach (var (key, _) in step.Mapping.Entries)
         {
             if (!Later.Contains(key.Value)) continue;
-            step.Take(key.Value);
+            step.Get(key.Value);
             context.Error(key.Place, Codes.NotSupportedYet, $"the verb '{key.Value}' is not supported yet");
             later = true;
         }
@@ -52,7 +52,7 @@ internal sealed class VerbReader(ReadContext context, bool inRolling, bool isAim
     /// </summary>
     private (Verb, SpanDistribution?)? Missing(MappingReader step)
     {
-        step.Take("for");
+        step.Get("for");
         var unknown = step.Mapping.Entries.Any(
             entry => !StepReader.Keys.Contains(entry.Key.Value) && !Later.Contains(entry.Key.Value));
         if (!unknown)

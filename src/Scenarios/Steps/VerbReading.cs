@@ -32,10 +32,10 @@ internal sealed class VerbReading(
 
     public NodeSelector? Nodes(YamlNode? node, string where) => _selectors.Read(node, where);
 
-    public void TakeFor(MappingReader mapping) => For = Values.Span(mapping.Take("for"), "'for'") ?? For;
+    public void ReadFor(MappingReader mapping) => For = Values.Span(mapping.Get("for"), "'for'") ?? For;
 
-    public SpanDistribution? TakeDownFor(MappingReader? mapping) =>
-        Values.Span(mapping?.Take("down-for"), "'down-for'");
+    public SpanDistribution? ReadDownFor(MappingReader? mapping) =>
+        Values.Span(mapping?.Get("down-for"), "'down-for'");
 
     /// <summary>
     /// Parses a value that is either a node selector, or a mapping with <c>node</c> and further keys.
@@ -47,7 +47,7 @@ internal sealed class VerbReading(
         if (Mapping(value) is not { } target) return null;
         var nodes = Nodes(target.Require("node"), "'node'");
         var verb = make(nodes ?? NodeSelector.All, target);
-        TakeFor(target);
+        ReadFor(target);
         target.NotYet("version");
         target.Finish();
         return nodes is null ? null : verb;
@@ -64,16 +64,16 @@ internal sealed class VerbReading(
     }
 
     /// <summary>Reads <c>count</c>, the number of times that something fails. Null means every time.</summary>
-    public int? TakeCount(MappingReader fault) =>
-        fault.Take("count") is { } node
+    public int? ReadCount(MappingReader fault) =>
+        fault.Get("count") is { } node
             ? Values.Number(node, "'count'", otherwise: 1, least: 1, most: 1_000_000)
             : null;
 
     /// <summary>Reads <c>takes</c>, the duration of a slow operation.</summary>
     /// <param name="owners">The values of <c>how</c> that accept this key, for the error message.</param>
-    public SpanDistribution TakeTakes(MappingReader fault, bool isNeeded, string owners)
+    public SpanDistribution ReadSlowDuration(MappingReader fault, bool isNeeded, string owners)
     {
-        var takes = fault.Take("takes");
+        var takes = fault.Get("takes");
         if (isNeeded && takes is null)
             Error(fault.Mapping.Place, Codes.MissingKey, $"{fault.Where} lacks the key 'takes': how long it is slow");
         if (!isNeeded && takes is not null)

@@ -81,7 +81,7 @@ internal sealed class StateCopies(Settling settling)
         }
         _wholeHorizon = settling.WholeHorizon;
         _justReplaced = NodeSet.Empty;
-        for (var i = 0; i < truth.NewlyInstalled.Count; i++) Take(truth.NewlyInstalled[i], truth);
+        for (var i = 0; i < truth.NewlyInstalled.Count; i++) OnViewInstalled(truth.NewlyInstalled[i], truth);
         if (truth is IExactTruth exact) FollowCatchUps(exact);
         return isIntact;
     }
@@ -130,7 +130,7 @@ internal sealed class StateCopies(Settling settling)
     private bool IsBehind(ITruth truth, NodeId node) =>
         _behind.Contains(node) && _currentIn[node.Index] != (truth as IExactTruth)?.LifeOf(node);
 
-    private void Take(InstalledView installed, ITruth truth)
+    private void OnViewInstalled(InstalledView installed, ITruth truth)
     {
         var (node, incarnation, view) = installed;
         if ((truth is IExactTruth && _currentIn[node.Index] == incarnation) || view.Newcomers == view.Nodes) return;

@@ -148,9 +148,9 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
         if (reading.Mapping(value) is not { } given) return null;
         var nodes = reading.Nodes(given.Require("node"), "'node'");
         var name = reading.Values.Scalar(given.Require("name"), "'name'")?.Value;
-        var content = reading.Values.Scalar(given.Take("value"), "'value'")?.Value ?? UsualValue;
-        var isTransient = reading.Values.Flag(given.Take("until-boot"), "'until-boot'", otherwise: false);
-        var delay = given.Take("dampen");
+        var content = reading.Values.Scalar(given.Get("value"), "'value'")?.Value ?? UsualValue;
+        var isTransient = reading.Values.Flag(given.Get("until-boot"), "'until-boot'", otherwise: false);
+        var delay = given.Get("dampen");
         var dampen = reading.Values.Time(delay, "'dampen'", TimeSpan.Zero, zeroAllowed: true);
         if (delay is not null && dampen > SetAttribute.MaxDelay)
             reading.Values.Diagnostics.Error(delay.Place, Codes.OutOfBounds, "'dampen' must be 1h at most");

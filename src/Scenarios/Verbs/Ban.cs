@@ -60,7 +60,7 @@ internal sealed record Ban(int Group, NodeSelector Nodes, TimeSpan Lifetime) : D
 
     private static Verb? Read(VerbReading reading, YamlNode value) => reading.Mapped(value, (nodes, given) =>
     {
-        var lifetime = reading.Values.Time(given.Take("lifetime"), "'lifetime'", TimeSpan.Zero);
+        var lifetime = reading.Values.Time(given.Get("lifetime"), "'lifetime'", TimeSpan.Zero);
         return reading.Group(given.Require("resource")) is { } group ? new Ban(group, nodes, lifetime) : null;
     });
 }

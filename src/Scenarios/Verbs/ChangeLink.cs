@@ -14,7 +14,7 @@ public sealed record ChangeLink(LinkRule Rule) : DirectVerb
         (reading, value) =>
         {
             if (reading.Mapping(value) is not { } link) return null;
-            reading.TakeFor(link);
+            reading.ReadFor(link);
             return LinkText.ReadRule(reading, link) is { } rule ? new ChangeLink(rule) : null;
         })
     {

@@ -116,12 +116,12 @@ public sealed record Chaos(IReadOnlyList<ChaosShare> Mix, TimeSpan MeanGap, Chao
         if (reading.InRolling)
             reading.Error(value.Place, Codes.Contradiction, "'chaos' cannot stand inside 'rolling'");
         if (reading.Mapping(value) is not { } chaos) return null;
-        reading.TakeFor(chaos);
-        var gap = reading.Values.Time(chaos.Take("mean-gap"), "'mean-gap'", UsualGap);
-        var mixNode = chaos.Take("mix");
-        var beyondNode = chaos.Take("beyond");
+        reading.ReadFor(chaos);
+        var gap = reading.Values.Time(chaos.Get("mean-gap"), "'mean-gap'", UsualGap);
+        var mixNode = chaos.Get("mix");
+        var beyondNode = chaos.Get("beyond");
         var beyond = reading.Values.Flag(beyondNode, "'beyond'", otherwise: false);
-        var then = reading.Values.Word(chaos.Take("then"), "'then'", ChaosEnd.HealAll, Ends);
+        var then = reading.Values.Word(chaos.Get("then"), "'then'", ChaosEnd.HealAll, Ends);
         chaos.Finish();
         var mix = new MixReader(reading);
         if (mixNode is null or YamlScalar { Value: "all" }) return new Chaos(mix.Everything(beyond), gap, then);

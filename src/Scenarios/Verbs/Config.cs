@@ -94,7 +94,7 @@ public sealed record Config(ConfigChange Change, int Subject) : DirectVerb
     private static Config? Read(VerbReading reading, YamlNode value)
     {
         if (reading.Mapping(value) is not { } config) return null;
-        foreach (var (word, _) in Changes) config.Take(word);
+        foreach (var (word, _) in Changes) config.Get(word);
         config.Finish();
         if (config.Mapping.Entries is not [var (key, about)])
         {

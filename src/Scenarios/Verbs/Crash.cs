@@ -96,9 +96,9 @@ public sealed record Crash(NodeSelector Nodes, SpanDistribution? DownFor, bool L
 
     private static Crash Read(VerbReading reading, NodeSelector nodes, MappingReader? crash)
     {
-        var downFor = reading.TakeDownFor(crash);
-        var loseUnsynced = reading.Values.Flag(crash?.Take("lose-unsynced"), "'lose-unsynced'", otherwise: true);
-        var bootsIn = reading.Values.Span(crash?.Take("boots-in"), "'boots-in'");
+        var downFor = reading.ReadDownFor(crash);
+        var loseUnsynced = reading.Values.Flag(crash?.Get("lose-unsynced"), "'lose-unsynced'", otherwise: true);
+        var bootsIn = reading.Values.Span(crash?.Get("boots-in"), "'boots-in'");
         if (crash is not null && bootsIn is not null && downFor is null)
             reading.Error(
                 crash.Mapping.Place,

@@ -210,12 +210,12 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
     private static Verb? Read(VerbReading reading, YamlNode value)
     {
         if (reading.Mapping(value) is not { } disk) return null;
-        reading.TakeFor(disk);
+        reading.ReadFor(disk);
         var nodes = reading.Nodes(disk.Require("node"), "'node'");
         var how = reading.Values.Word(disk.Require("how"), "'how'", DiskFaultKind.Slow, Kinds);
         var takes = how is DiskFaultKind.LoseSync or DiskFaultKind.NoSpace or DiskFaultKind.NoInodes || Changes(how)
-            ? reading.Values.Span(disk.Take("takes"), "'takes'") ?? SpanDistribution.Zero
-            : reading.TakeTakes(disk, how == DiskFaultKind.Slow, "'how: slow', 'how: lose-sync' and 'how: replaced'");
+            ? reading.Values.Span(disk.Get("takes"), "'takes'") ?? SpanDistribution.Zero
+            : reading.ReadSlowDuration(disk, how == DiskFaultKind.Slow, "'how: slow', 'how: lose-sync' and 'how: replaced'");
         disk.Finish();
         if (nodes is null) return null;
         var fault = new DiskFault(nodes, how, takes);

@@ -70,8 +70,8 @@ public sealed record Drop(NodeSelector From, NodeSelector To, bool BothWays) : D
         if (reading.Mapping(value) is not { } drop) return null;
         var from = reading.Nodes(drop.Require("from"), "'from'");
         var to = reading.Nodes(drop.Require("to"), "'to'");
-        var bothWays = reading.Values.Flag(drop.Take("both-ways"), "'both-ways'", otherwise: false);
-        reading.TakeFor(drop);
+        var bothWays = reading.Values.Flag(drop.Get("both-ways"), "'both-ways'", otherwise: false);
+        reading.ReadFor(drop);
         drop.Finish();
         LinkText.CheckEnds(reading, value, from, to);
         return from is null || to is null ? null : new Drop(from, to, bothWays);

@@ -87,7 +87,7 @@ internal sealed record FailDatabase(int Resource, NodeSelector Nodes, DatabaseFa
     {
         if (reading.Mapping(value) is not { } fault) return null;
         var resource = reading.Resource(fault.Require("id"));
-        var nodes = reading.Nodes(fault.Take("node"), "'node'") ?? NodeSelector.All;
+        var nodes = reading.Nodes(fault.Get("node"), "'node'") ?? NodeSelector.All;
         var how = reading.Values.Word(fault.Require("how"), "'how'", DatabaseFault.RefusesSessions, Kinds);
         fault.Finish();
         return resource is { } found ? new FailDatabase(found, nodes, how) : null;

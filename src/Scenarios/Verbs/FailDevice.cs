@@ -169,15 +169,15 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
     private static FailDevice? Read(VerbReading reading, YamlNode value)
     {
         if (reading.Mapping(value) is not { } fault) return null;
-        reading.TakeFor(fault);
+        reading.ReadFor(fault);
         var device = FindDevice(reading, fault.Require("device"));
-        var how = reading.Values.Word(fault.Take("how"), "'how'", DeviceFaultKind.Error, Kinds);
+        var how = reading.Values.Word(fault.Get("how"), "'how'", DeviceFaultKind.Error, Kinds);
         var isSlow = how is DeviceFaultKind.Slow or DeviceFaultKind.Late or DeviceFaultKind.DriverSlow;
         var takes = how == DeviceFaultKind.NoMetaData
-            ? reading.Values.Span(fault.Take("takes"), "'takes'") ?? SpanDistribution.Zero
-            : reading.TakeTakes(fault, isSlow, "'how: slow' and 'how: late'");
-        var count = reading.TakeCount(fault);
-        var from = reading.Nodes(fault.Take("from"), "'from'") ?? NodeSelector.All;
+            ? reading.Values.Span(fault.Get("takes"), "'takes'") ?? SpanDistribution.Zero
+            : reading.ReadSlowDuration(fault, isSlow, "'how: slow' and 'how: late'");
+        var count = reading.ReadCount(fault);
+        var from = reading.Nodes(fault.Get("from"), "'from'") ?? NodeSelector.All;
         fault.Finish();
         if (device >= 0 && LackedBy(reading.Cluster.Fencing[device], how) is { } agent)
             reading.Error(

@@ -79,9 +79,9 @@ public sealed record FailNetwork(string Network, NodeSelector Nodes, Probability
     {
         if (reading.Mapping(value) is not { } fault) return null;
         var name = reading.Values.Scalar(fault.Require("network"), "'network'");
-        var nodes = fault.Take("node") is { } named ? reading.Nodes(named, "'node'") : NodeSelector.All;
-        var loss = reading.Values.Percent(fault.Take("loss"), "'loss'") ?? Probability.Always;
-        reading.TakeFor(fault);
+        var nodes = fault.Get("node") is { } named ? reading.Nodes(named, "'node'") : NodeSelector.All;
+        var loss = reading.Values.Percent(fault.Get("loss"), "'loss'") ?? Probability.Always;
+        reading.ReadFor(fault);
         fault.Finish();
         if (name is null || nodes is null) return null;
         var known = reading.Cluster.Networks;

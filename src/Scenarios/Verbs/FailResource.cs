@@ -186,21 +186,21 @@ public sealed record FailResource(
     private static FailResource? Read(VerbReading reading, YamlNode value)
     {
         if (reading.Mapping(value) is not { } fault) return null;
-        reading.TakeFor(fault);
+        reading.ReadFor(fault);
         var resource = reading.Resource(fault.Require("id"));
-        var nodes = reading.Nodes(fault.Take("node"), "'node'") ?? NodeSelector.All;
-        var how = reading.Values.Word(fault.Take("how"), "'how'", ResourceFaultKind.Fail, Kinds);
+        var nodes = reading.Nodes(fault.Get("node"), "'node'") ?? NodeSelector.All;
+        var how = reading.Values.Word(fault.Get("how"), "'how'", ResourceFaultKind.Fail, Kinds);
         var action = ReadAction(reading, fault, how);
-        var takes = reading.TakeTakes(fault, how == ResourceFaultKind.Slow, "'how: slow'");
-        var exitCode = reading.Values.Number(fault.Take("rc"), "'rc'", UsualExitCode(how, action), least: 0, most: 255);
-        var count = reading.TakeCount(fault);
+        var takes = reading.ReadSlowDuration(fault, how == ResourceFaultKind.Slow, "'how: slow'");
+        var exitCode = reading.Values.Number(fault.Get("rc"), "'rc'", UsualExitCode(how, action), least: 0, most: 255);
+        var count = reading.ReadCount(fault);
         fault.Finish();
         return resource is { } found ? new FailResource(found, nodes, how, action, exitCode, count, takes) : null;
     }
 
     private static AgentAction ReadAction(VerbReading reading, MappingReader fault, ResourceFaultKind how)
     {
-        var node = how == ResourceFaultKind.Die ? fault.Take("action")
+        var node = how == ResourceFaultKind.Die ? fault.Get("action")
             : IsOfAgent(how) ? fault.Require("action")
             : null;
         if (how == ResourceFaultKind.Die && node is not null)

@@ -121,11 +121,11 @@ internal sealed record FailWitness(WitnessFault Fault) : DirectVerb
     private static FailWitness? Read(VerbReading reading, YamlNode value)
     {
         if (reading.Mapping(value) is not { } fault) return null;
-        reading.TakeFor(fault);
-        var how = reading.Values.Word(fault.Take("how"), "'how'", WitnessFaultKind.Down, Kinds);
-        var name = reading.Values.Scalar(fault.Take("name"), "'name'");
-        var from = reading.Nodes(fault.Take("from"), "'from'");
-        var takes = reading.TakeTakes(fault, how == WitnessFaultKind.Slow, "'how: slow'");
+        reading.ReadFor(fault);
+        var how = reading.Values.Word(fault.Get("how"), "'how'", WitnessFaultKind.Down, Kinds);
+        var name = reading.Values.Scalar(fault.Get("name"), "'name'");
+        var from = reading.Nodes(fault.Get("from"), "'from'");
+        var takes = reading.ReadSlowDuration(fault, how == WitnessFaultKind.Slow, "'how: slow'");
         fault.Finish();
         if (from is not null && !IsByNode(how))
             reading.Error(value.Place, Codes.Contradiction, "'from' belongs to hang, cut, slow and heuristics only");

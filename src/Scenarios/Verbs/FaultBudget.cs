@@ -98,10 +98,10 @@ internal sealed record FaultBudget(
         var faults = reading.Values.Number(budget.Require("faults"), "'faults'", otherwise: 1, least: 1, MaxFaults);
         var mixNode = budget.Require("mix");
         var mix = ReadWords(reading, mixNode, "'mix'", BudgetMove.Faults, kind => kind.Name);
-        var at = budget.Take("transitions") is { } given
+        var at = budget.Get("transitions") is { } given
             ? ReadWords(reading, given, "'transitions'", Transition.All, NameOf)
             : UsualTransitions;
-        var calm = reading.Values.Time(budget.Take("calm"), "'calm'", UsualCalm);
+        var calm = reading.Values.Time(budget.Get("calm"), "'calm'", UsualCalm);
         budget.Finish();
         if (mixNode is YamlSequence { Items.Count: 0 })
             reading.Error(mixNode.Place, Codes.MissingKey, "'mix' is empty: name a kind of fault, such as crash");

@@ -38,8 +38,8 @@ internal sealed record FenceConfirm(NodeSelector Nodes, ConfirmationBasis How, b
           - {node: n2, how: power-off}
         """,
         (reading, value) => reading.Target(value, (nodes, given) => new FenceConfirm(
-            nodes, reading.Values.Word(given?.Take("how"), "'how'", ConfirmationBasis.Check, Bases),
-            reading.Values.Flag(given?.Take("without-quorum"), "'without-quorum'", otherwise: false))))
+            nodes, reading.Values.Word(given?.Get("how"), "'how'", ConfirmationBasis.Check, Bases),
+            reading.Values.Flag(given?.Get("without-quorum"), "'without-quorum'", otherwise: false))))
     {
         For = UseOfFor.Allowed,
         Faults =

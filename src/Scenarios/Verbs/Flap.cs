@@ -113,11 +113,11 @@ public sealed record Flap(
     {
         if (reading.Mapping(value) is not { } flap) return null;
         var from = reading.Nodes(flap.Require("from"), "'from'");
-        var to = reading.Nodes(flap.Take("to"), "'to'") ?? NodeSelector.All;
-        var bothWays = reading.Values.Flag(flap.Take("both-ways"), "'both-ways'", otherwise: true);
+        var to = reading.Nodes(flap.Get("to"), "'to'") ?? NodeSelector.All;
+        var bothWays = reading.Values.Flag(flap.Get("both-ways"), "'both-ways'", otherwise: true);
         var up = ReadPhase(reading, flap.Require("up"), "'up'");
         var down = ReadPhase(reading, flap.Require("down"), "'down'");
-        reading.TakeFor(flap);
+        reading.ReadFor(flap);
         flap.Finish();
         LinkText.CheckEnds(reading, value, from, to);
         return from is null || up is null || down is null ? null : new Flap(from, to, bothWays, up, down);

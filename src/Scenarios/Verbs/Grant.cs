@@ -109,7 +109,7 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
     internal static Grant? Read(VerbReading reading, MappingReader given)
     {
         var ticket = reading.Values.Scalar(given.Require("ticket"), "'ticket'")?.Value;
-        var nodes = given.Take("node") is { } node ? reading.Nodes(node, "'node'") : Anywhere;
+        var nodes = given.Get("node") is { } node ? reading.Nodes(node, "'node'") : Anywhere;
         given.Finish();
         return nodes is not null && ticket is not null ? new Grant(ticket, nodes) : null;
     }

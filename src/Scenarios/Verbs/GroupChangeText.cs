@@ -21,8 +21,8 @@ internal static class GroupChangeText
         {
             if (values.Mapping(item, "a group") is not { } given) continue;
             var index = reading.Group(given.Require("id"));
-            var listed = given.Take("members");
-            var max = values.Number(given.Take("clone-max"), "'clone-max'", otherwise: 0, least: 1, NodeSet.Capacity);
+            var listed = given.Get("members");
+            var max = values.Number(given.Get("clone-max"), "'clone-max'", otherwise: 0, least: 1, NodeSet.Capacity);
             string[] members =
                 [.. values.List(listed, "'members'").Select(it => values.Scalar(it, "an id")?.Value ?? "")];
             given.Finish();

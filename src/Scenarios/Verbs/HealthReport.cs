@@ -91,7 +91,7 @@ internal sealed record HealthReport(int Resource, NodeSelector Nodes, ResourceHe
 
     private static Verb? Read(VerbReading reading, YamlNode value) => reading.Mapped(value, (nodes, given) =>
     {
-        var health = reading.Values.Word(given.Take("health"), "'health'", ResourceHealth.Failed, Healths);
+        var health = reading.Values.Word(given.Get("health"), "'health'", ResourceHealth.Failed, Healths);
         return reading.Resource(given.Require("resource")) is { } found ? new HealthReport(found, nodes, health) : null;
     });
 }

@@ -78,9 +78,9 @@ public sealed record Kill(NodeSelector Nodes, SpanDistribution? DownFor, KilledP
 
     private static Kill Read(VerbReading reading, NodeSelector nodes, MappingReader? kill)
     {
-        var downFor = reading.TakeDownFor(kill);
+        var downFor = reading.ReadDownFor(kill);
         var process = reading.Values.Word(
-            kill?.Take("process"), "'process'", KilledProcess.Daemon,
+            kill?.Get("process"), "'process'", KilledProcess.Daemon,
             ("daemon", KilledProcess.Daemon), ("agent", KilledProcess.Agent));
         if (kill is not null && process == KilledProcess.Agent && downFor is not null)
             reading.Error(

@@ -25,7 +25,7 @@ public sealed record LockNode(NodeSelector Nodes) : DirectVerb
         """,
         (reading, value) => reading.Target(value, (nodes, given) => new LockNode(nodes)
         {
-            StartsAfterwards = reading.Values.Flag(given?.Take("then-start"), "'then-start'", otherwise: false),
+            StartsAfterwards = reading.Values.Flag(given?.Get("then-start"), "'then-start'", otherwise: false),
         }))
     {
         For = UseOfFor.Allowed,

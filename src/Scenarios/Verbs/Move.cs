@@ -73,7 +73,7 @@ public sealed record Move(int Group, NodeSelector To, TimeSpan Lifetime = defaul
         if (reading.Mapping(value) is not { } move) return null;
         var group = reading.Group(move.Require("resource"));
         var to = reading.Nodes(move.Require("to"), "'to'");
-        var lifetime = reading.Values.Time(move.Take("lifetime"), "'lifetime'", TimeSpan.Zero);
+        var lifetime = reading.Values.Time(move.Get("lifetime"), "'lifetime'", TimeSpan.Zero);
         move.Finish();
         return group is { } found && to is not null ? new Move(found, to, lifetime) : null;
     }

@@ -4,7 +4,7 @@ namespace Ocf.Scenarios;
 internal sealed record OtherSite(RivalAct Does) : DirectVerb
 {
     private static readonly (string Word, RivalAct Value)[] Acts =
-        [("cut", RivalAct.Cut), ("crash", RivalAct.Crash), ("take", RivalAct.Take)];
+        [("cut", RivalAct.Cut), ("crash", RivalAct.Crash), ("take", RivalAct.AcquireTicket)];
 
     internal static VerbKind Word { get; } = new(
         "other-site", VerbFamily.Outside,
@@ -34,7 +34,7 @@ internal sealed record OtherSite(RivalAct Does) : DirectVerb
 
     public override VerbKind Kind => Word;
 
-    public override Lasting Lasts => Does == RivalAct.Take ? Lasting.AtOnce : Lasting.UntilEnded;
+    public override Lasting Lasts => Does == RivalAct.AcquireTicket ? Lasting.AtOnce : Lasting.UntilEnded;
 
     internal override IReadOnlyList<Act> Needs => [Act.OtherSites];
 
@@ -55,7 +55,7 @@ internal sealed record OtherSite(RivalAct Does) : DirectVerb
         return () =>
         {
             end();
-            if (Does != RivalAct.Take) stage.Report(node: null, new Healed("this fault of the other sites ends"));
+            if (Does != RivalAct.AcquireTicket) stage.Report(node: null, new Healed("this fault of the other sites ends"));
         };
     }
 }

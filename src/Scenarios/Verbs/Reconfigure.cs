@@ -198,31 +198,31 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
     {
         if (reading.Mapping(value) is not { } given) return null;
         var values = reading.Values;
-        var removed = given.Take("remove");
-        var votes = given.Take("votes");
+        var removed = given.Get("remove");
+        var votes = given.Get("votes");
         var change = new ClusterChange
         {
             Removed = removed is null ? null : reading.Group(removed),
-            Preferred = ReadPreferred(reading, given.Take("prefer")),
-            Groups = GroupChangeText.Read(reading, given.Take("groups")),
+            Preferred = ReadPreferred(reading, given.Get("prefer")),
+            Groups = GroupChangeText.Read(reading, given.Get("groups")),
             Alias = ReadAlias(reading, given),
-            IsReversed = values.Flag(given.Take("reversed"), "'reversed'", otherwise: false),
-            IsLong = values.Flag(given.Take("long"), "'long'", otherwise: false),
-            Monitor = values.Time(given.Take("monitor"), "'monitor'", TimeSpan.Zero),
-            Token = values.Time(given.Take("token"), "'token'", TimeSpan.Zero),
+            IsReversed = values.Flag(given.Get("reversed"), "'reversed'", otherwise: false),
+            IsLong = values.Flag(given.Get("long"), "'long'", otherwise: false),
+            Monitor = values.Time(given.Get("monitor"), "'monitor'", TimeSpan.Zero),
+            Token = values.Time(given.Get("token"), "'token'", TimeSpan.Zero),
             Votes = [.. values.List(votes, "'votes'")
                 .Select(each => values.Number(each, "a vote", otherwise: 1, least: 0, MaxVotes))],
-            Zones = ReadZones(reading, given.Take("zones")),
-            Absent = ReadAbsent(reading, given.Take("without")),
-            WaitsForAll = given.Take("wait-for-all") is { } waits
+            Zones = ReadZones(reading, given.Get("zones")),
+            Absent = ReadAbsent(reading, given.Get("without")),
+            WaitsForAll = given.Get("wait-for-all") is { } waits
                 ? values.Flag(waits, "'wait-for-all'", otherwise: false)
                 : null,
         };
-        var devices = values.List(given.Take("fencing"), "'fencing'").Select(each => ReadDevice(reading, each, change));
+        var devices = values.List(given.Get("fencing"), "'fencing'").Select(each => ReadDevice(reading, each, change));
         change = change with { Devices = [.. devices.OfType<DeviceChange>()] };
-        if (given.Take("two-node") is { } flag) change = change with { IsPair = ReadPair(reading, flag, change) };
-        if (given.Take("quorum") is { } rules) change = change with { Quorum = ReadQuorum(reading, rules, change) };
-        if (given.Take("tickets") is { } tickets)
+        if (given.Get("two-node") is { } flag) change = change with { IsPair = ReadPair(reading, flag, change) };
+        if (given.Get("quorum") is { } rules) change = change with { Quorum = ReadQuorum(reading, rules, change) };
+        if (given.Get("tickets") is { } tickets)
             change = change with { Tickets = new TicketsText(
                 values, reading.Cluster, addressesNeeded: false).Read(tickets) };
         given.Finish();
@@ -247,7 +247,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         (AliasKind, int)? found = null;
         foreach (var (word, kind) in AliasKinds)
         {
-            if (given.Take(word) is not { } id || reading.Group(id) is not { } group) continue;
+            if (given.Get(word) is not { } id || reading.Group(id) is not { } group) continue;
             var why = found is null
                 ? Aliases.Objection(kind, reading.Cluster.Groups[group], reading.Cluster)
                 : "cannot stand beside 'rename' or 'regroup'";
@@ -262,8 +262,8 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
     {
         if (reading.Values.Mapping(value, "a fencing device") is not { } given) return null;
         var index = FailDevice.FindDevice(reading, given.Require("id"));
-        var listed = given.Take("targets");
-        var timeout = reading.Values.Time(given.Take("timeout"), "'timeout'", TimeSpan.Zero);
+        var listed = given.Get("targets");
+        var timeout = reading.Values.Time(given.Get("timeout"), "'timeout'", TimeSpan.Zero);
         var targets = NodeSet.Empty;
         foreach (var each in reading.Values.List(listed, "'targets'"))
             if (ReadNode(reading, each, "a target") is { } node)

@@ -34,9 +34,9 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
           - {node: n1, down-for: 20s}
         """,
         (reading, value) => reading.Target(
-            value, (nodes, restart) => new Restart(nodes, reading.TakeDownFor(restart) ?? UsualDownFor)
+            value, (nodes, restart) => new Restart(nodes, reading.ReadDownFor(restart) ?? UsualDownFor)
             {
-                JoinTimeout = reading.Values.Time(restart?.Take("join-timeout"), "'join-timeout'", TimeSpan.Zero),
+                JoinTimeout = reading.Values.Time(restart?.Get("join-timeout"), "'join-timeout'", TimeSpan.Zero),
             }))
     {
         For = UseOfFor.DownFor,

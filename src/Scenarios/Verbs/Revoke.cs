@@ -61,7 +61,7 @@ internal sealed record Revoke(Grant Of, bool IsStandby) : DirectVerb
     private static Revoke? Read(VerbReading reading, YamlNode value)
     {
         if (reading.Mapping(value) is not { } given) return null;
-        var isStandby = reading.Values.Flag(given.Take("standby"), "'standby'", otherwise: false);
+        var isStandby = reading.Values.Flag(given.Get("standby"), "'standby'", otherwise: false);
         return Grant.Read(reading, given) is { } grant ? new Revoke(grant, isStandby) : null;
     }
 }

@@ -90,9 +90,9 @@ public sealed record Rolling(NodeSelector Nodes, IReadOnlyList<NodeSelector> Ord
         if (reading.InRolling)
             reading.Error(value.Place, Codes.Contradiction, "'rolling' cannot stand inside another 'rolling'");
         if (reading.InRolling || reading.Mapping(value) is not { } rolling) return null;
-        var nodes = reading.Nodes(rolling.Take("nodes"), "'nodes'") ?? NodeSelector.All;
+        var nodes = reading.Nodes(rolling.Get("nodes"), "'nodes'") ?? NodeSelector.All;
         var order = new List<NodeSelector>();
-        foreach (var item in reading.Values.List(rolling.Take("order"), "'order'"))
+        foreach (var item in reading.Values.List(rolling.Get("order"), "'order'"))
             if (reading.Nodes(item, "'order'") is { } each)
                 order.Add(each);
         var eachNode = rolling.Require("each");

@@ -28,7 +28,7 @@ public sealed record Slow(NodeSelector Nodes, SpanDistribution Takes) : DirectVe
         (reading, value) => reading.Mapped(value, (nodes, slow) =>
         {
             var takes = reading.Values.Span(slow.Require("takes"), "'takes'");
-            reading.TakeFor(slow);
+            reading.ReadFor(slow);
             return takes is null ? null : new Slow(nodes, takes);
         }))
     {

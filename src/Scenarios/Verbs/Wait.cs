@@ -89,8 +89,8 @@ public sealed record Wait(Condition Until, TimeSpan For, TimeSpan? Within) : Ver
         if (reading.Mapping(value) is not { } wait) return null;
         var until = ConditionBinder.Read(
             reading.Values, wait.Require("until"), "'until'", reading.Context.Names, reading.InRolling);
-        var holds = reading.Values.Time(wait.Take("for"), "'for'", TimeSpan.Zero, zeroAllowed: true);
-        var withinNode = wait.Take("within");
+        var holds = reading.Values.Time(wait.Get("for"), "'for'", TimeSpan.Zero, zeroAllowed: true);
+        var withinNode = wait.Get("within");
         var within = reading.Values.Time(withinNode, "'within'", TimeText.Max);
         wait.Finish();
         return until is null ? null : new Wait(until, holds, withinNode is null ? null : within);

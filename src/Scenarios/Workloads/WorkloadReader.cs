@@ -36,15 +36,15 @@ internal sealed class WorkloadReader(ReadContext context, Testbed testbed)
                 kindNode, "'kind' of a workload", kind, [.. testbed.Workloads.Select(each => (each.Name, each))]);
         var hasKeys = kind.Command is null;
         var via = kind.UsesResource ? ReadVia(reader.Require("via")) : ("", []);
-        var clients = context.Values.Number(reader.Take("clients"), "'clients'", otherwise: 4, least: 1, MaxClients);
-        var keys = hasKeys ? context.Values.Number(reader.Take("keys"), "'keys'", otherwise: 4, least: 1, MaxKeys) : 0;
+        var clients = context.Values.Number(reader.Get("clients"), "'clients'", otherwise: 4, least: 1, MaxClients);
+        var keys = hasKeys ? context.Values.Number(reader.Get("keys"), "'keys'", otherwise: 4, least: 1, MaxKeys) : 0;
         var think = ReadThink(reader, clients);
-        var from = context.Values.Time(reader.Take("from"), "'from'", TimeSpan.Zero, zeroAllowed: true);
-        var untilNode = reader.Take("until");
+        var from = context.Values.Time(reader.Get("from"), "'from'", TimeSpan.Zero, zeroAllowed: true);
+        var untilNode = reader.Get("until");
         TimeSpan? until = untilNode is null ? null : context.Values.Time(untilNode, "'until'", TimeSpan.MaxValue);
         if (untilNode is not null && until <= from)
             context.Error(untilNode.Place, Codes.Contradiction, $"{reader.Where} ends before it begins");
-        var timeoutNode = hasKeys ? reader.Take("timeout") : null;
+        var timeoutNode = hasKeys ? reader.Get("timeout") : null;
         var timeout = context.Values.Time(timeoutNode, "'timeout'", TimeSpan.FromSeconds(1));
         if (timeoutNode is not null && timeout < TimeSpan.FromMilliseconds(100))
             context.Error(timeoutNode.Place, Codes.OutOfBounds, "'timeout' must be 100ms or more");
@@ -81,8 +81,8 @@ internal sealed class WorkloadReader(ReadContext context, Testbed testbed)
     /// </summary>
     private SpanDistribution ReadThink(MappingReader reader, int clients)
     {
-        var thinkNode = reader.Take("think");
-        var rateNode = reader.Take("rate");
+        var thinkNode = reader.Get("think");
+        var rateNode = reader.Get("rate");
         if (thinkNode is not null && rateNode is not null)
             context.Error(
                 rateNode.Place,

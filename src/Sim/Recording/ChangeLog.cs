@@ -12,7 +12,7 @@ internal sealed class ChangeLog(World world, Recorder recorder)
     private const int MaxChanges = 500_000;
 
     private readonly SortedDictionary<NodeId, NodeMoment> _last =
-        new(world.Nodes.ToDictionary(node => node.Id, node => MomentCamera.Take(world, node)));
+        new(world.Nodes.ToDictionary(node => node.Id, node => MomentCamera.Capture(world, node)));
 
     private readonly List<RecordedChange> _changes = [];
 
@@ -26,7 +26,7 @@ internal sealed class ChangeLog(World world, Recorder recorder)
         {
             // An event of the world or the scenario may change any machine; a node's event changes only that node.
             if (happened.Node is { } own && own != node.Id) continue;
-            var now = MomentCamera.Take(world, node);
+            var now = MomentCamera.Capture(world, node);
             foreach (var change in _last[node.Id].ChangesTo(now))
                 if (change.Name != MomentCamera.ClockLine)
                     _changes.Add(new RecordedChange(happened.Number, change));

@@ -11,14 +11,14 @@ internal static class MomentCamera
     /// </summary>
     public const string ClockLine = "clock ahead by";
 
-    public static Moment Take(World world)
+    public static Moment Capture(World world)
     {
         var nodes = new List<NodeMoment>(world.Nodes.Length);
-        foreach (var node in world.Nodes) nodes.Add(Take(world, node));
+        foreach (var node in world.Nodes) nodes.Add(Capture(world, node));
         return new Moment(world.Simulation.Events, new TimeSpan(world.Simulation.Now), nodes);
     }
 
-    public static NodeMoment Take(World world, SimNode node)
+    public static NodeMoment Capture(World world, SimNode node)
     {
         var sections = new List<StateSection> { new("machine", Machine(world, node)) };
         for (var i = 0; i < node.Stack?.Components.Length; i++)

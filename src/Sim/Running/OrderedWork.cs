@@ -16,7 +16,7 @@ public sealed class OrderedWork<TItem, TResult>
 
     private readonly IEnumerator<TItem> _items;
     private readonly Func<TItem, TResult> _work;
-    private readonly Action<TResult> _take;
+    private readonly Action<TResult> _onResult;
     private readonly int _workers;
     private readonly CancellationToken _cancellation;
     private readonly object _gate = new();
@@ -31,7 +31,7 @@ public sealed class OrderedWork<TItem, TResult>
     {
         _items = items;
         _work = work;
-        _take = take;
+        _onResult = take;
         _workers = workers;
         _cancellation = cancellation;
     }
@@ -101,7 +101,7 @@ public sealed class OrderedWork<TItem, TResult>
             _waiting.Add(index, result);
             while (_waiting.Remove(_handed, out var ready))
             {
-                _take(ready);
+                _onResult(ready);
                 _handed++;
             }
 

@@ -92,7 +92,7 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
 
     public void SnapshotDisk(NodeId node)
     {
-        Machine(node).Disk.TakeSnapshot();
+        Machine(node).Disk.CreateSnapshot();
         world.Exemptions.Quorums.OnSnapshot(node);
     }
 

@@ -16,7 +16,7 @@ internal static class StepPass
             var anyGone = false;
             for (var from = 0; from < Steps(trials).Count;)
             {
-                if (TakeOut(trials, from, size)) anyGone = true;
+                if (TryRemove(trials, from, size)) anyGone = true;
                 else from += size;
             }
 
@@ -25,7 +25,7 @@ internal static class StepPass
         }
     }
 
-    private static bool TakeOut(Trials trials, int from, int count)
+    private static bool TryRemove(Trials trials, int from, int count)
     {
         var steps = Steps(trials);
         YamlNode[] rest = [.. steps.Take(from), .. steps.Skip(from + count)];

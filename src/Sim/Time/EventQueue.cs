@@ -39,7 +39,7 @@ internal sealed class EventQueue
     /// <param name="cause">The number of the event that scheduled it.</param>
     public void Push(long time, in Occurrence occurrence, long cause = 0)
     {
-        var slot = _freeCount > 0 ? _free[--_freeCount] : TakeNewSlot();
+        var slot = _freeCount > 0 ? _free[--_freeCount] : AllocateSlot();
         _slab[slot] = occurrence;
         _causes[slot] = cause;
         var key = new EventKey(time, _sequence++, slot);
@@ -111,7 +111,7 @@ internal sealed class EventQueue
         _free[_freeCount++] = slot;
     }
 
-    private int TakeNewSlot()
+    private int AllocateSlot()
     {
         if (_slabCount == _slab.Length)
         {

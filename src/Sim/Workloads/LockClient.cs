@@ -11,14 +11,14 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice, LockPlan plan) : ILockClient
 {
-    private static readonly LockFlags[] TakeFlags =
+    private static readonly LockFlags[] AcquireFlags =
     [
         LockFlags.NotifyHolders, LockFlags.HeadOfQueue, LockFlags.NoOrder, LockFlags.OrProtectedRead,
         LockFlags.OrConcurrentWrite,
     ];
 
     private static readonly LockFlags[] ConvertFlags =
-        [.. TakeFlags, LockFlags.QueueConversion, LockFlags.DemoteOnDeadlock];
+        [.. AcquireFlags, LockFlags.QueueConversion, LockFlags.DemoteOnDeadlock];
 
     private bool _willDie = dice.Below(plan.IsPersistent ? 2 : 5) == 0;
     private long _left = dice.Below(4);
@@ -49,9 +49,9 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
         }
         // Wait until the sentinel is granted, because an expiring lease does not affect a request that still waits.
         if (_sentinel is not null && !_isOrphan && HolderExemptions.HasLeases(workload.World.Configuration))
-            _sentinel.OnGranted = Take;
+            _sentinel.OnGranted = Acquire;
         else
-            Take();
+            Acquire();
     }
 
     /// <summary>Takes the client's next action, after it has worked with its lock for a while.</summary>
@@ -75,7 +75,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
         {
             case LockTold { Outcome: LockOutcome.Granted } when IsAbove:
                 _call = _call with { Number = _call.Number + 1 };
-                Take();
+                Acquire();
                 break;
             case LockTold { Outcome: LockOutcome.Granted } told:
                 OnGranted(told);
@@ -103,7 +103,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
 
     public void Ended() => End(isClean: false);
 
-    private void Take()
+    private void Acquire()
     {
         if (IsAbove)
         {
@@ -115,7 +115,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
         }
         else
         {
-            var flags = _isOrphan ? LockFlags.Adopt : Draw(TakeFlags) | (_sentinel is null ? 0 : LockFlags.Persistent);
+            var flags = _isOrphan ? LockFlags.Adopt : Draw(AcquireFlags) | (_sentinel is null ? 0 : LockFlags.Persistent);
             var mode = _mode ?? plan.DrawMode(dice);
             var timeout = dice.Below(4) == 0 ? TimeSpan.Zero : DrawTimeout();
             if (dice.Below(3) == 0) flags |= LockFlags.NotifyOfEach;

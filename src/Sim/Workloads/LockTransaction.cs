@@ -26,7 +26,7 @@ internal sealed class LockTransaction(LockWorkload workload, SimNode node, Dice 
             workload.Favourite = this;
             _priority = workload.NextPriority();
         }
-        TakeNext();
+        AcquireNext();
     }
 
     public void Told(ClientAnswer answer, bool isLast)
@@ -42,7 +42,7 @@ internal sealed class LockTransaction(LockWorkload workload, SimNode node, Dice 
 
         Ledger.Granted(names[_taken++], this, node.Id, told);
         workload.World.Truth.Changed |= Aspect.Operators;
-        if (_taken < names.Count) TakeNext();
+        if (_taken < names.Count) AcquireNext();
         else workload.Work(this, dice);
     }
 
@@ -62,7 +62,7 @@ internal sealed class LockTransaction(LockWorkload workload, SimNode node, Dice 
         workload.BeginAnother(dice);
     }
 
-    private void TakeNext()
+    private void AcquireNext()
     {
         var owner = $"{node.Id}/{_call.Session}";
         var mode = dice.Below(3) == 0 ? LockMode.ProtectedRead : LockMode.Exclusive;

@@ -55,7 +55,7 @@ internal sealed class AgentFaultList
     /// <summary>
     /// Returns the fault that applies to this call, and uses up one of its occurrences; null if there is none.
     /// </summary>
-    public AgentFault? Take(AgentCall call)
+    public AgentFault? ConsumeFault(AgentCall call)
     {
         foreach (var fault in _stuck)
             if (fault.Resource == call.Resource)

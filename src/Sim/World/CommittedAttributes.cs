@@ -15,7 +15,7 @@ internal sealed class CommittedAttributes(World world)
     private readonly OrderedDictionary<AttributeName, Write> _writes = [];
     private readonly Dictionary<(NodeId, AttributeName), string?> _lastAsked = [];
 
-    public void Take(AttributeName name, string? value, Commit commit) =>
+    public void RecordWrite(AttributeName name, string? value, Commit commit) =>
         _writes[name] = new Write(value, commit, BootOf(name));
 
     /// <summary>Whether an operator has given up the last write of that attribute.</summary>

@@ -32,8 +32,8 @@ internal sealed class ForeseenState
         foreach (var step in answer.SelectMany(part => part.Steps))
         {
             if (world.Configuration.FindNode(step.Node) is not { } node) continue;
-            if (!step.Action.StartsWith(PreviewStep.Later, StringComparison.Ordinal)) Take(step, node);
-            else if (includesLater) Take(step with { Action = step.Action[PreviewStep.Later.Length..] }, node);
+            if (!step.Action.StartsWith(PreviewStep.Later, StringComparison.Ordinal)) ApplyStep(step, node);
+            else if (includesLater) ApplyStep(step with { Action = step.Action[PreviewStep.Later.Length..] }, node);
             else _later ??= new ForeseenState(world, answer, includesLater: true);
         }
     }
@@ -71,7 +71,7 @@ internal sealed class ForeseenState
         return null;
     }
 
-    private void Take(PreviewStep step, NodeId node)
+    private void ApplyStep(PreviewStep step, NodeId node)
     {
         if (step.Resource == "")
         {

@@ -74,7 +74,7 @@ internal sealed class PowerDevice : IWorldPart
         && (fault.How != DeviceFaultKind.BoardDead || !_world.Nodes[target.Index].HasPower));
 
     /// <summary>Consumes one occurrence of a fault of that kind; returns null if none applies to the node.</summary>
-    public DeviceFault? Take(NodeId node, DeviceFaultKind how)
+    public DeviceFault? ConsumeFault(NodeId node, DeviceFaultKind how)
     {
         foreach (var fault in _faults)
         {
@@ -189,7 +189,7 @@ internal sealed class PowerDevice : IWorldPart
 
     private void Serve(PowerSession session)
     {
-        session.Fault = TakeFault(session.Requester.Id, session.Call.Target, out var takes);
+        session.Fault = ConsumeSessionFault(session.Requester.Id, session.Call.Target, out var takes);
         // MODEL: fence_kdump times out, unless the device has the 'slow' fault and the target is dead. Only then does
         // it receive the crash kernel's message.
         var dumps = session.Fault == DeviceFaultKind.Slow && !_world.Nodes[session.Call.Target.Index].HasPower;
@@ -211,7 +211,7 @@ internal sealed class PowerDevice : IWorldPart
             sleeps + duration, new Occurrence(this, Completed, Incarnation: 0, Number: 0, session));
     }
 
-    private DeviceFaultKind? TakeFault(NodeId requester, NodeId target, out SpanDistribution takes)
+    private DeviceFaultKind? ConsumeSessionFault(NodeId requester, NodeId target, out SpanDistribution takes)
     {
         takes = AnswerTravels;
         if (FaultFor(requester) is not { } fault)

@@ -78,7 +78,7 @@ internal sealed class Prohibitions(World world)
             if (at.Position > Last.At.Position + 1 || (mayFork && at.Position <= Last.At.Position))
                 GivenUp.OnGap(at.Position);
             Last = new Commit(at, world.Simulation.Now);
-            for (var i = 0; i < _changed.Count; i++) Take(_changed[i], Last);
+            for (var i = 0; i < _changed.Count; i++) ApplyEntry(_changed[i], Last);
             _loneTerm = world.Truth.Beliefs.ViewOf(node)?.Nodes.Count == 1 ? at.Term : null;
         }
 
@@ -162,20 +162,20 @@ internal sealed class Prohibitions(World world)
     private Prohibition Forbid(string what, bool isTicket, Commit commit) =>
         new(what, isTicket, commit.View, commit.Time) { IsGivenUp = GivenUp.Include(commit) };
 
-    private void Take(ClusterEntry entry, Commit commit)
+    private void ApplyEntry(ClusterEntry entry, Commit commit)
     {
-        if (AttributeName.Of(entry.Key) is { } attribute) Attributes.Take(attribute, entry.Value, commit);
+        if (AttributeName.Of(entry.Key) is { } attribute) Attributes.RecordWrite(attribute, entry.Value, commit);
         if (entry.Key == ClusterEntry.Decisions + "head")
             _emptied = Decode(entry.Value).Emptied;
         else if (entry.Key.StartsWith(GroupKeys, StringComparison.Ordinal))
-            TakeDecisions(entry.Key[GroupKeys.Length..], entry.Value, commit);
+            ApplyDecisions(entry.Key[GroupKeys.Length..], entry.Value, commit);
         else if (AttributeName.Of(entry.Key) is { } name && name == AttributeName.Ticket(name.Owner))
             _tickets[name.Owner] = entry.Value == AttributeName.Granted ? null : commit;
         else if (AttributeName.Of(entry.Key) is { Scope: PromotionBan.Scope } ban)
-            TakePromotionBan(ban, entry.Value, commit);
+            ApplyPromotionBan(ban, entry.Value, commit);
     }
 
-    private void TakePromotionBan(AttributeName name, string? value, Commit commit)
+    private void ApplyPromotionBan(AttributeName name, string? value, Commit commit)
     {
         var cluster = world.Configuration;
         _promotionBans.RemoveAll(each => each.Name == name);
@@ -191,7 +191,7 @@ internal sealed class Prohibitions(World world)
         return value is null ? OperatorState.Initial : OperatorState.Decode(ref reader);
     }
 
-    private void TakeDecisions(string group, string? value, Commit commit)
+    private void ApplyDecisions(string group, string? value, Commit commit)
     {
         var state = Decode(value);
         var word = state.WordOn(group);

@@ -42,7 +42,7 @@ internal sealed class RivalSite(World world, string name, ArbitratedTicket ticke
 
     public Action Do(RivalAct act)
     {
-        if (act == RivalAct.Take)
+        if (act == RivalAct.AcquireTicket)
         {
             _commands.Enqueue(false);
             _commands.Enqueue(true);

@@ -98,7 +98,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             return;
         }
 
-        var fault = TakeFault(call);
+        var fault = ConsumeFault(call);
         if (fault?.How == ResourceFaultKind.CannotRun)
         {
             fault.HasShown = true;
@@ -141,7 +141,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         }
 
         if (occurrence.Incarnation != _node.IncarnationCount && _leftovers.Remove(run) && !_node.IsSuspended)
-            TakeEffect(run);
+            ApplyEffect(run);
         if (occurrence.Incarnation != _node.IncarnationCount || !_running.Remove(run)) return;
         run.Fault?.HasShown = true;
         if (occurrence.Code == TimedOut) OnTimedOut(run);
@@ -255,7 +255,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         if (run.Fault is { How: not ResourceFaultKind.Slow } fault)
         {
             var reason = fault.How == ResourceFaultKind.Lie ? "" : "injected failure";
-            if (fault.How == ResourceFaultKind.Partial) TakeEffect(run);
+            if (fault.How == ResourceFaultKind.Partial) ApplyEffect(run);
             Reply(run, AgentOutcome.Exited, fault.ExitCode, reason);
             return;
         }
@@ -293,7 +293,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             return;
         }
 
-        TakeEffect(run);
+        ApplyEffect(run);
         Succeed(run);
     }
 
@@ -313,11 +313,11 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     private bool DrawEffect(AgentRun run)
     {
         var hasHappened = run.HasEffect && _dice.CoinFlip();
-        if (hasHappened) TakeEffect(run);
+        if (hasHappened) ApplyEffect(run);
         return hasHappened;
     }
 
-    private void TakeEffect(AgentRun run)
+    private void ApplyEffect(AgentRun run)
     {
         switch (run.Call.Action)
         {
@@ -461,9 +461,9 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     private AgentModel ModelOf(int resource) =>
         _world.Options.Agents.Of(_world.Configuration.Resources[resource].Agent);
 
-    private AgentFault? TakeFault(AgentCall call)
+    private AgentFault? ConsumeFault(AgentCall call)
     {
-        if (Faults.Take(call) is { } fault) return fault;
+        if (Faults.ConsumeFault(call) is { } fault) return fault;
         var fails = ModelOf(call.Resource).Fails;
         if (fails == Probability.Never || !_dice.Happens(fails)) return null;
         return new AgentFault(call.Resource, call.Action, ResourceFaultKind.Fail, count: 1) { ExitCode = GeneralError };

@@ -46,7 +46,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         }
 
         var reply = Answer(call);
-        node.Schedule(takes + node.FenceAgents.TakeDelay(), NodeInput.Reply, component, reply);
+        node.Schedule(takes + node.FenceAgents.ConsumeDelay(), NodeInput.Reply, component, reply);
     }
 
     /// <summary>Returns a copy of the file as it is on this machine.</summary>

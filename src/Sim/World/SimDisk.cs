@@ -183,7 +183,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
     }
 
     /// <summary>Copies what is durable now, as a hypervisor does while the daemon runs.</summary>
-    public void TakeSnapshot() => _snapshot = _image.Copy();
+    public void CreateSnapshot() => _snapshot = _image.Copy();
 
     /// <summary>Replaces the disk with a working one. The daemon must not be running.</summary>
     /// <param name="isRolledBack">Whether the new disk holds the last snapshot; otherwise it is empty.</param>

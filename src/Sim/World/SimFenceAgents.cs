@@ -74,7 +74,7 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
     }
 
     /// <summary>Returns and resets the time for which agents have hung since the last call.</summary>
-    public long TakeDelay()
+    public long ConsumeDelay()
     {
         var delay = _delay;
         _delay = 0;
@@ -110,7 +110,7 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
 
     private FenceAbilities? Read(FencingDevice device)
     {
-        if (world.Power.Find(device.Id)?.Take(node.Id, DeviceFaultKind.NoMetaData) is not { } fault)
+        if (world.Power.Find(device.Id)?.ConsumeFault(node.Id, DeviceFaultKind.NoMetaData) is not { } fault)
             return SimulatedCluster.Describe(device);
         if (_failed.Add(device.Agent) && _failed.Count == 1)
             world.Simulation.Schedule(NextRetry(), new Occurrence(this, Code: 0, node.IncarnationCount));

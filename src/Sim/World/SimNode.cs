@@ -206,7 +206,7 @@ internal sealed class SimNode : IWorldPart, IClock
     {
         if (!HasPower || IsRunning || _sleep.Postpones(StartDaemon)) return;
         Program.File = FenceAgents.Scope(Program.Written ?? Program.File, running: null);
-        if (FenceAgents.TakeDelay() is > 0 and var delay)
+        if (FenceAgents.ConsumeDelay() is > 0 and var delay)
         {
             StartAfter(delay);
             return;

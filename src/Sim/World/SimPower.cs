@@ -38,10 +38,10 @@ internal sealed class SimPower
     /// <summary>
     /// Consumes and returns the fault for the next call of a node's watchdog driver; null if there is none.
     /// </summary>
-    public DeviceFault? TakeDriverFault(NodeId node)
+    public DeviceFault? ConsumeDriverFault(NodeId node)
     {
         foreach (var device in _devices)
-            if ((device.Take(node, DeviceFaultKind.DriverError) ?? device.Take(node, DeviceFaultKind.DriverSlow))
+            if ((device.ConsumeFault(node, DeviceFaultKind.DriverError) ?? device.ConsumeFault(node, DeviceFaultKind.DriverSlow))
                 is { } fault)
                 return fault;
         return null;
@@ -114,7 +114,7 @@ internal sealed class PowerSession(SimNode requester, int component, PowerCall c
     public FenceStep Step => field ??= new FenceAgent(Call.Device, abilities).StepOfNodeFor(Call);
 
     /// <summary>How long reading the agent's meta-data has delayed this session.</summary>
-    public long Delay { get; } = requester.FenceAgents.TakeDelay();
+    public long Delay { get; } = requester.FenceAgents.ConsumeDelay();
 
     /// <summary>When its agent passes it to the device; null while it waits for other sessions.</summary>
     public long? SentAt { get; set; }

@@ -76,7 +76,7 @@ internal sealed class SimSites : ITicketTruth
     /// <summary>Makes the rival sites perform an act. Returns an action that ends it.</summary>
     public Action Do(RivalAct act)
     {
-        var rivals = act == RivalAct.Take ? [.. _rivals.DistinctBy(each => each.Ticket)] : _rivals.ToList();
+        var rivals = act == RivalAct.AcquireTicket ? [.. _rivals.DistinctBy(each => each.Ticket)] : _rivals.ToList();
         var ends = rivals.ConvertAll(rival => rival.Do(act));
         return () => ends.ForEach(end => end());
     }

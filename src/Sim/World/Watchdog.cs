@@ -96,7 +96,7 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
 
     private void Begin()
     {
-        var fault = world.Power.TakeDriverFault(node.Id);
+        var fault = world.Power.ConsumeDriverFault(node.Id);
         if (fault is not { How: DeviceFaultKind.DriverSlow })
         {
             _wasSlow = false;

@@ -25,7 +25,7 @@ internal sealed class Aftermath : IAftermath
     {
         _cluster = scenario.Cluster;
         _services = new (NodeSet, TimeSpan)[_cluster.Groups.Count];
-        var run = ScenarioRunner.Run(scenario, seed: 1, new RunOptions { StopAtFailure = false, OnKeyEvent = Take });
+        var run = ScenarioRunner.Run(scenario, seed: 1, new RunOptions { StopAtFailure = false, OnKeyEvent = OnKeyEvent });
         if (run.Bug != "") throw new InvalidOperationException(run.Bug);
         CountTo(SupposedScenario.End);
     }
@@ -69,7 +69,7 @@ internal sealed class Aftermath : IAftermath
         json.WriteEndObject();
     }
 
-    private void Take(KeyEvent happened, IFacts facts)
+    private void OnKeyEvent(KeyEvent happened, IFacts facts)
     {
         var at = TimeSpan.FromTicks(happened.Time);
         if (at >= SupposedScenario.End) return;

@@ -34,12 +34,12 @@ internal sealed class NodeBands
     public static IReadOnlyList<IReadOnlyList<Band>> Of(TimelineRun run)
     {
         var bands = new NodeBands(run);
-        foreach (var change in Changes(run)) bands.Take(change);
+        foreach (var change in Changes(run)) bands.Apply(change);
         for (var i = 0; i < bands._states.Length; i++) bands.Close(i, run.End);
         return bands._bands;
     }
 
-    private void Take(Change change)
+    private void Apply(Change change)
     {
         var state = _states[change.Node.Index];
         if (change.Decided is { } decided)
@@ -47,7 +47,7 @@ internal sealed class NodeBands
             state.View = decided.View;
             state.Quorate = decided.Quorate;
         }
-        else Take(state, change);
+        else Apply(state, change);
         for (var i = 0; i < _states.Length; i++)
         {
             var shown = _states[i].Describe(Array.Exists(_states, _states[i].Contradicts));
@@ -59,7 +59,7 @@ internal sealed class NodeBands
         }
     }
 
-    private static void Take(NodeSituation state, Change change)
+    private static void Apply(NodeSituation state, Change change)
     {
         switch (change.What)
         {

@@ -90,7 +90,7 @@ internal sealed class ApplicationProcess
     {
         _run.Pool.Run(this, input);
         foreach (var bridge in _bridges)
-            if (bridge.TakeRequests(_run.Codec) is { } send)
+            if (bridge.ReadRequests(_run.Codec) is { } send)
                 _run.Script.After(SocketDelay, () => SendWhenRunning(send));
     }
 

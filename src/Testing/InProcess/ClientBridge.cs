@@ -43,7 +43,7 @@ internal sealed class ClientBridge(World world, SimNode node, object owner)
     /// Reads the requests that the client has written. This is the polling alternative to a listening task.
     /// </summary>
     /// <returns>An action that delivers the requests to the node, or null if there is nothing to deliver.</returns>
-    public Action? TakeRequests(Codec codec)
+    public Action? ReadRequests(Codec codec)
     {
         var isGone = !_hasClientGone && End.HasEnded;
         if (End.Unread == 0 && !isGone) return null;

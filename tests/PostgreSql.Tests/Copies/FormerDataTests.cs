@@ -147,7 +147,7 @@ public sealed class FormerDataTests : IDisposable
         var staged = new StagedData(_paths, OwnedFiles.TablespacesOf(_paths.Data));
         var mark = new RebuildMark(RebuildStage.Repairing, "", _former.WalLink, _former.Tablespaces);
         mark.Write(_paths);
-        staged.Take();
+        staged.StageCurrentData();
         return (staged, mark);
     }
 

@@ -26,7 +26,7 @@ public sealed class ArchivePassTests : IDisposable
             File.WriteAllText($"{_paths.Wal}/archive_status/{Name(number)}.ready", "");
         }
 
-        _queue.TakeReady();
+        _queue.EnqueueReady();
     }
 
     private IEnumerable<string?> Archived => Directory.GetFiles(_root.At("archive")).Select(Path.GetFileName).Order();

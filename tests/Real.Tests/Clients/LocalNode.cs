@@ -46,7 +46,7 @@ internal sealed class LocalNode : IDisposable
             node, new ConfigurationFiles(path, _folder.At("data")), new(null), _log, ([], own));
     }
 
-    public void Change(AccessOptions access) => _server?.Take(new PeerAccess(access));
+    public void Change(AccessOptions access) => _server?.ApplyAccess(new PeerAccess(access));
 
     /// <summary>The process dies.</summary>
     public void Crash()

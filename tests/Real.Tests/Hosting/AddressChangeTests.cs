@@ -23,7 +23,7 @@ public sealed class AddressChangeTests
             for (var i = 0; i < 3; i++)
             {
                 var node = cluster[i];
-                node.Take(node.Configuration, node.Network.PrepareFor(new EndPoints([endPoints])));
+                node.ApplyConfiguration(node.Configuration, node.Network.PrepareFor(new EndPoints([endPoints])));
                 await cluster.PassAsync(node.Configuration.Timing.Token * tokens);
             }
 

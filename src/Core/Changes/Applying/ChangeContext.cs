@@ -89,7 +89,7 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
         else if (happened is StateCurrent current) _currentIn = current.View;
     }
 
-    public void Take(QuorumDecided decided)
+    public void Apply(QuorumDecided decided)
     {
         if (decided.View.Id != View?.Id) Quorum = ViewQuorum.Of(decided.View, Configuration);
         (View, IsQuorate) = decided;
@@ -97,9 +97,9 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
         AbsentSinceOff = IsQuorate ? ((AbsentSinceOff | KnownOff) & Configuration.AllNodes) - Present : NodeSet.Empty;
     }
 
-    public void Take(ElectorateEstablished established) => Quorum = Quorum?.After(established.Electorate);
+    public void Apply(ElectorateEstablished established) => Quorum = Quorum?.After(established.Electorate);
 
-    public void Take(FencingChanged changed)
+    public void Apply(FencingChanged changed)
     {
         _hasFencing = true;
         _standings.OnReport(changed.Standings);

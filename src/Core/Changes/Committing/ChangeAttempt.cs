@@ -74,7 +74,7 @@ internal sealed class ChangeAttempt(
     public void StepTrials(in Input input, Effects effects)
     {
         _trial?.Step(input, effects);
-        _learners?.Take(input.Event);
+        _learners?.Handle(input.Event);
     }
 
     public void OnReply(Reply reply, Effects effects)

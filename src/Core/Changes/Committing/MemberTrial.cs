@@ -49,10 +49,10 @@ internal sealed class MemberTrial(ChangeContext context, ParsedFile file)
         switch (input.Event)
         {
             case FileTried own when own.Id == _id:
-                Take(context.Self, new TrialResult(_view, _id, own.Error, own.Doubt, own.Key));
+                RecordResult(context.Self, new TrialResult(_view, _id, own.Error, own.Doubt, own.Key));
                 break;
             case TrialResult result when (result.View, result.Trial) == (_view, _id):
-                Take(input.From, result);
+                RecordResult(input.From, result);
                 break;
             case TrialPartWanted(var view, var trial, var index)
                 when (view, trial) == (_view, _id) && index > _nextPart[input.From.Index] && index < PartCount:
@@ -66,7 +66,7 @@ internal sealed class MemberTrial(ChangeContext context, ParsedFile file)
         }
     }
 
-    private void Take(NodeId node, TrialResult result)
+    private void RecordResult(NodeId node, TrialResult result)
     {
         _results[node.Index] = result;
         _awaited -= node;

@@ -18,7 +18,7 @@ internal sealed class ProcedureCalls(ChangeContext context, ProcedureDriver driv
     public void Step(in Input input, Effects effects)
     {
         if (input.Event is RunProcedure request) OnRequest(input.Now, request, effects);
-        foreach (var call in _calls) call.Check?.Take(input.Event);
+        foreach (var call in _calls) call.Check?.Handle(input.Event);
         if (input.Event is not ChangeTimer timer || timer.Id != _timer) return;
         _timer = 0;
         foreach (var call in _calls.Where(each => each.Check?.End is not null)) call.Check = null;

@@ -99,19 +99,19 @@ internal sealed class ProcedureDriver(ProcedureTools tools)
             conditions.Add(new(ConfigurationChanges.KeyOf(tools.Follower.Newest + 1), Revision: 0));
         var command = new StateCommand(conditions, [EntryText.WriteOf(Procedure.Key, next)]);
         if (IsStoring) effects.Raise(_context.InThisView(command, this));
-        else Take(next);
+        else SetLast(next);
     }
 
     public void Step(in Input input)
     {
-        _round?.Take(input.Event);
+        _round?.Handle(input.Event);
         switch (input.Event)
         {
             case ClusterEntriesChanged changed:
                 var entry = changed.Entries.LastOrDefault(each => each.Key == Procedure.Key);
                 if ((entry == default && !changed.IsWhole) || entry.Revision == _position) break;
                 _position = entry.Revision;
-                Take(EntryText.Read<Procedure>(entry.Value));
+                SetLast(EntryText.Read<Procedure>(entry.Value));
                 break;
             case ComponentCommandDone done when done.Purpose == this:
                 IsStoring = false;
@@ -202,7 +202,7 @@ internal sealed class ProcedureDriver(ProcedureTools tools)
             && _context.Self == (members.Contains(procedure.Driver) ? procedure.Driver : members.Lowest);
     }
 
-    private void Take(Procedure? next)
+    private void SetLast(Procedure? next)
     {
         Last = next?.Generation == _context.GenerationNumber ? next : null;
         if (Last?.State != ProcedureState.Stalled) _since = null;

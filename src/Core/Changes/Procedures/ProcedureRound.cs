@@ -70,7 +70,7 @@ internal abstract class ProcedureRound(ProcedureTools tools, Procedure procedure
 
     protected bool HasObjection => Remarks.Exists(each => !each.CanBeForced || !procedure.IsForced);
 
-    public virtual void Take(Event happened)
+    public virtual void Handle(Event happened)
     {
         if (happened is Reply reply && reply.Id == _call) _reply = reply;
     }

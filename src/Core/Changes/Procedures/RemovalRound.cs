@@ -24,9 +24,9 @@ internal sealed class RemovalRound(ProcedureTools tools, Procedure procedure, St
     private string QuorumLoss => $"the others would have no quorum without {Goal.Name}; bring back what 'ocf quorum' "
         + $"shows as missing, or first run: ocf node votes {Goal.Name} 0";
 
-    public override void Take(Event happened)
+    public override void Handle(Event happened)
     {
-        base.Take(happened);
+        base.Handle(happened);
         if (happened is RemovalForeseen foreseen && foreseen.Question == _question) _foreseen ??= foreseen;
         if (happened is RemovalLeaveEnded ended && ReferenceEquals(ended.Leave, _leave)) _ended = ended;
     }

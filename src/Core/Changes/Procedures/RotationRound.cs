@@ -25,9 +25,9 @@ internal sealed class RotationRound(ProcedureTools tools, Procedure procedure, b
         cluster.ArbitratedTickets.SelectMany(ticket => ticket.Arbiters).Append(cluster.Quorum.Device?.Arbiter)
             .OfType<ArbiterAddress>().Select(each => $"{each.Host}:{each.Port}");
 
-    public override void Take(Event happened)
+    public override void Handle(Event happened)
     {
-        base.Take(happened);
+        base.Handle(happened);
         if (happened is KeyMade made && made.Id == _making) _made = made;
     }
 

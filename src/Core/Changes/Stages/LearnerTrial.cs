@@ -26,7 +26,7 @@ internal sealed class LearnerTrial(ChangeContext context, NodeStages stages, Clu
         effects.After(new TimeSpan(Math.Min(timeout.Ticks / 2, MaxWait.Ticks)), new ChangeTimer(_timer));
     }
 
-    public void Take(Event happened)
+    public void Handle(Event happened)
     {
         if (happened is ComponentCommandDone done && done.Purpose == this) _invited++;
         _isOverdue |= happened is ChangeTimer timer && timer.Id == _timer;

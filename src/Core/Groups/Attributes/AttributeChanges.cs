@@ -50,7 +50,7 @@ internal sealed class AttributeChanges
     }
 
     /// <summary>Ends the delay of the key's change and returns the change; null if it was not delayed.</summary>
-    public AttributeChange? TakeDelayed(string key)
+    public AttributeChange? ReleaseDelayed(string key)
     {
         if (Find(key) is not { IsDelayed: true } change) return null;
         Invariant.That(!change.IsUnderWay);
@@ -59,7 +59,7 @@ internal sealed class AttributeChanges
     }
 
     /// <summary>Ends the delay of the changes to this attribute for all owners, and returns them.</summary>
-    public IReadOnlyList<AttributeChange> TakeDelayed(AttributeName name)
+    public IReadOnlyList<AttributeChange> ReleaseDelayed(AttributeName name)
     {
         if (_changes.Count == 0) return [];
         var delayed = _changes.Values.Where(change => change.IsDelayed && change.Name == name with

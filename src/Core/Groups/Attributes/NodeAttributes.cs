@@ -145,7 +145,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
                 _held?.OnDue(due, Find, effects);
                 break;
             case DelayOver over:
-                if (_changes.TakeDelayed(over.Key) is { } delayed) Give(delayed, effects);
+                if (_changes.ReleaseDelayed(over.Key) is { } delayed) Give(delayed, effects);
                 break;
             case AnswerDue due:
                 _changes.GiveUp(due.Call, effects);
@@ -367,7 +367,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
                 values.Add(AttributeValue.Of(name, entry));
             // Submit delayed changes of this attribute now, so that what several nodes detect at once is reported
             // together.
-            foreach (var delayed in _changes.TakeDelayed(name)) Give(delayed, effects);
+            foreach (var delayed in _changes.ReleaseDelayed(name)) Give(delayed, effects);
         }
 
         if (!_isBootTold && (_knownBoot != _boot || configuration.RemoteNodes.Contains(self))) RenewBoot(effects);

@@ -166,7 +166,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
                 Learn(new AgreedText(given.Number, given.Text), effects);
                 break;
             case RevisionPart part when part.Index > 0 || IsNews(input.From, part.Number, part.Text, effects):
-                if (_intake.Take(input, part, configuration.Timing, effects) is { } whole
+                if (_intake.Receive(input, part, configuration.Timing, effects) is { } whole
                     && IsNews(input.From, whole.Number, whole.Text, effects)) Learn(whole, effects);
                 break;
             case RevisionPartWanted(var number, var index):
@@ -210,7 +210,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     {
         if (changed.IsWhole) _entries.Clear();
         var isAffected = false;
-        for (var i = 0; i < changed.Entries.Count; i++) isAffected |= _entries.Take(changed.Entries[i]);
+        for (var i = 0; i < changed.Entries.Count; i++) isAffected |= _entries.Apply(changed.Entries[i]);
         // A node that replays the log must not go back through the revisions before its own file.
         _wasCurrent |= changed.IsCurrent;
         if (_wasCurrent && isAffected)

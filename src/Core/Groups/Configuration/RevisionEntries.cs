@@ -41,7 +41,7 @@ internal sealed class RevisionEntries
     public static RevisionEntries Of(IEnumerable<ClusterEntry> entries)
     {
         var revisions = new RevisionEntries();
-        foreach (var entry in entries) revisions.Take(entry);
+        foreach (var entry in entries) revisions.Apply(entry);
         return revisions;
     }
 
@@ -65,7 +65,7 @@ internal sealed class RevisionEntries
     }
 
     /// <returns>False if the entry does not belong to a revision.</returns>
-    public bool Take(ClusterEntry entry)
+    public bool Apply(ClusterEntry entry)
     {
         if (!entry.Key.StartsWith(ConfigurationChanges.Prefix, StringComparison.Ordinal)) return false;
         if (entry.Value is null) _entries.Remove(entry.Key);

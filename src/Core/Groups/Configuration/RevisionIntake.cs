@@ -14,7 +14,7 @@ internal sealed class RevisionIntake
     private Instant _askedAt;
 
     /// <returns>The revision, once it is whole.</returns>
-    public AgreedText? Take(in Input input, RevisionPart part, TimingOptions timing, Effects effects)
+    public AgreedText? Receive(in Input input, RevisionPart part, TimingOptions timing, Effects effects)
     {
         var silence = input.Now - _askedAt;
         if ((part.Number, part.Digest) != _fetched)

@@ -122,7 +122,7 @@ internal sealed class GroupClients
 
         var refusal = item.IsMessage ? Speakers.WhyNotHeard(item) : null;
         _own.Settle(item, refusal, isTransitional: _ends is not null, effects);
-        _introductions.Take(item);
+        _introductions.OnDelivered(item);
         if (item.Kind == GroupItemKind.Announced)
         {
             if (!_introductions.HaveEnded()) return;
@@ -132,7 +132,7 @@ internal sealed class GroupClients
         }
 
         ReportEnds(item.Group, effects);
-        if (refusal is null) Take(item, effects);
+        if (refusal is null) Dispatch(item, effects);
         else if (item.IsRest && _long.Abandon(item.Group, item.From, effects)) _states.Ask(item.Group);
         if (!item.IsMessage) Quorum.Check(item.Group, _view, place, effects);
     }
@@ -158,7 +158,7 @@ internal sealed class GroupClients
     }
 
     /// <summary>Dispatches a delivered item by its kind, and notifies the clients that it concerns.</summary>
-    private void Take(GroupItem item, Effects effects)
+    private void Dispatch(GroupItem item, Effects effects)
     {
         Invariant.That(_begun is not null && item.Kind != GroupItemKind.Announced);
         switch (item.Kind)

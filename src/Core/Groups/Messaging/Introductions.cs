@@ -37,7 +37,7 @@ internal sealed class Introductions(GroupTable table, OwnItems own, LongMessages
         item.IsIntroduction ? _unannounced.Contains(item.From.Node) : _unannounced.IsEmpty;
 
     /// <summary>Notes a delivered item, which may complete a node's announcement.</summary>
-    public void Take(GroupItem item)
+    public void OnDelivered(GroupItem item)
     {
         Invariant.That(Expects(item));
         if (item.Kind == GroupItemKind.Announced) GoOn(_unannounced - item.From.Node);

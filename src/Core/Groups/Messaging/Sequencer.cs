@@ -37,7 +37,7 @@ internal sealed class Sequencer(View view)
 
     public bool IsWaiting(NodeId member) => _waiting.Contains(member);
 
-    public void Take(NodeId from, OrderConfirmed confirmed)
+    public void OnConfirmed(NodeId from, OrderConfirmed confirmed)
     {
         Invariant.That(view.Contains(from) && !(confirmed.WantsTurn && _waiting.Contains(from)));
         if (confirmed.WantsTurn) _waiting.Enqueue(from);

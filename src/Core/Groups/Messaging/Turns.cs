@@ -54,7 +54,7 @@ internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems 
     public void OnConfirmed(NodeId from, OrderConfirmed confirmed)
     {
         Invariant.That(_sequencer is not null);
-        _sequencer.Take(from, confirmed);
+        _sequencer.OnConfirmed(from, confirmed);
     }
 
     public void OnTurn(TurnGiven given)
@@ -84,8 +84,8 @@ internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems 
             return;
         }
 
-        TakeInTurn(batch, effects);
-        while (_early.Remove(stream.Received + 1, out var next)) TakeInTurn(next, effects);
+        AppendIfInTurn(batch, effects);
+        while (_early.Remove(stream.Received + 1, out var next)) AppendIfInTurn(next, effects);
     }
 
     public void Send(Effects effects)
@@ -103,7 +103,7 @@ internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems 
         _hasAsked = _hasAsked || WantsTurn;
         _unconfirmed = 0;
         if (_sequencer is null) effects.Send(view.Coordinator, confirmed);
-        else _sequencer.Take(self, confirmed);
+        else _sequencer.OnConfirmed(self, confirmed);
     }
 
     private void Coordinate(Sequencer sequencer, Effects effects)
@@ -140,21 +140,21 @@ internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems 
             var batch = new ItemsOrdered(view.Id, stream.Received + 1, stream.Stable, items, isLast);
             effects.Send(view.Nodes - self, batch);
             effects.Raise(new ItemsSent(items));
-            Take(batch);
+            Append(batch);
         }
     }
 
-    private void TakeInTurn(ItemsOrdered batch, Effects effects)
+    private void AppendIfInTurn(ItemsOrdered batch, Effects effects)
     {
         var isInTurn = _mine != _present && _sequencer?.HasOpenTurn != false;
-        if (isInTurn && (batch.EndsTurn || _batchesInTurn + 1 < MaxBatches)) Take(batch);
+        if (isInTurn && (batch.EndsTurn || _batchesInTurn + 1 < MaxBatches)) Append(batch);
         else Dispute(batch, effects);
     }
 
     private static void Dispute(ItemsOrdered batch, Effects effects) =>
         effects.Dispute(batch.Items[0].From.Node, batch);
 
-    private void Take(ItemsOrdered batch)
+    private void Append(ItemsOrdered batch)
     {
         Invariant.That(batch.Items.Count > 0);
         stream.Append(batch.First, batch.Items);

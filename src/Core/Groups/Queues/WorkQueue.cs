@@ -111,7 +111,7 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
         Invariant.That(member.Data.Wish is not null || member.Data.Message == "");
         if (data.Unpack<WorkerAct>().Finished is { } token) Finish(member, token);
         else if (IsIdle(member)) Refuse(RefusalReason.Busy, "the worker waits for a message already");
-        else TakeBack(member, new WorkerEntry(State.Caller, State.Revision));
+        else Requeue(member, new WorkerEntry(State.Caller, State.Revision));
     }
 
     protected override void OnCancel(Worker member, ulong request)
@@ -127,7 +127,7 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
 
     protected override void OnGone(IReadOnlyList<Worker> gone, bool hasDied)
     {
-        foreach (var worker in gone) TakeBack(worker, new WorkerEntry());
+        foreach (var worker in gone) Requeue(worker, new WorkerEntry());
     }
 
     protected override void Settle()
@@ -173,7 +173,7 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
     /// because that is seldom its fault. The attempt still counts, or a message that brings nodes down would be retried
     /// forever.
     /// </summary>
-    private void TakeBack(Worker worker, WorkerEntry next)
+    private void Requeue(Worker worker, WorkerEntry next)
     {
         var message = CountedFor(worker);
         var isNodeLost = State.Caller == default;

@@ -35,7 +35,7 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
 
     /// <summary>Sets the configured members, which apply from the next view.</summary>
     /// <returns>True if they have changed.</returns>
-    public bool Take(NodeSet members)
+    public bool UpdateMembers(NodeSet members)
     {
         Invariant.That(members.Contains(self), members, self);
         var areOthers = members != configured;

@@ -90,7 +90,7 @@ public sealed class GroupQuorum : IComponent
             case VotesChanged votes:
                 // Each group is reported again in the view that has these votes.
                 _configuration = votes.Configuration;
-                if (!_forgotten.Take(_configuration.MemberNodes)) break;
+                if (!_forgotten.UpdateMembers(_configuration.MemberNodes)) break;
                 foreach (var vote in _votes.Values) vote.Suspend();
                 break;
             case GroupNamesWanted wanted:

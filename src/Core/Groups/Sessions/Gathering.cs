@@ -32,14 +32,14 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
     protected virtual string Value => "";
 
     /// <param name="isFull">The cluster has no room for another session.</param>
-    public void Take(SessionCall call, bool isFull)
+    public void Apply(SessionCall call, bool isFull)
     {
         Invariant.That((call.Step == SessionStep.Open) == (call.Session == 0));
         var opened = state.Caller with { Number = call.Session };
         if (call.Step != SessionStep.Open)
         {
             // Ignore a call for a session that has ended. Its node has already answered all its requests.
-            if (Members.Find(each => each.Call == opened && each.IsOpen) is { } member) Take(member, call);
+            if (Members.Find(each => each.Call == opened && each.IsOpen) is { } member) Apply(member, call);
         }
         else if (isFull)
         {
@@ -149,7 +149,7 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
         };
     }
 
-    private void Take(Session<TMember> member, SessionCall call)
+    private void Apply(Session<TMember> member, SessionCall call)
     {
         Invariant.That(member.IsOpen && call.Step != SessionStep.Open);
         switch (call.Step)

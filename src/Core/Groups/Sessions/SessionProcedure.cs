@@ -29,7 +29,7 @@ internal sealed class SessionProcedure<THead, TMember>(
         // A name that exists stays usable, or its state value could never be cleared to make room.
         var isFull = asked.Step == SessionStep.Open && state.Below(prefix).Count() >=
             SessionLimits.Entries - (state.Find(call.Key) is null ? SessionLimits.Programs : 0);
-        load(state, call.Key).Take(asked, isFull);
+        load(state, call.Key).Apply(asked, isFull);
         return new StateResult(StateOutcome.Done, state.Revision);
     }
 

@@ -37,7 +37,7 @@ internal sealed class ComponentCommands(StateMachine machine, RequestsUnderWay r
 {
     private readonly SortedDictionary<ulong, ComponentCommand> _given = [];
 
-    public void Take(ComponentCommand asked, Effects effects)
+    public void Submit(ComponentCommand asked, Effects effects)
     {
         var bytes = asked.Command.CountBytes();
         Invariant.That(bytes <= StateLimits.Command, bytes);

@@ -18,7 +18,7 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
 
     public int Count => _calls.Count;
 
-    public void Take(Event happened, bool isAvailable, Effects effects)
+    public void Handle(Event happened, bool isAvailable, Effects effects)
     {
         Invariant.That(happened is SessionRequest or SessionWithdrawal or SessionDue, happened.GetType());
         if (happened is SessionRequest request) Ask(request, isAvailable, effects);

@@ -38,7 +38,7 @@ internal sealed class LocalState(ComponentContext node)
     public static bool IsMeant(string key) => key.StartsWith(StateLimits.LocalPrefix, StringComparison.Ordinal);
 
     /// <returns>True if the event is fully handled, and needs no further processing.</returns>
-    public bool Take(Event happened, Effects effects)
+    public bool TryHandle(Event happened, Effects effects)
     {
         switch (happened)
         {

@@ -159,12 +159,12 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
 
     public void Step(in Input input, Effects effects)
     {
-        if (_local.Take(input.Event, effects)) return;
+        if (_local.TryHandle(input.Event, effects)) return;
         var from = input.From;
         if (input.Event is Message received && !_screen.Admits(from, received, effects)) return;
         _member.Now = input.Now;
         if (_member.Leading is { } leader) leader.Now = input.Now;
-        _holds.OnTenure(_tenure.Take(input), effects);
+        _holds.OnTenure(_tenure.Handle(input), effects);
         switch (input.Event)
         {
             case EntriesGiven given:
@@ -232,7 +232,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
 
     private void OnNode(Event happened, Effects effects)
     {
-        _authority.Take(happened);
+        _authority.Handle(happened);
         switch (happened)
         {
             case Started started:
@@ -275,7 +275,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
                 _sessions.Lose("this node leaves the cluster", _level, effects);
                 break;
             case ComponentCommand asked:
-                _components.Take(asked, effects);
+                _components.Submit(asked, effects);
                 break;
             case Reconfigured or VotesChanged:
                 if (happened is Reconfigured changed) _node.Configuration = changed.Next;
@@ -328,7 +328,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
                 _holds.Begin(permit, effects);
                 break;
             case SessionRequest or SessionWithdrawal or SessionDue:
-                _sessions.Take(happened, TakesSessions && !_authority.IsLeaving, effects);
+                _sessions.Handle(happened, TakesSessions && !_authority.IsLeaving, effects);
                 break;
             case SessionUndo undo:
                 _sessions.Undo(undo.Call, effects);

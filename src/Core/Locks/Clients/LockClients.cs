@@ -27,7 +27,7 @@ internal sealed class LockClients(
         var told = request switch
         {
             TakeLock or OpenLockspace when IsLeaving => LockTold.Of(LockOutcome.Unavailable),
-            TakeLock take => Take(take, now, effects),
+            TakeLock take => Acquire(take, now, effects),
             OpenLockspace open => Open(open, now, effects),
             ConvertLock convert => Convert(convert, now, effects),
             CancelLock cancel => Cancel(cancel, effects),
@@ -63,7 +63,7 @@ internal sealed class LockClients(
         Invariant.That(locks.Count == 0);
     }
 
-    private LockTold? Take(TakeLock take, Instant now, Effects effects)
+    private LockTold? Acquire(TakeLock take, Instant now, Effects effects)
     {
         Invariant.That(!IsLeaving);
         if (take.BinaryName != default)

@@ -21,7 +21,7 @@ internal sealed class LockWishes(
     /// <summary>The number of grants to clients on this node in this incarnation.</summary>
     public long Grants { get; private set; }
 
-    public void Take(TimeSpan nextTimeout) => timeout = nextTimeout;
+    public void SetTimeout(TimeSpan nextTimeout) => timeout = nextTimeout;
 
     public void Want(OwnLock own, LockWish wish, Effects effects)
     {

@@ -38,7 +38,7 @@ internal sealed class LockIntake(View view, TimeSpan pause)
 
     /// <summary>Accepts a part, and requests the next one at once.</summary>
     /// <returns>False if the part is a duplicate.</returns>
-    public bool TryTake(NodeId from, LocksBrought brought, Effects effects)
+    public bool TryAccept(NodeId from, LocksBrought brought, Effects effects)
     {
         Invariant.That(IsBegun && view.Contains(from));
         if (_complete.Contains(from) || brought.From != _next[from.Index]) return false;

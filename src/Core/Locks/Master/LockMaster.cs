@@ -126,7 +126,7 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
 
     /// <summary>Accepts a name that its master has delegated with a grant, because no other node uses it.</summary>
     /// <param name="own">The lock that was granted; null if its client has released it since.</param>
-    public void Take(LockNews news, OwnLock? own, Effects effects)
+    public void AcceptDelegation(LockNews news, OwnLock? own, Effects effects)
     {
         Invariant.That(!_names.ContainsKey(news.Delegated));
         // Drop unsent requests for the name. If it were recalled before they left, the master would get each twice.

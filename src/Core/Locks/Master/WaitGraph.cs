@@ -34,7 +34,7 @@ internal sealed class WaitGraph
         var cycles = new List<WaitCycle>();
         var next = new SortedDictionary<ProgramCall, SortedSet<ProgramCall>>();
         foreach (var waiting in _waits.Keys) next.Add(waiting, NextOf(waiting));
-        while (TakeEnds(next))
+        while (PruneDeadEnds(next))
         {
             var cycle = CycleIn(next);
             var owned = cycle.Where(id => _locks.TryGetValue(id, out var known) && known.Owner != "")
@@ -81,7 +81,7 @@ internal sealed class WaitGraph
     /// Repeatedly removes locks that wait for no remaining lock, which leaves only those that lead to a cycle.
     /// </summary>
     /// <returns>False if none is left.</returns>
-    private static bool TakeEnds(SortedDictionary<ProgramCall, SortedSet<ProgramCall>> next)
+    private static bool PruneDeadEnds(SortedDictionary<ProgramCall, SortedSet<ProgramCall>> next)
     {
         for (var hasEnds = true; hasEnds;)
         {

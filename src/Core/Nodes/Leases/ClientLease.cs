@@ -63,7 +63,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     {
         var now = input.Now;
         var wasContested = _authority.IsContested;
-        _authority.Take(input.Event);
+        _authority.Handle(input.Event);
         if (now >= _lease?.Until) End(effects);
         switch (input.Event)
         {

@@ -50,7 +50,7 @@ internal sealed class Tenure(ComponentContext context)
             && (_expired.Contains(node) || !ClientLease.IsNeededIn(context.Configuration));
     }
 
-    public TenureChange Take(in Input input)
+    public TenureChange Handle(in Input input)
     {
         // After the process was frozen, other inputs can arrive before the lease timer fires.
         var hasEnded = input.Now >= _lease?.Until;

@@ -21,7 +21,7 @@ internal sealed class DiskWatch(TimingOptions timing)
 
     public bool IsSlow { get; private set; }
 
-    public void Take(TimingOptions next) => timing = next;
+    public void ApplyTiming(TimingOptions next) => timing = next;
 
     /// <summary>
     /// Returns true if a test write is due. Called at each heartbeat, so that it also notices a write that never

@@ -53,7 +53,7 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
     /// <summary>
     /// Applies a new set of peers. The last incarnation of a removed peer is kept, so that no earlier one is accepted.
     /// </summary>
-    public void Take(NodeSet next)
+    public void ApplyPeers(NodeSet next)
     {
         others = next;
         next.MakeRoomIn(ref _peers);

@@ -22,7 +22,7 @@ internal sealed class Farewell(TimingOptions timing)
     /// <inheritdoc cref="Departing.Detaches"/>
     public bool Detaches { get; set; }
 
-    public void Take(TimingOptions next) => timing = next;
+    public void ApplyTiming(TimingOptions next) => timing = next;
 
     public void Begin(Instant now, NodeSet others, Connectivity picture, ulong incarnation, Effects effects)
     {

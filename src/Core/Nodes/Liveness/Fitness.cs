@@ -26,7 +26,7 @@ internal sealed class Fitness(ulong configuration, TimingOptions timing)
 
     /// <summary>Applies a new configuration, and starts the period in which differences are tolerated.</summary>
     /// <returns>The time by which the other nodes must have applied it too.</returns>
-    public Instant Take(Instant now, ClusterConfiguration next)
+    public Instant ApplyConfiguration(Instant now, ClusterConfiguration next)
     {
         BearDifferences(now);
         configuration = SettingList.Of(next).Hash;

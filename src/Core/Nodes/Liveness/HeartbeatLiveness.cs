@@ -167,13 +167,13 @@ public sealed class HeartbeatLiveness(
                 _incarnations.Learn(known.Last);
                 break;
             case HistoryDiffers differs:
-                _histories.Take(input.From, differs);
+                _histories.Handle(input.From, differs);
                 break;
             case ClusterIdentified identified:
-                _histories.Take(identified);
+                _histories.Handle(identified);
                 break;
             case ServiceChanged changed:
-                _histories.Take(changed);
+                _histories.Handle(changed);
                 break;
         }
     }
@@ -184,13 +184,13 @@ public sealed class HeartbeatLiveness(
         var before = _others;
         _others = next.AllNodes - self;
         _heard = Heartbeat.Among(_heard, next.AllNodes);
-        _peers.Take(_others);
-        _trips.Take(next.AllNodes);
-        Reports.Take(_others, _heard, next.Networks);
-        _peers.Pace.Take(now, next.Timing, _fitness.Take(now, next));
+        _peers.ApplyPeers(_others);
+        _trips.ApplyNodes(next.AllNodes);
+        Reports.Reconfigure(_others, _heard, next.Networks);
+        _peers.Pace.ApplyTiming(now, next.Timing, _fitness.ApplyConfiguration(now, next));
         _peers.IsFast = next.Timing.DetectsFast;
-        _disk.Take(next.Timing);
-        _farewell.Take(next.Timing);
+        _disk.ApplyTiming(next.Timing);
+        _farewell.ApplyTiming(next.Timing);
         MayActAlone = LivenessKinds.LetsActAlone(next);
         _told = null;
         Beat(now, effects);

@@ -62,10 +62,10 @@ internal sealed class HistoryFilter
         Report = new HistoryReport(started.Cluster?.Id ?? 0, started.Cluster?.IsOriginal == true, state);
     }
 
-    public void Take(ClusterIdentified identified) =>
+    public void Handle(ClusterIdentified identified) =>
         Report = Report with { Cluster = identified.Cluster.Id, IsOriginal = identified.Cluster.IsOriginal };
 
-    public void Take(ServiceChanged changed)
+    public void Handle(ServiceChanged changed)
     {
         if (!_hasStoodDown) Report = Report with { State = changed.State };
     }
@@ -73,7 +73,7 @@ internal sealed class HistoryFilter
     /// <summary>
     /// Records that a peer has rejected our heartbeat as foreign. The peer's own heartbeats cannot show this.
     /// </summary>
-    public void Take(NodeId from, HistoryDiffers differs)
+    public void Handle(NodeId from, HistoryDiffers differs)
     {
         if (_peers.ElementAtOrDefault(from.Index) is { } peer) peer.ForeignIn = differs.Incarnation;
     }

@@ -26,7 +26,7 @@ internal sealed class Pace(TimingOptions timing)
 
     /// <summary>Starts the change to new timing options.</summary>
     /// <param name="allHaveIt">The time by which the other nodes will have applied them.</param>
-    public void Take(Instant now, TimingOptions next, Instant allHaveIt)
+    public void ApplyTiming(Instant now, TimingOptions next, Instant allHaveIt)
     {
         Invariant.That(allHaveIt > now);
         if (next.Token == _next.Token) return;

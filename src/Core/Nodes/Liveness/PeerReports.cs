@@ -53,7 +53,7 @@ internal sealed class PeerReports(
         where !peers.IsEmpty
         select ImpairedNetwork.About(network.Item, NamesOf(peers));
 
-    public void Take(NodeSet peers, Heartbeat[] said, IReadOnlyList<string> next)
+    public void Reconfigure(NodeSet peers, Heartbeat[] said, IReadOnlyList<string> next)
     {
         Invariant.That(said.Length >= peers.IndexLimit && !peers.Contains(self));
         Networks?.Forget(others - peers);

@@ -29,7 +29,7 @@ internal sealed class RoundTrips(NodeId self, NodeSet nodes)
         return peers;
     }
 
-    public void Take(NodeSet next)
+    public void ApplyNodes(NodeSet next)
     {
         Invariant.That(next.Contains(self));
         nodes = next;

@@ -67,7 +67,7 @@ internal sealed class Complaints(MembershipState state)
         return InvalidMessage.Of(wrong.Message.GetType().Name, peer) with { Subject = peer };
     }
 
-    public void Take(Instant now, PeerMisbehaved wrong, Effects effects)
+    public void Handle(Instant now, PeerMisbehaved wrong, Effects effects)
     {
         var complaint = Open(now, wrong.Node, effects);
         complaint.Last = wrong;
@@ -79,7 +79,7 @@ internal sealed class Complaints(MembershipState state)
         AddWitness(now, complaint, state.Self, effects);
     }
 
-    public void Take(Instant now, NodeId from, PeerAccused accused, Effects effects)
+    public void Handle(Instant now, NodeId from, PeerAccused accused, Effects effects)
     {
         if (state.View?.Contains(from) != true || accused.Node == from || accused.Node == state.Self) return;
         if (accused.Incarnation > 0 && accused.Incarnation == state.IncarnationOf(accused.Node))

@@ -223,7 +223,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         return isNews && !_spared.IsEmpty;
     }
 
-    public void Take(ClusterConfiguration next)
+    public void ApplyConfiguration(ClusterConfiguration next)
     {
         configuration = next;
         _votes = _votes with { Zones = ZoneTree.Of(next.Nodes) };

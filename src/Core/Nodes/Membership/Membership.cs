@@ -138,10 +138,10 @@ public sealed class Membership : IMembership, IDescribed, IInspected
                 _state.IsSpent |= View?.Contains(stuck.Node) == true;
                 return true;
             case PeerMisbehaved wrong:
-                _state.Complaints.Take(input.Now, wrong, effects);
+                _state.Complaints.Handle(input.Now, wrong, effects);
                 return true;
             case RemotesWanted wanted:
-                _state.Take(wanted);
+                _state.Apply(wanted);
                 return true;
             case NodesBarred barred:
                 var keptOut = _state.KeptOut;
@@ -151,11 +151,11 @@ public sealed class Membership : IMembership, IDescribed, IInspected
                 _changeover.OnAnnounced(input.Now, _state.Timing, effects);
                 return false;
             case NodesDismissed dismissed:
-                _state.Take(dismissed);
+                _state.Apply(dismissed);
                 return true;
             case Reconfigured changed:
                 _promise.MakeRoomFor(changed.Next.AllNodes);
-                _state.Take(changed.Next);
+                _state.Apply(changed.Next);
                 return true;
             case TakeoverBegun takeover:
                 _promise.Note(takeover.Epoch);
@@ -244,7 +244,7 @@ public sealed class Membership : IMembership, IDescribed, IInspected
                 _grace.Forget();
                 return true;
             case PeerAccused accused:
-                _state.Complaints.Take(input.Now, input.From, accused, effects);
+                _state.Complaints.Handle(input.Now, input.From, accused, effects);
                 return true;
             case Withdraw withdraw:
                 return _agreement.OnWithdraw(input.From, withdraw);

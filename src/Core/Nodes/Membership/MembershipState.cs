@@ -125,7 +125,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         IsSpent |= View is { } view && !Connectivity.Reachable.Contains(view.Nodes);
         _unreached -= Connectivity.Reachable;
         Refusals.See(Connectivity);
-        if (_next is not null) TakeTimeouts();
+        if (_next is not null) ApplyTimeouts();
     }
 
     private NodeSet UnknownTo(NodeSet peers) =>
@@ -135,14 +135,14 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     private NodeSet RemotesFor(NodeSet members) =>
         Latest.RemoteNodes.IsEmpty ? NodeSet.Empty : (Latest.RemoteNodes & Admitted) - UnknownTo(members);
 
-    public void Take(NodesDismissed dismissed)
+    public void Apply(NodesDismissed dismissed)
     {
         Invariant.That(!dismissed.Nodes.Contains(self), dismissed.Nodes, self);
         _dismissed = dismissed.Nodes;
         if (_withRemotes is { } picture) See(picture);
     }
 
-    public void Take(ClusterConfiguration next)
+    public void Apply(ClusterConfiguration next)
     {
         Invariant.That(next.MemberNodes.Contains((View?.Nodes ?? NodeSet.Empty) + self), next.MemberNodes, View, self);
         var last = Latest;
@@ -152,28 +152,28 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
             || next.AllNodes != last.AllNodes || VoteChange.IsBetween(last, next) || Electorates.IsOutdatedBy(next));
         _next = next;
         _members = next.MemberNodes;
-        Votes.Take(next);
+        Votes.ApplyConfiguration(next);
         Refusals.MakeRoomFor(_members);
         if (_withRemotes is { } seen) See(seen);
-        else TakeTimeouts();
+        else ApplyTimeouts();
     }
 
     /// <summary>
     /// Applies the new timeouts once all reachable members have them. A member whose timeout for the view is shorter
     /// than the proposer's timeout for answers would refuse that proposer.
     /// </summary>
-    private void TakeTimeouts()
+    private void ApplyTimeouts()
     {
         Invariant.That(_next is not null);
         if (View is { } view && Connectivity is { } picture)
             foreach (var peer in (view.Nodes & picture.Reachable) - self)
                 if (picture.Said[peer.Index].Configuration != SettingList.Of(_next).Hash)
                     return;
-        Contacts.Take(_next);
+        Contacts.ApplyConfiguration(_next);
         (configuration, Refusals.First, _next) = (_next, _next.Timing.Consensus, null);
     }
 
-    public void Take(RemotesWanted wanted)
+    public void Apply(RemotesWanted wanted)
     {
         Invariant.That(Latest.RemoteNodes.Contains(wanted.Nodes), Latest.RemoteNodes, wanted.Nodes);
         // This node is the one that asks, so it yields too.

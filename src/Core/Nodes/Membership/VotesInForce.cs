@@ -31,7 +31,7 @@ internal sealed class VotesInForce(ClusterConfiguration first)
     public bool IsPromiseOutdated => _promised is { } promised && (_next ?? _inForce) is var newest
         && promised.Hash == newest.Hash && promised.IsPair != newest.IsPair;
 
-    public void Take(ClusterConfiguration next)
+    public void ApplyConfiguration(ClusterConfiguration next)
     {
         Invariant.That(next.MemberNodes.Overlaps(_inForce.Members), next.MemberNodes, _inForce.Members);
         var hash = VoteChange.HashOf(next);

@@ -61,7 +61,7 @@ internal sealed class Authority(ClusterConfiguration votes)
     public static bool MayHaveRival(ClusterConfiguration cluster) =>
         PairRules.HalfHasQuorum(cluster) || IgnoresQuorum(cluster);
 
-    public void Take(Event happened)
+    public void Handle(Event happened)
     {
         switch (happened)
         {

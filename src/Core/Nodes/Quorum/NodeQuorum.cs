@@ -177,7 +177,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
                 Decide(effects);
                 break;
             case VoteMissed or VoteOverdue:
-                _wait.Take(input.Event, View?.Id);
+                _wait.Handle(input.Event, View?.Id);
                 Decide(effects);
                 break;
             case ElectorateEstablished established when established.View == View?.Id:

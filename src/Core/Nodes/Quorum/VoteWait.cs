@@ -30,7 +30,7 @@ internal sealed class VoteWait
         return _since is not null;
     }
 
-    public void Take(Event happened, ViewId? view)
+    public void Handle(Event happened, ViewId? view)
     {
         if (happened is VoteOverdue overdue && overdue.Since == _since) _since = null;
         if (happened is VoteMissed missed && missed.View == view) _since = null;

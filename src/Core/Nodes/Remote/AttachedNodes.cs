@@ -34,7 +34,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
 
     public void Step(in Input input, Effects effects)
     {
-        _rivals.Take(input.Event);
+        _rivals.Handle(input.Event);
         switch (input.Event)
         {
             case ConnectivityChanged changed:
@@ -44,7 +44,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
                 configuration = next;
                 _refusals.First = next.Timing.Consensus;
                 _refusals.MakeRoomFor(next.AllNodes);
-                _reach.Take(next);
+                _reach.ApplyConfiguration(next);
                 break;
             case NodesDismissed dismissed:
                 _dismissed = dismissed.Nodes;

@@ -20,7 +20,7 @@ internal sealed class RemoteReach(ClusterConfiguration configuration)
     private Instant? _lacksSince;
     private Instant _mayYieldAt;
 
-    public void Take(ClusterConfiguration next) => configuration = next;
+    public void ApplyConfiguration(ClusterConfiguration next) => configuration = next;
 
     /// <summary>
     /// Returns the members that must become the youngest in the next view, including the coordinator, or none if it

@@ -13,7 +13,7 @@ internal sealed class RivalAttachments(ClusterConfiguration configuration)
 {
     private readonly Authority _authority = new(configuration);
 
-    public void Take(Event happened) => _authority.Take(happened);
+    public void Handle(Event happened) => _authority.Handle(happened);
 
     /// <summary>Returns the remote nodes that this half must leave to the other half.</summary>
     public NodeSet FindTaken(NodeSet remotes, Connectivity picture, View view)

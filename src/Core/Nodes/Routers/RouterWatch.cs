@@ -49,10 +49,10 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
         switch (input.Event)
         {
             case Started when configuration.Properties.Routers.Count > 0:
-                Take(input.Now, configuration, effects);
+                ApplyConfiguration(input.Now, configuration, effects);
                 break;
             case Reconfigured changed:
-                Take(input.Now, changed.Next, effects);
+                ApplyConfiguration(input.Now, changed.Next, effects);
                 break;
             case PingsDue:
                 Ping(input.Now, effects);
@@ -85,7 +85,7 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
 
     private RoutersTold All(Instant now) => new([.. _routers.Select(router => router.EvidenceAt(now))]);
 
-    private void Take(Instant now, ClusterConfiguration cluster, Effects effects)
+    private void ApplyConfiguration(Instant now, ClusterConfiguration cluster, Effects effects)
     {
         var addresses = cluster.Properties.Routers;
         var timing = cluster.Timing;

@@ -39,7 +39,7 @@ public sealed class MembershipWatch(NodeId self, ClusterConfiguration configurat
 
     public void Step(in Input input, Effects effects)
     {
-        _authority.Take(input.Event);
+        _authority.Handle(input.Event);
         switch (input.Event)
         {
             case WatchMembership watch:

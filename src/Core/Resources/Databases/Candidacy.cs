@@ -47,7 +47,7 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
     public CopyStep Decide()
     {
         var isOwn = Record.Attempt == input.Attempt;
-        if (isOwn && !Record.IsElecting) return TakeOffice();
+        if (isOwn && !Record.IsElecting) return BecomePrimary();
         var isHopeless = Record.Forced != input.Self
             && (Record.IsForeign(Local) || !Succession.Missing(_state, input.Nodes, Reachable).IsEmpty);
         // An attempt holds up other actions on its instance, so it must end.
@@ -81,7 +81,7 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
     /// to fetch WAL because of a late answer, or been killed. A copy that was going to resume its timeline then needs a
     /// new one after all.
     /// </summary>
-    private CopyStep TakeOffice()
+    private CopyStep BecomePrimary()
     {
         if (Local is { CanResume: true, Server: ServerState.Down }
             && Local.Position == new WalPosition(Record.Timeline, Record.ResumedAt))

@@ -54,7 +54,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         _incarnation = incarnation;
     }
 
-    public void Take(ClusterConfiguration next)
+    public void ApplyConfiguration(ClusterConfiguration next)
     {
         configuration = next;
         _doubters = new NodeSet[next.Fencing.Count];
@@ -65,9 +65,9 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         next.AllNodes.MakeRoomIn(ref _joinsUntil);
     }
 
-    public void Take(DeviceDoubted doubted) => _doubters[doubted.Device] = doubted.By;
+    public void OnDeviceDoubted(DeviceDoubted doubted) => _doubters[doubted.Device] = doubted.By;
 
-    public void Take(NodesKeptOut keptOut)
+    public void OnNodesKeptOut(NodesKeptOut keptOut)
     {
         Invariant.That(configuration.MemberNodes.Contains(keptOut.Nodes));
         foreach (var attempt in All) attempt.KeepsOut |= keptOut.Nodes.Contains(attempt.Target);

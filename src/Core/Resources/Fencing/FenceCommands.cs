@@ -24,7 +24,7 @@ internal sealed class FenceCommands(OffKnowledge off, ClusterConfiguration confi
 
     public IEnumerable<Finding> Findings => _terminatedBy is { } by ? [Terminated.Of(by)] : [];
 
-    public void Take(ClusterConfiguration next) => configuration = next;
+    public void ApplyConfiguration(ClusterConfiguration next) => configuration = next;
 
     /// <summary>Handles a command to fence a node, or to confirm that it is off.</summary>
     /// <returns>The history entry if a manual confirmation was accepted; otherwise null.</returns>

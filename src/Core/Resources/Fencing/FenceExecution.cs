@@ -36,7 +36,7 @@ internal sealed class FenceExecution(
         : _calls.Values.Where(call => call.Device is { IsWatchdog: false, IsKdump: false, IsHeuristic: false })
             .Aggregate(NodeSet.Empty, (nodes, call) => nodes + call.Running.Order.Target);
 
-    public void Take(ClusterConfiguration next) => configuration = next;
+    public void ApplyConfiguration(ClusterConfiguration next) => configuration = next;
 
     /// <summary>
     /// Starts executing a fence request. Returns a failure at once if it cannot start, and null if it is in progress.

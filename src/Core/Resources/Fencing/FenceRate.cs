@@ -20,7 +20,7 @@ internal sealed class FenceRate(int nodes)
     /// <summary>The nodes that were fenced too often within the window.</summary>
     public NodeSet Unsteady { get; private set; }
 
-    public void Take(NodeSet configured)
+    public void ApplyConfiguration(NodeSet configured)
     {
         configured.MakeRoomIn(ref _incarnations);
         configured.MakeRoomIn(ref _times);

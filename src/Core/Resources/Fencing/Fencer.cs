@@ -140,13 +140,13 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
                 _attempts.Reconcile(input.Now, effects);
                 break;
             case SelfFencingChanged or AdmissionReport or AdmissionStored or AdmissionOverdue:
-                _admission.Take(input);
+                _admission.Handle(input);
                 break;
             case PowerReply reply:
                 OnPowerReply(input.Now, reply, effects);
                 break;
             case DeviceDoubted doubted:
-                _attempts.Take(doubted);
+                _attempts.OnDeviceDoubted(doubted);
                 break;
             case ImpairmentChanged changed:
                 _attempts.Impaired.OnChanged(input.Now, changed.Impairment);
@@ -159,10 +159,10 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
                 break;
             case StorageChanged storage:
                 if (storage.CutBy is [var device, ..]) _access.FencedBy = device.Id;
-                _admission.Take(input);
+                _admission.Handle(input);
                 break;
             case NodesKeptOut keptOut:
-                _attempts.Take(keptOut);
+                _attempts.OnNodesKeptOut(keptOut);
                 break;
             case LastingEventKept:
                 _backlog.OnEntered(effects);
@@ -289,7 +289,7 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
 
     private void OnQuorumDecided(Instant now, QuorumDecided decided, Effects effects)
     {
-        _off.Take(decided, effects);
+        _off.OnQuorumDecided(decided, effects);
         _off.Detachments.OnQuorumDecided(decided.View, effects);
         // The absence of a detached node proves nothing, also to a member that has yet to learn of the detach.
         _absences.OnView(decided.View, _off.KnownOff | _off.Detachments.Away.Nodes, effects);
@@ -348,20 +348,20 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
         Invariant.That(next.AllNodes.Contains(_self));
         _configuration = next;
         _corrected = null;
-        _off.Take(next, effects);
-        _rate.Take(next.AllNodes);
-        _attempts.Take(next);
-        _absences.Take(next);
-        _execution.Take(next);
-        _orders.Take(next);
+        _off.ApplyConfiguration(next, effects);
+        _rate.ApplyConfiguration(next.AllNodes);
+        _attempts.ApplyConfiguration(next);
+        _absences.ApplyConfiguration(next);
+        _execution.ApplyConfiguration(next);
+        _orders.ApplyConfiguration(next);
         _attempts.Report(effects);
     }
 
     private void OnCorrected(Instant now, ClusterConfiguration? corrected, Effects effects)
     {
         _corrected = corrected;
-        _attempts.Take(Devices);
-        _execution.Take(Devices);
+        _attempts.ApplyConfiguration(Devices);
+        _execution.ApplyConfiguration(Devices);
         if (corrected is not null) _attempts.SkipBackoff(now, effects);
     }
 

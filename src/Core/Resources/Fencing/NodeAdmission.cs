@@ -60,7 +60,7 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
         return (Cutting | retried).Select(node => FencingOpen.About(off.Configuration.NameOf(node)));
     }
 
-    public void Take(in Input input)
+    public void Handle(in Input input)
     {
         var from = input.From;
         switch (input.Event)

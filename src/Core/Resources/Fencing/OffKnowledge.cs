@@ -78,7 +78,7 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
         }
     }
 
-    public void Take(ClusterConfiguration next, Effects effects)
+    public void ApplyConfiguration(ClusterConfiguration next, Effects effects)
     {
         Invariant.That(View is null || next.AllNodes.Contains(View.Nodes));
         var wasPair = PairRules.PeerMayWorkUnseen(configuration);
@@ -150,7 +150,7 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
     /// Applies a quorum decision. For a new view, it applies the notices that arrived early and sends this node's facts
     /// to the members.
     /// </summary>
-    public void Take(QuorumDecided decided, Effects effects)
+    public void OnQuorumDecided(QuorumDecided decided, Effects effects)
     {
         var isNew = View?.Id != decided.View.Id;
         Invariant.That(decided.View.Contains(self));

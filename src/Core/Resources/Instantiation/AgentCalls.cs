@@ -172,7 +172,7 @@ internal sealed class AgentCalls(LocalResources resources)
                 LiveMoves.End(resources, resource, reply, effects);
                 break;
             default:
-                MonitorResults.Take(resources, resource, reply, effects);
+                MonitorResults.Apply(resources, resource, reply, effects);
                 break;
         }
 

@@ -128,7 +128,7 @@ public sealed class Executor : IInstantiation, IDescribed
         switch (input.Event)
         {
             case TicketLeasesChanged leases:
-                _resources.Tickets.Take(leases);
+                _resources.Tickets.ApplyLeases(leases);
                 break;
             case LevelAdopted { Level: >= FeatureLevel.Definitions }:
                 StoreDefinitions(effects);
@@ -140,7 +140,7 @@ public sealed class Executor : IInstantiation, IDescribed
                 _returnedAt = input.Now;
                 break;
             case ScoresOverdue overdue:
-                _resources.Take(overdue, effects);
+                _resources.OnScoresOverdue(overdue, effects);
                 break;
             case Started started:
                 _watch.Begin(input.Now, started);
@@ -148,7 +148,7 @@ public sealed class Executor : IInstantiation, IDescribed
                 break;
             case QuorumDecided decided:
                 if (decided.View.Id != _resources.View?.Id) _reconciler.ProbeBesideMaintenance(effects);
-                _resources.Take(decided.WithRemotes(), effects);
+                _resources.OnQuorumDecided(decided.WithRemotes(), effects);
                 _alone.OnQuorumDecided(decided);
                 _reconciler.ReloadOutdated(effects);
                 break;
@@ -167,13 +167,13 @@ public sealed class Executor : IInstantiation, IDescribed
                 _alone.OnNodeLeaving(leaving);
                 break;
             case AdmissionChanged changed:
-                _resources.Take(changed, effects);
+                _resources.OnAdmissionChanged(changed, effects);
                 break;
             case LeaseChanged changed:
-                _resources.Take(changed, effects);
+                _resources.OnLeaseChanged(changed, effects);
                 break;
             case StorageChanged changed:
-                _resources.Take(changed, effects);
+                _resources.OnStorageChanged(changed, effects);
                 _alone.OnStorageChanged(effects);
                 break;
             case CareChanged care:
@@ -193,21 +193,21 @@ public sealed class Executor : IInstantiation, IDescribed
                 _resources.IsPublished = news.IsWanted;
                 break;
             case RunAction action:
-                _orders.Take(input.From, action, effects);
+                _orders.Handle(input.From, action, effects);
                 break;
             case RevokeActions revoke:
-                _resources.Take(input.From, revoke, effects);
+                _resources.OnRevokeActions(input.From, revoke, effects);
                 break;
             case NodeReportWanted wanted when _resources.IsFromMember(input.From, wanted.View):
                 _resources.ReportAll(input.From, effects);
                 break;
-            case ForgetFailures forget when _resources.TryTake(input.From, forget):
+            case ForgetFailures forget when _resources.TryAcceptRequest(input.From, forget):
                 OnForgetFailures(forget, effects);
                 break;
-            case RestartWanted wanted when _resources.TryTake(input.From, wanted):
+            case RestartWanted wanted when _resources.TryAcceptRequest(input.From, wanted):
                 OnRestartWanted(wanted, effects);
                 break;
-            case ReloadWanted wanted when _resources.TryTake(input.From, wanted):
+            case ReloadWanted wanted when _resources.TryAcceptRequest(input.From, wanted):
                 if (_resources.Find(wanted.Resource) is { } reloaded) _reconciler.OnReloadWanted(reloaded, effects);
                 break;
             case StopOrphan order when _resources.IsFromCoordinator(input.From, order.View):
@@ -265,7 +265,7 @@ public sealed class Executor : IInstantiation, IDescribed
     /// </summary>
     private void OnReconfigured(ClusterConfiguration next, Effects effects)
     {
-        _resources.Take(next, effects);
+        _resources.ApplyConfiguration(next, effects);
         Invariant.That(_resources.Count == next.Resources.Count);
         _watch.ForgetDeleted(effects);
         _reconciler.OnReconfigured(effects);
@@ -301,7 +301,7 @@ public sealed class Executor : IInstantiation, IDescribed
     private void OnCareChanged(CareChanged care, Effects effects)
     {
         var last = _resources.Care;
-        _resources.Take(care, effects);
+        _resources.ApplyCare(care, effects);
         _reconciler.ProbeRegained(last, care, effects);
         if (last.IsUnderMaintenance == care.IsUnderMaintenance && last.IsManaged.SequenceEqual(care.IsManaged)) return;
         foreach (var resource in _resources.All)

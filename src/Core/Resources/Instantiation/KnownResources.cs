@@ -152,7 +152,7 @@ internal abstract class KnownResources
                 (Find(id) ?? FindOrphan(id))?.RestoreExpected();
     }
 
-    public void Take(CareChanged care, Effects effects)
+    public void ApplyCare(CareChanged care, Effects effects)
     {
         Invariant.That(care.IsManaged.Count == Configuration.Groups.Count);
         var last = Care;

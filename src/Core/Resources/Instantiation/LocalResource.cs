@@ -349,7 +349,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     /// <summary>
     /// Clears a pending doubt about the state once the agent is free. Returns true if the resource must be probed now.
     /// </summary>
-    public bool TryTakeDoubt()
+    public bool TryClearDoubt()
     {
         if (!_isDoubted || CallId != 0) return false;
         Invariant.That(!State.IsChanging());
@@ -362,14 +362,14 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     /// with which it began. The machine starts watching a process only with an agent call, so a monitor is due at once
     /// if such a watch is configured.
     /// </summary>
-    public void TakeOtherWatch(Effects effects)
+    public void ApplyChangedWatch(Effects effects)
     {
         if (!_hasOtherWatch || CallId != 0) return;
         Invariant.That(!State.IsChanging());
         _hasOtherWatch = false;
-        Monitors.Take(Definition);
+        Monitors.Reconfigure(Definition);
         LastChange = _lastCall + 1; // What the machine has watched so far may be another process or file.
-        Health?.Take(Definition);
+        Health?.Reconfigure(Definition);
         if (State.IsRunning() || State == ResourceState.Stopped)
             Become(State, effects, isDue: State.IsRunning() && Definition.Watch.IsPassive);
     }

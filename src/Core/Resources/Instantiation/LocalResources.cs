@@ -83,7 +83,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
             : ResourceState.Stopped;
 
     /// <summary>Applies a quorum decision. In a new view, reports all resources to the coordinator.</summary>
-    public void Take(QuorumDecided decided, Effects effects)
+    public void OnQuorumDecided(QuorumDecided decided, Effects effects)
     {
         var isNew = View is null || View.Id != decided.View.Id;
         Invariant.That(View is null || decided.View.Id.CompareTo(View.Id) >= 0);
@@ -104,7 +104,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         if (View.Level >= FeatureLevel.Definitions) OpenStore(effects);
     }
 
-    public void Take(ClusterConfiguration next, Effects effects)
+    public void ApplyConfiguration(ClusterConfiguration next, Effects effects)
     {
         Rearrange(next, effects);
         Tickets.OnReconfigured();
@@ -124,7 +124,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         _reportedTo = NodeSet.Empty;
     }
 
-    public void Take(NodeId from, RevokeActions revoke, Effects effects)
+    public void OnRevokeActions(NodeId from, RevokeActions revoke, Effects effects)
     {
         if (!IsFromCoordinator(from, revoke.View)) return;
         _revokedUpTo = Math.Max(_revokedUpTo, revoke.UpTo);
@@ -142,14 +142,14 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     /// Applies a lease change. A regained lease triggers a full report, so that the coordinator retries refused
     /// actions.
     /// </summary>
-    public void Take(LeaseChanged changed, Effects effects)
+    public void OnLeaseChanged(LeaseChanged changed, Effects effects)
     {
         Invariant.That(HasLease != changed.IsHeld);
         HasLease = changed.IsHeld;
         if (HasLease && View is not null) ReportAll(View.Coordinator, effects);
     }
 
-    public void Take(Groups.ScoresOverdue overdue, Effects effects)
+    public void OnScoresOverdue(Groups.ScoresOverdue overdue, Effects effects)
     {
         var last = OverdueScores;
         OverdueScores = overdue.Resources;
@@ -158,13 +158,13 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
                 Report(resource, effects);
     }
 
-    public void Take(AdmissionChanged changed, Effects effects)
+    public void OnAdmissionChanged(AdmissionChanged changed, Effects effects)
     {
         _admission = changed;
         if (View is not null) ReportAll(View.Coordinator, effects);
     }
 
-    public void Take(StorageChanged changed, Effects effects)
+    public void OnStorageChanged(StorageChanged changed, Effects effects)
     {
         Invariant.That(Storage != StorageAccess.Cut || changed.CutBy.Count > _cutBy.Count);
         (Storage, _cutBy) = changed;
@@ -185,7 +185,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     /// Accepts an operator's request if it is the next in sequence. After a gap none is accepted; the view is then
     /// renewed, and the operator's node asks again.
     /// </summary>
-    public bool TryTake(NodeId from, IResourceWish wish)
+    public bool TryAcceptRequest(NodeId from, IResourceWish wish)
     {
         if (!IsFromCoordinator(from, wish.View) || wish.Number > _heard + 1) return false;
         _heard = wish.Number;

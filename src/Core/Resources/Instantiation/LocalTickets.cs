@@ -30,7 +30,7 @@ internal sealed class LocalTickets(KnownResources resources)
 
     public bool AreInUse => _bindings.Any(each => FindActive(each) is not null);
 
-    public void Take(TicketLeasesChanged changed) => _leases = changed.Leases;
+    public void ApplyLeases(TicketLeasesChanged changed) => _leases = changed.Leases;
 
     /// <summary>
     /// Rebuilds the bindings. Those of orphans are kept, because a deleted resource needs its ticket until it has

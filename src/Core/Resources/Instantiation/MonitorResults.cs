@@ -8,7 +8,7 @@ namespace Ocf.Resources;
 /// </summary>
 internal static class MonitorResults
 {
-    public static void Take(LocalResources resources, LocalResource resource, AgentReply reply, Effects effects)
+    public static void Apply(LocalResources resources, LocalResource resource, AgentReply reply, Effects effects)
     {
         Invariant.That(resource.State.IsRunning() && resource.Health is not null);
         var health = resource.Health;

@@ -12,7 +12,7 @@ internal sealed class OrderIntake(
 {
     private readonly LiveMoves _moves = new(resources, calls);
 
-    public void Take(NodeId from, RunAction action, Effects effects)
+    public void Handle(NodeId from, RunAction action, Effects effects)
     {
         // Ignore a request from a previous coordinator, or from a node that is not the coordinator.
         if (!resources.IsFromCoordinator(from, action.View) || !resources.IsInForce(action)) return;
@@ -34,7 +34,7 @@ internal sealed class OrderIntake(
         if (resource.TryDefer(from, action)) return;
         if (action.Action == AgentAction.Notify)
         {
-            notices.Take(resource, action, effects);
+            notices.Handle(resource, action, effects);
             return;
         }
 
@@ -44,7 +44,7 @@ internal sealed class OrderIntake(
     /// <summary>Validates a deferred request again, because its view may have ended.</summary>
     public void OnCallEnded(LocalResource resource, Effects effects)
     {
-        if (resource.TakeDeferred() is var (from, order)) Take(from, order, effects);
+        if (resource.TakeDeferred() is var (from, order)) Handle(from, order, effects);
     }
 
     private void Obey(LocalResource resource, RunAction action, Effects effects)

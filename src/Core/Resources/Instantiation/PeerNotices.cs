@@ -9,7 +9,7 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class PeerNotices(LocalResources resources, AgentCalls calls)
 {
-    public void Take(LocalResource resource, RunAction order, Effects effects)
+    public void Handle(LocalResource resource, RunAction order, Effects effects)
     {
         Invariant.That(order.Action == AgentAction.Notify);
         resource.QueueNotice(order);

@@ -151,8 +151,8 @@ internal sealed class Reconciler(LocalResources resources, AgentCalls calls)
             resources.Store(resource, effects);
         }
 
-        resource.TakeOtherWatch(effects);
-        if (!resource.TryTakeDoubt()) return false;
+        resource.ApplyChangedWatch(effects);
+        if (!resource.TryClearDoubt()) return false;
         // A resource that may be migrating here is probed only when the coordinator knows that it can no longer arrive.
         var isDue = resource.State != ResourceState.Expected
             && resource is not { IsUnprobed: true, State: ResourceState.Stopped };

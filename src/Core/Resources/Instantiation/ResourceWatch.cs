@@ -125,10 +125,10 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
         switch (timer)
         {
             case MonitorDue due:
-                resource.Monitors.Take(due);
+                resource.Monitors.OnDue(due);
                 break;
             case StartGraceOver over:
-                resource.Health?.Take(over);
+                resource.Health?.OnGraceOver(over);
                 break;
             case NoReportDue due when due.Generation == resource.Generation:
                 Invariant.That(resource.Health is not null);

@@ -259,7 +259,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
                 _decisions.Restore(started.Records, effects);
                 _readiness.Step(input, effects);
                 _coordinator.Remembered.OnStarted(started);
-                _coordinator.Dates.Take(started.Date, effects);
+                _coordinator.Dates.OnClockRead(started.Date, effects);
                 break;
             case SelfFenceDue lost when !IsLeaving && !Maintenance.Contains(_view.Self):
                 _quorumLoss.OnDue(lost, effects);
@@ -277,7 +277,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
                 if (_view.TryUpdateQuorum(input.Event)) _coordinator.InvalidatePlan();
                 break;
             case TicketLeasesChanged leases:
-                if (_coordinator.TakeLeases(leases)) _coordinator.InvalidatePlan();
+                if (_coordinator.ApplyLeases(leases)) _coordinator.InvalidatePlan();
                 break;
             case TicketSurveyDue:
                 _coordinator.Tickets.OnDue(effects);
@@ -329,7 +329,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
                 _coordinator.Grants.OnHandover(input.Event, effects);
                 break;
             case ReturnAnnounced or ReturnOverdue:
-                _coordinator.Grants.Returning.Take(input.From, input.Event);
+                _coordinator.Grants.Returning.Handle(input.From, input.Event);
                 _coordinator.InvalidatePlan();
                 break;
             case QuorumEnding ending:
@@ -424,7 +424,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
                 _coordinator.OnStateNews(input.Event);
                 break;
             default:
-                _coordinator.Departure.Take(input);
+                _coordinator.Departure.Handle(input);
                 _readiness.Step(input, effects);
                 break;
         }
@@ -452,7 +452,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
     private void OnQuorumDecided(Instant now, QuorumDecided decided, Effects effects)
     {
         var wasQuorate = _view.IsQuorate;
-        if (_view.Take(decided))
+        if (_view.Apply(decided))
         {
             _decisions.Begin(effects);
             _clocks.OnView(effects);
@@ -477,7 +477,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
     private void OnReconfigured(Instant now, Reconfigured changed, Effects effects)
     {
         var former = Configuration;
-        _view.Take(changed.Next);
+        _view.Apply(changed.Next);
         _decisions.OnReconfigured(effects);
         _coordinator.OnReconfigured(former, changed, effects);
         _picture.OnReconfigured(effects);

@@ -27,7 +27,7 @@ internal sealed class LastTargets(int groups)
                 _all[i] = null;
     }
 
-    public void Take(in Situation situation, Plan plan)
+    public void Record(in Situation situation, Plan plan)
     {
         Invariant.That(plan.Targets.Length == _all.Length);
         var isProvisional = AreProvisional(situation)

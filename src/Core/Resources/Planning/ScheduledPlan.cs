@@ -66,10 +66,10 @@ internal sealed class ScheduledPlan
         Invariant.That(ReferenceEquals(situation.Configuration, _situation.Configuration));
         _situation = situation;
         _awaitsProbes = LastTargets.AreProvisional(situation);
-        _rules.Take(situation);
+        _rules.BeginPlan(situation);
         // Most reports change nothing that a schedule depends on: under faults, two thirds of the plans keep theirs.
         var input = new PlanningInput(_model, situation, _plan.Losses);
-        if (_schedule?.Input.IsSameAs(input) != true) _steps.Take((_schedule = ClusterSchedule.Of(input)).Steps);
+        if (_schedule?.Input.IsSameAs(input) != true) _steps.Load((_schedule = ClusterSchedule.Of(input)).Steps);
         _steps.Reopen(UsesQueues() ? QueueOf : static _ => 0);
         FindOvertaken();
         Array.Clear(_unprobed);

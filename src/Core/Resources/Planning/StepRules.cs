@@ -28,7 +28,7 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
     public OrderGuard Orders { get; } = new(model);
 
     /// <summary>Switches to the situation of a new plan, and forgets what was held back.</summary>
-    public void Take(in Situation next)
+    public void BeginPlan(in Situation next)
     {
         Invariant.That(next.Configuration.Resources.Count == _heldBack.Length);
         situation = next;

@@ -28,7 +28,7 @@ internal sealed class StepsAhead(SchedulerModel model)
     public bool HaveStops => _stops > 0;
 
     /// <summary>Loads the steps of a new schedule. Call <see cref="Reopen"/> to begin with them.</summary>
-    public void Take(ScheduledStep[] steps)
+    public void Load(ScheduledStep[] steps)
     {
         _steps = Array.ConvertAll(steps, each => new Step(each.Resource, each.Node, each.Action, each.After));
         Array.Fill(_lastOf, -1);

@@ -14,7 +14,7 @@ internal sealed class TicketHandover(string site, TicketClient client)
     /// </summary>
     private const int MaxStreak = 3;
 
-    private static readonly FindingKind WouldNotTake = new(
+    private static readonly FindingKind WouldNotAcquire = new(
         "ticket-not-usable", "would not take the ticket {ticket}, because this site could not run {resource}",
         "run: ocf why {resource}");
 
@@ -42,7 +42,7 @@ internal sealed class TicketHandover(string site, TicketClient client)
         var state = client.StateAt(now);
         if (state == LeaseState.None && client.Term.IsGrant
             && _use is { Shortfall: TicketUse.Unusable, Missing: not "" })
-            return WouldNotTake.About(id, _use.Missing);
+            return WouldNotAcquire.About(id, _use.Missing);
         if (state != LeaseState.Held || !_use.MayMove) return null;
         return HeldInVain.About(
             id, _use.Missing,

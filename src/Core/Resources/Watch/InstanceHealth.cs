@@ -51,7 +51,7 @@ internal sealed class InstanceHealth(Resource resource, int number)
     }
 
     /// <summary>Applies changed watch options.</summary>
-    public void Take(Resource next)
+    public void Reconfigure(Resource next)
     {
         Invariant.That(next.Id == resource.Id);
         resource = next;
@@ -60,7 +60,7 @@ internal sealed class InstanceHealth(Resource resource, int number)
         if (!next.Watch.TakesReports) _reported = null;
     }
 
-    public void Take(StartGraceOver over)
+    public void OnGraceOver(StartGraceOver over)
     {
         Invariant.That(over.Generation > 0);
         if (over.Generation == _grace) _grace = 0;

@@ -54,14 +54,14 @@ internal sealed class MonitorSchedule(Resource resource, NodeId self, int number
     }
 
     /// <summary>Applies a changed definition. Its monitors take effect with the next state.</summary>
-    public void Take(Resource next)
+    public void Reconfigure(Resource next)
     {
         resource = next;
         Current = 0;
         _due = 0;
     }
 
-    public void Take(MonitorDue due)
+    public void OnDue(MonitorDue due)
     {
         Invariant.That(due.Generation <= _generation);
         if (due.Generation == _generation) _due |= 1u << due.Monitor;

@@ -28,8 +28,8 @@ internal sealed class PrimaryHistory(IExactTruth truth)
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
         {
             var (node, raised) = truth.NewlyRaised[i];
-            if (raised is GroupPrimaryTried tried) Take(tried);
-            else if (raised is GroupPrimaryFormed formed) Take(node, formed);
+            if (raised is GroupPrimaryTried tried) Record(tried);
+            else if (raised is GroupPrimaryFormed formed) Record(node, formed);
             else continue;
             hasChanged = true;
         }
@@ -45,13 +45,13 @@ internal sealed class PrimaryHistory(IExactTruth truth)
         : _last.TryGetValue(group, out var last) && nodes.Contains(last.Nodes) ? null
         : false;
 
-    private void Take(GroupPrimaryTried tried)
+    private void Record(GroupPrimaryTried tried)
     {
         if (!_tried.TryGetValue(tried.Group, out var all)) _tried.Add(tried.Group, all = []);
         if (!all.Contains(tried.Primary)) all.Add(tried.Primary);
     }
 
-    private void Take(NodeId node, GroupPrimaryFormed formed)
+    private void Record(NodeId node, GroupPrimaryFormed formed)
     {
         _seen[(formed.Group, node)] = (formed.Primary.Number, truth.LifeOf(node), DiskOf(node));
         if (formed.Primary.Number > _last.GetValueOrDefault(formed.Group).Number) _last[formed.Group] = formed.Primary;

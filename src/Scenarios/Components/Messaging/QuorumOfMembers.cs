@@ -33,7 +33,7 @@ internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
         var hasChanged = _primaries.Check();
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
             if (truth.NewlyRaised[i] is (var node, ProgramTalked talked))
-                hasChanged |= Take(node, talked);
+                hasChanged |= Apply(node, talked);
         foreach (var difference in _differences)
             if (difference.CalmSince is { } since && IsOverdue(difference.View, since)
                 && !PrimaryInDoubtExemption.Excuses(truth, difference.OpenRule)
@@ -47,7 +47,7 @@ internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
 
     /// <summary>Applies a client's request or answer.</summary>
     /// <returns>False if it changes neither the members nor their quorum.</returns>
-    private bool Take(NodeId node, ProgramTalked talked)
+    private bool Apply(NodeId node, ProgramTalked talked)
     {
         if (talked.What is null) return _members.Remove(talked.Program);
         if (talked.What is JoinGroup { IsMember: true } join) _members[talked.Program] = new Member(node, join);

@@ -55,8 +55,8 @@ internal sealed class StopCauses(IServiceTruth truth)
         _stuck.Set(stuck);
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
             if (truth.NewlyRaised[i].Raised is AttributesChanged changed)
-                Take(changed);
-            else if (truth.NewlyRaised[i].Raised is TicketLeasesChanged leases) Take(leases);
+                Apply(changed);
+            else if (truth.NewlyRaised[i].Raised is TicketLeasesChanged leases) Apply(leases);
         NoteChanges();
     }
 
@@ -137,7 +137,7 @@ internal sealed class StopCauses(IServiceTruth truth)
             && (!fresh.IsEmpty || !Nodes.Arrived.IsEmpty || others.Exists(MayHaveMoved));
     }
 
-    private void Take(AttributesChanged changed)
+    private void Apply(AttributesChanged changed)
     {
         ChangedAt = truth.Now;
         // A removal within a snapshot shows only as a missing name.
@@ -152,7 +152,7 @@ internal sealed class StopCauses(IServiceTruth truth)
                 Note(ticket.Ticket, isRevoked: true);
     }
 
-    private void Take(TicketLeasesChanged changed)
+    private void Apply(TicketLeasesChanged changed)
     {
         foreach (var (ticket, state, until) in changed.Leases)
             if (state == LeaseState.Held)

@@ -50,7 +50,7 @@ public sealed class LostNodesTests
         var view = new View(
             new ViewId(_view.Id.Epoch + 1, default), incarnation == 0 ? members[..2] : members, new ulong[3], 2,
             isNext ? _view.Id.Packed : 0);
-        _view.Take(new QuorumDecided(view, true));
+        _view.Apply(new QuorumDecided(view, true));
         _lost.Begin(view, _reports, new OrderedActions(_view, _reports), _ => false);
         _reports.Begin(view);
     }
@@ -58,7 +58,7 @@ public sealed class LostNodesTests
     private void Report(ResourceState state, bool isComplete = true)
     {
         _reports.Table.Set(Silent, 0, _reports.Table[Silent, 0] with { State = state });
-        _reports.TakePart(Silent, new NodeReport(_view.Id, 0, [default]));
-        if (isComplete) _reports.TakeMember(Silent, new MemberReport(_view.Id, default, false, OperatorState.Initial));
+        _reports.RecordPart(Silent, new NodeReport(_view.Id, 0, [default]));
+        if (isComplete) _reports.ApplyMemberReport(Silent, new MemberReport(_view.Id, default, false, OperatorState.Initial));
     }
 }

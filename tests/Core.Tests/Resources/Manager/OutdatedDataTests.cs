@@ -16,8 +16,8 @@ public sealed class OutdatedDataTests
     public void The_committed_data_status_overrules_an_old_score(string mode, string status, int expected)
     {
         var scores = new PromotionScores(Database(mode));
-        scores.Take(new([new(AttributeName.PromotionScore("n1", "r0"), "100")], IsWhole: true));
-        scores.Take(new([new(new(AttributeName.Permanent, "n1", "r0-data-status"), status)], IsWhole: false));
+        scores.Apply(new([new(AttributeName.PromotionScore("n1", "r0"), "100")], IsWhole: true));
+        scores.Apply(new([new(new(AttributeName.Permanent, "n1", "r0-data-status"), status)], IsWhole: false));
         Assert.Equal(expected, scores.All?[0, 1]);
     }
 
@@ -36,7 +36,7 @@ public sealed class OutdatedDataTests
 
         int? After(AttributeName name, string? value)
         {
-            Assert.True(scores.Take(new([new(name, value)], IsWhole: false)));
+            Assert.True(scores.Apply(new([new(name, value)], IsWhole: false)));
             return scores.All?[0, 1];
         }
     }

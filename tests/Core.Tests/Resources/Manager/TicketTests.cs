@@ -32,12 +32,12 @@ public sealed class TicketTests
     public void Only_a_ticket_that_a_resource_needs_makes_a_new_plan()
     {
         var tickets = new TicketStates(Site);
-        Assert.False(tickets.Take(Said("site-b", AttributeName.Granted)));
-        Assert.True(tickets.Take(Said("site-a", AttributeName.Granted)));
+        Assert.False(tickets.Apply(Said("site-b", AttributeName.Granted)));
+        Assert.True(tickets.Apply(Said("site-a", AttributeName.Granted)));
         Assert.Equal([new TicketState("site-a", true, false)], tickets.All);
-        Assert.True(tickets.Take(Said("site-a", "standby")));
+        Assert.True(tickets.Apply(Said("site-a", "standby")));
         Assert.Equal([new TicketState("site-a", true, true)], tickets.All);
-        Assert.True(tickets.Take(Said("site-a", null)));
+        Assert.True(tickets.Apply(Said("site-a", null)));
         Assert.Empty(tickets.All);
     }
 

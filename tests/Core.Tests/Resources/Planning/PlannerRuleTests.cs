@@ -71,10 +71,10 @@ public sealed class PlannerRuleTests
     public void Only_what_a_rule_asks_for_makes_a_new_plan()
     {
         var facts = new NodeFacts(Ruled);
-        Assert.False(facts.Take(Said("load", "3")));
-        Assert.True(facts.Take(Said("pingd", "0")));
+        Assert.False(facts.Apply(Said("load", "3")));
+        Assert.True(facts.Apply(Said("pingd", "0")));
         Assert.Equal([("pingd", "0")], facts.All[1]);
-        Assert.True(facts.Take(Said("pingd", null)));
+        Assert.True(facts.Apply(Said("pingd", null)));
         Assert.Empty(facts.All[1]);
     }
 

@@ -29,7 +29,7 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
     private ViewId _quorateIn;
     private long _lastId;
 
-    public void Take(ClusterConfiguration next) => configuration = next;
+    public void ApplyConfiguration(ClusterConfiguration next) => configuration = next;
 
     public void OnView(View view, NodeSet knownOff, Effects effects)
     {

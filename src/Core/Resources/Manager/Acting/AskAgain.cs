@@ -21,7 +21,7 @@ internal sealed class AskAgain(ManagerView view)
 
     /// <summary>Handles the timer.</summary>
     /// <returns>The view that this node heads; null if the timer belongs to another view.</returns>
-    public View? Take(AskAgainDue due)
+    public View? OnDue(AskAgainDue due)
     {
         if (due.View != _armedFor) return null;
         Invariant.That(IsArmed);

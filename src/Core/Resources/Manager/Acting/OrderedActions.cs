@@ -110,7 +110,7 @@ internal sealed class OrderedActions
     /// planned again, and the result is true. Otherwise it stays pending, because its node may be executing it, and a
     /// resource that was started elsewhere now would run twice.
     /// </summary>
-    public bool TakeBack(RunAction order)
+    public bool Withdraw(RunAction order)
     {
         var resource = _view.Configuration.FindResource(order.Resource);
         if (resource < 0) return false; // It has been deleted meanwhile.

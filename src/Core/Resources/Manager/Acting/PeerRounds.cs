@@ -65,12 +65,12 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
         [.. configuration.Resources.Where(each => each.CloneOptions is { Notifies: true }).Select(each => each.Index)];
 
     /// <summary>
-    /// Withdraws a held request (see <see cref="OrderedActions.TakeBack"/>). If it was a notification, all agents of
+    /// Withdraws a held request (see <see cref="OrderedActions.Withdraw"/>). If it was a notification, all agents of
     /// the round are notified again.
     /// </summary>
-    public bool TakeBack(RunAction order)
+    public bool Withdraw(RunAction order)
     {
-        if (!actions.TakeBack(order)) return false;
+        if (!actions.Withdraw(order)) return false;
         var resource = view.Configuration.FindResource(order.Resource);
         if (order.Action == AgentAction.Notify && _rounds[resource] is { } round)
             round.ToTell = Recipients(resource, round);

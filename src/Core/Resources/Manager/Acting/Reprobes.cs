@@ -66,7 +66,7 @@ internal sealed class Reprobes(ManagerView view)
     }
 
     /// <summary>Handles a member's acknowledgement. Returns true if it was the last one.</summary>
-    public bool Take(NodeId from, ProbesBegun begun)
+    public bool OnProbesBegun(NodeId from, ProbesBegun begun)
     {
         if (!view.IsReportFor(from, begun.View) || begun.Round != _round || !IsUnderWay) return false;
         _awaited -= from;

@@ -47,7 +47,7 @@ internal sealed class DecisionLog(ManagerView view)
 
     public bool HasAgreedOn(OperatorState state) => IsWhole && _logged.IsAgreed && State?.Number == state.Number;
 
-    public void Take(DecisionsLogged logged)
+    public void OnLogged(DecisionsLogged logged)
     {
         Invariant.That(logged.WholeIn == default || logged.WholeIn != view.Id || _hasAsked);
         _logged = logged;

@@ -93,7 +93,7 @@ internal sealed class OperatorDecisions
         Invariant.That(_view.Current is null);
         Invariant.That(_log.State is null); // The log is delivered later, and must override the record.
         _recorded = records.OfType<OperatorRecord>().SingleOrDefault()?.State ?? _recorded;
-        Take(Own, effects);
+        Apply(Own, effects);
     }
 
     /// <summary>
@@ -107,7 +107,7 @@ internal sealed class OperatorDecisions
         _holders.Begin();
         _isAhead = false;
         _hasDecided = false;
-        Take(Own, effects);
+        Apply(Own, effects);
     }
 
     /// <summary>
@@ -123,14 +123,14 @@ internal sealed class OperatorDecisions
 
     public void OnLogged(DecisionsLogged logged, Effects effects)
     {
-        _log.Take(logged);
+        _log.OnLogged(logged);
         Invariant.That(!_hasDecided || !Own.IsNewerThan(State)); // Else the next write would undo a decision.
         Invariant.That(!IsRemote || logged.IsAgreed); // No leader could undo a remote node's record.
         if (IsRemote && Own != _recorded) Record(Own, effects);
         if (_view is { IsHead: false, Current: { } view } && DecisionHolders.LeavesAlone(Own))
             effects.Send(view.Coordinator, new OperatorStateKept(view.Id, Own.Epoch, Own.Change));
         _isAhead = _hasDecided || (_isAhead && !IsLogFinal && State.IsNewerThan(Own));
-        Take(_isAhead ? State : Own, effects);
+        Apply(_isAhead ? State : Own, effects);
     }
 
     /// <summary>Handles the operator state in a member's report to this node, which heads the view.</summary>
@@ -301,7 +301,7 @@ internal sealed class OperatorDecisions
         Invariant.That(_view.Current is not null && !State.IsNewerThan(state));
         _isAhead = true;
         if (_holders.IsLevelOne) Record(state, effects);
-        Take(state, effects);
+        Apply(state, effects);
     }
 
     private void Record(OperatorState state, Effects effects) => effects.Write(new OperatorRecord(_recorded = state));
@@ -309,7 +309,7 @@ internal sealed class OperatorDecisions
     private OperatorState Followed(OperatorState state) =>
         _log.Regroupings.Count == 0 ? state : Regrouping.Follow(state, _log.Regroupings, _view.Configuration);
 
-    private void Take(OperatorState state, Effects effects)
+    private void Apply(OperatorState state, Effects effects)
     {
         state = Followed(state);
         if (state == State) return;

@@ -53,7 +53,7 @@ internal sealed class OperatorRequests(
     /// <param name="isDecision">
     /// Whether the command has changed the operator state, which must then be persisted.
     /// </param>
-    public bool TryTake(NodeId from, OperatorRequest request, Effects effects, out bool isDecision)
+    public bool TryAccept(NodeId from, OperatorRequest request, Effects effects, out bool isDecision)
     {
         Invariant.That(request.Action != OperatorAction.Leave);
         isDecision = false;

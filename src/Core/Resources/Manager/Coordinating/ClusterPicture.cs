@@ -90,14 +90,14 @@ internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
         for (var i = 0; i < report.Statuses.Count; i++)
             if (_own.ResourceAt(report, i) is >= 0 and var resource)
                 _own.Table.Set(from, resource, report.Statuses[i].Status);
-        if (_own.TakePart(from, report)) ReportOnceWhole(effects);
+        if (_own.RecordPart(from, report)) ReportOnceWhole(effects);
     }
 
     public void OnMemberReport(NodeId from, MemberReport report, Effects effects)
     {
         Invariant.That(!view.IsHead);
         if (!IsGathering || !view.IsFromMember(from, report.View)) return;
-        _own.TakeMember(from, report);
+        _own.ApplyMemberReport(from, report);
         ReportOnceWhole(effects);
     }
 

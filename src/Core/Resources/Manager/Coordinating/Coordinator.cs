@@ -201,7 +201,7 @@ internal sealed class Coordinator
             if (Reports.ResourceAt(report, i) is >= 0 and var resource)
                 Absorb(from, resource, report.Statuses[i].Status, refused: false);
         var hadAll = Reports.AreComplete;
-        if (!Reports.TakePart(from, report)) return;
+        if (!Reports.RecordPart(from, report)) return;
         if (Reports.AreComplete && !hadAll) Spread(effects);
         Requests.ConfirmKept(effects);
         InvalidatePlan();
@@ -228,14 +228,14 @@ internal sealed class Coordinator
         _decisions.Receive(from, report.Operator, effects);
         Reprobes.Note(report.Operator);
         var hadAll = Reports.AreComplete;
-        Reports.TakeMember(from, report);
+        Reports.ApplyMemberReport(from, report);
         if (Reports.AreComplete && !hadAll) Spread(effects);
         InvalidatePlan();
     }
 
     public void OnAskAgainDue(AskAgainDue due, Effects effects)
     {
-        if (_askAgain.Take(due) is not { } view) return;
+        if (_askAgain.OnDue(due) is not { } view) return;
         Invariant.That(view.Nodes.Contains(Reports.Reported));
         Reports.AskMissing(view, effects);
         if (Reports.AreComplete) Spread(effects);
@@ -250,7 +250,7 @@ internal sealed class Coordinator
     {
         var isFresh = _view.IsReportFor(from, request.View) && !_decisions.HasTaken(request.Once);
         if (isFresh && Locks.MustReleaseFor(request, effects)) return;
-        if (!Requests.TryTake(from, request, effects, out var isDecision)) return;
+        if (!Requests.TryAccept(from, request, effects, out var isDecision)) return;
         Invariant.That(_view.IsCoordinator && Reports.AreComplete);
         if (isDecision) Spread(effects);
         Requests.ConfirmKept(effects);
@@ -284,18 +284,18 @@ internal sealed class Coordinator
     /// </summary>
     public void OnAttributesChanged(AttributesChanged changed, Effects effects)
     {
-        var isNews = _said.Take(changed);
+        var isNews = _said.Apply(changed);
         Locks.ArmLimits(effects);
         Disks.Arm(effects);
         if (isNews) InvalidatePlan();
     }
 
-    public bool TakeLeases(TicketLeasesChanged changed) => _said.Tickets.Take(changed);
+    public bool ApplyLeases(TicketLeasesChanged changed) => _said.Tickets.Apply(changed);
 
     public void OnStateNews(Event news)
     {
         var before = (Currency, State.CatchingUp);
-        State.Take(news);
+        State.Apply(news);
         if ((Currency, State.CatchingUp) != before) InvalidatePlan();
     }
 
@@ -337,7 +337,7 @@ internal sealed class Coordinator
         for (var i = 0; i < Configuration.Resources.Count; i++) Reports.Table.FailFencedCopies(i, suspected);
         var situation = Observe(Reports) with { Reported = Reports.Reported - unaware };
         Planner.Make(situation, Plan);
-        _lastTargets.Take(situation, Plan);
+        _lastTargets.Record(situation, Plan);
         // A node that was lost and is back is asked first what it runs.
         _condemned = Plan.Fence & view.Nodes;
         if (Plan.Fence != FencingWanted) Want(Plan.Fence, situation, effects);

@@ -29,7 +29,7 @@ internal sealed class ReportIntake(
                 coordinator.OnNodeReport(input.From, report, effects);
                 break;
             case OrphanReport report when view.IsFromMember(input.From, report.View):
-                picture.Reports.Orphans.Take(input.From, report);
+                picture.Reports.Orphans.Apply(input.From, report);
                 if (report.IsChange && coordinator.Reports.AreComplete) coordinator.InvalidatePlan();
                 break;
             case ResourceReport report:
@@ -52,9 +52,9 @@ internal sealed class ReportIntake(
             case AskAgainDue due:
                 coordinator.OnAskAgainDue(due, effects);
                 break;
-            case ProbesBegun begun when coordinator.Reprobes.Take(input.From, begun):
-            case ConfinedNodes confined when coordinator.Confined.Take(input.From, confined):
-            case HeldTooLong { Held: RunAction order } when coordinator.Peers.TakeBack(order):
+            case ProbesBegun begun when coordinator.Reprobes.OnProbesBegun(input.From, begun):
+            case ConfinedNodes confined when coordinator.Confined.Handle(input.From, confined):
+            case HeldTooLong { Held: RunAction order } when coordinator.Peers.Withdraw(order):
                 coordinator.InvalidatePlan();
                 break;
         }

@@ -134,7 +134,7 @@ internal sealed class ConfigurationForesight(
     private Situation Describe(ResourceTable table)
     {
         var known = new WhatIsSaid(next);
-        known.Take(said with
+        known.Apply(said with
         {
             Changes =
             [

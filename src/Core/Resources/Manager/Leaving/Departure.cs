@@ -117,7 +117,7 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
         if (IsLeaving && !HasLeft) effects.Raise(new NodeLeaving(StopNow: true));
     }
 
-    public void Take(in Input input)
+    public void Handle(in Input input)
     {
         switch (input.Event)
         {

@@ -33,7 +33,7 @@ internal sealed class ReturningNodes(ManagerView view)
                 effects.After(Timeout, each);
     }
 
-    public void Take(NodeId from, Event happened)
+    public void Handle(NodeId from, Event happened)
     {
         if (happened is ReturnOverdue overdue) _awaited.Remove(overdue);
         if (happened is not ReturnAnnounced announced) return;

@@ -75,7 +75,7 @@ internal sealed class ClockComparison(ManagerView view)
                 effects.Send(view.Coordinator, new ClockReport(due.View, due.Round, date));
                 break;
             case ClockReport report when view.IsReportFor(input.From, report.View) && report.Round == _round.Number:
-                if (input.Now - _round.At <= MaxRoundTrip) Take(input.From, report.Date - _round.Date, effects);
+                if (input.Now - _round.At <= MaxRoundTrip) RecordOffset(input.From, report.Date - _round.Date, effects);
                 break;
         }
     }
@@ -97,7 +97,7 @@ internal sealed class ClockComparison(ManagerView view)
     /// Records a node's offset and brings the next round forward. A change within the measurement error is ignored, so
     /// that noise does not alter the text of a warning.
     /// </summary>
-    private void Take(NodeId node, long offset, Effects effects)
+    private void RecordOffset(NodeId node, long offset, Effects effects)
     {
         if (_offsets.TryGetValue(node, out var known) && Math.Abs(offset - known) <= ErrorSeconds) return;
         _offsets[node] = Math.Abs(offset) <= ErrorSeconds ? 0 : offset;

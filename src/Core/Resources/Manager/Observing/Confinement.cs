@@ -74,7 +74,7 @@ internal sealed class Confinement(ManagerView view)
     /// <summary>
     /// Handles the set sent by a member or the coordinator. Returns true if the coordinator needs a new plan.
     /// </summary>
-    public bool Take(NodeId from, ConfinedNodes confined)
+    public bool Handle(NodeId from, ConfinedNodes confined)
     {
         if (!view.IsHead && view.IsFromCoordinator(from, confined.View) && confined.Revision == Revision)
             _nodes = confined.Nodes;

@@ -22,7 +22,7 @@ internal sealed class DateRules(ClusterConfiguration configuration)
     public long Date { get; private set; }
 
     /// <summary>Handles a reading of the wall clock. Returns true if a rule's result may have changed.</summary>
-    public bool Take(long date, Effects effects)
+    public bool OnClockRead(long date, Effects effects)
     {
         if (_rules.Length == 0) return false;
         Invariant.That(Date <= _nextChange);
@@ -37,7 +37,7 @@ internal sealed class DateRules(ClusterConfiguration configuration)
         return isNews;
     }
 
-    public bool OnDue(DateDue due, Effects effects) => due.Changes == _changes && Take(due.Date, effects);
+    public bool OnDue(DateDue due, Effects effects) => due.Changes == _changes && OnClockRead(due.Date, effects);
 
     public void OnReconfigured(Reconfigured changed, Effects effects)
     {
@@ -45,7 +45,7 @@ internal sealed class DateRules(ClusterConfiguration configuration)
         Date = 0;
         _nextChange = 0;
         _changes++;
-        Take(changed.Date, effects);
+        OnClockRead(changed.Date, effects);
         Invariant.That(_rules.Length > 0 || Date == 0);
     }
 

@@ -17,7 +17,7 @@ internal sealed class EarlierFailures(ClusterConfiguration configuration)
     public IReadOnlyList<NodeSet> Bans { get; private set; } = new NodeSet[configuration.Resources.Count];
 
     /// <returns>True if the bans have changed.</returns>
-    public bool Take(AttributesChanged changed)
+    public bool Apply(AttributesChanged changed)
     {
         if (changed.IsWhole) Array.Clear(_bans);
         foreach (var (name, value) in changed.Changes)

@@ -60,7 +60,7 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
     public NodeSet Members => Current?.Nodes ?? NodeSet.Empty;
 
     /// <summary>Applies a quorum decision. Returns true if it belongs to a new view.</summary>
-    public bool Take(QuorumDecided decided)
+    public bool Apply(QuorumDecided decided)
     {
         var isNew = Current is null || Current.Id != decided.View.Id;
         Invariant.That(decided.View.Contains(self));
@@ -84,7 +84,7 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
         return Quorum != before;
     }
 
-    public void Take(ClusterConfiguration next)
+    public void Apply(ClusterConfiguration next)
     {
         Invariant.That(next.AllNodes.Contains(Members + self));
         if (configuration.MemberNodes.Count == 1) _soleVotes = VoteChange.HashOf(configuration);

@@ -108,7 +108,7 @@ internal sealed class MemberReports(ManagerView view)
     /// <summary>
     /// Records that a part of a member's resource report has been applied. Returns true if it was the last part.
     /// </summary>
-    public bool TakePart(NodeId from, NodeReport report)
+    public bool RecordPart(NodeId from, NodeReport report)
     {
         Invariant.That(view.Members.Contains(from) && IsNextPart(from, report));
         _reportedUpTo[from.Index] = report.First + report.Statuses.Count;
@@ -119,7 +119,7 @@ internal sealed class MemberReports(ManagerView view)
         return true;
     }
 
-    public void TakeMember(NodeId from, MemberReport report)
+    public void ApplyMemberReport(NodeId from, MemberReport report)
     {
         Invariant.That(view.Members.Contains(from));
         Seen |= report.Seen & view.Configuration.AllNodes;

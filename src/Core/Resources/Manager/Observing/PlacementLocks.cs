@@ -23,7 +23,7 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
     public IReadOnlyList<PlacementLock> All { get; private set; } = [];
 
     /// <returns>False if no lock has changed.</returns>
-    public bool Take(AttributesChanged changed)
+    public bool Apply(AttributesChanged changed)
     {
         var isNews = changed.IsWhole && _entries is not null;
         if (changed.IsWhole) _entries = null;

@@ -44,7 +44,7 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
     ];
 
     /// <returns>True if scores, bans or database states may have changed.</returns>
-    public bool Take(AttributesChanged changed)
+    public bool Apply(AttributesChanged changed)
     {
         if (changed.IsWhole && All is not null) Array.Clear(All);
         if (changed.IsWhole)
@@ -55,8 +55,8 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
         if (changed.IsWhole) _bans.Clear();
         var isNews = changed.IsWhole;
         foreach (var (name, value) in changed.Changes)
-            isNews |= name.Scope == PromotionBan.Scope ? TakeBan(name, value) : TakeReport(name, value);
-        return TakeDatabases(changed) | isNews;
+            isNews |= name.Scope == PromotionBan.Scope ? ApplyBan(name, value) : ApplyReport(name, value);
+        return ApplyDatabases(changed) | isNews;
     }
 
     private static DatabaseState?[]? NoEntries(ClusterConfiguration cluster, ulong generation) =>
@@ -64,7 +64,7 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
             ? [.. cluster.Resources.Select(each => each.IsDatabase ? DatabaseState.In(generation) : null)]
             : null;
 
-    private bool TakeDatabases(AttributesChanged changed)
+    private bool ApplyDatabases(AttributesChanged changed)
     {
         if (Databases is null) return false;
         var all = changed.IsWhole ? NoEntries(configuration, changed.Generation) : [.. Databases];
@@ -79,7 +79,7 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
         return isNews;
     }
 
-    private bool TakeBan(AttributeName name, string? value)
+    private bool ApplyBan(AttributeName name, string? value)
     {
         if (configuration.FindGroup(name.Owner) is not (>= 0 and var group)) return false;
         if (PromotionBan.Read(name, value) is { } ban) _bans[name.Key] = ban;
@@ -90,7 +90,7 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
         return true;
     }
 
-    private bool TakeReport(AttributeName name, string? value)
+    private bool ApplyReport(AttributeName name, string? value)
     {
         if (ResourceOf(name) is not { } id || configuration.FindNode(name.Owner) is not { } node) return false;
         if (configuration.FindResource(id) is not (>= 0 and var resource)) return false;

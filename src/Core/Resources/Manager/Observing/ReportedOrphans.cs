@@ -27,7 +27,7 @@ internal sealed class ReportedOrphans
 
     public bool AreOn(NodeId node) => All.Any(each => each.Node == node);
 
-    public void Take(NodeId from, OrphanReport report)
+    public void Apply(NodeId from, OrphanReport report)
     {
         if (report.Part == 1) _listed[from.Index] = [];
         if (report.IsChange) Set(from, report.Orphans);

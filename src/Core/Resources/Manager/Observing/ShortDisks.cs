@@ -45,7 +45,7 @@ internal sealed class ShortDisks(ClusterConfiguration configuration, ShortDisks?
     public NodeSet Avoided { get => field & configuration.AllNodes; private set; } = former?.Avoided ?? NodeSet.Empty;
 
     /// <returns>True if a new plan is needed.</returns>
-    public bool Take(AttributesChanged changed)
+    public bool Apply(AttributesChanged changed)
     {
         var before = Full;
         if (changed.IsWhole)

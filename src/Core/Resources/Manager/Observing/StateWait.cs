@@ -43,7 +43,7 @@ internal sealed class StateWait(ManagerView view)
         effects.After(cluster.Timing.Token * TimeoutTokens, new StateOverdue(_armedIn = view.Id));
     }
 
-    public void Take(Event happened)
+    public void Apply(Event happened)
     {
         if (happened is AttributesCurrent attributes) _current = attributes.State;
         else if (happened is StateBehind behind) _isBehind = behind.IsBehind;

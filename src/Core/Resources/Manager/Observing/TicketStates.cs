@@ -39,7 +39,7 @@ internal sealed class TicketStates(ClusterConfiguration configuration)
     }
 
     /// <returns>False if leases were only renewed.</returns>
-    public bool Take(TicketLeasesChanged changed)
+    public bool Apply(TicketLeasesChanged changed)
     {
         var leases = changed.Leases.Select(each => (each.Ticket, each.State)).ToList();
         if (leases.SequenceEqual(_leases)) return false;
@@ -49,7 +49,7 @@ internal sealed class TicketStates(ClusterConfiguration configuration)
     }
 
     /// <returns>True if the tickets may have changed.</returns>
-    public bool Take(AttributesChanged changed)
+    public bool Apply(AttributesChanged changed)
     {
         var isNews = (changed.IsWhole && _states.Count > 0) || (changed.IsCurrent && !AreKnown);
         AreKnown |= changed.IsCurrent;

@@ -26,10 +26,10 @@ internal sealed class WhatIsSaid(ClusterConfiguration configuration, WhatIsSaid?
     public ShortDisks Disks { get; } = new(configuration, former?.Disks);
 
     /// <returns>True if anything that affects placement has changed.</returns>
-    public bool Take(AttributesChanged changed)
+    public bool Apply(AttributesChanged changed)
     {
         Invariant.That(changed.IsWhole || changed.Changes.Count > 0);
-        return Scores.Take(changed) | Facts.Take(changed) | Tickets.Take(changed) | Failures.Take(changed)
-            | Locks.Take(changed) | Disks.Take(changed);
+        return Scores.Apply(changed) | Facts.Apply(changed) | Tickets.Apply(changed) | Failures.Apply(changed)
+            | Locks.Apply(changed) | Disks.Apply(changed);
     }
 }

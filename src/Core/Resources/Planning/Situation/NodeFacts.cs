@@ -37,7 +37,7 @@ internal sealed class NodeFacts
     public IReadOnlyList<IReadOnlyList<(string Name, string Value)>> All { get; private set; }
 
     /// <returns>True if an attribute that rules read may have changed.</returns>
-    public bool Take(AttributesChanged changed)
+    public bool Apply(AttributesChanged changed)
     {
         var isNews = false;
         if (changed.IsWhole)
