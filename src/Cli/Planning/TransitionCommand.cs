@@ -30,7 +30,7 @@ internal static class TransitionCommand
             HelpName = "FORMAT",
         };
         format.AcceptOnlyFromAmong("text", "json", "dot");
-        var picture = new Option<string>("--save-dotfile", "-D")
+        var image = new Option<string>("--save-dotfile", "-D")
         {
             Description = "Write the steps to this file too, as a graph for dot",
             HelpName = "FILE",
@@ -44,7 +44,7 @@ internal static class TransitionCommand
         var options = new TransitionOptions();
         var command = new Command("simulate", "Show what a cluster would do next, without doing it")
         {
-            argument, file, live, socket, format, picture, scores,
+            argument, file, live, socket, format, image, scores,
         };
         foreach (var option in options.All) command.Add(option);
         command.SetAction(parsed =>
@@ -61,7 +61,7 @@ internal static class TransitionCommand
                 ? AskNode(parsed.GetValue(socket), options.Time(parsed), terminal)
                 : Read(source, parsed.GetValue(options.Corosync), options.Time(parsed), terminal);
             var (schedule, aftermath) = Suppose(input, cluster, options, parsed, overTime);
-            if (parsed.GetValue(picture) is { } path) Save(schedule, path);
+            if (parsed.GetValue(image) is { } path) Save(schedule, path);
             Write(schedule, aftermath, parsed.GetValue(format), parsed.GetValue(scores), terminal);
             return ExitCode.Success;
         });

@@ -25,7 +25,7 @@ internal sealed class LagHandover(ChangeContext context, RevisionFollower follow
     private Instant? _since;
     private bool _isLeaving;
 
-    public Connectivity? Picture { get; set; }
+    public Connectivity? Connectivity { get; set; }
 
     public void Check(Instant now, NodeSet lagging, Effects effects)
     {
@@ -52,12 +52,12 @@ internal sealed class LagHandover(ChangeContext context, RevisionFollower follow
 
     private NodeSet FindDiffering(NodeSet nodes, bool inAnySetting)
     {
-        if (Picture is not { } picture) return NodeSet.Empty;
-        var heard = nodes & picture.Hears;
+        if (Connectivity is not { } connectivity) return NodeSet.Empty;
+        var heard = nodes & connectivity.Hears;
         var own = context.Configuration;
         return inAnySetting
-            ? heard.Those(node => picture.Said[node.Index].Configuration != SettingList.Of(own).Hash)
-            : picture.Differing(heard, own);
+            ? heard.Those(node => connectivity.Said[node.Index].Configuration != SettingList.Of(own).Hash)
+            : connectivity.Differing(heard, own);
     }
 
     private bool WouldWin(NodeSet nodes) => (nodes & context.Configuration.MemberNodes) is { IsEmpty: false } members

@@ -31,7 +31,7 @@ internal sealed class LaggingNodes(ChangeContext context, RevisionFollower follo
     private Instant _calmUntil;
     private long _timer;
 
-    public Connectivity? Picture { get; set; }
+    public Connectivity? Connectivity { get; set; }
 
     public NodeSet Nodes => _lags.Aggregate(NodeSet.Empty, (nodes, each) => nodes + each.Node);
 
@@ -101,10 +101,10 @@ internal sealed class LaggingNodes(ChangeContext context, RevisionFollower follo
     /// </summary>
     private bool HasPeerAhead(NodeId lagging)
     {
-        if (Picture is not { } picture || !(picture.Hears + context.Self).Contains(lagging)) return true;
-        var others = (context.Present - Nodes) & (picture.Hears + context.Self);
-        var settings = picture.Said[lagging.Index].Configuration;
-        return !others.Those(node => picture.Said[node.Index].Configuration != settings).IsEmpty;
+        if (Connectivity is not { } connectivity || !(connectivity.Hears + context.Self).Contains(lagging)) return true;
+        var others = (context.Present - Nodes) & (connectivity.Hears + context.Self);
+        var settings = connectivity.Said[lagging.Index].Configuration;
+        return !others.Those(node => connectivity.Said[node.Index].Configuration != settings).IsEmpty;
     }
 }
 

@@ -162,8 +162,8 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRec
             case DefinitionsStored: // Received only for its cause.
                 return;
             case ConnectivityChanged changed:
-                _handover.Picture = changed.Connectivity;
-                _lagging.Picture = changed.Connectivity;
+                _handover.Connectivity = changed.Connectivity;
+                _lagging.Connectivity = changed.Connectivity;
                 return;
             case FileCompared compared:
                 _file = compared;

@@ -69,10 +69,10 @@ public sealed class StatusBuilder
     {
         var targets = new ServiceTargets(_cluster);
         var schedule = default(ClusterSchedule);
-        if (_reported == _members && _manager is IPlanningManager { Picture: { Now: { } now } picture })
+        if (_reported == _members && _manager is IPlanningManager { Overview: { Now: { } now } snapshot })
         {
             targets.MarkIdle(now.Tickets, [.. Stack.Components.OfType<ITicketStates>().SelectMany(it => it.Tickets)]);
-            schedule = picture.Plan.Scheduled?.Schedule;
+            schedule = snapshot.Plan.Scheduled?.Schedule;
         }
 
         Finding[] further = [.. _findings.AboutPeers(_members), .. reports.SelectMany(each => each.Findings)];
@@ -88,11 +88,11 @@ public sealed class StatusBuilder
             [.. _findings.Notices.Concat(reports.SelectMany(each => each.Notices)).DistinctBy(each => each.Sentence)]);
     }
 
-    internal DatabaseSummary[] ReadDatabases() => _manager is not IPlanningManager { Picture: var picture } ? [] :
+    internal DatabaseSummary[] ReadDatabases() => _manager is not IPlanningManager { Overview: var snapshot } ? [] :
     [
         .. from resource in _cluster.Resources
            where resource.IsDatabase
-           select DatabaseCopies.Of(resource, picture.Known, node => (_reported + Self).Contains(node)
+           select DatabaseCopies.Of(resource, snapshot.Known, node => (_reported + Self).Contains(node)
                ? InstanceOn(node, resource.Index).State
                : ResourceState.Unknown).Summarize(),
     ];
@@ -201,8 +201,8 @@ public sealed class StatusBuilder
         var givenUp = (_manager as IPlanningManager)?.GivenUp ?? NodeSet.Empty;
         var recoverers = Stack.Components.OfType<IRecoveryCheck>().FirstOrDefault()?.AcceptingNodes ?? NodeSet.Empty;
         var waits = new Waits(_cluster, Self, _members, givenUp, _manager.Decisions, recoverers);
-        if (_reported == _members && _manager is IPlanningManager { Picture: { Now: { } now } picture })
-            return waits.In(now, picture, () => FenceHistory.Of(Stack));
+        if (_reported == _members && _manager is IPlanningManager { Overview: { Now: { } now } snapshot })
+            return waits.In(now, snapshot, () => FenceHistory.Of(Stack));
         if (Stack.Context.IsRemote || _members.Contains(_cluster.MemberNodes)) return [];
         var quorum = Stack.Of<IQuorum>();
         // Advise nothing if there is a rival history: a second recovery would split the cluster, and the node's warning

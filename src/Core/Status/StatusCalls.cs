@@ -8,7 +8,7 @@ namespace Ocf.Resources;
 /// without a candidate. A member other than the coordinator answers only from reports that it requested after the
 /// client's request arrived, so the client sees the effect of every completed command.
 /// </summary>
-internal sealed class StatusCalls(ManagerView view, ClusterPicture picture, CommandCalls commands)
+internal sealed class StatusCalls(ManagerView view, ClusterOverview snapshot, CommandCalls commands)
 {
     /// <summary>
     /// The limit of waiting requests. Beyond it, the oldest is answered with the reports that have arrived.
@@ -49,9 +49,9 @@ internal sealed class StatusCalls(ManagerView view, ClusterPicture picture, Comm
             : StatusIn(request) is not { Timeout: var wanted } ? PreviewRequest.Timeout
             : wanted <= TimeSpan.Zero ? view.Configuration.Timing.Token
             : wanted < MaxTimeout ? wanted : MaxTimeout;
-        _waiting.Enqueue((request, picture.Rounds, Exchange.Arrivals, now + timeout));
+        _waiting.Enqueue((request, snapshot.Rounds, Exchange.Arrivals, now + timeout));
         // Ask again, because a member that had not yet installed the view ignored the previous query.
-        if (picture.IsGathering) picture.OnWanted(effects);
+        if (snapshot.IsGathering) snapshot.OnWanted(effects);
         AnswerDue(now, effects);
         if (_waiting.Count > 0) effects.After(timeout, new StatusOverdue());
     }
@@ -64,7 +64,7 @@ internal sealed class StatusCalls(ManagerView view, ClusterPicture picture, Comm
         for (var left = _waiting.Count; left > 0; left--)
         {
             var next = _waiting.Dequeue();
-            Invariant.That(next.Round <= picture.Rounds);
+            Invariant.That(next.Round <= snapshot.Rounds);
             var silent = next.Request is GetHealthFacts ? Exchange.SilentSince(next.Arrivals) : NodeSet.Empty;
             if (!silent.IsEmpty) Exchange.Ask(now, silent, effects);
             var isKnown = HasReportsAfter(next.Round) && silent.IsEmpty;
@@ -72,18 +72,18 @@ internal sealed class StatusCalls(ManagerView view, ClusterPicture picture, Comm
             else Answer(next.Request, next.Arrivals, now, effects);
         }
 
-        if (_waiting.Count > 0 && !view.IsHead && !picture.IsGathering && !HasReportsAfter(_waiting.Last().Round))
-            picture.OnWanted(effects);
+        if (_waiting.Count > 0 && !view.IsHead && !snapshot.IsGathering && !HasReportsAfter(_waiting.Last().Round))
+            snapshot.OnWanted(effects);
     }
 
     private static GetStatus? StatusIn(HostedRequest request) =>
         (request as GetHealthFacts)?.Status ?? request as GetStatus;
 
-    private bool HasReportsAfter(long round) => picture.IsWhole && (view.IsHead || picture.Rounds > round);
+    private bool HasReportsAfter(long round) => snapshot.IsWhole && (view.IsHead || snapshot.Rounds > round);
 
     private void Answer(HostedRequest request, long arrivals, Instant now, Effects effects)
     {
-        Invariant.That(view.Members.Contains(picture.Reports.Reported));
+        Invariant.That(view.Members.Contains(snapshot.Reports.Reported));
         if (request is OrderGiven switchover)
         {
             ChooseCandidate(switchover, now, effects);
@@ -102,7 +102,7 @@ internal sealed class StatusCalls(ManagerView view, ClusterPicture picture, Comm
             return;
         }
 
-        var builder = new StatusBuilder(request.Host, view.Configuration, picture.Reports.Reported);
+        var builder = new StatusBuilder(request.Host, view.Configuration, snapshot.Reports.Reported);
         var facts = request is GetHealthFacts
             ? builder.ReadFacts(Exchange.ReportedSince(arrivals), Exchange.SilentSince(arrivals)).Split()
             : [];
@@ -117,7 +117,7 @@ internal sealed class StatusCalls(ManagerView view, ClusterPicture picture, Comm
     {
         if (view.Configuration.FindGroup(order.Subject) >= 0)
         {
-            if (picture.Now is not { } known)
+            if (snapshot.Now is not { } known)
             {
                 effects.Answer(
                     order.Call, new OrderAnswered(OperatorOutcome.Refused, $"a candidate is {Previewed.NotKnown}"));

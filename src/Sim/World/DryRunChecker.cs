@@ -44,7 +44,7 @@ internal sealed class DryRunChecker(World world) : IChecker
     {
         var since = _disturbedAt == Now && _disturbancesNow == 1 ? _disturbedBefore : _disturbedAt;
         if (Now - since < Calm || Coordinator is not { } head
-            || ManagerOf(head) is not { IsStable: true, Decisions.Lifetimes: [], Picture.Now: { } now }
+            || ManagerOf(head) is not { IsStable: true, Decisions.Lifetimes: [], Overview.Now: { } now }
             || !(now.Leaving | _askingClients).IsEmpty || HasTimers(now)) return false;
         // A member gets no resources while a request to fence it is open, and no dry run knows when that ends.
         return Enumerable.Range(0, world.Power.Count).All(i => world.Power[i] is { IsHealthy: true, IsBusy: false })

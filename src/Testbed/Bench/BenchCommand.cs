@@ -48,19 +48,19 @@ internal static class BenchCommand
 
         BenchReport.WriteTable(rows, terminal.Output);
         var table = Path.Combine(folder, "bench.csv");
-        var picture = Path.Combine(folder, "bench.png");
+        var image = Path.Combine(folder, "bench.png");
         try
         {
             Directory.CreateDirectory(folder);
             using (var writer = new StreamWriter(table)) BenchReport.WriteCsv(rows, writer);
-            BenchPlot.Save([.. rows.Where(row => row.IsCluster)], picture);
+            BenchPlot.Save([.. rows.Where(row => row.IsCluster)], image);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
             throw new CommandFailure(ExitCode.CannotCreate, $"cannot write to '{folder}': {fault.Message}");
         }
 
-        terminal.Error.WriteLine($"wrote {table} and {picture}");
+        terminal.Error.WriteLine($"wrote {table} and {image}");
         return ExitCode.Success;
     }
 }

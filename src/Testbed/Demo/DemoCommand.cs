@@ -16,14 +16,14 @@ internal static class DemoCommand
             HelpName = "N",
             DefaultValueFactory = _ => 1,
         };
-        var picture = new Option<string?>("--picture")
+        var image = new Option<string?>("--picture")
         {
             Description = "Draw the run to this file instead (SVG)",
             HelpName = "FILE",
         };
-        var command = new Command("demo", "Watch three simulated nodes survive a pulled cable") { seed, picture };
+        var command = new Command("demo", "Watch three simulated nodes survive a pulled cable") { seed, image };
         command.SetAction((parsed, stop) =>
-            RunAsync(parsed.GetValue(seed), parsed.GetValue(picture), terminal, stop));
+            RunAsync(parsed.GetValue(seed), parsed.GetValue(image), terminal, stop));
         return command;
     }
 
@@ -37,12 +37,12 @@ internal static class DemoCommand
         return (run, recorder.Frames);
     }
 
-    private static async Task<int> RunAsync(ulong seed, string? picture, Terminal terminal, CancellationToken stop)
+    private static async Task<int> RunAsync(ulong seed, string? image, Terminal terminal, CancellationToken stop)
     {
         var (run, frames) = Play(seed);
-        if (picture is not null)
+        if (image is not null)
         {
-            Draw(frames, picture);
+            Draw(frames, image);
             return ExitCode.Success;
         }
 
@@ -62,7 +62,7 @@ internal static class DemoCommand
         try
         {
             using var file = File.Create(path);
-            DemoPicture.Write(frames, file);
+            DemoTimeline.Write(frames, file);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

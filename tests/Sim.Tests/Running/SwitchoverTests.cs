@@ -56,7 +56,7 @@ public sealed class SwitchoverTests
     {
         var trial = Settle("");
         var status = Read(trial).Status;
-        var now = Assert.IsAssignableFrom<IPlanningManager>(trial["n3"].Stack?.Of<IManager>()).Picture.Known;
+        var now = Assert.IsAssignableFrom<IPlanningManager>(trial["n3"].Stack?.Of<IManager>()).Overview.Known;
         var state = Assert.IsType<DatabaseState>(now.Databases?[0]);
         var (node, _, copy) = state.Reports[1];
         copy = why switch
@@ -117,7 +117,7 @@ public sealed class SwitchoverTests
         Assert.True(Give(trial, Force).IsWithdrawn);
         var manager = Assert.IsAssignableFrom<IPlanningManager>(trial["n3"].Stack?.Of<IManager>());
         trial.Run(TimeSpan.FromSeconds(1));
-        Assert.True(manager.Picture.Known.Databases is [{ Record.Forced: null }]);
+        Assert.True(manager.Overview.Known.Databases is [{ Record.Forced: null }]);
     }
 
     [Fact]
@@ -144,7 +144,7 @@ public sealed class SwitchoverTests
     {
         var trial = Settle("");
         var status = Read(trial).Status;
-        var now = Assert.IsAssignableFrom<IPlanningManager>(trial["n3"].Stack?.Of<IManager>()).Picture.Known;
+        var now = Assert.IsAssignableFrom<IPlanningManager>(trial["n3"].Stack?.Of<IManager>()).Overview.Known;
         var state = Assert.IsType<DatabaseState>(now.Databases?[0]);
         state = state.With(state.Reports[0] with { Copy = state.Reports[0].Copy with { IsUnreachable = true } });
         var copies = DatabaseCopies.Of(now.Configuration.Groups[0], now with { Databases = [state] });
@@ -174,7 +174,7 @@ public sealed class SwitchoverTests
     {
         var trial = Settle(Alone);
         Read(trial);
-        var now = Assert.IsAssignableFrom<IPlanningManager>(trial["n3"].Stack?.Of<IManager>()).Picture.Known;
+        var now = Assert.IsAssignableFrom<IPlanningManager>(trial["n3"].Stack?.Of<IManager>()).Overview.Known;
         var state = Assert.IsType<DatabaseState>(now.Databases?[0]);
         var forks = new TimelineForks([new(1, 256)]);
         CopyReport At(int node, WalPosition end) => state.Reports[node] with

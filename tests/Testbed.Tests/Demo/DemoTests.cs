@@ -57,7 +57,7 @@ public sealed class DemoTests
     {
         var (_, frames) = DemoCommand.Play(1);
         using var stream = new MemoryStream();
-        DemoPicture.Write(frames, stream);
+        DemoTimeline.Write(frames, stream);
         var svg = XDocument.Parse(Encoding.UTF8.GetString(stream.ToArray()));
         var words = svg.Descendants().Where(element => element.Name.LocalName == "text").Select(text => text.Value);
         Assert.Superset(new HashSet<string> { "alice", "bob", "carol" }, words.ToHashSet());

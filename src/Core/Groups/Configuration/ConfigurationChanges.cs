@@ -44,7 +44,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     private NodeSet _cannotAsk;
     private NodeSet _strangers;
     private Instant _nextOffer;
-    private Connectivity? _picture;
+    private Connectivity? _connectivity;
     private View? _unsettled;
     private ulong _written;
     private int _level;
@@ -125,7 +125,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
                 Settle(installed.View, effects);
                 break;
             case ConnectivityChanged heard:
-                _picture = heard.Connectivity;
+                _connectivity = heard.Connectivity;
                 if (_unsettled is { } view) Settle(view, effects);
                 break;
             case ChangeSettled settled when settled.Number > Settled.Number:
@@ -288,7 +288,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
                 ? quorum.Ruling.Outcome != QuorumOutcome.Won
                 : !new Votes(configuration.Nodes).IsMajority(view.Nodes)) return;
         // Votes do not show the removal of a remote node, but the hash in a heartbeat does.
-        if (_picture?.Differing(view.Nodes, configuration).IsEmpty == false)
+        if (_connectivity?.Differing(view.Nodes, configuration).IsEmpty == false)
         {
             _unsettled = view;
             return;

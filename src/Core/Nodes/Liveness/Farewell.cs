@@ -24,9 +24,9 @@ internal sealed class Farewell(TimingOptions timing)
 
     public void ApplyTiming(TimingOptions next) => timing = next;
 
-    public void Begin(Instant now, NodeSet others, Connectivity picture, ulong incarnation, Effects effects)
+    public void Begin(Instant now, NodeSet others, Connectivity connectivity, ulong incarnation, Effects effects)
     {
-        var peers = picture.Reachable - picture.Self;
+        var peers = connectivity.Reachable - connectivity.Self;
         Invariant.That(others.Contains(peers));
         if (HasBegun) return;
         HasBegun = true;

@@ -22,12 +22,12 @@ internal sealed class ImpairmentWatch
     private Impairment _reported;
 
     /// <summary>Raises an event if the impairment has changed.</summary>
-    /// <param name="picture">The current connectivity of this node.</param>
-    public void Judge(Connectivity picture, bool hasCarrier, Effects effects)
+    /// <param name="connectivity">The current connectivity of this node.</param>
+    public void Judge(Connectivity connectivity, bool hasCarrier, Effects effects)
     {
         var impairment = !hasCarrier ? Impairment.NoCarrier
-            : picture.Said[picture.Self.Index].HasSlowProcessor ? Impairment.SlowProcessor
-            : HasBadLinksToMostPeers(picture) ? Impairment.BadLinks
+            : connectivity.Said[connectivity.Self.Index].HasSlowProcessor ? Impairment.SlowProcessor
+            : HasBadLinksToMostPeers(connectivity) ? Impairment.BadLinks
             : Impairment.None;
         if (impairment == _reported) return;
         _reported = impairment;
@@ -38,10 +38,10 @@ internal sealed class ImpairmentWatch
     /// Returns whether the links to a majority of the peers, and at least two, are lossy. A single bad link does not
     /// show which end is at fault. A lossy link also counts while it is silent.
     /// </summary>
-    private static bool HasBadLinksToMostPeers(Connectivity picture)
+    private static bool HasBadLinksToMostPeers(Connectivity connectivity)
     {
-        var peers = picture.Hears | (picture.Said[picture.Self.Index].Doubts - picture.Self);
-        var badLinks = picture.BadLinksOf(picture.Self, peers, picture.Hears).Count;
+        var peers = connectivity.Hears | (connectivity.Said[connectivity.Self.Index].Doubts - connectivity.Self);
+        var badLinks = connectivity.BadLinksOf(connectivity.Self, peers, connectivity.Hears).Count;
         return badLinks > 1 && 2 * badLinks > peers.Count;
     }
 }

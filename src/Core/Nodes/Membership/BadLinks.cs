@@ -4,10 +4,10 @@ namespace Ocf.Nodes;
 
 /// <summary>Decides which end of a bad link, one that loses many heartbeats, is at fault (paper 4.2.3).</summary>
 /// <param name="heard">The owner of the connectivity snapshot, and the nodes that it or its contacts hear.</param>
-internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Majorities votes)
+internal readonly struct BadLinks(Connectivity connectivity, NodeSet heard, Majorities votes)
 {
     /// <summary>The ends of all bad links. Usually empty, in which case no pair of nodes needs to be checked.</summary>
-    public NodeSet Ends { get; } = EndsIn(picture);
+    public NodeSet Ends { get; } = EndsIn(connectivity);
 
     /// <summary>
     /// Returns the nodes that have bad links to more than one peer, if the remaining nodes have a majority. This also
@@ -20,7 +20,7 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Majoritie
         var peers = members.IsEmpty ? heard : members;
         var lossy = NodeSet.Empty;
         foreach (var node in heard & Ends)
-            if (picture.BadLinksOf(node, peers, peers & picture.Reachable).Count > 1)
+            if (connectivity.BadLinksOf(node, peers, peers & connectivity.Reachable).Count > 1)
                 lossy += node;
         return lossy.IsEmpty || MayLeaveOut(lossy) ? lossy : NodeSet.Empty;
     }
@@ -39,13 +39,13 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Majoritie
     /// <param name="isSpent">Contact with a member was lost since the view was installed.</param>
     public NodeSet ExcludedFrom(View view, bool isSpent)
     {
-        Invariant.That(view.Contains(picture.Self), view, picture.Self);
+        Invariant.That(view.Contains(connectivity.Self), view, connectivity.Self);
         var members = view.Nodes;
         if (Ends.IsEmpty || !votes.WinsOutright(members)) return NodeSet.Empty;
         // A new incarnation does not hear the others yet (a-restarted-member-is-no-witness-against-a-well-node).
-        var staying = view.InSameLifeAs(picture);
+        var staying = view.InSameLifeAs(connectivity);
         var bad = NodeSet.Empty;
-        foreach (var node in picture.Reachable | members)
+        foreach (var node in connectivity.Reachable | members)
             if (IsBad(node, members, staying))
                 bad += node;
         var others = (staying & heard) - bad;
@@ -64,10 +64,10 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Majoritie
     public NodeSet WorseOf(NodeSet ends, NodeSet members)
     {
         Invariant.That(heard.Contains(ends), heard, ends);
-        if (ends.Count != 2 || !(members & (picture.Hears + picture.Self)).Contains(ends)) return NodeSet.Empty;
+        if (ends.Count != 2 || !(members & (connectivity.Hears + connectivity.Self)).Contains(ends)) return NodeSet.Empty;
         var one = ends.Lowest;
         var other = (ends - ends.Lowest).Lowest;
-        var more = (picture.Said[one.Index].Hears - members).Count - (picture.Said[other.Index].Hears - members).Count;
+        var more = (connectivity.Said[one.Index].Hears - members).Count - (connectivity.Said[other.Index].Hears - members).Count;
         return more == 0 ? NodeSet.Empty : NodeSet.Of(more > 0 ? other : one);
     }
 
@@ -80,19 +80,19 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Majoritie
     {
         var blamed = Lossy(NodeSet.Empty);
         if (!suspects.Contains(blamed) || suspects == blamed) return NodeSet.Empty;
-        var rest = picture.Reachable - blamed;
+        var rest = connectivity.Reachable - blamed;
         foreach (var node in rest)
-            if (!picture.BadLinksOf(node, rest, rest).IsEmpty)
+            if (!connectivity.BadLinksOf(node, rest, rest).IsEmpty)
                 return NodeSet.Empty;
         return rest.Overlaps(members) && votes.WinsOutright(rest) ? blamed : NodeSet.Empty;
     }
 
-    private static NodeSet EndsIn(Connectivity picture)
+    private static NodeSet EndsIn(Connectivity connectivity)
     {
-        Invariant.That(picture.Said.Length <= NodeSet.Capacity, picture.Said.Length);
+        Invariant.That(connectivity.Said.Length <= NodeSet.Capacity, connectivity.Said.Length);
         var ends = NodeSet.Empty;
-        foreach (var node in NodeSet.FirstNodes(picture.Said.Length))
-            if (picture.Said[node.Index].Doubts is { IsEmpty: false } doubts)
+        foreach (var node in NodeSet.FirstNodes(connectivity.Said.Length))
+            if (connectivity.Said[node.Index].Doubts is { IsEmpty: false } doubts)
                 ends |= doubts + node;
         return ends;
     }
@@ -100,10 +100,10 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Majoritie
     private bool IsBad(NodeId node, NodeSet members, NodeSet staying)
     {
         Invariant.That(members.Contains(staying), members, staying);
-        var ends = picture.BadLinksOf(node, members, members & picture.Reachable);
+        var ends = connectivity.BadLinksOf(node, members, members & connectivity.Reachable);
         if (ends.IsEmpty) return false;
         // Silence alone may be brief, but once a member reports losses, count those that hear nothing too.
-        ends |= picture.DeafTo(NodeSet.Of(node), staying & picture.Reachable - node);
+        ends |= connectivity.DeafTo(NodeSet.Of(node), staying & connectivity.Reachable - node);
         if (2 * ends.Count < members.Count) return false;
         // If the node has good links to a majority, the other ends are at fault
         // (good-links-to-most-votes-keep-a-member). A newcomer is held to a stricter rule, because it delays agreement
@@ -116,8 +116,8 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Majoritie
     /// (a-narrow-tunnel-costs-no-member-in-a-restart).
     /// </summary>
     private bool IsOnlyNarrow(NodeId node, NodeSet peers) =>
-        picture.NarrowLinksOf(node, peers) is { IsEmpty: false } narrow
-        && narrow.Contains(picture.BadLinksOf(node, peers, peers & picture.Reachable));
+        connectivity.NarrowLinksOf(node, peers) is { IsEmpty: false } narrow
+        && narrow.Contains(connectivity.BadLinksOf(node, peers, peers & connectivity.Reachable));
 
     private bool IsInContactWithAll(NodeId node, NodeSet others)
     {
@@ -130,5 +130,5 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Majoritie
     }
 
     private NodeSet HeardInFullBy(NodeId node) =>
-        picture.Said[node.Index] is var said && said.HasStalled ? said.Hears - said.Narrow : said.Hears;
+        connectivity.Said[node.Index] is var said && said.HasStalled ? said.Hears - said.Narrow : said.Hears;
 }

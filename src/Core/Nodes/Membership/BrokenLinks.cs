@@ -38,7 +38,7 @@ internal sealed class BrokenLinks
     /// Each node's contacts, by node index. Updated so that the ends of a link that may still heal count as in contact.
     /// </param>
     public void See(
-        Instant now, Connectivity picture, NodeSet members, NodeSet[] contacts, TimingOptions timing, Effects effects)
+        Instant now, Connectivity connectivity, NodeSet members, NodeSet[] contacts, TimingOptions timing, Effects effects)
     {
         (_breaks, _earlier) = (_earlier, _breaks);
         _breaks.Clear();
@@ -54,7 +54,7 @@ internal sealed class BrokenLinks
         }
 
         if (_breaks.Count == 0) Array.Clear(_troubled);
-        AtFault = _breaks.Count == 0 ? NodeSet.Empty : FindAtFault(picture, members, contacts);
+        AtFault = _breaks.Count == 0 ? NodeSet.Empty : FindAtFault(connectivity, members, contacts);
         GivenUp = FindGivenUp(now, timing);
         var twoBeats = timing.Heartbeat + timing.Heartbeat;
         if (!GivenUp.IsEmpty && _overdueAt is null) effects.After(twoBeats, LookDue.Instance);
@@ -73,7 +73,7 @@ internal sealed class BrokenLinks
         Invariant.That(members.Contains(Open | GivenUp) && !Open.Overlaps(GivenUp), members, Open, GivenUp);
     }
 
-    private NodeSet FindAtFault(Connectivity picture, NodeSet members, NodeSet[] contacts)
+    private NodeSet FindAtFault(Connectivity connectivity, NodeSet members, NodeSet[] contacts)
     {
         Invariant.That(members.Count > 1, members);
         members.MakeRoomIn(ref _troubled);
@@ -81,7 +81,7 @@ internal sealed class BrokenLinks
         foreach (var node in members)
         {
             _troubled[node.Index] |= (members - contacts[node.Index] - node)
-                | picture.BadLinksOf(node, members, members & picture.Reachable);
+                | connectivity.BadLinksOf(node, members, members & connectivity.Reachable);
             if ((_troubled[node.Index] & members).Count > 1) suspects += node;
         }
 

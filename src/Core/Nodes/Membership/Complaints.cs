@@ -52,12 +52,12 @@ internal sealed class Complaints(MembershipState state)
     {
         get
         {
-            if (_open.Count == 0 || state is not { View: { } view, Connectivity: { } picture }) return NodeSet.Empty;
+            if (_open.Count == 0 || state is not { View: { } view, Connectivity: { } connectivity }) return NodeSet.Empty;
             var nodes = NodeSet.Empty;
             foreach (var each in _open)
                 if (each.ExcludedUntil is not null && each.Incarnation == state.IncarnationOf(each.Node))
                     nodes += each.Node;
-            return state.Contacts.WinsOutright((view.Nodes & picture.Reachable) - nodes) ? nodes : NodeSet.Empty;
+            return state.Contacts.WinsOutright((view.Nodes & connectivity.Reachable) - nodes) ? nodes : NodeSet.Empty;
         }
     }
 

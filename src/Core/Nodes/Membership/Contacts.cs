@@ -73,46 +73,46 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     /// </summary>
     /// <param name="refused">The nodes that the owner refuses.</param>
     /// <param name="isSpent">Contact with a member was lost since the view was installed.</param>
-    public void See(Instant now, Connectivity picture, View? view, NodeSet refused, bool isSpent, Effects effects)
+    public void See(Instant now, Connectivity connectivity, View? view, NodeSet refused, bool isSpent, Effects effects)
     {
-        _heard = _nodes = picture.HeardBy(picture.Reachable) + self;
+        _heard = _nodes = connectivity.HeardBy(connectivity.Reachable) + self;
         _nodes.MakeRoomIn(ref _of);
-        SlowDisks = view?.Level >= FeatureLevel.BadLinks ? picture.SlowDisks : NodeSet.Empty;
-        _precedence.See(_nodes, picture, view, IsNew(now, view, effects), SlowDisks, RankingVotes(view));
+        SlowDisks = view?.Level >= FeatureLevel.BadLinks ? connectivity.SlowDisks : NodeSet.Empty;
+        _precedence.See(_nodes, connectivity, view, IsNew(now, view, effects), SlowDisks, RankingVotes(view));
         var own = _precedence.MembersWith(self);
         Members = _votes.Quorum is not null && WinsOutright(own) ? own : _precedence.Majority;
         var mayHaveQuorum = !Members.IsEmpty || WinsOutright(view?.Nodes ?? NodeSet.Empty);
-        _hearsay = mayHaveQuorum ? NodeSet.Empty : _nodes - picture.Hears - self;
+        _hearsay = mayHaveQuorum ? NodeSet.Empty : _nodes - connectivity.Hears - self;
         _hasEarlierRelease = false;
         foreach (var node in _nodes)
-            _hasEarlierRelease |= picture.Said[node.Index].Newest is > 0 and < FeatureLevel.BadLinks;
-        var links = new BadLinks(picture, _heard, _votes);
+            _hasEarlierRelease |= connectivity.Said[node.Index].Newest is > 0 and < FeatureLevel.BadLinks;
+        var links = new BadLinks(connectivity, _heard, _votes);
         _withBadLinks = mayHaveQuorum ? NodeSet.Empty : links.Ends;
         // If a majority is in a view without this node, our view is obsolete and the members of that view decide.
         var excluded = view?.Level >= FeatureLevel.BadLinks && (Members.IsEmpty || Members.Contains(self))
             ? links.ExcludedFrom(view, isSpent)
             : NodeSet.Empty;
         // A node with a stalled disk cannot withdraw its refusals (a-deposed-coordinator-keeps-no-node-out).
-        excluded |= Refused(picture, refused, picture.Reachable - excluded - (SlowDisks - Members - self));
+        excluded |= Refused(connectivity, refused, connectivity.Reachable - excluded - (SlowDisks - Members - self));
         if (HasBeenReplaced(now, view, effects)) excluded += self;
         _isExcluded = excluded.Contains(self);
         // An excluded node's report of whom it hears may be long out of date.
-        var others = picture.HeardBy(picture.Reachable - excluded) - excluded;
+        var others = connectivity.HeardBy(connectivity.Reachable - excluded) - excluded;
         _nodes = (_isExcluded ? NodeSet.Empty : others) + self;
         // For a node that only others hear, derive its contacts from the reports of those others.
         foreach (var node in _nodes)
-            _of[node.Index] = _nodes & (picture.Hears.Contains(node) ? picture.Said[node.Index].Hears : _nodes - node);
-        _of[self.Index] = picture.Hears & _nodes;
+            _of[node.Index] = _nodes & (connectivity.Hears.Contains(node) ? connectivity.Said[node.Index].Hears : _nodes - node);
+        _of[self.Index] = connectivity.Hears & _nodes;
         foreach (var node in _nodes)
             foreach (var other in _of[node.Index])
                 if (!_of[other.Index].Contains(node))
                     _of[node.Index] -= other;
-        if (view is not null) KeepOpenBreaks(now, picture, view, effects);
+        if (view is not null) KeepOpenBreaks(now, connectivity, view, effects);
         _lossy = view?.Level >= FeatureLevel.BadLinks
-            ? Lossy.Find(now, links, Members, view.InSameLifeAs(picture), configuration.Timing.Token)
+            ? Lossy.Find(now, links, Members, view.InSameLifeAs(connectivity), configuration.Timing.Token)
             : NodeSet.Empty;
         var hasSuccessor = WithOpenBreaks.IsEmpty && !(Members - _lossy - SlowDisks).IsEmpty;
-        _narrow = hasSuccessor && !_lossy.IsEmpty ? _lossy & picture.NarrowAmong(Members) : NodeSet.Empty;
+        _narrow = hasSuccessor && !_lossy.IsEmpty ? _lossy & connectivity.NarrowAmong(Members) : NodeSet.Empty;
         // Recovery from a lost member does not wait for the promise of a slow disk.
         _spared = HasLostMember && !Dispensable.Contains(self) ? Dispensable & _nodes : NodeSet.Empty;
         _nodes -= _spared;
@@ -310,13 +310,13 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     /// Treats the ends of a link that may still heal as in contact. A member that is completely silent, or is in
     /// another view by now, gets no such grace period.
     /// </summary>
-    private void KeepOpenBreaks(Instant now, Connectivity picture, View view, Effects effects)
+    private void KeepOpenBreaks(Instant now, Connectivity connectivity, View view, Effects effects)
     {
         var members = NodeSet.Empty;
         foreach (var node in _nodes & view.Nodes)
             if (_precedence.ViewOf(node) == view.Id)
                 members += node;
-        _broken.See(now, picture, members, _of, configuration.Timing, effects);
+        _broken.See(now, connectivity, members, _of, configuration.Timing, effects);
         HasGoneMember = !_heard.Contains(view.Nodes);
         HasLostMember = members != view.Nodes || !_broken.GivenUp.IsEmpty;
         Invariant.That(HasLostMember || !HasGoneMember, Members, _nodes, _heard);
@@ -327,19 +327,19 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     /// against a node of lower precedence. Against a node of higher precedence, half of the others must agree, or a
     /// single node with outdated information could depose a leader.
     /// </summary>
-    private NodeSet Refused(Connectivity picture, NodeSet own, NodeSet judges)
+    private NodeSet Refused(Connectivity connectivity, NodeSet own, NodeSet judges)
     {
         var named = own;
         var refused = NodeSet.Empty;
-        foreach (var judge in judges) named |= picture.Said[judge.Index].Refuses;
+        foreach (var judge in judges) named |= connectivity.Said[judge.Index].Refuses;
         foreach (var node in _nodes & named)
         {
             var count = 0;
             var peers = (Members.Contains(node) ? judges & Members : judges) - node;
             foreach (var peer in peers)
             {
-                if (!(peer == self ? own : picture.Said[peer.Index].Refuses).Contains(node)) continue;
-                if (peer != self && IsForgiven(picture, peer, node)) continue;
+                if (!(peer == self ? own : connectivity.Said[peer.Index].Refuses).Contains(node)) continue;
+                if (peer != self && IsForgiven(connectivity, peer, node)) continue;
                 count += _precedence.IsBefore(peer, node) ? peers.Count : 1;
             }
 
@@ -354,7 +354,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     /// and that view ends its refusals. Otherwise a newcomer would depose the leader for which it has waited
     /// (a-healed-node-does-not-depose-the-leader).
     /// </summary>
-    private bool IsForgiven(Connectivity picture, NodeId peer, NodeId node) =>
+    private bool IsForgiven(Connectivity connectivity, NodeId peer, NodeId node) =>
         _precedence.MembersWith(peer).Contains(node)
-        && ViewId.FromPacked(picture.Said[peer.Index].Beacon) != _precedence.ViewOf(peer);
+        && ViewId.FromPacked(connectivity.Said[peer.Index].Beacon) != _precedence.ViewOf(peer);
 }

@@ -90,9 +90,9 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// they may then need those nodes or, in a two-node cluster, be fenced by them in turn.
     /// </summary>
     public NodeSet KeptOut =>
-        !Barred.IsEmpty && View is { Level: >= FeatureLevel.BadLinks } view && Connectivity is { } picture
-        && Contacts.WinsOutright(view.Nodes & picture.Reachable) && !_needsBarred
-            ? (Barred & picture.HeardBy(view.Nodes)) - view.Nodes
+        !Barred.IsEmpty && View is { Level: >= FeatureLevel.BadLinks } view && Connectivity is { } connectivity
+        && Contacts.WinsOutright(view.Nodes & connectivity.Reachable) && !_needsBarred
+            ? (Barred & connectivity.HeardBy(view.Nodes)) - view.Nodes
             : NodeSet.Empty;
 
     /// <inheritdoc cref="RemotesWanted.Yielding"/>
@@ -139,7 +139,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     {
         Invariant.That(!dismissed.Nodes.Contains(self), dismissed.Nodes, self);
         _dismissed = dismissed.Nodes;
-        if (_withRemotes is { } picture) See(picture);
+        if (_withRemotes is { } connectivity) See(connectivity);
     }
 
     public void Apply(ClusterConfiguration next)
@@ -165,9 +165,9 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     private void ApplyTimeouts()
     {
         Invariant.That(_next is not null);
-        if (View is { } view && Connectivity is { } picture)
-            foreach (var peer in (view.Nodes & picture.Reachable) - self)
-                if (picture.Said[peer.Index].Configuration != SettingList.Of(_next).Hash)
+        if (View is { } view && Connectivity is { } connectivity)
+            foreach (var peer in (view.Nodes & connectivity.Reachable) - self)
+                if (connectivity.Said[peer.Index].Configuration != SettingList.Of(_next).Hash)
                     return;
         Contacts.ApplyConfiguration(_next);
         (configuration, Refusals.First, _next) = (_next, _next.Timing.Consensus, null);
@@ -237,10 +237,10 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
 
     private NodeSet Check(Instant now, Effects effects, out bool isLeftOver)
     {
-        if (Connectivity is { } picture)
+        if (Connectivity is { } connectivity)
         {
-            Contacts.DueVotes = Votes.DueIn(picture);
-            Contacts.See(now, picture, View, Refused, IsSpent, effects);
+            Contacts.DueVotes = Votes.DueIn(connectivity);
+            Contacts.See(now, connectivity, View, Refused, IsSpent, effects);
         }
 
         var group = Contacts.OwnGroup(out isLeftOver);
@@ -303,18 +303,18 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     {
         Invariant.That(view != ViewId.None, view);
         var peers = NodeSet.Empty;
-        if (Connectivity is { } picture)
-            foreach (var node in picture.Reachable - self)
-                if (ViewId.FromPacked(picture.Said[node.Index].Beacon) == view)
+        if (Connectivity is { } connectivity)
+            foreach (var node in connectivity.Reachable - self)
+                if (ViewId.FromPacked(connectivity.Said[node.Index].Beacon) == view)
                     peers += node;
         return peers;
     }
 
     private bool HasMember(Func<ulong, ulong, bool> isSo)
     {
-        if (View is not { } view || Connectivity is not { } picture) return false;
+        if (View is not { } view || Connectivity is not { } connectivity) return false;
         foreach (var node in view.Nodes - self)
-            if (isSo(picture.Said[node.Index].Beacon, Beacon))
+            if (isSo(connectivity.Said[node.Index].Beacon, Beacon))
                 return true;
         return false;
     }

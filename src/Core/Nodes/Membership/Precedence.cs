@@ -16,14 +16,14 @@ internal sealed class Precedence(NodeSet configured)
 
     /// <summary>Recomputes the order from a connectivity snapshot.</summary>
     /// <param name="isNew">True if the view is so recent that members that have not installed it are about to.</param>
-    public void See(NodeSet nodes, Connectivity picture, View? view, bool isNew, NodeSet slow, Majorities votes)
+    public void See(NodeSet nodes, Connectivity connectivity, View? view, bool isNew, NodeSet slow, Majorities votes)
     {
-        Invariant.That(nodes.Contains(picture.Self), nodes, picture.Self);
+        Invariant.That(nodes.Contains(connectivity.Self), nodes, connectivity.Self);
         nodes.MakeRoomIn(ref _places);
         Majority = NodeSet.Empty;
         foreach (var node in nodes)
         {
-            var its = LastViewOf(node, picture, view, isNew);
+            var its = LastViewOf(node, connectivity, view, isNew);
             var age = its == view?.Id ? view.PlaceOf(node) : its.Founder == node ? 0 : 1;
             _places[node.Index] = new Place(its, NodeSet.Empty, slow.Contains(node), age);
         }
@@ -68,13 +68,13 @@ internal sealed class Precedence(NodeSet configured)
     /// as a member, so this node must not wait for it to lead. The last heartbeat of a member that is no longer heard
     /// is no evidence of that.
     /// </summary>
-    private static ViewId LastViewOf(NodeId node, Connectivity picture, View? view, bool isNew)
+    private static ViewId LastViewOf(NodeId node, Connectivity connectivity, View? view, bool isNew)
     {
-        var said = picture.Said[node.Index];
+        var said = connectivity.Said[node.Index];
         var its = ViewId.FromPacked(said.Beacon);
         if (view is null || its.CompareTo(view.Id) > 0) return its;
-        if (node == picture.Self) return view.Id;
-        var mayHaveInstalled = isNew || !picture.Hears.Contains(node);
+        if (node == connectivity.Self) return view.Id;
+        var mayHaveInstalled = isNew || !connectivity.Hears.Contains(node);
         return mayHaveInstalled && view.IncarnationOf(node) == said.Incarnation ? view.Id : its;
     }
 

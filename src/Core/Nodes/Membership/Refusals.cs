@@ -55,10 +55,10 @@ internal sealed class Refusals(NodeSet configured, TimeSpan first)
     /// refuses, so its silence proved nothing. Otherwise the time to join after a failed fencing would pass unused
     /// (a-kept-out-node-with-most-votes-joins-after-a-failed-fencing).
     /// </summary>
-    public void See(Connectivity picture)
+    public void See(Connectivity connectivity)
     {
-        foreach (var peer in picture.Reachable - picture.Self)
-            if (picture.Said[peer.Index].Refuses.Contains(picture.Self)) _refusing += peer;
+        foreach (var peer in connectivity.Reachable - connectivity.Self)
+            if (connectivity.Said[peer.Index].Refuses.Contains(connectivity.Self)) _refusing += peer;
             else if (_refusing.Contains(peer))
             {
                 _refusing -= peer;

@@ -41,7 +41,7 @@ internal sealed class VotesInForce(ClusterConfiguration first)
     }
 
     /// <summary>Whether the node has other votes than its view, and all these peers have applied them too.</summary>
-    public bool AreDue(NodeSet peers, Connectivity? picture)
+    public bool AreDue(NodeSet peers, Connectivity? connectivity)
     {
         if (_next is not { } next) return false;
         Invariant.That(next.Hash != _inForce.Hash, next.Hash, _inForce.Hash);
@@ -50,19 +50,19 @@ internal sealed class VotesInForce(ClusterConfiguration first)
             && !new Votes(next.Configuration.Nodes).IsMajority(_inForce.Members)) return false;
         var settings = SettingList.Of(next.Configuration).Hash;
         foreach (var peer in peers)
-            if (!SettingList.AgreeOnVital(picture?.Said[peer.Index].Configuration ?? 0, settings))
+            if (!SettingList.AgreeOnVital(connectivity?.Said[peer.Index].Configuration ?? 0, settings))
                 return false;
         return true;
     }
 
     /// <summary>The new votes, if all nodes in contact have applied them and no view here has them yet.</summary>
-    public Votes? DueIn(Connectivity picture) => _next is { } next && AreDue(picture.Reachable - picture.Self, picture)
+    public Votes? DueIn(Connectivity connectivity) => _next is { } next && AreDue(connectivity.Reachable - connectivity.Self, connectivity)
         ? new Votes(next.Configuration.Nodes)
         : null;
 
     /// <summary>The votes that this node proposes to these peers, as a hash.</summary>
-    public ulong For(NodeSet peers, Connectivity? picture) =>
-        _next is { } next && (AreDue(peers, picture) || !_inForce.Members.Contains(peers))
+    public ulong For(NodeSet peers, Connectivity? connectivity) =>
+        _next is { } next && (AreDue(peers, connectivity) || !_inForce.Members.Contains(peers))
             ? next.Hash
             : _inForce.Hash;
 

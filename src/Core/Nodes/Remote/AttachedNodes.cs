@@ -23,7 +23,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
     private readonly RemoteReach _reach = new(configuration);
     private readonly RivalAttachments _rivals = new(configuration);
     private RemotesWanted _told = new(NodeSet.Empty, ViewId.None);
-    private Connectivity? _picture;
+    private Connectivity? _connectivity;
     private QuorumDecided? _decided;
     private NodeSet _dismissed;
     private bool _isSpent;
@@ -38,7 +38,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
         switch (input.Event)
         {
             case ConnectivityChanged changed:
-                _picture = changed.Connectivity;
+                _connectivity = changed.Connectivity;
                 break;
             case Reconfigured { Next: var next }:
                 configuration = next;
@@ -65,8 +65,8 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
                 break;
         }
 
-        if (_picture is { } picture && !(configuration.RemoteNodes | _told.Nodes).IsEmpty)
-            Check(input.Now, picture, effects);
+        if (_connectivity is { } connectivity && !(configuration.RemoteNodes | _told.Nodes).IsEmpty)
+            Check(input.Now, connectivity, effects);
     }
 
     public void Describe(StateText state)
@@ -96,30 +96,30 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
         Invariant.That(view.Coordinator == self && _deadline is not null);
         var behind = NodeSet.Empty;
         foreach (var node in view.Remotes)
-            if (ViewId.FromPacked(_picture?.Said.ElementAtOrDefault(node.Index)?.Beacon ?? 0).CompareTo(view.Id) < 0)
+            if (ViewId.FromPacked(_connectivity?.Said.ElementAtOrDefault(node.Index)?.Beacon ?? 0).CompareTo(view.Id) < 0)
                 behind += node;
         if (behind.IsEmpty) return;
         effects.Send(behind, new Attach(view));
         effects.After(configuration.Timing.Join, due);
     }
 
-    private void Check(Instant now, Connectivity picture, Effects effects)
+    private void Check(Instant now, Connectivity connectivity, Effects effects)
     {
-        Invariant.That(picture.Self == self && !configuration.RemoteNodes.Contains(self));
+        Invariant.That(connectivity.Self == self && !configuration.RemoteNodes.Contains(self));
         _refusals.Expire(now);
         var headed = _decided is { Quorate: true, View: var view } && view.Coordinator == self ? view : null;
-        if (headed is not null) Judge(now, picture, headed, effects);
-        var nodes = (picture.Reachable & configuration.RemoteNodes) - _refusals.Nodes - _dismissed;
+        if (headed is not null) Judge(now, connectivity, headed, effects);
+        var nodes = (connectivity.Reachable & configuration.RemoteNodes) - _refusals.Nodes - _dismissed;
         if (_decided?.View is { } own)
-            nodes -= picture.UnknownTo(own.Nodes | own.Remotes, configuration) - own.Remotes;
-        if (headed is not null) nodes -= _rivals.FindTaken(nodes, picture, headed);
+            nodes -= connectivity.UnknownTo(own.Nodes | own.Remotes, configuration) - own.Remotes;
+        if (headed is not null) nodes -= _rivals.FindTaken(nodes, connectivity, headed);
         foreach (var node in nodes)
-            if (picture.Said[node.Index].Incarnation < _decided?.View.LastLifeOf(node) || IsGivenUp(node, picture))
+            if (connectivity.Said[node.Index].Incarnation < _decided?.View.LastLifeOf(node) || IsGivenUp(node, connectivity))
                 nodes -= node;
-        var wanted = _told with { Nodes = nodes, Yielding = _reach.FindYielding(now, picture, headed, effects) };
+        var wanted = _told with { Nodes = nodes, Yielding = _reach.FindYielding(now, connectivity, headed, effects) };
         var isOutdated = headed is { Level: >= FeatureLevel.RemoteNodes }
             && (_isSpent || nodes != headed.Remotes || !wanted.Yielding.IsEmpty);
-        var outdated = isOutdated ? headed : FindViewWithLostRemote(picture);
+        var outdated = isOutdated ? headed : FindViewWithLostRemote(connectivity);
         if (outdated is not null && outdated.Id != _told.Outdated && now >= _mayAskAt)
         {
             // The next view may be proposed by a member with other contacts, and be outdated at once.
@@ -137,9 +137,9 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
     /// unreachable. Half of a pair lists remote nodes before it has quorum. One that is gone must leave that view too,
     /// or it could never count as off (a-pair-meets-after-an-interrupted-removal-of-a-remote-node).
     /// </summary>
-    private View? FindViewWithLostRemote(Connectivity picture) =>
+    private View? FindViewWithLostRemote(Connectivity connectivity) =>
         _decided is { Quorate: false, View: var view } && view.Coordinator == self
-        && !picture.Reachable.Contains(view.Remotes)
+        && !connectivity.Reachable.Contains(view.Remotes)
             ? view
             : null;
 
@@ -147,13 +147,13 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
     /// Checks that each remote node is in the view. One that does not report it in time is refused, because no plan is
     /// made until all have reported.
     /// </summary>
-    private void Judge(Instant now, Connectivity picture, View view, Effects effects)
+    private void Judge(Instant now, Connectivity connectivity, View view, Effects effects)
     {
         Invariant.That(view.Coordinator == self);
         foreach (var node in view.Remotes)
         {
-            var said = picture.Said.ElementAtOrDefault(node.Index) ?? Heartbeat.None;
-            if (!picture.Reachable.Contains(node) || said.Incarnation != view.LastLifeOf(node)
+            var said = connectivity.Said.ElementAtOrDefault(node.Index) ?? Heartbeat.None;
+            if (!connectivity.Reachable.Contains(node) || said.Incarnation != view.LastLifeOf(node)
                 || said.Beacon == (view.Id.Packed | ViewId.Spent) || _rivals.HasOvertaken(said, view))
             {
                 _isSpent = true;
@@ -176,6 +176,6 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
     /// each view that lists it cancels its fencing and blocks all plans until the deadline
     /// (a-remote-node-with-a-slow-disk-holds-up-no-start).
     /// </summary>
-    private bool IsGivenUp(NodeId node, Connectivity picture) =>
-        _misses[node.Index] >= MissesToGiveUp && picture.SlowDisks.Contains(node);
+    private bool IsGivenUp(NodeId node, Connectivity connectivity) =>
+        _misses[node.Index] >= MissesToGiveUp && connectivity.SlowDisks.Contains(node);
 }

@@ -26,7 +26,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
         "run 'ocf status' on a cluster node");
 
     private Started? _started;
-    private Connectivity? _picture;
+    private Connectivity? _connectivity;
     private int _level;
     private NodeSet _dismissed;
     private bool _isSpent;
@@ -85,7 +85,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
                 OnAttach(attach.View, effects);
                 break;
             case ConnectivityChanged changed:
-                _picture = changed.Connectivity;
+                _connectivity = changed.Connectivity;
                 Check(isStuck: false, effects);
                 break;
             case NodesDismissed dismissed:
@@ -158,9 +158,9 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
     {
         if (View is not { } view) return;
         Invariant.That(view.Id == Last);
-        if (!_isSpent && (isStuck || _picture?.Reachable.Contains(view.Coordinator) != true))
+        if (!_isSpent && (isStuck || _connectivity?.Reachable.Contains(view.Coordinator) != true))
             Report(isSpent: true, effects);
-        var said = _picture?.Said.ElementAtOrDefault(view.Coordinator.Index) ?? Heartbeat.None;
+        var said = _connectivity?.Said.ElementAtOrDefault(view.Coordinator.Index) ?? Heartbeat.None;
         var hasMovedOn = said.Incarnation > view.IncarnationOf(view.Coordinator)
             || ViewId.FromPacked(said.Beacon).CompareTo(view.Id) > 0;
         if (_isOver || !(_isSpent || hasMovedOn)) return;

@@ -28,36 +28,36 @@ internal sealed class RemoteReach(ClusterConfiguration configuration)
     /// different times.
     /// </summary>
     /// <param name="headed">The view that this node coordinates; null if there is none.</param>
-    public NodeSet FindYielding(Instant now, Connectivity picture, View? headed, Effects effects)
+    public NodeSet FindYielding(Instant now, Connectivity connectivity, View? headed, Effects effects)
     {
-        Invariant.That(headed is null || headed.Coordinator == picture.Self);
-        var better = headed is null ? NodeSet.Empty : FindBetter(picture, headed);
+        Invariant.That(headed is null || headed.Coordinator == connectivity.Self);
+        var better = headed is null ? NodeSet.Empty : FindBetter(connectivity, headed);
         if (better.IsEmpty) _lacksSince = null;
         if (better.IsEmpty || headed is null || (_lacksSince is null && now < _mayYieldAt)) return NodeSet.Empty;
         if (_lacksSince is null) effects.After(configuration.Timing.Token, LookDue.Instance);
         _lacksSince ??= now;
         if (now - _lacksSince.Value < configuration.Timing.Token) return NodeSet.Empty;
         _mayYieldAt = now + new TimeSpan(TokensBetween * configuration.Timing.Token.Ticks);
-        Invariant.That(headed.Nodes.Contains(better) && !better.Contains(picture.Self)); // Else it would lead again.
+        Invariant.That(headed.Nodes.Contains(better) && !better.Contains(connectivity.Self)); // Else it would lead again.
         return headed.Nodes - better;
     }
 
     /// <summary>The members in contact with all remote nodes that are healthy; none if this node is one.</summary>
-    private NodeSet FindBetter(Connectivity picture, View headed)
+    private NodeSet FindBetter(Connectivity connectivity, View headed)
     {
-        var members = headed.Nodes & picture.Reachable;
-        Invariant.That(members.Contains(picture.Self));
-        if (picture.Reachable.Contains(configuration.RemoteNodes)) return NodeSet.Empty;
+        var members = headed.Nodes & connectivity.Reachable;
+        Invariant.That(members.Contains(connectivity.Self));
+        if (connectivity.Reachable.Contains(configuration.RemoteNodes)) return NodeSet.Empty;
         var best = members;
         var votes = new Votes(configuration.Nodes);
         var quorum = ViewQuorum.Of(headed, configuration);
         foreach (var remote in configuration.RemoteNodes)
         {
-            var contacts = picture.Hears.Contains(remote) ? members & picture.Said[remote.Index].Hears : members;
-            contacts -= contacts.Those(member => !picture.Said[member.Index].Hears.Contains(remote));
+            var contacts = connectivity.Hears.Contains(remote) ? members & connectivity.Said[remote.Index].Hears : members;
+            contacts -= contacts.Those(member => !connectivity.Said[member.Index].Hears.Contains(remote));
             if (votes.IsMajority(contacts) || quorum?.Decide(contacts).IsLost == false) best &= contacts;
         }
 
-        return best.Contains(picture.Self) ? NodeSet.Empty : best - picture.SlowDisks - picture.NarrowAmong(members);
+        return best.Contains(connectivity.Self) ? NodeSet.Empty : best - connectivity.SlowDisks - connectivity.NarrowAmong(members);
     }
 }

@@ -16,13 +16,13 @@ internal sealed class RivalAttachments(ClusterConfiguration configuration)
     public void Handle(Event happened) => _authority.Handle(happened);
 
     /// <summary>Returns the remote nodes that this half must leave to the other half.</summary>
-    public NodeSet FindTaken(NodeSet remotes, Connectivity picture, View view)
+    public NodeSet FindTaken(NodeSet remotes, Connectivity connectivity, View view)
     {
         var taken = NodeSet.Empty;
         foreach (var node in _authority.IsContested ? remotes : NodeSet.Empty)
         {
             // A node that is in this view and reports an older one is about to accept this view.
-            var said = picture.Said[node.Index];
+            var said = connectivity.Said[node.Index];
             if ((said.Beacon & ViewId.Spent) == 0 && IsWithRival(said, view)
                 && (!view.Remotes.Contains(node) || HasOvertaken(said, view))) taken += node;
         }

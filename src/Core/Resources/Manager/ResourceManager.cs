@@ -102,7 +102,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
     private readonly OperatorCommands _commands;
     private readonly Coordinator _coordinator;
     private readonly ClockComparison _clocks;
-    private readonly ClusterPicture _picture;
+    private readonly ClusterOverview _snapshot;
     private readonly RemovalForecast _removals;
     private readonly StatusCalls _status;
     private readonly ReportIntake _reports;
@@ -120,10 +120,10 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
         _commands = new OperatorCommands(_view, _decisions);
         _coordinator = new Coordinator(_view, _decisions);
         _clocks = new ClockComparison(_view);
-        _picture = new ClusterPicture(_view, _coordinator);
-        _removals = new RemovalForecast(_picture, _decisions);
-        _status = new StatusCalls(_view, _picture, _commands.Calls);
-        _reports = new ReportIntake(_view, _decisions, _coordinator, _picture);
+        _snapshot = new ClusterOverview(_view, _coordinator);
+        _removals = new RemovalForecast(_snapshot, _decisions);
+        _status = new StatusCalls(_view, _snapshot, _commands.Calls);
+        _reports = new ReportIntake(_view, _decisions, _coordinator, _snapshot);
         _quorumLoss = new QuorumLoss(_view);
         _leaveCommands = new LeaveCommands(_view, _coordinator);
         _readiness = new Readiness(_view);
@@ -158,7 +158,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
             .Select(node => PeerLocked.About(Configuration.NameOf(node))),
         .. (_coordinator.Degraded?.Nodes ?? NodeSet.Empty)
             .Select(node => PeerDegraded.About(Configuration.NameOf(node))),
-        .. _picture.Reports.Orphans.All.OrderBy(each => !each.HasFailedToStop).Take(10)
+        .. _snapshot.Reports.Orphans.All.OrderBy(each => !each.HasFailedToStop).Take(10)
             .Select(each => each.FindingIn(Configuration)),
     ];
 
@@ -187,33 +187,33 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
 
     ManagerView IPlanningManager.View => _view;
 
-    public bool KnowsAll => _picture.IsWhole;
+    public bool KnowsAll => _snapshot.IsWhole;
 
-    ClusterPicture IPlanningManager.Picture => _picture;
+    ClusterOverview IPlanningManager.Overview => _snapshot;
 
     NodeSet IPlanningManager.GivenUp => _readiness.GivenUp;
 
-    public Scheduling.SchedulerInput? Description => _picture.Now is { } now ? ClusterDescription.Of(now) : null;
+    public Scheduling.SchedulerInput? Description => _snapshot.Now is { } now ? ClusterDescription.Of(now) : null;
 
     private ClusterConfiguration Configuration => _view.Configuration;
 
     /// <summary>The other members whose instances count as running only because no device answers.</summary>
     private NodeSet UnsureOfStorage => !Configuration.Fencing.Any(device => device.LeavesPower)
         ? NodeSet.Empty
-        : ((_picture.Reports.Reported & _view.Members) - _view.Self)
+        : ((_snapshot.Reports.Reported & _view.Members) - _view.Self)
             .Those(node => Configuration.Resources.Any(each => StatusOf(node, each.Index).MayBeFenced));
 
     private NodeSet ShortOfSpace => (((_coordinator.Disks.Low | _coordinator.Disks.Full) & _view.Members) - _view.Self)
         | (_disk.Level == DiskLevel.Roomy ? NodeSet.Empty : NodeSet.Of(_view.Self));
 
-    public ResourceStatus StatusOf(NodeId node, int resource) => _picture.Reports.Table[node, resource];
+    public ResourceStatus StatusOf(NodeId node, int resource) => _snapshot.Reports.Table[node, resource];
 
     /// <summary>A sentence for an operator: what keeps the group from running in full. Empty if it runs.</summary>
-    public string WhyNotRunning(int group) => _picture.WhyNotRunning(Configuration.Groups[group]);
+    public string WhyNotRunning(int group) => _snapshot.WhyNotRunning(Configuration.Groups[group]);
 
-    public string WhyNotAsWanted(int group) => _picture.WhyNotAsWanted(Configuration.Groups[group]);
+    public string WhyNotAsWanted(int group) => _snapshot.WhyNotAsWanted(Configuration.Groups[group]);
 
-    public IReadOnlyList<PlaceVerdict> WeighPlaces(int group) => _picture.WeighPlaces(Configuration.Groups[group]);
+    public IReadOnlyList<PlaceVerdict> WeighPlaces(int group) => _snapshot.WeighPlaces(Configuration.Groups[group]);
 
     public IReadOnlyList<PlannedAction>? Foresee(OperatorActionKind command, NodeId node, int subject) =>
         Foresee(command, node, command.Subject switch
@@ -224,17 +224,17 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
         });
 
     internal IReadOnlyList<PlannedAction>? Foresee(OperatorActionKind command, NodeId node, string subject) =>
-        _picture.Now is { } now ? DryRun.OfCommand(now, Decisions, command.Action, node, [subject]).Actions : null;
+        _snapshot.Now is { } now ? DryRun.OfCommand(now, Decisions, command.Action, node, [subject]).Actions : null;
 
     public (NodeSet CutOff, IReadOnlyList<PlannedAction> Steps)? Foresee(string id, Scheduling.TicketState? state) =>
-        _picture.Now is { } now && DryRun.OfTicket(now, id, state) is var run ? (run.Fenced, run.Actions) : null;
+        _snapshot.Now is { } now && DryRun.OfTicket(now, id, state) is var run ? (run.Fenced, run.Actions) : null;
 
     public IReadOnlyList<PlannedAction>? ForeseeLoss(NodeId node) =>
-        _picture.Now is { } now ? DryRun.OfFencing(now, node).Actions : null;
+        _snapshot.Now is { } now ? DryRun.OfFencing(now, node).Actions : null;
 
     public ForeseenChange? Foresee(
         ClusterConfiguration next, AttributesChanged said, long date, IReadOnlyList<string> toStop) =>
-        _picture.Now is { } now
+        _snapshot.Now is { } now
             ? new ConfigurationForesight(now, _decisions.State, next, said, date).Foresee(toStop)
             : null;
 
@@ -394,7 +394,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
                 _removals.OnConsidered(considered, effects);
                 break;
             case ClusterPictureWanted:
-                _picture.OnWanted(effects);
+                _snapshot.OnWanted(effects);
                 break;
             case GetSurvival or SurvivalReport or SurvivalOverdue or SurvivalPollDue:
                 _survival.Step(input, effects);
@@ -457,7 +457,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
             _decisions.Begin(effects);
             _clocks.OnView(effects);
             _coordinator.Begin(decided.View, effects);
-            _picture.Forget();
+            _snapshot.Forget();
         }
 
         _coordinator.State.OnQuorumDecided(decided, effects);
@@ -480,7 +480,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
         _view.Apply(changed.Next);
         _decisions.OnReconfigured(effects);
         _coordinator.OnReconfigured(former, changed, effects);
-        _picture.OnReconfigured(effects);
+        _snapshot.OnReconfigured(effects);
         _commands.OnReconfigured(effects);
         _readiness.OnReconfigured();
         // Properties such as no-quorum-policy may change what the same view is allowed to do.

@@ -24,7 +24,7 @@ public abstract record PreviewRequest : HostedRequest
     /// The current input of the planner. Null if this node cannot plan, or if the manager comes from a plug-in, which
     /// provides only steps.
     /// </summary>
-    private protected Situation? Now => (Manager as IPlanningManager)?.Picture.Now;
+    private protected Situation? Now => (Manager as IPlanningManager)?.Overview.Now;
 
     private protected Previewed[] Describe(DryRun run, bool isSoAlready) =>
         Previewed.Of(run.Steps, Consequences.Of(run, HeldOn), isSoAlready);
@@ -62,8 +62,8 @@ public abstract record PreviewRequest : HostedRequest
 internal sealed partial record PreviewStop : PreviewRequest
 {
     internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster) =>
-        Manager is IPlanningManager { View.Current: not null, Picture: { IsWhole: true } picture }
-        && DryRun.OfClusterStop(picture.Now ?? picture.Known) is var run
+        Manager is IPlanningManager { View.Current: not null, Overview: { IsWhole: true } snapshot }
+        && DryRun.OfClusterStop(snapshot.Now ?? snapshot.Known) is var run
             ? Previewed.Of(
                 (run.Stuck.Any() ? [] : run.Steps).Concat(run.LeftRunning), Consequences.OfClusterStop(run),
                 isSoAlready: false)

@@ -65,14 +65,14 @@ internal sealed class Waits(
 
     /// <summary>Lists the waits of a quorate partition in which every member has reported.</summary>
     /// <param name="history">The last attempts to fence, oldest first.</param>
-    public IEnumerable<AdvisedWait> In(Situation now, ClusterPicture picture, Func<IReadOnlyList<FenceLine>> history)
+    public IEnumerable<AdvisedWait> In(Situation now, ClusterOverview snapshot, Func<IReadOnlyList<FenceLine>> history)
     {
         var fencing = FencingNeed.In(now);
         _unclean = cluster.Properties.FencingEnabled ? fencing.NotKnownOff - fencing.Spared : NodeSet.Empty;
         if (!_unclean.IsEmpty) yield return ForRecovery(history());
         foreach (var group in cluster.Groups)
         {
-            var obstacle = picture.ObstacleOf(group);
+            var obstacle = snapshot.ObstacleOf(group);
             // The cluster-wide wait already covers all resources that a lost node blocks.
             if (obstacle is { Nodes.IsEmpty: false, Kind: not ObstacleKind.NoZoneQuorum }
                 && _unclean.Contains(obstacle.Nodes)) continue;
@@ -83,11 +83,11 @@ internal sealed class Waits(
                 && DatabaseCopies.Of(group, now) is { } copies && !(copies.Promoting | copies.Starting).IsEmpty
                 && ForCopies(group, now) is { } election)
                 yield return election;
-            else if (picture.WhyNotAsWanted(group) is not "" and var why)
-                yield return WaitOf(group.Id, why, RemediesFor(obstacle, group, now, picture.Plan));
+            else if (snapshot.WhyNotAsWanted(group) is not "" and var why)
+                yield return WaitOf(group.Id, why, RemediesFor(obstacle, group, now, snapshot.Plan));
             else if (obstacle.Kind == ObstacleKind.None && lacksPrimary)
                 yield return ForCopies(group, now)
-                    ?? WaitOf(group.Id, "no instance may be promoted", ForPromotion(group, now, picture.Plan));
+                    ?? WaitOf(group.Id, "no instance may be promoted", ForPromotion(group, now, snapshot.Plan));
         }
     }
 

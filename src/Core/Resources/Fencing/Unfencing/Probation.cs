@@ -33,7 +33,7 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
 
     private ProbationRecord _record = Clean;
     private ProbationRecord _stored = Clean;
-    private Connectivity? _picture;
+    private Connectivity? _connectivity;
     private QuorumDecided? _decided;
     private (NodeSet Peers, Instant At) _bad;
     private (NodeSet Peers, Instant At) _lost;
@@ -64,10 +64,10 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
 
     private bool HasWatchdogWithoutPill => configuration.WatchdogOf(self) is { IsPoisonPill: false };
 
-    private NodeSet Audible => _picture is null ? NodeSet.Empty : _picture.Hears | _picture.Returning;
+    private NodeSet Audible => _connectivity is null ? NodeSet.Empty : _connectivity.Hears | _connectivity.Returning;
 
     private NodeSet Serving => (Audible & configuration.MemberNodes)
-        .Those(peer => _picture?.Said[peer.Index].History?.State == ServiceState.Serving);
+        .Those(peer => _connectivity?.Said[peer.Index].History?.State == ServiceState.Serving);
 
     /// <summary>Updates the probation. Called after each step of the component.</summary>
     public void Step(in Input input, StorageAccess storage, Effects effects)
@@ -79,9 +79,9 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
             case Started started:
                 OnStarted(now, started, effects);
                 return;
-            case ConnectivityChanged { Connectivity: var picture }:
-                NoteLoss(now, (_picture?.Reachable ?? NodeSet.Empty) - picture.Reachable);
-                _picture = picture;
+            case ConnectivityChanged { Connectivity: var connectivity }:
+                NoteLoss(now, (_connectivity?.Reachable ?? NodeSet.Empty) - connectivity.Reachable);
+                _connectivity = connectivity;
                 NoteSymptoms(now);
                 break;
             case QuorumDecided decided:
@@ -127,8 +127,8 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     {
         var heard = Audible & configuration.MemberNodes;
         var bad = NodeSet.Empty;
-        if (_picture is { } picture)
-            bad = picture.Said[self.Index].HasSlowProcessor ? heard : picture.BadLinksOf(self, heard, heard);
+        if (_connectivity is { } connectivity)
+            bad = connectivity.Said[self.Index].HasSlowProcessor ? heard : connectivity.BadLinksOf(self, heard, heard);
         if (!bad.IsEmpty) _bad = (Recent(_bad, now) | bad, now);
         if (!heard.IsEmpty) _heardAt = now;
 

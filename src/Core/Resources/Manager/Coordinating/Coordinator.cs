@@ -13,7 +13,7 @@ namespace Ocf.Resources;
 /// </summary>
 /// <remarks>
 /// This folder holds the control loop and the services that read its state. <c>ReportIntake</c> routes the members'
-/// reports to the <c>Coordinator</c>, or to the <c>ClusterPicture</c> that any member shows to clients.
+/// reports to the <c>Coordinator</c>, or to the <c>ClusterOverview</c> that any member shows to clients.
 /// <c>OpenMoves</c> settles accepted moves. <c>SurvivalSurvey</c>, <c>TicketSurvey</c> and <c>RemovalForecast</c> run
 /// forecasts for the cluster.
 /// </remarks>

@@ -9,7 +9,7 @@ internal interface IPlanningManager : IManager
 {
     ManagerView View { get; }
 
-    ClusterPicture Picture { get; }
+    ClusterOverview Overview { get; }
 
     Countdowns Countdowns { get; }
 

@@ -7,19 +7,19 @@ namespace Ocf.Resources;
 /// Predicts the effect of removing a node (paper 4.7). It answers each <see cref="RemovalConsidered"/> once all members
 /// have reported.
 /// </summary>
-internal sealed class RemovalForecast(ClusterPicture picture, OperatorDecisions decisions)
+internal sealed class RemovalForecast(ClusterOverview snapshot, OperatorDecisions decisions)
 {
     private readonly List<RemovalConsidered> _open = [];
 
     public void OnConsidered(RemovalConsidered question, Effects effects)
     {
         if (!_open.Contains(question)) _open.Add(question);
-        picture.OnWanted(effects);
+        snapshot.OnWanted(effects);
     }
 
     public void Advance(Effects effects)
     {
-        if (_open.Count == 0 || picture.Now is not { } now) return;
+        if (_open.Count == 0 || snapshot.Now is not { } now) return;
         // While starts are held back, no other node would seem to run anything
         // (a-removal-right-after-a-boot-is-not-refused).
         if (now.Currency == StateCurrency.Disputed) return;
@@ -32,7 +32,7 @@ internal sealed class RemovalForecast(ClusterPicture picture, OperatorDecisions 
     }
 
     private bool IsMoving(ResourceGroup group, NodeId node, in Situation now) =>
-        picture.ObstacleOf(group).Kind == ObstacleKind.WaitsForAction
+        snapshot.ObstacleOf(group).Kind == ObstacleKind.WaitsForAction
         && (now.Table[node, group.Members[0].Index].State != ResourceState.Stopped
             || now.HomesOf(group).IsEmpty || now.Table.RunningOn(group.Members[^1].Index).IsEmpty);
 

@@ -5,10 +5,10 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Routes the members' reports to the coordinator or, on another member that has requested them, to its
-/// <c>ClusterPicture</c>.
+/// <c>ClusterOverview</c>.
 /// </summary>
 internal sealed class ReportIntake(
-    ManagerView view, OperatorDecisions decisions, Coordinator coordinator, ClusterPicture picture)
+    ManagerView view, OperatorDecisions decisions, Coordinator coordinator, ClusterOverview snapshot)
 {
     public void Step(in Input input, Effects effects)
     {
@@ -18,18 +18,18 @@ internal sealed class ReportIntake(
                 effects.Reject(input.From, report);
                 break;
             case NodeReport report when !view.IsHead:
-                picture.OnNodeReport(input.From, report, effects);
+                snapshot.OnNodeReport(input.From, report, effects);
                 break;
             case MemberReport report when !view.IsHead:
                 if (view.IsFromCoordinator(input.From, report.View))
                     decisions.ReceiveFromCoordinator(report.Operator, effects);
-                picture.OnMemberReport(input.From, report, effects);
+                snapshot.OnMemberReport(input.From, report, effects);
                 break;
             case NodeReport report:
                 coordinator.OnNodeReport(input.From, report, effects);
                 break;
             case OrphanReport report when view.IsFromMember(input.From, report.View):
-                picture.Reports.Orphans.Apply(input.From, report);
+                snapshot.Reports.Orphans.Apply(input.From, report);
                 if (report.IsChange && coordinator.Reports.AreComplete) coordinator.InvalidatePlan();
                 break;
             case ResourceReport report:

@@ -10,7 +10,7 @@ namespace Ocf.Cli;
 /// a thin band below for the resources it runs. Each event is a vertical line, and is also listed in words. The colours
 /// suit colour-blind readers.
 /// </summary>
-internal static class DemoPicture
+internal static class DemoTimeline
 {
     private const int Width = 960;
     private const int Left = 80;

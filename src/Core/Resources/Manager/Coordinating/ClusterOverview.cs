@@ -9,7 +9,7 @@ namespace Ocf.Resources;
 /// this state. Any other member requests fresh reports from all members, and computes the same plan that the
 /// coordinator computes from them.
 /// </summary>
-internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
+internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
 {
     private readonly MemberReports _own = new(view);
     private Plan? _plan;
