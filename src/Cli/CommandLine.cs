@@ -113,10 +113,10 @@ internal static class CommandLine
         }
 
         var asked = parsed.Action is HelpAction or VersionAction;
-        if (!asked && (parsed.Errors.Count > 0 || WhatIsWrong(parsed.CommandResult) is not null))
+        if (!asked && (parsed.Errors.Count > 0 || FindUsageError(parsed.CommandResult) is not null))
             return Explain(parsed, terminal);
         if (parsed.GetValue(NoColor)) terminal.UseColor = false;
-        terminal.Command = AuditedWords.Of(parsed);
+        terminal.Command = AuditedCommandLine.Of(parsed);
         return await InvokeAsync(parsed, asked, terminal);
     }
 
@@ -171,14 +171,14 @@ internal static class CommandLine
     }
 
     /// <summary>Returns a usage error that the parser does not detect, or null.</summary>
-    private static string? WhatIsWrong(CommandResult command) =>
-        EmptyOne(command) is { } empty ? $"the value of {empty} is empty" : PassedOver(command);
+    private static string? FindUsageError(CommandResult command) =>
+        FindEmptyValue(command) is { } empty ? $"the value of {empty} is empty" : FindMisplacedOption(command);
 
     /// <summary>
     /// Returns an error if an option or argument precedes a subcommand, which would never see it. For example, <c>fence
     /// --dry-run confirm</c> would not be a dry run.
     /// </summary>
-    private static string? PassedOver(CommandResult command)
+    private static string? FindMisplacedOption(CommandResult command)
     {
         if (command.Parent is not CommandResult outer) return null;
         var given = outer.Children.Select(child => child switch
@@ -187,14 +187,14 @@ internal static class CommandLine
             ArgumentResult { Tokens: [var word, ..] } => word.Value,
             _ => null,
         }).OfType<string>().FirstOrDefault();
-        return given is null ? PassedOver(outer) : $"'{given}' cannot stand before '{command.Command.Name}'";
+        return given is null ? FindMisplacedOption(outer) : $"'{given}' cannot stand before '{command.Command.Name}'";
     }
 
     /// <summary>
     /// Returns the name of an option or argument whose value is empty, or null. An unset shell variable produces such a
     /// value, and it cannot name a file, node or number.
     /// </summary>
-    private static string? EmptyOne(CommandResult command) => command.Children
+    private static string? FindEmptyValue(CommandResult command) => command.Children
         .Where(child => child is not ArgumentResult { Argument: VerbatimArguments })
         .Where(child => child.Tokens.Any(token => token.Value == ""))
         .Select(child => child is OptionResult option ? option.Option.Name : ((ArgumentResult)child).Argument.Name)
@@ -219,7 +219,7 @@ internal static class CommandLine
         }
         else if (parsed.Errors.Count == 0)
         {
-            terminal.Error.WriteLine($"ocf: {WhatIsWrong(command)}");
+            terminal.Error.WriteLine($"ocf: {FindUsageError(command)}");
         }
         else
         {

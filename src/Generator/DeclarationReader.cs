@@ -26,16 +26,16 @@ internal sealed class DeclarationReader
     {
         var syntax = _type.DeclaringSyntaxReferences.Select(each => each.GetSyntax()).OfType<RecordDeclarationSyntax>();
         if (!_type.IsRecord || !syntax.Any(each => each.Modifiers.Any(word => word.Text == "partial")))
-            Blame(_type, "must be a partial record, so that its encoder can be generated");
-        if (_type.ContainingType is not null) Blame(_type, "must stand in its namespace, not within another type");
-        if (_type.ContainingNamespace.IsGlobalNamespace) Blame(_type, "must stand in a namespace; add one to its file");
+            ReportFault(_type, "must be a partial record, so that its encoder can be generated");
+        if (_type.ContainingType is not null) ReportFault(_type, "must stand in its namespace, not within another type");
+        if (_type.ContainingNamespace.IsGlobalNamespace) ReportFault(_type, "must stand in a namespace; add one to its file");
         var retired = AttributesOf(_type, "RetiredAttribute").Select(each => (int)ValueOf(each)).ToList();
         var fields = FieldsOf(retired);
         foreach (var number in retired)
             if (number < 1 || number > fields.Count + retired.Count || retired.Count(each => each == number) > 1)
-                Blame(_type, $"has no place for the retired field {number}; name each number once, as it was");
+                ReportFault(_type, $"has no place for the retired field {number}; name each number once, as it was");
         if (Contains(_type, _type, new HashSet<ISymbol>(SymbolEqualityComparer.Default)))
-            Blame(_type, "contains itself; bytes from outside must decide no depth");
+            ReportFault(_type, "contains itself; bytes from outside must decide no depth");
         var wire = AttributesOf(_type, "WireAttribute").First().ConstructorArguments;
         return new Declaration(
             _type.ContainingNamespace.ToDisplayString(),
@@ -60,12 +60,12 @@ internal sealed class DeclarationReader
     {
         var hasTag = DerivesFrom(KernelNames.Message) || DerivesFrom(KernelNames.Record);
         if (hasTag != (wire.Count == 2))
-            Blame(_type, hasTag
+            ReportFault(_type, hasTag
                 ? "is a message or record: say its component's family and its number in it, [Wire(family, number)]"
                 : "is neither a message nor a record, and so has no number: [Wire]");
         if (wire.Count != 2 || wire[0].Value is not int family || wire[1].Value is not int number) return null;
         if (family is < 0 or > 1000 || number is < 0 or >= KernelNames.FamilySize)
-            Blame(_type, $"has the number {family}.{number}; families go to 1000 and their numbers from 0 to 63");
+            ReportFault(_type, $"has the number {family}.{number}; families go to 1000 and their numbers from 0 to 63");
         return family * KernelNames.FamilySize + number;
     }
 
@@ -82,7 +82,7 @@ internal sealed class DeclarationReader
             do number++;
             while (retired.Contains(number));
             if (FieldOf(parameter, number) is not { } field) continue;
-            if (field.Since < last) Blame(parameter, "is older than the field before it; a new field comes last");
+            if (field.Since < last) ReportFault(parameter, "is older than the field before it; a new field comes last");
             last = field.Since;
             fields.Add(field);
         }
@@ -98,7 +98,7 @@ internal sealed class DeclarationReader
         var (count, type) = Unwrap(parameter.Type);
         if (count == Count.List && max is null)
         {
-            Blame(parameter, "is a list: say how many elements it may have, [Max(n)]");
+            ReportFault(parameter, "is a list: say how many elements it may have, [Max(n)]");
             return null;
         }
 
@@ -106,7 +106,7 @@ internal sealed class DeclarationReader
         var (form, fault) = FormReader.Of(type, ownMax, isFixed);
         if (form is null || (isFixed && count != Count.One))
         {
-            Blame(parameter, form is null ? fault : "is more than one value, and cannot be [Fixed64]");
+            ReportFault(parameter, form is null ? fault : "is more than one value, and cannot be [Fixed64]");
             return null;
         }
 
@@ -125,7 +125,7 @@ internal sealed class DeclarationReader
             return null;
         if (form is NumberForm && value is not string)
             return $"({form.Type})({(value is true ? "true" : Convert.ToString(value, Culture))})";
-        Blame(parameter, "can mean a number other than zero when it is absent, and nothing else");
+        ReportFault(parameter, "can mean a number other than zero when it is absent, and nothing else");
         return null;
     }
 
@@ -174,5 +174,5 @@ internal sealed class DeclarationReader
 
     private static System.Globalization.CultureInfo Culture => System.Globalization.CultureInfo.InvariantCulture;
 
-    private void Blame(ISymbol symbol, string text) => _faults.Add(Fault.At(symbol, $"{symbol.Name} {text}"));
+    private void ReportFault(ISymbol symbol, string text) => _faults.Add(Fault.At(symbol, $"{symbol.Name} {text}"));
 }

@@ -15,10 +15,10 @@ internal static class DecoderSource
         code.Line("default:").Line("{").Line("reader.Skip(key);").Line("break;").Line("}");
         code.Line("}").Line("}").Line();
         foreach (var field in type.Fields)
-            if (field.Count == Count.One && field.Form.IsNullFirst && !field.Form.MustBeThere)
+            if (field.Count == Count.One && field.Form.StartsAsNull && !field.Form.IsRequired)
                 code.Line($"var {field.Local}Whole = {field.Form.Complete(field.Local)};");
         foreach (var field in type.Fields)
-            if (field.Count == Count.One && field.Form.MustBeThere)
+            if (field.Count == Count.One && field.Form.IsRequired)
                 code.Line($"if ({field.Local} is null) reader.Fail();");
         code.Line("if (reader.Failed) return default!;");
         code.Line($"var made = new {type.Name}({string.Join(", ", type.Fields.Select(ArgumentOf))});");
@@ -29,7 +29,7 @@ internal static class DecoderSource
     private static void AddLocal(Code code, Field field)
     {
         var type = field.Form.Type;
-        code.Line((field.Count, field.Form.IsNullFirst) switch
+        code.Line((field.Count, field.Form.StartsAsNull) switch
         {
             (Count.List, _) => $"{type}[]? {field.Local} = null; var {field.Local}Count = 0;",
             (Count.Optional, _) or (_, true) => $"{type}? {field.Local} = null;",
@@ -63,8 +63,8 @@ internal static class DecoderSource
     private static string ArgumentOf(Field field) => (field.Count, field.Form) switch
     {
         (Count.List, _) => $"{field.Local} ?? []",
-        (Count.One, { IsNullFirst: true, MustBeThere: false }) => $"{field.Local}Whole",
-        (Count.One, { MustBeThere: true }) => $"{field.Local}!",
+        (Count.One, { StartsAsNull: true, IsRequired: false }) => $"{field.Local}Whole",
+        (Count.One, { IsRequired: true }) => $"{field.Local}!",
         _ => field.Local,
     };
 }

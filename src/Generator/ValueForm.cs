@@ -12,7 +12,7 @@ internal abstract record ValueForm(string Type, string Proto, string Read)
     public virtual int WireType => 2;
 
     /// <summary>Whether the decoder's local variable for such a field starts as null.</summary>
-    public virtual bool IsNullFirst => false;
+    public virtual bool StartsAsNull => false;
 
     /// <summary>Returns code that writes the field, and omits it if it is zero or empty.</summary>
     public abstract string Write(string key, string value);
@@ -26,7 +26,7 @@ internal abstract record ValueForm(string Type, string Proto, string Read)
     public virtual string Complete(string local) => local;
 
     /// <summary>Whether the field is required, so that decoding fails without it.</summary>
-    public virtual bool MustBeThere => false;
+    public virtual bool IsRequired => false;
 }
 
 /// <summary>A value that is one unsigned number on the wire.</summary>
@@ -72,7 +72,7 @@ internal sealed record PayloadForm(long Max) : ValueForm(KernelNames.Payload, "b
 /// <summary>Another declared type, as a message within this one.</summary>
 internal sealed record PartForm(string Type, string Proto) : ValueForm(Type, Proto, $"reader.Part<{Type}>()")
 {
-    public override bool IsNullFirst => true;
+    public override bool StartsAsNull => true;
 
     public override string Write(string key, string value) =>
         $"{{ var part = writer.Begin({key}); {value}.Encode(writer); writer.End(part); }}";
@@ -86,7 +86,7 @@ internal sealed record PartForm(string Type, string Proto) : ValueForm(Type, Pro
 /// <summary>A message of any type, encoded as bytes: its number followed by its fields.</summary>
 internal sealed record MessageForm() : ValueForm(KernelNames.Message, "bytes", "reader.Message()")
 {
-    public override bool IsNullFirst => true;
+    public override bool StartsAsNull => true;
 
     public override string Write(string key, string value) => WriteAlways(key, value);
 
@@ -94,5 +94,5 @@ internal sealed record MessageForm() : ValueForm(KernelNames.Message, "bytes", "
         $"{{ var part = writer.Begin({key}); writer.UInt((ulong){value}.Tag); {value}.Encode(writer); "
         + "writer.EndAlways(part); }";
 
-    public override bool MustBeThere => true;
+    public override bool IsRequired => true;
 }

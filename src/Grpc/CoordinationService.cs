@@ -130,7 +130,7 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
         ServeAsync(context, CallKind.Stream, async (cluster, stop) =>
         {
             var topic = await cluster.Topic(Required(request.Topic, "topic")).OpenAsync(stop);
-            var after = await topic.InsistAsync(
+            var after = await topic.UseWithRetryAsync(
                 Events.TopicAct.Open, request.Cursor, request.HasAfterNumber ? request.AfterNumber : null, stop);
             var reading = await topic.BeginAsync(new Subscription { After = after, Subjects = request.Subjects }, stop);
             await stream.WriteAsync(new SubscribeResponse { BeginsAfter = after }, stop);
@@ -144,7 +144,7 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
             var topic = cluster.Topic(Required(request.Topic, "topic"));
             var cursor = Required(request.Cursor, "cursor");
             var number = Required(request.Number, "number");
-            await topic.InsistAsync(Events.TopicAct.Acknowledge, cursor, number, stop);
+            await topic.UseWithRetryAsync(Events.TopicAct.Acknowledge, cursor, number, stop);
         });
 
     public override Task<Receipt> Enqueue(EnqueueRequest request, ServerCallContext context) =>

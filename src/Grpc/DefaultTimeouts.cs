@@ -17,23 +17,23 @@ internal static class DefaultTimeouts
 {
     public static ClientRequest Apply(ClientRequest request, ClusterOptions usual) => request switch
     {
-        ChangeState change => change with { Patience = Or(change.Patience, usual.RequestTimeout) },
-        ChangeStateFor change => change with { Patience = Or(change.Patience, usual.RequestTimeout) },
-        PublishEvent publish => publish with { Patience = Or(publish.Patience, usual.RequestTimeout) },
-        UseTopic use => use with { Patience = Or(use.Patience, usual.RequestTimeout) },
-        PutInQueue put => put with { Patience = Or(put.Patience, usual.RequestTimeout) },
-        PutWithLimit put => put with { Patience = Or(put.Patience, usual.RequestTimeout) },
-        PutWithOrder put => put with { Patience = Or(put.Patience, usual.RequestTimeout) },
-        EditQueue edit => edit with { Patience = Or(edit.Patience, usual.RequestTimeout) },
-        BeginTransaction begin => begin with { Patience = Or(begin.Patience, usual.CommandTimeout) },
-        OrderGiven command => command with { Patience = Or(command.Patience, usual.CommandTimeout) },
-        ChangeConfiguration change => change with { Timeout = Or(change.Timeout, usual.CommandTimeout) },
-        AwaitSettled wait => wait with { Timeout = Or(wait.Timeout, usual.CommandTimeout) },
-        StopCluster stop => stop with { Timeout = Or(stop.Timeout, usual.CommandTimeout) },
-        FenceNode fence => fence with { Patience = Or(fence.Patience, usual.FenceTimeout) },
+        ChangeState change => change with { Patience = OrDefault(change.Patience, usual.RequestTimeout) },
+        ChangeStateFor change => change with { Patience = OrDefault(change.Patience, usual.RequestTimeout) },
+        PublishEvent publish => publish with { Patience = OrDefault(publish.Patience, usual.RequestTimeout) },
+        UseTopic use => use with { Patience = OrDefault(use.Patience, usual.RequestTimeout) },
+        PutInQueue put => put with { Patience = OrDefault(put.Patience, usual.RequestTimeout) },
+        PutWithLimit put => put with { Patience = OrDefault(put.Patience, usual.RequestTimeout) },
+        PutWithOrder put => put with { Patience = OrDefault(put.Patience, usual.RequestTimeout) },
+        EditQueue edit => edit with { Patience = OrDefault(edit.Patience, usual.RequestTimeout) },
+        BeginTransaction begin => begin with { Patience = OrDefault(begin.Patience, usual.CommandTimeout) },
+        OrderGiven command => command with { Patience = OrDefault(command.Patience, usual.CommandTimeout) },
+        ChangeConfiguration change => change with { Timeout = OrDefault(change.Timeout, usual.CommandTimeout) },
+        AwaitSettled wait => wait with { Timeout = OrDefault(wait.Timeout, usual.CommandTimeout) },
+        StopCluster stop => stop with { Timeout = OrDefault(stop.Timeout, usual.CommandTimeout) },
+        FenceNode fence => fence with { Patience = OrDefault(fence.Patience, usual.FenceTimeout) },
         _ => request,
     };
 
-    private static TimeSpan Or(TimeSpan given, TimeSpan usual) =>
+    private static TimeSpan OrDefault(TimeSpan given, TimeSpan usual) =>
         given > TimeSpan.Zero ? given : given == TimeSpan.Zero ? usual : ChangeState.MaxPatience;
 }

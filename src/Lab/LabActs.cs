@@ -48,7 +48,7 @@ internal sealed class LabActs(LabCluster lab) : IActs
     public void Pause(NodeId node)
     {
         lab[node].Pause();
-        lab.Truth.Trouble(node);
+        lab.Truth.MarkTroubled(node);
         lab.Report(node, new DaemonFrozen(IsFrozen: true));
     }
 
@@ -77,14 +77,14 @@ internal sealed class LabActs(LabCluster lab) : IActs
 
     public Action BreakAgent(NodeSet nodes, AgentFault fault)
     {
-        lab.Truth.Broke(fault.Resource);
+        lab.Truth.MarkBroken(fault.Resource);
         return lab.Agents.Break(nodes, fault);
     }
 
     public void EndResource(NodeId node, int resource)
     {
         if (!lab.Truth.ActiveOn(resource).Contains(node)) return;
-        lab.Truth.Broke(resource);
+        lab.Truth.MarkBroken(resource);
         lab.Report(node, new ResourceChanged(resource, ResourceChange.Die));
         File.Delete(lab[node].Inside(lab.StateFileOf(resource)));
     }
@@ -92,7 +92,7 @@ internal sealed class LabActs(LabCluster lab) : IActs
     public void ByHand(NodeId node, int resource, HandAction action)
     {
         if (!lab[node].HasPower) return;
-        lab.Truth.Broke(resource);
+        lab.Truth.MarkBroken(resource);
         var file = lab.StateFileOf(resource);
         var active = lab.Truth.ActiveOn(resource);
         foreach (var each in active)
@@ -118,7 +118,7 @@ internal sealed class LabActs(LabCluster lab) : IActs
     public void Ask(NodeId node, ClientRequest request, Action<ClientAnswer?> then)
     {
         if (request is ReportHealth { Health: >= ResourceHealth.Failed } report)
-            lab.Truth.Broke(lab.Cluster.FindResource(report.Resource));
+            lab.Truth.MarkBroken(lab.Cluster.FindResource(report.Resource));
         if (request is FenceNode { IsOff: true, Life: not null } word
             && lab.Cluster.FindNode(word.Node) is { } target && !lab[target].HasPower)
             lab.Truth.Fencing.Confirm(target);

@@ -57,7 +57,7 @@ internal sealed class LabArbiter
             $"echo $$ > {pidFile}; exec {LabProgram.Ours.ForShell} arbiter run --data {_folder} "
             + $"--address {Address.Host} --port {Address.Port} 2>> {_folder}/log",
             _ => ended.SetResult());
-        while ((_process = LabNode.WrittenIn(pidFile)) == 0)
+        while ((_process = LabNode.ReadPidFile(pidFile)) == 0)
             if (_ended.Wait(1))
                 throw new IOException("the arbiter does not start");
     }

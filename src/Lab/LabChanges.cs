@@ -21,7 +21,7 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
     private bool _runs;
     private int? _removed;
 
-    public bool IsAtWork { get; private set; }
+    public bool IsBusy { get; private set; }
 
     /// <summary>Why a change was given up; null if none was.</summary>
     public string? Failure { get; private set; }
@@ -32,7 +32,7 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
     {
         if (_wanted is { Attempts: 0 }) lab.Report(node: null, CommandStory.FileReplaced);
         _wanted = new Wish(edited, change, Attempts: 0);
-        if (!IsAtWork) GoOn();
+        if (!IsBusy) StartNextChange();
     }
 
     /// <summary>Kills the running <c>ocf config apply</c>.</summary>
@@ -46,18 +46,18 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
     private static string Comment(ClusterChange change) =>
         change.IsLong ? $"# {Convert.ToBase64String(RandomNumberGenerator.GetBytes(change.Length / 4 * 3))}\n" : "";
 
-    private void GoOn()
+    private void StartNextChange()
     {
-        IsAtWork = _wanted is not null;
-        if (IsAtWork) lab.Loop.When(() => FindSpeaker() is not null, Run);
+        IsBusy = _wanted is not null;
+        if (IsBusy) lab.Loop.When(() => FindContactNode() is not null, Run);
     }
 
-    private LabNode? FindSpeaker() => lab.Nodes.FirstOrDefault(
+    private LabNode? FindContactNode() => lab.Nodes.FirstOrDefault(
         node => lab.Cluster.MemberNodes.Contains(node.Id) && lab.Truth.OwesAnswers(node.Id));
 
     private void Run()
     {
-        if (_wanted is not { } wish || FindSpeaker() is not { } speaker) return;
+        if (_wanted is not { } wish || FindContactNode() is not { } speaker) return;
         _wanted = null;
         var file = Path.Combine(folder, "next.yaml");
         var next = lab.Deploy(wish.Edited, wish.Change);
@@ -76,7 +76,7 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
         {
             // The command prints the difference only after the cluster has committed the change.
             if (result.Output != "") JudgeBy(wish);
-            GoOn();
+            StartNextChange();
             return;
         }
 
@@ -85,7 +85,7 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
         {
             JudgeBy(wish);
             lab.Report(node: null, new Told("reconfigure", $"'{Command}' is done: {LastLine(result.Output)}"));
-            GoOn();
+            StartNextChange();
             return;
         }
 
@@ -95,7 +95,7 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
         lab.Report(node: null, isRefused ? CommandStory.NoEffect(Command, why) : CommandStory.InDoubt(Command, why));
         if (wish.Attempts + 1 < MaxAttempts) _wanted ??= wish with { Attempts = wish.Attempts + 1 };
         else Failure = $"a change of the configuration was not applied: {why}";
-        lab.Loop.After(RetryDelay, GoOn);
+        lab.Loop.After(RetryDelay, StartNextChange);
     }
 
     /// <summary>

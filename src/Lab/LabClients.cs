@@ -26,7 +26,7 @@ internal sealed class LabClients(LabCluster lab) : IClientStage, IDisposable
 
     public IChoices Choices => lab.Choices;
 
-    public void Wake(long delay, IWorker worker) => lab.Loop.After(new TimeSpan(delay), worker.GoOn);
+    public void Wake(long delay, IWorker worker) => lab.Loop.After(new TimeSpan(delay), worker.OnWake);
 
     public NodeId? DrawRunning(Dice dice)
     {
@@ -37,7 +37,7 @@ internal sealed class LabClients(LabCluster lab) : IClientStage, IDisposable
 
     public IClientLink Connect(NodeId node, IClient client)
     {
-        var link = new LabLink(lab[node], ++_sessions, client, Blame);
+        var link = new LabLink(lab[node], ++_sessions, client, ReportWrongAnswer);
         link.Open();
         _links.Add(link);
         return link;
@@ -51,7 +51,7 @@ internal sealed class LabClients(LabCluster lab) : IClientStage, IDisposable
         return holders;
     }
 
-    public void Blame(string offence) => Offence ??= offence;
+    public void ReportWrongAnswer(string offence) => Offence ??= offence;
 
     /// <summary>A real run has no trace.</summary>
     public void Trace(string line)

@@ -216,7 +216,7 @@ internal sealed class LabCluster : IDisposable
         {
             var isConnected = true;
             foreach (var other in Cluster.AllNodes) isConnected &= Network.Cables.AreConnected(node.Id, other);
-            if (!isConnected) Truth.Trouble(node.Id);
+            if (!isConnected) Truth.MarkTroubled(node.Id);
             else if (node.Daemon != 0 && !node.IsPaused) Truth.MarkHealthy(node.Id);
         }
     }
@@ -250,7 +250,7 @@ internal sealed class LabCluster : IDisposable
                 await foreach (var status in client.WatchAsync(_ending.Token).ConfigureAwait(false))
                     Loop.Post(() =>
                     {
-                        if (node.Incarnation == incarnation && node.Daemon != 0) Truth.Heard(node.Id, status);
+                        if (node.Incarnation == incarnation && node.Daemon != 0) Truth.RecordReport(node.Id, status);
                     });
             }
         }

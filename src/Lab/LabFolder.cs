@@ -35,7 +35,7 @@ public sealed class LabFolder : IDisposable
         for (var attempt = 0; attempt < Attempts; attempt++)
         {
             Directory.CreateDirectory(location);
-            if (Hold(location) is not { } hold) continue;
+            if (TryLock(location) is not { } hold) continue;
             if (File.Exists(LockIn(location))) return new LabFolder(location, hold);
             hold.Dispose();
         }
@@ -50,7 +50,7 @@ public sealed class LabFolder : IDisposable
         var removed = 0;
         foreach (var location in Directory.GetDirectories(Root))
         {
-            using var hold = Hold(location);
+            using var hold = TryLock(location);
             if (hold is null) continue;
             Remove(location);
             removed++;
@@ -117,7 +117,7 @@ public sealed class LabFolder : IDisposable
         }
     }
 
-    private static FileStream? Hold(string location)
+    private static FileStream? TryLock(string location)
     {
         try
         {

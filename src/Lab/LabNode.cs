@@ -20,7 +20,7 @@ internal sealed class LabNode(
     private static readonly TimeSpan BootTimeout = TimeSpan.FromSeconds(20);
 
     private readonly object _gate = new();
-    private ManualResetEventSlim _dark = new(true);
+    private ManualResetEventSlim _poweredOff = new(true);
     private int _enter;
     private int _incarnation;
 
@@ -83,7 +83,7 @@ internal sealed class LabNode(
         if (HasPower) return;
         Directory.CreateDirectory(folder);
         var dark = new ManualResetEventSlim(false);
-        _dark = dark;
+        _poweredOff = dark;
         var script = $"hostname {Name}; mount -t tmpfs tmpfs /run; mkdir -m 1755 /run/resource-agents; " +
             $"ln -s {Shared} {SharedInside}; touch /run/booted; while :; do sleep 86400 & wait $!; done";
         var pidFile = Path.Combine(folder, "power");
@@ -94,7 +94,7 @@ internal sealed class LabNode(
             _ => dark.Set());
         var began = Stopwatch.GetTimestamp();
         int machine;
-        while ((machine = BootedBy(WrittenIn(pidFile))) == 0)
+        while ((machine = BootedBy(ReadPidFile(pidFile))) == 0)
         {
             if (Stopwatch.GetElapsedTime(began) > BootTimeout) throw new IOException($"{Name} does not boot");
             Thread.Sleep(1);
@@ -110,8 +110,8 @@ internal sealed class LabNode(
     {
         if (!HasPower) return;
         _ = Libc.Signal(Machine, Libc.Kill);
-        WakeEntrance();
-        if (!_dark.Wait(BootTimeout)) throw new IOException($"{Name} does not lose its power");
+        ResumeNsenter();
+        if (!_poweredOff.Wait(BootTimeout)) throw new IOException($"{Name} does not lose its power");
         Machine = 0;
         Daemon = 0;
         IsPaused = false;
@@ -139,7 +139,7 @@ internal sealed class LabNode(
         var began = Stopwatch.GetTimestamp();
         while (Daemon == 0 && Stopwatch.GetElapsedTime(began) < BootTimeout && LastExitCode < 0)
         {
-            if (_enter == 0) _enter = WrittenIn(pidFile);
+            if (_enter == 0) _enter = ReadPidFile(pidFile);
             if (_enter != 0) Daemon = Children(_enter).FirstOrDefault();
             if (Daemon == 0) Thread.Sleep(1);
         }
@@ -152,7 +152,7 @@ internal sealed class LabNode(
     {
         if (Daemon == 0) return;
         Signal(Daemon, DaemonDepth, Libc.Kill);
-        WakeEntrance();
+        ResumeNsenter();
         Daemon = 0;
         IsPaused = false;
     }
@@ -174,7 +174,7 @@ internal sealed class LabNode(
     {
         if (Daemon == 0) return;
         Signal(Daemon, DaemonDepth, Libc.Continue);
-        WakeEntrance();
+        ResumeNsenter();
         IsPaused = false;
     }
 
@@ -189,7 +189,7 @@ internal sealed class LabNode(
     /// Resumes nsenter, which stops itself when its child is stopped. A stopped nsenter would not reap its killed
     /// child, and the namespace cannot end until it has, so a paused node could not be fenced.
     /// </summary>
-    private void WakeEntrance()
+    private void ResumeNsenter()
     {
         if (IsPaused && _enter != 0) _ = Libc.Signal(_enter, Libc.Continue);
     }
@@ -214,7 +214,7 @@ internal sealed class LabNode(
         Children(unshare).Find(machine => File.Exists($"/proc/{machine}/root/run/booted") && InOtherMounts(machine));
 
     /// <summary>Reads a number from a file, or returns 0 until the file is completely written.</summary>
-    public static int WrittenIn(string file)
+    public static int ReadPidFile(string file)
     {
         var text = File.Exists(file) ? File.ReadAllText(file) : "";
         return text.EndsWith('\n') ? int.Parse(text, CultureInfo.InvariantCulture) : 0;

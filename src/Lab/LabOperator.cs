@@ -39,7 +39,7 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken ending)
         };
         var request = new ControlRequest(kind.Word, name, id, Force: action == OperatorAction.Leave).For(lifetime);
         var text = CommandStory.TextOf(new OperatorCommand(action, node, subject), lab.Cluster);
-        _ = AskAsync(about == OperatorSubject.Node ? lab[node] : Speaker(), request, text);
+        _ = AskAsync(about == OperatorSubject.Node ? lab[node] : ChooseContactNode(), request, text);
     }
 
     /// <summary>
@@ -51,7 +51,7 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken ending)
     }
 
     // Prefer a quorate node, because the others only store an operator's command and do not carry it out.
-    private LabNode Speaker() =>
+    private LabNode ChooseContactNode() =>
         lab.Nodes.FirstOrDefault(each => lab.Truth.Quorate(each.Id) && !each.IsPaused) ?? lab.Nodes[0];
 
     // The client talks to the node in question, or to another one if that is down.
@@ -70,7 +70,7 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken ending)
 
             var answer = client.AskAsync(request with { Seconds = (int)Timeout.TotalSeconds }, ending);
             lab.Loop.Post(
-                () => lab.Loop.After(Timeout + Grace, () => Expect(answer, speaker, request, wasPaused: false)));
+                () => lab.Loop.After(Timeout + Grace, () => CheckAnswered(answer, speaker, request, wasPaused: false)));
             var said = await answer.ConfigureAwait(false);
             var outcome = said.Outcome ?? (said.Error is null ? OperatorOutcome.Done : OperatorOutcome.Refused);
             Send(CommandStory.Of(text, outcome, said.Error ?? "", said.WasSoAlready, said.Shortfall));
@@ -92,11 +92,11 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken ending)
 
     /// <summary>Records an offence if the answer has not arrived. A paused node is given more time.</summary>
     /// <param name="wasPaused">Whether the node was paused at the previous check.</param>
-    private void Expect(Task answer, LabNode speaker, ControlRequest request, bool wasPaused)
+    private void CheckAnswered(Task answer, LabNode speaker, ControlRequest request, bool wasPaused)
     {
         if (answer.IsCompleted) return;
         if (wasPaused || speaker.IsPaused)
-            lab.Loop.After(Grace, () => Expect(answer, speaker, request, speaker.IsPaused));
+            lab.Loop.After(Grace, () => CheckAnswered(answer, speaker, request, speaker.IsPaused));
         else
             Offence ??= $"{speaker.Name} has not answered in time to the command '{request.Do}'";
     }

@@ -29,7 +29,7 @@ internal sealed class LabRest(LabCluster lab)
     {
         var up = lab.Cluster.AllNodes.Those(lab.Truth.IsUp);
         var isBusy = lab.Calls.IsBusy || lab.Truth.SwitchesAtWork > 0 || !lab.Truth.Booting.IsEmpty
-            || lab.Changes.IsAtWork || (lab.Pacemaker?.Operator.IsAtWork ?? lab.Operator.IsAtWork)
+            || lab.Changes.IsBusy || (lab.Pacemaker?.Operator.IsAtWork ?? lab.Operator.IsAtWork)
             || up.Those(node => IsIdle(node, up)) != up;
         if (isBusy != IsAtRest) return false;
         _since = isBusy ? null : lab.Loop.Age;

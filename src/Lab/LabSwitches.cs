@@ -16,7 +16,7 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
 
     private readonly List<DeviceFault>[] _faults =
         [.. scenario.Cluster.Fencing.Select(_ => new List<DeviceFault>())];
-    private readonly NodeSet[] _cutByIt = new NodeSet[scenario.Cluster.Fencing.Count];
+    private readonly NodeSet[] _cutByDevice = new NodeSet[scenario.Cluster.Fencing.Count];
 
     public bool AreHealthy => Array.TrueForAll(_faults, faults => faults.Count == 0);
 
@@ -145,7 +145,7 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
     /// </summary>
     private bool CutSupply(NodeId target, int device, string why)
     {
-        _cutByIt[device] += target;
+        _cutByDevice[device] += target;
         if (LeavesPower(device))
         {
             ReportPaths(target);
@@ -158,7 +158,7 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
     }
 
     private bool AreSuppliesCut(NodeId node) =>
-        PowerSupplies.AreCut(scenario.Cluster, node, device => _cutByIt[device.Index].Contains(node));
+        PowerSupplies.AreCut(scenario.Cluster, node, device => _cutByDevice[device.Index].Contains(node));
 
     /// <summary>
     /// Forgets the cuts of a machine that has power although all its supplies were cut, because it has been powered on
@@ -167,9 +167,9 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
     private void Refresh(NodeId node)
     {
         if (!lab.Truth.HasPower(node) || !AreSuppliesCut(node)) return;
-        for (var i = 0; i < _cutByIt.Length; i++)
+        for (var i = 0; i < _cutByDevice.Length; i++)
             if (!LeavesPower(i))
-                _cutByIt[i] -= node;
+                _cutByDevice[i] -= node;
     }
 
     private int On((NodeId Node, int Device) target)
@@ -180,7 +180,7 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
             return Done;
         }
 
-        _cutByIt[target.Device] -= target.Node;
+        _cutByDevice[target.Device] -= target.Node;
         ReportPaths(target.Node);
         return Done;
     }
@@ -188,7 +188,7 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
     private bool LeavesPower(int device) => scenario.Cluster.Fencing[device].LeavesPower;
 
     private void ReportPaths(NodeId node) =>
-        lab.Truth.StorageChanged(node, each => _cutByIt[each.Index].Contains(node));
+        lab.Truth.StorageChanged(node, each => _cutByDevice[each.Index].Contains(node));
 
     private async Task<int> StatusAsync(SwitchOrder order, (NodeId Node, int Device) target, CancellationToken gone)
     {
@@ -203,7 +203,7 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
 
     // The management board keeps its power if it was the board itself that switched the chassis off.
     private bool IsBoardDead((NodeId Node, int Device) target) =>
-        !lab.Truth.HasPower(target.Node) && !_cutByIt[target.Device].Contains(target.Node);
+        !lab.Truth.HasPower(target.Node) && !_cutByDevice[target.Device].Contains(target.Node);
 
     // Returns the device's next target, as if two cables were swapped, or the same node if there is no other.
     private NodeId Neighbour((NodeId Node, int Device) asked)
@@ -227,6 +227,6 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
             lab.Report(by, new FenceAnswered(target.Node, PowerOutcome.Off));
         Refresh(seen);
         var isDark = !LeavesPower(target.Device) && !lab.Truth.HasPower(seen);
-        return lies || isDark || _cutByIt[target.Device].Contains(seen) ? IsOff : Done;
+        return lies || isDark || _cutByDevice[target.Device].Contains(seen) ? IsOff : Done;
     }
 }

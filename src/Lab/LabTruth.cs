@@ -118,7 +118,7 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
         lab.Network.Cables.AreHealthy(left, right);
 
     public bool AreCutForGood(NodeId left, NodeId right) =>
-        lab.Network.Cables[left, right].IsCutForGood || lab.Network.Cables[right, left].IsCutForGood;
+        lab.Network.Cables[left, right].IsCutUntilRepaired || lab.Network.Cables[right, left].IsCutUntilRepaired;
 
     public NodeReport ReportOf(NodeId node) => IsUp(node) ? _reports[node.Index] : default;
 
@@ -191,17 +191,17 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
     public TimeSpan? TroubledSince(NodeId node) => _troubledSince[node.Index];
 
     /// <summary>Records that a scenario has made a resource's agent fail, or has killed the resource.</summary>
-    public void Broke(int resource) => _wasBroken[resource] = true;
+    public void MarkBroken(int resource) => _wasBroken[resource] = true;
 
-    public void Heard(NodeId node, NodeStatus status)
+    public void RecordReport(NodeId node, NodeStatus status)
     {
         _statuses[node.Index] = status;
         _lastIncarnations[node.Index] = status.Incarnation;
         var view = RemoteNodes.Contains(node) ? null : status.View?.In(lab.Cluster);
-        Heard(node, new NodeReport(view, status.Quorate, status.Stable));
+        RecordReport(node, new NodeReport(view, status.Quorate, status.Stable));
     }
 
-    public void Heard(NodeId node, NodeReport report)
+    public void RecordReport(NodeId node, NodeReport report)
     {
         _reports[node.Index] = report;
         if (report.View is { } installed)
@@ -220,7 +220,7 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
             return;
         }
 
-        Trouble(node);
+        MarkTroubled(node);
         foreach (var resource in (ReadOnlySpan<ResourceTruth>)[.. _resources, .. _promotions])
         {
             resource.Lost(node, Now);
@@ -231,12 +231,12 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
     public void DaemonEnded(NodeId node)
     {
         Forget(node);
-        Trouble(node);
+        MarkTroubled(node);
     }
 
     public void DiskReplaced(NodeId node) => _firstIncarnations[node.Index].Add(_lastIncarnations[node.Index] + 1);
 
-    public void Trouble(NodeId node) => _troubledSince[node.Index] ??= lab.Loop.Now;
+    public void MarkTroubled(NodeId node) => _troubledSince[node.Index] ??= lab.Loop.Now;
 
     public void MarkHealthy(NodeId node) => _troubledSince[node.Index] = null;
 
@@ -254,9 +254,9 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
         foreach (var node in lab.Nodes)
         {
             var files = LabAgents.StateFilesOn(node, resource);
-            changed |= See(_resources[resource.Index], node.Id, files.Length > 0);
+            changed |= UpdateActive(_resources[resource.Index], node.Id, files.Length > 0);
             if (resource.IsPromotable)
-                changed |= See(_promotions[resource.Index], node.Id, files.Any(LabAgents.IsPromoted));
+                changed |= UpdateActive(_promotions[resource.Index], node.Id, files.Any(LabAgents.IsPromoted));
         }
 
         var up = NodeSet.Empty;
@@ -280,7 +280,7 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
     /// <summary>
     /// Records whether a resource, or one of its roles, is active on a node. Returns true if that has changed.
     /// </summary>
-    private bool See(ResourceTruth truth, NodeId node, bool active)
+    private bool UpdateActive(ResourceTruth truth, NodeId node, bool active)
     {
         if (active == truth.PresentOn.Contains(node)) return false;
         if (active) truth.Started(node, Now);
@@ -324,7 +324,7 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
             else if (entry is { Action: "promote", Outcome: "begins" }) _promotions[resource.Index].StartBegins(node);
             else if (entry is { Action: "start" or "migrate_from", Outcome: "begins" })
                 _resources[resource.Index].StartBegins(node);
-            else if (entry.Outcome is not ("0" or "begins")) Broke(resource.Index);
+            else if (entry.Outcome is not ("0" or "begins")) MarkBroken(resource.Index);
         }
     }
 }

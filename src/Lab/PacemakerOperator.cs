@@ -59,27 +59,27 @@ internal sealed class PacemakerOperator(LabCluster lab, LabShell shell, string s
         OperatorAction.Unstandby => $"crm_attribute --node {node} --name standby --delete",
         OperatorAction.Maintenance => $"crm_attribute --node {node} --name maintenance --update on",
         OperatorAction.Unmaintenance => $"crm_attribute --node {node} --name maintenance --delete",
-        OperatorAction.Disable => $"{OfGroup(subject)} --meta -p target-role -v Stopped",
-        OperatorAction.Enable => $"{OfGroup(subject)} --meta -p target-role -v Started",
-        OperatorAction.Unmanage => $"{OfGroup(subject)} --meta -p is-managed -v false",
-        OperatorAction.Manage => $"{OfGroup(subject)} --meta -p is-managed -v true",
-        OperatorAction.Move => $"{OfGroup(subject)} --move --node {node}"
+        OperatorAction.Disable => $"{GroupCommand(subject)} --meta -p target-role -v Stopped",
+        OperatorAction.Enable => $"{GroupCommand(subject)} --meta -p target-role -v Started",
+        OperatorAction.Unmanage => $"{GroupCommand(subject)} --meta -p is-managed -v false",
+        OperatorAction.Manage => $"{GroupCommand(subject)} --meta -p is-managed -v true",
+        OperatorAction.Move => $"{GroupCommand(subject)} --move --node {node}"
             + (lab.Cluster.Groups[subject].CloneOptions is { IsPromotable: true } ? " --promoted" : ""),
-        OperatorAction.Ban => $"{OfGroup(subject)} --ban --node {node}",
-        OperatorAction.Unmove => $"{OfGroup(subject)} --clear",
+        OperatorAction.Ban => $"{GroupCommand(subject)} --ban --node {node}",
+        OperatorAction.Unmove => $"{GroupCommand(subject)} --clear",
         // Without --force, cleanup and refresh would act on the resource's whole group.
-        OperatorAction.Cleanup => $"{OfResource(subject)} --cleanup --force",
-        OperatorAction.Refresh => $"{OfResource(subject)} --refresh --force",
-        OperatorAction.Restart => $"{OfResource(subject)} --restart",
+        OperatorAction.Cleanup => $"{ResourceCommand(subject)} --cleanup --force",
+        OperatorAction.Refresh => $"{ResourceCommand(subject)} --refresh --force",
+        OperatorAction.Restart => $"{ResourceCommand(subject)} --restart",
         _ => throw new InvariantViolation($"Pacemaker was asked for {action}, which was to be refused"),
     };
 
-    private string OfGroup(int index) =>
+    private string GroupCommand(int index) =>
         $"crm_resource --resource {Aliases.GroupIn(lab.Deployed, lab.Cluster.Groups[index].Id)}"
         + (lab.Cluster.Groups[index].CloneOptions is null ? "" : SchedulerModel.CloneEnding);
 
-    private string OfResource(int index) => lab.Cluster.FindGroup(lab.Cluster.Resources[index].Id) is >= 0 and var group
-        ? OfGroup(group)
+    private string ResourceCommand(int index) => lab.Cluster.FindGroup(lab.Cluster.Resources[index].Id) is >= 0 and var group
+        ? GroupCommand(group)
         : $"crm_resource --resource {Aliases.In(lab.Deployed, lab.Cluster.Resources[index].Id)}";
 
     private void StopAll(NodeSet nodes, Action<ClientAnswer?> then)
@@ -102,7 +102,7 @@ internal sealed class PacemakerOperator(LabCluster lab, LabShell shell, string s
         {
             _open--;
             var isDone = result is { End: ChildEnd.Exited, Code: 0 };
-            if (!isDone) lab.Report(node: null, CommandStory.NoEffect(line, result.LastWord));
+            if (!isDone) lab.Report(node: null, CommandStory.NoEffect(line, result.LastErrorLine));
             then?.Invoke(isDone);
         }));
     }

@@ -69,7 +69,7 @@ internal sealed class PacemakerStack
             if ((view?.Id, view?.Nodes, log.IsQuorate, log.IsIdle)
                 == (last.View?.Id, last.View?.Nodes, last.IsQuorate, last.IsIdle))
                 continue;
-            _lab.Truth.Heard(node, new NodeReport(view, log.IsQuorate, log.IsIdle));
+            _lab.Truth.RecordReport(node, new NodeReport(view, log.IsQuorate, log.IsIdle));
             changed = true;
         }
 

@@ -39,7 +39,7 @@ internal static class Program
         var settings = HttpSettings.From(parsed);
         var routes = new Routes();
         List<Func<CancellationToken, Task>> work = [stop => Task.Delay(Timeout.Infinite, stop)];
-        Faces.Add(parsed, routes, work, Console.Error);
+        MonitorServices.Add(parsed, routes, work, Console.Error);
         if (!await ListenerArguments.WaitForAddressAsync(settings.Listen, Console.Error, signalled)) return;
         await using var server = await HttpServer.StartAsync(settings, routes, Console.Error);
         Console.WriteLine($"listening on {server.Address}");

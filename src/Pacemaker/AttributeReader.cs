@@ -41,7 +41,7 @@ internal sealed class AttributeReader
     {
         var role = element.Value(name, CibValue.RoleOf) ?? default;
         // In a cluster file only a monitor can have this role.
-        if (role == Resources.Scheduling.Role.Stopped && element.Name != "op") element.Without(name);
+        if (role == Resources.Scheduling.Role.Stopped && element.Name != "op") element.IgnoreAttributes(name);
         return role;
     }
 
@@ -54,7 +54,7 @@ internal sealed class AttributeReader
     /// own name.
     /// </summary>
     public static (string Name, string? Value) Pair(CibElement pair) =>
-        (pair.Without("id")["name"] ?? pair.Target.Text("name"), pair.Ask()["value"]);
+        (pair.IgnoreAttributes("id")["name"] ?? pair.Target.Text("name"), pair.MarkRead()["value"]);
 
     private AttributeBlock Block(CibElement element) => From(element, new AttributeBlock(
         element.Id,
@@ -62,7 +62,7 @@ internal sealed class AttributeReader
         element.Child("rule") is { } rule ? Rule(rule) : null,
         [.. PairsOf(element).Select(Pair).Select(pair => KeyValuePair.Create(pair.Name, pair.Value ?? ""))]));
 
-    private Condition Condition(CibElement element) => element.Without("id").Name switch
+    private Condition Condition(CibElement element) => element.IgnoreAttributes("id").Name switch
     {
         "expression" => new AttributeCondition(
             element.Text("attribute"), element.Text("operation"), element["value"], element.Text("type"),
@@ -79,8 +79,8 @@ internal sealed class AttributeReader
         var start = element.Value("start", Durations.Date);
         var end = element.Value("end", Durations.Date);
         if (element.Child("duration") is { } duration && start is { } since)
-            end = Durations.Add(since, duration.Without("id"));
-        var specification = element.Child("date_spec") is { } parts ? Specification(parts.Without("id")) : null;
+            end = Durations.Add(since, duration.IgnoreAttributes("id"));
+        var specification = element.Child("date_spec") is { } parts ? Specification(parts.IgnoreAttributes("id")) : null;
         return new DateCondition(
             element.Word("operation", "in_range", "gt", "lt", "date_spec") ?? "in_range",
             start?.ToUnixTimeSeconds(), end?.ToUnixTimeSeconds(), specification);

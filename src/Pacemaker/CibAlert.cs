@@ -18,11 +18,11 @@ internal sealed record CibAlert(
         return new CibAlert(
             SettingsOf(alert, "path"),
             [.. Enum.GetValues<AlertKind>().Where(kind => selection?.Child(ElementOf(kind)) is not null)],
-            [.. attributes.Select(each => each.Without("id").Text("name"))],
+            [.. attributes.Select(each => each.IgnoreAttributes("id").Text("name"))],
             [.. alert.Children("recipient").Select(each => SettingsOf(each, "value"))]);
 
         CibAlertSettings SettingsOf(CibElement element, string key) => new(
-            element.Without("id", "description"), element.Text(key), sets.Blocks(element, "meta_attributes"),
+            element.IgnoreAttributes("id", "description"), element.Text(key), sets.Blocks(element, "meta_attributes"),
             sets.Blocks(element, "instance_attributes"));
     }
 

@@ -22,7 +22,7 @@ internal sealed class CibElement(string kind, int line, CibElement? parent, CibA
 
     public string Id => this["id"] ?? "";
 
-    public bool IsAsked { get; private set; }
+    public bool IsRead { get; private set; }
 
     /// <summary>The element that this element's <c>id-ref</c> refers to, or this element if there is none.</summary>
     public CibElement Target => _referred ?? this;
@@ -64,19 +64,19 @@ internal sealed class CibElement(string kind, int line, CibElement? parent, CibA
     public void ReferTo(IEnumerable<CibElement> named)
     {
         _referred = named.FirstOrDefault(each => each.Name == Name);
-        if (_referred is not null) Without("id").Mark("id-ref", CibUse.Read);
+        if (_referred is not null) IgnoreAttributes("id").Mark("id-ref", CibUse.Read);
     }
 
     public string Text(string name, string otherwise = "") => this[name] ?? otherwise;
 
     /// <summary>Returns the value of an attribute as a span, which is empty if the attribute is missing.</summary>
-    public ReadOnlySpan<char> Letters(string name) => this[name];
+    public ReadOnlySpan<char> AttributeSpan(string name) => this[name];
 
     /// <summary>Parses an integer. Returns zero if the text is not a number.</summary>
     public static long NumberIn(ReadOnlySpan<char> text) =>
         long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) ? number : 0;
 
-    public long Number(string name) => NumberIn(Letters(name));
+    public long Number(string name) => NumberIn(AttributeSpan(name));
 
     /// <summary>Parses an attribute. Returns null if it is missing or invalid.</summary>
     public T? Value<T>(string name, Func<string, T?> parse) where T : struct
@@ -99,7 +99,7 @@ internal sealed class CibElement(string kind, int line, CibElement? parent, CibA
     /// <summary>
     /// Marks attributes as ignored, because no plan depends on them. An import still has to account for them.
     /// </summary>
-    public CibElement Without(params ReadOnlySpan<string> names)
+    public CibElement IgnoreAttributes(params ReadOnlySpan<string> names)
     {
         foreach (ref var attribute in attributes.AsSpan())
             if (names.Contains(attribute.Name))
@@ -113,20 +113,20 @@ internal sealed class CibElement(string kind, int line, CibElement? parent, CibA
         var found = new List<CibElement>(_children.Count);
         foreach (var child in _children)
             if (names.Contains(child.Name))
-                found.Add(child.Ask());
+                found.Add(child.MarkRead());
         return found;
     }
 
     /// <summary>
     /// Returns the first child with this name, and marks it as asked for. A second one stays unmarked.
     /// </summary>
-    public CibElement? Child(string name) => _children?.Find(child => child.Name == name)?.Ask();
+    public CibElement? Child(string name) => _children?.Find(child => child.Name == name)?.MarkRead();
 
     /// <summary>Marks this element as asked for.</summary>
     /// <returns>Its <see cref="Target"/>.</returns>
-    public CibElement Ask()
+    public CibElement MarkRead()
     {
-        IsAsked = true;
+        IsRead = true;
         return Target;
     }
 
@@ -142,7 +142,7 @@ internal sealed class CibElement(string kind, int line, CibElement? parent, CibA
                 remarks.Add(new CibRemark(attribute.Line, $"{Name} {attribute.Name}"));
         if (_digested is { } digested) remarks.AddRange(digested.Remarks);
         foreach (var child in Content)
-            if (child.IsAsked) child.Report(remarks);
+            if (child.IsRead) child.Report(remarks);
             else remarks.Add(new CibRemark(child.Line, child.Name));
     }
 

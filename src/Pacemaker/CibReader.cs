@@ -29,7 +29,7 @@ public static class CibReader
     internal static (SchedulerInput Input, CibTree Tree) ReadTree(string text, long now)
     {
         var root = CibParser.Parse(text);
-        root.Without(
+        root.IgnoreAttributes(
             "admin_epoch", "epoch", "num_updates", "validate-with", "crm_feature_set", "cib-last-written",
             "update-origin", "update-client", "update-user", "remote-tls-port", "remote-clear-port", "ccm_transition",
             "generated", "num_peers", "cib_feature_revision", "ignore_dtd",
@@ -71,7 +71,7 @@ public static class CibReader
     [
         .. from level in configuration?.Child("fencing-topology")?.Children("fencing-level") ?? []
            select new CibFencingLevel(
-               level.Without("id"), level.Value("index", CibValue.Count) ?? 0, level["target"], level["target-pattern"],
+               level.IgnoreAttributes("id"), level.Value("index", CibValue.Count) ?? 0, level["target"], level["target-pattern"],
                (level["target-attribute"], level["target-value"]),
                level.Text("devices").Split([',', ' '], StringSplitOptions.RemoveEmptyEntries)),
     ];
@@ -81,7 +81,7 @@ public static class CibReader
     private static List<NodeDefinition> Nodes(AttributeReader sets, CibElement? configuration) =>
     [
         .. from node in configuration?.Child("nodes")?.Children("node") ?? []
-           let name = node.Without("description").Text("uname", node.Id)
+           let name = node.IgnoreAttributes("description").Text("uname", node.Id)
            let kind = node.Word("type", "member", "normal", "remote") == "remote" ? NodeKind.Remote : NodeKind.Member
            select sets.From(node, new NodeDefinition(node.Id, name, kind)
            {

@@ -19,7 +19,7 @@ internal static class CibStructure
     /// <exception cref="XmlException">The CIB breaks a rule or exceeds a limit.</exception>
     public static void Check(CibElement root, SchedulerInput input)
     {
-        var all = root.Subtree.Where(each => each.IsAsked).ToList();
+        var all = root.Subtree.Where(each => each.IsRead).ToList();
         var resources = all.FindAll(IsResource);
         CheckNames(resources, each => each.Peek("id"));
         CheckNames(all.Where(each => each.Name == "node"), each => each.Peek("uname") ?? each.Peek("id"));
@@ -71,7 +71,7 @@ internal static class CibStructure
     }
 
     private static bool IsResource(CibElement element) =>
-        element is { IsAsked: true, Name: "primitive" or "group" or "clone" or "master" or "bundle" };
+        element is { IsRead: true, Name: "primitive" or "group" or "clone" or "master" or "bundle" };
 
     private static void CheckNames(IEnumerable<CibElement> elements, Func<CibElement, string?> nameOf)
     {

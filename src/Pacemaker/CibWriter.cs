@@ -8,7 +8,7 @@ namespace Ocf.Pacemaker;
 /// <summary>Writes a <see cref="ClusterDescription"/> as a CIB, which Pacemaker's tools and ours read.</summary>
 public sealed class CibWriter
 {
-    private readonly HashSet<string> _taken = [];
+    private readonly HashSet<string> _usedIds = [];
     private int _ids;
 
     private CibWriter()
@@ -29,7 +29,7 @@ public sealed class CibWriter
     internal static XElement Tree(ClusterConfiguration cluster, SchedulerInput input)
     {
         var writer = new CibWriter();
-        writer._taken.UnionWith(cluster.Alerts.Select(each => each.Id).Concat(input.Resources.SelectMany(IdsIn)));
+        writer._usedIds.UnionWith(cluster.Alerts.Select(each => each.Id).Concat(input.Resources.SelectMany(IdsIn)));
         var levels = cluster.Topology.GroupBy(level => level.Target).SelectMany(same => same.Select((level, i) =>
             writer.Element(
                 "fencing-level", ("target", cluster.NameOf(level.Target)), ("index", i + 1),
@@ -168,7 +168,7 @@ public sealed class CibWriter
     private XElement Element(string name, params object?[] parts)
     {
         do _ids++;
-        while (_taken.Contains($"Ocf-{_ids}"));
+        while (_usedIds.Contains($"Ocf-{_ids}"));
         var element = new XElement(name, new XAttribute("id", $"Ocf-{_ids}"));
         foreach (var part in parts)
             if (part is (string key, var value))

@@ -114,7 +114,7 @@ internal sealed class ConstraintReader
             element.Word("action", Actions),
             AttributeReader.Role(element, "role"),
             element.Value("score", CibValue.Score));
-        element.Without("id", "ordering", "kind").Without(unused);
+        element.IgnoreAttributes("id", "ordering", "kind").IgnoreAttributes(unused);
         return set;
     }
 }

@@ -8,7 +8,7 @@ internal static class ContainerReader
     public static ContainerDefinition Read(CibElement bundle)
     {
         var engine = bundle.Children("docker", "podman", "rkt") is [var first, ..] ? first : null;
-        var network = bundle.Child("network")?.Without("control-port", "add-host", "id");
+        var network = bundle.Child("network")?.IgnoreAttributes("control-port", "add-host", "id");
         var promoted = Number("promoted-max", Number("masters", otherwise: 0));
         var address = network?["ip-range-start"];
         var folders = bundle.Child("storage")?.Children("storage-mapping") ?? [];
@@ -38,12 +38,12 @@ internal static class ContainerReader
 
         // With source-dir-root, each replica gets its own subdirectory.
         string? Source(CibElement folder) =>
-            folder.Without("id")["source-dir"] ?? $"{folder["source-dir-root"]}/{bundle.Id}-${{instance}}";
+            folder.IgnoreAttributes("id")["source-dir"] ?? $"{folder["source-dir-root"]}/{bundle.Id}-${{instance}}";
     }
 
     private static string Port(CibElement mapping, bool hasAddress)
     {
-        var outer = mapping.Without("id")["port"] ?? mapping["range"];
+        var outer = mapping.IgnoreAttributes("id")["port"] ?? mapping["range"];
         return "-p " + Joined(':', hasAddress ? "${address}" : null, outer, mapping["internal-port"] ?? outer);
     }
 

@@ -53,7 +53,7 @@ internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClon
                 },
                 each => $"{string.Join(' ', each.Firsts)} {each with { Id = "" }}"),
         };
-        return _differ ? input with { Colocations = [.. input.Colocations, .. Apart()] } : folded;
+        return _differ ? input with { Colocations = [.. input.Colocations, .. AntiColocations()] } : folded;
     }
 
     private bool IsPart(string id) => _instances.Any(instance => instance.Has(id));
@@ -104,7 +104,7 @@ internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClon
     /// Returns the anti-colocations that keep separate instances on different nodes. Colocations can express a limit of
     /// one instance per node, but no other limit.
     /// </summary>
-    private IEnumerable<ColocationConstraint> Apart() =>
+    private IEnumerable<ColocationConstraint> AntiColocations() =>
         from later in clone is { NodeMax: 1, PromotedMax: 0 } ? _instances : []
         from first in _instances.TakeWhile(each => each.Index < later.Index)
         select new ColocationConstraint(

@@ -19,7 +19,7 @@ internal static class ResourcePattern
                where match.Success != isInverted
                select location with { Resources = [id], Rules = [.. location.Rules.Select(rule => Fill(rule, match))] },
         ];
-        if (expanded.Count == 0) element.Without("rsc-pattern");
+        if (expanded.Count == 0) element.IgnoreAttributes("rsc-pattern");
         return expanded;
     }
 

@@ -21,7 +21,7 @@ internal sealed class ResourceReader(AttributeReader sets, CibElement? configura
         return [.. (all?.Children("primitive", "group", "clone", "master", "bundle") ?? []).Select(Resource)];
     }
 
-    private ResourceDefinition Resource(CibElement element) => element.Without("description").Name switch
+    private ResourceDefinition Resource(CibElement element) => element.IgnoreAttributes("description").Name switch
     {
         "primitive" => Primitive(element),
         "group" => Outer(element, ResourceKind.Group),
@@ -88,10 +88,10 @@ internal sealed class ResourceReader(AttributeReader sets, CibElement? configura
     }
 
     private List<OperationDefinition> Operations(CibElement? element) =>
-        element?.Child("operations") is not { } list ? [] : [.. list.Without("id").Children("op").Select(Operation)];
+        element?.Child("operations") is not { } list ? [] : [.. list.IgnoreAttributes("id").Children("op").Select(Operation)];
 
     private OperationDefinition Operation(CibElement element) => sets.From(element, new OperationDefinition(
-        element.Without("description", "start-delay", "interval-origin", "record-pending").Id,
+        element.IgnoreAttributes("description", "start-delay", "interval-origin", "record-pending").Id,
         element.Text("name"),
         (long?)element.Value("interval", CibValue.Time)?.TotalMilliseconds
             ?? Math.Clamp(Written.Milliseconds(element.Peek("interval") ?? ""), 0, int.MaxValue),

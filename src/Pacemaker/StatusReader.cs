@@ -14,7 +14,7 @@ internal sealed class StatusReader
         Tickets =
         [
             .. (status?.Child("tickets")?.Children("ticket_state") ?? []).Select(ticket => new TicketState(
-                ticket.Without("last-granted").Id, IsTrue(ticket["granted"]), IsTrue(ticket["standby"]))),
+                ticket.IgnoreAttributes("last-granted").Id, IsTrue(ticket["granted"]), IsTrue(ticket["standby"]))),
         ];
     }
 
@@ -26,7 +26,7 @@ internal sealed class StatusReader
 
     private NodeRecord Node(CibElement element)
     {
-        element.Without("ha", "crm-debug-origin", "crm_feature_set", "node_unclean", "shutdown");
+        element.IgnoreAttributes("ha", "crm-debug-origin", "crm_feature_set", "node_unclean", "shutdown");
         return new NodeRecord(
             element.Id,
             element.Text("uname", element.Id),
@@ -38,8 +38,8 @@ internal sealed class StatusReader
             IsTrue(element["remote_node"]),
             element["node_fenced"] is { } fenced && fenced != "0" && fenced != "false",
             IsTrue(element["node_in_maintenance"]),
-            _sets.Blocks(element.Child("transient_attributes")?.Without("id"), "instance_attributes"),
-            element.Child("lrm")?.Without("id").Child("lrm_resources")?.Without("id").Records ?? []);
+            _sets.Blocks(element.Child("transient_attributes")?.IgnoreAttributes("id"), "instance_attributes"),
+            element.Child("lrm")?.IgnoreAttributes("id").Child("lrm_resources")?.IgnoreAttributes("id").Records ?? []);
     }
 
     public static ResourceRecord Resource(CibElement element) => new(
@@ -67,7 +67,7 @@ internal sealed class StatusReader
             element.Text("operation"),
             element.Number("interval"),
             (int)element.Number("rc-code"),
-            ExpectedCode(element.Letters("transition-key")),
+            ExpectedCode(element.AttributeSpan("transition-key")),
             (OperationStatus)element.Number("op-status"),
             (int)element.Number("call-id"),
             element.Number("last-rc-change") is not 0 and var time ? time : element.Number("last_rc_change"),
@@ -80,7 +80,7 @@ internal sealed class StatusReader
             SecureDigest = element["op-secure-digest"],
             SecureParameters = element["op-secure-params"],
         };
-        element.Without("operation_key", "crm-debug-origin", "crm_feature_set", "transition-magic", "on_node",
+        element.IgnoreAttributes("operation_key", "crm-debug-origin", "crm_feature_set", "transition-magic", "on_node",
             "exit-reason", "last-run", "last_run", "exec-time", "exec_time", "queue-time", "queue_time",
             "migrate_from");
         return record;

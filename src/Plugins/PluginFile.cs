@@ -23,7 +23,7 @@ internal static partial class PluginFile
     private const int RegularFile = 0x8000;
 
     // O_NONBLOCK and O_CLOEXEC. Without the former, opening a FIFO would block until it has a writer.
-    private const int ReadAtOnce = 0x800 | 0x80000;
+    private const int NonBlockingOpenFlags = 0x800 | 0x80000;
 
     /// <exception cref="PluginRefused">The path is not a regular file, or another user may have written it.</exception>
     public static byte[] Read(string path)
@@ -39,7 +39,7 @@ internal static partial class PluginFile
     [SupportedOSPlatform("linux")]
     private static SafeFileHandle OpenChecked(string path)
     {
-        var file = Open(path, ReadAtOnce);
+        var file = Open(path, NonBlockingOpenFlags);
         if (file.IsInvalid) throw new PluginRefused($"{path}: {Marshal.GetLastPInvokeErrorMessage()}");
         Check(path, file);
         return file;

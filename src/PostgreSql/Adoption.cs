@@ -64,7 +64,7 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
         var text = string.Join('\n', [options.Settings, .. options.Rules]);
         if (text == "" || ServerFiles.Peek(tried) == text) return;
         if (new SettingsTrial(paths).Run(TrialOfChange()) is { } fault) throw Refusal(fault);
-        if (Directory.Exists(paths.Home)) ServerFiles.Keep(tried, text);
+        if (Directory.Exists(paths.Home)) ServerFiles.WriteIfChanged(tried, text);
     }
 
     public void TakeOver()
@@ -72,7 +72,7 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
         if (new KeeperProcess(paths).HasProcesses)
             throw Refusal($"the resource {paths.Owner} runs in {paths.Data}: set another 'pgdata' and 'port'");
         ServerFiles.CreateFolders(paths, context.Options.User, UnlinkedWal is { } wal ? [wal] : []);
-        ServerFiles.Keep(paths.InHome("PG_VERSION"), $"{Version}\n");
+        ServerFiles.WriteIfChanged(paths.InHome("PG_VERSION"), $"{Version}\n");
         if (paths.Owner == "" && paths.HasData)
         {
             paths.RememberConfig();

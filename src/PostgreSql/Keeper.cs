@@ -62,7 +62,7 @@ internal sealed class Keeper : IDisposable
             using var keeper = new Keeper(context, self.Id, paths, cluster);
             keeper.Loop();
         }
-        catch (Exception fault) when (fault is ServerEnded || IsOfWorld(fault))
+        catch (Exception fault) when (fault is ServerEnded || IsIoError(fault))
         {
             ServerLog.Write(fault.Message);
             // Report the copy as down. In maintenance mode no monitor notices the failure, and the last report would
@@ -82,7 +82,7 @@ internal sealed class Keeper : IDisposable
         _server.Dispose();
     }
 
-    private static bool IsOfWorld(Exception fault) => fault is IOException or UnauthorizedAccessException;
+    private static bool IsIoError(Exception fault) => fault is IOException or UnauthorizedAccessException;
 
     private void Wake() => _news.Set();
 
@@ -98,7 +98,7 @@ internal sealed class Keeper : IDisposable
                 sinceRound.Restart();
                 _news.WaitOne(pause);
             }
-            catch (Exception fault) when (IsOfWorld(fault) && sinceRound.Elapsed < ManagedServer.Timeout)
+            catch (Exception fault) when (IsIoError(fault) && sinceRound.Elapsed < ManagedServer.Timeout)
             {
                 // An administrator may have ended the session. If the server has ended, the next round finds that.
                 Log(fault.Message);
@@ -272,7 +272,7 @@ internal sealed class Keeper : IDisposable
                 default: throw new UnreachableException($"{step}");
             }
         }
-        catch (Exception fault) when (IsOfWorld(fault))
+        catch (Exception fault) when (IsIoError(fault))
         {
             // The state after a half-done step is unknown, so fail and let the manager stop the instance.
             throw new ServerEnded(fault.Message);

@@ -92,7 +92,7 @@ internal sealed class KeeperGoal(CopyContext first, Action wake)
         lock (_gate)
         {
             // Ignore invalid parameters, so that a monitor that has them does not stop a working server.
-            if (new CopyContext(words[1..]) is { Self: not null, Options.AreRight: true } context) Context = context;
+            if (new CopyContext(words[1..]) is { Self: not null, Options.AreValid: true } context) Context = context;
             code = Answer(words[0], action.Socket);
         }
 

@@ -74,7 +74,7 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
             : $"{record.Former?.Successor?.Version}";
         if (permit == _permit) return;
         if (permit == "") File.Delete(paths.PermitFile);
-        else ServerFiles.Keep(paths.PermitFile, permit);
+        else ServerFiles.WriteIfChanged(paths.PermitFile, permit);
         _permit = permit;
     }
 

@@ -30,7 +30,7 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     public DiskRoom Room { get; private set; }
 
     /// <inheritdoc cref="CopyDetails.OwnsArchive"/>
-    public bool OwnsArchive => _ownership.IsShown;
+    public bool OwnsArchive => _ownership.IsOwnershipProven;
 
     /// <summary>Set when the parameters have changed.</summary>
     public bool IsDue { get; set; }

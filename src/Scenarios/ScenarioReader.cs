@@ -52,7 +52,7 @@ public static class ScenarioReader
         var workloadNode = file.Get("workload");
         var stepsNode = file.Require("steps");
         var expectNode = file.Require("expect");
-        file.NotYet("version");
+        file.MarkUnsupported("version");
         file.Finish();
 
         var stepIds = StepReader.Ids(values, stepsNode);

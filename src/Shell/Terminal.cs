@@ -29,7 +29,7 @@ internal sealed class Terminal(TextWriter output, TextWriter error)
     public DryRunReport DryRun { get; set; } = new();
 
     /// <summary>How often a progress line is written if <see cref="Error"/> is a file. Null means never.</summary>
-    public TimeSpan? LogsEvery { get; init; }
+    public TimeSpan? ProgressLogInterval { get; init; }
 
     /// <summary>
     /// Whether output may be coloured. Colour is never the only signal: every verdict is also written as a word.
@@ -77,7 +77,7 @@ internal sealed class Terminal(TextWriter output, TextWriter error)
             Columns = () => Console.WindowWidth is > 0 and var width ? width : LineWrapping.UsualColumns,
             MayAsk = !Console.IsInputRedirected && !Console.IsOutputRedirected && !Console.IsErrorRedirected,
             ErrorIsLive = capable && !Console.IsErrorRedirected,
-            LogsEvery = TimeSpan.FromSeconds(30),
+            ProgressLogInterval = TimeSpan.FromSeconds(30),
             UseColor = live && string.IsNullOrEmpty(Environment.GetEnvironmentVariable("NO_COLOR")),
         };
     }

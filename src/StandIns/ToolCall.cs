@@ -5,7 +5,7 @@ internal sealed class ToolCall
 {
     private const string Common = "verbose|V version|$ ";
 
-    private const string OfAttributes = "node|N|U|uname= lifetime|l= query|G|get-value update|v|attr-value= "
+    private const string AttributeOptions = "node|N|U|uname= lifetime|l= query|G|get-value update|v|attr-value= "
         + "delete|D|delete-attr quiet|q|Q default|d= id|i|attr-id= ";
 
     private readonly Dictionary<string, string> _options = [];
@@ -69,8 +69,8 @@ internal sealed class ToolCall
     /// <summary>The spellings of each option. <c>=</c> marks one with a value, and <c>?</c> an optional one.</summary>
     private static string SyntaxOf(string tool) => tool switch
     {
-        "crm_master" => OfAttributes + "resource|r=",
-        "crm_attribute" => OfAttributes + "name|n|attr-name= type|t= set-name|s= utilization|z promotion|p?",
+        "crm_master" => AttributeOptions + "resource|r=",
+        "crm_attribute" => AttributeOptions + "name|n|attr-name= type|t= set-name|s= utilization|z promotion|p?",
         "attrd_updater" => "name|n= update|U|v|B|update-both= update-delay|Y query|Q delete|D refresh|R delay|d= "
             + "node|N= all|A lifetime|l= private|p set|s= section|S= quiet|q",
         "crm_node" => "name|n list|l partition|p quorum|q cluster-id|i name-for-id|N= quiet|Q",

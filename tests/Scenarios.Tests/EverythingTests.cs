@@ -96,7 +96,7 @@ public sealed class EverythingTests
             from one in all.Index()
             from other in all.Skip(one.Index + 1)
             let haveMet = one.Item.Seeds.Overlaps(other.Seeds)
-            where haveMet != one.Item.Feature.CanMeet(other.Feature)
+            where haveMet != one.Item.Feature.IsCompatibleWith(other.Feature)
                 && (haveMet || (long)one.Item.Seeds.Count * other.Seeds.Count >= ExpectedMeetings * Seeds)
             select $"{one.Item.Feature.Name} + {other.Feature.Name}: {(haveMet ? "met" : "never met")}");
 

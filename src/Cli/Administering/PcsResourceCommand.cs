@@ -67,7 +67,7 @@ internal static class PcsResourceCommand
     /// <summary>An agent may give its promotion score only later, so a missing promotion is no failure.</summary>
     private static async Task WarnIfNotPromotedAsync(RunningCluster cluster, string id, Terminal terminal)
     {
-        await cluster.Client.Orders.SettleAsync(cluster.Rest, cluster.Stop);
+        await cluster.Client.Orders.SettleAsync(cluster.RemainingTime, cluster.Stop);
         var parts = (await cluster.StatusAsync()).Resources.Where(each => each.IsPartOf(id));
         if (!parts.SelectMany(each => each.Instances).Any(each => each.State == ResourceState.Promoted))
             terminal.Error.WriteLine($"warning: no instance of {id} is promoted yet; 'ocf why {id}' explains");

@@ -27,7 +27,7 @@ internal static class CancelCommand
     private static async Task RunAsync(RunningCluster cluster, bool isDryRun, Terminal terminal)
     {
         var decided = await cluster.Client.Configuration.CallAsync<ChangeDecided>(
-            new CancelProcedure(cluster.Rest, isDryRun), cluster.Rest, cluster.Stop);
+            new CancelProcedure(cluster.RemainingTime, isDryRun), cluster.RemainingTime, cluster.Stop);
         var text = string.Join("; ", decided.Objections.Select(each => each.Why));
         if (decided.Outcome is not (ChangeOutcome.Committed or ChangeOutcome.Unchanged or ChangeOutcome.Acceptable))
             throw new CommandFailure(ProcedureClient.ExitCodeOf(decided.Outcome), text);

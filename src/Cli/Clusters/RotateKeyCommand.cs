@@ -43,7 +43,7 @@ internal static class RotateKeyCommand
             ", ", from each in (await cluster.StatusAsync()).Nodes where each.IsMember select each.Name);
         if (isDryRun)
         {
-            Foretell(file, given, nodes, terminal);
+            PrintDryRun(file, given, nodes, terminal);
             return;
         }
 
@@ -51,7 +51,7 @@ internal static class RotateKeyCommand
         terminal.Output.WriteLine($"done: the key of {nodes} is {key}");
     }
 
-    private static void Foretell(ClusterFile file, string? given, string nodes, Terminal terminal)
+    private static void PrintDryRun(ClusterFile file, string? given, string nodes, Terminal terminal)
     {
         var steps = new List<string>();
         var old = file.FormerKeyFile;

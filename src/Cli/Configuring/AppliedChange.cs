@@ -28,7 +28,7 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
     /// <summary>Returns when this node runs the revision, in a quorate view whose members agree on it.</summary>
     public async Task AwaitInForceAsync()
     {
-        var runs = await cluster.Client.Configuration.WaitForAsync(revision, cluster.Rest, cluster.Stop);
+        var runs = await cluster.Client.Configuration.WaitForAsync(revision, cluster.RemainingTime, cluster.Stop);
         if (runs.Obstacle is { } why)
             throw new CommandFailure(
                 runs.HasFailed ? ExitCode.Unsatisfied : ExitCode.Timeout, $"the change is committed, but {why}");
@@ -52,7 +52,7 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
     {
         try
         {
-            await cluster.Client.Orders.SettleAsync(cluster.Rest, cluster.Stop);
+            await cluster.Client.Orders.SettleAsync(cluster.RemainingTime, cluster.Stop);
         }
         catch (Exception fault) when (fault is OutcomeUnknownException or RequestRefusedException)
         {

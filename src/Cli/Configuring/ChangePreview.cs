@@ -31,7 +31,7 @@ internal static class ChangePreview
         try
         {
             var decided = await cluster.Client.Configuration.ChangeAsync(
-                file, expected, options with { IsDryRun = true, Timeout = cluster.Rest }, cluster.Stop);
+                file, expected, options with { IsDryRun = true, Timeout = cluster.RemainingTime }, cluster.Stop);
             if (decided.Outcome == ChangeOutcome.Unchanged || RefusalsOf(decided, options).Any()) return;
             var found = (await ForeseeAsync(cluster, file, decided)).Consequences;
             Previews.Confirm(What, found, terminal);

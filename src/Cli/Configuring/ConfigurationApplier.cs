@@ -108,7 +108,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         string[] active = status is null ? [] : [.. difference.Outdated.Intersect(ManagedAndRunning(status))];
         var all = status?.Resources.Where(each => each.RunsOn.Any()).Select(each => each.Id) ?? [];
         var decided = await cluster.Client.Configuration.ChangeAsync(
-            file, expected, options with { Timeout = cluster.Rest, Command = terminal.Command }, cluster.Stop);
+            file, expected, options with { Timeout = cluster.RemainingTime, Command = terminal.Command }, cluster.Stop);
         return new Sent(file, now, next, difference, active, decided)
         {
             Unmanaged = [.. difference.Outdated.Intersect(all).Except(active)],

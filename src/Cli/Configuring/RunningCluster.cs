@@ -22,7 +22,7 @@ internal sealed class RunningCluster(string? socket, TimeSpan timeout, Cancellat
     /// <summary>
     /// The remaining time of the timeout, but at least one second, so that one more answer can arrive.
     /// </summary>
-    public TimeSpan Rest => new(Math.Max(TimeSpan.TicksPerSecond, (timeout - Stopwatch.GetElapsedTime(_began)).Ticks));
+    public TimeSpan RemainingTime => new(Math.Max(TimeSpan.TicksPerSecond, (timeout - Stopwatch.GetElapsedTime(_began)).Ticks));
 
     /// <summary>Restarts the timeout, so that the time a user spent at a prompt does not count.</summary>
     public void RestartTimeout() => _began = Stopwatch.GetTimestamp();
@@ -43,7 +43,7 @@ internal sealed class RunningCluster(string? socket, TimeSpan timeout, Cancellat
     public async Task<SortedDictionary<ulong, ConfigurationChange?>> ReadHistoryAsync()
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        limit.CancelAfter(Rest);
+        limit.CancelAfter(RemainingTime);
         var entries = await Client.State.ListAsync(ConfigurationChanges.Prefix, limit.Token);
         var history = ConfigurationChanges.HistoryOf(
             entries.Select(each => new ClusterEntry(each.Key, each.Value, Revision: 0)));

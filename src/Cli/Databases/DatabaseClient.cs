@@ -39,7 +39,7 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
             var preview =
                 await new Previews(
                     what, socket, terminal, stop).GetAsync(new OrderDatabase(Fresh(order), IsDryRun: true));
-            if (isDryRun) await ForetellAsync(what, order, preview);
+            if (isDryRun) await PrintDryRunAsync(what, order, preview);
             else if (preview.IsSoAlready) terminal.Output.WriteLine($"{what}: nothing to change");
             else if (order.Goal is null) await CancelAsync(what, order, preview);
             else await CarryOutAsync(what, order, preview);
@@ -69,7 +69,7 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
     /// Prints the dry run. Where possible it runs a check-only procedure, because only the nodes know whether a backup
     /// exists, or what <c>pg_upgrade</c> reports.
     /// </summary>
-    private async Task ForetellAsync(string what, DatabaseOrder order, Previewed preview)
+    private async Task PrintDryRunAsync(string what, DatabaseOrder order, Previewed preview)
     {
         var isFree = preview is { Objection: "", IsSoAlready: false }
             && (await ReadAsync(order.Resource))?.Procedure is not { IsOpen: true, IsCheckOnly: false };

@@ -112,7 +112,7 @@ internal sealed partial class CommandGuard
     /// </summary>
     private int Watch(int pipe, int lostGraceMs)
     {
-        new Thread(() => Obey(pipe, lostGraceMs)) { IsBackground = true }.Start();
+        new Thread(() => ReadMessages(pipe, lostGraceMs)) { IsBackground = true }.Start();
         var exitCode = ExitCode.InternalError;
         while (ChildProcess.Collect(-1) is ( > 0 and var child, var status))
         {
@@ -163,7 +163,7 @@ internal sealed partial class CommandGuard
     private List<int> Tree() => ProcessEntry.Below(Environment.ProcessId)
         .FindAll(each => _session is not { } session || SessionOf(each) == session);
 
-    private void Obey(int pipe, int lostGraceMs)
+    private void ReadMessages(int pipe, int lostGraceMs)
     {
         using var orders = new AnonymousPipeClientStream(PipeDirection.In, new SafePipeHandle(pipe, ownsHandle: true));
         Span<long> order = stackalloc long[2];

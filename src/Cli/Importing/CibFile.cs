@@ -166,7 +166,7 @@ internal sealed partial class CibFile
             : $"{Path}: {fault.Message}");
 
     private bool IsUnjudged(int line, string check) =>
-        _text?.WordAt(line) is { } word && _text.Unjudged.Contains((word, check));
+        _text?.WordAt(line) is { } word && _text.SkippedChecks.Contains((word, check));
 
     [GeneratedRegex(@"\A(?>\s+|<\?.*?\?>|<!--.*?-->)*(?=<configuration[\s/>])", RegexOptions.Singleline)]
     private static partial Regex BeforeBareConfiguration();

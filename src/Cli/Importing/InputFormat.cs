@@ -61,18 +61,18 @@ internal static partial class InputFormat
 
         // Search the whole text, because an installation script may do much else before it sets up the cluster.
         var script = beginsWithTag ? XmlComment().Replace(text, "") : text;
-        var isPcsScript = PcsScript.IsMeant(script, orCommented: false);
+        var isPcsScript = PcsScript.Recognizes(script, orCommented: false);
         if (isPcsScript) yield return new(InputKind.PcsScript, () => FormatTrial.OfPcsScript(text));
         // Other formats have lines that begin like a statement of crm too, such as 'node ash' in an ha.cf.
-        var isCrmText = CrmText.IsMeant(content)
+        var isCrmText = CrmText.Recognizes(content)
             && (FormatTrial.HasPrimitive(content) || !ForeignFormat.IsKnown(content));
-        if (isCrmText || CrmScript.IsMeant(script)) yield return new(InputKind.Crm, () => FormatTrial.OfCrm(text));
+        if (isCrmText || CrmScript.Recognizes(script)) yield return new(InputKind.Crm, () => FormatTrial.OfCrm(text));
 
         if (CorosyncSection().IsMatch(output))
             yield return new(InputKind.Corosync, () => FormatTrial.OfCorosync(output));
         if (SbdVariable().IsMatch(output)) yield return new(InputKind.Sbd, () => FormatTrial.OfSbd(output));
         if (BoothKey().IsMatch(output)) yield return new(InputKind.Booth, () => FormatTrial.OfBooth(output));
-        if (!isPcsScript && PcsScript.IsMeant(script, orCommented: true))
+        if (!isPcsScript && PcsScript.Recognizes(script, orCommented: true))
             yield return new(InputKind.PcsScript, () => FormatTrial.OfPcsScript(text), ReadsComments: true);
         if (!isWholeOutput && PcsConfig.IsPart(output))
             yield return new(InputKind.PcsConfig, () => FormatTrial.OfPcsConfig(text));

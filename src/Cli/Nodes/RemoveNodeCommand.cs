@@ -38,7 +38,7 @@ internal static class RemoveNodeCommand
     private static async Task ClearAsync(RunningCluster cluster, string name, bool isDryRun, Terminal terminal)
     {
         var decided = await cluster.Client.Configuration.CallAsync<ChangeDecided>(
-            new ClearTombstone(name, isDryRun), cluster.Rest, cluster.Stop);
+            new ClearTombstone(name, isDryRun), cluster.RemainingTime, cluster.Stop);
         if (decided.Objections is [var objection, ..])
             throw new CommandFailure(ProcedureClient.ExitCodeOf(decided.Outcome), objection.Why);
         terminal.DryRun.Changes = decided.Outcome == ChangeOutcome.Acceptable;

@@ -232,7 +232,7 @@ internal static class ChangeCommand
         if (asked is { Action: OperatorAction.Switchover, Node: null, Resource: { } clone })
             end += (from resource in outcome.Status?.Resources ?? []
                     where resource.IsPartOf(clone)
-                    from primary in resource.Rivals
+                    from primary in resource.CompetingInstances
                     select $", {primary.Node} is the primary").FirstOrDefault();
         terminal.Output.WriteLine($"{asked}: {end}{(outcome.Shortfall is { } why ? $", but {why}" : "")}");
     }

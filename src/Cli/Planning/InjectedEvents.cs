@@ -51,7 +51,7 @@ internal sealed record InjectedEvents
     public Schedule Plan(SchedulerInput input, Func<ClusterConfiguration> configuration)
     {
         var supposed = Apply(input);
-        if (!ExportedSituation.AreIn(input)) return Scheduler.Plan(supposed);
+        if (!ExportedSituation.HasAttributes(input)) return Scheduler.Plan(supposed);
         var cluster = configuration();
         var forecast = new Forecast(ExportedSituation.Read(cluster, supposed));
         forecast.Join(Nodes(Up));

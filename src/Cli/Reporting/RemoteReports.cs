@@ -47,7 +47,7 @@ internal sealed class RemoteReports(string login, IReadOnlyList<string> options)
         var result = await _children.RunAsync(spec).WaitAsync(stop);
         if (result.End == ChildEnd.TimedOut) throw new IOException($"no answer in {Timeout.TotalMinutes} minutes");
         if (result is not { End: ChildEnd.Exited, Code: 0 })
-            throw new IOException(result.LastWord == "" ? $"{launch.Name} has failed" : result.LastWord);
+            throw new IOException(result.LastErrorLine == "" ? $"{launch.Name} has failed" : result.LastErrorLine);
         foreach (var line in result.Error.Split('\n', StringSplitOptions.RemoveEmptyEntries).TakeLast(MaxWarnings))
             warn(line);
         return Unpack(result.Output);

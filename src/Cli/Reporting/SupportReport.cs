@@ -161,9 +161,9 @@ internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<i
                 TimeSpan.FromMinutes(1),
                 IsUrgent: true) { MaxOutput = MaxLogBytes });
         if (result is { End: ChildEnd.Exited, Code: 0, Output: not "" }) return result.Output;
-        throw new IOException(result.LastWord == ""
+        throw new IOException(result.LastErrorLine == ""
             ? "the journal shows this user nothing of ocf.service; run as root, or name a file with --log"
-            : $"{result.LastWord}; check --since, or name a file with --log");
+            : $"{result.LastErrorLine}; check --since, or name a file with --log");
     }
 
     private static string ReadTail(string path)

@@ -27,7 +27,7 @@ internal sealed class ProgressLine(Terminal terminal, long total) : IDisposable
         {
             _done += count;
             if (terminal.ErrorIsLive) Redraw(what);
-            else if (terminal.LogsEvery is { } every) Log(what, every);
+            else if (terminal.ProgressLogInterval is { } every) Log(what, every);
         }
     }
 
@@ -36,7 +36,7 @@ internal sealed class ProgressLine(Terminal terminal, long total) : IDisposable
     {
         lock (_lock)
         {
-            if (total == 1 || !(terminal.ErrorIsLive || terminal.LogsEvery is not null)) return;
+            if (total == 1 || !(terminal.ErrorIsLive || terminal.ProgressLogInterval is not null)) return;
             if (++_failures > FailuresNamed + 1) return;
             Clear();
             terminal.Error.WriteLine(_failures > FailuresNamed ? "further failures are named at the end" : text);

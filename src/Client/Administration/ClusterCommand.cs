@@ -30,14 +30,14 @@ public sealed record ClusterCommand(OperatorAction Action, string? Resource = nu
         string.Join(' ', new[] { OperatorActionKind.Of(Action).Word, Resource, Node }.OfType<string>());
 
     internal OrderGiven ToRequest() => new(
-        Action, Whole(Node, Nodes.MemberTold.MaxName), Whole(Resource, OrderGiven.MaxSubject), Timeout, !NoWait,
+        Action, CheckName(Node, Nodes.MemberTold.MaxName), CheckName(Resource, OrderGiven.MaxSubject), Timeout, !NoWait,
         Lifetime: Lifetime, IsForced: Force, IsForAnyLife: true, IsMove: IsMove);
 
     /// <summary>
     /// Returns the name, or throws if it is empty or too long. The encoder would truncate a long name, which could then
     /// refer to something else.
     /// </summary>
-    private static string Whole(string? name, int maxBytes) =>
+    private static string CheckName(string? name, int maxBytes) =>
         name == "" || System.Text.Encoding.UTF8.GetByteCount(name ?? "") > maxBytes
             ? throw new RequestRefusedException($"nothing in the cluster is called '{name}'") { IsNotFound = true }
             : name ?? "";

@@ -41,13 +41,13 @@ public sealed class Orders : IOrders
     /// <param name="node">Its name; the node on this machine if it is null.</param>
     /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task<bool> StandbyAsync(string? node = null, CancellationToken cancellation = default) =>
-        GiveAsync(OperatorAction.Standby, subject: "", node, cancellation);
+        SendCommandAsync(OperatorAction.Standby, subject: "", node, cancellation);
 
     /// <summary>Lets a node run resources again.</summary>
     /// <param name="node">Its name; the node on this machine if it is null.</param>
     /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task<bool> UnstandbyAsync(string? node = null, CancellationToken cancellation = default) =>
-        GiveAsync(OperatorAction.Unstandby, subject: "", node, cancellation);
+        SendCommandAsync(OperatorAction.Unstandby, subject: "", node, cancellation);
 
     /// <summary>
     /// Makes a node leave the cluster, now and after each start. While quorum needs the node, it stays a member but
@@ -56,69 +56,69 @@ public sealed class Orders : IOrders
     /// <param name="node">Its name.</param>
     /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task<bool> LockNodeAsync(string node, CancellationToken cancellation = default) =>
-        GiveAsync(OperatorAction.Lock, subject: "", node, cancellation);
+        SendCommandAsync(OperatorAction.Lock, subject: "", node, cancellation);
 
     /// <summary>Lets a locked node be a member again. This does not start a node that has left.</summary>
     /// <param name="node">Its name.</param>
     /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task<bool> UnlockNodeAsync(string node, CancellationToken cancellation = default) =>
-        GiveAsync(OperatorAction.Unlock, subject: "", node, cancellation);
+        SendCommandAsync(OperatorAction.Unlock, subject: "", node, cancellation);
 
     /// <summary>Lets a resource or group run.</summary>
     /// <param name="resource">Its id.</param>
     /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task<bool> EnableAsync(string resource, CancellationToken cancellation = default) =>
-        GiveAsync(OperatorAction.Enable, resource, node: null, cancellation);
+        SendCommandAsync(OperatorAction.Enable, resource, node: null, cancellation);
 
     /// <summary>Stops a resource or group and keeps it stopped.</summary>
     /// <param name="resource">Its id.</param>
     /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task<bool> DisableAsync(string resource, CancellationToken cancellation = default) =>
-        GiveAsync(OperatorAction.Disable, resource, node: null, cancellation);
+        SendCommandAsync(OperatorAction.Disable, resource, node: null, cancellation);
 
     /// <summary>Moves a resource or group until <see cref="UnmoveAsync"/>. Refused if it cannot run there.</summary>
     /// <param name="resource">Its id.</param>
     /// <param name="node">Where to.</param>
     /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task<bool> MoveAsync(string resource, string node, CancellationToken cancellation = default) =>
-        GiveAsync(OperatorAction.Move, resource, node, cancellation);
+        SendCommandAsync(OperatorAction.Move, resource, node, cancellation);
 
     /// <summary>Keeps a resource or group off a node, until <see cref="UnmoveAsync"/>.</summary>
     /// <param name="resource">Its id.</param>
     /// <param name="node">Where it must not run.</param>
     /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task<bool> BanAsync(string resource, string node, CancellationToken cancellation = default) =>
-        GiveAsync(OperatorAction.Ban, resource, node, cancellation);
+        SendCommandAsync(OperatorAction.Ban, resource, node, cancellation);
 
     /// <summary>Lets a moved or banned resource or group go where its scores say.</summary>
     /// <param name="resource">Its id.</param>
     /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task<bool> UnmoveAsync(string resource, CancellationToken cancellation = default) =>
-        GiveAsync(OperatorAction.Unmove, resource, node: null, cancellation);
+        SendCommandAsync(OperatorAction.Unmove, resource, node: null, cancellation);
 
     /// <summary>Forgets the failures of a resource.</summary>
     /// <param name="resource">Its id.</param>
     /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task CleanupAsync(string resource, CancellationToken cancellation = default) =>
-        GiveAsync(OperatorAction.Cleanup, resource, node: null, cancellation);
+        SendCommandAsync(OperatorAction.Cleanup, resource, node: null, cancellation);
 
     /// <summary>Clears the failures of a resource, and makes every node probe it.</summary>
     /// <param name="resource">Its id.</param>
     /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task RefreshAsync(string resource, CancellationToken cancellation = default) =>
-        GiveAsync(OperatorAction.Refresh, resource, node: null, cancellation);
+        SendCommandAsync(OperatorAction.Refresh, resource, node: null, cancellation);
 
     /// <summary>Stops a resource and starts it again where it runs.</summary>
     /// <param name="resource">Its id.</param>
     /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task RestartAsync(string resource, CancellationToken cancellation = default) =>
-        GiveAsync(OperatorAction.Restart, resource, node: null, cancellation);
+        SendCommandAsync(OperatorAction.Restart, resource, node: null, cancellation);
 
     /// <summary>Has the agent of a resource apply changed parameters while it runs.</summary>
     /// <param name="resource">Its id.</param>
     /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task ReloadAsync(string resource, CancellationToken cancellation = default) =>
-        GiveAsync(OperatorAction.Reload, resource, node: null, cancellation);
+        SendCommandAsync(OperatorAction.Reload, resource, node: null, cancellation);
 
     /// <summary>
     /// Sends any command the way <c>ocf</c> does: once, without a deduplication key. So its outcome is unknown if the
@@ -219,7 +219,7 @@ public sealed class Orders : IOrders
         }
     }
 
-    private async Task<bool> GiveAsync(
+    private async Task<bool> SendCommandAsync(
         OperatorAction action, string subject, string? node, CancellationToken cancellation)
     {
         // The random key lets the cluster recognise a retry.

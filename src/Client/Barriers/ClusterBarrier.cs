@@ -76,7 +76,7 @@ public sealed class ClusterBarrier : IClusterBarrier
         using var timeout = new CancellationTokenSource();
         var orders = new List<Task>();
         var refusal = default(string);
-        var enter = new EnterBarrier(ServiceSession.Place, new(text, _options.Timeout, _options.OnTimeout));
+        var enter = new EnterBarrier(ServiceSession.JoinCall, new(text, _options.Timeout, _options.OnTimeout));
         try
         {
             var told = await _session

@@ -13,7 +13,7 @@ namespace Ocf.Client;
 internal sealed class ServiceSession : IAsyncDisposable
 {
     /// <summary>The call number of the join, which stays open for the whole session.</summary>
-    public const ulong Place = 1;
+    public const ulong JoinCall = 1;
 
     /// <summary>The maximum number of unread answers of one call. Beyond that the call ends as lost.</summary>
     private const int MaxWaiting = 4096;
@@ -25,17 +25,17 @@ internal sealed class ServiceSession : IAsyncDisposable
     private readonly ConcurrentDictionary<ulong, bool> _optional = new();
     private readonly Channel<Message> _news;
     private readonly SemaphoreSlim _turn = new(1);
-    private readonly Task _hearing;
+    private readonly Task _receiving;
     private volatile Message? _end;
-    private ulong _last = Place;
+    private ulong _last = JoinCall;
     private bool _isDisposed;
 
     private ServiceSession(Connection connection, Message first)
     {
         _connection = connection;
         First = first;
-        _news = Open(Place);
-        _hearing = ReceiveAsync();
+        _news = Open(JoinCall);
+        _receiving = ReceiveAsync();
     }
 
     /// <summary>The answer to the join.</summary>
@@ -52,7 +52,7 @@ internal sealed class ServiceSession : IAsyncDisposable
             ServiceSession? session = null;
             try
             {
-                await connection.AskAsync(join, stop, Place).ConfigureAwait(false);
+                await connection.AskAsync(join, stop, JoinCall).ConfigureAwait(false);
                 var answer = (await connection.ReadAsync(stop).ConfigureAwait(false))?.Answer;
                 if (answer is not (null or ProgramRefused { Reason: RefusalReason.TryAgain or RefusalReason.Lost }))
                     return session = new ServiceSession(connection, Checked(answer));
@@ -114,7 +114,7 @@ internal sealed class ServiceSession : IAsyncDisposable
         _end ??= new ProgramRefused(RefusalReason.Lost, "the client has left");
         await LeaveAsync(_connection).ConfigureAwait(false);
         _turn.Release();
-        await _hearing.ConfigureAwait(false);
+        await _receiving.ConfigureAwait(false);
     }
 
     /// <summary>
@@ -122,7 +122,7 @@ internal sealed class ServiceSession : IAsyncDisposable
     /// </summary>
     private static async Task LeaveAsync(Connection connection)
     {
-        await connection.AskAsync(request: null, cancellation: default, Place).ConfigureAwait(false);
+        await connection.AskAsync(request: null, cancellation: default, JoinCall).ConfigureAwait(false);
         connection.Dispose();
     }
 
@@ -177,7 +177,7 @@ internal sealed class ServiceSession : IAsyncDisposable
                 var answer = told.Answer ?? (told.Status == ClientStatus.Lost
                     ? new ProgramRefused(RefusalReason.Lost, "the node could not keep the answers of this client")
                     : new ProgramRefused(RefusalReason.Invalid, told.Why));
-                if (told is { Call: <= Place, IsLast: true }) _end = answer;
+                if (told is { Call: <= JoinCall, IsLast: true }) _end = answer;
                 if (!_open.TryGetValue(told.Call, out var answers)) continue;
                 if (told.IsLast) _open.TryRemove(told.Call, out _);
                 if (!answers.Writer.TryWrite(answer)) answers.Writer.TryComplete();

@@ -35,7 +35,7 @@ public sealed class Topic : ITopic
         : new(
             _state,
             _name,
-            await InsistAsync(TopicAct.Bind, cursor: "", number: null, cancellation).ConfigureAwait(false));
+            await UseWithRetryAsync(TopicAct.Bind, cursor: "", number: null, cancellation).ConfigureAwait(false));
 
     /// <summary>
     /// Creates the topic if it does not exist. Only administrators may do this; other users can then publish to it.
@@ -137,7 +137,7 @@ public sealed class Topic : ITopic
         foreach (var topic in wanted.OtherTopics.Except([_name]).Select(name => new Topic(_state, name)).Prepend(this))
         {
             var open = await topic.OpenAsync(cancellation).ConfigureAwait(false);
-            var last = await open.InsistAsync(TopicAct.Open, wanted.Cursor, wanted.After, cancellation)
+            var last = await open.UseWithRetryAsync(TopicAct.Open, wanted.Cursor, wanted.After, cancellation)
                 .ConfigureAwait(false);
             topics.Add(open);
             places.Add(new TopicPlace(open._name, last, open._generation));
@@ -152,7 +152,7 @@ public sealed class Topic : ITopic
             (done, stop) => wanted.Cursor == ""
                 ? Task.CompletedTask
                 : topics.First(topic => topic._name == done.Topic)
-                    .InsistAsync(TopicAct.Acknowledge, wanted.Cursor, done.Number, stop));
+                    .UseWithRetryAsync(TopicAct.Acknowledge, wanted.Cursor, done.Number, stop));
     }
 
     private async IAsyncEnumerable<TopicEvent> FollowAsync(
@@ -197,7 +197,7 @@ public sealed class Topic : ITopic
         return answer is ProgramRefused refused ? throw new RequestRefusedException(refused.Why) : answer as EventsTold;
     }
 
-    internal async Task<ulong> InsistAsync(TopicAct act, string cursor, ulong? number, CancellationToken cancellation)
+    internal async Task<ulong> UseWithRetryAsync(TopicAct act, string cursor, ulong? number, CancellationToken cancellation)
     {
         var node = _state.Link.Node;
         var answers = node.Answers;

@@ -26,7 +26,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
     private ImmutableSortedSet<GroupMember> _members = Nobody;
 
     // The events held back until the state arrives. Null unless a state transfer is in progress.
-    private List<GroupEvent>? _early;
+    private List<GroupEvent>? _heldEvents;
     private ulong _endedView;
 
     /// <summary>
@@ -37,7 +37,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
     public bool HasQuorum { get; private set; }
 
     /// <summary>Whether a state transfer is in progress.</summary>
-    public bool IsWaiting => _early is not null;
+    public bool IsWaiting => _heldEvents is not null;
 
     /// <summary>The member that was last asked for the state; null before that.</summary>
     public GroupMember? Donor { get; private set; }
@@ -49,11 +49,11 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
     {
         if (answer is GroupStateTold told) return HandleStateTransfer(told);
         var events = EventsOf(answer);
-        if (_early is null) return events;
+        if (_heldEvents is null) return events;
         // A reply is for this client alone, and changes no state of the group.
         foreach (var happened in events.Where(happened => happened is not GroupReply))
         {
-            _early.Add(happened);
+            _heldEvents.Add(happened);
             Backlog += SizeOf(happened);
         }
 
@@ -140,7 +140,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
             case GroupStateStep.Coming or GroupStateStep.Begins:
                 // Drop the messages held so far, because the state will include their effects.
                 var before = DrainHeldEvents().Where(happened => happened is not GroupMessage);
-                _early = [];
+                _heldEvents = [];
                 Donor = Find(told.Member);
                 _state.Clear();
                 return before;
@@ -154,8 +154,8 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
 
     private List<GroupEvent> DrainHeldEvents()
     {
-        var early = _early ?? [];
-        _early = null;
+        var early = _heldEvents ?? [];
+        _heldEvents = null;
         Backlog = 0;
         return early;
     }

@@ -65,7 +65,7 @@ public sealed record NumberedMembership(ulong Sequence, IReadOnlyList<Member> Me
     {
         // Compare the sequence too: even with equal members, the others may have continued without this node meanwhile.
         var topic = new Topic(state, Topics.Lives);
-        var last = await topic.InsistAsync(TopicAct.Open, cursor: "", number: null, cancellation).ConfigureAwait(false);
+        var last = await topic.UseWithRetryAsync(TopicAct.Open, cursor: "", number: null, cancellation).ConfigureAwait(false);
         if (told is { Event: MembershipEvent.NotPrimary or MembershipEvent.Evicted } && told.Sequence == last
             && now.Members.ToHashSet().SetEquals(told.Members))
             yield return told with { Event = MembershipEvent.PrimaryRestored };

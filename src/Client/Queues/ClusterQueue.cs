@@ -131,7 +131,7 @@ public sealed class QueueWorker : IQueueWorker
         try
         {
             var message = await _session.AskAsync<QueuedMessage>(
-                new TakeFromQueue(ServiceSession.Place), cancellation, onSent: call => take = call)
+                new TakeFromQueue(ServiceSession.JoinCall), cancellation, onSent: call => take = call)
                 .ConfigureAwait(false);
             _lastTake = take;
             return message;
@@ -146,7 +146,7 @@ public sealed class QueueWorker : IQueueWorker
     /// <summary>Removes the message from the queue. No worker gets it again.</summary>
     /// <exception cref="RequestRefusedException">The worker does not have that message any more.</exception>
     public Task FinishAsync(QueuedMessage message, CancellationToken cancellation = default) =>
-        _session.AskAsync<QueueTold>(new FinishInQueue(ServiceSession.Place, message.Token), cancellation);
+        _session.AskAsync<QueueTold>(new FinishInQueue(ServiceSession.JoinCall, message.Token), cancellation);
 
     /// <summary>Leaves the queue, and gives back a message that is not finished.</summary>
     public async ValueTask DisposeAsync()

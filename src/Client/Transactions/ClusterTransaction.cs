@@ -12,13 +12,13 @@ namespace Ocf.Client;
 public sealed class ClusterTransaction : IClusterTransaction
 {
     /// <summary>The id of the call that began the transaction and stays open until it ends.</summary>
-    private const ulong Place = 1;
+    private const ulong BeginCallId = 1;
 
     private readonly Connection _connection;
     private readonly SortedDictionary<string, (string Store, ITransactionBranch Branch)> _branches =
         new(StringComparer.Ordinal);
 
-    private ulong _call = Place;
+    private ulong _call = BeginCallId;
     private bool _isAsked;
     private bool _isInScope;
     private bool _isEnded;
@@ -162,7 +162,7 @@ public sealed class ClusterTransaction : IClusterTransaction
     private async Task<TransactionTold?> ReportAsync(
         BranchReport[] reports, SuperiorBranch? superior, CancellationToken cancellation)
     {
-        var report = new ReportBranches(Place, reports, superior);
+        var report = new ReportBranches(BeginCallId, reports, superior);
         await _connection.AskAsync(report, cancellation, ++_call).ConfigureAwait(false);
         return (await _connection.ReadAsync(cancellation).ConfigureAwait(false))?.Answer as TransactionTold;
     }

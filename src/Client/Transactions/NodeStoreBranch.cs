@@ -12,7 +12,7 @@ public sealed class NodeStoreBranch : ITransactionBranch
     private readonly string _branch;
 
     // The idempotency key. The branch name cannot serve as one, because an XA transaction manager may reuse names.
-    private readonly string _once = ClientEnvironment.NewName();
+    private readonly string _idempotencyKey = ClientEnvironment.NewName();
     private readonly SortedDictionary<string, StoreValue> _reads = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, string?> _writes = new(StringComparer.Ordinal);
     private bool _mayBeCommitted;
@@ -60,7 +60,7 @@ public sealed class NodeStoreBranch : ITransactionBranch
     {
         StoreRead[] reads = [.. _reads.Select(read => new StoreRead(read.Key, read.Value.Version))];
         StoreWrite[] writes = [.. _writes.Select(write => new StoreWrite(write.Key, write.Value))];
-        var request = new PrepareBranch(_branch, reads, writes, isAlone, _once, IsRetry: _mayBeCommitted);
+        var request = new PrepareBranch(_branch, reads, writes, isAlone, _idempotencyKey, IsRetry: _mayBeCommitted);
         _mayBeCommitted |= isAlone;
         var told = await _store.AskAsync<BranchTold>(request, cancellation).ConfigureAwait(false);
         if (told.State == BranchState.Unreachable) throw new OutcomeUnknownException(told.Why);

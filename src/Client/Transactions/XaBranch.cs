@@ -18,7 +18,7 @@ public sealed class XaBranch : ITransactionBranch
     private bool _isUnprepared;
 
     // A call has failed, so work that the client believes is done may be missing.
-    private bool _isSpoilt;
+    private bool _isRollbackOnly;
 
     internal XaBranch(Xid xid, IXaResource resource, Func<CancellationToken, Task<IXaResource>> open) =>
         (_xid, Resource, _open) = (xid, resource, open);
@@ -140,10 +140,10 @@ public sealed class XaBranch : ITransactionBranch
     private async Task ChangeAsync(string call, Func<Task<XaCode>> ask)
     {
         // Set the flag before the call, so that an exception invalidates the branch just as an error code does.
-        var wasSpoilt = _isSpoilt;
-        _isSpoilt = true;
+        var wasSpoilt = _isRollbackOnly;
+        _isRollbackOnly = true;
         if (await ask().ConfigureAwait(false) is not XaCode.Ok and var code) throw FaultOf(call, code);
-        _isSpoilt = wasSpoilt;
+        _isRollbackOnly = wasSpoilt;
     }
 
     private IXaResource? TakeWorking()
@@ -155,7 +155,7 @@ public sealed class XaBranch : ITransactionBranch
 
     private async Task EndWorkAsync(CancellationToken cancellation)
     {
-        if (_isSpoilt) throw new TransactionRolledBackException("a connection could not join, suspend or resume");
+        if (_isRollbackOnly) throw new TransactionRolledBackException("a connection could not join, suspend or resume");
         while (TakeWorking() is { } connection)
         {
             var code = await connection.EndAsync(_xid, XaEnd.Success, cancellation).ConfigureAwait(false);

@@ -31,7 +31,7 @@ public sealed class VotingGroup : IVotingGroup
     {
         TextLimit.Check(proposal.Text, SessionLimits.Text, "the text of a proposal");
         TextLimit.Check(proposal.State, SessionLimits.Text, "a state value");
-        return _session.AskAsync<VoteDecided>(new ProposeVote(ServiceSession.Place, proposal), cancellation);
+        return _session.AskAsync<VoteDecided>(new ProposeVote(ServiceSession.JoinCall, proposal), cancellation);
     }
 
     /// <summary>
@@ -50,7 +50,7 @@ public sealed class VotingGroup : IVotingGroup
         TextLimit.Check(ballot.State, SessionLimits.Text, "a state value");
         try
         {
-            var cast = new CastVote(ServiceSession.Place, ballot);
+            var cast = new CastVote(ServiceSession.JoinCall, ballot);
             await _session.AskAsync<VoteTaken>(cast, cancellation).ConfigureAwait(false);
             return true;
         }

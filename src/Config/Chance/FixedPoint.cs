@@ -30,7 +30,7 @@ internal static class FixedPoint
 
     // Precomputed powers of two, indexed by the integer part and the first fractional bits of the exponent. The table
     // saves time, because every simulated packet may need a power.
-    private static readonly int[] Beginnings =
+    private static readonly int[] PowerTable =
     [
         .. from first in Enumerable.Range(0, MaxPower << KeptPlaces)
            select (int)WithRoots(One << (first >> KeptPlaces), first << 16 - KeptPlaces, first: 0, KeptPlaces),
@@ -66,7 +66,7 @@ internal static class FixedPoint
     {
         var power = log * 1000 / exponentThousandths;
         if (power >> 16 >= MaxPower) return least * TailLimit;
-        var factor = WithRoots(Beginnings[power >> 16 - KeptPlaces], power, KeptPlaces, end: 16);
+        var factor = WithRoots(PowerTable[power >> 16 - KeptPlaces], power, KeptPlaces, end: 16);
         return least * Math.Min(factor, TailLimit * One) >> 16;
     }
 

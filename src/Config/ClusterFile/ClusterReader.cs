@@ -53,7 +53,7 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
         var components = cluster.Get("components");
         var tickets = cluster.Get("tickets");
         var alerts = new AlertsText(values).Read(cluster.Get("alerts"));
-        cluster.NotYet("dlm");
+        cluster.MarkUnsupported("dlm");
         cluster.Finish();
 
         var configuration = new ClusterConfiguration(

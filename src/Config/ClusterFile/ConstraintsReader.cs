@@ -79,7 +79,7 @@ internal sealed class ConstraintsReader(
         var parts = Split(text, "needs");
         if (parts is not [_, [var ticket]])
         {
-            _subjects.Misread(text, "write 'A needs TICKET', such as 'promoted db needs site-a'");
+            _subjects.ReportInvalid(text, "write 'A needs TICKET', such as 'promoted db needs site-a'");
             return;
         }
 
@@ -99,7 +99,7 @@ internal sealed class ConstraintsReader(
         var parts = Split(text, "with");
         if (parts.Length != 2)
         {
-            _subjects.Misread(text, "write 'A with B', such as 'vip with promoted db'");
+            _subjects.ReportInvalid(text, "write 'A with B', such as 'vip with promoted db'");
             return;
         }
 
@@ -107,7 +107,7 @@ internal sealed class ConstraintsReader(
         var primaries = _subjects.ReadRelated(text, parts[1], Subject.WordsOfRoles);
         // A colocation with each instance would draw all instances to one node.
         if (score > 0 && primaries.Exists(each => each.Whole is null) && _subjects.CloneIn(parts[1][^1]) is { } clone)
-            _subjects.Misread(text, $"the instances of '{clone}' differ, so name one, such as '{clone}-0'");
+            _subjects.ReportInvalid(text, $"the instances of '{clone}' differ, so name one, such as '{clone}-0'");
         foreach (var (place, dependent) in dependents.Index())
         // Within one set, each resource is colocated with those listed before it.
         foreach (var primary in IsOneSet(parts[0], parts[1]) ? primaries.Take(place) : primaries)
@@ -137,7 +137,7 @@ internal sealed class ConstraintsReader(
         var parts = Split(text, "then");
         if (parts.Length < 2)
         {
-            _subjects.Misread(text, "write 'A then B', such as 'promote db then start vip'");
+            _subjects.ReportInvalid(text, "write 'A then B', such as 'promote db then start vip'");
             return;
         }
 
@@ -176,16 +176,16 @@ internal sealed class ConstraintsReader(
         var named = Split(parts[0], "or").SelectMany(words => _subjects.ReadRelated(text, words, Actions)).ToList();
         var firsts = named.Select(first => first.Id).Distinct().ToList();
         if (named.DistinctBy(ActionOf).Count() > 1)
-            _subjects.Misread(text, "write the same action on each side of 'or', as in 'promote a or promote b'");
+            _subjects.ReportInvalid(text, "write the same action on each side of 'or', as in 'promote a or promote b'");
         if (parts.Length > 2 || kind != OrderKind.Mandatory)
-            _subjects.Misread(text, "an order with 'or' or 'require-all: false' is Mandatory and has two steps");
+            _subjects.ReportInvalid(text, "an order with 'or' or 'require-all: false' is Mandatory and has two steps");
         if (firsts.Count == 0) return;
         foreach (var then in _subjects.ReadRelated(text, parts[1], Actions))
         {
             var group = groups.Find(then.Id);
             if (firsts.Exists(first => first == then.Id || groups.With(first).Contains(group)))
             {
-                _subjects.Misread(text, $"'{then.Id}' cannot wait for itself");
+                _subjects.ReportInvalid(text, $"'{then.Id}' cannot wait for itself");
                 continue;
             }
 

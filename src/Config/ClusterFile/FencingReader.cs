@@ -73,7 +73,7 @@ internal sealed class FencingReader(
         var targetDelays = ReadDelays(device, "target-delay");
         var delayMax = values.Time(device.Get("delay-max"), "'delay-max'", TimeSpan.Zero, zeroAllowed: true);
         var reboots = ReadAction(device.Get("action"), agent, cuts);
-        device.NotYet("on-takes");
+        device.MarkUnsupported("on-takes");
         device.Finish();
         var index = _devices.Count;
         var read = new FencingDevice(index, id, agent, targets, parameters, timeout, delays)
@@ -149,7 +149,7 @@ internal sealed class FencingReader(
     private string ReadAgent(YamlNode? node)
     {
         if (values.Scalar(node, "'agent'") is not { } agent) return "";
-        if (values.IsLater(node, "a fencing agent", "sim:watchdog")) return "";
+        if (values.RejectUnsupported(node, "a fencing agent", "sim:watchdog")) return "";
         var known = agent.Value is "sim:power-switch" or "sim:network" or "sim:storage" or "sim:unfencing"
             || (agent.Value.StartsWith("fence_", StringComparison.Ordinal)
             && Names.Check(agent.Value, what: "") is null);

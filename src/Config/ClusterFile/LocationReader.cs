@@ -45,7 +45,7 @@ internal sealed class LocationReader(ValueReader values, GroupIndex groups, Subj
         }
         else
         {
-            subjects.Misread(
+            subjects.ReportInvalid(
                 text,
                 "write 'A on NODE' with a score, or 'A if RULE', such as 'vip if pingd lt 1 or not_defined pingd'");
         }

@@ -91,7 +91,7 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
                 given.Place, Codes.BadName, $"'{given.Value}' lacks the place of the number; write {given.Value}{{i}}");
         }
 
-        reader.NotYet("zones");
+        reader.MarkUnsupported("zones");
         reader.Finish();
         if (count == 0) return null;
         return
@@ -134,7 +134,7 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
         var utilization = UtilizationText.Read(values, node.Get("utilization"));
         var zone = ZoneCheck.Read(values, node.Get("zone"));
         var attributes = NodeAttributesText.Read(values, node.Get("attributes"), name.Value);
-        node.NotYet("disk");
+        node.MarkUnsupported("disk");
         node.Finish();
         return new NodeEntry(name.Value, name.Place, votes, addresses.Count == 0 ? 0 : port, clock)
         {

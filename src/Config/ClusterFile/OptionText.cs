@@ -46,7 +46,7 @@ internal static class OptionText
             LimitType => values.Number(node, where, (int)otherwise, least: 0, Score.Infinity),
             DurationType span => values.Time(node, where, (TimeSpan)otherwise, zeroAllowed: span.TimeoutOf is []),
             IChoiceType choice when node is YamlScalar word && Find(choice, word.Value) is { } value => value,
-            IChoiceType choice => values.IsLater(node, where, choice.Unsupported)
+            IChoiceType choice => values.RejectUnsupported(node, where, choice.Unsupported)
                 ? otherwise
                 : values.Word(node, where, otherwise, choice.Choices.Select(each => (each.Word, each.Value)).ToArray()),
             _ => throw new InvariantViolation($"no reader for {type}"),

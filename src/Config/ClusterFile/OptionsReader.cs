@@ -65,7 +65,7 @@ internal sealed class OptionsReader(ValueReader values)
         bool? isFast = timing.Get("fast-detection") is { } fast
             ? values.Flag(fast, "'fast-detection'", otherwise: false)
             : null;
-        timing.NotYet("token-retransmits-before-loss-const", "merge", "hold", "knet-ping-interval", "max-messages");
+        timing.MarkUnsupported("token-retransmits-before-loss-const", "merge", "hold", "knet-ping-interval", "max-messages");
         timing.Finish();
         return new TimingOptions(token, consensus, join) { FastDetection = isFast };
     }
@@ -124,7 +124,7 @@ internal sealed class OptionsReader(ValueReader values)
             ClientSessions = Limit(
                 "client-sessions", usual.ClientSessions, least: 1, ClusterProperties.MaxClientSessions),
         };
-        properties.NotYet("cluster-recheck-interval", "concurrent-fencing", "fencing-action");
+        properties.MarkUnsupported("cluster-recheck-interval", "concurrent-fencing", "fencing-action");
         properties.Finish();
         return read;
 

@@ -30,7 +30,7 @@ internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> 
             Device = ReadDevice(quorum.Get("device")),
             Disk = ReadDisk(quorum.Get("disk")),
         };
-        quorum.NotYet("expected-votes", "allow-downscale");
+        quorum.MarkUnsupported("expected-votes", "allow-downscale");
         quorum.Finish();
         if (ConflictIn(options) is var (key, reason))
             Error(quorum.Get(key) ?? quorum.Mapping, Codes.Contradiction, $"'{key}' {reason}");

@@ -39,7 +39,7 @@ internal sealed class ResourcesReader(
                 cloneNode.Place,
                 Codes.DuplicateName,
                 $"'{id}-clone' is the name of the clone; rename the other resource");
-        reader.NotYet("with", "start-after", "order", "colocation");
+        reader.MarkUnsupported("with", "start-after", "order", "colocation");
         reader.Get("bundle");
         List<Resource> resources = [];
         var meta = values.Mapping(reader.Get("meta"), $"'meta' of {where}");
@@ -128,7 +128,7 @@ internal sealed class ResourcesReader(
                     $"'{key}' concerns a whole group; write it in the meta of the group");
         var own = ResourceOptions.Member.Read(values, meta, inherited);
         var resource = ReadPrimitive(reader, id, FinishMeta(meta, own));
-        reader.NotYet("clone", "with", "start-after", "group", "prefer", "avoid");
+        reader.MarkUnsupported("clone", "with", "start-after", "group", "prefer", "avoid");
         reader.Finish();
         return resource;
     }
@@ -140,7 +140,7 @@ internal sealed class ResourcesReader(
         // The agent is not known yet, so ReadPrimitive decides whether this counts.
         if (meta?.Mapping.Find("migration-threshold") is not null)
             resource = resource with { RestartsWithoutLimit = true };
-        meta?.NotYet("allow-unhealthy-nodes", "container-attribute-target");
+        meta?.MarkUnsupported("allow-unhealthy-nodes", "container-attribute-target");
         meta?.Finish();
         return resource;
     }

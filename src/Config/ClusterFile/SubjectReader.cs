@@ -23,7 +23,7 @@ internal sealed class SubjectReader(ValueReader values, GroupIndex groups, Resou
             var instance = groups.With(subject.Id).First().Instance;
             if (!subject.NeedsRoles || instance is not { Owner.Id: var clone }) related.Add(subject);
             else if (!named.Contains(clone))
-                Misread(text, $"the cluster chooses which instance is promoted; write '{subject.Word} {clone}'");
+                ReportInvalid(text, $"the cluster chooses which instance is promoted; write '{subject.Word} {clone}'");
             else if (instance.Number == 0) related.Add(subject with { Whole = clone });
         }
 
@@ -34,7 +34,7 @@ internal sealed class SubjectReader(ValueReader values, GroupIndex groups, Resou
     public string? CloneIn(string word) =>
         sets.Resolve(word).FirstOrDefault(id => groups.InstancesOrItself(id).Count() > 1);
 
-    public void Misread(YamlScalar text, string remedy) =>
+    public void ReportInvalid(YamlScalar text, string remedy) =>
         values.Diagnostics.Error(text.Place, Codes.UnknownWord, $"'{text.Value}' is not a constraint: {remedy}");
 
     /// <summary>Reads a resource, with the optional word before it that names a role or an action.</summary>
@@ -42,14 +42,14 @@ internal sealed class SubjectReader(ValueReader values, GroupIndex groups, Resou
     {
         if (words.Length is 0 or > 2)
         {
-            Misread(text, $"name one resource, with or without one of the words {string.Join(", ", known)} before it");
+            ReportInvalid(text, $"name one resource, with or without one of the words {string.Join(", ", known)} before it");
             return null;
         }
 
         var word = words.Length == 2 ? words[0].ToLowerInvariant() : "";
         if (word != "" && !known.Contains(word))
         {
-            Misread(text, $"'{words[0]}' is not one of {string.Join(", ", known)}");
+            ReportInvalid(text, $"'{words[0]}' is not one of {string.Join(", ", known)}");
             return null;
         }
 
@@ -69,7 +69,7 @@ internal sealed class SubjectReader(ValueReader values, GroupIndex groups, Resou
         var subject = new Subject(word, words[^1]);
         if (subject.NeedsRoles && !group.IsPromotable)
         {
-            Misread(text, $"'{group.Id}' has no promoted role; give it 'clone: {{promotable: true}}'");
+            ReportInvalid(text, $"'{group.Id}' has no promoted role; give it 'clone: {{promotable: true}}'");
             return null;
         }
 

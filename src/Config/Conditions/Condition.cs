@@ -11,11 +11,11 @@ public sealed class Condition
 {
     private const string Unknown = "unknown";
 
-    private readonly TruthNode _root;
+    private readonly BooleanNode _root;
     private readonly IReadOnlyList<string> _nodeNames;
     private readonly List<ConditionNode> _parts = [];
 
-    internal Condition(string text, Place place, TruthNode root, IReadOnlyList<string> nodeNames)
+    internal Condition(string text, Place place, BooleanNode root, IReadOnlyList<string> nodeNames)
     {
         Text = text;
         Line = place.Line;
@@ -82,7 +82,7 @@ public sealed class Condition
         {
             var value = part switch
             {
-                TruthNode truth => truth.Holds(scope) is { } holds ? holds ? 1UL : 0UL : null,
+                BooleanNode truth => truth.Holds(scope) is { } holds ? holds ? 1UL : 0UL : null,
                 NumberNode number => unchecked((ulong?)number.Value(scope)),
                 NodesNode nodes => nodes.Value(scope)?.Bits,
                 _ => null,
@@ -102,7 +102,7 @@ public sealed class Condition
     {
         switch (node)
         {
-            case TruthNode truth:
+            case BooleanNode truth:
                 return truth.Holds(scope) switch { true => "true", false => "false", null => Unknown };
             case NumberNode number:
                 if (number.Value(scope) is { } value) return $"{value}";

@@ -39,22 +39,22 @@ internal sealed class ConditionBinder
     /// <exception cref="ConditionException">The text is not a valid condition over these names.</exception>
     public static Condition Bind(string text, Place place, ConditionNames names, bool loopNodeAllowed = false)
     {
-        var root = new ConditionBinder(text, names, loopNodeAllowed).Truth(ConditionParser.Parse(text));
+        var root = new ConditionBinder(text, names, loopNodeAllowed).BindBoolean(ConditionParser.Parse(text));
         return new Condition(text.Trim(), place, root, names.NodesByNumber);
     }
 
-    private TruthNode Truth(Syntax syntax) =>
-        Bind(syntax) as TruthNode
+    private BooleanNode BindBoolean(Syntax syntax) =>
+        Bind(syntax) as BooleanNode
         ?? throw Wrong(
             syntax, Codes.ConditionType, $"{Quote(syntax)} is neither true nor false; compare it with something");
 
     private ConditionNode Bind(Syntax syntax) => syntax switch
     {
         NumberSyntax number => new ConstantNumber((int)number.Value),
-        NotSyntax not => new NotNode(Truth(not.Operand)),
-        BinarySyntax { Operator: "and" } and => new AndNode(Truth(and.Left), Truth(and.Right)),
-        BinarySyntax { Operator: "or" } or => new OrNode(Truth(or.Left), Truth(or.Right)),
-        BinarySyntax { Operator: "implies" } implies => new ImpliesNode(Truth(implies.Left), Truth(implies.Right)),
+        NotSyntax not => new NotNode(BindBoolean(not.Operand)),
+        BinarySyntax { Operator: "and" } and => new AndNode(BindBoolean(and.Left), BindBoolean(and.Right)),
+        BinarySyntax { Operator: "or" } or => new OrNode(BindBoolean(or.Left), BindBoolean(or.Right)),
+        BinarySyntax { Operator: "implies" } implies => new ImpliesNode(BindBoolean(implies.Left), BindBoolean(implies.Right)),
         BinarySyntax comparison => Compare(comparison),
         NameSyntax name => Name(name),
         ListSyntax list => List(list),
@@ -62,7 +62,7 @@ internal sealed class ConditionBinder
         _ => throw Wrong(syntax, Codes.ConditionSyntax, "this means nothing here"),
     };
 
-    private TruthNode Compare(BinarySyntax syntax)
+    private BooleanNode Compare(BinarySyntax syntax)
     {
         var left = Bind(syntax.Left);
         var right = Bind(syntax.Right);
@@ -76,8 +76,8 @@ internal sealed class ConditionBinder
         {
             if (left is NodesNode leftNodes && right is NodesNode rightNodes)
                 return new CompareNodes(equal, leftNodes, rightNodes);
-            if (left is TruthNode leftTruth && right is TruthNode rightTruth)
-                return new CompareTruths(equal, leftTruth, rightTruth);
+            if (left is BooleanNode leftTruth && right is BooleanNode rightTruth)
+                return new CompareBooleans(equal, leftTruth, rightTruth);
         }
 
         throw Mismatch(syntax, left, right);
@@ -91,7 +91,7 @@ internal sealed class ConditionBinder
 
     private ConditionNode Name(NameSyntax syntax)
     {
-        if (syntax.Name is "true" or "false") return new ConstantTruth(syntax.Name == "true");
+        if (syntax.Name is "true" or "false") return new ConstantBoolean(syntax.Name == "true");
         if (_facts.FindWord(syntax.Name) is { } word) return word;
         if (TryNodes(syntax) is { } nodes) return nodes;
         if (_names.FindResources(syntax.Name) is not null)
@@ -99,7 +99,7 @@ internal sealed class ConditionBinder
                 syntax,
                 Codes.ConditionType,
                 $"'{syntax.Name}' is a resource; ask something of it, such as active({syntax.Name})");
-        if (_facts.IsLater(syntax.Name))
+        if (_facts.IsNotSupportedYet(syntax.Name))
             throw Wrong(syntax, Codes.NotSupportedYet, $"'{syntax.Name}' is not supported yet");
         if (_facts.FindFunction(syntax.Name) is { } function)
             throw Wrong(
@@ -144,7 +144,7 @@ internal sealed class ConditionBinder
     }
 
     private string UnknownCode(string name) =>
-        _facts.IsLater(name) ? Codes.NotSupportedYet : Codes.UnknownFunction;
+        _facts.IsNotSupportedYet(name) ? Codes.NotSupportedYet : Codes.UnknownFunction;
 
     private Argument Argument(Fact function, ParameterKind kind, Syntax syntax)
     {
@@ -200,7 +200,7 @@ internal sealed class ConditionBinder
 
     private static string Type(ConditionNode node) => node switch
     {
-        TruthNode => "a truth",
+        BooleanNode => "a truth",
         NumberNode => "a number",
         _ => "nodes",
     };

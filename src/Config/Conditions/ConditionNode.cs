@@ -29,7 +29,7 @@ internal abstract class ConditionNode
 }
 
 /// <summary>An expression with a boolean value.</summary>
-internal abstract class TruthNode : ConditionNode
+internal abstract class BooleanNode : ConditionNode
 {
     public abstract bool? Holds(in Scope scope);
 }

@@ -12,7 +12,7 @@ internal sealed class KnownFacts(IReadOnlyList<Fact> facts)
 
     public IEnumerable<string> Names => facts.Select(fact => fact.Name).Distinct();
 
-    public bool IsLater(string name) => Later.Contains(name) && !Names.Contains(name);
+    public bool IsNotSupportedYet(string name) => Later.Contains(name) && !Names.Contains(name);
 
     /// <summary>Finds a fact that takes arguments.</summary>
     public Fact? FindFunction(string name) =>
@@ -22,7 +22,7 @@ internal sealed class KnownFacts(IReadOnlyList<Fact> facts)
     public ConditionNode? FindWord(string name) =>
         facts.FirstOrDefault(fact => fact.Name == name && fact.Parameters.Count == 0)?.Make([], name);
 
-    public string Unknown(string name) => IsLater(name)
+    public string Unknown(string name) => IsNotSupportedYet(name)
         ? $"'{name}' is not supported yet"
         : $"unknown function '{name}'.{Suggestion.For(name, Names)}";
 }

@@ -17,10 +17,10 @@ internal sealed class StatusFacts(ClusterSnapshot snapshot)
         Number("impaired", node => _nodes.Read(PeerReports.ImpairedLinks, node)),
         Fact.Of("members", UsageOf("members"), _ => _nodes.Members),
         Fact.OfNode("members", UsageOf("members("), (_, node) => _nodes.MembersOf(node)),
-        Truth("member", node => _nodes.Members?.Contains(node)),
+        Predicate("member", node => _nodes.Members?.Contains(node)),
         Number("level", _nodes.LevelOf),
         Fact.Of("dc", UsageOf("dc"), _ => _nodes.Coordinator),
-        Truth("quorate", _nodes.IsQuorate),
+        Predicate("quorate", _nodes.IsQuorate),
         Number("group_members", node => _nodes.Read(GroupMessaging.MembersGauge, node)),
         Number("revision", node => _nodes.Read(ReplicatedState.RevisionGauge, node)),
         Number("commits", node => _nodes.Read(TransactionMonitor.CommitsGauge, node)),
@@ -28,8 +28,8 @@ internal sealed class StatusFacts(ClusterSnapshot snapshot)
         Number("locks", _nodes.LocksOn),
         Number("grants", node => _nodes.Read(LockManager.GrantsGauge, node)),
         Number("deadlocks", node => _nodes.Read(LockManager.DeadlocksGauge, node)),
-        Truth("fenced", _nodes.IsFenced),
-        Truth("has_storage", _nodes.HasStorage),
+        Predicate("fenced", _nodes.IsFenced),
+        Predicate("has_storage", _nodes.HasStorage),
         Count("active", some => Resources.ActiveOn(some).Count),
         Fact.OfResources("running", UsageOf("running("), (_, some) => Resources.AreRunning(some)),
         Nodes("owner", Resources.ActiveOn),
@@ -39,7 +39,7 @@ internal sealed class StatusFacts(ClusterSnapshot snapshot)
         Find("active_on(").AnsweredBy((given, text) => new BoundedSum(
             node => Resources.CountActiveOn(node, given.Length > 1 ? given[1].Indices : null), given[0].Nodes)
         { Text = text }),
-        Truth("standby", _nodes.IsStandby),
+        Predicate("standby", _nodes.IsStandby),
         Fact.Of("stable", UsageOf("stable"), _ => _nodes.IsStable),
         Number("awaited", _nodes.ClientsAwaitedBy),
     ];
@@ -53,7 +53,7 @@ internal sealed class StatusFacts(ClusterSnapshot snapshot)
     public (bool? Holds, string Explanation) Judge(string condition) =>
         Condition.Of(condition, ClusterOf(snapshot.Status), All).Evaluate();
 
-    private static Fact Truth(string name, Func<NodeId, bool?> ask) =>
+    private static Fact Predicate(string name, Func<NodeId, bool?> ask) =>
         Fact.OfNode(name, UsageOf($"{name}("), (_, node) => ask(node));
 
     private static Fact Number(string name, Func<NodeId, int?> ask) => Find($"{name}(").AnsweredBy(

@@ -1,11 +1,11 @@
 namespace Ocf.Scenarios;
 
-internal sealed class ConstantTruth(bool value) : TruthNode
+internal sealed class ConstantBoolean(bool value) : BooleanNode
 {
     public override bool? Holds(in Scope scope) => value;
 }
 
-internal sealed class NotNode(TruthNode operand) : TruthNode
+internal sealed class NotNode(BooleanNode operand) : BooleanNode
 {
     public override bool? Holds(in Scope scope) => !operand.Holds(scope);
 
@@ -15,7 +15,7 @@ internal sealed class NotNode(TruthNode operand) : TruthNode
 /// <summary>
 /// A boolean expression with two operands. The operators use three-valued logic, in which null means unknown.
 /// </summary>
-internal abstract class PairNode(ConditionNode left, ConditionNode right) : TruthNode
+internal abstract class PairNode(ConditionNode left, ConditionNode right) : BooleanNode
 {
     public override void Visit(Action<ConditionNode> visitor)
     {
@@ -24,19 +24,19 @@ internal abstract class PairNode(ConditionNode left, ConditionNode right) : Trut
     }
 }
 
-internal sealed class AndNode(TruthNode left, TruthNode right) : PairNode(left, right)
+internal sealed class AndNode(BooleanNode left, BooleanNode right) : PairNode(left, right)
 {
     public override bool? Holds(in Scope scope) =>
         left.Holds(scope) is var first && first == false ? false : first & right.Holds(scope);
 }
 
-internal sealed class OrNode(TruthNode left, TruthNode right) : PairNode(left, right)
+internal sealed class OrNode(BooleanNode left, BooleanNode right) : PairNode(left, right)
 {
     public override bool? Holds(in Scope scope) =>
         left.Holds(scope) is var first && first == true ? true : first | right.Holds(scope);
 }
 
-internal sealed class ImpliesNode(TruthNode left, TruthNode right) : PairNode(left, right)
+internal sealed class ImpliesNode(BooleanNode left, BooleanNode right) : PairNode(left, right)
 {
     public override bool? Holds(in Scope scope) =>
         left.Holds(scope) is var first && first == false ? true : !first | right.Holds(scope);
@@ -63,14 +63,14 @@ internal sealed class CompareNodes(bool equal, NodesNode left, NodesNode right) 
     }
 }
 
-internal sealed class CompareTruths(bool equal, TruthNode left, TruthNode right) : PairNode(left, right)
+internal sealed class CompareBooleans(bool equal, BooleanNode left, BooleanNode right) : PairNode(left, right)
 {
     public override bool? Holds(in Scope scope) =>
         left.Holds(scope) is { } one && right.Holds(scope) is { } other ? one == other == equal : null;
 }
 
 /// <summary>A boolean fact that takes no nodes: <c>stable</c>, <c>done(step)</c>, <c>takeover(r)</c>.</summary>
-internal sealed class FactNode(Func<IFacts, bool?> ask) : TruthNode
+internal sealed class FactNode(Func<IFacts, bool?> ask) : BooleanNode
 {
     public override bool? Holds(in Scope scope) => ask(scope.Facts);
 }

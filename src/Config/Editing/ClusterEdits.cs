@@ -66,7 +66,7 @@ internal sealed class ClusterEdits(ClusterConfiguration cluster, YamlMapping fil
     {
         if (!now.Resources.Select(IdentityOf).SequenceEqual(next.Resources.Select(IdentityOf)))
             return "clone options, and the parameters of a globally unique clone, cannot change within a scenario";
-        return now.Groups.Select(CareOf).SequenceEqual(next.Groups.Select(CareOf))
+        return now.Groups.Select(ManagementStateOf).SequenceEqual(next.Groups.Select(ManagementStateOf))
             ? null
             : "use 'config: {disable}' or 'unmanage' instead of 'target-role', 'is-managed' and 'maintenance'";
     }
@@ -74,5 +74,5 @@ internal sealed class ClusterEdits(ClusterConfiguration cluster, YamlMapping fil
     private static (string, CloneOptions?, string) IdentityOf(Resource resource) =>
         (resource.Id, resource.CloneOptions, resource.Instance is null ? "" : string.Join(' ', resource.Parameters));
 
-    private static (bool, bool) CareOf(ResourceGroup group) => (group.Started, group.IsLookedAfter);
+    private static (bool, bool) ManagementStateOf(ResourceGroup group) => (group.Started, group.IsLookedAfter);
 }

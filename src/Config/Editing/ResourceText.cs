@@ -44,8 +44,8 @@ internal sealed record ReplaceResource(string Id, string Shown, string Edited, s
         if (read.Value is not { } edited || edited.TextOf("id") != Id)
             return EditFault.Misread($"{FileName}: keep 'id: {Id}'; to rename a resource, delete and create it");
         if (ResourceTree.Find(file, Id) is not { } present) return ResourceTree.Unknown(file, Id);
-        if (ClusterList.Read(Shown) is not { } shown || shown.Means(edited) || present.Means(edited)) return null;
-        if (ClusterList.Read(YamlWriter.Write(present))?.Means(shown) != true)
+        if (ClusterList.Read(Shown) is not { } shown || shown.ContentEquals(edited) || present.ContentEquals(edited)) return null;
+        if (ClusterList.Read(YamlWriter.Write(present))?.ContentEquals(shown) != true)
             return new EditFault(EditFaultKind.Exists, $"another change of '{Id}' came first; edit it again");
         file = ResourceTree.Replace(file, Id, old => (YamlMapping)Graft(old, edited)) ?? file;
         return null;
@@ -57,13 +57,13 @@ internal sealed record ReplaceResource(string Id, string Shown, string Edited, s
     /// </summary>
     private static YamlNode Graft(YamlNode? old, YamlNode edited) => edited switch
     {
-        _ when old?.Means(edited) == true => old,
+        _ when old?.ContentEquals(edited) == true => old,
         YamlMapping mapping => (old as YamlMapping ?? new(Place: default, Entries: [])) with
         {
             Entries =
             [
                 .. from each in mapping.Entries
-                   let known = (old as YamlMapping)?.Entries.FirstOrDefault(entry => entry.Key.Means(each.Key))
+                   let known = (old as YamlMapping)?.Entries.FirstOrDefault(entry => entry.Key.ContentEquals(each.Key))
                    select (known ?? new(each.Key with { Place = default }, each.Value)) with
                    {
                        Value = Graft(known?.Value, each.Value),

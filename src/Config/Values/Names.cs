@@ -36,7 +36,7 @@ internal static class Names
     }
 
     /// <exception cref="ArgumentException">Two slices of a testbed declare the same name.</exception>
-    public static void FindTwice(string what, IEnumerable<string> names)
+    public static void ThrowIfDuplicate(string what, IEnumerable<string> names)
     {
         foreach (var name in names.CountBy(name => name).Where(name => name.Value > 1))
             throw new ArgumentException($"two slices declare the {what} {name.Key}");

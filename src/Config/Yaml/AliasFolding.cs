@@ -14,7 +14,7 @@ internal sealed class AliasFolding
     private YamlNode FoldNode(YamlNode node)
     {
         if (node.Alias is { } alias)
-            return _anchors.GetValueOrDefault(alias)?.Means(node) == true ? new YamlAlias(node.Place, alias) : node;
+            return _anchors.GetValueOrDefault(alias)?.ContentEquals(node) == true ? new YamlAlias(node.Place, alias) : node;
         var folded = node switch
         {
             YamlSequence list => list with { Items = [.. list.Items.Select(FoldNode)] },
@@ -45,7 +45,7 @@ internal sealed class AliasFolding
         List<YamlEntry> written =
         [
             .. from entry in mapping.Entries.Append(merge with { Value = sources })
-               where !entry.IsMerged || offered.GetValueOrDefault(entry.Key.Value)?.Means(entry.Value) != true
+               where !entry.IsMerged || offered.GetValueOrDefault(entry.Key.Value)?.ContentEquals(entry.Value) != true
                let place = entry.IsMerged ? default : entry.Key.Place
                orderby place == default, place.Line, place.Column
                select entry,

@@ -32,7 +32,7 @@ internal sealed class MappingReader(YamlMapping mapping, string where, Diagnosti
     /// <summary>
     /// Declares keys that this version does not support yet, so that they are rejected by name and not ignored.
     /// </summary>
-    public void NotYet(params ReadOnlySpan<string> keys)
+    public void MarkUnsupported(params ReadOnlySpan<string> keys)
     {
         foreach (var key in keys) _later.Add(key);
     }

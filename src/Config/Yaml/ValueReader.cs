@@ -163,7 +163,7 @@ internal sealed class ValueReader(SourceText source, Diagnostics diagnostics)
     /// <summary>
     /// Reports an error and returns true if the node is one of the words that this version does not support yet.
     /// </summary>
-    public bool IsLater(YamlNode? node, string where, params ReadOnlySpan<string> later)
+    public bool RejectUnsupported(YamlNode? node, string where, params ReadOnlySpan<string> later)
     {
         if (node is not YamlScalar scalar || !later.Contains(scalar.Value)) return false;
         diagnostics.Error(scalar.Place, Codes.NotSupportedYet, $"'{scalar.Value}' as {where} is not supported yet");

@@ -19,16 +19,16 @@ internal abstract record YamlNode(Place Place)
     public bool IsFlow { get; init; }
 
     /// <summary>Returns whether two nodes have the same content, regardless of their positions.</summary>
-    public bool Means(YamlNode other) => (this, other) switch
+    public bool ContentEquals(YamlNode other) => (this, other) switch
     {
         (YamlScalar left, YamlScalar right) => left.Value == right.Value && left.IsNull == right.IsNull,
         (YamlSequence left, YamlSequence right) => left.Items.Count == right.Items.Count
-            && left.Items.Zip(right.Items).All(pair => pair.First.Means(pair.Second)),
+            && left.Items.Zip(right.Items).All(pair => pair.First.ContentEquals(pair.Second)),
         (YamlMapping left, YamlMapping right) => left.Entries.Count == right.Entries.Count
             && left.Entries.Zip(right.Entries).All(pair =>
-                pair.First.Key.Means(pair.Second.Key) && pair.First.Value.Means(pair.Second.Value)),
+                pair.First.Key.ContentEquals(pair.Second.Key) && pair.First.Value.ContentEquals(pair.Second.Value)),
         (YamlAlias left, YamlAlias right) => left.Name == right.Name,
-        (YamlAnchored left, YamlAnchored right) => left.Name == right.Name && left.Value.Means(right.Value),
+        (YamlAnchored left, YamlAnchored right) => left.Name == right.Name && left.Value.ContentEquals(right.Value),
         _ => false,
     };
 }

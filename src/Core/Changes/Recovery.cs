@@ -18,7 +18,7 @@ namespace Ocf.Changes;
 internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
 {
     private ClusterGeneration? _next;
-    private bool _isSpoken;
+    private bool _supportsGenerations;
     private RecoverCluster? _request;
     private long _parsing;
     private FileParsed? _parsed;
@@ -43,7 +43,7 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
         switch (input.Event)
         {
             case Started started:
-                _isSpoken = started.Speaks.Contains(FeatureLevel.Generations);
+                _supportsGenerations = started.Speaks.Contains(FeatureLevel.Generations);
                 break;
             case RecoverCluster request when IsAsked || IsRestarting:
                 effects.Answer(request.Call, new RecoveryPlan("another recovery is under way on this node"));
@@ -93,7 +93,7 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
                 + "has the right data, switch that side off first");
         if (context.IsQuorate && (context.IsCurrent || view.Level < FeatureLevel.ReplicatedState))
             return new("this partition has quorum and needs no recovery; for a lost node see 'ocf fence confirm'");
-        if (!_isSpoken || (view.Level < FeatureLevel.Generations && view.Members.Count > 1))
+        if (!_supportsGenerations || (view.Level < FeatureLevel.Generations && view.Members.Count > 1))
             return new("a recovery needs protocol level 3: stop the other survivors, and run this node without "
                 + "--max-protocol-level");
         if (view.Id.Epoch > EpochGaps.MaxEpoch) return new("this cluster has no epochs left for a recovery");

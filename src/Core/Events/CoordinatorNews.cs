@@ -54,7 +54,7 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
         || topics.IsOpen(Topics.Lives);
 
     /// <summary>Discards the queued events, and forces a new comparison with the topics.</summary>
-    public void Doubt()
+    public void Invalidate()
     {
         _phase = Phase.Unsure;
         _due.Clear();
@@ -66,7 +66,7 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
         if (news.Topic == Topics.Groups) _sizes.OnChanged(news);
         if (_phase == Phase.Publishing) _due.Enqueue(news);
         // Drop an overlong queue. The next comparison finds the latest event for each node and group again.
-        if (_due.Count > _mostDue) Doubt();
+        if (_due.Count > _mostDue) Invalidate();
         Invariant.That(_due.Count <= _mostDue);
     }
 
@@ -86,13 +86,13 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
         Invariant.That(_underWay > 0 && (_phase != Phase.Asking || _underWay == 1));
         _underWay--;
         // An unknown outcome means that this node has fetched a snapshot, and its copy of the topics is updated later.
-        if (outcome == StateOutcome.Unknown) Doubt();
+        if (outcome == StateOutcome.Unknown) Invalidate();
         else if (_phase == Phase.Asking) Compare(view);
     }
 
     /// <param name="view">Null without quorum.</param>
     /// <param name="date">In seconds since 1970.</param>
-    public void GoOn(View? view, long date, Effects effects)
+    public void Advance(View? view, long date, Effects effects)
     {
         Invariant.That(_phase == Phase.Publishing || _due.Count == 0);
         Invariant.That(_phase == Phase.Unsure || view?.Coordinator == node.Self);
@@ -109,16 +109,16 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
         }
 
         // A topic that was just opened lacks the present members.
-        if (!_numbersIncarnations && topics.IsOpen(Topics.Lives)) Doubt();
+        if (!_numbersIncarnations && topics.IsOpen(Topics.Lives)) Invalidate();
         _numbersIncarnations = topics.IsOpen(Topics.Lives);
         if (view is null || view.Coordinator != node.Self) return;
         if (_phase == Phase.Unsure && _underWay == 0 && IsWanted(topics))
         {
             _phase = Phase.Asking;
-            Give(StateCommand.Nothing, view, effects);
+            Submit(StateCommand.Nothing, view, effects);
         }
 
-        while (_underWay < Window && _due.TryDequeue(out var news)) Give(news.ToCommand(date), view, effects);
+        while (_underWay < Window && _due.TryDequeue(out var news)) Submit(news.ToCommand(date), view, effects);
     }
 
     private static bool IsEventOf(string topic, StateEntry entry) =>
@@ -139,7 +139,7 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
             remotes += (remotes == "" ? " remotes=" : ",") + node.Configuration.NameOf(remote);
         _views.Add((view.Id, new(Topics.Membership, "view", $"view={view.Id} members={members}{remotes}")));
         if (_views.Count > MaxViews) _views.RemoveAt(0);
-        Doubt();
+        Invalidate();
     }
 
     private void Compare(View? view)
@@ -194,7 +194,7 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
         return lines;
     }
 
-    private void Give(StateCommand command, View view, Effects effects)
+    private void Submit(StateCommand command, View view, Effects effects)
     {
         Invariant.That(_phase != Phase.Unsure && _underWay < Window);
         _underWay++;

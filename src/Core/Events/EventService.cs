@@ -131,7 +131,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
 
         if (_isLeaving) _readers?.Dismiss(effects);
         Invariant.That(!_isLeaving || Programs == 0);
-        _common?.GoOn(_view, _now, effects);
+        _common?.Advance(_view, _now, effects);
         if (_readers is not null && IsCoordinator) WatchRetentions(effects);
     }
 
@@ -216,7 +216,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     {
         Invariant.That(decided.View.Contains(node.Self));
         _view = decided.Quorate ? decided.View : null;
-        _common?.Doubt();
+        _common?.Invalidate();
         if (_nodes.Of(decided, _now) is { } back && IsOpen(Topics.Quorum))
             effects.Raise(new ProgramCommand(back.ToCommand(_now)));
     }

@@ -29,14 +29,14 @@ internal sealed class NewsQueue
         Invariant.That(_waiting.Count == 0 || _underWay == MaxUnderWay);
         if (_waiting.Count == MaxWaiting) _waiting.Dequeue();
         _waiting.Enqueue(line);
-        GoOn(effects);
+        SubmitWaiting(effects);
     }
 
     public void OnDone(Effects effects)
     {
         Invariant.That(_underWay > 0);
         _underWay--;
-        GoOn(effects);
+        SubmitWaiting(effects);
     }
 
     /// <summary>
@@ -44,7 +44,7 @@ internal sealed class NewsQueue
     /// </summary>
     public void Clear() => _waiting.Clear();
 
-    private void GoOn(Effects effects)
+    private void SubmitWaiting(Effects effects)
     {
         for (; _underWay < MaxUnderWay && _waiting.TryDequeue(out var line); _underWay++)
             effects.Raise(new ComponentCommand(line, this));

@@ -200,7 +200,7 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
                 _term?.ForgetEarlierValues();
                 break;
             case TenureChange.Confirmed:
-                _wishes.GiveWaiting(_locks.All, now, effects);
+                _wishes.SendWaiting(_locks.All, now, effects);
                 HandleEarlyMessages(now, effects);
                 break;
         }
@@ -315,7 +315,7 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
             _ => true,
         };
         if (!isSound) effects.Reject(from, message);
-        else if (!term.Fits(from, message) || (message is DeadlockFound found && !_wishes.HasHad(found.Turn)))
+        else if (!term.Fits(from, message) || (message is DeadlockFound found && !_wishes.HasIssuedTurn(found.Turn)))
             effects.Dispute(from, message);
         else return true;
         return false;

@@ -39,7 +39,7 @@ internal sealed class StatusCalls(ManagerView view, ClusterOverview snapshot, Co
 
         if (request is GetStatus { Only.Count: > 0 } some
             && new StatusBuilder(request.Host, view.Configuration, NodeSet.Empty).Read(some, now) is var local
-            && !local.Resources.Any(each => each.Rivals.Any()))
+            && !local.Resources.Any(each => each.CompetingInstances.Any()))
         {
             Send(request, local.Split(), effects);
             return;

@@ -60,7 +60,7 @@ internal sealed class AlertQueue
     {
         using var kill = new CancellationTokenSource(Timeout.InfiniteTimeSpan, time);
         await using var stopping = stop.Register(() => kill.CancelAfter(StopTimeout));
-        await Together.RunAsync(stop, end => ReadAsync(observer, time, end), end => SendAsync(end, kill.Token));
+        await LinkedTasks.RunAsync(stop, end => ReadAsync(observer, time, end), end => SendAsync(end, kill.Token));
     }
 
     /// <summary>Sends a test alert ahead of the queued ones, once the running agent has finished.</summary>

@@ -29,7 +29,7 @@ internal sealed class AlertSession(Cluster cluster, AlertDelivery delivery, Text
     public async Task RunAsync(CancellationToken stop)
     {
         await using var queues = delivery;
-        await Together.RunAsync(stop, ConnectAsync, delivery.Failure.WaitAsync);
+        await LinkedTasks.RunAsync(stop, ConnectAsync, delivery.Failure.WaitAsync);
         // Drain the queues, or at a shutdown the node's last alerts would wait for the next boot.
         var waited = Stopwatch.StartNew();
         while (waited.Elapsed < DrainTimeout && queues.Counts.Any(it => it.Queued > 0))
@@ -45,7 +45,7 @@ internal sealed class AlertSession(Cluster cluster, AlertDelivery delivery, Text
                 using var node = await cluster.WaitForNodeAsync(stop);
                 if (_refusal != "") await Task.Delay(StandbyDelay, stop);
                 await node.AskAsync(new DeliverAlerts(), stop, OfferCall);
-                await Together.RunAsync(stop, end => ReceiveAsync(node, end), end => ReportAsync(node, end));
+                await LinkedTasks.RunAsync(stop, end => ReceiveAsync(node, end), end => ReportAsync(node, end));
             }
             catch (RequestRefusedException refused)
             {

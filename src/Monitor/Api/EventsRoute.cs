@@ -14,7 +14,7 @@ internal sealed class EventsRoute(IClusterObserver observer, TimeProvider time)
     /// The position used for an id from another feed. A position beyond the end yields a gap, followed by all retained
     /// entries.
     /// </summary>
-    private const long OfAnotherFeed = long.MaxValue;
+    private const long ForeignFeedPosition = long.MaxValue;
 
     private static readonly TimeSpan Heartbeat = TimeSpan.FromSeconds(15), WriteTimeout = TimeSpan.FromSeconds(60);
 
@@ -34,7 +34,7 @@ internal sealed class EventsRoute(IClusterObserver observer, TimeProvider time)
 
         var after = long.Parse(parts[0], CultureInfo.InvariantCulture);
         if (parts.Length == 2 && await IdAtAsync(after) is var known && known.Contains('-') && known != id)
-            after = OfAnotherFeed;
+            after = ForeignFeedPosition;
         context.Response.ContentType = "text/event-stream";
         context.Response.Headers["X-Accel-Buffering"] = "no";
         if (HttpMethods.IsHead(request.Method)) return;

@@ -79,7 +79,7 @@ internal static class HealthRoutes
         {
             var isSingle = member.InClone is null or { IsUnique: true };
             var limit = isSingle ? 1 : clones.FirstOrDefault(each => each.Group == member.Group)?.Promoted;
-            var rivals = member.Rivals.ToList();
+            var rivals = member.CompetingInstances.ToList();
             if (rivals.Count > 1 && rivals.Count > limit && rivals.Exists(IsLocal))
                 return $"{member.Id} is {(isSingle ? Running : Promoted)} on too many nodes, including";
         }

@@ -44,7 +44,7 @@ internal sealed class ChangeCollector
         foreach (var entry in journal?.Entries ?? [])
         {
             feed.Add(entry);
-            _position.Pass(entry.Change);
+            _position.Advance(entry.Change);
         }
     }
 

@@ -16,7 +16,7 @@ internal sealed class HistoryPosition(TimeProvider time)
     public WatchChanges Next { get; private set; } = new(Incarnation: 0, After: 0);
 
     /// <summary>Advances past a change. Must be called for each change of the feed, in order.</summary>
-    public void Pass(Change change)
+    public void Advance(Change change)
     {
         if (change.Kind is ChangeKind.NodeUnresponsive or ChangeKind.NodeResponsive)
             _isUnresponsive = change.Kind == ChangeKind.NodeUnresponsive;
@@ -36,7 +36,7 @@ internal sealed class HistoryPosition(TimeProvider time)
     {
         var isOther = Next.Incarnation != 0 && batch.Incarnation != Next.Incarnation;
         var hasMissedEnd = isOther && !(_hasStopped && batch.PreviousIncarnation == Next.Incarnation);
-        foreach (var change in batch.Changes) Pass(change);
+        foreach (var change in batch.Changes) Advance(change);
         Next = new WatchChanges(batch.Incarnation, batch.Last);
         _node = (batch.Node, batch.NodeNumber);
         List<Change> changes = [.. OnAnswered()];

@@ -76,7 +76,7 @@ internal static class SnapshotReader
             var status = await ClusterStatus.GetAsync(cluster, request, cancellation);
             // The inventory grows with the cluster, so fetch it only to check whether a resource has too many
             // instances.
-            var inventory = status.Resources.Any(each => each.Rivals.Count() > 1)
+            var inventory = status.Resources.Any(each => each.CompetingInstances.Count() > 1)
                 ? await AskAsync<InventoryPart>(cluster, new GetInventory(), cancellation)
                 : ([], null);
             var peers = AskAsync<LivenessTold>(cluster, new GetLiveness(), cancellation);

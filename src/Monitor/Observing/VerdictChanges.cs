@@ -32,8 +32,8 @@ internal sealed class VerdictChanges(TimeProvider time)
     /// </summary>
     public void Restore(Change change)
     {
-        if (change.Kind == ChangeKind.HealthChanged) _health.Reported = GistOf(change);
-        if (change.Kind == ChangeKind.ForecastChanged) _forecast.Reported = GistOf(change);
+        if (change.Kind == ChangeKind.HealthChanged) _health.Reported = ComparisonKeyOf(change);
+        if (change.Kind == ChangeKind.ForecastChanged) _forecast.Reported = ComparisonKeyOf(change);
     }
 
     /// <summary>
@@ -70,7 +70,7 @@ internal sealed class VerdictChanges(TimeProvider time)
     /// Returns the text that is compared to detect a change. For a known forecast, different nodes or causes count as a
     /// change too.
     /// </summary>
-    private static string GistOf(Change change) =>
+    private static string ComparisonKeyOf(Change change) =>
         change is { Kind: ChangeKind.ForecastChanged, State: not "unknown" } ? change.Text : change.State;
 
     private static string Describe(Snapshot snapshot) => snapshot.Forecast switch
@@ -110,9 +110,9 @@ internal sealed class VerdictChanges(TimeProvider time)
     /// </summary>
     private Change[] Settle(Topic topic, Change change, TimeSpan lasting)
     {
-        topic.DiffersSince = GistOf(change) == topic.Reported ? null : topic.DiffersSince ?? time.GetTimestamp();
+        topic.DiffersSince = ComparisonKeyOf(change) == topic.Reported ? null : topic.DiffersSince ?? time.GetTimestamp();
         if (topic.DiffersSince is not { } since || time.GetElapsedTime(since) < lasting) return [];
-        topic.Reported = GistOf(change);
+        topic.Reported = ComparisonKeyOf(change);
         topic.DiffersSince = null;
         return [change];
     }

@@ -51,8 +51,8 @@ internal static class DlmDaemon
     public static void OnChange(string group, GroupMembers change, GroupMember? own)
     {
         if (!IsThisProcess || group != Group) return;
-        foreach (var gone in change.Gone) Note(gone.Member, wins: false);
-        foreach (var member in change.Members) Note(member, wins: member.Call.Node.Index < own?.Call.Node.Index);
+        foreach (var gone in change.Gone) RecordPeer(gone.Member, wins: false);
+        foreach (var member in change.Members) RecordPeer(member, wins: member.Call.Node.Index < own?.Call.Node.Index);
         // Exit on failure, because with the old value a helper would accept an earlier fencing.
         if (Libc.SetVariable(DlmPeer.Variable, DlmPeer.Format(Peers.Values), overwrite: 1) != 0) Libc.Exit(1);
     }
@@ -69,7 +69,7 @@ internal static class DlmDaemon
         if (Evictions.TryAdd(request, true)) _ = EvictAsync(new Cluster(handle.SocketPath), request, handle.Ended);
     }
 
-    private static void Note(GroupMember member, bool wins)
+    private static void RecordPeer(GroupMember member, bool wins)
     {
         var id = member.Call.Node.Index + 1;
         Peers[id] = new DlmPeer(id, member.Call.Life, wins);

@@ -20,7 +20,7 @@ internal sealed unsafe class DlmRequest(LockMode mode, StatusBlock* block, DlmFl
         (AlternativeCw, LockFlags.OrConcurrentWrite),
     ];
 
-    private static readonly DlmFlags OfLocking = Translations.Aggregate(
+    private static readonly DlmFlags LockingFlags = Translations.Aggregate(
         NoQueue | DlmFlags.Convert | ValueBlock | DlmFlags.Timeout | Wait, (all, each) => all | each.Given);
 
     public LockMode Mode => mode;
@@ -50,7 +50,7 @@ internal sealed unsafe class DlmRequest(LockMode mode, StatusBlock* block, DlmFl
     /// </summary>
     public void CheckLock()
     {
-        Check(OfLocking);
+        Check(LockingFlags);
         Refuse(!Enum.IsDefined(mode), "the mode is unknown");
         Refuse(Ast == 0 && !IsSynchronous, "an asynchronous call needs an AST");
         Refuse(Has(DlmFlags.Convert) && Has(Expedite | Orphan), "EXPEDITE and ORPHAN are for new locks");

@@ -16,7 +16,7 @@ internal sealed class CorosyncStack : CorosyncConnection, IStack
     public async IAsyncEnumerable<NodeView> WatchAsync([EnumeratorCancellation] CancellationToken cancellation)
     {
         await foreach (var view in CorosyncViews.ReadAsync(cancellation))
-            yield return await CallAsync(() => Named(view), cancellation);
+            yield return await CallAsync(() => WithNodeNames(view), cancellation);
     }
 
     public IAsyncEnumerable<bool> WatchQuorumAsync(CancellationToken cancellation) =>
@@ -39,7 +39,7 @@ internal sealed class CorosyncStack : CorosyncConnection, IStack
 
     protected override void Close() => CmapFinalize(Handle);
 
-    private NodeView Named(NodeView view)
+    private NodeView WithNodeNames(NodeView view)
     {
         Check(CmapGetUint32(Handle, "runtime.votequorum.this_node_id", out var local));
         var names = new Dictionary<uint, string>();

@@ -16,8 +16,8 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
     /// Whether the text should be read as a shell script. A terminal transcript that has only crm commands is not. It
     /// is read as plain crm text, which tolerates lost backslashes and treats every mistake as an error.
     /// </summary>
-    public static bool IsMeant(string text) =>
-        (HasCommand(text) && Shell().IsMatch(text)) || CrmSession.IsMeant(text) || CibadminCommand.OccursIn(text);
+    public static bool Recognizes(string text) =>
+        (HasCommand(text) && Shell().IsMatch(text)) || CrmSession.Recognizes(text) || CibadminCommand.OccursIn(text);
 
     public static bool HasCommand(string text) => Call().IsMatch(text);
 
@@ -26,10 +26,10 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
 
     public void Read(string text)
     {
-        var isSession = CrmSession.IsMeant(text);
+        var isSession = CrmSession.Recognizes(text);
         if (isSession) (_sessionCommands, text) = CrmSession.Split(text);
         var script = new ShellScript(
-            ["crm", "cibadmin"], words => HasCommand(words) || CrmText.IsMeant(words), Apply, Remark);
+            ["crm", "cibadmin"], words => HasCommand(words) || CrmText.Recognizes(words), Apply, Remark);
         script.Read(text, isGuide: isSession);
         ApplySessionBefore(int.MaxValue);
         HasLeftOut |= script.HasLeftOut;

@@ -9,11 +9,11 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal static partial class CrmSession
 {
-    public static bool IsMeant(string text)
+    public static bool Recognizes(string text)
     {
         if (!text.Contains("crm(", StringComparison.Ordinal)) return false;
         var lines = Paste.Lines(text);
-        return lines.Any(Prompt().IsMatch) && (lines.Any(ConfigureAtTopLevel().IsMatch) || CrmText.IsMeant(text));
+        return lines.Any(Prompt().IsMatch) && (lines.Any(ConfigureAtTopLevel().IsMatch) || CrmText.Recognizes(text));
     }
 
     /// <summary>

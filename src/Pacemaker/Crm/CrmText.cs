@@ -18,7 +18,7 @@ internal static partial class CrmText
         var parser = new CrmParser();
         var remarks = new List<ImportRemark>();
         var script = new CrmScript(parser, remarks);
-        if (CrmScript.IsMeant(text)) script.Read(text);
+        if (CrmScript.Recognizes(text)) script.Read(text);
         else foreach (var words in new CrmLexer(text).Read()) parser.Apply(words);
         var configuration = parser.Configuration;
         var isPart = configuration.Part("nodes").Elements().All(node => node.Text("type") == "remote");
@@ -42,7 +42,7 @@ internal static partial class CrmText
         return new CibText(configuration, remarks)
         {
             IsPart = isPart, HasLeftOut = script.HasLeftOut,
-            Unjudged = [.. unwatched.Select(word => (word, NoMonitor.Check.Kind))],
+            SkippedChecks = [.. unwatched.Select(word => (word, NoMonitor.Check.Kind))],
         };
     }
 
@@ -54,7 +54,7 @@ internal static partial class CrmText
            select CibWord.Of(primitive),
     ];
 
-    public static bool IsMeant(string text) => new CrmLexer(text).Commands.Any(IsStatement);
+    public static bool Recognizes(string text) => new CrmLexer(text).Commands.Any(IsStatement);
 
     public static bool IsStatement(string line) => Statement().IsMatch(line);
 

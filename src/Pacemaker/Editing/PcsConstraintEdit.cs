@@ -22,7 +22,7 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
     /// <summary>
     /// Whether the command uses syntax that only pcs has. If so, the pcs reader's error is the one to report.
     /// </summary>
-    private bool IsOnlyOfPcs => Words is ["set", ..] or [_, "rule", ..] || (Kind == "location" && Words is ["add", ..])
+    private bool UsesPcsOnlySyntax => Words is ["set", ..] or [_, "rule", ..] || (Kind == "location" && Words is ["add", ..])
         || Words.Any(word => word.Split('=') is ["id" or "rsc-role" or "with-rsc-role", _]);
 
     internal override EditFault? Change(ref YamlMapping file)
@@ -38,7 +38,7 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
             var translated = file;
             var refusal = Translate(ref translated);
             if (refusal is null) changed = translated;
-            if (refusal is null or { Kind: EditFaultKind.Exists } || IsOnlyOfPcs) fault = refusal;
+            if (refusal is null or { Kind: EditFaultKind.Exists } || UsesPcsOnlySyntax) fault = refusal;
         }
 
         if (fault is null) file = changed;
@@ -118,7 +118,7 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
         var wanted = imported.ItemsOf(Constraints).OfType<YamlMapping>().ToList();
         if (wanted is []) return scores is [] ? EditFault.Misread("this constrains nothing; check the sets") : null;
         var present = file.ItemsOf(Constraints).OfType<YamlMapping>().ToLookup(ConstraintTree.Name);
-        var added = wanted.FindAll(each => !present[ConstraintTree.Name(each)].Any(each.Means));
+        var added = wanted.FindAll(each => !present[ConstraintTree.Name(each)].Any(each.ContentEquals));
         var existing = added.Find(each => present.Contains(ConstraintTree.Name(each)))
             ?? (added is [] && !MayExist ? wanted[0] : null);
         if (existing is not null)

@@ -9,7 +9,7 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal sealed class ExportedIds(ClusterConfiguration cluster, List<string> warnings)
 {
-    private readonly HashSet<string> _taken =
+    private readonly HashSet<string> _usedIds =
     [
         ClusterImport.Bootstrap, .. cluster.RemoteNodes.Select(cluster.NameOf),
         .. from top in cluster.Groups
@@ -47,7 +47,7 @@ internal sealed class ExportedIds(ClusterConfiguration cluster, List<string> war
     private string Claim(string kind, string name, string wanted)
     {
         var id = wanted;
-        while (char.IsAsciiDigit(id[0]) || !_taken.Add(id)) id = $"{kind.Split(' ')[0]}-{id}";
+        while (char.IsAsciiDigit(id[0]) || !_usedIds.Add(id)) id = $"{kind.Split(' ')[0]}-{id}";
         if (id != name) warnings.Add($"the {kind} {name} is called {id} in the CIB: Pacemaker cannot use its name");
         return id;
     }

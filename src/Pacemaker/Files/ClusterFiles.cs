@@ -70,7 +70,7 @@ internal sealed class ClusterFiles
     public XElement? Find(string id) => _named.GetValueOrDefault(id);
 
     /// <summary>Returns a "did you mean" question with the closest known word, or null if none is close.</summary>
-    public string? Meant(string word, IEnumerable<string> known) =>
+    public string? SuggestionFor(string word, IEnumerable<string> known) =>
         _tools.Nearest(word, known) is { } near ? $"did you mean '{near}'?" : null;
 
     /// <summary>Returns the resources that a name in a constraint stands for, expanding a tag or template.</summary>
@@ -97,7 +97,7 @@ internal sealed class ClusterFiles
     /// Returns an option's name as the file spells it. A remedy has to use that name, because the newer name overrides
     /// the older.
     /// </summary>
-    public string Spelt(string option) => Option(option) is { } pair ? Text(pair, "name") : option;
+    public string OptionNameInFile(string option) => Option(option) is { } pair ? Text(pair, "name") : option;
 
     public bool IsOn(string option, bool otherwise) =>
         Option(option) is { } pair ? Written.IsTrue(Text(pair, "value")) : otherwise;

@@ -61,7 +61,7 @@ internal sealed record CorosyncSection(string File, string Name, int Line)
     public Dictionary<string, int> Lines { get; } = new(StringComparer.Ordinal);
 
     /// <summary>The keys that an import has translated or reported.</summary>
-    public HashSet<string> Taken { get; } = new(StringComparer.Ordinal);
+    public HashSet<string> ConsumedKeys { get; } = new(StringComparer.Ordinal);
 
     /// <summary>The lines that have no setting, or one that a later line replaces.</summary>
     public List<int> Skipped { get; } = [];
@@ -84,13 +84,13 @@ internal sealed record CorosyncSection(string File, string Name, int Line)
     public int? ConsumeNumber(string key)
     {
         var number = CibValue.Count(this[key] ?? "");
-        if (number is not null) Taken.Add(key);
+        if (number is not null) ConsumedKeys.Add(key);
         return number;
     }
 
     public string? Consume(string key)
     {
-        Taken.Add(key);
+        ConsumedKeys.Add(key);
         return this[key];
     }
 }

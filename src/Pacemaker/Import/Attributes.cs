@@ -76,7 +76,7 @@ internal sealed class Attributes
     /// <summary>
     /// Returns the element's <paramref name="own"/> attribute if it is set, and otherwise consumes the named pair.
     /// </summary>
-    public T? Unless<T>(T? own, string name, Func<string, T?> parse) where T : struct
+    public T? OwnOrConsume<T>(T? own, string name, Func<string, T?> parse) where T : struct
     {
         foreach (var source in Find(name).Select(each => each.Source).OfType<CibElement>()) _ledger.Override(source);
         return own ?? Consume(name, parse);

@@ -227,9 +227,9 @@ internal sealed class ConstraintImport(
 
     private void AddAfterAny(OrderConstraint order, string[] earlier, string later)
     {
-        var firsts = Array.ConvertAll(earlier, id => SubjectsOf(id, IsOfRole(order.FirstAction)));
+        var firsts = Array.ConvertAll(earlier, id => SubjectsOf(id, IsRoleAction(order.FirstAction)));
         if (order.Kind != OrderKind.Mandatory || firsts.Length == 0 || firsts.Contains(null)
-            || SubjectsOf(later, IsOfRole(order.ThenAction)) is not { } thens)
+            || SubjectsOf(later, IsRoleAction(order.ThenAction)) is not { } thens)
         {
             if (order.Kind == OrderKind.Mandatory) LeaveOut(order.Id, [.. earlier, later]);
             else Report(order.Id, "require-all=false needs a mandatory order");
@@ -266,8 +266,8 @@ internal sealed class ConstraintImport(
 
     private void AddPair(OrderConstraint pair)
     {
-        if (SubjectsOf(pair.First, IsOfRole(pair.FirstAction)) is not { } firsts
-            || SubjectsOf(pair.Then, IsOfRole(pair.ThenAction)) is not { } thens)
+        if (SubjectsOf(pair.First, IsRoleAction(pair.FirstAction)) is not { } firsts
+            || SubjectsOf(pair.Then, IsRoleAction(pair.ThenAction)) is not { } thens)
             LeaveOut(pair.Id, pair.First, pair.Then);
         else if (firsts.Intersect(thens).Any()) Report(pair.Id, "both sides are the same resource here");
         // In Pacemaker, a resource that is ordered after a clone needs only one running instance.
@@ -308,7 +308,7 @@ internal sealed class ConstraintImport(
         : needsRoles ? [(parts[0], name)]
         : Array.ConvertAll(parts, part => (part, part));
 
-    private static bool IsOfRole(string action) => action is "promote" or "demote";
+    private static bool IsRoleAction(string action) => action is "promote" or "demote";
 
     public static string Word(Role role) =>
         role is Role.Promoted or Role.Unpromoted ? role.ToString().ToLowerInvariant() + " " : "";

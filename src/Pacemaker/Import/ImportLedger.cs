@@ -105,7 +105,7 @@ internal sealed class ImportLedger(string file, CibTree tree)
                 $"'{section.Name}' has no closing brace, so settings may be missing: check that the file is complete");
         foreach (var line in section.Skipped)
             Add(section.File, line, usual, "this line is left out: it is no setting, or a later line replaces it");
-        foreach (var (key, value) in section.Values.Where(each => !section.Taken.Contains(each.Key)))
+        foreach (var (key, value) in section.Values.Where(each => !section.ConsumedKeys.Contains(each.Key)))
             if (Leftovers.Judge($"{{{section.Name}}}", key, value, usual) is var (impact, why))
                 Add(section, key, impact, $"{key} of '{section.Name}' is left out: {why}");
     }
@@ -113,7 +113,7 @@ internal sealed class ImportLedger(string file, CibTree tree)
     /// <param name="usual">The impact of an unknown setting in the parent element.</param>
     private void Audit(CibElement element, ImportImpact usual)
     {
-        if (_omitted.Contains(element) || element is { Name: "status", IsAsked: true }) return;
+        if (_omitted.Contains(element) || element is { Name: "status", IsRead: true }) return;
         usual = element.Name switch
         {
             _ when element.Name == "fencing-topology" || element.Peek("class") == "stonith" => ImportImpact.Fencing,
@@ -121,7 +121,7 @@ internal sealed class ImportLedger(string file, CibTree tree)
             "operations" or "network" => ImportImpact.Operation,
             _ => usual,
         };
-        if (element is { IsAsked: false, Parent: { } parent })
+        if (element is { IsRead: false, Parent: { } parent })
         {
             if (element is { Name: "acls", Content: [] }) return;
             if (Leftovers.Judge($"<{parent.Name}>", element.Name, "", usual) is var (impact, why))

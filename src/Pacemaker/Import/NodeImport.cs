@@ -167,7 +167,7 @@ internal sealed class NodeImport
             _ledger.Add(
                 source, ImportImpact.Setup, $"{node.Name} is called {name} here: {PlainName.WhyChanged(node.Name)}");
         // Only a plan uses the score of a node.
-        _ledger.ElementOf(source)?.Without("score");
+        _ledger.ElementOf(source)?.IgnoreAttributes("score");
         _formerNames.Add(node.Name);
         _nodes.Add(node with
         {

@@ -17,7 +17,7 @@ internal sealed class OperationImport(
     /// Intervals that differ by at most this much count as equal. Pacemaker needs different intervals for the two
     /// roles, so people write 10 s and 11 s.
     /// </summary>
-    private static readonly TimeSpan SameInterval = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan IntervalTolerance = TimeSpan.FromSeconds(2);
 
     /// <summary>
     /// A monitor with a role stays a further one if there is one without, so that a command can name it.
@@ -91,8 +91,8 @@ internal sealed class OperationImport(
             else if (each.IntervalMs == 0 && used.Exists(it => it.Source.IntervalMs == 0 && it.Name == each.Name))
                 ledger.Omit(each, ImportImpact.Operation, $"{name} is left out: it is defined twice");
             else used.Add(operation);
-            if (each.IntervalMs == 0) ledger.ElementOf(each)?.Without("role");
-            ledger.ElementOf(each)?.Without("on-fail");
+            if (each.IntervalMs == 0) ledger.ElementOf(each)?.IgnoreAttributes("role");
+            ledger.ElementOf(each)?.IgnoreAttributes("on-fail");
         }
 
         var implied = actions.Except(["reload", "reload-agent", .. used.Select(each => each.Name)]);
@@ -113,7 +113,7 @@ internal sealed class OperationImport(
         };
         var element = ledger.ElementOf(source);
         var own = element?.Value("timeout", CibValue.Timeout) ?? CibValue.Timeout(source.Timeout ?? "");
-        return new Operation(source, element, meta, meta.Unless(own, "timeout", CibValue.Timeout) ?? defaultTimeout);
+        return new Operation(source, element, meta, meta.OwnOrConsume(own, "timeout", CibValue.Timeout) ?? defaultTimeout);
     }
 
     /// <summary>
@@ -125,7 +125,7 @@ internal sealed class OperationImport(
         var plain = recurring.FindAll(each => DepthOf(each) == 0 && each.Source.Role != Role.Stopped);
         if (KeepsRoles && plain.Exists(each => each.Source.Role <= Role.Started))
             plain.RemoveAll(each => each.Source.Role > Role.Started);
-        plain = plain.FindAll(each => plain.Max(other => other.Interval) - each.Interval <= SameInterval);
+        plain = plain.FindAll(each => plain.Max(other => other.Interval) - each.Interval <= IntervalTolerance);
         foreach (var each in plain.Where(each => each.Interval > plain.Min(other => other.Interval)))
             ReportMerged(each);
         // In Pacemaker a monitor without a role watches only the unpromoted instances.
@@ -155,7 +155,7 @@ internal sealed class OperationImport(
     {
         var twins = monitors.FindAll(each => each.Source.Role == Role.Promoted && monitors.Exists(other =>
             other.Source.Role == Role.Unknown && (DepthOf(other), other.Limit) == (DepthOf(each), each.Limit)
-            && other.Interval < each.Interval && each.Interval - other.Interval <= SameInterval));
+            && other.Interval < each.Interval && each.Interval - other.Interval <= IntervalTolerance));
         twins.ForEach(ReportMerged);
         return [.. monitors.Except(twins)];
     }
@@ -231,6 +231,6 @@ internal sealed class OperationImport(
         public TimeSpan Interval => TimeSpan.FromMilliseconds(Source.IntervalMs);
 
         public T? Consume<T>(string name, Func<string, T?> parse) where T : struct =>
-            Meta.Unless(Element?.Value(name, parse), name, parse);
+            Meta.OwnOrConsume(Element?.Value(name, parse), name, parse);
     }
 }

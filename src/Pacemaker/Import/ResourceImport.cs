@@ -84,7 +84,7 @@ internal sealed class ResourceImport(
     private void AddInstances(UniqueClone clone, ResourceDefinition inner)
     {
         if (clone.Pattern.Members.Any(member => member.AllowsMigration))
-            clone = clone with { Pattern = Plain(clone.Pattern, UniqueCloneText.Instances(clone).First()) };
+            clone = clone with { Pattern = WithoutMigration(clone.Pattern, UniqueCloneText.Instances(clone).First()) };
         foreach (var instance in UniqueCloneText.Instances(clone)) Add(instance);
         foreach (var part in inner.Children.Prepend(inner))
         {
@@ -95,13 +95,13 @@ internal sealed class ResourceImport(
         }
     }
 
-    private ResourceGroup Movable(ResourceGroup group) => group.MigrationObstacle is null ? group : Plain(group, group);
+    private ResourceGroup Movable(ResourceGroup group) => group.MigrationObstacle is null ? group : WithoutMigration(group, group);
 
     /// <summary>
     /// Returns the group with <c>allow-migrate</c> turned off, and reports why <paramref name="running"/> cannot
     /// migrate.
     /// </summary>
-    private ResourceGroup Plain(ResourceGroup group, ResourceGroup running)
+    private ResourceGroup WithoutMigration(ResourceGroup group, ResourceGroup running)
     {
         var id = _names.First(each => each.Value == group.Id).Key;
         ledger.Add(id, ImportImpact.Placement, $"allow-migrate in {id} is left out: {running.MigrationObstacle}");
@@ -186,7 +186,7 @@ internal sealed class ResourceImport(
     {
         var definition = path[0];
         var parameters = new Attributes(ledger, path.Select(each => each.Parameters));
-        if (definition.Class != "ocf") ledger.ElementOf(definition.Id)?.Without("provider");
+        if (definition.Class != "ocf") ledger.ElementOf(definition.Id)?.IgnoreAttributes("provider");
         if (definition.Type is "o2cb" or "clvm" or "clvmd")
             ledger.Add(
                 definition.Id, ImportImpact.Placement,

@@ -69,7 +69,7 @@ internal static class UniqueImport
                 bundle.Id, ImportImpact.Placement,
                 $"promoted-max={container.PromotedMax} of {bundle.Id} is left out: replicas have no roles here");
         if (container.FirstAddress is null)
-            ledger.ElementOf(bundle.Id)?.Child("network")?.Without("host-netmask", "host-interface");
+            ledger.ElementOf(bundle.Id)?.Child("network")?.IgnoreAttributes("host-netmask", "host-interface");
     }
 
     public static UniqueClone Bundle(

@@ -32,7 +32,7 @@ internal sealed partial class PcsConfig
         var draft = reader._draft;
         if (reader._name is { Text: not "" } name)
             draft.UsualSet("crm_config", name).Put(name.With($"cluster-name={name.Text}"));
-        foreach (var (index, _) in Paste.Lines(text).Index().Where(it => PcsScript.IsMeant(it.Item, orCommented: true)))
+        foreach (var (index, _) in Paste.Lines(text).Index().Where(it => PcsScript.Recognizes(it.Item, orCommented: true)))
             draft.Remark(
                 new CibWord(Text: "", index + 1, Column: 1, Unquoted: 0),
                 Placement,
@@ -56,8 +56,8 @@ internal sealed partial class PcsConfig
         "Resources Defaults" or "Resource Defaults" => (Placement, each => Defaults(each, "rsc_defaults")),
         "Operations Defaults" or "Operation Defaults" => (Operation, each => Defaults(each, "op_defaults")),
         "Cluster Properties" => (Placement, Properties),
-        "Node Attributes" => (Placement, each => OfNodes(each, "instance_attributes")),
-        "Node Utilization" => (Placement, each => OfNodes(each, "utilization")),
+        "Node Attributes" => (Placement, each => ReadNodeAttributes(each, "instance_attributes")),
+        "Node Utilization" => (Placement, each => ReadNodeAttributes(each, "utilization")),
         "Tags" => (Placement, Tags),
         "Quorum" => (Quorum, Votes),
         _ => PcsConfigConstraints.KindOf(line) is { } kind
@@ -105,7 +105,7 @@ internal sealed partial class PcsConfig
         }
     }
 
-    private void OfNodes(PcsLine section, string kind)
+    private void ReadNodeAttributes(PcsLine section, string kind)
     {
         foreach (var line in section.Consume(each => each.Label != "" && each.Rest.IsPair))
             _draft.Node(line.Whole.With(line.Label)).PutIn(kind, line.Values().Pairs);

@@ -14,8 +14,8 @@ internal sealed class PcsDraft
 
     public PcsSetup Setup { get; } = new();
 
-    /// <summary>See <see cref="CibText.Unjudged"/>.</summary>
-    public HashSet<(CibWord Resource, string Check)> Unjudged { get; } = [];
+    /// <summary>See <see cref="CibText.SkippedChecks"/>.</summary>
+    public HashSet<(CibWord Resource, string Check)> SkippedChecks { get; } = [];
 
     /// <summary>See <see cref="CibText.HasLeftOut"/>.</summary>
     public bool HasLeftOut { get; set; }
@@ -103,7 +103,7 @@ internal sealed class PcsDraft
         return new CibText(_configuration, _remarks)
         {
             Corosync = Setup.Corosync(Section("nodes").Elements().Where(each => each.Text("type") == "")),
-            Sbd = Setup.Sbd, Booth = Setup.Booth, Unjudged = Unjudged, IsPart = isPart, HasLeftOut = HasLeftOut,
+            Sbd = Setup.Sbd, Booth = Setup.Booth, SkippedChecks = SkippedChecks, IsPart = isPart, HasLeftOut = HasLeftOut,
         };
     }
 }

@@ -14,7 +14,7 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
     /// The agents that exist only in <c>ocf:pacemaker</c>. They are listed here because pcs resolves a bare name by
     /// searching the installed agents.
     /// </summary>
-    private static readonly string[] OfPacemaker =
+    private static readonly string[] PacemakerOnlyAgents =
         ["ping", "controld", "remote", "attribute", "HealthCPU", "HealthIOWait", "HealthSMART", "ifspeed"];
 
     private XElement Resources => draft.Section("resources");
@@ -56,7 +56,7 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         var clone = default(XElement);
         var bundle = default(XElement);
         var prefix = agent.Text.Contains(':') ? ""
-            : isDevice ? "stonith:" : OfPacemaker.Contains(agent.Text) ? "ocf:pacemaker:" : "";
+            : isDevice ? "stonith:" : PacemakerOnlyAgents.Contains(agent.Text) ? "ocf:pacemaker:" : "";
         CrmResources.SetAgent(primitive, agent.With(prefix + agent.Text));
         primitive.PutIn("instance_attributes", words.TakePairs());
         var group = flags.Take("--group");
@@ -93,13 +93,13 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         var lacksMonitor = operations.Elements().All(each => each.Text("name") != "monitor");
         if (lacksMonitor) operations.Add(id.Element("op", ("name", "monitor"), ("interval", "60s")));
         if (!hasDefaults) return;
-        if (draft.Unjudged.Count == 0)
+        if (draft.SkippedChecks.Count == 0)
             draft.Assume(
                 id, ImportImpact.Operation,
                 "pcs adds the operations that each agent advises. Here a missing monitor runs every 60s, and missing "
                 + "timeouts are the defaults; 'pcs cluster cib' has the real ones");
-        draft.Unjudged.Add((id, ShortTimeout.Check.Kind));
-        if (lacksMonitor) draft.Unjudged.Add((id, UnwatchedRole.Check.Kind));
+        draft.SkippedChecks.Add((id, ShortTimeout.Check.Kind));
+        if (lacksMonitor) draft.SkippedChecks.Add((id, UnwatchedRole.Check.Kind));
         if (lacksMonitor) operations.Elements().Last().AddAnnotation(CibText.Guess);
     }
 

@@ -8,7 +8,7 @@ internal static partial class PcsScript
     /// <param name="orCommented">
     /// Whether lines that begin with '#' count too, because guides use it as their prompt.
     /// </param>
-    public static bool IsMeant(string text, bool orCommented) => Paste.Lines(text).Any(line =>
+    public static bool Recognizes(string text, bool orCommented) => Paste.Lines(text).Any(line =>
         line.Contains("pcs", StringComparison.OrdinalIgnoreCase) && (orCommented || line.TrimStart() is not ['#', ..])
         && HasCommand(line));
 
@@ -20,7 +20,7 @@ internal static partial class PcsScript
         CibText.Check(text);
         var draft = new PcsDraft();
         var script = new ShellScript(["pcs"], HasCommand, (words, _) => PcsCommands.Apply(words, draft), draft.Remark);
-        script.Read(text, isGuide: !IsMeant(text, orCommented: false));
+        script.Read(text, isGuide: !Recognizes(text, orCommented: false));
         draft.HasLeftOut |= script.HasLeftOut;
         return draft.Finish(corosync);
     }

@@ -14,7 +14,7 @@ internal static class ExportedSituation
     /// Whether the CIB has these attributes. False for a CIB from Pacemaker, or from a node with an earlier release of
     /// Ocf.
     /// </summary>
-    public static bool AreIn(SchedulerInput input) =>
+    public static bool HasAttributes(SchedulerInput input) =>
         !input.IsOfPacemaker && input.Options.Any(block => block.Values.Any(each => each.Key == Cluster));
 
     public static Situation Read(ClusterConfiguration configuration, SchedulerInput input)

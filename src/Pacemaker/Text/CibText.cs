@@ -42,7 +42,7 @@ internal sealed class CibText
     public ImpliedFile Booth { get; init; } = new();
 
     /// <summary>The checks that cannot judge a resource, because pcs would add operations to it.</summary>
-    public HashSet<(CibWord Resource, string Check)> Unjudged { get; init; } = [];
+    public HashSet<(CibWord Resource, string Check)> SkippedChecks { get; init; } = [];
 
     /// <summary>
     /// Whether the text lists no nodes. It then extends a cluster whose other resources and devices it does not show.

@@ -198,7 +198,7 @@ internal sealed partial class ShellScript(
         if (!isCertain) _setInBlocks.UnionWith(assigned.Select(word => word.Name.TrimEnd('+')));
         // The flags of 'declare' make an assignment compute, change case or refer to another variable.
         if (written.Exists(word => word.Text is ['-', ..] && word.Text.Any("ilun".Contains)))
-            assigned.ForEach(word => _variables.Distrust(word.Name));
+            assigned.ForEach(word => _variables.MarkAlwaysUnknown(word.Name));
     }
 
     private void Run(List<CibWord> written, bool isCertain)

@@ -28,7 +28,7 @@ internal sealed partial class ShellVariables
     public void Set(string name, string? value) => _values[name] = _distrusted.Contains(name) ? null : value;
 
     /// <summary>Makes a variable permanently unknown, even after later assignments.</summary>
-    public void Distrust(string name)
+    public void MarkAlwaysUnknown(string name)
     {
         _distrusted.Add(name);
         Set(name, null);

@@ -27,7 +27,7 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
     private string _checkedSettings = "";
 
     /// <summary>See <see cref="CopyDetails.OwnsArchive"/>.</summary>
-    public bool IsShown { get; private set; }
+    public bool IsOwnershipProven { get; private set; }
 
     public string? Fault { get; private set; }
 
@@ -49,7 +49,7 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
             """)[0];
         if (row[0] != "t" || !CanCheck(options))
         {
-            IsShown = row is ["t", "t"];
+            IsOwnershipProven = row is ["t", "t"];
             Fault = null;
             return;
         }
@@ -65,12 +65,12 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
         }
 
         if (_check is not { IsCompleted: true }) return;
-        IsShown = _check.IsCompletedSuccessfully;
-        Fault = IsShown ? null : $"nothing is archived, because {_check.Exception?.InnerException?.Message}";
+        IsOwnershipProven = _check.IsCompletedSuccessfully;
+        Fault = IsOwnershipProven ? null : $"nothing is archived, because {_check.Exception?.InnerException?.Message}";
     }
 
     /// <summary>Whether a check has finished and <see cref="Advance"/> has yet to pick up its result.</summary>
-    public bool HasNews => _check is { IsCompleted: true } && !IsShown && Fault is null;
+    public bool HasNews => _check is { IsCompleted: true } && !IsOwnershipProven && Fault is null;
 
     public void Dispose()
     {
@@ -80,7 +80,7 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
         _cancellation = null;
         _check = null;
         _checkedSettings = "";
-        IsShown = false;
+        IsOwnershipProven = false;
     }
 
     private void Check(ServerOptions options, DatabaseRecord record, NewData work)

@@ -41,7 +41,7 @@ internal sealed partial class CarriedFiles(ServerPaths paths)
         foreach (var (name, file) in own.RuleFiles.Where(each => File.Exists(each.Value)))
             DurableFile.Replace($"{Folder}/rules/{name}", File.ReadAllBytes(file));
         programs.Run("sync", "--file-system", Folder);
-        ServerFiles.Keep(SettingsFile, isShared ? "" : $"{own.Relocate(own.Settings, paths)}port = {port}\n");
+        ServerFiles.WriteIfChanged(SettingsFile, isShared ? "" : $"{own.Relocate(own.Settings, paths)}port = {port}\n");
     }
 
     /// <summary>

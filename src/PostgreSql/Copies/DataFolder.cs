@@ -105,13 +105,13 @@ internal sealed class DataFolder(ServerPaths paths)
         // DROP TABLESPACE removes the folder a moment before its link.
         string? missing = null;
         if (Postmaster.WaitFor(() => (missing = _parts.FindMissing(Id)) is null, TimeSpan.FromSeconds(1))) return null;
-        if (!isPrimary) ServerFiles.Keep(SpoiledFile, $"{Id:x16}");
+        if (!isPrimary) ServerFiles.WriteIfChanged(SpoiledFile, $"{Id:x16}");
         return Incomplete(missing ?? "") with { Server = isPrimary ? ServerState.Primary : ServerState.Starting };
     }
 
     public void RenewId()
     {
-        ServerFiles.Keep(IdFile, RandomNumberGenerator.GetHexString(16) + "\n");
+        ServerFiles.WriteIfChanged(IdFile, RandomNumberGenerator.GetHexString(16) + "\n");
         _isRenewed = true;
     }
 

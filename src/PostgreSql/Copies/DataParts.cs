@@ -50,7 +50,7 @@ internal sealed class DataParts(ServerPaths paths)
                     + $"{ListFile} if you have moved it there whole";
         }
 
-        ServerFiles.Keep(ListFile, string.Join('\n', lines));
+        ServerFiles.WriteIfChanged(ListFile, string.Join('\n', lines));
         return null;
     }
 

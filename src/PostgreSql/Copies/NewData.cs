@@ -54,7 +54,7 @@ internal sealed partial class NewData(ServerPaths paths, ManagedServer server, C
     public void CreateMissingConfig()
     {
         if (!File.Exists(paths.Config) && (paths.ConfigFolder == paths.Data || !server.OwnSettings.IsSaved))
-            ServerFiles.Keep(paths.Config, text: "");
+            ServerFiles.WriteIfChanged(paths.Config, text: "");
     }
 
     /// <summary>

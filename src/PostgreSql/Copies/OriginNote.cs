@@ -17,7 +17,7 @@ internal sealed class OriginNote(ServerPaths paths)
 
     public void Write(CopyOrigin origin)
     {
-        ServerFiles.Keep(NoteFile, $"{origin}");
+        ServerFiles.WriteIfChanged(NoteFile, $"{origin}");
         _known = origin;
     }
 

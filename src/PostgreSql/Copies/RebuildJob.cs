@@ -263,7 +263,7 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         var next = mayNeedArchive ? fetch.Run(BackupLabel.StartIn(paths.Data).Lsn) : null;
         server.Start(upstream.StreamFor(new(self, _data.Id)));
         if (!work.TryReplayUntil(server.IsConsistent, next is null ? null : FetchMore))
-            throw new IOException($"its replay stands still: {new Postmaster(paths).LastWords}; see {paths.Log}");
+            throw new IOException($"its replay stands still: {new Postmaster(paths).LastLogMessage}; see {paths.Log}");
         Former.Release();
 
         void FetchMore() => next = next is { } from ? fetch.Run(from) : null;

@@ -48,7 +48,7 @@ internal sealed record RebuildMark(RebuildStage Stage, string Aside, string WalL
 
     public static void Remove(ServerPaths paths) => DurableFile.Delete(FileOf(paths));
 
-    public void Write(ServerPaths paths) => ServerFiles.Keep(
+    public void Write(ServerPaths paths) => ServerFiles.WriteIfChanged(
         FileOf(paths), string.Join('\n', [$"{Stage}", BirthOf(paths), Aside, WalLink, .. Tablespaces]));
 
     private static string FileOf(ServerPaths paths) => paths.InHome("unfinished");

@@ -42,7 +42,7 @@ internal sealed record ReplacementMark(Replacement Data, string Aside, bool IsRe
         var data = new DataFolder(paths);
         var control = ControlFile.Read(paths);
         if (control.State != "shut down") throw new IOException($"the server does not stop cleanly; see {paths.Log}");
-        ServerFiles.Keep(paths.InData("standby.signal"), text: "");
+        ServerFiles.WriteIfChanged(paths.InData("standby.signal"), text: "");
         data.RenewId();
         var made =
             new Replacement(Data.Procedure, data.Id, control.System, control.Checkpoint.Timeline) { Result = result };
@@ -78,7 +78,7 @@ internal sealed record ReplacementMark(Replacement Data, string Aside, bool IsRe
 
     private static string FileOf(ServerPaths paths) => paths.InHome("replacement");
 
-    private void Write(ServerPaths paths) => ServerFiles.Keep(
+    private void Write(ServerPaths paths) => ServerFiles.WriteIfChanged(
         FileOf(paths),
         $"{Data.Procedure:x}\n{Data.Id:x}\n{Data.System:x}\n{Data.Timeline:x}\n{Aside}\n"
             + (IsReturning ? "back" : "on") + (Data.Result is { } result ? $"\n{DatabaseKeys.TextOf(result)}" : ""));

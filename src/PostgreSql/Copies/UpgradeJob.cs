@@ -120,7 +120,7 @@ internal sealed class UpgradeJob(
         finally
         {
             new Postmaster(old).Stop(TimeSpan.Zero);
-            ServerFiles.Keep(old.InData("standby.signal"), text: "");
+            ServerFiles.WriteIfChanged(old.InData("standby.signal"), text: "");
         }
 
         work.Install(staged, work.Mark(RebuildStage.Repairing, spaces));
@@ -152,7 +152,7 @@ internal sealed class UpgradeJob(
             NewData.SilenceTimeout);
         work.Cancellation.ThrowIfCancellationRequested();
         if (!isStarted || server.HasEnded)
-            throw new IOException($"the new server does not start: {postmaster.LastWords}");
+            throw new IOException($"the new server does not start: {postmaster.LastLogMessage}");
         server.Stop(NewData.SilenceTimeout);
     }
 

@@ -96,7 +96,7 @@ internal sealed class WalFetch(
     {
         var file = Path.Combine(paths.Wal, WalFolder.HistoryName(timeline));
         if (timeline == 1 || File.Exists(file)) return;
-        if (source.HistoryFile(timeline) is { } text) ServerFiles.Keep(file, text);
+        if (source.HistoryFile(timeline) is { } text) ServerFiles.WriteIfChanged(file, text);
         else new WalFolder(paths.Wal).SkipTimelines(timeline - 1, timeline + 1);
     }
 }

@@ -56,7 +56,7 @@ internal sealed class RemoteWal(
         var text = Sources.Select(source => Ask(() => source.HistoryFile(timeline))).FirstOrDefault(LocalWal.IsHistory);
         if (text is null) return null;
         Directory.CreateDirectory(_folder);
-        ServerFiles.Keep(Path.Combine(_folder, WalFolder.HistoryName(timeline)), text);
+        ServerFiles.WriteIfChanged(Path.Combine(_folder, WalFolder.HistoryName(timeline)), text);
         ServerLog.Write($"the restore has fetched {WalFolder.HistoryName(timeline)} from another node");
         return text;
     }

@@ -28,7 +28,7 @@ internal sealed record RestoreHistory(int Timeline, string Text, int NewestArchi
         var newest = later.Keys.Append(timeline).Max();
         var candidates = later.Reverse().Select(each => new RestoreHistory(each.Key, each.Value, newest));
         var found = candidates.FirstOrDefault(each => known.Timeline == 0
-            ? !each.HasRestoreAfter(time) && each.IsOf(control, start, archive)
+            ? !each.HasRestoreAfter(time) && each.BelongsToDatabase(control, start, archive)
             : !isLeft && BackupLabel.Has(each.Forks, known));
         if (found is not null) return found;
         if ((timeline == 1 ? "" : readLocal(timeline)) is { } text) return new(timeline, text, newest);
@@ -50,7 +50,7 @@ internal sealed record RestoreHistory(int Timeline, string Text, int NewestArchi
         foreach (var file in Directory.GetFiles(wal, "*.history")) File.Delete(file);
         foreach (var (timeline, _) in Forks.Ends
             .Where(each => each.Timeline is > 1 and var number && number <= ancestor))
-            ServerFiles.Keep(
+            ServerFiles.WriteIfChanged(
                 Path.Combine(wal, WalFolder.HistoryName(timeline)),
                 timeline == Timeline ? Text : WalText.HistoryFileOf(timeline, Text));
         new WalFolder(wal).SkipTimelines(own: 1, used + 1);
@@ -63,7 +63,7 @@ internal sealed record RestoreHistory(int Timeline, string Text, int NewestArchi
     /// only its segments reveal. A history that does not contain the backup stems from an earlier restore, and needs an
     /// older backup.
     /// </summary>
-    private bool IsOf(ControlFile control, WalPosition backup, ArchiveReader archive)
+    private bool BelongsToDatabase(ControlFile control, WalPosition backup, ArchiveReader archive)
     {
         if (Forks.Ends is not [.., var fork, _]) return false;
         var first = ArchivedRange.NameOf(fork with { Timeline = Timeline }, control.SegmentSize);

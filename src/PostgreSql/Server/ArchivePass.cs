@@ -52,7 +52,7 @@ internal sealed record ArchivePass(
             return true;
         }
 
-        if (!ArchivedRange.IsOf(History, SegmentSize, name))
+        if (!ArchivedRange.BelongsToHistory(History, SegmentSize, name))
         {
             if (!WalFolder.IsSegment(name) || IsLeftByRestore(name)) return false;
             // A restore that found such a segment before that of the next timeline would replay past the fork.

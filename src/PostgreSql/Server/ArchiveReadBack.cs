@@ -51,7 +51,7 @@ internal sealed class ArchiveReadBack(ServerPaths paths)
             _suspects.Remove(name);
             if (ServerFiles.EntriesOf(_markers).Length >= MaxMarkers) continue;
             Directory.CreateDirectory(_markers);
-            ServerFiles.Keep(Path.Combine(_markers, name), text: "");
+            ServerFiles.WriteIfChanged(Path.Combine(_markers, name), text: "");
             _sinceFetch.Reset();
         }
     }

@@ -71,12 +71,12 @@ internal sealed partial class ArchiveReader(
     public void CheckAreAbsent(List<ArchiveRefusal> refusals)
     {
         var failed =
-            refusals.Find(IsError) ?? FindOdd(refusals, each => $"{each.ExitCode}") ?? FindOdd(refusals, WordsOf);
+            refusals.Find(IsError) ?? FindOutlier(refusals, each => $"{each.ExitCode}") ?? FindOutlier(refusals, NormalizedOutputOf);
         if (failed is not null) throw new IOException($"{failed.Name} cannot be fetched from the archive ({failed})");
     }
 
     /// <summary>Returns the command's output without digits, which removes file names, times and process ids.</summary>
-    private static string WordsOf(ArchiveRefusal refusal) => Digits().Replace(refusal.Output, "");
+    private static string NormalizedOutputOf(ArchiveRefusal refusal) => Digits().Replace(refusal.Output, "");
 
     private string[] CommandFor(string name, string output) => options.Stanza == ""
         ? ArchiveCommand.InShell(
@@ -100,7 +100,7 @@ internal sealed partial class ArchiveReader(
     /// Returns a refusal that differs from the majority, even on a retry, or null. If the command never prints the same
     /// text twice, there is no majority, and its output proves nothing.
     /// </summary>
-    private ArchiveRefusal? FindOdd(List<ArchiveRefusal> refusals, Func<ArchiveRefusal, string> answerOf)
+    private ArchiveRefusal? FindOutlier(List<ArchiveRefusal> refusals, Func<ArchiveRefusal, string> answerOf)
     {
         var usual = refusals.GroupBy(answerOf).FirstOrDefault(group => group.Count() * 2 > refusals.Count)?.Key;
         return usual is null

@@ -92,7 +92,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         Launch([]);
         var isReady = Postmaster.WaitFor(() => HasEnded || _postmaster.IsReady, context().ActionTimeout) && !HasEnded;
         KeepStandbySignal();
-        if (!isReady) throw new IOException($"the server does not start: {_postmaster.LastWords}");
+        if (!isReady) throw new IOException($"the server does not start: {_postmaster.LastLogMessage}");
         _raised = [];
         _wasReady = true;
     }
@@ -108,7 +108,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     {
         Prepare(SyncRule.Alone, upstream: "");
         prepareWal();
-        ServerFiles.Keep(paths.InData("recovery.signal"), text: "");
+        ServerFiles.WriteIfChanged(paths.InData("recovery.signal"), text: "");
         WriteSettings();
         LaunchClosed(
         [
@@ -168,7 +168,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     /// Creates <c>standby.signal</c>. A primary has the file too, so that whoever starts it after a crash does not
     /// create a second primary.
     /// </summary>
-    public void KeepStandbySignal() => ServerFiles.Keep(paths.InData("standby.signal"), text: "");
+    public void KeepStandbySignal() => ServerFiles.WriteIfChanged(paths.InData("standby.signal"), text: "");
 
     /// <summary>
     /// Promotes the server by file and signal, as <c>pg_ctl promote</c> does. This works even if the server admits no
@@ -217,7 +217,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     public bool IsReady()
     {
         if (!HasEnded) return _wasReady = _wasReady || _postmaster.IsReady;
-        var words = _postmaster.LastWords;
+        var words = _postmaster.LastLogMessage;
         if (_wasReady) throw new ServerEnded($"the server has ended: {words}; see {paths.Log}");
         return TryRaiseLimits() ? false : throw new ServerEnded($"the server does not start: {words}");
     }

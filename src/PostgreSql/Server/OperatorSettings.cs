@@ -39,8 +39,8 @@ internal sealed class OperatorSettings(ServerPaths paths, Func<ServerOptions> op
     public void Write()
     {
         if (Common == "") return;
-        ServerFiles.Keep(CommonFile, Common + "\n");
-        ServerFiles.Keep(
+        ServerFiles.WriteIfChanged(CommonFile, Common + "\n");
+        ServerFiles.WriteIfChanged(
             OwnFile, $"include {ServerSettings.Quote(paths.Config)}\ninclude {ServerSettings.Quote(CommonFile)}\n");
     }
 
@@ -65,7 +65,7 @@ internal sealed class OperatorSettings(ServerPaths paths, Func<ServerOptions> op
         // A setting that only waits for a restart has an error too.
         if (Error != "" || rows.Exists(row => row[3] != "")) Check();
         if (Error != "" || rows.Exists(row => row[0] == "" || row[2] == SavedFile)) return;
-        ServerFiles.Keep(SavedFile, string.Concat(
+        ServerFiles.WriteIfChanged(SavedFile, string.Concat(
             from row in rows
             where row[2] != ServerSettings.FileOf(paths) && row[2] != paths.AutoConfig
             select LineOf(row[0], row[1])));

@@ -41,7 +41,7 @@ internal sealed class Postmaster(ServerPaths paths)
         : throw new IOException("the server has no Unix socket: set unix_socket_directories");
 
     /// <summary>Why the server has ended, as far as the end of its log says.</summary>
-    public string LastWords
+    public string LastLogMessage
     {
         get
         {

@@ -52,7 +52,7 @@ internal sealed class ReplicationLogin(string password)
         return string.Join('\n', [.. first.Select(each => each + Mark), .. own, .. last, ""]);
     }
 
-    public void WriteFile(ServerPaths paths) => ServerFiles.Keep(
+    public void WriteFile(ServerPaths paths) => ServerFiles.WriteIfChanged(
         paths.InHome("pgpass"), $"*:*:*:{Role}:{password.Replace(@"\", @"\\").Replace(":", @"\:")}\n");
 
     /// <summary>

@@ -40,7 +40,7 @@ internal static class ServerFiles
 
     /// <summary>Durably writes the text, unless the file already has it.</summary>
     /// <returns>Whether the file was different.</returns>
-    public static bool Keep(string path, string text, Encoding? encoding = null)
+    public static bool WriteIfChanged(string path, string text, Encoding? encoding = null)
     {
         var exists = File.Exists(path);
         if (exists && Read(path, encoding) == text) return false;
@@ -51,7 +51,7 @@ internal static class ServerFiles
 
     /// <summary>Changes an operator's file. Its other bytes stay, whatever their encoding.</summary>
     public static bool Edit(string path, Func<string, string> change) =>
-        Keep(path, change(Read(path, Encoding.Latin1)), Encoding.Latin1);
+        WriteIfChanged(path, change(Read(path, Encoding.Latin1)), Encoding.Latin1);
 
     /// <summary>Makes the data directory and the agent's folder.</summary>
     public static void CreateFolders(ServerPaths paths, string user, params string[] more)

@@ -90,7 +90,7 @@ internal sealed partial class ServerOptions(Func<ResourceParameter, string> valu
 
     public string? Authority => PathOf(AuthorityParameter);
 
-    public bool AreRight
+    public bool AreValid
     {
         get
         {

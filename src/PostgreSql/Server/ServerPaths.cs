@@ -63,7 +63,7 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
     public void RememberConfig()
     {
         if (Config == KnownConfig(Data) && Config != UsualConfig(Data, root: ""))
-            ServerFiles.Keep(InHome("config"), Config);
+            ServerFiles.WriteIfChanged(InHome("config"), Config);
     }
 
     public static int? VersionOf(ServerPrograms programs) =>

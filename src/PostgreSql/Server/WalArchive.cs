@@ -164,7 +164,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
             && WalFolder.IsSegment(name) && WalText.Hex(name[..8]) < (ulong)history.End.Timeline
             && !_queue.IsDone(name));
         var byNeed = earlier.ToLookup(
-            each => ArchivedRange.IsOf(history, segmentSize, Path.GetFileName(each)) && ArchiveQueue.IsIntact(each),
+            each => ArchivedRange.BelongsToHistory(history, segmentSize, Path.GetFileName(each)) && ArchiveQueue.IsIntact(each),
             each => Path.GetFileName(each));
         _queue.Inherit(byNeed[true]);
         _queue.MarkDone([.. byNeed[false], .. byNeed[true].Except(_queue.Ready)]);
@@ -178,7 +178,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     {
         string[] refused = [.. range.Refused.Union(_doubts.Keys.Where(name => _doubts[name].Count >= Refusals))];
         var waiting = _queue.Files.Select(each => Path.GetFileName(each)).Except(refused).Concat(_queue.Ready)
-            .Where(each => range.EndsBefore(each) && ArchivedRange.IsOf(history, segmentSize, each))
+            .Where(each => range.EndsBefore(each) && ArchivedRange.BelongsToHistory(history, segmentSize, each))
             .Append(ArchivedRange.NameOf(flushed, segmentSize));
         return range with { To = waiting.Order(StringComparer.Ordinal).First(), Refused = refused };
     }

@@ -37,7 +37,7 @@ internal sealed class WalFolder(string path)
     {
         for (var timeline = own + 1; timeline < next; timeline++)
             if (!File.Exists(At(HistoryName(timeline))))
-                ServerFiles.Keep(At(HistoryName(timeline)), "# Ocf has skipped this timeline.\n");
+                ServerFiles.WriteIfChanged(At(HistoryName(timeline)), "# Ocf has skipped this timeline.\n");
     }
 
     /// <summary>

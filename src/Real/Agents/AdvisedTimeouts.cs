@@ -11,7 +11,7 @@ internal static class AdvisedTimeouts
     /// The minimum timeout for a new service resource, as in pcs. A unit's own limit applies to each step of a stop, so
     /// a short one needs a margin.
     /// </summary>
-    private static readonly TimeSpan OfNewService = TimeSpan.FromSeconds(100);
+    private static readonly TimeSpan MinServiceTimeout = TimeSpan.FromSeconds(100);
 
     /// <summary>The options that a new resource needs raised above their defaults, with their values.</summary>
     public static IEnumerable<(string Option, TimeSpan Timeout)> ForNewResource(AgentName name, AgentDescription agent)
@@ -21,7 +21,7 @@ internal static class AdvisedTimeouts
         {
             if (option.Type is not DurationType type || type.TimeoutOf.Max(agent.TimeoutOf) is not { } advised)
                 continue;
-            if (name.IsService && advised < OfNewService) advised = OfNewService;
+            if (name.IsService && advised < MinServiceTimeout) advised = MinServiceTimeout;
             if (advised > (TimeSpan)option.Get(defaults)) yield return (option.Name, advised);
         }
     }

@@ -73,7 +73,7 @@ public sealed record AgentRun(
                 AgentOutcome.TimedOut,
                 string.Create(CultureInfo.InvariantCulture, $"no answer in {call.Timeout.TotalMilliseconds:F0} ms")),
             ChildEnd.Signalled => (AgentOutcome.Broken, $"ended by signal {result.Code}"),
-            _ => (AgentOutcome.CouldNotRun, result.LastWord),
+            _ => (AgentOutcome.CouldNotRun, result.LastErrorLine),
         };
         var code = outcome == AgentOutcome.Exited ? result.Code : 0;
         return new AgentRun(outcome, code, reason, result.Output, took) { Error = result.Error };

@@ -20,7 +20,7 @@ internal static partial class FenceResults
             case ChildEnd.Signalled:
                 return new(call.Id, PowerOutcome.Unknown, $"the fence agent was ended by signal {result.Code}");
             case ChildEnd.NotStarted:
-                return new(call.Id, PowerOutcome.Failed, result.LastWord);
+                return new(call.Id, PowerOutcome.Failed, result.LastErrorLine);
         }
 
         if (result.Code == 0)
@@ -32,7 +32,7 @@ internal static partial class FenceResults
                 return new(call.Id, PowerOutcome.Off, Reason: "") { IsBareExitCode = true };
         }
 
-        var message = ParameterMask.Apply(result.LastWord, [.. call.Device.Parameters, .. variables]);
+        var message = ParameterMask.Apply(result.LastErrorLine, [.. call.Device.Parameters, .. variables]);
         return new(call.Id, PowerOutcome.Failed, $"exit code {result.Code}{(message == "" ? "" : $": {message}")}");
     }
 

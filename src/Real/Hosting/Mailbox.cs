@@ -35,7 +35,7 @@ internal sealed class Mailbox(IGate gate)
         return true;
     }
 
-    public int Asked
+    public int ClientRequestCount
     {
         get
         {

@@ -34,7 +34,7 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
     private const long BetweenComplaints = 60_000;
 
     private readonly long[] _quietUntil = new long[NodeSet.Capacity];
-    private StrangerText _strangers = new(configuration);
+    private PacketRefusalText _strangers = new(configuration);
     private long _differUntil;
     private bool? _quorate;
     private NodeSet _reachable;
@@ -60,7 +60,7 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
     public void ApplyConfiguration(ClusterConfiguration next)
     {
         configuration = next;
-        _strangers = new StrangerText(next);
+        _strangers = new PacketRefusalText(next);
     }
 
     public void OnStep(NodeId node, int component, in Input input)

@@ -102,7 +102,7 @@ internal sealed class NodePump : IDisposable
     public void PostAsked(Action call) =>
         _mailbox.PostAsked(new Work(WorkKind.Call, Component: 0, From: default, Event: null, call));
 
-    public bool IsCrowded() => _mailbox.Asked >= MaxAsked;
+    public bool IsCrowded() => _mailbox.ClientRequestCount >= MaxAsked;
 
     public void PostDurable(long sequence) => _mailbox.PostDurable(sequence);
 

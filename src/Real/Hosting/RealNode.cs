@@ -120,7 +120,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
         _sharedDisks = place.DiskProgram is { } program ? new SharedDisks(program, place.DataDirectory) : null;
         using var loan = Reserve.Lend();
         var notes = new ChildNotes(place.DataDirectory);
-        EndedLeftovers = notes.EndLeft();
+        EndedLeftovers = notes.KillLeftovers();
         _children = new ChildRunner(place.AdoptsOrphans, notes);
         _power = new FenceRunner(self, configuration, _children, Pump.PostReply)
         {
@@ -258,7 +258,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
             "/bin/sh", ["-c", ":"], Environment: [], Input: "", TimeSpan.FromSeconds(30), IsUrgent: true);
         var result = await _children.RunAsync(nothing).ConfigureAwait(false);
         if (result is { End: ChildEnd.Exited, Code: 0 }) return;
-        var why = result.LastWord is "" ? $"/bin/sh does not end as it should ({result.End})" : result.LastWord;
+        var why = result.LastErrorLine is "" ? $"/bin/sh does not end as it should ({result.End})" : result.LastErrorLine;
         throw new ConfigurationFault($"this node cannot run agents, so it does not start: {why}");
     }
 
@@ -384,7 +384,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
 
     private MachineFacts ReadMachine() => new(
         Version, [.. Missing, .. Secrets.Unusable],
-        [.. Network.Refused.Recent.Select(new StrangerText(Configuration).Of)])
+        [.. Network.Refused.Recent.Select(new PacketRefusalText(Configuration).Of)])
     {
         Unresolved = Unresolved,
         AddressesOf = _endPoints.AddressesOf,

@@ -285,7 +285,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
                 var train = received.Received(i, out var control);
                 var length = PacketTrain.PacketLength(control) ?? train.Length;
                 if (_acceptsStrangers && _channel.FindStranger(train[..Math.Min(length, train.Length)]) is { } stranger)
-                    Meet(stranger, socket, received.SourceOf(i));
+                    AddStranger(stranger, socket, received.SourceOf(i));
                 var hasMessage = false;
                 for (var at = 0; at < train.Length; at += length)
                     hasMessage |= TryDeliver(train.Slice(at, Math.Min(length, train.Length - at)));
@@ -294,7 +294,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
         }
     }
 
-    private void Meet(NodeId stranger, NodeSocket socket, SocketAddress source)
+    private void AddStranger(NodeId stranger, NodeSocket socket, SocketAddress source)
     {
         _paths.AddOutsider(stranger, socket, source);
         _channel.TalkTo(_paths.Peers);

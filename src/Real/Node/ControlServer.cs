@@ -85,7 +85,7 @@ internal sealed class ControlServer : IDisposable
             _access = access;
             foreach (var session in _sessions.Where(each => each.Access is not null).ToArray())
                 if (!(access.Of(session.User) >= session.Access))
-                    session.SendAway();
+                    session.Disconnect();
             try
             {
                 _listener.SetMode(ModeFor(access));
@@ -193,7 +193,7 @@ internal sealed class ControlServer : IDisposable
                 return $"the node has {alike} connections of clients with the same rights, and each holds something "
                     + "or waits for an answer; close some, or try again later";
             _sessions.Remove(silent);
-            silent.SendAway();
+            silent.Disconnect();
         }
 
         _sessions.Add(session);

@@ -63,7 +63,7 @@ internal sealed class ControlSession(
         }
     }
 
-    public void SendAway()
+    public void Disconnect()
     {
         client.Dispose();
         _ = _ending.CancelAsync();

@@ -39,7 +39,7 @@ internal sealed record ChildResult(ChildEnd End, int Code, string Output, string
     private const string HintAtUsage = "Please use '-h' for usage";
 
     /// <summary>The last line of <see cref="Error"/>, where programs say why they gave up; else empty.</summary>
-    public string LastWord
+    public string LastErrorLine
     {
         get
         {

@@ -28,7 +28,7 @@ internal sealed partial class ChildNotes(string dataDirectory)
     private readonly string _note = $"OCF_RUNNER={IdentityOf(dataDirectory)}";
 
     /// <summary>Returns the specification with a prologue that marks the child before the program runs.</summary>
-    public ChildSpec Noting(ChildSpec spec) =>
+    public ChildSpec WithNote(ChildSpec spec) =>
         Prologue.Before(spec, Script) with { Environment = [.. spec.Environment, _note] };
 
     /// <summary>
@@ -36,7 +36,7 @@ internal sealed partial class ChildNotes(string dataDirectory)
     /// action is complete, and any remaining process is the service itself, which must stay.
     /// </summary>
     /// <returns>The number of sessions killed.</returns>
-    public int EndLeft()
+    public int KillLeftovers()
     {
         // Read with a timeout: the environment of an unrelated process that hangs on a lost file system may block
         // forever.

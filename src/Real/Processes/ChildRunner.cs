@@ -64,7 +64,7 @@ internal sealed class ChildRunner : IDisposable
     public void Run(ChildSpec spec, Action<ChildResult> done)
     {
         if (DescriptorLimit.ForChildren is { } soft) spec = Prologue.Before(spec, $"ulimit -Sn {soft} 2> /dev/null");
-        var job = new Job(_notes?.Noting(spec) ?? spec, done);
+        var job = new Job(_notes?.WithNote(spec) ?? spec, done);
         lock (_gate) (spec.IsUrgent ? _urgent : _waiting).Enqueue(job);
         Wake();
     }
@@ -167,7 +167,7 @@ internal sealed class ChildRunner : IDisposable
                 _running.RemoveAt(i);
                 done(Prologue.Judge(child.Finish(_buffer)));
             }
-            else if (child.OnTime())
+            else if (child.EnforceDeadline())
             {
                 _running.RemoveAt(i);
                 _givenUp.Add(child);

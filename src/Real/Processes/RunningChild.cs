@@ -119,7 +119,7 @@ internal sealed class RunningChild
         return process;
     }
 
-    /// <summary>Milliseconds until <see cref="OnTime"/> has something to do.</summary>
+    /// <summary>Milliseconds until <see cref="EnforceDeadline"/> has something to do.</summary>
     public int UntilDeadline()
     {
         var left = _deadline - _time.GetTimestamp();
@@ -130,7 +130,7 @@ internal sealed class RunningChild
     /// Enforces the deadline. The first expiry sends SIGTERM to the process group, and the second sends SIGKILL. The
     /// third returns true: the child cannot be killed, as when it waits for a lost disk or file server.
     /// </summary>
-    public bool OnTime()
+    public bool EnforceDeadline()
     {
         if (_time.GetTimestamp() < _deadline) return false;
         if (_signalled == 2) return true;

@@ -102,7 +102,7 @@ internal sealed class WitnessPort(NodeId self, ClusterKey key, ChildRunner child
         var result = run.IsCompleted
             ? await run.ConfigureAwait(false)
             : new(ChildEnd.TimedOut, Code: 0, Output: "", Error: "");
-        var detail = result.LastWord == "" ? "" : $": {result.LastWord}";
+        var detail = result.LastErrorLine == "" ? "" : $": {result.LastErrorLine}";
         return result.End switch
         {
             ChildEnd.Exited => result.Code == 0 ? "" : $"'{name}' exited with {result.Code}{detail}",

@@ -41,7 +41,7 @@ internal sealed class BarrierWorkload(IClientStage stage, Workload workload) : C
             // missing answer.
             TimeSpan? timeout = Dice.Below(6) == 0 ? null : TimeSpan.FromMilliseconds(Dice.OneOf(0, 300, 2000, 5000));
             var wish = Dice.Below(20) == 0 ? BarrierTimeout.Break : BarrierTimeout.Withdraw;
-            _entry = Ask(new EnterBarrier(Place, new BarrierArrival($"{++_arrivals}", timeout, wish)));
+            _entry = Ask(new EnterBarrier(FirstCall, new BarrierArrival($"{++_arrivals}", timeout, wish)));
             if (timeout is null) Ask(new WithdrawFromBarrier(_entry));
         }
 

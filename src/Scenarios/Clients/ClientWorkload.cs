@@ -57,6 +57,6 @@ internal abstract class ClientWorkload(IClientStage stage, Workload workload) : 
 
     private sealed class Client(ClientWorkload workload, Dice dice) : IWorker
     {
-        public void GoOn() => workload.Begin(dice);
+        public void OnWake() => workload.Begin(dice);
     }
 }

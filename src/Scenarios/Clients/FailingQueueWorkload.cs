@@ -22,7 +22,7 @@ internal sealed class FailingQueueWorkload(IClientStage stage, Workload workload
 
     protected override void BeginOn(NodeId node, Dice dice)
     {
-        if (_auditor is null) (_auditor = new Auditor(this, new Dice(Stage.Choices, "workload", $"{Id}/audit"))).GoOn();
+        if (_auditor is null) (_auditor = new Auditor(this, new Dice(Stage.Choices, "workload", $"{Id}/audit"))).OnWake();
         if (dice.Below(4) == 0) new AskingClient(this, node, dice, NextMessage).Begin(NextMessage(dice));
         else if (dice.Below(4) == 0) new Operator(this, node, dice).Begin(new ListQueue(Id, After: 0));
         else new Worker(this, node, dice).Begin(new JoinQueue(Id));
@@ -50,10 +50,10 @@ internal sealed class FailingQueueWorkload(IClientStage stage, Workload workload
                 if (got.Text.EndsWith(Ordered, StringComparison.Ordinal) && Dice.Below(8) == 0)
                     return new ReturnToQueue(LastCall);
                 if (got.Number % 3 > 0 || got.Attempt > QueuedEntry.FirstAttempts + 1)
-                    return new FinishInQueue(Place, got.Token);
+                    return new FinishInQueue(FirstCall, got.Token);
             }
 
-            if (answer is not ProgramRefused) return new TakeFromQueue(Place);
+            if (answer is not ProgramRefused) return new TakeFromQueue(FirstCall);
             Ended();
             return null;
         }
@@ -85,7 +85,7 @@ internal sealed class FailingQueueWorkload(IClientStage stage, Workload workload
         /// </summary>
         public List<ClientAnswer> Noted { get; } = [];
 
-        public void GoOn()
+        public void OnWake()
         {
             queue.Stage.Wake(Timeout.Ticks, this);
             Ended();

@@ -16,15 +16,15 @@ internal sealed class GroupReplica(ulong number, Func<HeardInGroup, ulong, bool>
 {
     private const ulong Prime = 1_099_511_628_211;
 
-    private readonly List<HeardInGroup> _early = [];
+    private readonly List<HeardInGroup> _buffered = [];
     private ulong _digest;
     private bool _isWaiting;
     private bool _isJoined;
 
     // The replica's lineage. Replicas of one lineage stay equal if they lose the same members in the same state.
-    private ulong _line = number;
+    private ulong _lineage = number;
 
-    public Payload Content => new((byte[])[.. BitConverter.GetBytes(_digest), .. BitConverter.GetBytes(_line)]);
+    public Payload Content => new((byte[])[.. BitConverter.GetBytes(_digest), .. BitConverter.GetBytes(_lineage)]);
 
     /// <returns>False if another replica has another state.</returns>
     public bool Receive(ClientAnswer answer)
@@ -53,11 +53,11 @@ internal sealed class GroupReplica(ulong number, Func<HeardInGroup, ulong, bool>
                 return true;
             case GroupStateTold { Step: GroupStateStep.Coming or GroupStateStep.Begins }:
                 _isWaiting = true;
-                _early.Clear();
+                _buffered.Clear();
                 return true;
             case GroupStateTold { Step: GroupStateStep.Ends, Content.Bytes: var content }:
                 _digest = BitConverter.ToUInt64(content.Span);
-                _line = BitConverter.ToUInt64(content.Span[8..]);
+                _lineage = BitConverter.ToUInt64(content.Span[8..]);
                 return ApplyBuffered();
             case GroupStateTold { Step: GroupStateStep.Lost }:
                 return ApplyBuffered();
@@ -69,21 +69,21 @@ internal sealed class GroupReplica(ulong number, Func<HeardInGroup, ulong, bool>
     private bool ApplyBuffered()
     {
         _isWaiting = false;
-        return _early.All(Apply);
+        return _buffered.All(Apply);
     }
 
     private bool Apply(HeardInGroup heard)
     {
         if (_isWaiting)
         {
-            _early.Add(heard);
+            _buffered.Add(heard);
             return true;
         }
 
         ReadOnlySpan<ulong> parts = [heard.From.Node.Index, heard.From.Number, unchecked((ulong)heard.Content)];
         foreach (var part in parts) _digest = unchecked((_digest ^ part) * Prime);
-        if (heard.IsLoss) _line = unchecked(_line * Prime ^ _digest);
-        return heard.From == default || judge(heard with { Line = _line }, _digest);
+        if (heard.IsLoss) _lineage = unchecked(_lineage * Prime ^ _digest);
+        return heard.From == default || judge(heard with { Line = _lineage }, _digest);
     }
 }
 

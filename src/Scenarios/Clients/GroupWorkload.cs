@@ -13,7 +13,7 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
 {
     // The state that all replicas must have after each message.
     private readonly Dictionary<HeardInGroup, ulong> _states = [];
-    private readonly MessageOrderJudge _order = new(stage.Blame);
+    private readonly MessageOrderJudge _order = new(stage.ReportWrongAnswer);
     private ulong _replicas;
 
     protected override void BeginOn(NodeId node, Dice dice) =>
@@ -33,10 +33,10 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
         private string _group = "";
         private long _left = 1 + dice.Below(20);
         private int _said;
-        private int _heard;
+        private int _receivedCount;
         private readonly List<ProgramCall> _others = [];
         private readonly GroupReplica _replica = new(workload.NextNumber(), workload.IsSame);
-        private readonly LongMessageJudge _long = new(workload.Stage.Blame);
+        private readonly LongMessageJudge _long = new(workload.Stage.ReportWrongAnswer);
         private int _parts;
         private ProgramCall? _self;
         private GroupViewEnds? _ends;
@@ -58,7 +58,7 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
         }
 
         /// <summary>Sends the next message, or ends the client once it has sent enough.</summary>
-        public void GoOn()
+        public void OnWake()
         {
             if (_isOver) return;
             if (_left-- == 0)
@@ -109,7 +109,7 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
                 {
                     _others.Remove(gone);
                     if (reason == GoneReason.NodeGone && _ends?.Together.Contains(gone.Node) != false)
-                        stage.Blame("a member goes with its node, and no transitional view has said so");
+                        stage.ReportWrongAnswer("a member goes with its node, and no transitional view has said so");
                 }
             }
             else if (answer is GroupViewEnds ends)
@@ -129,15 +129,15 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
                 for (var i = 0; i < said.Messages.Count; i++) Receive(said.Messages[i]);
             }
 
-            if (!_replica.Receive(answer)) stage.Blame("a client has another state of its group than others have");
+            if (!_replica.Receive(answer)) stage.ReportWrongAnswer("a client has another state of its group than others have");
         }
 
         private void Receive(MessageTold message)
         {
             workload._order.Receive(message, ref _last);
             if (message.IsRest || message.From != _self) return;
-            if (BitConverter.ToInt32(message.Content.Bytes.Span) != ++_heard)
-                workload.Stage.Blame("a client does not hear what it has said itself, once and in order");
+            if (BitConverter.ToInt32(message.Content.Bytes.Span) != ++_receivedCount)
+                workload.Stage.ReportWrongAnswer("a client does not hear what it has said itself, once and in order");
         }
 
         private void Act(GroupItemKind kind, ProgramCall to, Payload content, ulong about = 0) =>

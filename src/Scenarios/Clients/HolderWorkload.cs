@@ -54,7 +54,7 @@ internal sealed class HolderWorkload(IClientStage stage, Workload workload) : Cl
         public void Ended() => End();
 
         /// <summary>Releases the entry, because the client has finished its work.</summary>
-        public void GoOn()
+        public void OnWake()
         {
             if (_isOver) return;
             _link?.End(1);

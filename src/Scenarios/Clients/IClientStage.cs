@@ -29,7 +29,7 @@ internal interface IClientStage
     List<EntryHolder> HoldersOf(string key);
 
     /// <summary>Reports that a client has received a wrong answer.</summary>
-    void Blame(string offence);
+    void ReportWrongAnswer(string offence);
 
     /// <summary>Adds a line to the trace of the run, where the world has one.</summary>
     void Trace(string line);
@@ -63,7 +63,7 @@ internal interface IClient
 /// <summary>The target of a timer: its workload wakes it after a simulated period of work.</summary>
 internal interface IWorker
 {
-    void GoOn();
+    void OnWake();
 }
 
 /// <summary>A client that works between its answers.</summary>

@@ -11,11 +11,11 @@ internal abstract class JudgedClient(ClientWorkload workload, NodeId node, Dice 
     /// <summary>
     /// The number of the client's first call. Later requests use it to refer to what that call joined.
     /// </summary>
-    protected const ulong Place = 1;
+    protected const ulong FirstCall = 1;
 
     private long _turns = dice.Between(1, 40);
     private IClientLink? _link;
-    private ulong _last = Place - 1;
+    private ulong _last = FirstCall - 1;
     private bool _isOver;
 
     protected Dice Dice => dice;
@@ -32,7 +32,7 @@ internal abstract class JudgedClient(ClientWorkload workload, NodeId node, Dice 
         workload.Work(this, dice);
     }
 
-    public void GoOn()
+    public void OnWake()
     {
         if (_isOver) return;
         // At the end of the workload a waiting client stays alive, so that a missing answer is detected.
@@ -58,7 +58,7 @@ internal abstract class JudgedClient(ClientWorkload workload, NodeId node, Dice 
         _isOver = true;
         Note(what: null);
         var hasDied = dice.Below(2) == 0;
-        _link?.End(Place, hasDied);
+        _link?.End(FirstCall, hasDied);
         _link?.End(_last, hasDied);
         _link?.Close();
         workload.BeginAnother(dice);

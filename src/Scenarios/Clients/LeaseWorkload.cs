@@ -128,7 +128,7 @@ internal sealed class LeaseWorkload(IClientStage stage, Workload workload) : Cli
 
     private sealed class Later(Action then) : IWorker
     {
-        public void GoOn() => then();
+        public void OnWake() => then();
     }
 
     /// <summary>One request on a connection of its own.</summary>

@@ -71,7 +71,7 @@ internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : Cli
             if (_hangs || _open is not [var told, ..]) return;
             _open.RemoveAt(0);
             if (told.Node == "") _worksUntil = 0;
-            Ask(new FinishLeaveStep(Place, told.Number, Dice.Below(3) == 0 ? "it is busy" : "", told.Node));
+            Ask(new FinishLeaveStep(FirstCall, told.Number, Dice.Below(3) == 0 ? "it is busy" : "", told.Node));
         }
 
         protected override void Receive(ClientAnswer answer)
@@ -105,6 +105,6 @@ internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : Cli
             _ => false,
         };
 
-        private void Blame(string what) => _stage.Blame($"a client on {_stage.Cluster.NameOf(_node)} {what}");
+        private void Blame(string what) => _stage.ReportWrongAnswer($"a client on {_stage.Cluster.NameOf(_node)} {what}");
     }
 }

@@ -33,8 +33,8 @@ internal sealed class QueueWorkload(IClientStage stage, Workload workload) : Cli
     {
         protected override ClientRequest? After(ClientAnswer answer)
         {
-            if (answer is QueuedMessage got && Dice.Below(8) > 0) return new FinishInQueue(Place, got.Token);
-            if (answer is not ProgramRefused) return new TakeFromQueue(Place);
+            if (answer is QueuedMessage got && Dice.Below(8) > 0) return new FinishInQueue(FirstCall, got.Token);
+            if (answer is not ProgramRefused) return new TakeFromQueue(FirstCall);
             Ended();
             return null;
         }

@@ -43,7 +43,7 @@ internal sealed class QuorumWorkload(IClientStage stage, Workload workload) : Cl
         {
             if (answer is GroupAsked asked)
                 Ask(new ActInGroup(
-                    group, Place, GroupItemKind.Allowed, asked.Program.Id, Content: default, IsPart: false));
+                    group, FirstCall, GroupItemKind.Allowed, asked.Program.Id, Content: default, IsPart: false));
             else if (answer is SaidInGroup { Outcome: GroupOutcome.OtherRules }) Ended();
         }
     }

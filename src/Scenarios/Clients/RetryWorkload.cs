@@ -48,7 +48,7 @@ internal sealed class RetryWorkload(IClientStage stage, Workload workload) : Cli
                     Session: session)),
         };
         var retry = new ChangeRetry(_idle.TryPop(out var idle) ? idle : null);
-        new Client(this, dice, retry, change.Key, change.Request).GoOn();
+        new Client(this, dice, retry, change.Key, change.Request).OnWake();
     }
 
     /// <summary>
@@ -63,7 +63,7 @@ internal sealed class RetryWorkload(IClientStage stage, Workload workload) : Cli
         private readonly long _end = workload.Stage.Now + Timeouts * workload._timeout.Ticks;
         private StateResult? _result;
 
-        public void GoOn()
+        public void OnWake()
         {
             if (!workload.HasMore) return;
             if (workload.Stage.Now >= _end) _result ??= retry.AtTimeout;
@@ -126,7 +126,7 @@ internal sealed class RetryWorkload(IClientStage stage, Workload workload) : Cli
 
         public void Ended() => End(answer: null);
 
-        public void GoOn()
+        public void OnWake()
         {
             Link?.End(1);
             End(answer: null);

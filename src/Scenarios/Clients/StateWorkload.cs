@@ -74,7 +74,7 @@ internal sealed class StateWorkload : IClientWorkload
 
     private sealed class Resting(StateWorkload workload, KvClient client) : IWorker
     {
-        public void GoOn() => workload.Ask(client);
+        public void OnWake() => workload.Ask(client);
     }
 
     /// <summary>One operation, as a client of its own.</summary>
@@ -121,7 +121,7 @@ internal sealed class StateWorkload : IClientWorkload
         /// <summary>
         /// Handles the client's timeout. An unanswered read has no effect, but the outcome of a change is unknown.
         /// </summary>
-        public void GoOn()
+        public void OnWake()
         {
             if (_isOver) return;
             _link?.End(1);

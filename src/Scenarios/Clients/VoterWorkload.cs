@@ -40,14 +40,14 @@ internal sealed class VoterWorkload(IClientStage stage, Workload workload) : Cli
                 var vote = Dice.Below(4) > 0 ? Vote.Approve : Dice.OneOf(Vote.Reject, Vote.Continue, Vote.Continue);
                 bool? byDefault = Dice.Below(8) == 0 ? Dice.Below(2) == 0 : null;
                 var ballot = new Ballot(asked.Number, asked.Phase, vote, Message: "", state, byDefault);
-                if (Dice.Below(10) > 0) Ask(new CastVote(Place, ballot));
+                if (Dice.Below(10) > 0) Ask(new CastVote(FirstCall, ballot));
                 if (Dice.Below(10) > 0) _asked = null;
             }
             else if (_voters.Count > 0 && Dice.Below(4) == 0)
             {
                 var rule = Dice.Below(3);
                 var expel = Dice.Below(10) == 0 ? _voters[(int)Dice.Below(_voters.Count)].Id : 0;
-                Ask(new ProposeVote(Place, new Proposal(
+                Ask(new ProposeVote(FirstCall, new Proposal(
                     Text: "",
                     Dice.Below(8) == 0 ? null : Limit,
                     state,

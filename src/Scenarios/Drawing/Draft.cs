@@ -26,7 +26,7 @@ internal sealed class Draft
         Members = [.. Nodes.Where(name => Part(Part(Cluster, "nodes"), name).Find("remote") is null)];
         foreach (var feature in features)
         {
-            if (!feature.Fits(this) || !_features.TrueForAll(feature.CanMeet)) continue;
+            if (!feature.Fits(this) || !_features.TrueForAll(feature.IsCompatibleWith)) continue;
             _dice = new Dice(choices, "feature", feature.Name);
             if (_dice.Below(feature.OneIn) != 0) continue;
             _features.Add(feature);

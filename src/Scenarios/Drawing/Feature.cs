@@ -39,5 +39,5 @@ internal sealed record Feature(string Name, int OneIn, Action<Draft> Add)
     public static Feature Property(string key, int oneIn, params string[] values) =>
         new(key, oneIn, draft => draft.SetProperty(key, draft.OneOf(values)));
 
-    public bool CanMeet(Feature other) => !Excludes.Contains(other.Name) && !other.Excludes.Contains(Name);
+    public bool IsCompatibleWith(Feature other) => !Excludes.Contains(other.Name) && !other.Excludes.Contains(Name);
 }

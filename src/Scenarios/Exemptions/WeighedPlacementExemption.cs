@@ -18,7 +18,7 @@ internal static class WeighedPlacementExemption
     /// <summary>Excuses, for L2, the stop of a healthy resource after a recent change.</summary>
     /// <param name="groups">The group that stops, and those that affect its placement.</param>
     public static bool ExcusesStop(ITruth truth, StopCauses causes, IEnumerable<ResourceGroup> groups) =>
-        groups.Any(group => IsWeighed(truth, group)) && causes.IsStirred && truth.Exempts(Definition);
+        groups.Any(group => IsWeighed(truth, group)) && causes.MayCauseMove && truth.Exempts(Definition);
 
     /// <summary>Excuses, for L5, the demotion of a healthy primary after a recent change.</summary>
     /// <param name="tied">The group of the primary, followed by those that are tied to it.</param>
@@ -30,7 +30,7 @@ internal static class WeighedPlacementExemption
             || tied.Exists(each => (Placers.Of(cluster, each) & ~PlacedBy.OtherResources) != 0)
             || cluster.Colocations.Any(each => tied.Exists(other => other.Has(each.Dependent))
                 && (each.Score < 0 || !group.Has(each.Primary)));
-        return isPlaced && causes.IsStirred && truth.Exempts(Definition);
+        return isPlaced && causes.MayCauseMove && truth.Exempts(Definition);
     }
 
     /// <summary>Whether the node of the group follows from a sum of scores.</summary>

@@ -46,7 +46,7 @@ internal sealed class ExpectationsReader(
         var hasDefaults = false;
         foreach (var item in context.Values.List(node, "'invariants'"))
         {
-            if (context.Values.IsLater(item, "an invariant", Later))
+            if (context.Values.RejectUnsupported(item, "an invariant", Later))
                 continue;
             hasDefaults |= item is YamlScalar { Value: DefaultWord };
             if (context.Values.Word(item, "'invariants'", null, known) is { } invariant) named.Add(invariant);

@@ -11,13 +11,13 @@ internal sealed class HistoryReader(ReadContext context, IReadOnlyList<Workload>
         var workload = ReadWorkload(reader.Require("workload"));
         var checkNode = reader.Require("check");
         string[] later = ["sequential", "lock-service", "fair", "total-order", "no-lost-writes"];
-        if (!context.Values.IsLater(checkNode, "a check of histories", later))
+        if (!context.Values.RejectUnsupported(checkNode, "a check of histories", later))
             context.Values.Word(checkNode, "'check'", true, ("linearizable", true));
         context.Values.Word(reader.Get("per"), "'per'", true, ("key", true));
         reader.Finish();
         if (workload < 0) return null;
         var text = $"what the clients of '{workloads[workload].Id}' saw is linearizable";
-        var that = new Condition(text, place, new ConstantTruth(true), context.Names.NodesByNumber);
+        var that = new Condition(text, place, new ConstantBoolean(true), context.Names.NodesByNumber);
         return new Claim(
             ClaimKind.History, id, that, Window.Whole, After: -1, TimeSpan.Zero, TimeSpan.Zero, place.Line)
         {

@@ -28,7 +28,7 @@ internal sealed class LimitsReader(ReadContext context, Testbed testbed)
         }
 
         foreach (var known in Statistics) reader.Get(known);
-        reader.NotYet("outside", "during", "from", "until");
+        reader.MarkUnsupported("outside", "during", "from", "until");
         if (reader.Finish() && metric is not null && bounds.Count == 0 && !context.Values.Diagnostics.HasErrors)
             context.Error(
                 reader.Mapping.Place, Codes.MissingKey, "the limit bounds nothing; give it p50, p99, max, min or mean");

@@ -30,7 +30,7 @@ internal sealed class OperatorWishes(ClusterConfiguration cluster)
     /// <summary>
     /// Returns the key of the setting that a command changes. Commands with the same key can undo each other.
     /// </summary>
-    public static (OperatorAction Kind, int Subject) MatterOf(OperatorAction action, NodeId node, int subject)
+    public static (OperatorAction Kind, int Subject) SettingKeyOf(OperatorAction action, NodeId node, int subject)
     {
         var kind = OperatorActionKind.Of(action == OperatorAction.Ban ? OperatorAction.Move : action);
         return (kind.Undoes, kind.Subject == OperatorSubject.Node ? node.Index : subject);
@@ -45,8 +45,8 @@ internal sealed class OperatorWishes(ClusterConfiguration cluster)
         var kind = OperatorActionKind.Of(action);
         if (kind.Change is null || kind.IsSwitchover) return;
         var isAboutNode = kind.Subject == OperatorSubject.Node;
-        if (overtakes) _open.Add(MatterOf(action, node, subject));
-        else _open.Remove(MatterOf(action, node, subject));
+        if (overtakes) _open.Add(SettingKeyOf(action, node, subject));
+        else _open.Remove(SettingKeyOf(action, node, subject));
         if (action == OperatorAction.Ban) _banned[subject] += node;
         if (action == OperatorAction.Unmove && !overtakes) _banned[subject] = NodeSet.Empty;
         if (action == OperatorAction.Ban)

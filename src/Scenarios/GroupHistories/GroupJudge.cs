@@ -104,7 +104,7 @@ public sealed class GroupJudge(params IReadOnlyList<GroupRule> except)
         if (process.View is not { } view) return;
         if (message.View is null) view.Messages.Add(message);
         process.Deliver(message);
-        message.View?.Hearers.Add(process);
+        message.View?.Receivers.Add(process);
         if (message.Level >= GroupLevel.Agreed && process.Place++ == view.Order.Count) view.Order.Add(message);
         if (message.Level >= GroupLevel.Safe && !process.IsEnding) view.Safe.Add(message);
     }

@@ -30,7 +30,7 @@ internal static class OrderRules
             if (message.Level < GroupLevel.Agreed || process.View is not { } view) return null;
             if (process.Place == view.Order.Count || view.Order[process.Place] == message) return null;
             var other = view.Order[process.Place];
-            return $"{process} is told {message} in the place of {other}, which {other.FirstHearer} was told";
+            return $"{process} is told {message} in the place of {other}, which {other.FirstReceiver} was told";
         },
     };
 
@@ -44,7 +44,7 @@ internal static class OrderRules
     private static string? Gap(SeenView view, GroupLevel level, Action<VectorClock, SeenMessage> addPast)
     {
         var ordered = view.Messages.FindAll(message => message.Level >= level);
-        foreach (var process in view.Hearers)
+        foreach (var process in view.Receivers)
         {
             if (ordered.TrueForAll(message => message.WasTold(process))) continue;
             var needed = new VectorClock();

@@ -29,7 +29,7 @@ internal sealed class SeenMessage(GroupSentEntry sent, SeenProcess sender, int n
     public SeenView? View { get; private set; }
 
     /// <summary>The first process to which the message was delivered.</summary>
-    public SeenProcess? FirstHearer { get; private set; }
+    public SeenProcess? FirstReceiver { get; private set; }
 
     public bool WasTold(SeenProcess process) =>
         process.Index / 64 < _hearers.Length && (_hearers[process.Index / 64] & 1UL << process.Index) != 0;
@@ -37,7 +37,7 @@ internal sealed class SeenMessage(GroupSentEntry sent, SeenProcess sender, int n
     public void Deliver(SeenProcess process)
     {
         View ??= process.View;
-        FirstHearer ??= process;
+        FirstReceiver ??= process;
         if (process.Index / 64 >= _hearers.Length) Array.Resize(ref _hearers, process.Index / 64 + 1);
         _hearers[process.Index / 64] |= 1UL << process.Index;
     }

@@ -23,7 +23,7 @@ internal sealed class SeenView(string name, IReadOnlyList<string> members)
     public List<SeenMessage> Messages { get; } = [];
 
     /// <summary>The processes that received at least one message of this view.</summary>
-    public HashSet<SeenProcess> Hearers { get; } = [];
+    public HashSet<SeenProcess> Receivers { get; } = [];
 
     /// <summary>
     /// The agreed messages of this view, in the delivery order of the process that has received the most.

@@ -106,8 +106,8 @@ internal sealed class LinearizationSearch
     {
         var operation = _operation[place];
         if (!_model.TryApply(_state, operation, out var next)) return false;
-        var done = _done ^ Mark(2 * (ulong)operation);
-        if (!_tried.Add(done ^ Mark(2 * (ulong)next + 1))) return false;
+        var done = _done ^ Hash(2 * (ulong)operation);
+        if (!_tried.Add(done ^ Hash(2 * (ulong)next + 1))) return false;
         _path.Push((place, _state));
         _state = next;
         _done = done;
@@ -121,7 +121,7 @@ internal sealed class LinearizationSearch
     private int GoBack()
     {
         (var place, _state) = _path.Pop();
-        _done ^= Mark(2 * (ulong)_operation[place]);
+        _done ^= Hash(2 * (ulong)_operation[place]);
         if (_completion[place] != 0)
         {
             Relink(_completion[place]);
@@ -162,7 +162,7 @@ internal sealed class LinearizationSearch
     }
 
     /// <summary>Hashes a number to 128 well-mixed bits. The result is the same on every machine.</summary>
-    private static UInt128 Mark(ulong number) => new(Mix(2 * number), Mix(2 * number + 1));
+    private static UInt128 Hash(ulong number) => new(Mix(2 * number), Mix(2 * number + 1));
 
     private static ulong Mix(ulong number)
     {

@@ -17,7 +17,7 @@ internal sealed class LinkState(LinkQuality usual, int networks)
     public bool IsCut { get; private set; }
 
     /// <summary>Whether the link is cut until it is repaired, as opposed to flapping.</summary>
-    public bool IsCutForGood { get; private set; }
+    public bool IsCutUntilRepaired { get; private set; }
 
     /// <summary>The machines whose cables a fault on this link has pulled.</summary>
     public NodeSet Unplugged { get; private set; }
@@ -68,7 +68,7 @@ internal sealed class LinkState(LinkQuality usual, int networks)
     {
         Quality = _usual;
         IsCut = false;
-        IsCutForGood = false;
+        IsCutUntilRepaired = false;
         Unplugged = NodeSet.Empty;
         Array.Clear(_losses);
         foreach (var fault in _faults)
@@ -77,13 +77,13 @@ internal sealed class LinkState(LinkQuality usual, int networks)
             Quality = Quality.With(fault.Change);
             IsCut |= fault.Cut;
             Unplugged |= fault.Unplugs;
-            IsCutForGood |= fault.Cut && !fault.ComesAndGoes;
+            IsCutUntilRepaired |= fault.Cut && !fault.IsFlapping;
         }
 
         var onAll = _losses.Aggregate(Both);
         IsHealthy = onAll == Probability.Never && _faults.TrueForAll(fault => fault.OfOneNetwork is not null);
         CommonLoss = Quality.Loss;
-        if (onAll == Probability.Always) IsCut = IsCutForGood = true;
+        if (onAll == Probability.Always) IsCut = IsCutUntilRepaired = true;
         else if (onAll != Probability.Never) Quality = Quality with { Loss = Either(CommonLoss, onAll) };
     }
 
@@ -106,7 +106,7 @@ internal sealed class LinkFault
     public bool Cut { get; set; }
 
     /// <summary>Whether the fault switches on and off by itself (flapping).</summary>
-    public bool ComesAndGoes { get; init; }
+    public bool IsFlapping { get; init; }
 
     /// <summary>The machines that lose their carrier because of this fault.</summary>
     public NodeSet Unplugs { get; init; }

@@ -28,12 +28,12 @@ internal sealed class CommandClients(IStage stage, IReadOnlyList<Workload> workl
             for (var i = 0; i < workload.Clients; i++)
             {
                 var dice = new Dice(stage.Choices, "workload", $"{workload.Id}/{i}");
-                stage.After(workload.From + dice.DrawTime(workload.Think), () => Give(workload, command, dice));
+                stage.After(workload.From + dice.DrawTime(workload.Think), () => SendCommand(workload, command, dice));
             }
         }
     }
 
-    private void Give(Workload workload, Message command, Dice dice)
+    private void SendCommand(Workload workload, Message command, Dice dice)
     {
         if (stage.Now >= workload.Until) return;
         var up = NodeSet.Empty;
@@ -41,6 +41,6 @@ internal sealed class CommandClients(IStage stage, IReadOnlyList<Workload> workl
             if (stage.Facts.IsUp(node))
                 up += node;
         foreach (var node in NodeChooser.Draw(up, count: 1, dice)) stage.Acts.Command(node, command);
-        stage.After(dice.DrawTime(workload.Think), () => Give(workload, command, dice));
+        stage.After(dice.DrawTime(workload.Think), () => SendCommand(workload, command, dice));
     }
 }

@@ -44,10 +44,10 @@ public sealed class Testbed
                select (names.Key, names.First()),
         ];
         for (var i = 0; i < Probes.Count; i++) _places.Add(Probes[i], i);
-        Names.FindTwice("fact", Facts.Select(fact => $"{fact.Name}/{fact.Parameters.Count > 0}"));
-        Names.FindTwice("workload", Workloads.Select(workload => workload.Name));
-        Names.FindTwice("metric", Metrics.Select(metric => metric.Name));
-        Names.FindTwice("promise", AllPromises.SelectMany(invariant => new[] { invariant.Id, invariant.Word }));
+        Names.ThrowIfDuplicate("fact", Facts.Select(fact => $"{fact.Name}/{fact.Parameters.Count > 0}"));
+        Names.ThrowIfDuplicate("workload", Workloads.Select(workload => workload.Name));
+        Names.ThrowIfDuplicate("metric", Metrics.Select(metric => metric.Name));
+        Names.ThrowIfDuplicate("promise", AllPromises.SelectMany(invariant => new[] { invariant.Id, invariant.Word }));
         Verbs = new VerbList([.. verbs.Kinds, .. slices.SelectMany(slice => slice.Verbs)]);
     }
 

@@ -21,7 +21,7 @@ internal sealed class NodeChooser(IStage stage, Dice dice, NodeId loopNode)
     /// <summary>Resolves a selector for a verb that affects only nodes that have power.</summary>
     public NodeSelector Powered(NodeSelector nodes) => Hit(nodes, stage.Facts.HasPower);
 
-    public NodeSelector Dark(NodeSelector nodes) => Named(nodes, node => !stage.Facts.HasPower(node));
+    public NodeSelector Unpowered(NodeSelector nodes) => Named(nodes, node => !stage.Facts.HasPower(node));
 
     public NodeSelector OnStandby(NodeSelector nodes) => Named(nodes, stage.Facts.IsStandby);
 

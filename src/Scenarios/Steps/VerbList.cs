@@ -12,8 +12,8 @@ public sealed class VerbList
     {
         Kinds = kinds;
         Faults = [.. kinds.SelectMany(kind => kind.Faults)];
-        Names.FindTwice("verb", kinds.Select(kind => kind.Name));
-        Names.FindTwice("kind of fault", Faults.Select(fault => fault.Name));
+        Names.ThrowIfDuplicate("verb", kinds.Select(kind => kind.Name));
+        Names.ThrowIfDuplicate("kind of fault", Faults.Select(fault => fault.Name));
     }
 
     public IReadOnlyList<VerbKind> Kinds { get; }

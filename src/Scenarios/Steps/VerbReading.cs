@@ -48,7 +48,7 @@ internal sealed class VerbReading(
         var nodes = Nodes(target.Require("node"), "'node'");
         var verb = make(nodes ?? NodeSelector.All, target);
         ReadFor(target);
-        target.NotYet("version");
+        target.MarkUnsupported("version");
         target.Finish();
         return nodes is null ? null : verb;
     }

@@ -67,7 +67,7 @@ internal sealed class DueWinners(ITruth truth)
     {
         if (_calm is { } calm && truth.Now - calm.Since >= SettlingTime(_files[^1]).Ticks) Settle(calm);
         if (_files[^1].Agreed != truth.Cluster.Agreed) _files.Add(truth.Cluster);
-        if (_settled is not null && IsReinstalled()) BeginAnew();
+        if (_settled is not null && IsReinstalled()) ResetAfterReinstall();
         foreach (var node in Members)
             if (truth.Quorate(node) && truth.ViewOf(node) is { } view && !(view.Id.Packed < _settled?.View.Id.Packed)
                 && !_views.Exists(each => each.Id == view.Id && each.Nodes == view.Nodes))
@@ -120,7 +120,7 @@ internal sealed class DueWinners(ITruth truth)
     /// Resets the history after a reinstall. The previous cluster's views and votes no longer restrict anything, but
     /// its commits remain lost.
     /// </summary>
-    private void BeginAnew()
+    private void ResetAfterReinstall()
     {
         _views.Clear();
         _settled = null;
@@ -176,7 +176,7 @@ internal sealed class DueWinners(ITruth truth)
         var keepers = Keepers(nodes);
         if (rules.TwoNode) return nodes.Contains(file.MemberNodes);
         if (IsFounding && MostVotes.HasZones(file) && MostVotes.Lead(nodes, file.AllNodes, file) <= 0) return false;
-        if (rules.LastManStanding is not null) return StandLast(_settled is null ? nodes : keepers, file);
+        if (rules.LastManStanding is not null) return WinsLastManStanding(_settled is null ? nodes : keepers, file);
         if (rules.Device is { Algorithm: DeviceAlgorithm.Lms }) return GetVote(nodes, file);
         return MostVotes.Have(nodes, file) || (MostVotes.Weigh(keepers, file) == 0
             && (PlugInLead(keepers, file.MemberNodes, file) is not 0 and var answer ? answer > 0
@@ -187,7 +187,7 @@ internal sealed class DueWinners(ITruth truth)
     /// Returns whether the nodes win under last man standing, for every possible electorate. An electorate contains the
     /// members of one of the views, and perhaps those of the others.
     /// </summary>
-    private bool StandLast(NodeSet nodes, ClusterConfiguration file)
+    private bool WinsLastManStanding(NodeSet nodes, ClusterConfiguration file)
     {
         var all = _settled is null || _files.Count > 1 ? file.MemberNodes : NodeSet.Empty;
         foreach (var view in _views) all |= view.Nodes;

@@ -66,7 +66,7 @@ public sealed class LockLedger(ClusterConfiguration cluster)
         // With a concurrent writer, the value may have changed by the time the client receives it.
         if (!isValueSure) return;
         var value = NumberIn(told.Value.Content);
-        if (!known.MayBe(value) && !ExcusesRival())
+        if (!known.TryAcceptValue(value) && !ExcusesRival())
             Blame($"a client on {NodeOf(holder)} reads {value} in '{name}', where {known.Value} was left"
                 + (known.IsSpoilt ? " before a writer ended without a word" : ""));
     }
@@ -204,7 +204,7 @@ public sealed class LockLedger(ClusterConfiguration cluster)
             (value == Value && !IsSpoilt) || Left.Contains(value) || (value == 0 && MayBeGone);
 
         /// <summary>Like <c>Allows</c>, but also records an allowed value as the latest one.</summary>
-        public bool MayBe(long value)
+        public bool TryAcceptValue(long value)
         {
             if (value == Value && !IsSpoilt) return true;
             if (!Allows(value)) return false;

@@ -168,7 +168,7 @@ internal sealed class QuorumHistory(StateCopies copies)
         var keepsPrimaries = (view.Newcomers - view.WentBack).Contains(node);
         if (keepsPrimaries && !truth.Quorate(node)) return;
         _rolledBack -= node;
-        if (keepsPrimaries && !_witnesses.MayTell(view, node)) _withOldPrimaries += node;
+        if (keepsPrimaries && !_witnesses.MayDetect(view, node)) _withOldPrimaries += node;
     }
 
     /// <summary>
@@ -176,7 +176,7 @@ internal sealed class QuorumHistory(StateCopies copies)
     /// whatever the view says about the node.
     /// </summary>
     private bool IsNoticed(View view, NodeId node) =>
-        view.Newcomers.Contains(node) || (!IsRevived && _witnesses.CanTell(view, node));
+        view.Newcomers.Contains(node) || (!IsRevived && _witnesses.CanDetect(view, node));
 
     private void CheckDisks(ITruth truth, View view)
     {

@@ -30,12 +30,12 @@ internal sealed class RollbackWitnesses
     /// Returns whether a member of the view can certainly detect the node's rollback. An incarnation that reuses a
     /// forgotten number is indistinguishable from the forgotten one.
     /// </summary>
-    public bool CanTell(View view, NodeId node) =>
+    public bool CanDetect(View view, NodeId node) =>
         _meetings.Exists(each => each.Node == node && each.IsStored && view.Contains(each.Peer))
         && !_meetings.Exists(each => each.Node == node && each.Incarnation >= view.IncarnationOf(node));
 
     /// <summary>False if no member can possibly remember a promise that the snapshot lacks.</summary>
-    public bool MayTell(View view, NodeId node) => _met.GetValueOrDefault(node).Overlaps(view.Nodes);
+    public bool MayDetect(View view, NodeId node) => _met.GetValueOrDefault(node).Overlaps(view.Nodes);
 
     /// <param name="rolledBack">
     /// The nodes that are already rolled back. What their peers learn from now on proves nothing.

@@ -98,11 +98,11 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
         }
 
         stage.Report(Kind.Name, node, $"bans the promotion of {group} on all other nodes");
-        new AttributeRequest(stage, command, new(ban.Name, ban.Value, TimeSpan.Zero)).GiveOnce(node);
+        new AttributeRequest(stage, command, new(ban.Name, ban.Value, TimeSpan.Zero)).SendOnce(node);
         return () =>
         {
             stage.Report(Kind.Name, node, $"lifts its ban on the promotion of {group}");
-            new AttributeRequest(stage, $"{command} --remove", new(ban.Name, null, TimeSpan.Zero)).Insist();
+            new AttributeRequest(stage, $"{command} --remove", new(ban.Name, null, TimeSpan.Zero)).SendUntilCommitted();
         };
     }
 
@@ -115,8 +115,8 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
             stage.Report(Kind.Name, node, text);
             var command = $"attribute {Name} {value ?? "--remove"} --node {name.Owner}";
             var request = new AttributeRequest(stage, command, new SetAttribute(name, value, Dampen));
-            if (value is null) request.Insist(node);
-            else request.GiveOnce(node);
+            if (value is null) request.SendUntilCommitted(node);
+            else request.SendOnce(node);
         }
     }
 

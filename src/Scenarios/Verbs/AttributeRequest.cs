@@ -15,21 +15,21 @@ internal sealed class AttributeRequest(IStage stage, string command, SetAttribut
     private readonly Func<bool> _isNewest = stage.Acts.Wishes.NoteChangeOf(request.Name.Key);
     private Told? _lastTold;
 
-    public void GiveOnce(NodeId node)
+    public void SendOnce(NodeId node)
     {
         if (stage.IsReachable(node, command)) stage.Acts.Ask(node, request, answer => Report(node, answer));
     }
 
     /// <summary>Sends the request to a node with quorum, and retries until it is committed.</summary>
     /// <param name="first">The preferred node, which is used whenever it is up.</param>
-    public void Insist(NodeId? first = null)
+    public void SendUntilCommitted(NodeId? first = null)
     {
         if (!_isNewest()) return;
         var listener = first is { } own && stage.Facts.IsUp(own) ? own : stage.FindQuorate(_ => true);
         if (listener is not { } node)
         {
             Report(CommandStory.Waits(command));
-            stage.After(RetryDelay, () => Insist(first));
+            stage.After(RetryDelay, () => SendUntilCommitted(first));
             return;
         }
 
@@ -37,7 +37,7 @@ internal sealed class AttributeRequest(IStage stage, string command, SetAttribut
         {
             Report(node, answer);
             if (answer is AttributeSet { Outcome: StateOutcome.Done or StateOutcome.Invalid }) return;
-            stage.After(RetryDelay, () => Insist(first));
+            stage.After(RetryDelay, () => SendUntilCommitted(first));
         });
     }
 

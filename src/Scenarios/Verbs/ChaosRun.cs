@@ -10,7 +10,7 @@ namespace Ocf.Scenarios;
 internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
 {
     /// <summary>The largest random factor by which a run multiplies the weight of a kind.</summary>
-    private const int MostIntense = 4;
+    private const int MaxWeightFactor = 4;
 
     /// <summary>A duration longer than any run, so that a node that is left frozen does not resume by itself.</summary>
     private static readonly TimeSpan Forever = TimeSpan.FromDays(100);
@@ -51,7 +51,7 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
     {
         foreach (var share in chaos.Mix)
             if (_dice.CoinFlip())
-                _on.Add(share with { Weight = share.Weight * (int)_dice.Between(1, MostIntense) });
+                _on.Add(share with { Weight = share.Weight * (int)_dice.Between(1, MaxWeightFactor) });
         if (_on.Count == 0 && chaos.Mix.Count > 0) _on.Add(chaos.Mix[(int)_dice.Below(chaos.Mix.Count)]);
     }
 

@@ -41,7 +41,7 @@ internal sealed record FenceByOperator(NodeSelector Nodes) : DirectVerb
         {
             stage.Report("command", node, "is to be fenced, by an operator's command");
             var call = new FenceCall(stage, node, isConfirmation: false);
-            call.Give(stage.FindQuorate(other => !Nodes.Named.Contains(other)));
+            call.Send(stage.FindQuorate(other => !Nodes.Named.Contains(other)));
             undo += call.SwitchOnAfterwards;
         }
 

@@ -19,7 +19,7 @@ internal sealed class FenceCall(IStage stage, NodeId target, bool isConfirmation
 
     private string Command => isConfirmation ? $"fence confirm {_request.Node}" : $"fence {_request.Node}";
 
-    public void Give(NodeId? listener)
+    public void Send(NodeId? listener)
     {
         if (listener is not { } node)
         {

@@ -59,7 +59,7 @@ internal sealed record FenceConfirm(NodeSelector Nodes, ConfirmationBasis How, b
         steps.Node(Nodes).Add("how", Words.Of(Bases, How)).AddFlag("without-quorum", WithoutQuorum).Mapping;
 
     internal override IReadOnlyList<Verb> Decide(NodeChooser choose) =>
-        [this with { Nodes = How == ConfirmationBasis.Check ? choose.Dark(Nodes) : choose.Powered(Nodes) }];
+        [this with { Nodes = How == ConfirmationBasis.Check ? choose.Unpowered(Nodes) : choose.Powered(Nodes) }];
 
     internal override Action Do(IStage stage)
     {
@@ -84,7 +84,7 @@ internal sealed record FenceConfirm(NodeSelector Nodes, ConfirmationBasis How, b
         stage.After(Timeout, stage.Changed);
         stage.When(
             () => stage.Now >= deadline || call.Objection() is not null || FindListener() is not null,
-            () => call.Give(FindListener() ?? stage.FindQuorate(other => other != node)));
+            () => call.Send(FindListener() ?? stage.FindQuorate(other => other != node)));
 
         NodeId? FindListener() => stage.FindQuorate(Lacks)
             ?? (WithoutQuorum && stage.Cluster.MemberNodes.Those(Lacks) is { IsEmpty: false } any ? any.Lowest : null);

@@ -87,7 +87,7 @@ public sealed record Flap(
 
     internal override Action Do(IStage stage)
     {
-        var fault = new LinkFault { ComesAndGoes = true };
+        var fault = new LinkFault { IsFlapping = true };
         var cables = stage.Acts.Cables;
         cables.Add(fault, From.Named, To.Named, BothWays);
         var links = $"links from {stage.Cluster.NamesOf(From.Named)} to {stage.Cluster.NamesOf(To.Named)}";

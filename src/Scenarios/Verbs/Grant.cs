@@ -82,8 +82,8 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
             // Revoking an arbitrated ticket is as clean as a standby, so it serves for both.
             var lease = new LeaseCommand(stage, command, new(Ticket, state == AttributeName.Granted, IsForced: false));
             stage.Report(Kind.Name, node: null, $"an operator {text}");
-            if (IsAnywhere) lease.Give(at: null);
-            else foreach (var node in stage.Targets(Nodes, command)) lease.Give(node);
+            if (IsAnywhere) lease.Send(at: null);
+            else foreach (var node in stage.Targets(Nodes, command)) lease.Send(node);
             return;
         }
 
@@ -92,14 +92,14 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
         if (IsAnywhere)
         {
             stage.Report(Kind.Name, node: null, $"an operator {text}");
-            request.Insist();
+            request.SendUntilCommitted();
             return;
         }
 
         foreach (var node in stage.Targets(Nodes, command))
         {
             stage.Report(Kind.Name, node, text);
-            request.GiveOnce(node);
+            request.SendOnce(node);
         }
     }
 

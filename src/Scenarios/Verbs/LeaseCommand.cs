@@ -18,7 +18,7 @@ internal sealed class LeaseCommand(IStage stage, string command, ChangeTicket re
     /// The node to ask once. Null asks any member with quorum, and retries every second until success or the retry
     /// limit.
     /// </param>
-    public void Give(NodeId? at, int retries = MaxRetries)
+    public void Send(NodeId? at, int retries = MaxRetries)
     {
         if (!_isNewest()) return;
         if ((at ?? stage.FindQuorate(stage.Cluster.MemberNodes.Contains)) is { } node)
@@ -28,7 +28,7 @@ internal sealed class LeaseCommand(IStage stage, string command, ChangeTicket re
         void End(ClientAnswer? answer)
         {
             if (answer is OrderAnswered { Outcome: OperatorOutcome.Done }) return;
-            if (at is null && retries > 0) stage.After(TimeSpan.FromSeconds(1), () => Give(at, retries - 1));
+            if (at is null && retries > 0) stage.After(TimeSpan.FromSeconds(1), () => Send(at, retries - 1));
             else if (answer is OrderAnswered { Outcome: OperatorOutcome.Refused, Why: var why })
                 stage.Report(node: null, CommandStory.NoEffect(command, why));
             else stage.Report(node: null, CommandStory.InDoubt(command, "the arbiters have not confirmed it"));

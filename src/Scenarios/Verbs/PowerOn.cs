@@ -27,7 +27,7 @@ public sealed record PowerOn(NodeSelector Nodes) : DirectVerb
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [new PowerOn(choose.Dark(Nodes))];
+    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [new PowerOn(choose.Unpowered(Nodes))];
 
     internal override Action Do(IStage stage)
     {

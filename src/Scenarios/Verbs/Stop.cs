@@ -15,7 +15,7 @@ public sealed record Stop : Verb
         (reading, value) =>
         {
             if (reading.Mapping(value) is not { } stop) return new Stop();
-            stop.NotYet("drain");
+            stop.MarkUnsupported("drain");
             stop.Finish();
             return new Stop();
         })

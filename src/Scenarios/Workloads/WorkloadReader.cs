@@ -31,7 +31,7 @@ internal sealed class WorkloadReader(ReadContext context, Testbed testbed)
         var id = ReadId(reader.Require("id"));
         var kindNode = reader.Require("kind");
         var kind = WorkloadKind.KvRegister;
-        if (!context.Values.IsLater(kindNode, "a workload", "cpg-messages", "http", "agent-ops"))
+        if (!context.Values.RejectUnsupported(kindNode, "a workload", "cpg-messages", "http", "agent-ops"))
             kind = context.Values.Word(
                 kindNode, "'kind' of a workload", kind, [.. testbed.Workloads.Select(each => (each.Name, each))]);
         var hasKeys = kind.Command is null;
@@ -48,7 +48,7 @@ internal sealed class WorkloadReader(ReadContext context, Testbed testbed)
         var timeout = context.Values.Time(timeoutNode, "'timeout'", TimeSpan.FromSeconds(1));
         if (timeoutNode is not null && timeout < TimeSpan.FromMilliseconds(100))
             context.Error(timeoutNode.Place, Codes.OutOfBounds, "'timeout' must be 100ms or more");
-        reader.NotYet("on");
+        reader.MarkUnsupported("on");
         reader.Finish();
         return new Workload(
             id, kind, via.Id, via.Resources, clients, keys, think, from, until, timeout,
@@ -73,7 +73,7 @@ internal sealed class WorkloadReader(ReadContext context, Testbed testbed)
         return (via.Value, []);
     }
 
-    private static SpanDistribution Rarely(TimeSpan mean) => new(DistributionKind.Exponential, mean, TimeSpan.Zero);
+    private static SpanDistribution ExponentialWithMean(TimeSpan mean) => new(DistributionKind.Exponential, mean, TimeSpan.Zero);
 
     /// <summary>
     /// Reads the think time from <c>think</c> or <c>rate</c>. A rate applies to all clients together, and gives
@@ -88,7 +88,7 @@ internal sealed class WorkloadReader(ReadContext context, Testbed testbed)
                 rateNode.Place,
                 Codes.Contradiction,
                 $"{reader.Where} has 'think' and 'rate'; one says how often it asks");
-        var think = context.Values.Span(thinkNode, "'think'") ?? Rarely(UsualThink);
+        var think = context.Values.Span(thinkNode, "'think'") ?? ExponentialWithMean(UsualThink);
         if (context.Values.Scalar(rateNode, "'rate'") is not { } rate) return think;
         var parts = rate.Value.Split('/');
         if (parts.Length == 2 && parts[1] is "s" or "m"
@@ -96,7 +96,7 @@ internal sealed class WorkloadReader(ReadContext context, Testbed testbed)
             && count is > 0 and <= MaxRate)
         {
             var unit = parts[1] == "s" ? TimeSpan.TicksPerSecond : TimeSpan.TicksPerMinute;
-            return Rarely(new TimeSpan(unit * clients / count));
+            return ExponentialWithMean(new TimeSpan(unit * clients / count));
         }
 
         context.Error(

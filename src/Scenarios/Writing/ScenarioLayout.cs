@@ -16,7 +16,7 @@ public static class ScenarioLayout
     {
         if (Read(text) is not { } root) return null;
         var formatted = Write(new LayoutLines(text, root));
-        var isSame = Read(formatted) is { } again && root.Means(again)
+        var isSame = Read(formatted) is { } again && root.ContentEquals(again)
             && WithoutBlanks(text).SequenceEqual(WithoutBlanks(formatted));
         return isSame ? formatted : null;
     }

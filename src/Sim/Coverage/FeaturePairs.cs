@@ -24,7 +24,7 @@ internal sealed class FeaturePairs(IReadOnlyList<Feature> features)
             int[] seen = [.. Enumerable.Range(0, features.Count).Where(at => _runs[at] > 0).OrderBy(at => _runs[at])];
             return from one in seen.Index()
                 from other in seen.Skip(one.Index + 1)
-                where !_haveMet[one.Item, other] && features[one.Item].CanMeet(features[other])
+                where !_haveMet[one.Item, other] && features[one.Item].IsCompatibleWith(features[other])
                 select (features[one.Item].Name, features[other].Name);
         }
     }

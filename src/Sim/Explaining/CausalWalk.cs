@@ -48,7 +48,7 @@ internal sealed class CausalWalk(RecordedRun run)
             latest = Math.Max(latest, last.Number);
         }
 
-        if (InVain.Find(run, latest, number) is { } stuck) Follow(stuck);
+        if (RepeatedMessages.Find(run, latest, number) is { } stuck) Follow(stuck);
 
         if (latest > 0) _open.Enqueue(latest);
         Walk();
@@ -123,7 +123,7 @@ internal sealed class CausalWalk(RecordedRun run)
                     && run.HasPower(answer.Target, told.Number))
                 {
                     var lie = $"{told.Text}, which is not true";
-                    fact = fact with { Text = lie, Says = lie, Weight = Weights.WrongBelief };
+                    fact = fact with { Text = lie, DeduplicationKey = lie, Weight = Weights.WrongBelief };
                 }
 
                 break;

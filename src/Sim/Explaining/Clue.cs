@@ -13,11 +13,11 @@ internal sealed record Clue(long Number, long Time, NodeId? Node, string Text, i
     /// The key for removing duplicates: of a node's clues with equal keys, only the last is shown. Successive views,
     /// for example, often have the same members.
     /// </summary>
-    public object Says { get; init; } = Text;
+    public object DeduplicationKey { get; init; } = Text;
 
     public static Clue Of(KeyEvent told, int weight) => new(told.Number, told.Time, told.Node, told.Text, weight)
     {
-        Says = told.What is ViewChanged { View: var view, IsQuorate: var isQuorate }
+        DeduplicationKey = told.What is ViewChanged { View: var view, IsQuorate: var isQuorate }
             ? (view.Nodes, isQuorate)
             : told.Text,
     };

@@ -64,7 +64,7 @@ public sealed record Explanation(
         return facts
             .Where(fact => fact.Number >= firstFault || fact.Weight >= Weights.Deed)
             .OrderByDescending(fact => fact.Number)
-            .DistinctBy(fact => (fact.Node, fact.Says))
+            .DistinctBy(fact => (fact.Node, fact.DeduplicationKey))
             .Index()
             .OrderByDescending(each => each.Item.Weight - each.Index)
             .Take(MaxLines - 1)

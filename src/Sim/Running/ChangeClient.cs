@@ -47,7 +47,7 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
         }
 
         _wanted = file;
-        if (!_isAtWork) GoOn();
+        if (!_isAtWork) SendPending();
     }
 
     /// <returns>False if no client runs.</returns>
@@ -59,7 +59,7 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
         return true;
     }
 
-    private void GoOn()
+    private void SendPending()
     {
         _isAtWork = _wanted is not null;
         if (_wanted is not { } file) return;
@@ -69,7 +69,7 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
         var removed = world.Files[^1].AllNodes - file.Cluster.AllNodes;
         AskToLeave(removed);
         SimNode[] ready = [.. world.Nodes.Where(node => IsReady(node, removed))];
-        if (ready.Length == 0) script.After(RetryDelay, GoOn);
+        if (ready.Length == 0) script.After(RetryDelay, SendPending);
         else Send(file, ready[_turn++ % ready.Length], removed);
     }
 
@@ -111,8 +111,8 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
             var isRefused = decided?.Outcome == ChangeOutcome.Refused && IsReady(node, removed);
             if (isRefused) world.Report(node: null, CommandStory.NoEffect(Command, $"{decided?.Objections[0].Why}"));
             if ((isDone || isRefused) && _wanted == file) _wanted = null;
-            if (isDone) Ask(node, new GetConfiguration(decided?.Revision ?? 0, Timeout), _ => GoOn());
-            else script.After(RetryDelay, GoOn);
+            if (isDone) Ask(node, new GetConfiguration(decided?.Revision ?? 0, Timeout), _ => SendPending());
+            else script.After(RetryDelay, SendPending);
         });
     }
 

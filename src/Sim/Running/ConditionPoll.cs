@@ -22,7 +22,7 @@ internal sealed class ConditionPoll
         _checker = checker;
         _before = checker.ReadTruth();
         _deadline = world.Simulation.Now + Timeout;
-        foreach (var node in world.Nodes.Where(each => each.HasManager && !each.StandsStill))
+        foreach (var node in world.Nodes.Where(each => each.HasManager && !each.IsFrozen))
         {
             var call = node.Clients.Connect(new Call(this, node));
             var request = new GetHealthFacts(

@@ -21,14 +21,14 @@ internal sealed class Epilogue(
     /// <summary>
     /// The delay before the operator first acts, and the interval at which the operator rereads the status.
     /// </summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan OperatorInterval = TimeSpan.FromSeconds(30);
 
     private readonly ConditionPoll? _poll =
         isAtRest && invariants.IsJudged(OperatorsTestbed.TrueConditions) ? new(world, facts.Conditions) : null;
 
     private TimeSpan? _began;
     private TimeSpan? _lastRemedy;
-    private TimeSpan _nextLook;
+    private TimeSpan _nextCheck;
 
     public bool IsPolling => _poll is { IsOver: false };
 
@@ -39,7 +39,7 @@ internal sealed class Epilogue(
         if (_lastRemedy is null)
         {
             // Wait first: an exemption may apply at once, and the cluster's own attempts would then go unchecked.
-            if (now - (_began ??= now) < Patience && invariants.IsServiceExcused()) return false;
+            if (now - (_began ??= now) < OperatorInterval && invariants.IsServiceExcused()) return false;
             // Without a running node there is no status to follow.
             if (administrator is null || !world.Nodes.Any(node => node.HasManager)) return true;
             world.Exemptions.ServedByOperator = ResourcesTestbed.Converges.Id;
@@ -48,9 +48,9 @@ internal sealed class Epilogue(
             invariants.RestartDeadlines();
         }
 
-        if (now >= _nextLook && administrator is { HasGivenUp: false } && invariants.LacksService())
+        if (now >= _nextCheck && administrator is { HasGivenUp: false } && invariants.LacksService())
         {
-            _nextLook = now + Patience;
+            _nextCheck = now + OperatorInterval;
             if (administrator.TryRemedies())
             {
                 _lastRemedy = now;
@@ -59,6 +59,6 @@ internal sealed class Epilogue(
             }
         }
 
-        return invariants.IsComplete(now - _lastRemedy.Value) && (isCalm || now >= _nextLook + Patience);
+        return invariants.IsComplete(now - _lastRemedy.Value) && (isCalm || now >= _nextCheck + OperatorInterval);
     }
 }

@@ -68,7 +68,7 @@ internal sealed class ProcedureClients(World world, Script script)
         var file = world.Files[(int)decided.Revision];
         foreach (var node in _inDoubt - file.AllNodes)
             if (text.Contains($"'{ProcedureGoal.ToRemove(world.Configuration.NameOf(node)).Command}'"))
-                world.BlameAnswer($"{text}, and the node is removed");
+                world.ReportWrongAnswer($"{text}, and the node is removed");
     }
 
     private void Send(Client client)
@@ -156,7 +156,7 @@ internal sealed class ProcedureClients(World world, Script script)
             ? file.AllNodes.Select(each => world.Nodes[each.Index].Keys).All(keys =>
                 !keys.InUse.Contains(goal.OldKey) && (!keys.Has(goal.OldKey) || decided.Objections.Count > 0))
             : file.AllNodes.Contains(node) == (goal.Kind == ProcedureKind.AddNode);
-        if (!isTrue) world.BlameAnswer($"'{goal.Command}' is confirmed, and is not done");
+        if (!isTrue) world.ReportWrongAnswer($"'{goal.Command}' is confirmed, and is not done");
     }
 
     private sealed class Client(ProcedureKind kind, NodeId node)

@@ -53,7 +53,7 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
 
         // An exemption at the other site does not apply here, and no verb that can fail or stop a run acts there.
         _stage = new SimStage(World, _facts, _script, own, _ => { }, _ => { }, () => { });
-        World.Chronicle.Told += Retell;
+        World.Chronicle.Told += ForwardKeyEvent;
     }
 
     public World World { get; }
@@ -122,7 +122,7 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     private bool Uses(string ticket) =>
         Truth.Tickets?.HoldersOf(ticket).IsEmpty == false || TicketUses.Users(Truth, ticket).Any();
 
-    private void Retell(KeyEvent told)
+    private void ForwardKeyEvent(KeyEvent told)
     {
         var subject = told.Node is { } node ? World.Configuration.NameOf(node) + " " : "";
         _home.Report(node: null, new Told("other-site", $"at {Name} {subject}{told.Text}"));
@@ -142,14 +142,14 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
                     foreach (var node in nodes) _stage.Acts.GivePower(node);
                 };
             default:
-                Insist(new(ticket, IsGrant: false, IsForced: true), MaxAttempts, () =>
-                    Insist(new(ticket, IsGrant: true, IsForced: true), MaxAttempts, () => { }));
+                RepeatUntilDone(new(ticket, IsGrant: false, IsForced: true), MaxAttempts, () =>
+                    RepeatUntilDone(new(ticket, IsGrant: true, IsForced: true), MaxAttempts, () => { }));
                 return () => { };
         }
     }
 
     /// <summary>Repeats a ticket command until it is done or the attempts are used up.</summary>
-    private void Insist(ChangeTicket request, int attempts, Action then)
+    private void RepeatUntilDone(ChangeTicket request, int attempts, Action then)
     {
         if (_stage.FindQuorate(World.Configuration.MemberNodes.Contains) is { } node)
             _stage.Acts.Ask(node, request, End);
@@ -158,7 +158,7 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
         void End(ClientAnswer? answer)
         {
             if (answer is OrderAnswered { Outcome: OperatorOutcome.Done } || attempts == 1) then();
-            else _stage.After(RetryPause, () => Insist(request, attempts - 1, then));
+            else _stage.After(RetryPause, () => RepeatUntilDone(request, attempts - 1, then));
         }
     }
 

@@ -13,7 +13,7 @@ namespace Ocf.Sim;
 internal sealed class ScenarioRun
 {
     /// <summary>How long the cluster must have been quiet before a run may end early.</summary>
-    private static readonly long Calm = TimeSpan.FromSeconds(5).Ticks;
+    private static readonly long QuietPeriod = TimeSpan.FromSeconds(5).Ticks;
 
     /// <summary>
     /// An application may keep the cluster busy for ever, so its run goes on only so long after its work.
@@ -23,7 +23,7 @@ internal sealed class ScenarioRun
     /// <summary>
     /// The interval between checks for the end of the run. Checking after every event would add to the cost of each.
     /// </summary>
-    private static readonly long Glance = TimeSpan.FromSeconds(1).Ticks;
+    private static readonly long EndCheckInterval = TimeSpan.FromSeconds(1).Ticks;
 
     private readonly Scenario _scenario;
     private readonly RunOptions _options;
@@ -52,7 +52,7 @@ internal sealed class ScenarioRun
     private long _lastChange;
     private long _calmSince;
     private long _lastIncomplete;
-    private long _nextGlance;
+    private long _nextEndCheck;
     private long _nextDeadline = -1;
 
     // The time at which a failed run ends; -1 while nothing has failed.
@@ -65,7 +65,7 @@ internal sealed class ScenarioRun
         _scenario = scenario;
         _options = options;
         _limit = scenario.Limit;
-        _earliestEnd = ExpectsLastingService(scenario) ? scenario.Limit.Ticks - Calm : 0;
+        _earliestEnd = ExpectsLastingService(scenario) ? scenario.Limit.Ticks - QuietPeriod : 0;
         _world = WorldOf(scenario, seed, options);
         _world.Exemptions.Denied = options.DeniedExemption;
         _world.Watcher.Coverage.CountFeatures(scenario.Features);
@@ -257,12 +257,12 @@ internal sealed class ScenarioRun
             && (_invariants.AnyFailed || (_options.StopAtBrokenClaim && now == _lastChange && _judge.AnyFailed)))
             _end = now + _options.Aftermath.Ticks;
         if (_end >= 0 && now >= _end) return true;
-        if (now < _nextGlance || _epilogue is { IsPolling: true }) return false;
-        _nextGlance = now + Glance;
+        if (now < _nextEndCheck || _epilogue is { IsPolling: true }) return false;
+        _nextEndCheck = now + EndCheckInterval;
         if (_options.IsGivenUp()) return true;
         if (_options.Observer is not null) return false;
         _invariants.Poll();
-        if (_epilogue is not null) return _epilogue.IsOver(new TimeSpan(now), now - _calmSince >= Calm);
+        if (_epilogue is not null) return _epilogue.IsOver(new TimeSpan(now), now - _calmSince >= QuietPeriod);
         if (_advancePrograms is not null && !(AreStepsOver && IsComplete(now))) _lastIncomplete = now;
         return AreStepsOver && IsSettled(now) && !TryBeginEpilogue(now);
     }
@@ -278,10 +278,10 @@ internal sealed class ScenarioRun
         _ending = End(new TimeSpan(now));
         if (_ending.Claims.Any(each => each.Verdict != Verdict.Held)) return false;
         var administrator = _options.HasOperator ? new SimAdministrator(_world, _stage, _invariants.Excuse) : null;
-        _epilogue = new Epilogue(_world, _facts, _invariants, administrator, isAtRest: now - _calmSince >= Calm);
+        _epilogue = new Epilogue(_world, _facts, _invariants, administrator, isAtRest: now - _calmSince >= QuietPeriod);
         if (_epilogue.IsOver(new TimeSpan(now), isCalm: true)) return false;
         _limit = new TimeSpan(now) + Epilogue.Limit;
-        _nextGlance = now;
+        _nextEndCheck = now;
         return true;
     }
 
@@ -312,7 +312,7 @@ internal sealed class ScenarioRun
     private bool IsComplete(long now) => _invariants.IsComplete(new TimeSpan(now) - _steps.LastDeed);
 
     private bool HasRested(long now) =>
-        now - _calmSince >= Calm || (_advancePrograms is not null && now - _lastIncomplete >= AfterWork);
+        now - _calmSince >= QuietPeriod || (_advancePrograms is not null && now - _lastIncomplete >= AfterWork);
 
     private bool IsSettled(long now) => IsComplete(now) && HasRested(now) && _judge.AllDecided
         && _world.Configuration.RemoteNodes.Those(IsAboutToDetach).IsEmpty && !HasLatentFault() && now >= _earliestEnd;
@@ -327,10 +327,10 @@ internal sealed class ScenarioRun
 
     /// <summary>
     /// Whether a remote node is still attached to a previous view. It waits silently for a new coordinator for longer
-    /// than <see cref="Calm"/>, and L10 must not judge its outdated answers meanwhile.
+    /// than <see cref="QuietPeriod"/>, and L10 must not judge its outdated answers meanwhile.
     /// </summary>
     private bool IsAboutToDetach(NodeId remote) =>
-        !_world.Nodes[remote.Index].StandsStill && _world.Truth.Beliefs.IsAttachedToFormerView(remote);
+        !_world.Nodes[remote.Index].IsFrozen && _world.Truth.Beliefs.IsAttachedToFormerView(remote);
 
     private bool IsStepDone(int step) => _steps.IsDone(step);
 

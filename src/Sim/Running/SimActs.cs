@@ -123,7 +123,7 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
     }
 
     public void ByHand(NodeId node, int resource, HandAction action) =>
-        new SimHands(world, facts).Do(node, resource, action);
+        new ManualActions(world, facts).Do(node, resource, action);
 
     public void CancelProcedure(NodeId at) => _procedures.Cancel(at);
 

@@ -33,7 +33,7 @@ internal sealed class SimAdministrator(World world, IStage stage, Action<Verb> e
     /// The node whose status the operator reads: the coordinator, or else a node of the largest partition.
     /// </summary>
     private SimNode? Reader => world.Nodes
-        .Where(node => node.HasManager && !node.StandsStill && !Cluster.RemoteNodes.Contains(node.Id))
+        .Where(node => node.HasManager && !node.IsFrozen && !Cluster.RemoteNodes.Contains(node.Id))
         .MaxBy(node => (
             node.Stack?.Of<IManager>().IsCoordinator == true, stage.Facts.ViewOf(node.Id)?.Nodes.Count ?? 0,
             node.IsHealthy));
@@ -114,7 +114,7 @@ internal sealed class SimAdministrator(World world, IStage stage, Action<Verb> e
                 foreach (var node in nodes.Those(stage.Facts.HasPower))
                     stage.Acts.CutPower(node, "is switched off by an operator");
                 excuse(new FenceConfirm(NodeSelector.Of(nodes), ConfirmationBasis.PowerOff));
-                new FenceCall(stage, nodes.Lowest, isConfirmation: true).Give(reader);
+                new FenceCall(stage, nodes.Lowest, isConfirmation: true).Send(reader);
                 break;
             case AdviceKind.Recover:
                 foreach (var node in nodes.Those(stage.Facts.HasPower))

@@ -13,12 +13,12 @@ internal sealed class SimOperator(World world, WorldFacts facts, Script script)
 {
     private static readonly long Pause = TimeSpan.FromSeconds(1).Ticks;
 
-    private readonly Dictionary<(OperatorAction Kind, int Subject), Matter> _matters = [];
+    private readonly Dictionary<(OperatorAction Kind, int Subject), SubjectCommands> _matters = [];
 
     public void Give(OperatorAction action, NodeId node, int subject = 0, TimeSpan lifetime = default)
     {
-        var about = OperatorWishes.MatterOf(action, node, subject);
-        if (!_matters.TryGetValue(about, out var matter)) _matters.Add(about, matter = new Matter());
+        var about = OperatorWishes.SettingKeyOf(action, node, subject);
+        if (!_matters.TryGetValue(about, out var matter)) _matters.Add(about, matter = new SubjectCommands());
         matter.Open.RemoveAll(given => given.IsOver);
         facts.Wishes.Add(action, node, subject, overtakes: matter.Open.Count > 0, hasLifetime: lifetime != default);
         if (OperatorActionKind.Of(action) is { Change: not null, IsSwitchover: false }) facts.Lost.OnGiven(about);
@@ -54,7 +54,7 @@ internal sealed class SimOperator(World world, WorldFacts facts, Script script)
         () =>
         {
             var command = order.Command;
-            var matter = order.Matter;
+            var matter = order.SubjectCommands;
             if (!order.IsWanted || FindListener(order) is not { } listener) return;
             // Since the first attempt the resource may have been removed and added again, which enables it.
             if (command.Action == OperatorAction.Disable && facts.Wishes.IsWanted(command.Resource))
@@ -90,7 +90,7 @@ internal sealed class SimOperator(World world, WorldFacts facts, Script script)
     private void Repeat(Order order)
     {
         var count = order.Command.Action == OperatorAction.Unmove ? int.MaxValue : 1;
-        foreach (var each in order.Matter.Wanted.SkipWhile(each => each != order).Take(count).ToArray()) Give(each);
+        foreach (var each in order.SubjectCommands.Wanted.SkipWhile(each => each != order).Take(count).ToArray()) Give(each);
     }
 
     private string TextOf(Order order) => CommandStory.TextOf(order.Command, world.Configuration);
@@ -110,11 +110,11 @@ internal sealed class SimOperator(World world, WorldFacts facts, Script script)
         return own;
     }
 
-    private sealed class Order(OperatorCommand command, Matter matter)
+    private sealed class Order(OperatorCommand command, SubjectCommands matter)
     {
         public OperatorCommand Command => command;
 
-        public Matter Matter => matter;
+        public SubjectCommands SubjectCommands => matter;
 
         public bool IsWanted => matter.Wanted.Contains(this);
 
@@ -123,7 +123,7 @@ internal sealed class SimOperator(World world, WorldFacts facts, Script script)
     }
 
     /// <summary>The commands about one subject, such as whether a node is in standby.</summary>
-    private sealed class Matter
+    private sealed class SubjectCommands
     {
         /// <summary>The commands that no later one has superseded, the oldest first.</summary>
         public List<Order> Wanted { get; } = [];

@@ -31,7 +31,7 @@ internal sealed class DepthFirstOrder(bool reduce) : IDeliveryOrder
         if (_depth == _path.Count) _path.Add(new Fork([.. due], Asleep()));
         var fork = _path[_depth++];
         Invariant.That(fork.Due.Count == due.Count);
-        if (fork.IsBarren) throw new RedundantRunException();
+        if (fork.IsExhausted) throw new RedundantRunException();
         return fork.Chosen;
     }
 
@@ -65,19 +65,19 @@ internal sealed class DepthFirstOrder(bool reduce) : IDeliveryOrder
         public int Chosen { get; private set; }
 
         /// <summary>Whether every choice here leads to an order equivalent to one that was already tried.</summary>
-        public bool IsBarren => Chosen < 0;
+        public bool IsExhausted => Chosen < 0;
 
         public void Happened(bool shared) => _shared = shared;
 
         public bool Advance(bool reduce)
         {
-            if (IsBarren) return false;
+            if (IsExhausted) return false;
             _tried[Chosen] = true;
             // An input that touched shared state never sleeps, because it is dependent on every other.
             if (reduce && !_shared) _asleep.Add(Due[Chosen]);
             _shared = true;
             Chosen = _tried.IndexOf(false);
-            return !IsBarren;
+            return !IsExhausted;
         }
 
         public List<DueInput> StillAsleep() =>

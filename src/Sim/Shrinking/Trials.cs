@@ -57,7 +57,7 @@ internal sealed class Trials(
     }
 
     private bool IsHarmful(YamlMapping file) =>
-        failure.Kind == FailureKind.Liveness && Harm.IsNewIn(file, File, _verbs);
+        failure.Kind == FailureKind.Liveness && UnrepairedFaults.IsNewIn(file, File, _verbs);
 
     private bool Fails(YamlMapping file, ulong seed, ulong otherSeeds, RunOptions how)
     {

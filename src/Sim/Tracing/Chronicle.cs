@@ -12,7 +12,7 @@ internal sealed class Chronicle
     public IReadOnlyList<KeyEvent> Events => _events;
 
     /// <summary>The number of events that were dropped because the log was full.</summary>
-    public long Untold { get; private set; }
+    public long DroppedCount { get; private set; }
 
     public event Action<KeyEvent>? Told;
 
@@ -20,6 +20,6 @@ internal sealed class Chronicle
     {
         Told?.Invoke(happened);
         if (_events.Count < MaxEvents) _events.Add(happened);
-        else Untold++;
+        else DroppedCount++;
     }
 }

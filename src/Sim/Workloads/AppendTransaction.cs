@@ -43,7 +43,7 @@ internal sealed class AppendTransaction(
         else workload.Work(this, dice);
     }
 
-    public void GoOn()
+    public void OnWake()
     {
         if (_isOver) return;
         if (_steps-- == 0 || !node.IsRunning) Ended();

@@ -22,7 +22,7 @@ internal sealed class BranchKeeper(AppendWorkload workload, SimNode node, SimNod
         else End();
     }).Ask(new ListBranches());
 
-    public void GoOn()
+    public void OnWake()
     {
         if (!_orders.TryDequeue(out var order))
         {

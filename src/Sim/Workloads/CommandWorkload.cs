@@ -37,7 +37,7 @@ internal sealed class CommandWorkload(World world, Workload workload) : SimWorkl
             once,
             IsForced: action == OperatorAction.Move); // The resource may be disabled.
         World.Truth.Orders.Add(action, node.Id, World.Configuration.FindGroupWith(_resource));
-        new Client(this, order, dice).GoOn();
+        new Client(this, order, dice).OnWake();
     }
 
     private sealed class Client(CommandWorkload workload, OrderGiven order, Dice dice) : IWorkingClient
@@ -48,7 +48,7 @@ internal sealed class CommandWorkload(World world, Workload workload) : SimWorkl
         private ClientCall _call;
 
         /// <summary>Gives the command.</summary>
-        public void GoOn()
+        public void OnWake()
         {
             _node = workload.World.Nodes.DrawRunning(dice);
             var isLate = workload._last - _number > SurelyKept;

@@ -55,7 +55,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
     }
 
     /// <summary>Takes the client's next action, after it has worked with its lock for a while.</summary>
-    public void GoOn()
+    public void OnWake()
     {
         if (_isOver) return;
         if (_isPurging) Purge();

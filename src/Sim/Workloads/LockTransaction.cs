@@ -46,7 +46,7 @@ internal sealed class LockTransaction(LockWorkload workload, SimNode node, Dice 
         else workload.Work(this, dice);
     }
 
-    public void GoOn() => Ended();
+    public void OnWake() => Ended();
 
     /// <summary>Releases all locks, when the transaction has finished or was aborted.</summary>
     public void Ended()

@@ -17,7 +17,7 @@ internal sealed class SimClientStage(World world) : IClientStage, IWorldPart
     public void Wake(long delay, IWorker worker) =>
         world.Simulation.Schedule(delay, new Occurrence(this, Code: 0, Content: worker));
 
-    public void Happen(in Occurrence occurrence) => (occurrence.Content as IWorker)?.GoOn();
+    public void Happen(in Occurrence occurrence) => (occurrence.Content as IWorker)?.OnWake();
 
     public NodeId? DrawRunning(Dice dice) => world.Nodes.DrawRunning(dice)?.Id;
 
@@ -39,7 +39,7 @@ internal sealed class SimClientStage(World world) : IClientStage, IWorldPart
         return holders;
     }
 
-    public void Blame(string offence) => world.BlameAnswer(offence);
+    public void ReportWrongAnswer(string offence) => world.ReportWrongAnswer(offence);
 
     public void Trace(string line) => world.Trace.World(Now, "client", node: null, line);
 

@@ -33,7 +33,7 @@ internal sealed class StoreKeeper(TransactionWorkload workload, SimNode node, Di
         else workload.Work(this, dice);
     }
 
-    public void GoOn()
+    public void OnWake()
     {
         if (_isOver) return;
         // Do not die while settling: clients that always die within 30 steps would never finish a longer list of

@@ -67,7 +67,7 @@ internal sealed class TransactionClient(
         if (_orders.Count == 0 || !node.HasPower) End();
     }
 
-    public void GoOn()
+    public void OnWake()
     {
         if (_isOver) return;
         if (_steps-- == 0 || !node.HasPower)

@@ -52,7 +52,7 @@ internal sealed class TransactionWorkload : SimWorkload, IWorker
     /// <summary>
     /// Runs periodically to start extra recovery clients, because all regular clients may be waiting for frozen nodes.
     /// </summary>
-    public void GoOn()
+    public void OnWake()
     {
         _spare ??= new Dice(World.Choices, "workload", $"{Id}/spare");
         if (!_hasBegunAny && World.Transactions.InDoubt is not null) BeginAnother(_spare.Value);
@@ -76,7 +76,7 @@ internal sealed class TransactionWorkload : SimWorkload, IWorker
 
     protected override void BeginOn(SimNode node, Dice dice)
     {
-        if (_spare is null) GoOn();
+        if (_spare is null) OnWake();
         _hasBegunAny = true;
         if (!base.HasMore || dice.Below(3) == 0)
         {

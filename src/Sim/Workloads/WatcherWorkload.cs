@@ -24,7 +24,7 @@ internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkl
         if (!_known.TryGetValue(revision, out var known) || known == hash) return;
         if (ReplicatedStateLostExemption.Excuses(World.Facts, OperatorsTestbed.Answered.Id)) return;
         var name = World.Configuration.NameOf(node.Id);
-        World.BlameAnswer($"a client on {name} knows something else of revision {revision} than others do");
+        World.ReportWrongAnswer($"a client on {name} knows something else of revision {revision} than others do");
     }
 
     private enum Habit
@@ -61,7 +61,7 @@ internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkl
             workload.Work(this, dice);
         }
 
-        public void GoOn()
+        public void OnWake()
         {
             var reads = _habit switch
             {

@@ -8,7 +8,7 @@ internal sealed class AgentFaultList
 {
     private readonly List<AgentFault> _faults = [];
     private readonly List<AgentFault> _stuck = [];
-    private readonly HashSet<object?> _takenCauses = new(ReferenceEqualityComparer.Instance);
+    private readonly HashSet<object?> _triggeredCauses = new(ReferenceEqualityComparer.Instance);
 
     public bool IsAnyBroken => _stuck.Count > 0 || _faults.Exists(fault => fault.Remaining != 0);
 
@@ -18,7 +18,7 @@ internal sealed class AgentFaultList
         .Select(fault => fault.Resource);
 
     /// <summary>Whether an action has ever begun with the fault that this instance of a verb has set.</summary>
-    public bool WasTaken(object cause) => _takenCauses.Contains(cause);
+    public bool WasTriggered(object cause) => _triggeredCauses.Contains(cause);
 
     public void Add(AgentFault fault) => _faults.Add(fault);
 
@@ -64,7 +64,7 @@ internal sealed class AgentFaultList
         {
             if (fault.Resource != call.Resource || fault.Action != call.Action || fault.Remaining == 0) continue;
             fault.Remaining--;
-            _takenCauses.Add(fault.Cause);
+            _triggeredCauses.Add(fault.Cause);
             if (fault.How == ResourceFaultKind.NeverEnds) _stuck.Add(fault);
             return fault;
         }

@@ -70,7 +70,7 @@ internal sealed class CommittedAttributes(World world)
         if (world.Truth.Beliefs.ViewOf(node)?.Id.CompareTo(last.Commit.View) <= 0) return;
         if (ReplicatedStateLostExemption.Excuses(world.Facts, OperatorsTestbed.Answered.Id)) return;
         if (SurvivorGivenUpExemption.Excuses(world.Facts, IsGivenUp(set.Name), OperatorsTestbed.Answered.Id)) return;
-        world.BlameAnswer(
+        world.ReportWrongAnswer(
             $"{world.Configuration.NameOf(node)} confirms a write of {set.Name.Name} of {set.Name.Owner}, "
             + "which is not committed");
     }

@@ -78,7 +78,7 @@ internal sealed class ConfirmedDecisions(World world)
             };
             if (!isForbidden || StaleDecisionExemption.ExcusesEarlierView(world.Facts, IsBefore(node, view))) continue;
             if (!IsExempt(cluster, commit))
-                world.BlameAnswer($"{cluster.NameOf(node)} starts {id}, although an operator was told that "
+                world.ReportWrongAnswer($"{cluster.NameOf(node)} starts {id}, although an operator was told that "
                     + $"'{OperatorActionKind.Of(command.Action).Word}' is done");
         }
     }

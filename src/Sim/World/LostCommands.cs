@@ -22,25 +22,25 @@ internal sealed class LostCommands(World world)
     public void OnGiven((OperatorAction Kind, int Subject) matter) => _lossesBefore[matter] = Losses;
 
     public bool KeepDown(int group) =>
-        IsBack(OperatorAction.Disable, node: default, group, state => WordOn(group, state).IsWanted == false)
-        || IsBack(OperatorAction.Unmanage, node: default, group, state => WordOn(group, state).IsManaged == false);
+        IsInForceAgain(OperatorAction.Disable, node: default, group, state => WordOn(group, state).IsWanted == false)
+        || IsInForceAgain(OperatorAction.Unmanage, node: default, group, state => WordOn(group, state).IsManaged == false);
 
     public bool KeepEmpty(NodeId node) =>
-        IsBack(OperatorAction.Standby, node, group: 0, state => state.Standby.Contains(node))
-        || IsBack(OperatorAction.Maintenance, node, group: 0, state => state.Maintenance.Contains(node))
-        || IsBack(OperatorAction.Lock, node, group: 0, state => state.Locked.Contains(node));
+        IsInForceAgain(OperatorAction.Standby, node, group: 0, state => state.Standby.Contains(node))
+        || IsInForceAgain(OperatorAction.Maintenance, node, group: 0, state => state.Maintenance.Contains(node))
+        || IsInForceAgain(OperatorAction.Lock, node, group: 0, state => state.Locked.Contains(node));
 
     public bool KeepBan(int resource, NodeId node)
     {
         var group = world.Configuration.FindGroupWith(world.Configuration.Resources[resource].Id);
-        return IsBack(OperatorAction.Ban, node, group, state => WordOn(group, state).Banned.Contains(node));
+        return IsInForceAgain(OperatorAction.Ban, node, group, state => WordOn(group, state).Banned.Contains(node));
     }
 
     private GroupOverride WordOn(int group, OperatorState state) =>
         state.WordOn(Aliases.GroupIn(world.Files[^1], world.Configuration.Groups[group].Id));
 
-    private bool IsBack(OperatorAction action, NodeId node, int group, Func<OperatorState, bool> isIn) =>
-        _lossesBefore.TryGetValue(OperatorWishes.MatterOf(action, node, group), out var before)
+    private bool IsInForceAgain(OperatorAction action, NodeId node, int group, Func<OperatorState, bool> isIn) =>
+        _lossesBefore.TryGetValue(OperatorWishes.SettingKeyOf(action, node, group), out var before)
         && before < Losses && MayHaveLostCommits
         && world.Nodes.Any(each => each.Stack?.Of<IManager>() is { IsCoordinator: true } head && isIn(head.Decisions));
 }

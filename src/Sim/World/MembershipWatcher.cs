@@ -25,11 +25,11 @@ internal sealed class MembershipWatcher(World world, NodeId id) : IClient
         if (answer is not MembershipTold told) return;
         var name = world.Configuration.NameOf(id);
         if (told.Node != name)
-            world.BlameAnswer($"a client on {name} is told what it did not ask");
+            world.ReportWrongAnswer($"a client on {name} is told what it did not ask");
         else if (told.View < _last?.View)
-            world.BlameAnswer($"a client on {name} is told of an earlier view after a later one");
-        else if (world.Truth.Beliefs.ViewOf(id) is { } view && view.Id.Packed == told.View && !IsSo(told, view))
-            world.BlameAnswer($"a client on {name} is told other members than those of {view}");
+            world.ReportWrongAnswer($"a client on {name} is told of an earlier view after a later one");
+        else if (world.Truth.Beliefs.ViewOf(id) is { } view && view.Id.Packed == told.View && !MatchesView(told, view))
+            world.ReportWrongAnswer($"a client on {name} is told other members than those of {view}");
         _last = told;
     }
 
@@ -38,7 +38,7 @@ internal sealed class MembershipWatcher(World world, NodeId id) : IClient
     }
 
     /// <summary>Whether the notification matches the view. A node that has left reports no members.</summary>
-    private bool IsSo(MembershipTold told, View view)
+    private bool MatchesView(MembershipTold told, View view)
     {
         if (told.Members.Count == 0) return !told.IsQuorate;
         if (told.Members.Count != view.Members.Count) return false;

@@ -41,8 +41,8 @@ internal sealed class NodeInbox(World world, SimNode node)
     /// </summary>
     public void Refresh()
     {
-        IsOpen = !node.StandsStill && _takes is null && _working is null;
-        if (node.StandsStill) return;
+        IsOpen = !node.IsFrozen && _takes is null && _working is null;
+        if (node.IsFrozen) return;
 
         // Queued inputs stay behind the one being processed; otherwise a client's requests could be reordered.
         if (_working is null) Release();
@@ -52,9 +52,9 @@ internal sealed class NodeInbox(World world, SimNode node)
 
     public void Add(in Occurrence occurrence)
     {
-        if (occurrence.Code == NodeInput.Worked && node.StandsStill) _isWorked = true;
+        if (occurrence.Code == NodeInput.Worked && node.IsFrozen) _isWorked = true;
         else if (occurrence.Code == NodeInput.Worked) Finish();
-        else if (node.StandsStill || _working is not null) Keep(occurrence);
+        else if (node.IsFrozen || _working is not null) Keep(occurrence);
         else Begin(occurrence);
     }
 
@@ -63,7 +63,7 @@ internal sealed class NodeInbox(World world, SimNode node)
         _waiting.Clear();
         _working = null;
         _isWorked = false;
-        IsOpen = !node.StandsStill && _takes is null;
+        IsOpen = !node.IsFrozen && _takes is null;
     }
 
     private void Keep(in Occurrence occurrence)

@@ -41,7 +41,7 @@ internal sealed class OperatorClients(World world) : IWorldPart
     public void OnRemovalLeave(NodeId node)
     {
         if (ToRemove.Contains(node)) world.Truth.Orders.Add(OperatorAction.Leave, node, subject: 0);
-        else world.BlameAnswer($"{world.Configuration.NameOf(node)} is to leave for a removal that was refused");
+        else world.ReportWrongAnswer($"{world.Configuration.NameOf(node)} is to leave for a removal that was refused");
     }
 
     public GivenCommand Give(SimNode listener, OperatorAction action, NodeId node, int subject) =>
@@ -76,7 +76,7 @@ internal sealed class OperatorClients(World world) : IWorldPart
         world.Truth.Lifetimes.OnGiven(given);
         world.Truth.DryRuns.OnGiven(given, isCalm);
         listener.Schedule(delay: 0, NodeInput.Command, number: 0, command);
-        ExpectHearing(given);
+        StartDeadline(given);
         return given;
     }
 
@@ -106,7 +106,7 @@ internal sealed class OperatorClients(World world) : IWorldPart
         }
         else if (given.Due is not { } due)
         {
-            ExpectHearing(given);
+            StartDeadline(given);
         }
         else if (!listener.IsHealthy || listener.Now.Ticks < due)
         {
@@ -161,7 +161,7 @@ internal sealed class OperatorClients(World world) : IWorldPart
     /// <summary>
     /// Starts the deadline for an answer once the node can receive the command, which a frozen node cannot.
     /// </summary>
-    private void ExpectHearing(GivenCommand given)
+    private void StartDeadline(GivenCommand given)
     {
         if (given.Listener.IsHealthy) given.Due = given.Listener.Now.Ticks + Timeout.Ticks + Grace;
         Watch(given, given.Due is null ? Grace : Timeout.Ticks + Grace);

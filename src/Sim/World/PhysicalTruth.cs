@@ -14,7 +14,7 @@ internal sealed class PhysicalTruth
     private readonly World _world;
     private readonly ResourceTruth[] _resources;
     private readonly ResourceTruth[] _promotions;
-    private readonly PeerWord?[] _words;
+    private readonly CloneNotifications?[] _notifications;
     private readonly NodeSet[] _outdated;
     private readonly SimDatabase?[] _databases;
     private readonly SimReplication?[] _replications;
@@ -29,8 +29,8 @@ internal sealed class PhysicalTruth
         _outdated = new NodeSet[_resources.Length];
         for (var i = 0; i < _resources.Length; i++) _resources[i] = new ResourceTruth(count);
         _promotions = [.. _resources.Select(_ => new ResourceTruth(count))];
-        _words = [.. world.Configuration.Resources.Select(
-            each => each.CloneOptions is { Notifies: true } ? new PeerWord(world, each.Index) : null)];
+        _notifications = [.. world.Configuration.Resources.Select(
+            each => each.CloneOptions is { Notifies: true } ? new CloneNotifications(world, each.Index) : null)];
         _databases = [.. world.Configuration.Resources.Select(each => SimDatabase.Of(world, each))];
         _replications = [.. world.Configuration.Resources.Select(
             each => each.IsDatabase ? new SimReplication(world, each.Index) : null)];
@@ -134,7 +134,7 @@ internal sealed class PhysicalTruth
 
     public void Reloaded(int resource, NodeId node) => _outdated[Touch(resource)] -= node;
 
-    public int MissedNews(int resource) => _words[resource]?.Missed ?? 0;
+    public int MissedNews(int resource) => _notifications[resource]?.Missed ?? 0;
 
     public bool IsActive(int resource, NodeId node) => _resources[resource].PresentOn.Contains(node);
 
@@ -226,13 +226,13 @@ internal sealed class PhysicalTruth
         else
             _world.Exemptions.Settling.OnMonitorBegins(node, call.Resource, _world.Simulation.Now, call.Timeout);
         if (call is { Action: AgentAction.Notify, News: { } news })
-            _words[call.Resource]?.Hears(node, call.Definition.Id, news);
-        else if (call.Action.ChangesInstance()) _words[call.Resource]?.Begins(node, call.Action);
+            _notifications[call.Resource]?.OnNotified(node, call.Definition.Id, news);
+        else if (call.Action.ChangesInstance()) _notifications[call.Resource]?.Begins(node, call.Action);
         var stops = call.Action is AgentAction.Stop or AgentAction.MigrateTo;
         if (stops) DryRuns.OnStop(call.Resource, node);
         if (!stops && call.Action is not (AgentAction.Start or AgentAction.Promote or AgentAction.Demote)) return;
         Touch(call.Resource);
-        var isUnannounced = _words[call.Resource]?.Expects(node, call) == false;
+        var isUnannounced = _notifications[call.Resource]?.Expects(node, call) == false;
         NewlyBegun.Add(Prohibitions.Describe(node, call) with { IsUnannounced = isUnannounced });
         if (call.Action == AgentAction.Stop) _resources[call.Resource].EndBegins(node);
         if (call.Action == AgentAction.Demote)
@@ -250,7 +250,7 @@ internal sealed class PhysicalTruth
     {
         if (IsWork(call)) _world.Exemptions.Settling.OnActionEnds(node, call.Resource, _world.Simulation.Now);
         else _world.Exemptions.Settling.OnMonitorEnds(node, call.Resource, _world.Simulation.Now);
-        if (call.Action.ChangesInstance()) _words[call.Resource]?.Ends(node);
+        if (call.Action.ChangesInstance()) _notifications[call.Resource]?.Ends(node);
         if (call.Action == AgentAction.Monitor && _resources[call.Resource].CancelEnd(node)) Touch(call.Resource);
     }
 
@@ -383,9 +383,9 @@ internal sealed class PhysicalTruth
     public void LostWithPower(NodeId node)
     {
         for (var i = 0; i < _replications.Length; i++) Keeper(i, node)?.End(isClean: false);
-        for (var i = 0; i < _words.Length; i++)
+        for (var i = 0; i < _notifications.Length; i++)
             if (IsActive(i, node))
-                _words[i]?.Lose(node);
+                _notifications[i]?.Lose(node);
         foreach (var resource in (ReadOnlySpan<ResourceTruth>)[.. _resources, .. _promotions])
         {
             if (resource.ActiveOn.Contains(node)) Changed |= Aspect.Resources;

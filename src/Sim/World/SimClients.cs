@@ -19,7 +19,7 @@ internal sealed class SimClients : IClients
     public IEnumerable<SimConnection> Connections => _connections.Values;
 
     /// <summary>How often a client on this machine has lost its connection, a lock or a session.</summary>
-    public int Ousted { get; set; }
+    public int LossCount { get; set; }
 
     public ClientCall Connect(IClient client)
     {
@@ -52,7 +52,7 @@ internal sealed class SimClients : IClients
     {
         IClient[] left = [.. _clients.Values];
         _clients.Clear();
-        Ousted += left.Length + _connections.Count;
+        LossCount += left.Length + _connections.Count;
         foreach (var client in left) client.Ended();
         foreach (var connection in _connections.Values) connection.End();
     }
@@ -60,7 +60,7 @@ internal sealed class SimClients : IClients
     void IClients.Tell(Kernel.Answered answered, Standing standing)
     {
         var (call, answer, isLast) = answered;
-        if (isLast && IsLoss(answer) && _clients.ContainsKey(call.Session)) Ousted++;
+        if (isLast && IsLoss(answer) && _clients.ContainsKey(call.Session)) LossCount++;
         if (_clients.TryGetValue(call.Session, out var client)) client.Told(answer, isLast);
         else if (_connections.TryGetValue(call.Session, out var connection)) connection.Deliver(answered, standing);
     }
@@ -69,7 +69,7 @@ internal sealed class SimClients : IClients
     {
         if (_clients.Remove(call.Session, out var client)) client.Ended();
         else if (_connections.TryGetValue(call.Session, out var connection)) connection.Lose(call.Number);
-        if (client is not null) Ousted++;
+        if (client is not null) LossCount++;
     }
 
     private static bool IsLoss(ClientAnswer answer) =>

@@ -97,7 +97,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
     {
         var id = install.Id;
         var next = install.Next;
-        if (node.StandsStill)
+        if (node.IsFrozen)
         {
             world.Simulation.Schedule(next.Timing.Heartbeat.Ticks, occurrence);
             return;
@@ -137,7 +137,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
 
     private void Keep(KeepEvidence call, in Occurrence occurrence)
     {
-        if (node.StandsStill)
+        if (node.IsFrozen)
         {
             world.Simulation.Schedule(EvidenceTakes.Ticks, occurrence);
             return;

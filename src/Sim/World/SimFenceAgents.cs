@@ -54,7 +54,7 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
         if (occurrence.Incarnation != node.IncarnationCount) return;
         var doubted = node.Program.File.Fencing
             .Where(device => AgentScopes.IsAssumed(device) && _failed.Contains(device.Agent));
-        if (node.IsRunning && !node.StandsStill && doubted.Any(device => Describe(device, isUrgent: false).Unfences))
+        if (node.IsRunning && !node.IsFrozen && doubted.Any(device => Describe(device, isUrgent: false).Unfences))
         {
             node.StopDaemon("starts again, because a fence agent now asks for unfencing");
             node.StartDaemon();

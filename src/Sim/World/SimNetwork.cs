@@ -93,8 +93,8 @@ internal sealed class SimNetwork
     public bool AreConnected(NodeId left, NodeId right) => Cables.AreConnected(left, right);
 
     /// <summary>Whether the link between the two is cut until someone repairs it.</summary>
-    public bool AreCutForGood(NodeId left, NodeId right) =>
-        Cables[left, right].IsCutForGood || Cables[right, left].IsCutForGood;
+    public bool AreCutUntilRepaired(NodeId left, NodeId right) =>
+        Cables[left, right].IsCutUntilRepaired || Cables[right, left].IsCutUntilRepaired;
 
     /// <summary>True if nothing at all is wrong between the two, in either direction.</summary>
     public bool IsHealthy(NodeId left, NodeId right) => Cables.AreHealthy(left, right);
@@ -159,7 +159,7 @@ internal sealed class SimNetwork
         var others = (_world.Configuration.MemberNodes - node).Those(other => _world.Nodes[other.Index].IsHealthy);
         if (others.Count < 2 || !MostVotes.Have(others, _world.Configuration)) return false;
         foreach (var other in others)
-            if (!AreCutForGood(node, other) || !(others - other).Those(peer => !IsHealthy(other, peer)).IsEmpty)
+            if (!AreCutUntilRepaired(node, other) || !(others - other).Those(peer => !IsHealthy(other, peer)).IsEmpty)
                 return false;
         return true;
     }

@@ -103,7 +103,7 @@ internal sealed class SimNode : IWorldPart, IClock
     public bool IsSuspended => _sleep.Lasts;
 
     /// <summary>Whether the daemon is paused or the machine suspended, so that no input is handled.</summary>
-    public bool StandsStill => IsPaused || IsSuspended;
+    public bool IsFrozen => IsPaused || IsSuspended;
 
     /// <summary>Incremented whenever the daemon ends, so that its pending events are recognised as stale.</summary>
     public int IncarnationCount { get; private set; } = 1;
@@ -117,7 +117,7 @@ internal sealed class SimNode : IWorldPart, IClock
     /// <summary>Whether the daemon runs at normal speed, and its clock is not frozen.</summary>
     public bool IsHealthy => IsRunning && !IsHampered;
 
-    public bool IsHampered => StandsStill || Clock.IsFrozen || _inbox.Takes is not null;
+    public bool IsHampered => IsFrozen || Clock.IsFrozen || _inbox.Takes is not null;
 
     /// <summary>Whether the processor is so slow that the node can detect it with its own timers.</summary>
     public bool IsStarved => _inbox.Takes?.High >= Program.File.Timing.Token / 10;
@@ -225,7 +225,7 @@ internal sealed class SimNode : IWorldPart, IClock
 
         if (store.Torn > 0) _world.Report(Id, new PartChanged(MachinePart.Disk, "cuts off what a crash has torn"));
         IsPaused = LeftCleanly = _awaitsSpace = false;
-        Clients = new SimClients { Ousted = Clients.Ousted };
+        Clients = new SimClients { LossCount = Clients.LossCount };
         Ports ports = new(this, Program, Disk, _world.Power.PortOf(Id), Agents, Clients, new SimPinger(_world, this))
         {
             ClusterFile = ClusterFile,
@@ -277,7 +277,7 @@ internal sealed class SimNode : IWorldPart, IClock
     }
 
     /// <summary>The daemon ends itself, and is started again by its supervisor.</summary>
-    public void BeginAnew(string why, ulong refusedUpTo = 0)
+    public void RestartDaemon(string why, ulong refusedUpTo = 0)
     {
         _refusedUpTo = refusedUpTo;
         _host?.Halt(why);
@@ -389,7 +389,7 @@ internal sealed class SimNode : IWorldPart, IClock
             LeftCleanly = true;
             if (endsBoot) _departures++;
             _awaitsSpace = Departure is { Restarts: true, AwaitsSpace: true };
-            if (Departure is { Restarts: true }) BeginAnew(_awaitsSpace ? "waits for space" : "waits for quorum");
+            if (Departure is { Restarts: true }) RestartDaemon(_awaitsSpace ? "waits for space" : "waits for quorum");
         }
 
         if (!host.IsHalted || _host != host) return;

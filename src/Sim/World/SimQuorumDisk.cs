@@ -39,7 +39,7 @@ internal sealed class SimQuorumDisk(World world, string path)
         if (writes) Store(node, call);
         if (writes && mayTake)
         {
-            if (!IsUsedByCopy) world.Witnesses.OnTakenByCopy();
+            if (!IsUsedByCopy) world.Witnesses.OnDiskUsedByCopy();
             IsUsedByCopy = true;
         }
 

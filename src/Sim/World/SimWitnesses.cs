@@ -87,7 +87,7 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
     /// Records that a copy of the cluster has taken over a quorum disk. For the cluster, the disk is lost for as long
     /// as the copy runs.
     /// </summary>
-    public void OnTakenByCopy()
+    public void OnDiskUsedByCopy()
     {
         OnFaultChanged();
         WipedAt = FaultyAt;
@@ -98,7 +98,7 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
         foreach (var disk in _disks.Values.Where(each => each.IsUsedByCopy))
         {
             disk.IsUsedByCopy = false;
-            OnTakenByCopy();
+            OnDiskUsedByCopy();
         }
     }
 

@@ -48,7 +48,7 @@ internal sealed record Standstill(TimeSpan At, IReadOnlyList<NodeWaits> Nodes)
         var name = world.Configuration.NameOf(node.Id);
         if (node.Stack is not { } stack)
             return new(name, node.HasPower ? "runs no daemon" : "has no power", Waits: [], Warnings: []);
-        var frozen = node.StandsStill ? "is frozen, and " : "";
+        var frozen = node.IsFrozen ? "is frozen, and " : "";
         string[] warnings = [.. stack.Status.SelectMany(section => section.Warnings)];
 
         if (!node.HasManager

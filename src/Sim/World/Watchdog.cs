@@ -17,7 +17,7 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
     private const int Returns = 2;
 
     /// <summary>A driver call that takes longer than this counts as slow.</summary>
-    private static readonly long Quick = TimeSpan.FromMilliseconds(50).Ticks;
+    private static readonly long SlowCallTicks = TimeSpan.FromMilliseconds(50).Ticks;
 
     private readonly Queue<(int Component, PowerCall Call)> _calls = new();
     private Dice? _dice;
@@ -106,7 +106,7 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
 
         _dice ??= new Dice(world.Choices, "watchdog", world.Configuration.NameOf(node.Id));
         var takes = _dice.Value.Draw(fault.Takes);
-        _wasSlow = takes > Quick;
+        _wasSlow = takes > SlowCallTicks;
         world.Simulation.Schedule(takes, new Occurrence(this, Returns, node.IncarnationCount));
     }
 

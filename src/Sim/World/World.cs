@@ -199,7 +199,7 @@ internal sealed class World : IHostObserver
         return true;
     }
 
-    public void BlameAnswer(string offence)
+    public void ReportWrongAnswer(string offence)
     {
         WrongAnswer ??= offence;
         Truth.Changed |= Aspect.Operators;
@@ -251,7 +251,7 @@ internal sealed class World : IHostObserver
         else if (raised is Groups.GroupPrimaryFormed formed) Exemptions.Quorums.OnGroupPrimary(formed.Primary.Nodes);
         else if (raised is GoodbyeSaid) Nodes[node.Index].HasLeft = true;
         else if (raised is LifeOver over)
-            Nodes[node.Index].BeginAnew(over.Why, (over as IncarnationRefused)?.Last ?? 0);
+            Nodes[node.Index].RestartDaemon(over.Why, (over as IncarnationRefused)?.Last ?? 0);
         else if (raised is FailureNoticed failure && Nodes[node.Index].Stack is { Context: var context })
             Truth.Failed(IndexOf(context.Configuration.Resources[failure.Resource]), node, failure.LeavesNode);
         if (raised is NodeDeparted or LeftCluster && ((raised as NodeDeparted)?.Node ?? node) is var gone)

@@ -29,7 +29,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     public NodeSet Connected => (Nodes - Unplugged).Those(node =>
         world.Nodes[node.Index] is { HasPower: true, IsSuspended: false } && world.Network.Cables.HasRoute(node));
 
-    public NodeSet Hanging => Nodes.Those(node => world.Nodes[node.Index].StandsStill);
+    public NodeSet Hanging => Nodes.Those(node => world.Nodes[node.Index].IsFrozen);
 
     public NodeSet Booting => Nodes.Those(node => world.Nodes[node.Index].IsBooting);
 
@@ -155,7 +155,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public bool AreInContact(NodeId left, NodeId right) => world.Network.IsHealthy(left, right);
 
-    public bool AreCutForGood(NodeId left, NodeId right) => world.Network.AreCutForGood(left, right);
+    public bool AreCutForGood(NodeId left, NodeId right) => world.Network.AreCutUntilRepaired(left, right);
 
     public bool IsBanned(int resource, NodeId node) => Wishes.IsBanned(resource, node);
 
@@ -225,7 +225,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
         world.Nodes.Any(node => node.Stack is { Context.Configuration.Properties.MaintenanceMode: true });
 
     bool IExactTruth.HasAgentFaultShown(object cause) =>
-        world.Nodes.Any(node => node.Agents.Faults.WasTaken(cause));
+        world.Nodes.Any(node => node.Agents.Faults.WasTriggered(cause));
 
     bool IExactTruth.RunsAgent(NodeId node) => world.Nodes[node.Index].Agents.IsAnyRunning;
 
@@ -286,7 +286,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     public ClusterConfiguration VotesOf(View view) =>
         world.Files.Find(file => VoteChange.HashOf(file) == view.Votes) ?? FileOn(view.Coordinator);
 
-    public int OustedOn(NodeId node) => world.Nodes[node.Index].Clients.Ousted;
+    public int OustedOn(NodeId node) => world.Nodes[node.Index].Clients.LossCount;
 
     public int UnreadOn(NodeId node) =>
         world.Nodes[node.Index].Clients.Connections.Select(each => each.Waiting).DefaultIfEmpty().Max();

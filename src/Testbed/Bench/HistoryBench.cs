@@ -14,7 +14,7 @@ internal static class HistoryBench
     private const int Values = 5;
 
     /// <summary>A value that no client ever wrote.</summary>
-    private const int ThinAir = 99;
+    private const int UnwrittenValue = 99;
 
     public static BenchRow Run(string name, int operations, bool isViolated)
     {
@@ -61,7 +61,7 @@ internal static class HistoryBench
                 if (client.Entry.Function == "write") register = client.Entry.Value;
                 var isWrong = isViolated && client.Entry.Function == "read"
                     && history.Operations.Count > operations - operations / 10;
-                var answer = isWrong ? HistoryValue.Of(ThinAir) : register;
+                var answer = isWrong ? HistoryValue.Of(UnwrittenValue) : register;
                 isViolated &= answer == register;
                 clients[at] = client with { Answer = answer };
             }

@@ -42,7 +42,7 @@ internal static class ExploreCommand
             var scenarios = ScenarioFiles.Load(parsed.GetValue(files) ?? [], terminal);
             var folder = parsed.GetValue(results);
             var campaign = new Campaign(
-                search(parsed).Within(parsed.GetValue(runs)), parsed.GetValue(shard) ?? Shard.Whole,
+                search(parsed).WithRunLimit(parsed.GetValue(runs)), parsed.GetValue(shard) ?? Shard.Whole,
                 parsed.GetValue(jobs), folder is not null);
             var enough = parsed.GetValue(minutes) is { } limit ? TimeSpan.FromMinutes(limit) : (TimeSpan?)null;
             var usual = parsed.GetValue(runs) ?? (enough is null ? UsualRuns : MostSeeds);

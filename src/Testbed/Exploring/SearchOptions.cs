@@ -50,7 +50,7 @@ internal sealed record SearchOptions(
 
     private int RunsPerSeed => Iterations ?? (IsExhaustive ? Orders : UsualIterations);
 
-    private string Stretch =>
+    private string WindowArguments =>
         (From is { } from ? $"--from {TimeText.Write(from)} " : "") + $"--span {TimeText.Write(Span)}";
 
     private string SchedulerWords => Scheduler == CoyoteScheduler.Portfolio
@@ -58,7 +58,7 @@ internal sealed record SearchOptions(
         : $" --scheduler {Array.Find(Schedulers, each => each.Value == Scheduler).Word}" + Scheduler switch
         {
             CoyoteScheduler.Random => "",
-            CoyoteScheduler.DepthFirst => $" {Stretch} --orders {Orders}",
+            CoyoteScheduler.DepthFirst => $" {WindowArguments} --orders {Orders}",
             _ => $" --depth {Depth}",
         };
 
@@ -67,7 +67,7 @@ internal sealed record SearchOptions(
     {
         Random => "--strategy random",
         Priorities => $"--strategy pct --slot {TimeText.Write(Slot)} --depth {Depth}",
-        DepthFirst => $"--strategy dfs --slot {TimeText.Write(Slot)} {Stretch} --orders {Orders}",
+        DepthFirst => $"--strategy dfs --slot {TimeText.Write(Slot)} {WindowArguments} --orders {Orders}",
         _ => $"--strategy coyote --slot {TimeText.Write(Slot)}{SchedulerWords}"
             + (Iterations is { } most ? $" --iterations {most}" : ""),
     };
@@ -75,7 +75,7 @@ internal sealed record SearchOptions(
     /// <summary>
     /// Returns these options with Coyote's runs per seed capped at the total number of runs requested.
     /// </summary>
-    public SearchOptions Within(int? runs) =>
+    public SearchOptions WithRunLimit(int? runs) =>
         Strategy == Coyote && !IsExhaustive && runs < RunsPerSeed ? this with { Iterations = runs } : this;
 
     /// <summary>

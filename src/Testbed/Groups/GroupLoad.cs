@@ -10,7 +10,7 @@ namespace Ocf.Cli;
 internal sealed class GroupLoad(int size, int window, int rate, TimeSpan time)
 {
     /// <summary>The maximum number of bytes in flight, regardless of the window.</summary>
-    private const int MaxUnheard = 4 << 20;
+    private const int MaxBytesInFlight = 4 << 20;
 
     private const int MaxDelays = 4 << 20;
 
@@ -21,13 +21,13 @@ internal sealed class GroupLoad(int size, int window, int rate, TimeSpan time)
     /// </summary>
     private static readonly TimeSpan CoolDown = TimeSpan.FromMilliseconds(250);
 
-    private readonly byte[]?[] _buffers = new byte[Math.Clamp(MaxUnheard / size, 1, window)][];
+    private readonly byte[]?[] _buffers = new byte[Math.Clamp(MaxBytesInFlight / size, 1, window)][];
     private readonly List<TimeSpan> _delays = [];
     private readonly TaskCompletionSource _over = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private long _start;
     private long _measured;
     private long _sent;
-    private long _heard;
+    private long _received;
 
     /// <returns>Messages per second, and the median and 99th percentile of the latency.</returns>
     public async Task<(long Rate, TimeSpan Half, TimeSpan Most)> MeasureAsync(
@@ -59,7 +59,7 @@ internal sealed class GroupLoad(int size, int window, int rate, TimeSpan time)
         if (measured > time + CoolDown) _over.TrySetResult();
         if (measured >= TimeSpan.Zero && measured < time && _measured++ < MaxDelays)
             _delays.Add(Stopwatch.GetElapsedTime(BitConverter.ToInt64(message.Content.Span), now));
-        Volatile.Write(ref _heard, _heard + 1);
+        Volatile.Write(ref _received, _received + 1);
         if (rate == 0 && !_over.Task.IsCompleted) SendUpTo(place, long.MaxValue);
     }
 
@@ -85,7 +85,7 @@ internal sealed class GroupLoad(int size, int window, int rate, TimeSpan time)
 
     private void SendUpTo(Group place, long count)
     {
-        for (; _sent < count && _sent - Volatile.Read(ref _heard) < _buffers.Length; _sent++)
+        for (; _sent < count && _sent - Volatile.Read(ref _received) < _buffers.Length; _sent++)
         {
             var message = _buffers[_sent % _buffers.Length] ??= new byte[size];
             BitConverter.TryWriteBytes(message, Stopwatch.GetTimestamp());

@@ -28,7 +28,7 @@ internal sealed class SupposedScenario(SupposedCluster supposed, SchedulerInput 
             limit: 1h
             {new RehearsalModels(supposed.Cluster, new KnownTimes(new(), new(), supposed.History), guesses: false).Text}
             steps:
-            {string.Concat(Nodes().Concat(Places()).Concat(Events()).Select(step => $"  - {{{step}}}\n"))}
+            {string.Concat(Nodes().Concat(PlacementSteps()).Concat(Events()).Select(step => $"  - {{{step}}}\n"))}
             expect:
               sometimes:
                 - that: stable
@@ -77,7 +77,7 @@ internal sealed class SupposedScenario(SupposedCluster supposed, SchedulerInput 
     /// Returns the steps that put each service on its planned node. A temporary move suffices, because at equal scores
     /// a service stays where it is.
     /// </summary>
-    private IEnumerable<string> Places() =>
+    private IEnumerable<string> PlacementSteps() =>
         from placed in Scheduler.Plan(input).Resources
         where placed.Nodes.Count == 1 && (placed.CloneId is null || placed.Role == Role.Promoted)
         let service = supposed.Cluster.FindGroupWith(supposed.Names.GetValueOrDefault(placed.Definition, ""))

@@ -49,9 +49,9 @@ internal sealed class Adviser(
 
     public List<Advice> Advise() =>
     [
-        .. ForIdle([.. rows.Where(row => row.Shown is null)]),
-        .. rows.Where(row => row.Shown is not null && (row.HasTrouble || row.Worst > LeastGain))
-            .GroupBy(row => (row.Fault.Name, row.Shown?.Cause, row.Shown?.Broken is null))
+        .. ForIdle([.. rows.Where(row => row.WorstOutage is null)]),
+        .. rows.Where(row => row.WorstOutage is not null && (row.HasTrouble || row.Worst > LeastGain))
+            .GroupBy(row => (row.Fault.Name, row.WorstOutage?.Cause, row.WorstOutage?.Broken is null))
             .SelectMany(same => Advise([.. same])),
     ];
 
@@ -116,7 +116,7 @@ internal sealed class Adviser(
         foreach (var remedy in _remedies.For(open).OrderBy(each => !_isHarmless.GetValueOrDefault(each.Key)).ToList())
         {
             if (open.Count == 0 || Apply(remedy) is not { } changed) continue;
-            var worst = open.Select(row => row.Shown).MaxBy(each => each?.Severity)?.Seed ?? 1;
+            var worst = open.Select(row => row.WorstOutage).MaxBy(each => each?.Severity)?.Seed ?? 1;
             var helps = Improved(open, changed, Only(worst), phase: "").Count > 0;
             var isHarmful = helps && !IsHarmless(remedy, changed);
             var (least, gains) = Narrow(
@@ -130,7 +130,7 @@ internal sealed class Adviser(
             rejected.Add(remedy.Text + (isHarmful ? " (then another fault is not survived)" : ""));
         }
 
-        foreach (var advice in SafeAtLeast(open)) yield return advice;
+        foreach (var advice in AdviseForSafety(open)) yield return advice;
         foreach (var row in open.Where(each => each.HasTrouble))
             yield return AdviceOf(row, after: null, remedy: null, rejected);
     }
@@ -157,13 +157,13 @@ internal sealed class Adviser(
     /// <summary>
     /// Advises changes that make an unsafe row safe, even if something else then keeps the service down.
     /// </summary>
-    private IEnumerable<Advice> SafeAtLeast(List<RehearsalRow> open)
+    private IEnumerable<Advice> AdviseForSafety(List<RehearsalRow> open)
     {
-        foreach (var remedy in open is [{ Shown.Broken: not null }, ..] ? _remedies.For(open).ToList() : [])
+        foreach (var remedy in open is [{ WorstOutage.Broken: not null }, ..] ? _remedies.For(open).ToList() : [])
         {
             if (open.Count == 0 || Apply(remedy) is not { } changed || !IsHarmless(remedy, changed)) continue;
             foreach (var (before, after) in Trial(open, changed, runner.Seeds, $"trying: {remedy.Text}"))
-                if (after.Shown is { Broken: null } && open.Remove(before))
+                if (after.WorstOutage is { Broken: null } && open.Remove(before))
                     yield return AdviceOf(before, after, remedy, rejected: []);
         }
     }
@@ -198,12 +198,12 @@ internal sealed class Adviser(
         if (changed.Given.Properties.FencingEnabled != cluster.Given.Properties.FencingEnabled) return true;
         if (_isHarmless.TryGetValue(remedy.Key, out var known)) return known;
         var good = rows.Where(row => row.IsGood).Select(row => row.Name).ToHashSet();
-        var safe = rows.Where(row => row.Shown?.Broken is null).Select(row => row.Name).ToHashSet();
+        var safe = rows.Where(row => row.WorstOutage?.Broken is null).Select(row => row.Name).ToHashSet();
         return _isHarmless[remedy.Key] = changed.Running.Count >= cluster.Running.Count
             && runner.Run(
                     changed, [.. RehearsedFault.For(changed.Given)], Only(runner.Seeds.All().First()),
                     $"checking the other faults: {remedy.Text}")
-                .All(row => row.IsGood || !(row.Shown?.Broken is null ? good : safe).Contains(row.Name));
+                .All(row => row.IsGood || !(row.WorstOutage?.Broken is null ? good : safe).Contains(row.Name));
     }
 
     private RehearsedCluster? Apply(Remedy remedy)

@@ -57,7 +57,7 @@ internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster c
                 + (each.Promoted is null ? "" : $", and to {each.Promoted} where it is promoted")
                 + (each.Unreachable is null ? "." : $", and to {each.Unreachable} on a node without its route.");
         foreach (var clone in given.Resources.Where(each => each.IsPromotable))
-            if (Rehearsal.List(rules.DrawnTo(clone)) is [_, ..] drawn)
+            if (Rehearsal.List(rules.AttractedTo(clone)) is [_, ..] drawn)
                 yield return $"{drawn}: up even while {clone.Id} has no primary. Clients need both.";
         foreach (var (name, value) in cluster.Assumed)
             yield return $"Nothing known sets {name}, which a rule needs. It is taken as {value} on all nodes.";

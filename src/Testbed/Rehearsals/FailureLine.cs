@@ -23,8 +23,8 @@ internal sealed record FailureLine(string Subject, string Fault, string Outcome)
     {
         var service = row.Service.Id;
         var fault = row.Fault.Name;
-        if (row.Shown is null || row.IdleSeeds is not []) yield return new(service, AnyFault, NeverRan);
-        if (row.Shown?.Broken is not null) yield return new(service, fault, Unsafe);
+        if (row.WorstOutage is null || row.IdleSeeds is not []) yield return new(service, AnyFault, NeverRan);
+        if (row.WorstOutage?.Broken is not null) yield return new(service, fault, Unsafe);
         if (row.Lost > row.IdleSeeds.Length)
             yield return new(service, fault, row.Lost == row.Runs ? Down : SometimesDown);
         if (row.IsTooSlow) yield return new(service, fault, TooSlow);

@@ -61,7 +61,7 @@ internal sealed record Outage(
     /// configuration change. Otherwise the fault would pass as safe.
     /// </summary>
     /// <param name="outages">All outages of one fault.</param>
-    public static IEnumerable<Outage> Accounted(IReadOnlyList<Outage> outages) =>
+    public static IEnumerable<Outage> AttributeViolations(IReadOnlyList<Outage> outages) =>
         outages.Any(each => each.Broken is not null)
             ? outages
             : outages.Select(each => each with { Broken = each.BrokenInRun });

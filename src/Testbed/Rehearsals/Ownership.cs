@@ -24,7 +24,7 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
     private readonly ClusterConfiguration _given = cluster.Given;
 
     /// <param name="remedy">The remedy that helps; null if none does.</param>
-    public Attribution Of(RehearsalRow row, Remedy? remedy) => row.Shown switch
+    public Attribution Of(RehearsalRow row, Remedy? remedy) => row.WorstOutage switch
     {
         _ when origin.HasLeftOut => Undecided(PacemakerOrigin.WhyLeftOut),
         { Broken: { } broken } => OfUnsafe(broken.Promise),
@@ -107,7 +107,7 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
         if (_given.AllNodes.Count == 1) return Both("it has one node");
         if (ChangedQuorum() is { } changed) return changed;
         if (!_given.Quorum.TwoNode) return Undecided(Timing);
-        if (row.Shown?.Cause == OutageCause.LostRace)
+        if (row.WorstOutage?.Cause == OutageCause.LostRace)
             return Both("with two_node the unplugged node keeps quorum, and can win the fence race through the disk");
         var hasDelay = _given.Properties.PriorityFencingDelay > TimeSpan.Zero
             || _given.Fencing.Any(each => each.LongestDelay + each.AgentDelay > TimeSpan.Zero);

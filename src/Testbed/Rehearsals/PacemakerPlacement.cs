@@ -27,7 +27,7 @@ internal sealed class PacemakerPlacement(PacemakerOrigin origin, RehearsedCluste
     {
         if (!_plans.TryGetValue((nodes, scored), out var plan))
             _plans[(nodes, scored)] = plan = Scheduler.Plan(InputFor(nodes, scored));
-        var last = origin.PrimitiveOf(service.Lasts.First().Id) ?? origin.PartsOf(service.Id).LastOrDefault();
+        var last = origin.PrimitiveOf(service.LastMembers.First().Id) ?? origin.PartsOf(service.Id).LastOrDefault();
         var id = last is null ? service.Id : ClusterFiles.IdOf(last);
         return plan.Resources.Any(each => (each.Definition == id || each.CloneId == id) && each.Nodes.Count > 0
             && (!service.NeedsPrimary || each.Role == Role.Promoted));

@@ -20,10 +20,10 @@ internal sealed class RehearsalRow(
     public string Name => $"{service.Id}-{fault.Name}";
 
     public string Title => !fault.IsDeath ? fault.Title
-        : service.Victims.First().Id != service.Lasts.First().Id ? $"its member {service.Victims.First().Id} dies"
+        : service.Victims.First().Id != service.LastMembers.First().Id ? $"its member {service.Victims.First().Id} dies"
         : service.NeedsPrimary ? "its primary dies"
         : service.IsReplicated ? "one instance dies"
-        : service.Members.Count() > 1 ? $"its last member, {service.Lasts.First().Id}, dies"
+        : service.Members.Count() > 1 ? $"its last member, {service.LastMembers.First().Id}, dies"
         : fault.Title;
 
     public int Runs => outages.Count;
@@ -36,9 +36,9 @@ internal sealed class RehearsalRow(
         [.. outages.Where(each => each.Cause == OutageCause.NeverRan).Select(each => each.Seed).Order()];
 
     /// <summary>The worst run; null if the service never ran.</summary>
-    public Outage? Shown { get; } = outages.MaxBy(each => each.Severity);
+    public Outage? WorstOutage { get; } = outages.MaxBy(each => each.Severity);
 
-    public bool IsGood => Shown is { IsLost: false, Broken: null };
+    public bool IsGood => WorstOutage is { IsLost: false, Broken: null };
 
     /// <summary>Whether the service always came back safely, but later than the limit allows.</summary>
     public bool IsTooSlow => IsGood && Worst > limit;
@@ -53,7 +53,7 @@ internal sealed class RehearsalRow(
     public TimeSpan Worst => At(100);
 
     /// <summary>The text that is shown instead of the downtimes; empty if the row does not fail.</summary>
-    public string Trouble => Shown switch
+    public string Trouble => WorstOutage switch
     {
         null => "it never ran",
         { Broken: not null } => "unsafe" + Share(outages.Count(each => each.Broken is not null)),
@@ -76,7 +76,7 @@ internal sealed class RehearsalRow(
         ]).Select(source => source.Basis).DefaultIfEmpty(TimeBasis.Guessed).Max();
 
     /// <summary>An explanation of the result of the worst run.</summary>
-    public string Why => Shown switch
+    public string Why => WorstOutage switch
     {
         null when Allowed.IsEmpty => "Its constraints allow it on no node.",
         null => "It does not run even without a fault; 'ocf simulate' shows its placement.",
@@ -133,14 +133,14 @@ internal sealed class RehearsalRow(
         ("death", _) when service.MonitorOf(member) > TimeSpan.FromHours(1) =>
             $"The monitor of {member.Id} runs only every {Words.Span(service.MonitorOf(member))}, so the failure "
             + "goes unnoticed.",
-        ("stop", _) when Shown is { WasFenced: false } =>
+        ("stop", _) when WorstOutage is { WasFenced: false } =>
             "Its stop fails and its node is not fenced, so it may still run there and cannot start elsewhere.",
         _ when service.UsesDlm && !cluster.Given.Properties.FencingEnabled =>
             "The DLM grants no lock until a lost node is fenced, and fencing is off.",
         ("route", _) => "Its rules do not move it to a node with a route.",
         _ when fault.Name.StartsWith("arbiter", StringComparison.Ordinal) =>
             "Its ticket expires without a majority of the arbiters.",
-        _ when Shown?.Obstacle is { } obstacle => $"In the end {obstacle}.",
+        _ when WorstOutage?.Obstacle is { } obstacle => $"In the end {obstacle}.",
         _ => "It does not come back; its timeline shows the last steps.",
     };
 

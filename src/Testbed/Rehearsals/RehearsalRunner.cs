@@ -48,7 +48,7 @@ internal sealed class RehearsalRunner(Terminal terminal, SeedSet seeds, int reso
         return
         [
             .. from fault in faults
-               from all in Outage.Accounted(outages[fault]).GroupBy(each => each.Service)
+               from all in Outage.AttributeViolations(outages[fault]).GroupBy(each => each.Service)
                select new RehearsalRow(cluster, all.Key, fault, [.. all], MaxDowntime),
         ];
     }

@@ -67,7 +67,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
                 : [.. ShorterTimeouts(rows), .. ShorterToken()];
         var hitsSupply = fault.Name.Contains("-with-", StringComparison.Ordinal)
             || fault.Name.StartsWith("site-", StringComparison.Ordinal);
-        return rows[0].Shown switch
+        return rows[0].WorstOutage switch
         {
             null => MoreNodes(services),
             { Broken: not null } => Safety(),
@@ -292,7 +292,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
         var early = _cluster.AllNodes.Select(_cluster.LevelsOf).SelectMany(levels => levels.SkipLast(1))
             .SelectMany(level => level.Devices).Where(each => !each.IsWatchdog && each.Timeout <= longest)
             .DistinctBy(each => each.Id).ToList();
-        if (early.Count == 0 || !rows.Any(row => row.Shown is { WasFenced: true })) yield break;
+        if (early.Count == 0 || !rows.Any(row => row.WorstOutage is { WasFenced: true })) yield break;
         var timeout = TimeSpan.FromSeconds(
             early.Max(each => each.IsKdump ? 30 : 10 * Math.Ceiling(rehearsed.OffTakes(each).TotalSeconds / 4)));
         early.RemoveAll(each => each.Timeout <= timeout);

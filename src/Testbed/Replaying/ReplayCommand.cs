@@ -41,7 +41,7 @@ internal static class ReplayCommand
             if (parsed.GetValue(number) is { } wanted) machine.GoTo(wanted);
             else if (parsed.GetValue(time) is { } at) machine.GoTo(at);
             else return new ReplaySession(machine, scenario, text, terminal).Run();
-            text.ShowPlace();
+            text.ShowPosition();
             text.ShowState(node: null);
             return ExitCode.Success;
         });

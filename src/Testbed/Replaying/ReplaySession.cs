@@ -35,7 +35,7 @@ internal sealed class ReplaySession(TimeMachine machine, Scenario scenario, Repl
             var words = line.Split(' ', StringSplitOptions.RemoveEmptyEntries);
             if (words.Length == 0) continue;
             if (words[0] == "quit") break;
-            if (Obey(words[0], words.ElementAtOrDefault(1)) is not { } wrong) continue;
+            if (Execute(words[0], words.ElementAtOrDefault(1)) is not { } wrong) continue;
             terminal.Error.WriteLine($"ocf: {wrong}");
             code = ExitCode.Usage;
         }
@@ -50,7 +50,7 @@ internal sealed class ReplaySession(TimeMachine machine, Scenario scenario, Repl
     }
 
     /// <summary>Executes a command. Returns an error message, or null on success.</summary>
-    private string? Obey(string command, string? argument)
+    private string? Execute(string command, string? argument)
     {
         switch (command)
         {
@@ -69,7 +69,7 @@ internal sealed class ReplaySession(TimeMachine machine, Scenario scenario, Repl
                 if (!ulong.TryParse(argument, NumberStyles.None, CultureInfo.InvariantCulture, out var seed))
                     return "fork needs a seed, such as: fork 7";
                 machine.Fork(seed);
-                text.ShowPlace();
+                text.ShowPosition();
                 return null;
             default:
                 return Go(command, argument);
@@ -113,7 +113,7 @@ internal sealed class ReplaySession(TimeMachine machine, Scenario scenario, Repl
                 return $"'{command}' is no command{hint} ('help' lists them)";
         }
 
-        text.ShowPlace();
+        text.ShowPosition();
         if (command is "step" or "back") text.ShowChanges(before);
         return null;
     }

@@ -12,7 +12,7 @@ internal sealed class ReplayText(TimeMachine machine, Scenario scenario, Termina
     private readonly TextWriter _output = terminal.Output;
 
     /// <summary>Prints the event that has just happened, and the key events that it produced.</summary>
-    public void ShowPlace()
+    public void ShowPosition()
     {
         var events = machine.Recording.Events;
         if (events.Count == 0) _output.WriteLine("before the first event");

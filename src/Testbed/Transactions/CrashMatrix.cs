@@ -107,7 +107,7 @@ internal sealed class CrashMatrix(CrashSite site, CrashProgram program, TextWrit
             var code = await process.RunAsync(stop);
             return code is Killed or ExitCode.Success
                 ? (code == Killed, null)
-                : throw new CommandFailure(ExitCode.Undecided, $"the program has failed: {process.LastWords}");
+                : throw new CommandFailure(ExitCode.Undecided, $"the program has failed: {process.LogTail}");
         }
 
         var isKilled = false;

@@ -78,7 +78,7 @@ internal sealed class CrashSite : IDisposable
             while (!await IsWholeAsync(name, stop))
             {
                 if (clock.Elapsed > Timeout)
-                    throw new CommandFailure(ExitCode.Unavailable, $"node {name} does not join: {node.LastWords}");
+                    throw new CommandFailure(ExitCode.Unavailable, $"node {name} does not join: {node.LogTail}");
                 await Task.Delay(Pause, stop);
             }
     }

@@ -68,7 +68,7 @@ internal sealed class DatabaseServer(string folder, string[][] setup, string[] c
             using var process = new ServerProcess($"{folder}.log", step);
             if (await process.RunAsync(stop) != 0)
                 throw new CommandFailure(
-                    ExitCode.Unavailable, $"'{string.Join(' ', step)}' has failed: {process.LastWords}; {Remedy}");
+                    ExitCode.Unavailable, $"'{string.Join(' ', step)}' has failed: {process.LogTail}; {Remedy}");
         }
 
         await StartAsync(stop);
@@ -91,7 +91,7 @@ internal sealed class DatabaseServer(string folder, string[][] setup, string[] c
             catch (DbException fault)
             {
                 if (clock.Elapsed > Timeout)
-                    throw new CommandFailure(ExitCode.Unavailable, $"{fault.Message}: {_server.LastWords}");
+                    throw new CommandFailure(ExitCode.Unavailable, $"{fault.Message}: {_server.LogTail}");
             }
         }
     }

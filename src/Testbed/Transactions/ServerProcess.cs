@@ -9,7 +9,7 @@ internal sealed class ServerProcess(string log, string[] command) : IDisposable
     private Process? _process;
 
     /// <summary>The end of the log, for an error message.</summary>
-    public string LastWords => string.Join(' ', File.Exists(log) ? File.ReadLines(log).TakeLast(3) : []);
+    public string LogTail => string.Join(' ', File.Exists(log) ? File.ReadLines(log).TakeLast(3) : []);
 
     public TimeSpan ProcessorTime => _process is { HasExited: false } ? _process.TotalProcessorTime : TimeSpan.Zero;
 

@@ -15,7 +15,7 @@ internal abstract class MeasuredStore(string name) : IDisposable
 
     public TimeSpan ProcessorTime => new(_servers.Sum(server => server.ProcessorTime.Ticks));
 
-    public string LastWords => string.Join('\n', _servers.Select(server => server.LastWords));
+    public string LogTail => string.Join('\n', _servers.Select(server => server.LogTail));
 
     /// <summary>Client <paramref name="number"/> uses the member with that number modulo three.</summary>
     public abstract StoreWriter Connect(int number);

@@ -83,7 +83,7 @@ internal sealed class WriteLoad(MeasuredStore store, int clients)
         catch (Exception fault) when (fault
             is HttpRequestException or TaskCanceledException or NodeUnavailableException or OutcomeUnknownException)
         {
-            throw new CommandFailure(ExitCode.Unavailable, $"{store.Name}: {fault.Message}\n{store.LastWords}");
+            throw new CommandFailure(ExitCode.Unavailable, $"{store.Name}: {fault.Message}\n{store.LogTail}");
         }
     }
 

@@ -59,7 +59,7 @@ internal sealed class ApplicationProcess
     /// <summary>Delivers pending inputs and replies to the application, unless its machine is paused.</summary>
     public void Advance()
     {
-        if (_node.StandsStill) return;
+        if (_node.IsFrozen) return;
         while (_inputs.TryDequeue(out var input)) Run(input);
         if (_bridges.Exists(static bridge => bridge.HasNews))
             Run(() => _bridges.RemoveAll(static bridge => !bridge.DeliverAnswers()));
@@ -100,7 +100,7 @@ internal sealed class ApplicationProcess
     /// </summary>
     private void SendWhenRunning(Action send)
     {
-        if (_node.StandsStill) Post(send);
+        if (_node.IsFrozen) Post(send);
         else if (!HasEnded) send();
     }
 

@@ -37,7 +37,7 @@ internal sealed class ApplicationRun
     public Codec Codec { get; }
 
     /// <summary>The first exception or broken assertion, as a sentence.</summary>
-    public string? Offence { get; private set; }
+    public string? FailureMessage { get; private set; }
 
     /// <summary>The exception of that offence.</summary>
     public Exception? Fault { get; private set; }
@@ -60,8 +60,8 @@ internal sealed class ApplicationRun
     /// <param name="fault">What the application or its assertions have thrown.</param>
     public void Fail(string subject, Exception fault)
     {
-        if (Offence is not null) return;
-        Offence = subject + Describe(fault);
+        if (FailureMessage is not null) return;
+        FailureMessage = subject + Describe(fault);
         Fault = fault;
         World.Truth.Changed |= Aspect.Scenario;
     }
@@ -85,7 +85,7 @@ internal sealed class ApplicationRun
 
     private void OnWritten()
     {
-        if (Offence is null && Judge(_application.CheckAlways) is { } fault) Fail(subject: "", fault);
+        if (FailureMessage is null && Judge(_application.CheckAlways) is { } fault) Fail(subject: "", fault);
     }
 
     private Exception? Judge(Action<StoreHistory> assertions)

@@ -49,7 +49,7 @@ internal sealed class ApplicationSlice(Func<ISimulatedApplication> create, Seria
     {
         public Aspect Judges => Aspect.Scenario;
 
-        public string? Look() => run.Offence;
+        public string? Look() => run.FailureMessage;
     }
 
     private sealed class EventuallyChecker(ApplicationRun run) : IChecker

@@ -19,7 +19,7 @@ internal sealed class SerialPool : IThreadPoolWorkItem, IDisposable
     private readonly SemaphoreSlim _empty = new(0);
     private Action? _input;
     private volatile Thread? _worker;
-    private volatile string? _intrusion;
+    private volatile string? _violation;
 
     /// <summary>
     /// Reconfigures the thread pool and exception handling of the whole process. This cannot be undone.
@@ -44,7 +44,7 @@ internal sealed class SerialPool : IThreadPoolWorkItem, IDisposable
     public bool AllowsRealTimers { get; set; }
 
     private ApplicationProcess Running => Current
-        ?? throw new InvalidOperationException(_intrusion = NondeterminismException.ForeignThread);
+        ?? throw new InvalidOperationException(_violation = NondeterminismException.ForeignThread);
 
     public void Dispose() => _empty.Dispose();
 
@@ -60,7 +60,7 @@ internal sealed class SerialPool : IThreadPoolWorkItem, IDisposable
         Current = null;
         if (Timer.ActiveCount > realTimers && !AllowsRealTimers)
             throw new NondeterminismException($"on {process.NodeName} {NondeterminismException.RealTimer}");
-        if (_intrusion is { } intrusion) throw new NondeterminismException(intrusion);
+        if (_violation is { } intrusion) throw new NondeterminismException(intrusion);
     }
 
     /// <summary>
@@ -71,7 +71,7 @@ internal sealed class SerialPool : IThreadPoolWorkItem, IDisposable
     {
         var isWorker = Current is not null && Thread.CurrentThread == _worker;
         if (isWorker && Current == process) return true;
-        _intrusion ??= isWorker ? NondeterminismException.SharedState : NondeterminismException.ForeignThread;
+        _violation ??= isWorker ? NondeterminismException.SharedState : NondeterminismException.ForeignThread;
         return false;
     }
 

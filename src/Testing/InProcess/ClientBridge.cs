@@ -18,7 +18,7 @@ internal sealed class ClientBridge(World world, SimNode node, object owner)
     /// The size of the receive buffer, as in a Unix socket. Without a limit, a client that does not read would never
     /// lose anything.
     /// </summary>
-    private const int RoomBytes = 200 << 10;
+    private const int BufferBytes = 200 << 10;
 
     private const string NoFile = "a test cluster has no cluster file: give its configuration to its constructor";
 
@@ -37,7 +37,7 @@ internal sealed class ClientBridge(World world, SimNode node, object owner)
     public void OnClientGone() => _hasClientGone = true;
 
     /// <summary>Whether <see cref="DeliverAnswers"/> has something to do.</summary>
-    public bool HasNews => _connection.HasAnswer ? End.Peer.Unread < RoomBytes : _connection.HasEnded;
+    public bool HasNews => _connection.HasAnswer ? End.Peer.Unread < BufferBytes : _connection.HasEnded;
 
     /// <summary>
     /// Reads the requests that the client has written. This is the polling alternative to a listening task.
@@ -72,7 +72,7 @@ internal sealed class ClientBridge(World world, SimNode node, object owner)
     public bool Exchange()
     {
         // A frozen node must not even refuse a request, because the client would conclude that it is alive.
-        if (node.StandsStill && !_connection.HasEnded) return true;
+        if (node.IsFrozen && !_connection.HasEnded) return true;
         while (_asks.TryDequeue(out var ask))
         {
             if (ask?.Request is GetConfiguration or ChangeConfiguration)
@@ -88,7 +88,7 @@ internal sealed class ClientBridge(World world, SimNode node, object owner)
 
     private void WriteAnswers()
     {
-        while (End.Peer.Unread < RoomBytes && _connection.Read() is { } told) Write(told);
+        while (End.Peer.Unread < BufferBytes && _connection.Read() is { } told) Write(told);
     }
 
     private void Close()

@@ -30,7 +30,7 @@ public sealed class FeedTests : IDisposable
         bool hasStopped, ulong previous, bool isGap)
     {
         var position = new HistoryPosition(TimeProvider.System);
-        position.Pass(Samples.Change(hasStopped ? ChangeKind.DaemonStopped : ChangeKind.NodeJoined));
+        position.Advance(Samples.Change(hasStopped ? ChangeKind.DaemonStopped : ChangeKind.NodeJoined));
         var batch = new ChangeBatch("node1", 0, 3, previous, 0, 0, []);
         Assert.Equal(isGap, position.OnBatch(batch) is [{ Kind: ChangeKind.Gap }]);
         Assert.Empty(position.OnBatch(batch));

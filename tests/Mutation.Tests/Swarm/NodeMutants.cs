@@ -13,8 +13,8 @@ internal static class NodeMutants
     public static IReadOnlyList<SwarmMutant> All { get; } =
     [
         new("a-stalled-node-suspects-its-peers", "liveness", Liveness,
-            "_peers.Excuse(late);",
-            "if (!ON) _peers.Excuse(late);",
+            "_peers.DiscountStall(late);",
+            "if (!ON) _peers.DiscountStall(late);",
             "The time for which the node itself stood still counts as silence of its peers.") { Escapes = true },
         new("a-departed-node-never-returns", "liveness", Liveness,
             "_peers.Lossy.Contains(from));",

@@ -145,7 +145,7 @@ public sealed class ObserverTests : IDisposable
         for (var node = 0; node < 2; node++)
         {
             await using var monitor = new RunningObserver(ServeReaders(cluster[node], $"{node}.sock"));
-            var whole = await monitor.UntilAsync(now => now.Status.IsAtRest && now.Status["db"].Rivals.Any()
+            var whole = await monitor.UntilAsync(now => now.Status.IsAtRest && now.Status["db"].CompetingInstances.Any()
                 && now.Status.Resources.All(each => each.RunsOn.Count() >= (each.Id is "db" or "web" ? 2 : 1)));
             var local = (await monitor.Observer.GetHealthAsync("web", default)).Status;
             Assert.Equal([$"n{node}"], Assert.Single(local.Resources).RunsOn); // No other member was asked.

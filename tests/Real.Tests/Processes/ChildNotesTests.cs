@@ -61,7 +61,7 @@ public sealed class ChildNotesTests : IDisposable
         // A program like timeout(1) puts its child into a process group of its own, in the same session.
         var process = await LeaveAsync($"timeout 600 sh -c 'echo $$ >> {pids}; sleep 600' & echo $! >> {pids}; wait");
         await Polling.UntilAsync(() => File.Exists(pids) && File.ReadAllLines(pids).Length == 2, "both run");
-        Assert.Equal(1, new ChildNotes(_folder.Path).EndLeft());
+        Assert.Equal(1, new ChildNotes(_folder.Path).KillLeftovers());
         Assert.True(process.WaitForExit(0) || Polling.IsGone($"{process.Id}"));
         Assert.All(File.ReadAllLines(pids), pid => Assert.True(Polling.IsGone(pid), $"{pid} is still there"));
     }
@@ -74,7 +74,7 @@ public sealed class ChildNotesTests : IDisposable
         await action.WaitForExitAsync();
         var service = Process.GetProcessById(int.Parse(await File.ReadAllTextAsync(pid)));
         _left.Add(service);
-        Assert.Equal(0, new ChildNotes(_folder.Path).EndLeft());
+        Assert.Equal(0, new ChildNotes(_folder.Path).KillLeftovers());
         Assert.False(service.HasExited);
     }
 
@@ -82,9 +82,9 @@ public sealed class ChildNotesTests : IDisposable
     public async Task The_agent_of_another_node_is_not_touched()
     {
         var process = await LeaveAsync("sleep 600");
-        Assert.Equal(0, new ChildNotes(_folder.At("other")).EndLeft());
+        Assert.Equal(0, new ChildNotes(_folder.At("other")).KillLeftovers());
         Assert.False(process.HasExited);
-        Assert.Equal(1, new ChildNotes(_folder.At("other/..")).EndLeft());
+        Assert.Equal(1, new ChildNotes(_folder.At("other/..")).KillLeftovers());
     }
 
     [Theory]
@@ -101,7 +101,7 @@ public sealed class ChildNotesTests : IDisposable
         var folder = Directory.CreateDirectory(_folder.At("old/running")).FullName;
         await File.WriteAllTextAsync($"{folder}/{boot}.1", string.Join(' ', fields));
         await File.WriteAllTextAsync($"{folder}/{boot}.2", "1 (cut short) S 1");
-        Assert.Equal(ended, new ChildNotes(_folder.At("old")).EndLeft());
+        Assert.Equal(ended, new ChildNotes(_folder.At("old")).KillLeftovers());
         Assert.Equal(ended == 1, Polling.IsGone($"{process.Id}"));
     }
 
@@ -111,7 +111,7 @@ public sealed class ChildNotesTests : IDisposable
     private async Task<Process> LeaveAsync(string body)
     {
         var script = _folder.Script("left", $": > {_folder.At("begun")}; {body}");
-        var spec = new ChildNotes(_folder.Path).Noting(new ChildSpec(script, [], [], "", Limit, false));
+        var spec = new ChildNotes(_folder.Path).WithNote(new ChildSpec(script, [], [], "", Limit, false));
         var process = Process.Start("/usr/bin/env", [.. spec.Environment, "setsid", spec.Path, .. spec.Arguments]);
         _left.Add(process);
         await Polling.UntilAsync(() => File.Exists(_folder.At("begun")), "it has noted itself");

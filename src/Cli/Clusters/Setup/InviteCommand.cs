@@ -138,7 +138,7 @@ internal static class InviteCommand
         try
         {
             var told = await cluster.Client.Configuration.CallAsync<NodeNumberTold>(
-                new GetNodeNumber(atLeast), cluster.Rest, cluster.Stop);
+                new GetNodeNumber(atLeast), cluster.RemainingTime, cluster.Stop);
             if (told.Refusal != "") throw new CommandFailure(ExitCode.Unsatisfied, told.Refusal);
             return told.Number.Index;
         }

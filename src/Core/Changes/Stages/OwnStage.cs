@@ -15,7 +15,7 @@ internal sealed class OwnStage(ChangeContext context, RevisionFollower follower,
 {
     private StageRecord _last = new(NodeStage.Voter, Generation: 0, Revision: 0, Position: 0);
     private LearnerReport _answer = new(Position: 0, NodeSet.Empty);
-    private bool _isSpoken;
+    private bool _supportsStages;
     private bool _hasStoodDown;
     private bool _hearsPeers;
     private bool _isLeaving;
@@ -32,7 +32,7 @@ internal sealed class OwnStage(ChangeContext context, RevisionFollower follower,
         switch (input.Event)
         {
             case Started started:
-                _isSpoken = started.Speaks.Contains(FeatureLevel.Stages);
+                _supportsStages = started.Speaks.Contains(FeatureLevel.Stages);
                 _hasStoodDown = started.IsRemoved;
                 _last = started.Records.OfType<StageRecord>()
                     .FirstOrDefault(each => each.Generation == context.GenerationNumber, _last);
@@ -65,7 +65,7 @@ internal sealed class OwnStage(ChangeContext context, RevisionFollower follower,
         if (context.Level >= FeatureLevel.Tombstones) effects.Send(context.Present - context.Self, new StageStored());
     }
 
-    private bool IsForThisNode(StageReport report) => _isSpoken
+    private bool IsForThisNode(StageReport report) => _supportsStages
         && report.Name == context.Configuration.NameOf(context.Self)
         && (report.Cluster == 0 || report.Cluster == (context.Cluster?.Id ?? report.Cluster));
 

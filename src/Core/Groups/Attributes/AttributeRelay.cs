@@ -24,9 +24,9 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
 
     private readonly SortedDictionary<string, RelayedEntry> _known = new(StringComparer.Ordinal);
     private ulong[] _sent = new ulong[configuration.Nodes.Count];
-    private ulong[] _taken = new ulong[configuration.Nodes.Count];
+    private ulong[] _lastReceived = new ulong[configuration.Nodes.Count];
     private NodeSet _readers;
-    private View? _headed;
+    private View? _coordinatedView;
     private bool _wasCurrent;
 
     public static ComponentKind Kind { get; } = new("attribute-relay", "coordinator", Family: 30)
@@ -54,15 +54,15 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
         switch (input.Event)
         {
             case QuorumDecided decided:
-                _headed = decided.Quorate && decided.View.Coordinator == self ? decided.View : null;
+                _coordinatedView = decided.Quorate && decided.View.Coordinator == self ? decided.View : null;
                 _readers = NodeSet.Empty;
                 Array.Clear(_sent);
-                Array.Clear(_taken);
+                Array.Clear(_lastReceived);
                 break;
             case Reconfigured { Next: var next }:
                 configuration = next;
                 next.AllNodes.MakeRoomIn(ref _sent);
-                next.AllNodes.MakeRoomIn(ref _taken);
+                next.AllNodes.MakeRoomIn(ref _lastReceived);
                 break;
             case ClusterEntriesChanged changed:
                 OnEntriesChanged(changed, effects);
@@ -71,9 +71,9 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
                 _readers += from;
                 Send(from, _known.Values, isWhole: true, effects);
                 break;
-            case CommandRelayed asked when IsServed(from, asked.View) && asked.Number > _taken[from.Index]:
-                _taken[from.Index] = asked.Number;
-                Give(from, asked, _known.GetValueOrDefault(MarkOf(from)).Revision, effects);
+            case CommandRelayed asked when IsServed(from, asked.View) && asked.Number > _lastReceived[from.Index]:
+                _lastReceived[from.Index] = asked.Number;
+                Submit(from, asked, _known.GetValueOrDefault(MarkOf(from)).Revision, effects);
                 break;
             case ComponentCommandDone { Purpose: Given given } done when IsServed(given.From, given.Asked.View):
                 OnDone(given, done, effects);
@@ -101,13 +101,13 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
             : null;
 
     private bool IsServed(NodeId node, ViewId view) =>
-        _wasCurrent && _headed?.Id == view && _headed.Remotes.Contains(node);
+        _wasCurrent && _coordinatedView?.Id == view && _coordinatedView.Remotes.Contains(node);
 
     private string MarkOf(NodeId node) => Marks + configuration.NameOf(node);
 
     private void OnEntriesChanged(ClusterEntriesChanged changed, Effects effects)
     {
-        Invariant.That(_readers.IsEmpty || _wasCurrent && _headed?.Remotes.Contains(_readers) == true);
+        Invariant.That(_readers.IsEmpty || _wasCurrent && _coordinatedView?.Remotes.Contains(_readers) == true);
         _wasCurrent |= changed.IsCurrent;
         if (changed.IsWhole) _known.Clear();
         var news = new List<RelayedEntry>();
@@ -127,7 +127,7 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
 
     private void Send(NodeId node, IEnumerable<RelayedEntry> entries, bool isWhole, Effects effects)
     {
-        Invariant.That(_headed is not null && _readers.Contains(node));
+        Invariant.That(_coordinatedView is not null && _readers.Contains(node));
         var page = new List<RelayedEntry>();
         var bytes = 0;
         foreach (var entry in entries)
@@ -135,7 +135,7 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
             if (bytes >= PageBytes)
             {
                 effects.Send(
-                    node, new AttributesRelayed(_headed.Id, ++_sent[node.Index], isWhole, IsLast: false, page));
+                    node, new AttributesRelayed(_coordinatedView.Id, ++_sent[node.Index], isWhole, IsLast: false, page));
                 page = [];
                 bytes = 0;
             }
@@ -145,13 +145,13 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
         }
 
         Invariant.That(page.Count <= AttributesRelayed.MaxEntries);
-        effects.Send(node, new AttributesRelayed(_headed.Id, ++_sent[node.Index], isWhole, IsLast: true, page));
+        effects.Send(node, new AttributesRelayed(_coordinatedView.Id, ++_sent[node.Index], isWhole, IsLast: true, page));
     }
 
     /// <param name="revision">The expected revision of the node's marker entry.</param>
-    private void Give(NodeId from, CommandRelayed asked, ulong revision, Effects effects)
+    private void Submit(NodeId from, CommandRelayed asked, ulong revision, Effects effects)
     {
-        Invariant.That(_headed is not null && _headed.Remotes.Contains(from));
+        Invariant.That(_coordinatedView is not null && _coordinatedView.Remotes.Contains(from));
         if (!IsRelayed(asked.Command))
         {
             effects.Send(
@@ -159,7 +159,7 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
             return;
         }
 
-        var mark = string.Create(CultureInfo.InvariantCulture, $"{_headed.LastLifeOf(from)} {asked.Number}");
+        var mark = string.Create(CultureInfo.InvariantCulture, $"{_coordinatedView.LastLifeOf(from)} {asked.Number}");
         var command = new StateCommand(
             [.. asked.Command.Conditions, new(MarkOf(from), revision)],
             [.. asked.Command.Actions, new(StateActionKind.Set, MarkOf(from), mark)]);
@@ -168,13 +168,13 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
 
     private void OnDone(Given given, ComponentCommandDone done, Effects effects)
     {
-        Invariant.That(given.Asked.Number <= _taken[given.From.Index]);
+        Invariant.That(given.Asked.Number <= _lastReceived[given.From.Index]);
         var mark = done.Seen.FirstOrDefault(entry => entry.Key == MarkOf(given.From));
         Invariant.That((mark?.Changed ?? 0) >= given.Revision); // Otherwise it would be retried forever.
         // An earlier coordinator may have brought the same command to the log first.
         var result = mark?.Value == given.Mark ? new StateResult(StateOutcome.Done, mark.Changed) : done.Result;
         if (result.Outcome != StateOutcome.Done && (mark?.Changed ?? 0) != given.Revision)
-            Give(given.From, given.Asked, mark?.Changed ?? 0, effects);
+            Submit(given.From, given.Asked, mark?.Changed ?? 0, effects);
         else
             effects.Send(given.From, new RelayedCommandDone(given.Asked.View, given.Asked.Number, result));
     }

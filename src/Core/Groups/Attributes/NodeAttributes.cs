@@ -27,7 +27,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     internal static readonly Gauge KnownGauge = new("attributes", "known");
 
     // After a short outage some nodes may consider the router dead, and need three seconds to count it again.
-    private static readonly TimeSpan RoutersCalm = TimeSpan.FromSeconds(4);
+    private static readonly TimeSpan RoutersQuietPeriod = TimeSpan.FromSeconds(4);
 
     private readonly string _self = configuration.NameOf(self);
     private readonly string _bootKey = AttributeName.BootKeyOf(configuration.NameOf(self));
@@ -145,7 +145,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
                 _held?.OnDue(due, Find, effects);
                 break;
             case DelayOver over:
-                if (_changes.ReleaseDelayed(over.Key) is { } delayed) Give(delayed, effects);
+                if (_changes.ReleaseDelayed(over.Key) is { } delayed) Submit(delayed, effects);
                 break;
             case AnswerDue due:
                 _changes.GiveUp(due.Call, effects);
@@ -280,7 +280,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             effects.Answer(set.Call, new AttributeSet(StateOutcome.Unavailable));
         }
 
-        if (!change.IsUnderWay) Give(change, effects);
+        if (!change.IsUnderWay) Submit(change, effects);
         Invariant.That(change is { IsUnderWay: true, IsDelayed: false });
     }
 
@@ -302,7 +302,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         OnSet(new SetAttribute(name, value, TimeSpan.Zero), effects);
     }
 
-    private void Give(AttributeChange change, Effects effects)
+    private void Submit(AttributeChange change, Effects effects)
     {
         Invariant.That(change is { IsUnderWay: false, IsDelayed: false });
         var key = change.Name.Key;
@@ -327,7 +327,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         if (result.Outcome == StateOutcome.Done) change.Expected = change.IsRemoving ? 0 : result.Revision;
         // Within one view a node's own write to its attribute wins, so it retries after a conflict.
         change.HasNewer |= result.Outcome == StateOutcome.Conflict && change.Name.Owner == _self && !change.IsLate;
-        if (_changes.End(change, result.Outcome, effects)) Give(change, effects);
+        if (_changes.End(change, result.Outcome, effects)) Submit(change, effects);
     }
 
     /// <summary>Removes this node's transient attributes if they belong to another boot.</summary>
@@ -343,8 +343,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     /// follow the first one within a round trip (a-dampened-attribute-that-changes-on-all-nodes-moves-nothing). Changes
     /// that this node is catching up on are already old.
     /// </summary>
-    private TimeSpan? CalmOf(AttributeName name) => _isCatchingUp ? null
-        : name.Name == Routers ? RoutersCalm
+    private TimeSpan? QuietPeriodOf(AttributeName name) => _isCatchingUp ? null
+        : name.Name == Routers ? RoutersQuietPeriod
         : _changes.Find((name with { Owner = _self }).Key) is { IsDampened: true } ? configuration.Timing.Token
         : null;
 
@@ -363,11 +363,11 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             Invariant.That(entry.Value is not null || !changed.IsWhole);
             if (entry.Value is null) _known.Remove(entry.Key);
             else _known[entry.Key] = entry;
-            if (changed.IsWhole || !(_held ??= new()).TryHold(now, name, CalmOf(name), effects))
+            if (changed.IsWhole || !(_held ??= new()).TryHold(now, name, QuietPeriodOf(name), effects))
                 values.Add(AttributeValue.Of(name, entry));
             // Submit delayed changes of this attribute now, so that what several nodes detect at once is reported
             // together.
-            foreach (var delayed in _changes.ReleaseDelayed(name)) Give(delayed, effects);
+            foreach (var delayed in _changes.ReleaseDelayed(name)) Submit(delayed, effects);
         }
 
         if (!_isBootTold && (_knownBoot != _boot || configuration.RemoteNodes.Contains(self))) RenewBoot(effects);

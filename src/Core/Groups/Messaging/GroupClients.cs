@@ -36,11 +36,11 @@ internal sealed class GroupClients
         _long = new LongMessages(_seats);
         _states = new StateTransfers(table, _seats, own, _long);
         _introductions = new Introductions(table, own, _long);
-        Speakers = new GroupSpeakers(table, _seats, own, Quorum);
+        Speakers = new GroupSenders(table, _seats, own, Quorum);
         _members = new MemberChanges(table, _seats, own, _long, _states, Quorum, Speakers);
     }
 
-    public GroupSpeakers Speakers { get; }
+    public GroupSenders Speakers { get; }
 
     public int Count => _seats.Count;
 
@@ -120,7 +120,7 @@ internal sealed class GroupClients
             return;
         }
 
-        var refusal = item.IsMessage ? Speakers.WhyNotHeard(item) : null;
+        var refusal = item.IsMessage ? Speakers.WhyNotDelivered(item) : null;
         _own.Settle(item, refusal, isTransitional: _ends is not null, effects);
         _introductions.OnDelivered(item);
         if (item.Kind == GroupItemKind.Announced)

@@ -31,7 +31,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     private readonly GroupTable _table = new();
     private readonly OwnItems _own;
     private readonly GroupClients _clients;
-    private readonly SpeechKeys _keys;
+    private readonly IdempotencyKeys _keys;
     private ItemStream _stream = new(id: default);
 
     // _change is set between two views, and _turns within a view.
@@ -44,7 +44,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         _self = node.Self;
         _node = node;
         _own = new OwnItems(_self);
-        _keys = new SpeechKeys(node.Configuration.NameOf(_self));
+        _keys = new IdempotencyKeys(node.Configuration.NameOf(_self));
         _clients = new GroupClients(_node, _table, _own);
     }
 

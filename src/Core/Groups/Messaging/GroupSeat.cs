@@ -16,7 +16,7 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
 
     private static readonly GroupQuorumTold Loss = new(IsQuorate: false);
 
-    private readonly List<MessageTold> _heard = [];
+    private readonly List<MessageTold> _received = [];
     private ulong _endedView;
 
     // Null unless its answers wait for a decision on quorum.
@@ -55,7 +55,7 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
     /// <summary>
     /// For the unfinished long message: the request with its latest part, and the size of all parts so far.
     /// </summary>
-    public (Speech Last, int Bytes)? Unfinished { get; set; }
+    public (PendingSend Last, int Bytes)? Unfinished { get; set; }
 
     /// <summary>A <see cref="RestDue"/> is set.</summary>
     public bool IsWatched { get; set; }
@@ -94,33 +94,33 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
         // A member receives nothing that precedes its own join in the order. Its first answer is the member list.
         if (!IsIn) return false;
         Invariant.That(message.View >= _endedView);
-        _heard.Add(message);
-        return _heard.Count == 1;
+        _received.Add(message);
+        return _received.Count == 1;
     }
 
     /// <summary>Sends the buffered messages to the client, in as few answers as possible.</summary>
     public void DeliverReceived(Effects effects)
     {
-        Invariant.That(IsIn || _heard.Count == 0);
+        Invariant.That(IsIn || _received.Count == 0);
         var first = 0;
         var bytes = 0;
-        for (var i = 0; i < _heard.Count; i++)
+        for (var i = 0; i < _received.Count; i++)
         {
-            bytes += _heard[i].Content.Bytes.Length;
-            if (bytes < MaxAnswer && i - first + 1 < ItemsOrdered.MaxItems && i + 1 < _heard.Count) continue;
-            Answer(new GroupSaid(_heard.GetRange(first, i + 1 - first)), effects);
+            bytes += _received[i].Content.Bytes.Length;
+            if (bytes < MaxAnswer && i - first + 1 < ItemsOrdered.MaxItems && i + 1 < _received.Count) continue;
+            Answer(new GroupSaid(_received.GetRange(first, i + 1 - first)), effects);
             first = i + 1;
             bytes = 0;
         }
 
-        _heard.Clear();
+        _received.Clear();
     }
 
     /// <summary>Sends the client its first answer: the list of all members.</summary>
     public void ReportAll(View view, IReadOnlyDictionary<ProgramCall, MemberEntry> members, Effects effects)
     {
         Invariant.That(IsMember == members.ContainsKey(id));
-        Invariant.That(!IsIn && _heard.Count == 0);
+        Invariant.That(!IsIn && _received.Count == 0);
         IsIn = true;
         MemberJoined[] all =
             [.. members.Select(each => Told(each.Key, each.Value.Text, each.Value.Process, each.Key != id))];
@@ -177,7 +177,7 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
     /// </summary>
     public bool TryHold()
     {
-        Invariant.That(_heard.Count == 0);
+        Invariant.That(_received.Count == 0);
         if (_held is not null) return false;
         _held = [];
         return true;

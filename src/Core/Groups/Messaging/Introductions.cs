@@ -23,7 +23,7 @@ internal sealed class Introductions(GroupTable table, OwnItems own, LongMessages
         Invariant.That(nodes.Contains(together) && !together.IsEmpty);
         if (together == nodes)
         {
-            GoOn(_unannounced & nodes);
+            SetUnannounced(_unannounced & nodes);
             return;
         }
 
@@ -40,7 +40,7 @@ internal sealed class Introductions(GroupTable table, OwnItems own, LongMessages
     public void OnDelivered(GroupItem item)
     {
         Invariant.That(Expects(item));
-        if (item.Kind == GroupItemKind.Announced) GoOn(_unannounced - item.From.Node);
+        if (item.Kind == GroupItemKind.Announced) SetUnannounced(_unannounced - item.From.Node);
     }
 
     /// <summary>Returns true once per merge, when all nodes have announced their members.</summary>
@@ -52,7 +52,7 @@ internal sealed class Introductions(GroupTable table, OwnItems own, LongMessages
         return true;
     }
 
-    private void GoOn(NodeSet unannounced)
+    private void SetUnannounced(NodeSet unannounced)
     {
         Invariant.That(_unannounced.Contains(unannounced));
         _unannounced = unannounced;

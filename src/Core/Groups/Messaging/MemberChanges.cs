@@ -9,7 +9,7 @@ namespace Ocf.Groups;
 /// </summary>
 internal sealed class MemberChanges(
     GroupTable table, SeatList seats, OwnItems own, LongMessages messages, StateTransfers states, QuorumRules quorum,
-    GroupSpeakers speakers)
+    GroupSenders speakers)
 {
     public void OnJoined(GroupItem item, View view, Effects effects)
     {

@@ -98,7 +98,7 @@ internal sealed class OrderChange(NodeId self, ClusterConfiguration configuratio
                 _plan = end;
         Invariant.That(_plan is { } plan && plan.Last == last.Id && plan.Received >= last.Received);
         Invariant.That(Together.Contains(_plan.Value.Source));
-        GoOn(effects);
+        FetchOrFinish(effects);
     }
 
     /// <summary>Sends another member the items that it lacks from their common previous view.</summary>
@@ -114,7 +114,7 @@ internal sealed class OrderChange(NodeId self, ClusterConfiguration configuratio
     {
         Invariant.That(_plan is not null);
         last.Append(again.First, again.Items);
-        GoOn(effects);
+        FetchOrFinish(effects);
     }
 
     /// <returns>True if all members have ended: the order of the new view can begin.</returns>
@@ -144,7 +144,7 @@ internal sealed class OrderChange(NodeId self, ClusterConfiguration configuratio
             configuration.Timing.Heartbeat * (1 << attempt), new EndsDue(view.Id, Math.Min(attempt + 1, MaxBackoff)));
     }
 
-    private void GoOn(Effects effects)
+    private void FetchOrFinish(Effects effects)
     {
         Invariant.That(_plan is not null);
         var plan = _plan.Value;

@@ -50,7 +50,7 @@ internal sealed class OwnItems(NodeId self)
 
     /// <param name="item">The item, which gets its number here.</param>
     /// <param name="speech">The request to answer once all its items are ordered.</param>
-    public void Add(GroupItem item, Speech? speech = null) => Add(_isHolding ? _held : _new, item, speech);
+    public void Add(GroupItem item, PendingSend? speech = null) => Add(_isHolding ? _held : _new, item, speech);
 
     /// <summary>Adds an item that passes those that are held back.</summary>
     public void AddAhead(GroupItem item) => Add(_new, item, speech: null);
@@ -127,7 +127,7 @@ internal sealed class OwnItems(NodeId self)
         Invariant.That(_bytes >= 0);
     }
 
-    private void Add(Queue<Item> queue, GroupItem item, Speech? speech)
+    private void Add(Queue<Item> queue, GroupItem item, PendingSend? speech)
     {
         Invariant.That(queue != _sent && item.Number == 0);
         Invariant.That(IsOwn(item.From));
@@ -162,5 +162,5 @@ internal sealed class OwnItems(NodeId self)
         Invariant.That(_bytes >= 0 && (Count > 0 || _bytes == 0));
     }
 
-    private readonly record struct Item(GroupItem Content, Speech? Speech);
+    private readonly record struct Item(GroupItem Content, PendingSend? Speech);
 }

@@ -92,7 +92,7 @@ internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems 
     {
         if (MustConfirm) Confirm(effects);
         if (_sequencer is not null) Coordinate(_sequencer, effects);
-        if (_mine == _present) Speak(effects);
+        if (_mine == _present) SendOwnTurn(effects);
         Invariant.That(_mine != _present); // Keeping a turn would block all members.
     }
 
@@ -126,7 +126,7 @@ internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems 
     /// Sends this node's items in its turn. It appends them to its own order in the same step, because the view may end
     /// before the next step.
     /// </summary>
-    private void Speak(Effects effects)
+    private void SendOwnTurn(Effects effects)
     {
         Invariant.That(_hasAsked);
         // No later turn can have begun.

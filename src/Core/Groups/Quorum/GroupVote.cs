@@ -43,7 +43,7 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
         if (known.Last.Number == 0 && !voters.IsEmpty)
             known = known with { Last = new GroupPrimary(Number: 0, voters) };
         Send(forgetting, effects);
-        return GoOn(effects);
+        return Advance(effects);
     }
 
     /// <summary>
@@ -118,7 +118,7 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
         Invariant.That(said.From == from && said.Group == known.Group, said.From, from, said.Group, known.Group);
         // Keep a report that is ahead until this node reaches the same position in the order.
         if (!_known.TryGetValue(from, out var last) || !last.Nodes.IsAfter(said.Nodes)) _known[from] = said;
-        return GoOn(effects);
+        return Advance(effects);
     }
 
     /// <returns>The primary, if this node now knows that it is formed.</returns>
@@ -128,10 +128,10 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
             tried.Nodes.Nodes.Contains(from) && tried.Group == known.Group,
             tried.Nodes.Nodes, from, tried.Group, known.Group);
         if (tried.Nodes.IsAfter(_tried.GetValueOrDefault(from))) _tried[from] = tried.Nodes;
-        return GoOn(effects);
+        return Advance(effects);
     }
 
-    private GroupPrimary? GoOn(Effects effects)
+    private GroupPrimary? Advance(Effects effects)
     {
         if (_attempt is null && _now.Nodes.Contains(self)) Try(effects);
         if (_attempt is not { } attempt || known.Last.Number >= attempt.Number) return null;

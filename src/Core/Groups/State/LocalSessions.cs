@@ -34,7 +34,7 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
         Invariant.That(call.IsSession || _calls.ContainsKey(call.Session), call.Session);
         if (call.IsSession) UndoUnanswered(call, level, effects);
         var step = !call.IsSession ? SessionStep.Cancel : ended.HasDied ? SessionStep.Die : SessionStep.Leave;
-        Give(call, step, call.Number, effects);
+        Submit(call, step, call.Number, effects);
         if (call.IsSession) Close(call, new ProgramRefused(RefusalReason.Lost, "the client has left"), effects);
     }
 
@@ -48,12 +48,12 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
         {
             _calls.Remove(open.Number);
             effects.Answer(unseen, new ProgramRefused(RefusalReason.NotAsked, "the client has taken the request back"));
-            Give(open, SessionStep.Cancel, open.Number, effects);
+            Submit(open, SessionStep.Cancel, open.Number, effects);
         }
         else if (_calls.Values.FirstOrDefault(each => each.Undoable?.Call == unseen) is { Undoable: { } call } session)
         {
             session.Undoable = null;
-            Give(call, SessionStep.Cancel, call.Number, effects);
+            Submit(call, SessionStep.Cancel, call.Number, effects);
         }
     }
 
@@ -69,7 +69,7 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
             effects.Answer(call.Call, new ProgramRefused(RefusalReason.Lost, why));
             if (!call.IsSession) continue;
             UndoUnanswered(call, level, effects);
-            Give(call, SessionStep.Die, about: 0, effects);
+            Submit(call, SessionStep.Die, about: 0, effects);
         }
 
         _calls.Clear();
@@ -116,7 +116,7 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
     {
         Invariant.That(due.Revision > 0, due.Revision);
         Invariant.That(IsStale(due) || _calls[due.Session].IsSession, due.Session, due.Revision);
-        if (!IsStale(due)) Give(_calls[due.Session], SessionStep.Overdue, due.Revision, effects);
+        if (!IsStale(due)) Submit(_calls[due.Session], SessionStep.Overdue, due.Revision, effects);
     }
 
     public bool IsStale(SessionDue due) => !_calls.TryGetValue(due.Session, out var call) || call.Timer != due.Revision;
@@ -182,7 +182,7 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
         if (level < FeatureLevel.UnseenMessages) return;
         foreach (var call in _calls.Values)
             if (call.CanUndo && call.Session == session.Number)
-                Give(call, SessionStep.Cancel, call.Number, effects);
+                Submit(call, SessionStep.Cancel, call.Number, effects);
     }
 
     /// <summary>
@@ -195,7 +195,7 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
         if (!call.Key.StartsWith(withdrawal.Key, StringComparison.Ordinal)) return;
         Invariant.That(_calls.ContainsKey(call.Session), call.Session);
         call.IsWithdrawn = true;
-        Give(call, SessionStep.Cancel, call.Number, effects);
+        Submit(call, SessionStep.Cancel, call.Number, effects);
     }
 
     private static StateCommand CommandOf(string key, SessionCall call) =>
@@ -210,7 +210,7 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
         if (session.UntilOff.IsEmpty) return;
         Invariant.That(session is { IsSession: true, Timer: > 0 }, session.IsSession, session.Timer);
         session.UntilOff -= _off;
-        if (session.UntilOff.IsEmpty) Give(session, SessionStep.NodesOff, session.Timer, effects);
+        if (session.UntilOff.IsEmpty) Submit(session, SessionStep.NodesOff, session.Timer, effects);
     }
 
     /// <summary>Ends a session, and gives it and all its open requests the same final answer.</summary>
@@ -224,7 +224,7 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
         }
     }
 
-    private void Give(OpenCall call, SessionStep step, ulong about, Effects effects) =>
+    private void Submit(OpenCall call, SessionStep step, ulong about, Effects effects) =>
         requests.Give(CommandOf(call.Key, new SessionCall(step, call.Session, about)), call: null, effects);
 
     private OpenCall? Find(ClientCall call) => _calls.Values.FirstOrDefault(each => each.Call == call);

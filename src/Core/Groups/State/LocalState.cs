@@ -140,6 +140,6 @@ internal sealed class LocalState(ComponentContext node)
         return result;
     }
 
-    private int BytesAfter(StateCommand command) => Machine.Bytes + CommandJudge.Foresee(Machine, command)
+    private int BytesAfter(StateCommand command) => Machine.Bytes + CommandJudge.PredictChanges(Machine, command)
         .Sum(change => (change.After?.CountBytes() ?? 0) - (change.Before?.CountBytes() ?? 0));
 }

@@ -72,7 +72,7 @@ internal sealed class LogScreen(
     /// <summary>Returns false if the entry claims a request of this incarnation that this node has not sent.</summary>
     private bool IsKnown(ProgramCall? caller) =>
         caller is not { } call || call.Node != self || call.Life != requests.Incarnation
-            || requests.HasGiven(call.Number);
+            || requests.HasSent(call.Number);
 
     /// <summary>Whether the entries start within this log and replace no committed entry.</summary>
     private bool Continues(EntriesGiven given)

@@ -155,7 +155,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
         _ => false,
     };
 
-    private bool TakesSessions => _member.View is not null || _awaitsWitness;
+    private bool AcceptsSessions => _member.View is not null || _awaitsWitness;
 
     public void Step(in Input input, Effects effects)
     {
@@ -216,7 +216,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
                 break;
         }
 
-        GoOn(effects);
+        Advance(effects);
     }
 
     public void Describe(StateText state)
@@ -252,7 +252,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
                 _level = Math.Max(_level, decided.View.Level);
                 _member.OnQuorumDecided(decided, effects);
                 _awaitsWitness = decided.IsPending;
-                if (!TakesSessions) _sessions.Lose("this node has lost quorum", _level, effects);
+                if (!AcceptsSessions) _sessions.Lose("this node has lost quorum", _level, effects);
                 _mayHoldForLost = true;
                 break;
             case NodesKnownOff off:
@@ -328,7 +328,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
                 _holds.Begin(permit, effects);
                 break;
             case SessionRequest or SessionWithdrawal or SessionDue:
-                _sessions.Handle(happened, TakesSessions && !_authority.IsLeaving, effects);
+                _sessions.Handle(happened, AcceptsSessions && !_authority.IsLeaving, effects);
                 break;
             case SessionUndo undo:
                 _sessions.Undo(undo.Call, effects);
@@ -370,7 +370,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
     /// Runs after each event. Follows a change of leader, applies newly committed entries, answers waiting reads,
     /// releases the holds of lost nodes, and takes or schedules a snapshot.
     /// </summary>
-    private void GoOn(Effects effects)
+    private void Advance(Effects effects)
     {
         if (_member.TrySkipRevisions(_editor, effects)) OnReplaced(effects);
         var view = _member.View?.Id ?? ViewId.None;

@@ -127,11 +127,11 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
         Invariant.That(number <= _last, number, _last);
         if (!_commands.TryGetValue(number, out var command) || command.Call is not { } call) return;
         // Commands are sent in the order of their numbers.
-        Invariant.That(command.IsGiven == number <= _lastGiven, command.IsGiven, number, _lastGiven);
-        var outcome = command.IsGiven ? StateOutcome.Unknown : StateOutcome.Unavailable;
+        Invariant.That(command.IsSent == number <= _lastGiven, command.IsSent, number, _lastGiven);
+        var outcome = command.IsSent ? StateOutcome.Unknown : StateOutcome.Unavailable;
         effects.Answer(call, new StateChanged(new StateResult(outcome, Revision: 0)));
         // Drop a command that was never sent to a leader, so that it cannot take effect later.
-        if (command.IsGiven) command.Call = null;
+        if (command.IsSent) command.Call = null;
         else _commands.Remove(number);
     }
 
@@ -143,7 +143,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
         Invariant.That(number <= _last, number, _last);
         if (!_commands.Remove(number, out var command)) return;
         // Otherwise a client may have been told that the command will never take effect.
-        Invariant.That(command.IsGiven, number, _lastGiven);
+        Invariant.That(command.IsSent, number, _lastGiven);
         if (command.Call is { } call) effects.Answer(call, new StateChanged(result));
         if (_commands.Count < Window) return;
         var next = _commands.ElementAt(Window - 1);
@@ -165,7 +165,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     public bool HasNumbered(ulong number) => number <= _last;
 
     /// <summary>Whether the command with that number, or a later one, has been sent to a leader.</summary>
-    public bool HasGiven(ulong number) => number <= _lastGiven;
+    public bool HasSent(ulong number) => number <= _lastGiven;
 
     /// <summary>Whether the command has yet to be applied.</summary>
     public bool IsUnderWay(ulong number) => _commands.ContainsKey(number);
@@ -201,9 +201,9 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     {
         if (Leader is not var (view, node, here)) return;
         Invariant.That(number <= _last, number, _last);
-        if (!command.IsGiven)
+        if (!command.IsSent)
         {
-            command.IsGiven = true;
+            command.IsSent = true;
             command.Previous = _lastGiven;
             _lastGiven = number;
         }
@@ -233,7 +233,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
         public ClientCall? Call { get; set; }
 
         /// <summary>Whether the command has been sent to a leader.</summary>
-        public bool IsGiven { get; set; }
+        public bool IsSent { get; set; }
 
         /// <summary>The number of the command that was sent before this one; zero for the first.</summary>
         public ulong Previous { get; set; }

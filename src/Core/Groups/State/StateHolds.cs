@@ -24,7 +24,7 @@ internal sealed class StateHolds(
     {
         if (!permit.IsSound)
             effects.Answer(permit.Call, new HoldTold(HoldState.Ended, Token: 0, StateOutcome.Invalid));
-        else if (LineOf(permit.Key).Length >= HoldPermit.MaxLine)
+        else if (QueueOf(permit.Key).Length >= HoldPermit.MaxLine)
             effects.Answer(permit.Call, new HoldTold(HoldState.Ended, Token: 0, StateOutcome.Full));
         else
             Begin(new HoldEntry(
@@ -156,10 +156,10 @@ internal sealed class StateHolds(
     private static bool FreesPermit(StateChange change) =>
         change.Before is { IsExclusive: true } && change.Key.StartsWith(HoldPermit.Prefix, StringComparison.Ordinal);
 
-    private ulong[] LineOf(string place)
+    private ulong[] QueueOf(string place)
     {
-        if (_line is var (known, at, line) && at == machine.At && HoldPermit.IsBeside(place, known)) return line;
-        _line = (place, machine.At, HoldPermit.LineOf(place, machine));
+        if (_line is var (known, at, line) && at == machine.At && HoldPermit.IsInSameQueue(place, known)) return line;
+        _line = (place, machine.At, HoldPermit.QueueOf(place, machine));
         return _line.Value.Line;
     }
 
@@ -200,7 +200,7 @@ internal sealed class StateHolds(
         }
 
         if (entry is not null && hold is { Request.Permits: { } limit, Told: not HoldState.Held })
-            isWaiting |= !HoldPermit.Admits(LineOf(hold.Key), entry.Created, limit);
+            isWaiting |= !HoldPermit.Admits(QueueOf(hold.Key), entry.Created, limit);
         var state = isWaiting ? HoldState.Waiting : HoldState.Held;
         Invariant.That(
             entry is not null && (hold.Told != HoldState.Held || !isWaiting), hold.Told, isWaiting);

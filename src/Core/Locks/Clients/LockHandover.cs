@@ -11,20 +11,20 @@ namespace Ocf.Locks;
 /// <param name="values">What this node knows as a former master.</param>
 internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> values)
 {
-    private readonly Luggage?[] _luggage = new Luggage?[view.Nodes.IndexLimit];
+    private readonly HandoverSnapshot?[] _snapshots = new HandoverSnapshot?[view.Nodes.IndexLimit];
 
     /// <summary>The values that no master has fetched. They are kept for the masters of the next view.</summary>
     public IReadOnlyList<BroughtValue> Left =>
     [
-        .. values.Where(value => _luggage[LockPlace.MasterOf(value.Name, view).Index] is null),
-        .. _luggage.OfType<Luggage>().SelectMany(luggage => luggage.Left),
+        .. values.Where(value => _snapshots[LockPlace.MasterOf(value.Name, view).Index] is null),
+        .. _snapshots.OfType<HandoverSnapshot>().SelectMany(luggage => luggage.Left),
     ];
 
     /// <param name="locks">All locks of clients on this node.</param>
     public LocksBrought Part(NodeId master, int from, OwnLocks locks)
     {
         Invariant.That(view.Contains(master));
-        var luggage = _luggage[master.Index] ??= new Luggage(
+        var luggage = _snapshots[master.Index] ??= new HandoverSnapshot(
             [.. locks.All.Where(each => each.Mode is not null && each.Master == master)],
             [.. values.Where(value => LockPlace.MasterOf(value.Name, view) == master)]);
         return luggage.Part(view.Id, from, locks.LastSpoilt);
@@ -34,7 +34,7 @@ internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> values
     /// A snapshot of everything for one master, taken at its first request and sent in parts. The master grants nothing
     /// until it has all parts, so the only possible change to a lock meanwhile is its release.
     /// </summary>
-    private sealed class Luggage(OwnLock[] locks, BroughtValue[] values)
+    private sealed class HandoverSnapshot(OwnLock[] locks, BroughtValue[] values)
     {
         /// <summary>The size in bytes at which a message is full.</summary>
         private const int Length = 12 << 10;

@@ -21,7 +21,7 @@ internal sealed class LockReport(NodeId self, OwnLocks locks, DelegatedNames del
         Invariant.That(own.Wish is not null && _victims.Count <= MaxVictims);
         Deadlocks++;
         if (_victims.Count == MaxVictims) _victims.Dequeue();
-        _victims.Enqueue((See(own, now) with { Cycle = cycle }, now));
+        _victims.Enqueue((Describe(own, now) with { Cycle = cycle }, now));
     }
 
     public IReadOnlyList<LockSeen> Select(LockListWanted wanted, Instant now)
@@ -36,7 +36,7 @@ internal sealed class LockReport(NodeId self, OwnLocks locks, DelegatedNames del
                     .Select(each => each.Seen with { Waits = now - each.At }),
             ];
         var meant = locks.After(wanted.After).Where(own => IsMeant(own, filter));
-        return [.. meant.Take(ListLocks.MaxLocks).Select(own => See(own, now))];
+        return [.. meant.Take(ListLocks.MaxLocks).Select(own => Describe(own, now))];
     }
 
     private static bool IsMeant(OwnLock own, LockFilter filter) =>
@@ -46,7 +46,7 @@ internal sealed class LockReport(NodeId self, OwnLocks locks, DelegatedNames del
         && (filter.Space is null || filter.Space == LockKey.Split(own.Key).Space)
         && LockRange.Compete(filter.Range, own.Taken.Range);
 
-    private LockSeen See(OwnLock own, Instant now) => new(
+    private LockSeen Describe(OwnLock own, Instant now) => new(
         own.Key, context.Configuration.NameOf(self), own.Number, own.Mode, own.Wish?.Mode, own.Token,
         own.Wish is { } wish ? now - wish.Since : TimeSpan.Zero, own.Taken.Text, own.Taken.Owner, own.IsOrphan,
         context.Configuration.NameOf(delegated.Contains(own.Key) ? self : own.Master ?? self),

@@ -27,7 +27,7 @@ internal sealed record LockWish(LockMode Mode, LockFlags Flags, TimeSpan Timeout
     public bool IsTry { get; init; } = Timeout == TimeSpan.Zero;
 
     /// <summary>Whether the request has been sent to the master of this view.</summary>
-    public bool IsGiven => _pausedSince is null;
+    public bool IsSent => _pausedSince is null;
 
     /// <summary>
     /// Whether the request can no longer be withdrawn, because other clients may have read the value that it writes.
@@ -51,7 +51,7 @@ internal sealed record LockWish(LockMode Mode, LockFlags Flags, TimeSpan Timeout
     {
         if (Timeout < TimeSpan.Zero || Timeout > TakeLock.MaxPatience) return null;
         if (IsTry) return Since + TriesFor;
-        return Since + Timeout + (IsGiven && _paused < Grace ? _paused : Grace);
+        return Since + Timeout + (IsSent && _paused < Grace ? _paused : Grace);
     }
 
     public void Pause(Instant now) => _pausedSince ??= now;

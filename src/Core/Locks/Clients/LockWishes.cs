@@ -29,7 +29,7 @@ internal sealed class LockWishes(
         (own.Wish, wish.Turn, wish.TriesFor) = (wish, ++_turn, timeout);
         if (_view is not null) own.Master ??= LockPlace.MasterOf(own.Key, _view);
         if (own.Taken.Owner != "") effects.After(LongWait, new LongWaitDue(own.Number, _turn));
-        Give(own, wish.Since, effects);
+        SendToMaster(own, wish.Since, effects);
     }
 
     /// <summary>
@@ -41,7 +41,7 @@ internal sealed class LockWishes(
         if (own.Wish is not { Withdrawn: null, IsBinding: false } wish) return;
         Invariant.That(why != LockOutcome.Granted && !own.IsOver);
         wish.Withdrawn = why;
-        if (wish.IsGiven) Order(own, new LockOrder(LockOrderKind.Cancel, own.Number, own.Key), effects);
+        if (wish.IsSent) Order(own, new LockOrder(LockOrderKind.Cancel, own.Number, own.Key), effects);
         else Answer(own, why, effects);
     }
 
@@ -73,7 +73,7 @@ internal sealed class LockWishes(
         if (own is { IsSpace: true, Mode: not null }) effects.Raise(new LockspaceUsed(own.Taken.Name, IsOpen: false));
         var parent = own.Parent;
         locks.Remove(own);
-        SendFarewell(own, isClean, effects);
+        SendRelease(own, isClean, effects);
         DropIfUnneeded(parent, effects);
     }
 
@@ -101,8 +101,8 @@ internal sealed class LockWishes(
         else if (wish.Withdrawn is null)
         {
             // A conversion must wait for the master's answer, because its client must know which mode it holds.
-            if (wish.IsGiven && own.Mode is null) effects.After(LockWish.Grace, over with { IsAfterGrace = true });
-            Withdraw(own, wish.IsGiven ? LockOutcome.TimedOut : LockOutcome.Unavailable, effects);
+            if (wish.IsSent && own.Mode is null) effects.After(LockWish.Grace, over with { IsAfterGrace = true });
+            Withdraw(own, wish.IsSent ? LockOutcome.TimedOut : LockOutcome.Unavailable, effects);
         }
     }
 
@@ -139,8 +139,8 @@ internal sealed class LockWishes(
         foreach (var own in locks.All.ToArray())
         {
             own.Master = LockPlace.MasterOf(own.Key, view);
-            own.GiveWay();
-            GiveAgain(own, now, effects);
+            own.DemoteForViewChange();
+            Resend(own, now, effects);
         }
     }
 
@@ -151,21 +151,21 @@ internal sealed class LockWishes(
     public void Follow(string key, Instant now, Effects effects)
     {
         Invariant.That(delegated.Contains(key));
-        foreach (var own in locks.Of(key)) GiveAgain(own, now, effects);
+        foreach (var own in locks.Of(key)) Resend(own, now, effects);
     }
 
     /// <summary>Sends the waiting requests to a master that has just opened.</summary>
     public void OnMasterOpen(NodeId master, Instant now, Effects effects)
     {
         Invariant.That(masters.IsOpen(master));
-        GiveWaiting(locks.All.Where(own => own.Master == master), now, effects);
+        SendWaiting(locks.All.Where(own => own.Master == master), now, effects);
     }
 
     /// <summary>Sends those pending requests of the given locks that no master has yet.</summary>
-    public void GiveWaiting(IEnumerable<OwnLock> some, Instant now, Effects effects)
+    public void SendWaiting(IEnumerable<OwnLock> some, Instant now, Effects effects)
     {
-        var waiting = some.Where(own => own.Wish is { IsGiven: false });
-        foreach (var own in waiting.OrderBy(own => (own.Mode is null, own.Wish?.Turn))) Give(own, now, effects);
+        var waiting = some.Where(own => own.Wish is { IsSent: false });
+        foreach (var own in waiting.OrderBy(own => (own.Mode is null, own.Wish?.Turn))) SendToMaster(own, now, effects);
     }
 
     /// <summary>
@@ -175,11 +175,11 @@ internal sealed class LockWishes(
     {
         Invariant.That(!tenure.IsValid);
         foreach (var own in locks.All.ToArray())
-            if (own is not { Mode: null, Wish.IsGiven: false })
+            if (own is not { Mode: null, Wish.IsSent: false })
                 Drop(own, isClean: false, effects);
     }
 
-    public bool HasHad(ulong turn) => turn <= _turn;
+    public bool HasIssuedTurn(ulong turn) => turn <= _turn;
 
     /// <summary>Whether a decision from another node is a valid answer to what this node has asked of it.</summary>
     public bool Fits(NodeId master, LockNews news)
@@ -191,7 +191,7 @@ internal sealed class LockWishes(
             (LockOutcome.Wanted, _) => own.Mode is not null,
             (LockOutcome.Appointed, _) => own.Mode <= LockMode.ConcurrentRead,
             (LockOutcome.Dismissed or LockOutcome.Lost, _) => true,
-            (_, null or { IsGiven: false }) => false,
+            (_, null or { IsSent: false }) => false,
             (LockOutcome.Granted, var wish) => news.Token > own.Token
                 && (news.Delegated == "" || news.Delegated == own.Key)
                 && (news.Mode == wish.Mode || news.Mode == wish.Flags.AlternativeTo(wish.Mode))
@@ -261,11 +261,11 @@ internal sealed class LockWishes(
     /// Sends the release of a lock to its master. If the master is not open yet, the release carries the newest value,
     /// because the master might otherwise never learn of the lock and would mark the value stale.
     /// </summary>
-    private void SendFarewell(OwnLock own, bool isClean, Effects effects)
+    private void SendRelease(OwnLock own, bool isClean, Effects effects)
     {
         Invariant.That(own.IsOver);
         var leavesValue = own is { IsSpace: false, Wish.ChangesValue: true };
-        if (leavesValue && own.Wish is { IsGiven: false }) isClean = false;
+        if (leavesValue && own.Wish is { IsSent: false }) isClean = false;
         var isSpoilt = !isClean && own.Mode?.IsWriting() == true;
         if (isSpoilt || leavesValue) locks.Spoil(own);
         var newest = own.Master is { } master && !masters.IsOpen(master) && tenure.IsValid ? own.Newest : null;
@@ -277,22 +277,22 @@ internal sealed class LockWishes(
     private OwnLock? Unanswered(LockPatienceOver over) =>
         locks.Find(over.Number) is { } own && own.Wish?.Turn == over.Turn ? own : null;
 
-    private void GiveAgain(OwnLock own, Instant now, Effects effects)
+    private void Resend(OwnLock own, Instant now, Effects effects)
     {
         if (own.Wish is not { } wish) return;
         Invariant.That(!wish.IsBinding || wish.Withdrawn is null);
         wish.Pause(now);
         if (wish.Withdrawn is { } why) Answer(own, why, effects);
-        else Give(own, now, effects);
+        else SendToMaster(own, now, effects);
     }
 
     /// <summary>
     /// Sends a request to its master, or first asks the master to open, and sets the request's timer.
     /// </summary>
-    private void Give(OwnLock own, Instant now, Effects effects)
+    private void SendToMaster(OwnLock own, Instant now, Effects effects)
     {
         var wish = own.Wish;
-        Invariant.That(wish is { IsGiven: false });
+        Invariant.That(wish is { IsSent: false });
         if (own.Master is { } master && !masters.IsOpen(master) && !delegated.Contains(own.Key))
         {
             masters.Want(master, effects);

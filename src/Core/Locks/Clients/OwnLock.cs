@@ -114,9 +114,9 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant 
     /// lock keeps only the mode that is safe whatever the outcome was. It also keeps the value that the conversion was
     /// to write, until the next master has it.
     /// </summary>
-    public void GiveWay()
+    public void DemoteForViewChange()
     {
-        if (Mode is not { } mode || Wish is not { IsGiven: true } wish) return;
+        if (Mode is not { } mode || Wish is not { IsSent: true } wish) return;
         Invariant.That(mode.IsWriting() || !wish.ChangesValue || wish.IsBinding);
         if (mode.IsWriting()) Value = Value.After(wish.Value, wish.Flags, Token);
         if (wish.Mode.IsWithin(mode)) Demote(wish.Mode);

@@ -121,7 +121,7 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
 
         if (isAsk) Ask(name, claim ?? new LockClaim(id, order.Range), order, effects);
         else if (claim is not null) End(name, claim, order.Kind, effects);
-        if (decides && _names.ContainsKey(order.Name)) GoOn(name, effects);
+        if (decides && _names.ContainsKey(order.Name)) GrantWaiters(name, effects);
     }
 
     /// <summary>Accepts a name that its master has delegated with a grant, because no other node uses it.</summary>
@@ -186,7 +186,7 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
         name.Learn(returned.Value);
         Follow(returned.Last);
         var held = _delegations.End(returned.Name, effects);
-        GoOn(name, effects);
+        GrantWaiters(name, effects);
         foreach (var (node, order) in held) OnOrder(node, order, effects);
     }
 
@@ -256,7 +256,7 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
     /// <summary>
     /// Grants every waiting request that can now be granted, and notifies the holders that block the rest.
     /// </summary>
-    private void GoOn(MasteredLock name, Effects effects)
+    private void GrantWaiters(MasteredLock name, Effects effects)
     {
         Invariant.That(Decides(name.Name));
         while (name.Queue.GrantNext(NextToken()) is { } granted) _notices.ReportGranted(name, granted, effects);

@@ -43,7 +43,7 @@ internal struct BeatHistory
     }
 
     /// <summary>Starts the next interval. Called at each heartbeat of this node.</summary>
-    public void Pass() => _came <<= 2;
+    public void NextInterval() => _came <<= 2;
 
     public void ForgetLosses() => _came = Good._came;
 

@@ -58,7 +58,7 @@ internal sealed class DiskWatch(TimingOptions timing)
     /// <summary>
     /// Discounts a time for which this node itself was stalled, so that the disk is not blamed for it.
     /// </summary>
-    public void Excuse(TimeSpan late)
+    public void DiscountStall(TimeSpan late)
     {
         Invariant.That(late > TimeSpan.Zero);
         _askedAt += late;

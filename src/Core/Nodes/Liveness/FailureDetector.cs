@@ -112,7 +112,7 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
     /// Discounts a time for which this node was stalled, because the heartbeats sent meanwhile are still waiting to be
     /// read.
     /// </summary>
-    public void Excuse(TimeSpan late)
+    public void DiscountStall(TimeSpan late)
     {
         Invariant.That(late > TimeSpan.Zero);
         foreach (var peer in others) this[peer].LastHeard += late;
@@ -186,7 +186,7 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
     private void AwaitEvenPace(Instant now)
     {
         Invariant.That(Pace.IsUneven);
-        Pace.GoOn(now);
+        Pace.Advance(now);
         Processor.Heartbeat = Pace.Heartbeat;
         Lossy = NodeSet.Empty;
         foreach (var peer in others)

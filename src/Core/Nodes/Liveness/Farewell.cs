@@ -37,7 +37,7 @@ internal sealed class Farewell(TimingOptions timing)
     }
 
     /// <summary>Stops waiting for a peer that no longer hears this node, or has itself shut down.</summary>
-    public void Spare(NodeId peer, Instant now, Effects effects)
+    public void StopWaitingFor(NodeId peer, Instant now, Effects effects)
     {
         Invariant.That(HasBegun);
         _unaware -= peer;

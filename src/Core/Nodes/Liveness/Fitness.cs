@@ -28,15 +28,15 @@ internal sealed class Fitness(ulong configuration, TimingOptions timing)
     /// <returns>The time by which the other nodes must have applied it too.</returns>
     public Instant ApplyConfiguration(Instant now, ClusterConfiguration next)
     {
-        BearDifferences(now);
+        TolerateDifferences(now);
         configuration = SettingList.Of(next).Hash;
         timing = next.Timing;
-        BearDifferences(now);
+        TolerateDifferences(now);
         Invariant.That(_changingUntil > now);
         return _changingUntil;
     }
 
-    public void BearDifferences(Instant now)
+    public void TolerateDifferences(Instant now)
     {
         Invariant.That(timing.Token > TimeSpan.Zero);
         if (now + timing.TakeUp > _changingUntil) _changingUntil = now + timing.TakeUp;
@@ -53,7 +53,7 @@ internal sealed class Fitness(ulong configuration, TimingOptions timing)
         var wasFit = last.Incarnation == heartbeat.Incarnation;
         if (wasFit && heartbeat.Configuration != last.Configuration)
         {
-            BearDifferences(now);
+            TolerateDifferences(now);
             effects.Raise(new PeerReconfigured(from));
         }
 

@@ -96,7 +96,7 @@ public sealed class HeartbeatLiveness(
                 NoteSilence(input.Now, effects);
                 break;
             case PortClosed closed when _farewell.HasBegun:
-                if (_peers.IsFast) _farewell.Spare(closed.Node, input.Now, effects);
+                if (_peers.IsFast) _farewell.StopWaitingFor(closed.Node, input.Now, effects);
                 break;
             case PortClosed closed when Hears.Contains(closed.Node):
                 _peers[closed.Node].IsClosed = true;
@@ -136,7 +136,7 @@ public sealed class HeartbeatLiveness(
                 _farewell.Begin(input.Now, _others, new Connectivity(self, [.. _heard]), _incarnation, effects);
                 break;
             case DifferencesExpected:
-                _fitness.BearDifferences(input.Now);
+                _fitness.TolerateDifferences(input.Now);
                 break;
             case Reconfigured changed:
                 OnReconfigured(input.Now, changed.Next, effects);
@@ -202,7 +202,7 @@ public sealed class HeartbeatLiveness(
         if (!_others.Contains(from)) return;
         if (_farewell.HasBegun)
         {
-            if (!heartbeat.Hears.Contains(self)) _farewell.Spare(from, now, effects);
+            if (!heartbeat.Hears.Contains(self)) _farewell.StopWaitingFor(from, now, effects);
             return;
         }
 
@@ -283,8 +283,8 @@ public sealed class HeartbeatLiveness(
         // The timer is more than an interval late, so this node was stalled and its peers' heartbeats are still unread.
         if (late > _peers.Pace.Heartbeat)
         {
-            _peers.Excuse(late);
-            _disk.Excuse(late);
+            _peers.DiscountStall(late);
+            _disk.DiscountStall(late);
         }
 
         var said = _heard[self.Index];
@@ -352,7 +352,7 @@ public sealed class HeartbeatLiveness(
         if (!_others.Contains(from) || !_peers[from].IsHeard) return;
         if (_farewell.HasBegun)
         {
-            _farewell.Spare(from, now, effects);
+            _farewell.StopWaitingFor(from, now, effects);
             return;
         }
 

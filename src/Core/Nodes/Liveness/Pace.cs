@@ -40,7 +40,7 @@ internal sealed class Pace(TimingOptions timing)
     }
 
     /// <summary>Advances the change to the new token. Called at each heartbeat while <c>IsUneven</c> is true.</summary>
-    public void GoOn(Instant now)
+    public void Advance(Instant now)
     {
         Invariant.That(IsUneven && _switchAt < _evenAt);
         if (now >= _switchAt)

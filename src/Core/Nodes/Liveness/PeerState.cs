@@ -122,7 +122,7 @@ internal struct PeerState
         }
 
         if ((now - _heardSince).Ticks > token.Ticks * CalmTokens) _flaps = 0;
-        _beats.Pass();
+        _beats.NextInterval();
         if (_beats.Missed <= MissedToTrust) return false;
         // The first heartbeats lost to a partition say nothing about the link's quality. Counting them would exclude a
         // member as lossy at the start of a partition (a-node-that-reaches-both-partitions-is-not-fenced).

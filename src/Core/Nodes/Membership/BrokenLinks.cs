@@ -37,7 +37,7 @@ internal sealed class BrokenLinks
     /// <param name="contacts">
     /// Each node's contacts, by node index. Updated so that the ends of a link that may still heal count as in contact.
     /// </param>
-    public void See(
+    public void Update(
         Instant now, Connectivity connectivity, NodeSet members, NodeSet[] contacts, TimingOptions timing, Effects effects)
     {
         (_breaks, _earlier) = (_earlier, _breaks);

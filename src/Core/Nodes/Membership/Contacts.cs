@@ -73,12 +73,12 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     /// </summary>
     /// <param name="refused">The nodes that the owner refuses.</param>
     /// <param name="isSpent">Contact with a member was lost since the view was installed.</param>
-    public void See(Instant now, Connectivity connectivity, View? view, NodeSet refused, bool isSpent, Effects effects)
+    public void Update(Instant now, Connectivity connectivity, View? view, NodeSet refused, bool isSpent, Effects effects)
     {
         _heard = _nodes = connectivity.HeardBy(connectivity.Reachable) + self;
         _nodes.MakeRoomIn(ref _of);
         SlowDisks = view?.Level >= FeatureLevel.BadLinks ? connectivity.SlowDisks : NodeSet.Empty;
-        _precedence.See(_nodes, connectivity, view, IsNew(now, view, effects), SlowDisks, RankingVotes(view));
+        _precedence.Update(_nodes, connectivity, view, IsNew(now, view, effects), SlowDisks, RankingVotes(view));
         var own = _precedence.MembersWith(self);
         Members = _votes.Quorum is not null && WinsOutright(own) ? own : _precedence.Majority;
         var mayHaveQuorum = !Members.IsEmpty || WinsOutright(view?.Nodes ?? NodeSet.Empty);
@@ -316,7 +316,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         foreach (var node in _nodes & view.Nodes)
             if (_precedence.ViewOf(node) == view.Id)
                 members += node;
-        _broken.See(now, connectivity, members, _of, configuration.Timing, effects);
+        _broken.Update(now, connectivity, members, _of, configuration.Timing, effects);
         HasGoneMember = !_heard.Contains(view.Nodes);
         HasLostMember = members != view.Nodes || !_broken.GivenUp.IsEmpty;
         Invariant.That(HasLostMember || !HasGoneMember, Members, _nodes, _heard);

@@ -274,7 +274,7 @@ public sealed class Membership : IMembership, IDescribed, IInspected
 
     private bool OnConnectivityChanged(ConnectivityChanged changed)
     {
-        _state.See(changed.Connectivity);
+        _state.UpdateConnectivity(changed.Connectivity);
         foreach (var peer in changed.Connectivity.Reachable - _state.Self)
             _promise.Note(ViewId.FromPacked(changed.Connectivity.Said[peer.Index].Beacon).Epoch);
         return true;

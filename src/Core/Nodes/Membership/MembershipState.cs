@@ -110,7 +110,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// <inheritdoc cref="IsOutdated"/>
     public void Outdate() => IsOutdated |= View is not null;
 
-    public void See(Connectivity connectivity)
+    public void UpdateConnectivity(Connectivity connectivity)
     {
         Invariant.That(connectivity.Self == self, connectivity.Self, self);
         Invariant.That(
@@ -124,7 +124,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         Connectivity = hasOthers ? connectivity.Among(Configured - early) : connectivity;
         IsSpent |= View is { } view && !Connectivity.Reachable.Contains(view.Nodes);
         _unreached -= Connectivity.Reachable;
-        Refusals.See(Connectivity);
+        Refusals.UpdateConnectivity(Connectivity);
         if (_next is not null) ApplyTimeouts();
     }
 
@@ -139,7 +139,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     {
         Invariant.That(!dismissed.Nodes.Contains(self), dismissed.Nodes, self);
         _dismissed = dismissed.Nodes;
-        if (_withRemotes is { } connectivity) See(connectivity);
+        if (_withRemotes is { } connectivity) UpdateConnectivity(connectivity);
     }
 
     public void Apply(ClusterConfiguration next)
@@ -154,7 +154,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         _members = next.MemberNodes;
         Votes.ApplyConfiguration(next);
         Refusals.MakeRoomFor(_members);
-        if (_withRemotes is { } seen) See(seen);
+        if (_withRemotes is { } seen) UpdateConnectivity(seen);
         else ApplyTimeouts();
     }
 
@@ -240,7 +240,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         if (Connectivity is { } connectivity)
         {
             Contacts.DueVotes = Votes.DueIn(connectivity);
-            Contacts.See(now, connectivity, View, Refused, IsSpent, effects);
+            Contacts.Update(now, connectivity, View, Refused, IsSpent, effects);
         }
 
         var group = Contacts.OwnGroup(out isLeftOver);

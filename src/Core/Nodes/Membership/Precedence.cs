@@ -16,7 +16,7 @@ internal sealed class Precedence(NodeSet configured)
 
     /// <summary>Recomputes the order from a connectivity snapshot.</summary>
     /// <param name="isNew">True if the view is so recent that members that have not installed it are about to.</param>
-    public void See(NodeSet nodes, Connectivity connectivity, View? view, bool isNew, NodeSet slow, Majorities votes)
+    public void Update(NodeSet nodes, Connectivity connectivity, View? view, bool isNew, NodeSet slow, Majorities votes)
     {
         Invariant.That(nodes.Contains(connectivity.Self), nodes, connectivity.Self);
         nodes.MakeRoomIn(ref _places);

@@ -55,7 +55,7 @@ internal sealed class Refusals(NodeSet configured, TimeSpan first)
     /// refuses, so its silence proved nothing. Otherwise the time to join after a failed fencing would pass unused
     /// (a-kept-out-node-with-most-votes-joins-after-a-failed-fencing).
     /// </summary>
-    public void See(Connectivity connectivity)
+    public void UpdateConnectivity(Connectivity connectivity)
     {
         foreach (var peer in connectivity.Reachable - connectivity.Self)
             if (connectivity.Said[peer.Index].Refuses.Contains(connectivity.Self)) _refusing += peer;

@@ -92,7 +92,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
                 foreach (var late in _awaited.Take(MaxWarnings))
                     effects.Raise(new LeaveHeldUp(OneLine($"waits no longer for {NameOf(late)}")));
                 _awaited.Clear();
-                GoOn(effects);
+                AdvanceIfFinished(effects);
                 break;
             case QuorumDecided decided:
                 if (decided.View.Id != _view?.Id) OnView(decided.View, effects);
@@ -174,7 +174,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
 
     private void Remove(Watcher watcher, Effects effects)
     {
-        if (_watchers.Remove(watcher) && _awaited.Remove(watcher)) GoOn(effects);
+        if (_watchers.Remove(watcher) && _awaited.Remove(watcher)) AdvanceIfFinished(effects);
         Invariant.That(!_awaited.Contains(watcher));
     }
 
@@ -184,7 +184,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
         Invariant.That(_timeout is not null);
         if (veto == "" || _current.Step != LeaveStep.Validate)
         {
-            GoOn(effects);
+            AdvanceIfFinished(effects);
             return;
         }
 
@@ -201,7 +201,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
         if (step == LeaveStep.Validate || !_lacksQuorum) _awaited.UnionWith(_watchers.Keys);
         foreach (var warning in Warnings) effects.Raise(new LeaveHeldUp(warning));
         if (_awaited.Count > 0) Supervise(effects);
-        else GoOn(effects);
+        else AdvanceIfFinished(effects);
     }
 
     private void Supervise(Effects effects)
@@ -211,7 +211,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
         effects.After(new TimeSpan(Math.Min(ticks, LongestStep.Ticks)), new LeaveStepOverdue(_current.Number));
     }
 
-    private void GoOn(Effects effects)
+    private void AdvanceIfFinished(Effects effects)
     {
         Invariant.That(_current.Step is LeaveStep.Validate or LeaveStep.Start);
         if (_awaited.Count > 0) return;

@@ -19,7 +19,7 @@ internal sealed class Cleanup(ClusterState state, ActionGraph graph, StepTable t
         {
             foreach (var node in state.Nodes)
                 if (node.Failures.Count > 0 || ParameterChanges.RecordsFailure(instance, node))
-                    Forgive(instance, node);
+                    ClearFailures(instance, node);
             if (!instance.IsOrphan || instance.EnclosingClone?.Clone?.IsUnique == false || !instance.IsManaged)
                 continue;
             foreach (var node in state.Nodes)
@@ -64,7 +64,7 @@ internal sealed class Cleanup(ClusterState state, ActionGraph graph, StepTable t
     /// <summary>
     /// Plans to clear a fail count if the failures have expired, a monitor has changed, or the resource was deleted.
     /// </summary>
-    private void Forgive(Instance instance, Node node)
+    private void ClearFailures(Instance instance, Node node)
     {
         Invariant.That(instance.IsPrimitive);
         if (!IsReachable(node) || instance.IsBlocked || state.Options.Maintenance) return;

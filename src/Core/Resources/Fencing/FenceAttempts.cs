@@ -129,10 +129,10 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
             var attempt = _attempts[target.Index];
             if (attempt is { IsExecuting: true } && !off.View.Contains(attempt.Executor))
                 End(now, attempt, FenceOutcome.Unknown, "the executing node was lost", effects);
-            else if (attempt is { IsExecuting: false } && !IsToGo(target))
+            else if (attempt is { IsExecuting: false } && !NeedsFencing(target))
                 _attempts[target.Index] = null;
 
-            if (_attempts[target.Index] is null && IsToGo(target)) Begin(now, target, effects);
+            if (_attempts[target.Index] is null && NeedsFencing(target)) Begin(now, target, effects);
         }
 
         Report(effects);
@@ -232,7 +232,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         });
     }
 
-    private bool IsToGo(NodeId target)
+    private bool NeedsFencing(NodeId target)
     {
         var isWanted = off.IsInCharge && (Wanted.Contains(target) || OrderFor(target) is not null);
         var isRemoved = Removed.Contains(target) && off.View?.Coordinator == off.Self && !off.View.Contains(target);
@@ -258,7 +258,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
 
     private void Begin(Instant now, NodeId target, Effects effects)
     {
-        Invariant.That(_attempts[target.Index] is null && IsToGo(target));
+        Invariant.That(_attempts[target.Index] is null && NeedsFencing(target));
         var attempt = new FenceAttempt(target, NextId()) { Draw = FenceAttempt.DrawAt(now, off.Self) };
         _attempts[target.Index] = attempt;
         var delay = attempt.NextDelay(configuration.LevelsOf(target), off.Self);
@@ -274,7 +274,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     private void Execute(Instant now, FenceAttempt attempt, Effects effects)
     {
         Invariant.That(_attempts[attempt.Target.Index] == attempt && !attempt.IsExecuting);
-        if (off.View is not { } view || !IsToGo(attempt.Target))
+        if (off.View is not { } view || !NeedsFencing(attempt.Target))
         {
             _attempts[attempt.Target.Index] = null;
             Report(effects);

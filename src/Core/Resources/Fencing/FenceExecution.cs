@@ -332,13 +332,13 @@ internal sealed class FenceExecution(
         /// Whether the try continues in a new view: the coordinator is still waiting for it, and the same incarnation
         /// is still lost.
         /// </summary>
-        public bool GoesOnIn(View view, Instant now) =>
+        public bool ContinuesIn(View view, Instant now) =>
             view.Level >= FeatureLevel.AbsenceReports && view.Coordinator == coordinator
             && now - since < Level?.AttemptTimeout
             && !view.Contains(Order.Target) && view.LastLifeOf(Order.Target) == Order.Life;
 
         public bool IsStillOrdered(OffKnowledge off, Instant now) =>
-            off is { IsQuorate: true, View: { } view } && (view.Id == View || GoesOnIn(view, now));
+            off is { IsQuorate: true, View: { } view } && (view.Id == View || ContinuesIn(view, now));
 
         public PowerCall CallOf(long id, FencingDevice device, PowerAction action) =>
             new(id, device, Order.Target, action, device.Timeout) { SharesLevel = Level?.IsSharedBy(device) == true };

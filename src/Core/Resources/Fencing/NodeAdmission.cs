@@ -90,7 +90,7 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
     {
         // Report even before the first view: the first resource report must show the admission state, or the
         // coordinator stops a resource to move it here.
-        if (off.View is null) Tell(effects);
+        if (off.View is null) ReportVerdict(effects);
         if (off.View is not { } view) return;
         var isShared = view.Level >= FeatureLevel.Admission;
         if (view.Id != _sent.View)
@@ -106,7 +106,7 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
             effects.After(off.Configuration.Timing.Patience, new AdmissionOverdue());
         }
 
-        Tell(effects);
+        ReportVerdict(effects);
         var stage = _told.IsAdmitted && !_lacksStorage ? NodeStage.Admitted : NodeStage.Voter;
         var isArmed = _own is { IsReady: true } && !_isStored;
         var cutting = execution.Cutting & view.Nodes;
@@ -146,7 +146,7 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
             ?? new MajorityRule(cluster.Nodes).IsQuorate(_holders & members));
     }
 
-    private void Tell(Effects effects)
+    private void ReportVerdict(Effects effects)
     {
         if (Judge() is var verdict && verdict != _told) effects.Raise(_told = verdict);
     }

@@ -269,7 +269,7 @@ public sealed class Executor : IInstantiation, IDescribed
         Invariant.That(_resources.Count == next.Resources.Count);
         _watch.ForgetDeleted(effects);
         _reconciler.OnReconfigured(effects);
-        for (var i = 0; i < _resources.Count; i++) _watch.GoOn(_resources[i], effects);
+        for (var i = 0; i < _resources.Count; i++) _watch.Advance(_resources[i], effects);
     }
 
     private void OnReply(Instant now, LocalResource resource, AgentReply reply, Effects effects)
@@ -292,10 +292,10 @@ public sealed class Executor : IInstantiation, IDescribed
     {
         _reconciler.TryAdopt(resource, effects);
         _stops.Advance(effects);
-        _reconciler.GoOn(resource, effects);
-        _notices.GoOn(resource, effects);
+        _reconciler.Advance(resource, effects);
+        _notices.Advance(resource, effects);
         _orders.OnCallEnded(resource, effects);
-        _watch.GoOn(resource, effects);
+        _watch.Advance(resource, effects);
     }
 
     private void OnCareChanged(CareChanged care, Effects effects)
@@ -324,7 +324,7 @@ public sealed class Executor : IInstantiation, IDescribed
     {
         if (_resources.Find(forget.Resource) is not { } resource) return;
         resource.CleanUp();
-        if (resource.IsGone) _reconciler.GoOn(resource, effects);
+        if (resource.IsGone) _reconciler.Advance(resource, effects);
         _watch.ForgetEvidence(resource);
         var isDown = resource.State is ResourceState.Stopped or ResourceState.Failed or ResourceState.StopFailed;
         if (resource.CallId == 0 && (isDown || (forget.LooksAlways && resource.State.IsRunning())))

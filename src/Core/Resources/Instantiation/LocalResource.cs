@@ -13,7 +13,7 @@ namespace Ocf.Resources;
 internal sealed class LocalResource(Resource definition, NodeId self, int number, bool isUnprobed, Func<long> date)
 {
     private long _lastCall;
-    private bool _hasOtherWatch;
+    private bool _hasChangedWatch;
 
     // The state may be wrong, so the resource is probed as soon as its agent is free.
     private bool _isDoubted;
@@ -242,7 +242,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         var last = Definition;
         Invariant.That(next.Id == last.Id);
         _isDoubted |= IsOrphan || (IsUnprobed && !isNowUnprobed) || next.IsPromotable != last.IsPromotable;
-        _hasOtherWatch |= (next.Monitor, next.MonitorTimeout) != (last.Monitor, last.MonitorTimeout)
+        _hasChangedWatch |= (next.Monitor, next.MonitorTimeout) != (last.Monitor, last.MonitorTimeout)
             || !next.Watch.IsSameAs(last.Watch) || IsUnprobed != isNowUnprobed;
         var mayHaveRole = Instance.IsPromotable && State != ResourceState.Stopped;
         _lastPromotable = mayHaveRole && !next.IsPromotable ? Instance : null;
@@ -364,9 +364,9 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     /// </summary>
     public void ApplyChangedWatch(Effects effects)
     {
-        if (!_hasOtherWatch || CallId != 0) return;
+        if (!_hasChangedWatch || CallId != 0) return;
         Invariant.That(!State.IsChanging());
-        _hasOtherWatch = false;
+        _hasChangedWatch = false;
         Monitors.Reconfigure(Definition);
         LastChange = _lastCall + 1; // What the machine has watched so far may be another process or file.
         Health?.Reconfigure(Definition);

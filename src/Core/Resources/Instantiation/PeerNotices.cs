@@ -13,14 +13,14 @@ internal sealed class PeerNotices(LocalResources resources, AgentCalls calls)
     {
         Invariant.That(order.Action == AgentAction.Notify);
         resource.QueueNotice(order);
-        GoOn(resource, effects);
+        Advance(resource, effects);
     }
 
     /// <summary>
     /// Delivers or acknowledges the queued notification. Also called after each agent call, whether that was the
     /// notification or a call that had to end first.
     /// </summary>
-    public void GoOn(LocalResource resource, Effects effects)
+    public void Advance(LocalResource resource, Effects effects)
     {
         if (resource is not { Notice: { } notice, CallId: 0 }) return;
         Invariant.That(!resource.State.IsChanging());

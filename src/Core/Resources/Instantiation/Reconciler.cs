@@ -25,7 +25,7 @@ internal sealed class Reconciler(LocalResources resources, AgentCalls calls)
     }
 
     /// <summary>Called whenever the agent of the resource may have become free.</summary>
-    public void GoOn(LocalResource resource, Effects effects)
+    public void Advance(LocalResource resource, Effects effects)
     {
         if (ApplyDefinition(resource, effects)) calls.Probe(resource, effects);
         if (resource.Successor is { State: ResourceState.Unknown, CallId: 0, IsGone: false } successor)

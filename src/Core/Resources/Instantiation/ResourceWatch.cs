@@ -83,7 +83,7 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
     /// <summary>
     /// Reports changes of health, and handles the failure or the monitors that were waiting for the agent.
     /// </summary>
-    public void GoOn(LocalResource resource, Effects effects)
+    public void Advance(LocalResource resource, Effects effects)
     {
         Invariant.That(resource.Health is not null || !resource.State.IsRunning());
         if (resource.IsOrphan) return;
@@ -138,7 +138,7 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
                 break;
         }
 
-        GoOn(resource, effects);
+        Advance(resource, effects);
     }
 
     /// <summary>
@@ -151,7 +151,7 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
         if (ended.Call < resource.LastChange || !resource.State.IsRunning() || !resource.Definition.Watch.IsPassive
             || !resources.IsWatched(resource.Definition.Index)) return;
         Notice(now, new FailureNoticed(resource.Definition.Index, ended.Reason), effects);
-        GoOn(resource, effects);
+        Advance(resource, effects);
     }
 
     /// <summary>
@@ -176,7 +176,7 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
         var leaves = report.Health == ResourceHealth.FailedHere;
         if (report.Health > ResourceHealth.Degraded)
             Notice(now, new FailureNoticed(resource.Definition.Index, reason, report.Evidence, leaves), effects);
-        GoOn(resource, effects);
+        Advance(resource, effects);
         return HealthOutcome.Accepted;
     }
 

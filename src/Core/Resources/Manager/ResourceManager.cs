@@ -302,7 +302,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
             case NodesDismissed:
                 if (input.Event is ConnectivityChanged seen) _coordinator.Degraded?.OnHeard(seen.Connectivity, effects);
                 if (_coordinator.Missing.Step(input, effects)) _coordinator.InvalidatePlan();
-                if (_coordinator.Missing.Count()) _coordinator.InvalidatePlan();
+                if (_coordinator.Missing.UpdateMissed()) _coordinator.InvalidatePlan();
                 break;
             case NodeReport or ResourceReport or MemberReport or MemberReportWanted or AskAgainDue or HeldTooLong:
             case ActionsRevoked or OrphanReport or ConfinedNodes or WitnessClaimants or ProbesBegun:
@@ -465,7 +465,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
         if (_view.IsQuorate && !wasQuorate) _coordinator.Missing.AwaitRemoteNodes(now, effects);
         _coordinator.Departure.OnQuorumDecided(effects);
         _quorumLoss.OnQuorumDecided(effects);
-        _coordinator.Missing.Count();
+        _coordinator.Missing.UpdateMissed();
         _commands.Forward(effects);
         _coordinator.InvalidatePlan();
     }

@@ -112,7 +112,7 @@ internal sealed class ScheduledPlan
     /// Advances the schedule after one resource has changed on one node. Returns false if the change was not planned,
     /// or all steps are done; a new plan is then needed.
     /// </summary>
-    public bool TryGoOn(int resource, NodeId node, in ResourceStatus before, in ResourceStatus now)
+    public bool TryAdvance(int resource, NodeId node, in ResourceStatus before, in ResourceStatus now)
     {
         Invariant.That(_situation.Reported.Contains(node));
         if (!TryFollow(resource, node, before, now)) return false;
@@ -131,7 +131,7 @@ internal sealed class ScheduledPlan
     /// Advances the schedule in a dry run, in which all sent actions succeed together. Returns false if a new plan is
     /// needed.
     /// </summary>
-    public bool TryGoOn(PlannedAction[] done)
+    public bool TryAdvance(PlannedAction[] done)
     {
         foreach (var (resource, node, action) in done)
         {

@@ -91,7 +91,7 @@ internal sealed class StepsAhead(SchedulerModel model)
     {
         if ((before.FailCount, before.Ban) != (now.FailCount, now.Ban) || now.IsOutdated) return false;
         if (before.HasOverdueScore != now.HasOverdueScore) return false;
-        if (Lead(before.State, now.State) is not { } action || !Contain(action, resource, node)) return false;
+        if (ActionBetween(before.State, now.State) is not { } action || !Contain(action, resource, node)) return false;
         if (now.State.IsChanging()) return true;
         _open[(int)action, resource] -= node;
         Tally(action, change: -1);
@@ -175,7 +175,7 @@ internal sealed class StepsAhead(SchedulerModel model)
     private bool IsOpen(in Step step) => step.Resource >= 0 && Contain(step.Action, step.Resource, step.Node);
 
     /// <summary>The action that leads from one state to the other, or has begun to; null if there is none.</summary>
-    private static AgentAction? Lead(ResourceState before, ResourceState now) => (before, now) switch
+    private static AgentAction? ActionBetween(ResourceState before, ResourceState now) => (before, now) switch
     {
         (ResourceState.Unknown, ResourceState.Stopped) => AgentAction.Monitor,
         (ResourceState.Stopped, ResourceState.Starting) => AgentAction.Start,

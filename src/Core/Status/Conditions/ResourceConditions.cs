@@ -85,7 +85,7 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
     /// does not run on the lost node.
     /// </summary>
     private bool HasReplaced(ResourceSummary resource, NodeSummary node) =>
-        snapshot.Details.IsQuorate && !node.IsMember && resource.Rivals.Any();
+        snapshot.Details.IsQuorate && !node.IsMember && resource.CompetingInstances.Any();
 
     private static InstanceSummary? InstanceOf(ResourceSummary resource, NodeSummary node) =>
         resource.Instances.Where(each => each.Node == node.Name).Cast<InstanceSummary?>().FirstOrDefault();

@@ -80,7 +80,7 @@ public sealed partial record PreviewCommand(
         var kind = OperatorActionKind.Of(Action);
         if ((Node == "" ? Host.Stack.Context.Self : cluster.FindNode(Node)) is not { } node)
             return Previewed.Refusal($"there is no node '{Node}'");
-        string[] subjects = CommandSubjects.Takes(kind, Subject, cluster) ? [Subject]
+        string[] subjects = CommandSubjects.Accepts(kind, Subject, cluster) ? [Subject]
             : Action == OperatorAction.Move || kind.IsSwitchover ? []
             : [.. CommandSubjects.InstancesOf(kind, Subject, cluster)];
         if (subjects is []) return Previewed.Refusal(CommandSubjects.WhyNotFound(kind, Subject, cluster));
@@ -90,7 +90,7 @@ public sealed partial record PreviewCommand(
                 ? Manager.Foresee(kind, node, subject)?.Select(step => PreviewStep.Of(step, cluster))
                 : null);
         var run = DryRun.OfCommand(now, Manager.Decisions, Action, node, subjects);
-        var parts = Describe(run, subjects.All(each => IsSoAlready(now, node, each)));
+        var parts = Describe(run, subjects.All(each => ChangesNothing(now, node, each)));
         return [parts[0] with { Objection = ObjectionTo(now, node, subjects[0]) ?? "" }, .. parts[1..]];
     }
 
@@ -105,7 +105,7 @@ public sealed partial record PreviewCommand(
         var run = check.Foresee(node);
         return Previewed.Of(
             run.Steps, Consequences.Of(run, HeldOn).Concat(check.LossOf(node)).Concat(check.SlotsLostTo(node)),
-            check.IsSoAlready(node));
+            check.IsAlreadyPrimary(node));
     }
 
     private string? ObjectionTo(Situation now, NodeId node, string subject) => Action switch
@@ -120,7 +120,7 @@ public sealed partial record PreviewCommand(
         _ => null,
     };
 
-    private bool IsSoAlready(Situation now, NodeId node, string subject)
+    private bool ChangesNothing(Situation now, NodeId node, string subject)
     {
         var kind = OperatorActionKind.Of(Action);
         var before = Manager.Decisions;
@@ -155,15 +155,15 @@ public sealed partial record PreviewAttribute(
         if (cluster.FindNode(name.Owner) is null) return Previewed.Refusal("there is no such node");
         var present = Host.Stack.Of<IAttributes>().All;
         var supposed = present with { Changes = [.. present.Changes, new AttributeValue(name, Value)] };
-        return Describe(Manager.Foresee(cluster, supposed, Host.Date, toStop: []), cluster, cluster, IsSoAlready(name));
+        return Describe(Manager.Foresee(cluster, supposed, Host.Date, toStop: []), cluster, cluster, ChangesNothing(name));
     }
 
-    private bool IsSoAlready(AttributeName name) => Value == Host.Stack.Of<IAttributes>().All.Changes
+    private bool ChangesNothing(AttributeName name) => Value == Host.Stack.Of<IAttributes>().All.Changes
         .Where(each => each.Name == name).Select(each => each.Value).LastOrDefault();
 
     private Previewed[] OfTicket(string ticket, ClusterConfiguration cluster)
     {
-        var isSoAlready = IsSoAlready(AttributeName.Ticket(ticket));
+        var isSoAlready = ChangesNothing(AttributeName.Ticket(ticket));
         var isArbitrated = cluster.FindArbitrated(ticket) is not null;
         if (!isArbitrated && (isSoAlready || Value is not null) && cluster.Tickets.All(each => each.Ticket != ticket))
             return Previewed.Refusal($"no constraint of the cluster names the ticket '{ticket}'");

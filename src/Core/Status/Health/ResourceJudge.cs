@@ -128,7 +128,7 @@ internal sealed class ResourceJudge(StatusTold status, HealthFacts facts)
     {
         // Release 0.1.0 names neither agents nor clones.
         var isCounted = target is not null || resource is { InClone: null, Agent: not "" };
-        if (isCounted && resource.Rivals.Count() > Math.Max(1, target?.Promoted ?? 1))
+        if (isCounted && resource.CompetingInstances.Count() > Math.Max(1, target?.Promoted ?? 1))
             return Fault(resource, MultiplyActive.Of(resource.Id));
         return OfPrimary(resource, target);
     }

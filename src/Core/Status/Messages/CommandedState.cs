@@ -16,7 +16,7 @@ internal sealed class CommandedState
     private readonly StatusTold _status;
     private readonly OperatorAction _action;
     private readonly NodeSummary _node;
-    private readonly ResourceSummary[] _meant;
+    private readonly ResourceSummary[] _affectedResources;
 
     public CommandedState(StatusTold status, OrderGiven command)
     {
@@ -24,7 +24,7 @@ internal sealed class CommandedState
         _status = status;
         _action = command.Action;
         _node = status.Nodes.FirstOrDefault(each => NodeName.Same(each.Name, name));
-        _meant =
+        _affectedResources =
         [
             .. status.Resources.Where(each => command.Subject == ""
                 ? _node.IsStandby && each.MayBeOn(_node.Name)
@@ -53,9 +53,9 @@ internal sealed class CommandedState
         or OperatorAction.Restart or OperatorAction.Ban or OperatorAction.Manage or OperatorAction.Standby
         or OperatorAction.Unstandby or OperatorAction.Lock or OperatorAction.Unmaintenance;
 
-    private string? Obstacle => Array.Find(_meant, each => each.Obstacle != "")?.Obstacle;
+    private string? Obstacle => Array.Find(_affectedResources, each => each.Obstacle != "")?.Obstacle;
 
-    private string? LeftAlone => Array.Find(_meant, IsLeftAlone) is { } left
+    private string? LeftAlone => Array.Find(_affectedResources, IsLeftAlone) is { } left
         ? $"{left.Id} is left as it is while it is unmanaged, in maintenance, or fencing is disarmed"
         : null;
 
@@ -69,15 +69,15 @@ internal sealed class CommandedState
         OperatorAction.Unstandby when _node.IsStandby => $"{_node.Name} is locked; run: ocf node unlock {_node.Name}",
         OperatorAction.Unmaintenance when _node.IsInMaintenance =>
             "the whole cluster is in maintenance mode, or has fencing disarmed",
-        OperatorAction.Enable when _meant is [var first, ..] && Array.TrueForAll(_meant, each => each.IsDisabled) =>
+        OperatorAction.Enable when _affectedResources is [var first, ..] && Array.TrueForAll(_affectedResources, each => each.IsDisabled) =>
             $"{first.Id} stays disabled with its group, or with a member of that; see 'ocf why {first.Id}'",
-        OperatorAction.Manage when Array.Find(_meant, IsUnmanagedEverywhere) is { } left =>
+        OperatorAction.Manage when Array.Find(_affectedResources, IsUnmanagedEverywhere) is { } left =>
             $"{left.Id} stays unmanaged while it or the cluster is in maintenance, or fencing is disarmed",
         _ => null,
     };
 
     private string? StillActive =>
-        (from resource in _meant
+        (from resource in _affectedResources
          from instance in resource.Instances
          where instance.IsActive != false
          where _action == OperatorAction.Disable
@@ -86,14 +86,14 @@ internal sealed class CommandedState
          select $"{resource.Id} has not stopped on {instance.Node}").FirstOrDefault();
 
     private bool LacksStart => _action is OperatorAction.Enable or OperatorAction.Restart
-        && (Obstacle ?? LeftAlone) is not null && Array.Exists(_meant, each => !each.IsDisabled && !each.RunsOn.Any());
+        && (Obstacle ?? LeftAlone) is not null && Array.Exists(_affectedResources, each => !each.IsDisabled && !each.RunsOn.Any());
 
     /// <summary>
     /// Whether a disabled group may not have stopped. Such a group has an obstacle only while it may still run, for
     /// example on a lost node.
     /// </summary>
     private bool LacksStop => _action == OperatorAction.Disable && Obstacle is not null
-        && _status.Resources.Where(each => each.Group == _meant[0].Group).All(each => each.IsDisabled);
+        && _status.Resources.Where(each => each.Group == _affectedResources[0].Group).All(each => each.IsDisabled);
 
     private bool IsLeftAlone(ResourceSummary resource) => _action switch
     {

@@ -148,7 +148,7 @@ public sealed partial record ResourceSummary(
     /// The instances that count when checking whether too many are active: the promoted ones of an anonymous clone, and
     /// otherwise the running ones.
     /// </summary>
-    internal IEnumerable<InstanceSummary> Rivals => Instances.Where(
+    internal IEnumerable<InstanceSummary> CompetingInstances => Instances.Where(
         each => InClone is { IsUnique: false } ? each.State == ResourceState.Promoted : each.State.IsRunning());
 
     /// <summary>Whether the id is its own, or that of its group, unique clone or bundle.</summary>

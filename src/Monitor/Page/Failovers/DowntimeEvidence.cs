@@ -26,7 +26,7 @@ internal sealed class DowntimeEvidence(Snapshot snapshot, bool wasBlind)
         var now = snapshot.TakenAt;
         // A group that gains a member is incomplete for a while, but has lost nothing.
         if (service.IsMigrating || service.Members.Length > last.Service.Members.Length) return null;
-        var orders = OrdersFor(service, source, last.At - Precision);
+        var orders = ActionsFor(service, source, last.At - Precision);
         var stop = Array.Find(orders, IsStop);
         if (service.Nodes.Intersect(last.Service.Nodes).Any())
         {
@@ -41,7 +41,7 @@ internal sealed class DowntimeEvidence(Snapshot snapshot, bool wasBlind)
             return wasBlind ? Unobserved(last, loss) : new Downtime(service.Id, source, loss, heard, now);
         }
         else if (service.Nodes is not []
-            && OrdersFor(service, source, last.Since - Precision).Any(each => each.Action == "migrate_to"))
+            && ActionsFor(service, source, last.Since - Precision).Any(each => each.Action == "migrate_to"))
         {
             return null;
         }
@@ -71,7 +71,7 @@ internal sealed class DowntimeEvidence(Snapshot snapshot, bool wasBlind)
         if (NodeHistory.WasFenced(snapshot, source, downtime.From.UtcTicks, latest.UtcTicks))
             return $"{source} was fenced";
         // If the downtime began unobserved, a stop need not be its cause: it may only have cleaned up afterwards.
-        return downtime.DiscoveredAt is not null ? "" : OrdersFor(service, source, downtime.From - 2 * Precision)
+        return downtime.DiscoveredAt is not null ? "" : ActionsFor(service, source, downtime.From - 2 * Precision)
             .FirstOrDefault(each => IsStop(each) && TimeOf(each) <= latest)?.Reason ?? "";
     }
 
@@ -84,7 +84,7 @@ internal sealed class DowntimeEvidence(Snapshot snapshot, bool wasBlind)
         };
     }
 
-    private ActionSummary[] OrdersFor(Service service, string node, DateTimeOffset since) =>
+    private ActionSummary[] ActionsFor(Service service, string node, DateTimeOffset since) =>
     [
         .. service.Members.SelectMany(member => _actions[member.Id])
             .Where(each => each.Node == node && TimeOf(each) >= since).OrderBy(each => each.At),

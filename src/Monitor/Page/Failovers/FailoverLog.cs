@@ -13,7 +13,7 @@ internal sealed class FailoverLog
     /// <summary>
     /// Downtimes belong to one failover only if they begin within this time, even if that failover is still open.
     /// </summary>
-    private static readonly TimeSpan Together = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan GroupingWindow = TimeSpan.FromSeconds(30);
 
     /// <summary>
     /// How long a node that resumes after a freeze may take to learn from heartbeats that its view is outdated.
@@ -98,7 +98,7 @@ internal sealed class FailoverLog
 
     private void Add(Downtime downtime)
     {
-        if (_failovers is [var (_, latest), ..] && (downtime.From - latest[0].From).Duration() <= Together
+        if (_failovers is [var (_, latest), ..] && (downtime.From - latest[0].From).Duration() <= GroupingWindow
             && latest.Exists(each => each.IsOpen || each.Until >= downtime.From)
             && !latest.Exists(each => each.Service == downtime.Service))
         {

@@ -21,18 +21,18 @@ internal static class SurvivalSection
         Html yes = $"""<li class="sign ok"><b>Yes, if {which} fails:</b> all that runs now would run again.</li>""";
         Html more = $"""
             <li data-key="more"><details><summary>{Count(outages.Length - ShownEntries, "more risk")}</summary>
-            <ul>{Html.Each(outages.Skip(ShownEntries), No)}</ul></details></li>
+            <ul>{Html.Each(outages.Skip(ShownEntries), RenderOutage)}</ul></details></li>
             """;
         return $"""
             <section id="survival"><h2>Would we survive the next failure?</h2><ul>
-            {Html.Each(outages.Take(ShownEntries), No)}{Html.If(outages.Length > ShownEntries, more)}
+            {Html.Each(outages.Take(ShownEntries), RenderOutage)}{Html.If(outages.Length > ShownEntries, more)}
             {Html.Each(unknown, same => Unknown($"Unknown for {Some(same)}", same.Key))}
             {Html.If(nodes.Count == 0, Unknown("Unknown", "this node is no member"))}
             {Html.If(spare.Length > 0, yes)}</ul></section>
             """;
     }
 
-    private static Html No(IGrouping<(string Loss, string Reason, string Remedy), string> same) => $"""
+    private static Html RenderOutage(IGrouping<(string Loss, string Reason, string Remedy), string> same) => $"""
         <li class="sign warning"><b>Not if {AnyOf([.. same])} fails:</b> {same.Key.Loss}.
         <p>Cause: {same.Key.Reason}.</p><p class="quiet">Remedy: {same.Key.Remedy}.</p></li>
         """;

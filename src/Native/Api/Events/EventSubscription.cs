@@ -12,7 +12,7 @@ internal sealed class EventSubscription(
     Session session, bool ownsSession, IEventSource source, Action<nint>? callback, nint context)
     : SessionHandle(session)
 {
-    private static readonly ConcurrentDictionary<nint, (Arena Memory, TaskCompletionSource Done)> Given = [];
+    private static readonly ConcurrentDictionary<nint, (Arena Memory, TaskCompletionSource Done)> Outstanding = [];
 
     private readonly Mailbox _pending = new();
     private readonly Lock _delivering = new();
@@ -26,7 +26,7 @@ internal sealed class EventSubscription(
 
     public static void Complete(nint given)
     {
-        ServiceArguments.Check(Given.TryRemove(given, out var held), "this is no event, or it is already done");
+        ServiceArguments.Check(Outstanding.TryRemove(given, out var held), "this is no event, or it is already done");
         held.Memory.Dispose();
         held.Done.SetResult();
     }
@@ -54,7 +54,7 @@ internal sealed class EventSubscription(
         await foreach (var next in Source.ReadAsync(Stopped))
         {
             var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-            _pending.Post(() => Give(next, done));
+            _pending.Post(() => PrepareEvent(next, done));
             Notify();
             await done.Task.WaitAsync(Stopped).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (!done.Task.IsCompleted) return;
@@ -83,11 +83,11 @@ internal sealed class EventSubscription(
         ? _taken
         : throw new TimeoutException($"no event within {milliseconds} ms");
 
-    private void Give(TopicEvent next, TaskCompletionSource done)
+    private void PrepareEvent(TopicEvent next, TaskCompletionSource done)
     {
         var arena = new Arena();
         _taken = CEvent.Write(next, Id, context, arena);
-        Given[_taken] = (arena, done);
+        Outstanding[_taken] = (arena, done);
     }
 
     private void Notify()

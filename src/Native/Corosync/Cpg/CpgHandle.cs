@@ -69,7 +69,7 @@ internal sealed class CpgHandle : CorosyncHandle
 
         Await(() => member.HasJoined || member.IsOver);
         if (!member.HasJoined) throw new CsException(CsError.Access, $"this process may not join '{group}'");
-        new Thread(() => StandIn(member)) { IsBackground = true, Name = "libcpg" }.Start();
+        new Thread(() => PumpInBackground(member)) { IsBackground = true, Name = "libcpg" }.Start();
         DlmDaemon.OnJoined(this, group);
     }
 
@@ -144,7 +144,7 @@ internal sealed class CpgHandle : CorosyncHandle
             : throw new CsException(CsError.NotExist, "the handle is in no group");
     }
 
-    private void StandIn(CpgMember member)
+    private void PumpInBackground(CpgMember member)
     {
         for (var (seen, pause) = (member.Answers, BusyMilliseconds); Current == member;)
         {

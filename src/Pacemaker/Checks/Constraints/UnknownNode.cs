@@ -16,6 +16,6 @@ internal static class UnknownNode
                 yield return Finding.Error(
                     place,
                     $"there is no node '{place.Value}', so the constraint has no effect",
-                    files.Meant(place.Value, known) ?? $"name one of {string.Join(", ", known)}");
+                    files.SuggestionFor(place.Value, known) ?? $"name one of {string.Join(", ", known)}");
     }
 }

@@ -16,6 +16,6 @@ internal static class UnknownResource
         .Select((reference, count) => Finding.Error(
             reference,
             $"there is no resource '{reference.Value}', so the constraint has no effect",
-            (count < MaxSuggestions ? files.Meant(reference.Value, files.Names) : null)
+            (count < MaxSuggestions ? files.SuggestionFor(reference.Value, files.Names) : null)
             ?? "name a resource that exists, or delete the constraint"));
 }

@@ -5,7 +5,7 @@ namespace Ocf.Pacemaker;
 /// <summary>Finds options with an invalid value, for which Pacemaker uses the default instead.</summary>
 internal static class InvalidValue
 {
-    private const string Truth = "true false yes no on off y n 1 0";
+    private const string BooleanValues = "true false yes no on off y n 1 0";
     private const string Roles = "started stopped promoted unpromoted master slave";
 
     private static readonly (string Name, string Values)[] Known =
@@ -19,10 +19,10 @@ internal static class InvalidValue
         ("multiple-active", "block stop_only stop_start stop_unexpected"),
         ("requires", "nothing quorum fencing unfencing"),
         .. "stonith-enabled symmetric-cluster maintenance-mode stop-all-resources startup-fencing concurrent-fencing"
-            .Split(' ').Select(name => (name, Truth)),
+            .Split(' ').Select(name => (name, BooleanValues)),
         .. "start-failure-is-fatal enable-startup-probes shutdown-lock is-managed maintenance allow-migrate interleave"
-            .Split(' ').Select(name => (name, Truth)),
-        .. "notify ordered globally-unique promotable critical".Split(' ').Select(name => (name, Truth)),
+            .Split(' ').Select(name => (name, BooleanValues)),
+        .. "notify ordered globally-unique promotable critical".Split(' ').Select(name => (name, BooleanValues)),
     ];
 
     public static Check Check { get; } = new("invalid-value", Find);
@@ -39,5 +39,5 @@ internal static class InvalidValue
         select Finding.Error(
             pair.Attribute("value") ?? pair.FirstAttribute ?? throw new InvalidOperationException(),
             $"{name} cannot be '{value}', so it keeps its default",
-            files.Meant(value, known.Values.Split(' ')) ?? $"use one of {known.Values.Replace(" ", ", ")}");
+            files.SuggestionFor(value, known.Values.Split(' ')) ?? $"use one of {known.Values.Replace(" ", ", ")}");
 }

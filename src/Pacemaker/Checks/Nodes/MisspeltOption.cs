@@ -41,7 +41,7 @@ internal static class MisspeltOption
             .Concat(defaults.Concat(own).Select(each => (each, Resource))))
         {
             var name = ClusterFiles.Text(pair, "name");
-            if (!known.Contains(name) && files.Meant(name, known) is { } question)
+            if (!known.Contains(name) && files.SuggestionFor(name, known) is { } question)
                 yield return Finding.Error(
                     pair.Attribute("name") ?? pair.FirstAttribute ?? throw new InvalidOperationException(),
                     $"there is no option '{name}', so it has no effect",

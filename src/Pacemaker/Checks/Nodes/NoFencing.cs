@@ -16,7 +16,7 @@ internal static class NoFencing
             yield return Finding.Warning(
                 files.Option("stonith-enabled") ?? files.Whole,
                 "fencing is off: after a cut link both sides may write to the same data",
-                $"configure a fence device, and set {files.Spelt("stonith-enabled")}=true");
+                $"configure a fence device, and set {files.OptionNameInFile("stonith-enabled")}=true");
         else if (!files.FenceDevices.Any() && files.Option("stonith-watchdog-timeout") is null)
             yield return Finding.Error(
                 Place(files),

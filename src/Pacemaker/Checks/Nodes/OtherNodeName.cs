@@ -17,6 +17,6 @@ internal static class OtherNodeName
                 yield return corosync.Warning(
                     node.Line,
                     $"the cluster has no node '{name}'; it knows {string.Join(", ", known)}",
-                    files.Meant(name, known) ?? "use the same names in both files");
+                    files.SuggestionFor(name, known) ?? "use the same names in both files");
     }
 }

@@ -18,6 +18,6 @@ internal static class UnknownFencedNode
                     yield return Finding.Warning(
                         device,
                         $"'{ClusterFiles.IdOf(device)}' is to fence '{host}', which is no node of this cluster",
-                        files.Meant(host, known) ?? "take it out of pcmk_host_list and pcmk_host_map");
+                        files.SuggestionFor(host, known) ?? "take it out of pcmk_host_list and pcmk_host_map");
     }
 }

@@ -14,5 +14,5 @@ internal static class FenceWithoutFencing
             operation,
             $"a failed {ClusterFiles.Text(operation, "name")} of '{
                 ClusterFiles.IdOf(resource)}' is to fence its node, but fencing is off",
-            $"set {files.Spelt("stonith-enabled")}=true, or another on-fail");
+            $"set {files.OptionNameInFile("stonith-enabled")}=true, or another on-fail");
 }

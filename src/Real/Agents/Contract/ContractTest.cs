@@ -43,7 +43,7 @@ public static class ContractTest
             {
                 if (trial.HasRoles) await PromotionRules.RunAsync(trial, first);
                 await InterruptionRules.RunAsync(trial, first);
-                await CompanyRule.RunAsync(trial, first, resource.Other);
+                await CoexistenceRule.RunAsync(trial, first, resource.Other);
             }
 
             await ParameterRules.RunAsync(trial, first);

@@ -16,7 +16,7 @@ internal sealed class ClusterLines(ITruth truth)
 
     private readonly Dictionary<(string Topic, ulong Number), EventTold> _events = [];
 
-    public static bool AreIn(string topic) => Schemas.ContainsKey(topic);
+    public static bool IsClusterTopic(string topic) => Schemas.ContainsKey(topic);
 
     public bool Has(string topic, ulong number) => _events.ContainsKey((topic, number));
 

@@ -45,7 +45,7 @@ internal sealed class EventOrder(IProgramTruth truth) : ClientChecker<EventOrder
             case UseTopic { Act: TopicAct.Acknowledge, Number: { } number } use when done is not null:
                 _cursors[(use.Topic, use.Cursor)] = Math.Max(number, client.Least);
                 return null;
-            case ReadEvents read when what is EventsTold told && ClusterLines.AreIn(read.Topic):
+            case ReadEvents read when what is EventsTold told && ClusterLines.IsClusterTopic(read.Topic):
                 return _cluster.Judge(read, told);
             case ReadEvents read when what is EventsTold told:
                 var (topic, after, _) = read.Places.ElementAt(told.Place);

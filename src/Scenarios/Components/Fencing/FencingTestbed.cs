@@ -27,7 +27,7 @@ public static class FencingTestbed
         "nothing is fenced or stopped without need",
         "A node was fenced that was well, or was fenced over and over, or a resource that was well was stopped. Look "
         + "for a stale decision.",
-        static truth => truth is IServiceTruth exact ? new Thrifty(exact) : null)
+        static truth => truth is IServiceTruth exact ? new NeedlessFencingChecker(exact) : null)
     {
         Exemptions =
         [

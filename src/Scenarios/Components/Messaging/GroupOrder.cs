@@ -15,7 +15,7 @@ internal sealed class GroupOrder(IExactTruth truth) : IChecker
     private readonly string[] _names = new string[truth.Cluster.Nodes.Count];
 
     // By the incarnations of a receiver and a sender: the number of the last delivered message.
-    private readonly Dictionary<(string Hearer, NodeId Sender, ulong Incarnation), ulong> _heard = [];
+    private readonly Dictionary<(string Hearer, NodeId Sender, ulong Incarnation), ulong> _lastDelivered = [];
 
     // A cache of recently formatted items, indexed by sender and number. It is allocated on first use, because most
     // runs have no groups, and a short run allocates little else.
@@ -40,7 +40,7 @@ internal sealed class GroupOrder(IExactTruth truth) : IChecker
                     foreach (var item in sent.Items)
                     {
                         var level = item.IsSafe ? GroupLevel.Safe : GroupLevel.Agreed;
-                        var (name, content) = WordsFor(item);
+                        var (name, content) = Format(item);
                         _judge.Add(new GroupSentEntry(_names[node.Index], name, level, content));
                     }
 
@@ -49,7 +49,7 @@ internal sealed class GroupOrder(IExactTruth truth) : IChecker
                     IsExercised = true;
                     if (Receive(_names[node.Index], told.Item) is { } again) return again;
                     if (told.IsEnding) _judge.Add(new GroupEndingEntry(_names[node.Index]));
-                    var words = WordsFor(told.Item);
+                    var words = Format(told.Item);
                     _judge.Add(new GroupDeliveredEntry(_names[node.Index], words.Name, words.Content));
                     break;
             }
@@ -62,8 +62,8 @@ internal sealed class GroupOrder(IExactTruth truth) : IChecker
     {
         if (item.Kind is not (GroupItemKind.Said or GroupItemKind.Replied)) return null;
         var key = (hearer, item.From.Node, item.From.Life);
-        var last = _heard.GetValueOrDefault(key);
-        _heard[key] = item.Number;
+        var last = _lastDelivered.GetValueOrDefault(key);
+        _lastDelivered[key] = item.Number;
         return item.Number > last
             ? null
             : $"{hearer} is told message {item.Number} of {NameOf(item.From.Node, item.From.Life)}, and has heard up "
@@ -90,7 +90,7 @@ internal sealed class GroupOrder(IExactTruth truth) : IChecker
     /// Formats an item for the judge. The text is cached, because every node reports the same item and formatting costs
     /// more than judging.
     /// </summary>
-    private (string Name, string Content) WordsFor(GroupItem item)
+    private (string Name, string Content) Format(GroupItem item)
     {
         ref var known = ref Recent[(item.Number * 8 + item.From.Node.Index) % (ulong)Recent.Length];
         if (known.Item != item)

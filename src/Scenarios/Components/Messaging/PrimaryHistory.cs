@@ -76,16 +76,16 @@ internal sealed class PrimaryHistory(IExactTruth truth)
         }
 
         var voters = truth.Cluster.MemberNodes;
-        if (known == 0 && !(hasSameNodes && AreMost(nodes == voters ? nodes : intact, voters))) return false;
+        if (known == 0 && !(hasSameNodes && IsMajority(nodes == voters ? nodes : intact, voters))) return false;
         return (_tried.GetValueOrDefault(group) ?? [])
-            .TrueForAll(tried => tried.Number < known || AreMost(intact | remembering, tried.Nodes));
+            .TrueForAll(tried => tried.Number < known || IsMajority(intact | remembering, tried.Nodes));
     }
 
     /// <summary>
     /// Returns whether <c>some</c> is a majority of <c>all</c>; the lowest node breaks a tie. This does not use Core's
     /// rule, because that rule is under test.
     /// </summary>
-    private static bool AreMost(NodeSet some, NodeSet all) =>
+    private static bool IsMajority(NodeSet some, NodeSet all) =>
         2 * (some & all).Count + (some.Contains(all.Lowest) ? 1 : 0) > all.Count;
 
     private int DiskOf(NodeId node) =>

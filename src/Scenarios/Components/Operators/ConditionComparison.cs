@@ -95,7 +95,7 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth f
         var scope = new Scope(truth, LoopNode: default);
         return fact.Make(arguments, "") switch
         {
-            TruthNode holds => holds.Holds(scope),
+            BooleanNode holds => holds.Holds(scope),
             NumberNode number => (object?)number.Value(scope) ?? number.Bounds(scope),
             NodesNode nodes => (object?)nodes.Value(scope) ?? nodes.Bounds(scope),
             var other => throw new InvariantViolation($"{fact.Name} makes a {other.GetType().Name}"),

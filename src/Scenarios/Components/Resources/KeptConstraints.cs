@@ -35,7 +35,7 @@ internal sealed class KeptConstraints(IServiceTruth truth) : IChecker
         {
             var own = new InRole(begun.Resource, begun.Action is AgentAction.Promote or AgentAction.Demote);
             var why = begun.Action is AgentAction.Stop or AgentAction.Demote
-                ? FindUser(begun) ?? FindPrimary(begun) ?? FindSilence(begun)
+                ? FindUser(begun) ?? FindPrimary(begun) ?? FindMissingNotification(begun)
                 : FindMissing(begun, own) ?? FindRival(begun, own) ?? FindBan(begun) ?? FindShortage(begun);
             if (why is not null)
                 return $"{_newest.NameOf(begun.Node)} gets the {begun.Action.Word()} of "
@@ -49,7 +49,7 @@ internal sealed class KeptConstraints(IServiceTruth truth) : IChecker
     /// Reports an action that a node began by itself without notifying the agent. The coordinator's notifications are
     /// checked by <c>missed_news</c>.
     /// </summary>
-    private static string? FindSilence(BegunAction begun) =>
+    private static string? FindMissingNotification(BegunAction begun) =>
         begun is { IsUnannounced: true, Order.At: 0 } ? "its agent was not notified of that" : null;
 
     private string? FindMissing(BegunAction begun, InRole own)

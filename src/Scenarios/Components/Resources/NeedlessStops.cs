@@ -106,7 +106,7 @@ internal sealed class NeedlessStops(IServiceTruth truth, StopCauses causes)
         && truth.Resource(group.Members[group.StartedMembers - 1].Index) is { PresentOn.IsEmpty: true } known
         && !known.Intervals.Any(each => truth.Exemptions.Settling.IsRecent(each.Until));
 
-    private bool HasAnythingChanged() => causes.IsStirred || truth.Exemptions.Settling.IsRecent(causes.ChangedAt);
+    private bool HasAnythingChanged() => causes.MayCauseMove || truth.Exemptions.Settling.IsRecent(causes.ChangedAt);
 
     private bool HasHadToMove(ResourceGroup group) => causes.MayHaveMoved(group)
         || !causes.Of(group).Places.Those(node => causes.HasReason(group, node)).IsEmpty;

@@ -40,8 +40,8 @@ internal sealed class VoteAgreement(IProgramTruth truth) : ClientChecker<VoteAgr
                 _cast.Add((client.Id, ballot.Number, ballot.Phase, ballot.Vote));
                 return null;
             case VoteTaken taken:
-                if (client.Taken == taken) return $"has voted twice in one phase of proposal {taken.Number}";
-                client.Taken = taken;
+                if (client.AcceptedVote == taken) return $"has voted twice in one phase of proposal {taken.Number}";
+                client.AcceptedVote = taken;
                 return null;
             case VoteAsked asked:
                 return Judge(client, asked);
@@ -121,7 +121,7 @@ internal sealed class VoteAgreement(IProgramTruth truth) : ClientChecker<VoteAgr
             var isRight = isCast
                 ? _cast.Contains((voter.Id, phase.Number, phase.Phase, vote))
                 : vote == (proposal.ApprovesByDefault ? Vote.Approve : Vote.Reject);
-            if (!isRight || (voter.Id == client.Id && isCast != (client.Taken == phase)))
+            if (!isRight || (voter.Id == client.Id && isCast != (client.AcceptedVote == phase)))
                 return $"is told a vote of voter {voter.Id} on proposal {phase.Number} that this voter has not given";
         }
 
@@ -151,6 +151,6 @@ internal sealed class VoteAgreement(IProgramTruth truth) : ClientChecker<VoteAgr
 
         public string State { get; set; } = "";
 
-        public VoteTaken? Taken { get; set; }
+        public VoteTaken? AcceptedVote { get; set; }
     }
 }

@@ -11,7 +11,7 @@ internal sealed class ConfiguredRecovery(ITruth truth)
     // Recovery may take three waits: for the next monitor, for an action that hangs, and for a retry that hangs too.
     private const int Waits = 3;
 
-    private long _patientUntil;
+    private long _graceDeadline;
 
     /// <summary>
     /// Returns what is still missing, ignoring groups that have time left. A stop that times out this late gets its
@@ -21,8 +21,8 @@ internal sealed class ConfiguredRecovery(ITruth truth)
     public string? FindOverdue(TimeSpan waited, Func<IEnumerable<ResourceGroup>, string?> findMissing)
     {
         var missing = findMissing(truth.Cluster.Groups.Where(group => !HasTimeLeft(group, waited)).ToList());
-        if (missing is null) _patientUntil = truth.Now + TimeSpan.TicksPerMinute;
-        return truth.Now < _patientUntil ? null : missing;
+        if (missing is null) _graceDeadline = truth.Now + TimeSpan.TicksPerMinute;
+        return truth.Now < _graceDeadline ? null : missing;
     }
 
     /// <summary>

@@ -13,7 +13,7 @@ internal sealed class NodeCauses(IServiceTruth truth)
     /// <summary>
     /// After its last symptom, a node counts as degraded for this multiple of <c>sick-node-handover</c>.
     /// </summary>
-    private const int Convalescence = 11;
+    private const int DegradedHandoverFactor = 11;
 
     private static readonly TimeSpan UnsteadyFor = TimeSpan.FromHours(1);
 
@@ -103,7 +103,7 @@ internal sealed class NodeCauses(IServiceTruth truth)
         _present.Set(present);
         _lost.Set((truth.Cluster.AllNodes - present) | unhealthy);
         var handover = truth.Cluster.Properties.SickNodeHandover;
-        _degraded.Set(handover > TimeSpan.Zero ? unhealthy : NodeSet.Empty, Convalescence * handover);
+        _degraded.Set(handover > TimeSpan.Zero ? unhealthy : NodeSet.Empty, DegradedHandoverFactor * handover);
     }
 
     /// <summary>

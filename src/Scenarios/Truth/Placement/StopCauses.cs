@@ -28,7 +28,7 @@ internal sealed class StopCauses(IServiceTruth truth)
     public NodeCauses Nodes { get; } = new(truth);
 
     /// <summary>Whether anything has happened that a scheduler may answer with a move.</summary>
-    public bool IsStirred => Nodes.HasChanged || _setAt.Values.Any(_settling.IsRecent)
+    public bool MayCauseMove => Nodes.HasChanged || _setAt.Values.Any(_settling.IsRecent)
         || truth.Cluster.Groups.Any(each => IsChanged(each) || Of(each).HasUnknownDate);
 
     /// <summary>
@@ -73,7 +73,7 @@ internal sealed class StopCauses(IServiceTruth truth)
 
     /// <summary>Whether all resources may leave the node, because of its failures.</summary>
     public bool IsShunned(NodeId node) => (Nodes.Degraded | Nodes.Lagging).Contains(node) || CallsForFencing(node)
-        || (Nodes.Unsteady.Contains(node) && IsStirred)
+        || (Nodes.Unsteady.Contains(node) && MayCauseMove)
         || truth.Cluster.Resources.Any(each => each.OnFail.Has(OnFail.Standby) && HasFailed(each, node));
 
     public bool HasReason(ResourceGroup group, NodeId node) => HasOwnReason(group, node) || HasRival(group, node);

@@ -224,7 +224,7 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
             if (_nodes.Length == 1) continue;
             yield return new($"stop-{name}", $"{title} cannot be stopped")
             {
-                Lasting = [.. service.Lasts.Select(each => Fail(each, node, "action: stop")), $"standby: {node}"],
+                Lasting = [.. service.LastMembers.Select(each => Fail(each, node, "action: stop")), $"standby: {node}"],
                 Applies = runs,
             };
         }
@@ -240,7 +240,7 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
     private IEnumerable<(string Name, string Title, string Node, Func<IFacts, bool> Runs)> PlacesOf(
         RehearsedService service)
     {
-        var last = service.Lasts.First().Id;
+        var last = service.LastMembers.First().Id;
         return service.IsReplicated
             ? _nodes.Select(node => (
                 $"{service.Id}-{NameOf(node)}", $"{service.Id} on {NameOf(node)}", NameOf(node),
@@ -297,7 +297,7 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
     }
 
     private static NodeSet ActiveOn(RehearsedService service, IFacts facts) =>
-        service.Lasts.Aggregate(NodeSet.Empty, (all, each) => all | facts.ActiveOn(each.Index));
+        service.LastMembers.Aggregate(NodeSet.Empty, (all, each) => all | facts.ActiveOn(each.Index));
 
     private static string Quote(string text) => $"'{text.Replace("'", "''")}'";
 

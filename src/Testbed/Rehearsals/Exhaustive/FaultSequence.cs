@@ -26,10 +26,10 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
     /// </summary>
     private static readonly TimeSpan Tick = new(1);
 
-    private static readonly TimeSpan Glance = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
     private readonly RunObserver _observer = new(space.Cluster.Services);
-    private readonly Moments _moments = new(space.IsFull);
+    private readonly TransitionDetector _moments = new(space.IsFull);
     private readonly List<(SearchedFault Fault, string When)> _struck = [];
     private readonly List<LoggedStep> _steps = [];
     private readonly HashSet<RehearsedService> _lost = [];
@@ -194,7 +194,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
         Run.Do(verb, lasts, () => _lastChange = Stage.Now);
     }
 
-    private void AwaitCalm() => Stage.After(Glance, () =>
+    private void AwaitCalm() => Stage.After(PollInterval, () =>
     {
         _overAt = Stage.Now;
         // Stop at a fence loop: it never ends, and the rest of the run would reveal nothing more about the
@@ -215,7 +215,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
         if (_repairs == 0 && Lacks(ServicesTestbed.ServedDuringFaults)) return false;
         if (now - _lastNews >= waits.Busy) return true;
         if (World.Nodes.Any(node => node.IsBooting || (node.IsHealthy && node.Agents.IsMoving))) return false;
-        var isPending = !(_repairs > 0 ? Undone() : Wanted).All(_observer.IsUp)
+        var isPending = !(_repairs > 0 ? ExpectedAfterRepair() : Wanted).All(_observer.IsUp)
             || space.Cluster.Cluster.Resources.Any(each => !World.Truth.Resource(each.Index).Unnoticed.IsEmpty);
         // Use the longest wait before concluding that a command is needed: a hung device call may outlast the repair.
         if (isPending && _repairs > 0 && _steps.TrueForAll(each => each.Undo is null)
@@ -230,7 +230,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
 
     private bool Lacks(Promise invariant) => Stage is SimStage stage && stage.Lacks(invariant);
 
-    private IEnumerable<RehearsedService> Undone() =>
+    private IEnumerable<RehearsedService> ExpectedAfterRepair() =>
         _steps.Exists(each => each.Undo is not null) ? Wanted : space.Cluster.Running;
 
     /// <summary>Takes the next action once the cluster is calm: injects the next fault, or repairs.</summary>
@@ -285,8 +285,8 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
             Do(new PowerOn(NodeSelector.Of(dark)), $"power-on: {List(dark)}");
         if (all.Those(node => Stage.Acts.HasBooted(node) && !facts.IsUp(node)) is { IsEmpty: false } dead)
             Do(
-                new Restart(NodeSelector.Of(dead), SpanDistribution.Zero) { JoinTimeout = Glance },
-                $"restart: {{node: {List(dead)}, down-for: 0s, join-timeout: {TimeText.Write(Glance)}}}");
+                new Restart(NodeSelector.Of(dead), SpanDistribution.Zero) { JoinTimeout = PollInterval },
+                $"restart: {{node: {List(dead)}, down-for: 0s, join-timeout: {TimeText.Write(PollInterval)}}}");
     }
 
     private string List(NodeSet nodes) => $"[{string.Join(", ", nodes.Select(Stage.Cluster.NameOf))}]";

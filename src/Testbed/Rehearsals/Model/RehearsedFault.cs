@@ -44,7 +44,7 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
 
     public bool IsDeath => Name == "death";
 
-    public IEnumerable<Resource> TargetsIn(RehearsedService service) => IsDeath ? service.Victims : service.Lasts;
+    public IEnumerable<Resource> TargetsIn(RehearsedService service) => IsDeath ? service.Victims : service.LastMembers;
 
     public bool StrikesNode => Verb.Contains(Home, StringComparison.Ordinal);
 

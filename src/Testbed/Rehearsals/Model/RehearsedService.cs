@@ -21,7 +21,7 @@ internal sealed class RehearsedService(int index, ClientService service)
     public IEnumerable<Resource> Addresses => service.Addresses.SelectMany(address => address.Members);
 
     /// <summary>The last enabled member of each replica.</summary>
-    public IEnumerable<Resource> Lasts => Groups.Select(group => group.Members[group.StartedMembers - 1]);
+    public IEnumerable<Resource> LastMembers => Groups.Select(group => group.Members[group.StartedMembers - 1]);
 
     /// <summary>
     /// The member of each replica that the rehearsal kills: the one whose death takes longest to notice.
@@ -41,7 +41,7 @@ internal sealed class RehearsedService(int index, ClientService service)
     public bool UsesDlm => service.UsesDlm;
 
     /// <summary>The scenario condition that holds while the service is up.</summary>
-    public string IsUp => $"served({Lasts.First().Id})";
+    public string IsUp => $"served({LastMembers.First().Id})";
 
     private ResourceGroup First => Groups[0];
 

@@ -35,7 +35,7 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
     /// <summary>
     /// Returns the ids of the resources that a rule attracts to the clone's primary, without banning other nodes.
     /// </summary>
-    public IEnumerable<string> DrawnTo(Resource clone) => cluster.Locations
+    public IEnumerable<string> AttractedTo(Resource clone) => cluster.Locations
         .Where(each => NamesIn(each).Contains(ScoreName(clone)))
         .SelectMany(each => each.Resources, (each, id) => (id, each.Rules)).GroupBy(each => each.id, each => each.Rules)
         .Where(same => same.All(rules => rules.All(rule => rule.Score >= 0))).Select(same => same.Key);

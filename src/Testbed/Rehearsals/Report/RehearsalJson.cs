@@ -34,9 +34,9 @@ internal static class RehearsalJson
             json.WriteString("fault", row.Fault.Name);
             Figures(json, row);
             if (row.HasTrouble) json.WriteBoolean("accepted", report.IsAccepted(row));
-            if (row.Shown?.Broken is { } broken) json.WriteString("broken", broken.Promise.Id);
+            if (row.WorstOutage?.Broken is { } broken) json.WriteString("broken", broken.Promise.Id);
             if (row.IdleSeeds is not []) json.WriteString("neverRanSeeds", string.Join(',', row.IdleSeeds));
-            json.WriteNumber("worstSeed", row.Shown?.Seed ?? rehearsal.Seeds.All().First());
+            json.WriteNumber("worstSeed", row.WorstOutage?.Seed ?? rehearsal.Seeds.All().First());
             if (advice.TryGetValue(row, out var given)) Write(json, given);
         });
         json.WriteNumber("randomRuns", rehearsal.Swarm.Runs);

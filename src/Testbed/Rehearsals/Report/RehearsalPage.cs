@@ -111,7 +111,7 @@ internal sealed class RehearsalPage(
             <span class="quiet">{Rehearsal.Word(row.Basis)}</span>
             """;
         var uncharted = charts.ContainsKey(row) ? "" : " Only the worst rows have a chart.";
-        var run = row.Shown is { } shown ? $"The worst run has seed {shown.Seed}.{uncharted}" : "";
+        var run = row.WorstOutage is { } shown ? $"The worst run has seed {shown.Seed}.{uncharted}" : "";
         // Put the id inside the details element: a browser opens the details around a link's target, but not the target
         // itself.
         page.WriteLine($"""

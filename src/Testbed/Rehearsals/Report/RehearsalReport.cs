@@ -75,7 +75,7 @@ internal sealed class RehearsalReport
     /// <summary>The rows with their worst runs, with those that most deserve a timeline first.</summary>
     public IEnumerable<(RehearsalRow Row, Outage Worst)> Ranked =>
         from row in Rehearsal.Rows
-        from worst in new[] { row.Shown }.OfType<Outage>()
+        from worst in new[] { row.WorstOutage }.OfType<Outage>()
         orderby Leading.Contains(row.Service) descending, Fails(row) descending, worst.Severity descending
         select (row, worst);
 

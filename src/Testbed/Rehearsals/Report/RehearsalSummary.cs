@@ -72,10 +72,10 @@ internal sealed class RehearsalSummary(RehearsalReport report, Terminal terminal
 
     private IEnumerable<RehearsalRow> WorstFirst(IEnumerable<RehearsalRow> rows) =>
         rows.OrderByDescending(report.Fails).ThenByDescending(row => row.HasTrouble)
-            .ThenByDescending(row => row.Shown?.Broken is not null).ThenByDescending(row => row.Lost > 0)
+            .ThenByDescending(row => row.WorstOutage?.Broken is not null).ThenByDescending(row => row.Lost > 0)
             .ThenByDescending(row => row.Lost > 0 ? TimeSpan.Zero : row.Worst);
 
-    private static string When(RehearsalRow row) => row.Shown is null ? "" : $" when {row.Title}";
+    private static string When(RehearsalRow row) => row.WorstOutage is null ? "" : $" when {row.Title}";
 
     /// <summary>
     /// Lists the most important fixes. The doctor's remedies appear only if the rehearsal has none, because the doctor
@@ -134,7 +134,7 @@ internal sealed class RehearsalSummary(RehearsalReport report, Terminal terminal
     ];
 
     private static Harm HarmOf(RehearsalRow row) =>
-        row.Shown?.Broken is not null ? Harm.DataLoss : row.HasTrouble ? Harm.Outage : Harm.Slowness;
+        row.WorstOutage?.Broken is not null ? Harm.DataLoss : row.HasTrouble ? Harm.Outage : Harm.Slowness;
 
     private static string EffectOf(Advice advice)
     {

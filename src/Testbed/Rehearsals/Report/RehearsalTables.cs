@@ -51,7 +51,7 @@ internal static class RehearsalTables
             row.Service.Id, row.Fault.Name, OutcomeOf(row), report.IsAccepted(row) ? "true" : "false", Cell(row.Runs),
             Cell(row.Lost), hasDowntime ? JUnitDocument.Seconds(row.Median) : "",
             hasDowntime && row.Lost == 0 ? JUnitDocument.Seconds(row.Worst) : "",
-            row.Shown is { } worst ? Cell(worst.Seed) : "",
+            row.WorstOutage is { } worst ? Cell(worst.Seed) : "",
         ];
     }
 

@@ -115,7 +115,7 @@ internal sealed class ReportSections(RehearsalReport report)
     /// <summary>Describes the effect of a change on the service that fares worst.</summary>
     private static string Effect(IGrouping<string, Advice> same)
     {
-        var worst = same.OrderBy(each => (each.Before.Shown?.Severity, each.After?.Worst)).Last();
+        var worst = same.OrderBy(each => (each.Before.WorstOutage?.Severity, each.After?.Worst)).Last();
         return worst.After is { } after
             ? $"Tried when {worst.Before.Title}: {worst.Before.Result} before, {after.Result} after (at worst)."
             : $"When {worst.Before.Title}: {worst.Before.Result}.";

@@ -48,7 +48,7 @@ public sealed class DiskWatchTests
     {
         Ask();
         _now += TimeSpan.FromSeconds(9);
-        _disk.Excuse(TimeSpan.FromSeconds(8.9));
+        _disk.DiscountStall(TimeSpan.FromSeconds(8.9));
         Assert.False(_disk.TryAsk(_now));
         Assert.False(_disk.IsSlow);
     }

@@ -194,7 +194,7 @@ public sealed class ContactsTests
                 said.Beacon == 0 && view.IncarnationOf(new NodeId((byte)node)) == said.Incarnation
                     ? said with { Beacon = view.Id.Packed }
                     : said);
-        contacts.See(now, picture, view, picture.Said[picture.Self.Index].Refuses, isSpent, new Effects());
+        contacts.Update(now, picture, view, picture.Said[picture.Self.Index].Refuses, isSpent, new Effects());
         return contacts.OwnGroup(out _);
     }
 

@@ -68,6 +68,6 @@ public sealed class BacklogTests
         var (resource, node, _) = plan.Actions[0];
         table.Do(plan.Actions[0]);
         var now = table.Situation.Table[node, resource];
-        Assert.True(plan.Scheduled?.TryGoOn(resource, node, now with { State = ResourceState.Starting }, now));
+        Assert.True(plan.Scheduled?.TryAdvance(resource, node, now with { State = ResourceState.Starting }, now));
     }
 }

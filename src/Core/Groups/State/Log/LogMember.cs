@@ -162,7 +162,7 @@ internal sealed class LogMember(
     {
         if (View is null) return;
         if (Leading is not null) Leading.OnRuleChanged(effects);
-        else if (Leader is null && View.Coordinator == self) TryName(View, effects);
+        else if (Leader is null && View.Coordinator == self) TryChooseLeader(View, effects);
     }
 
     public void OnEstablished(ElectorateEstablished established, Effects effects)
@@ -211,7 +211,7 @@ internal sealed class LogMember(
         _reports[from.Index] = report;
         if (View.Coordinator == self && Leader is null)
         {
-            TryName(View, effects);
+            TryChooseLeader(View, effects);
             return;
         }
 
@@ -317,7 +317,7 @@ internal sealed class LogMember(
     /// <summary>
     /// Names the member with the most up-to-date log as the leader, once enough members have reported.
     /// </summary>
-    private void TryName(View view, Effects effects)
+    private void TryChooseLeader(View view, Effects effects)
     {
         Invariant.That(view.Coordinator == self && Leader is null, view, self, Leader);
         // Another member leads only if its log is more up to date than this node's.

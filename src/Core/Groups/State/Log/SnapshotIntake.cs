@@ -26,7 +26,7 @@ internal sealed class SnapshotIntake
         Invariant.That(offered.Head.At.Position > 0, offered.Head.At.Position);
         Forget();
         _head = offered.Head;
-        return GoOn(from, offered.View, offered.Head, effects);
+        return RequestNextOrFinish(from, offered.View, offered.Head, effects);
     }
 
     /// <returns>The snapshot, if this was its last piece.</returns>
@@ -35,10 +35,10 @@ internal sealed class SnapshotIntake
         if (_head is not { } head || given.At != head.At || given.Index != _pieces.Count) return null;
         Invariant.That(_pieces.Count < head.Pieces, _pieces.Count, head.Pieces);
         _pieces.Add(given.Piece);
-        return GoOn(from, given.View, head, effects);
+        return RequestNextOrFinish(from, given.View, head, effects);
     }
 
-    private StateSnapshot? GoOn(NodeId from, ViewId view, SnapshotHead head, Effects effects)
+    private StateSnapshot? RequestNextOrFinish(NodeId from, ViewId view, SnapshotHead head, Effects effects)
     {
         Invariant.That(_pieces.Count <= head.Pieces, _pieces.Count, head.Pieces);
         if (_pieces.Count < head.Pieces)

@@ -30,7 +30,7 @@ internal static class CommandJudge
 
         // Level 2 uses only this estimate, so it refuses even to replace a value when the state is full.
         var fits = added == 0 || added <= editor.Room || command.IsDecision
-            || (machine.Level >= FeatureLevel.StateReserves && machine.Room.Fits(Foresee(machine, command)));
+            || (machine.Level >= FeatureLevel.StateReserves && machine.Room.Fits(PredictChanges(machine, command)));
         return fits ? StateOutcome.Done : StateOutcome.Full;
     }
 
@@ -38,7 +38,7 @@ internal static class CommandJudge
     /// Predicts the effect of a command on space: returns each entry that it names, before and at its largest possible
     /// size after.
     /// </summary>
-    public static List<(StateEntry? Before, StateEntry? After)> Foresee(StateMachine machine, StateCommand command)
+    public static List<(StateEntry? Before, StateEntry? After)> PredictChanges(StateMachine machine, StateCommand command)
     {
         var changes = new List<(StateEntry?, StateEntry?)>();
         foreach (var action in Enumerable.Reverse(command.Actions).DistinctBy(action => action.Key))

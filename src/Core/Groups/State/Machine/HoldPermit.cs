@@ -29,17 +29,17 @@ internal sealed partial record HoldPermit(
     public bool IsSound => Semaphore != "" && Limit is > 0 and <= MaxLine;
 
     /// <summary>Whether the key is a place in the queue of the same semaphore as the given place.</summary>
-    public static bool IsBeside(string place, string key) =>
+    public static bool IsInSameQueue(string place, string key) =>
         key.Length == place.Length && key.AsSpan().StartsWith(place.AsSpan(..^IdDigits));
 
     /// <summary>
     /// Returns the creation revisions of all places in the same queue as the given one, in order. New places always
     /// come later.
     /// </summary>
-    public static ulong[] LineOf(string place, StateMachine machine) =>
+    public static ulong[] QueueOf(string place, StateMachine machine) =>
     [
         .. from entry in machine.Select(place[..^IdDigits], isPrefix: true)
-           where entry.IsExclusive && IsBeside(place, entry.Key)
+           where entry.IsExclusive && IsInSameQueue(place, entry.Key)
            orderby entry.Created
            select entry.Created,
     ];

@@ -22,13 +22,13 @@ internal sealed class NodeReader(ClusterState state)
             if ((state.NodeWithId(records[i].Id) ?? state.NodeNamed(records[i].Name)) is { } node)
                 node.Record ??= records[i];
         foreach (var node in state.Nodes) Read(node);
-        GiveUp();
+        FenceIfQuorumLost();
     }
 
     /// <summary>
     /// Fences all online nodes if the partition has lost quorum and its <c>no-quorum-policy</c> demands that.
     /// </summary>
-    private void GiveUp()
+    private void FenceIfQuorumLost()
     {
         Invariant.That(state.Nodes.TrueForAll(node => node.Connection is null));
         if (state.HasQuorum || !state.Input.HadQuorum || state.Options.QuorumPolicy != QuorumPolicy.Suicide) return;

@@ -18,7 +18,7 @@ public sealed record FenceAbilities(IReadOnlyList<string> Actions, IReadOnlyList
     /// <summary>The parameters that set its action.</summary>
     public IReadOnlyList<string> ActionParameters { get; init; } = [];
 
-    internal bool Does(string action) => Actions.Count == 0 || Actions.Contains(action);
+    internal bool SupportsAction(string action) => Actions.Count == 0 || Actions.Contains(action);
 
-    internal bool Takes(string parameter) => Parameters.Count == 0 || Parameters.Contains(parameter);
+    internal bool AcceptsParameter(string parameter) => Parameters.Count == 0 || Parameters.Contains(parameter);
 }

@@ -36,7 +36,7 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
 
     /// <summary>Asks whether the device is there.</summary>
     public FenceStep Monitor => new(
-        _parameters.WordFor("monitor") ?? Probes.FirstOrDefault(abilities.Does) ?? "metadata", !HasStatus);
+        _parameters.WordFor("monitor") ?? Probes.FirstOrDefault(abilities.SupportsAction) ?? "metadata", !HasStatus);
 
     /// <summary>
     /// Whether the agent can report the state of a plug. The success of another query, such as <c>monitor</c>, does not
@@ -44,15 +44,15 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
     /// </summary>
     private bool HasStatus => _parameters.WordFor("status") is { } word
         ? word == "status" || !FenceParameters.IsQuery(word)
-        : abilities.Does("status");
+        : abilities.SupportsAction("status");
 
-    private bool HasOn => _parameters.WordFor("on") is not null || abilities.Does("on");
+    private bool HasOn => _parameters.WordFor("on") is not null || abilities.SupportsAction("on");
 
     /// <summary>
     /// Whether the agent's own <c>reboot</c> must be used instead of off and then on. For example, the <c>off</c> of
     /// <c>fence_sbd</c> halts a machine, and its <c>on</c> only clears the slot.
     /// </summary>
-    private bool NeedsOwnReboot => abilities.Does("reboot") && !IsFabric
+    private bool NeedsOwnReboot => abilities.SupportsAction("reboot") && !IsFabric
         && (!HasOn || ((abilities.Cycles || device.Agent == "fence_sbd") && _parameters["method"] != "onoff"));
 
     public FenceStep StepFor(PowerCall call) => call.Action switch
@@ -104,7 +104,7 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
     {
         if (device.IsHeuristic && !sharesLevel)
             return new FenceStep("off", Refusal: "a heuristic fences no node; add a device that does to its level");
-        var off = _parameters.WordFor("off") ?? (abilities.Does("off") || !abilities.Does("reboot") ? "off" : "reboot");
+        var off = _parameters.WordFor("off") ?? (abilities.SupportsAction("off") || !abilities.SupportsAction("reboot") ? "off" : "reboot");
         // Two power supplies that each reboot by themselves may never be off at the same time.
         if (off == "reboot" && sharesLevel)
             return new FenceStep(off, Refusal: "it reboots instead of switching off; give it a level of its own");
@@ -129,9 +129,9 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
     {
         if ((_parameters["disable_timeout"] ?? _parameters["power_timeout"]) is not null) yield break;
         var hasLimit = (_parameters["login_timeout"] ?? _parameters["shell_timeout"]) is not null;
-        if (abilities.Takes("disable_timeout") && !hasLimit)
+        if (abilities.AcceptsParameter("disable_timeout") && !hasLimit)
             yield return new("disable_timeout", "true");
-        else if (abilities.Takes("power_timeout"))
+        else if (abilities.AcceptsParameter("power_timeout"))
             yield return new("power_timeout", $"{device.Timeout.Ticks / TimeSpan.TicksPerSecond}");
     }
 }

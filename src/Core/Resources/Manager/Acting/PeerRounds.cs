@@ -73,7 +73,7 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
         if (!actions.Withdraw(order)) return false;
         var resource = view.Configuration.FindResource(order.Resource);
         if (order.Action == AgentAction.Notify && _rounds[resource] is { } round)
-            round.ToTell = Recipients(resource, round);
+            round.ToNotify = Recipients(resource, round);
         return true;
     }
 
@@ -106,7 +106,7 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
     /// <summary>
     /// Advances the rounds: sends the notifications after finished actions, and ends the completed rounds.
     /// </summary>
-    public void GoOn(Plan plan, Effects effects)
+    public void Advance(Plan plan, Effects effects)
     {
         var planned = plan.Actions;
         foreach (var i in _notifying)
@@ -128,7 +128,7 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
             else if (round.HasBegun && !IsPlanned(i, round, planned) && IsQuiet(i))
             {
                 round.IsAfter = true;
-                round.ToTell = Active(i);
+                round.ToNotify = Active(i);
                 if (HaveAllBeenTold(i, round, effects)) _rounds[i] = null;
             }
         }
@@ -169,7 +169,7 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
         }
 
         var round = new Round(action, subjects) { Transition = whole, Later = ahead.NodesOf(action) - subjects };
-        round.ToTell = Recipients(resource, round);
+        round.ToNotify = Recipients(resource, round);
         return round;
 
         NodeSet Open(AgentAction step) => plan.Scheduled?.NodesAwaiting(step, resource) ?? NodeSet.Empty;
@@ -188,7 +188,7 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
         var ended = _lost[resource] - notKnownOff;
         if (ended.IsEmpty || !IsQuiet(resource)) return;
         _lost[resource] -= ended;
-        var round = new Round(AgentAction.Stop, ended) { HasBegun = true, IsAfter = true, ToTell = Active(resource) };
+        var round = new Round(AgentAction.Stop, ended) { HasBegun = true, IsAfter = true, ToNotify = Active(resource) };
         if (!HaveAllBeenTold(resource, round, effects)) _rounds[resource] = round;
         Invariant.That(_rounds[resource] is not null || Active(resource).IsEmpty);
     }
@@ -231,17 +231,17 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
     private bool HaveAllBeenTold(int resource, Round round, Effects effects)
     {
         Invariant.That(!round.IsAfter || round.HasBegun);
-        round.ToTell &= Recipients(resource, round);
-        foreach (var node in round.ToTell)
+        round.ToNotify &= Recipients(resource, round);
+        foreach (var node in round.ToNotify)
         {
             if (actions.HasOn(resource, node)) continue;
             var news = NewsOf(resource, round);
             if (actions.TryOrder(new PlannedAction(resource, node, AgentAction.Notify), effects, news))
-                round.ToTell -= node;
+                round.ToNotify -= node;
         }
 
         var isActing = round is { HasBegun: true, IsAfter: false };
-        return round.ToTell.IsEmpty && (isActing || IsQuiet(resource));
+        return round.ToNotify.IsEmpty && (isActing || IsQuiet(resource));
     }
 
     /// <summary>
@@ -282,7 +282,7 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
         public NodeSet Later { get; init; }
 
         /// <summary>The nodes whose agents have yet to be notified.</summary>
-        public NodeSet ToTell { get; set; }
+        public NodeSet ToNotify { get; set; }
 
         /// <summary>Whether one of the round's actions may have been requested.</summary>
         public bool HasBegun { get; set; }

@@ -23,7 +23,7 @@ internal sealed class CommandCalls(ManagerView view, Action<OperatorCommand, Eff
         var cluster = view.Configuration;
         var node = order.Node == "" ? view.Self : cluster.FindNode(order.Node);
         var subject = CommandSubjects.IndexOf(kind, order.Subject, cluster);
-        var isKnown = CommandSubjects.Takes(kind, order.Subject, cluster);
+        var isKnown = CommandSubjects.Accepts(kind, order.Subject, cluster);
         // No batch with an idempotency key, which cannot cover several commands, or for a move: no node can run all
         // instances.
         var isBatch = !isKnown && order.Once == "" && order.Action != OperatorAction.Move && !kind.IsSwitchover;

@@ -15,8 +15,8 @@ internal static class CommandSubjects
         _ => cluster.FindGroup(id),
     };
 
-    public static bool Takes(OperatorActionKind kind, string id, ClusterConfiguration cluster) =>
-        IndexOf(kind, id, cluster) >= 0 || kind.AlsoTakes(id, cluster);
+    public static bool Accepts(OperatorActionKind kind, string id, ClusterConfiguration cluster) =>
+        IndexOf(kind, id, cluster) >= 0 || kind.AlsoAccepts(id, cluster);
 
     /// <summary>The subjects for which the id of a globally unique clone or a bundle stands.</summary>
     public static IEnumerable<string> InstancesOf(OperatorActionKind kind, string id, ClusterConfiguration cluster) =>

@@ -208,7 +208,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         return OperatorActionKind.Of(action).Subject switch
         {
             OperatorSubject.Resource or OperatorSubject.Group =>
-                CommandSubjects.Takes(OperatorActionKind.Of(action), subject, view.Configuration),
+                CommandSubjects.Accepts(OperatorActionKind.Of(action), subject, view.Configuration),
             OperatorSubject.GroupAndNode => IsGroup(subject) && isNode,
             _ => isNode,
         };
@@ -238,7 +238,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
     }
 
     private int LevelOf(WaitingCommand waiting) =>
-        OperatorActionKind.Of(waiting.Command.Action).AlsoTakes(waiting.Subject, view.Configuration)
+        OperatorActionKind.Of(waiting.Command.Action).AlsoAccepts(waiting.Subject, view.Configuration)
             ? FeatureLevel.MemberCommands
             : waiting.Command.Level;
 

@@ -213,7 +213,7 @@ internal sealed class OperatorDecisions
         return _log.IsWhole;
     }
 
-    public bool HasTaken(string once) => State.Taken.Contains(once) || _performed.Contains(once);
+    public bool HasAccepted(string once) => State.Taken.Contains(once) || _performed.Contains(once);
 
     /// <summary>
     /// Stores a command's idempotency key. Returns false if that was already done in this view. A key from an earlier
@@ -224,7 +224,7 @@ internal sealed class OperatorDecisions
         Invariant.That(once != "");
         var isInState = State.Taken.Contains(once);
         if (isInState && _hasDecided) return false;
-        if (!HasTaken(once)) _performed.Enqueue(once);
+        if (!HasAccepted(once)) _performed.Enqueue(once);
         if (_performed.Count > OperatorCommand.MaxWaiting) _performed.Dequeue();
         Decide(State.Numbered(_view.Id.Packed, isInState ? "" : once), effects);
         Invariant.That(State.Taken.Contains(once));

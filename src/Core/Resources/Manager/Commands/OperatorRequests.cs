@@ -24,16 +24,16 @@ internal sealed class OperatorRequests(
     private const string Forgotten = "the cluster cannot tell whether it has carried out an earlier attempt";
 
     private readonly List<Unconfirmed> _unconfirmed = [];
-    private long[] _takenUpTo = new long[view.Configuration.Nodes.Count];
-    private NodeSet _awaitingCalm;
+    private long[] _acceptedUpTo = new long[view.Configuration.Nodes.Count];
+    private NodeSet _awaitingSettled;
     private ulong _lastWish;
 
     public void Forget()
     {
         _unconfirmed.Clear();
-        Array.Clear(_takenUpTo);
-        view.Members.MakeRoomIn(ref _takenUpTo);
-        _awaitingCalm = NodeSet.Empty;
+        Array.Clear(_acceptedUpTo);
+        view.Members.MakeRoomIn(ref _acceptedUpTo);
+        _awaitingSettled = NodeSet.Empty;
         _lastWish = 0;
     }
 
@@ -62,13 +62,13 @@ internal sealed class OperatorRequests(
         // Before every member has reported, a newer state than ours may be known to one of them.
         if (!reports.AreComplete || _unconfirmed.Count == MaxUnconfirmed) return false;
         // The preceding command arrived too early to be accepted, and will be resent.
-        if (request.After > _takenUpTo[from.Index]) return false;
-        var isNew = request.Id > _takenUpTo[from.Index];
+        if (request.After > _acceptedUpTo[from.Index]) return false;
+        var isNew = request.Id > _acceptedUpTo[from.Index];
         var first = request.Once == "" ? null : _unconfirmed.Find(each => each.Once == request.Once);
-        var isKnown = first is not null || decisions.HasTaken(request.Once);
+        var isKnown = first is not null || decisions.HasAccepted(request.Once);
         if (!isKnown && decisions.State.MayHaveForgotten(request))
         {
-            if (isNew) _takenUpTo[from.Index] = request.Id;
+            if (isNew) _acceptedUpTo[from.Index] = request.Id;
             effects.Send(from, new OperatorRequestDone(view.Id, request.Id, Forgotten));
             return true;
         }
@@ -78,7 +78,7 @@ internal sealed class OperatorRequests(
         // The sender found room for this command, but others have used it up since.
         if (isToBeDone && !decisions.State.HasRoomFor(request.Action, request.Node, request.Subject, request.Until))
             return false;
-        if (isNew) _takenUpTo[from.Index] = request.Id;
+        if (isNew) _acceptedUpTo[from.Index] = request.Id;
         // The refusal is sent reliably, so it arrives before the confirmation of a repetition.
         if (isToBeDone && request.IsMove && admitMove(request, effects) is { } why)
             effects.Send(from, new MoveOutcome(view.Id, request.Id, why));
@@ -104,7 +104,7 @@ internal sealed class OperatorRequests(
             if (request.Once != "") effects.Raise(new OrderTaken(request.Once, view.Id.Packed));
         }
 
-        Invariant.That(!isDecision || request.Once == "" || decisions.HasTaken(request.Once));
+        Invariant.That(!isDecision || request.Once == "" || decisions.HasAccepted(request.Once));
         if (_unconfirmed.Exists(each => each.From == from && each.Id == request.Id)) return isDecision;
         var asked = !isToBeDone || isKept ? first?.Asked ?? NodeSet.Empty : request.Action switch
         {
@@ -122,7 +122,7 @@ internal sealed class OperatorRequests(
             IsInState = isKept || request.Once != "",
             WasSoAlready = isDecision && decisions.State.DecidesAs(before, request.Subject),
         });
-        Invariant.That(_unconfirmed.Count <= MaxUnconfirmed && request.Id <= _takenUpTo[from.Index]);
+        Invariant.That(_unconfirmed.Count <= MaxUnconfirmed && request.Id <= _acceptedUpTo[from.Index]);
         return isDecision;
     }
 
@@ -174,17 +174,17 @@ internal sealed class OperatorRequests(
         }
     }
 
-    public void OnSettledWanted(NodeId from) => _awaitingCalm += from;
+    public void OnSettledWanted(NodeId from) => _awaitingSettled += from;
 
     /// <summary>
     /// Notifies the waiting nodes that the cluster is stable, so all confirmed commands have been carried out.
     /// </summary>
     public void ReportSettled(Effects effects)
     {
-        if (_awaitingCalm.IsEmpty) return;
-        Invariant.That(view.IsCoordinator && view.Members.Contains(_awaitingCalm));
-        effects.Send(_awaitingCalm, new ClusterSettled(view.Id));
-        _awaitingCalm = NodeSet.Empty;
+        if (_awaitingSettled.IsEmpty) return;
+        Invariant.That(view.IsCoordinator && view.Members.Contains(_awaitingSettled));
+        effects.Send(_awaitingSettled, new ClusterSettled(view.Id));
+        _awaitingSettled = NodeSet.Empty;
     }
 
     private sealed record Unconfirmed(NodeId From, long Id, string Subject, OperatorAction Action)

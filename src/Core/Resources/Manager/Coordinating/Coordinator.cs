@@ -216,7 +216,7 @@ internal sealed class Coordinator
         var before = Reports.Table[from, resource];
         Absorb(from, resource, report.Status, report.Refused);
         Invariant.That(Reports.Table.In(resource, report.Status.State).Contains(from));
-        if (!report.Refused && Plan.Scheduled?.TryGoOn(resource, from, before, report.Status) == true) Order(effects);
+        if (!report.Refused && Plan.Scheduled?.TryAdvance(resource, from, before, report.Status) == true) Order(effects);
         else InvalidatePlan();
         Invariant.That(Actions.Count == 0 || _askAgain.IsArmed); // Otherwise a lost request would never be resent.
         Requests.ConfirmKept(effects);
@@ -248,7 +248,7 @@ internal sealed class Coordinator
 
     public void OnOperatorRequest(NodeId from, OperatorRequest request, Effects effects)
     {
-        var isFresh = _view.IsReportFor(from, request.View) && !_decisions.HasTaken(request.Once);
+        var isFresh = _view.IsReportFor(from, request.View) && !_decisions.HasAccepted(request.Once);
         if (isFresh && Locks.MustReleaseFor(request, effects)) return;
         if (!Requests.TryAccept(from, request, effects, out var isDecision)) return;
         Invariant.That(_view.IsCoordinator && Reports.AreComplete);
@@ -350,7 +350,7 @@ internal sealed class Coordinator
     {
         _awaitsOrphans = Reports.Orphans.All.Count > 0 && !TrySettleOrphans(effects);
         _formerOrder?.Delay(Plan.Actions, IsEnding);
-        Peers.GoOn(Plan, effects);
+        Peers.Advance(Plan, effects);
         foreach (var action in Actions.Limits.InTurn(Plan.Actions))
         {
             Invariant.That(!Plan.Fence.Contains(action.Node));
@@ -363,7 +363,7 @@ internal sealed class Coordinator
         if (Actions.Count > 0) _askAgain.Arm(effects);
 
         Confined.Update(Reports, effects);
-        Grants.GoOn(effects);
+        Grants.Advance(effects);
         if (!IsStable) return;
         _formerOrder = null;
         Requests.ReportSettled(effects);

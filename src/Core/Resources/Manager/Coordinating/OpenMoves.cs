@@ -33,7 +33,7 @@ internal sealed class OpenMoves(ManagerView view, OperatorDecisions decisions, C
         if (!OperatorActionKind.Of(move.Action).IsSwitchover) return MoveCheck.WhyRefused(now, decisions.State, move);
         var check = new SwitchoverCheck(now, decisions.State, move.Action, move.Subject);
         if (check.WhyRefused(move.Node) is { } why) return why;
-        if (check.IsSoAlready(move.Node)) return "";
+        if (check.IsAlreadyPrimary(move.Node)) return "";
         if (check.LossOf(move.Node).Any() && check.Copies is { } copies)
             Permit(copies.Id, copies.State, move.Node, effects);
         return null;

@@ -98,7 +98,7 @@ internal static class Foresight
                 if (step.Action == AgentAction.Promote) next = AfterElection(next, step.Resource);
             }
 
-            isOnSchedule = next.Orphans.Count == 0 && plan.Scheduled?.TryGoOn(done) == true;
+            isOnSchedule = next.Orphans.Count == 0 && plan.Scheduled?.TryAdvance(done) == true;
             if (endedOrphans.Length > 0) next = next with { Orphans = [.. next.Orphans.Except(endedOrphans)] };
             yield return next;
         }

@@ -18,7 +18,7 @@ internal sealed class SwitchoverCheck(Situation now, OperatorState decisions, Op
 
     private NodeSet Primary => now.HomesOf(_group) & now.Members;
 
-    public bool IsSoAlready(NodeId node) => _group.CloneOptions is { IsPromotable: true }
+    public bool IsAlreadyPrimary(NodeId node) => _group.CloneOptions is { IsPromotable: true }
         && Primary == NodeSet.Of(node) && !decisions.WordOn(id).IsSwitchover;
 
     /// <summary>
@@ -48,7 +48,7 @@ internal sealed class SwitchoverCheck(Situation now, OperatorState decisions, Op
         // An earlier view may have accepted this very command.
         if (word is { IsSwitchover: true, Moving: { } target })
             return target == node ? null : $"a switchover to {NameOf(target)} is under way";
-        if (IsSoAlready(node)) return null;
+        if (IsAlreadyPrimary(node)) return null;
         if ((word.Preferred ?? word.Moving) is not null)
             return $"it has been moved; 'ocf resource clear {id}' ends that";
         if (word.Banned.Contains(node)) return $"it is banned from {NameOf(node)}; 'ocf resource clear {id}' ends that";

@@ -54,7 +54,7 @@ internal sealed class DepartureGrants(
     /// Asks the drained locked members to leave, reports each drained leaving member to fencing, and grants the leaves
     /// that are due.
     /// </summary>
-    public void GoOn(Effects effects)
+    public void Advance(Effects effects)
     {
         if (view.Current is null || !reports.AreComplete) return;
         Invariant.That(view.IsCoordinator);

@@ -132,7 +132,7 @@ public sealed record OperatorActionKind(OperatorAction Action, OperatorSubject S
     /// Whether the command also accepts this id of the other kind: a group member for a command about groups, or a
     /// group for a command about resources.
     /// </summary>
-    internal bool AlsoTakes(string id, ClusterConfiguration cluster) => Action switch
+    internal bool AlsoAccepts(string id, ClusterConfiguration cluster) => Action switch
     {
         OperatorAction.Disable or OperatorAction.Enable => cluster.FindResource(id) >= 0 && cluster.FindGroup(id) < 0,
         OperatorAction.Cleanup or OperatorAction.Refresh or OperatorAction.Restart =>

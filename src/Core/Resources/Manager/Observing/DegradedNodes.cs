@@ -14,7 +14,7 @@ internal sealed class DegradedNodes(ManagerView view)
     /// To count as healthy again, a node must be free of symptoms for this multiple of the handover time, because its
     /// resources may have been the load that made it slow.
     /// </summary>
-    private const int Convalescence = 10;
+    private const int RecoveryFactor = 10;
 
     private long[] _changes = new long[view.Configuration.AllNodes.IndexLimit];
     private NodeSet _withSymptoms;
@@ -41,7 +41,7 @@ internal sealed class DegradedNodes(ManagerView view)
         found.MakeRoomIn(ref _changes);
         foreach (var node in (found - _withSymptoms) | (_withSymptoms - found))
         {
-            var wait = found.Contains(node) ? Handover : new TimeSpan(Convalescence * Handover.Ticks);
+            var wait = found.Contains(node) ? Handover : new TimeSpan(RecoveryFactor * Handover.Ticks);
             effects.After(wait, new ConditionLasted(node, ++_changes[node.Index]));
         }
 

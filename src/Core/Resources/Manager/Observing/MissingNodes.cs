@@ -20,7 +20,7 @@ internal sealed class MissingNodes(ManagerView view)
     private bool _hasLasted;
     private bool _hasTimedOut;
     private bool _waitsForBadLinks;
-    private Instant _patientUntil;
+    private Instant _graceDeadline;
     private bool _deadtimeRuns;
     private int _additions;
 
@@ -118,10 +118,10 @@ internal sealed class MissingNodes(ManagerView view)
     /// may act, so its time to join begins then (a-late-quorum-awaits-a-remote-node-that-has-rebooted).
     /// </summary>
     public void AwaitRemoteNodes(Instant now, Effects effects) =>
-        BePatient(now, (_heard & view.Configuration.RemoteNodes) - view.Members, effects);
+        ExtendGrace(now, (_heard & view.Configuration.RemoteNodes) - view.Members, effects);
 
     /// <summary>
-    /// Handles an event. Returns true if a new plan is needed even if <see cref="Count"/> finds no change.
+    /// Handles an event. Returns true if a new plan is needed even if <see cref="UpdateMissed"/> finds no change.
     /// </summary>
     public bool Step(in Input input, Effects effects)
     {
@@ -189,7 +189,7 @@ internal sealed class MissingNodes(ManagerView view)
             return false;
         }
 
-        _hasTimedOut |= lasted.IsPatienceOver && now >= _patientUntil;
+        _hasTimedOut |= lasted.IsPatienceOver && now >= _graceDeadline;
         if (!IsRegrouping || !_hasTimedOut || !view.IsQuorate) return false;
         IsRegrouping = false;
         return true;
@@ -207,17 +207,17 @@ internal sealed class MissingNodes(ManagerView view)
         var back = heard - _heard;
         _heard = heard;
         _contacts = contacts;
-        return BePatient(now, Missed & back, effects);
+        return ExtendGrace(now, Missed & back, effects);
     }
 
     /// <summary>
     /// Gives the missed nodes that are heard a new grace period, because this node's own disk has delayed a view.
     /// Returns true if there are any.
     /// </summary>
-    private bool OnAgreementHeldUp(Instant now, Effects effects) => BePatient(now, Missed & _heard, effects);
+    private bool OnAgreementHeldUp(Instant now, Effects effects) => ExtendGrace(now, Missed & _heard, effects);
 
     /// <summary>Recomputes the set of missed nodes. Returns true if it has changed.</summary>
-    public bool Count()
+    public bool UpdateMissed()
     {
         // An isolated node has lost all others, and would not know which are really gone when it is back.
         if (!_hasLasted || !view.IsQuorate || view.Current is null) return false;
@@ -245,14 +245,14 @@ internal sealed class MissingNodes(ManagerView view)
         return false;
     }
 
-    private bool BePatient(Instant now, NodeSet back, Effects effects)
+    private bool ExtendGrace(Instant now, NodeSet back, Effects effects)
     {
         Missed -= back;
         Invariant.That(!back.Overlaps(view.Members));
         Invariant.That(_heard.Contains(back)); // A silent node is not waited for.
         if (back.IsEmpty || view.Current is null) return false;
         _hasTimedOut = false;
-        _patientUntil = now + view.Configuration.Timing.Patience;
+        _graceDeadline = now + view.Configuration.Timing.Patience;
         effects.After(view.Configuration.Timing.Patience, new ViewLasted(view.Current.Id, IsPatienceOver: true));
         return true;
     }

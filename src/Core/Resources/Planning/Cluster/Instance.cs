@@ -145,7 +145,7 @@ internal sealed class Instance(
     /// <summary>
     /// Whether this resource's preferences are being merged right now. The flag breaks cycles of colocations.
     /// </summary>
-    public bool IsHeard { get; set; }
+    public bool IsMergingScores { get; set; }
 
     /// <summary>Colocations of this resource with another one, which is placed first.</summary>
     public Colocation[] Primaries { get; set; } = [];

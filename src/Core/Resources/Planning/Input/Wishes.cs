@@ -19,7 +19,7 @@ internal readonly struct Wishes(SchedulerModel model, Situation situation, Losse
     /// <summary>
     /// The bonus for steady nodes. It outweighs any usual preference, but not what an operator or a constraint demands.
     /// </summary>
-    private const int Steady = Score.Infinity / 2;
+    private const int SteadyNodeBonus = Score.Infinity / 2;
 
     public void Add(ResourceGroup group)
     {
@@ -29,7 +29,7 @@ internal readonly struct Wishes(SchedulerModel model, Situation situation, Losse
         if (situation.Unsteady.Overlaps(situation.Members) && !model.Followers.Contains(group.Index))
             foreach (var node in situation.Members - situation.Unsteady)
                 if (group.Scores[node.Index] >= 0)
-                    Add(group, NodeSet.Of(node), Steady, ReasonKind.Unsteady);
+                    Add(group, NodeSet.Of(node), SteadyNodeBonus, ReasonKind.Unsteady);
 
         // For a promotable clone, an operator's move applies to the promoted role.
         var role = group.CloneOptions is null ? Role.Unknown : Role.Promoted;

@@ -39,7 +39,7 @@ internal sealed class ClonePlacement(
         if (_settings.IsPromotable && !state.Has(Quirk.FollowersMovePrimary))
             _forPromotion = colocations.ForPromotion(clone);
         clone.Blame(default);
-        colocations.HearDependents(clone);
+        colocations.MergeDependentScores(clone);
         if (state.Has(Quirk.FollowersLiftBan))
             foreach (var node in state.Nodes)
                 _isBanned[node.Index] &= clone.Scores[node.Index] < 0;

@@ -155,7 +155,7 @@ internal sealed class ColocationScores(ClusterState state)
     /// <summary>
     /// Merges the scores of the resource's dependents into its own, so that they influence its placement.
     /// </summary>
-    public void HearDependents(Instance instance)
+    public void MergeDependentScores(Instance instance)
     {
         if (instance is { Parent: null, Dependents: [] }) return;
         var dependents = instance.IsPrimitive ? DependentsOf(instance) : instance.Dependents;
@@ -214,13 +214,13 @@ internal sealed class ColocationScores(ClusterState state)
     {
         Invariant.That(sign is 1 or -1);
         var dependent = First(colocation.Dependent);
-        if (dependent.IsHeard || depth > 200) return;
+        if (dependent.IsMergingScores || depth > 200) return;
         var next = (int[])scores.Clone();
         foreach (var node in state.Nodes)
             next[node.Index] = Score.Add(
                 next[node.Index], Scale(Wish(dependent, node, colocation), sign * colocation.Score));
         if (IsVoid(scores, next)) return;
-        dependent.IsHeard = true;
+        dependent.IsMergingScores = true;
         next.CopyTo(scores, 0);
         owner?.Blame(colocation.Score < 0 ? new(ReasonKind.LeftToRival, colocation.Id) : colocation.Reason);
         // Dependents of a group as a whole are merged when the group is placed, unless it has one member.
@@ -230,7 +230,7 @@ internal sealed class ColocationScores(ClusterState state)
         foreach (var further in more)
             if (Influences(further, dependent))
                 Add(further, scores, colocation.Score < 0 ? -sign : sign, depth + 1, group, owner);
-        dependent.IsHeard = false;
+        dependent.IsMergingScores = false;
     }
 
     /// <summary>

@@ -86,7 +86,7 @@ internal sealed class Placement(ClusterState state)
             Reservations?.Update(instance);
         }
 
-        _colocations.HearDependents(instance);
+        _colocations.MergeDependentScores(instance);
         instance.Place(Choose(instance));
         Reservations?.Update(instance);
         instance.NextRole = instance.Target is null ? Role.Stopped : instance.ActiveRole;

@@ -8,7 +8,7 @@ namespace Ocf.Cli;
 /// Formats a command line for the audit trail. The trail cannot be erased, and any agent parameter may hold a secret,
 /// so values are hidden unless they have a harmless form or belong to Ocf's own options.
 /// </summary>
-internal static class AuditedWords
+internal static class AuditedCommandLine
 {
     private const int MaxLength = 240;
 

@@ -4,7 +4,7 @@ using Ocf.Nodes;
 namespace Ocf.Sim;
 
 /// <summary>Finds a message that is repeated without effect, which shows where a cluster is stuck.</summary>
-internal static class InVain
+internal static class RepeatedMessages
 {
     /// <summary>Fewer repetitions than this may be coincidence.</summary>
     private const int LeastRepetitions = 5;

@@ -1,7 +1,7 @@
 namespace Ocf.Monitor;
 
 /// <summary>Runs several asynchronous loops that depend on each other, so that they all end together.</summary>
-internal static class Together
+internal static class LinkedTasks
 {
     /// <summary>Runs the loops until one ends, then cancels the others. Rethrows the failure of any loop.</summary>
     public static async Task RunAsync(CancellationToken stop, params Func<CancellationToken, Task>[] loops)

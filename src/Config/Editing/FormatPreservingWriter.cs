@@ -5,18 +5,18 @@ namespace Ocf.Scenarios;
 /// item is matched to the original by its position in the text. Unchanged parts are copied line by line, and only
 /// changed parts are written anew. If the layout does not allow that, the whole file is rewritten.
 /// </summary>
-internal sealed class KeptText
+internal sealed class FormatPreservingWriter
 {
     private readonly string[] _lines;
     private readonly List<string> _written = [];
 
-    private KeptText(string text) => _lines = text.Split('\n');
+    private FormatPreservingWriter(string text) => _lines = text.Split('\n');
 
     /// <param name="file">The tree that was parsed from the text.</param>
     /// <param name="changed">The edited tree, which consists of parts of <paramref name="file"/> and new parts.</param>
     public static string Write(string text, YamlMapping file, YamlMapping changed)
     {
-        var kept = new KeptText(text);
+        var kept = new FormatPreservingWriter(text);
         var folded = AliasFolding.Fold(file);
         if (file.IsFlow || !IsInOrder(PartsOf(folded), start: 0)) return YamlWriter.Write(changed);
         kept.WriteParts(folded, AliasFolding.Fold(changed), start: 0, kept._lines.Length);
@@ -24,7 +24,7 @@ internal sealed class KeptText
         var source = new SourceText(fileName: "", written);
         var diagnostics = new Diagnostics(source);
         // Some layouts cannot be edited line by line. Then rewrite the whole file: content matters more than format.
-        return YamlTree.Read(source, diagnostics)?.Means(changed) == true && !diagnostics.HasErrors
+        return YamlTree.Read(source, diagnostics)?.ContentEquals(changed) == true && !diagnostics.HasErrors
             ? written
             : YamlWriter.Write(changed);
     }
@@ -69,7 +69,7 @@ internal sealed class KeptText
 
     private void WritePart(YamlNode container, Part old, Part part, int start, int end)
     {
-        if (old.Value.Means(part.Value))
+        if (old.Value.ContentEquals(part.Value))
         {
             Copy(start, end);
             return;

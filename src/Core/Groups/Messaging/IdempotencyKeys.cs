@@ -10,17 +10,17 @@ namespace Ocf.Groups;
 /// Groups write nothing and work in every partition, so no other incarnation or node can know whether a message was
 /// received. A request with a key therefore names the incarnation that keeps the key.
 /// </remarks>
-internal sealed class SpeechKeys(string node)
+internal sealed class IdempotencyKeys(string node)
 {
     private const int Max = 1000;
 
-    private readonly SortedDictionary<string, Speech> _speeches = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, PendingSend> _speeches = new(StringComparer.Ordinal);
     private readonly Queue<string> _inOrder = new();
 
     /// <returns>Null if the request is answered here, and nothing is to be sent.</returns>
-    public Speech? Admit(SayInGroup say, ulong incarnation, Effects effects)
+    public PendingSend? Admit(SayInGroup say, ulong incarnation, Effects effects)
     {
-        var speech = new Speech(say.Call, say.Messages.Count, say.NeedsQuorum);
+        var speech = new PendingSend(say.Call, say.Messages.Count, say.NeedsQuorum);
         if (say.Once == "") return speech;
         if (say.Node != node || say.Life != incarnation)
         {

@@ -4,7 +4,7 @@ namespace Ocf.Real;
 /// Tests that two resources of one agent can run side by side, which LSB scripts cannot do (paper 4.4.4). The test is
 /// skipped if their parameters would make them the same resource.
 /// </summary>
-internal static class CompanyRule
+internal static class CoexistenceRule
 {
     private const string Id = "two-at-once";
     private const string Text = "Two resources run at once, and end apart";

@@ -6,7 +6,7 @@ namespace Ocf.Groups;
 /// A client's pending request to send one or more messages. Its outcome is unknown unless all its messages have the
 /// same outcome.
 /// </summary>
-internal sealed class Speech(ClientCall call, int messages, bool needsQuorum = false)
+internal sealed class PendingSend(ClientCall call, int messages, bool needsQuorum = false)
 {
     // The outcome of its messages that are in the common order.
     private GroupOutcome? _soFar;

@@ -6,14 +6,14 @@ namespace Ocf.Groups;
 /// Validates the send requests of this node's clients, and turns them into items (paper 4.3.3). A long message is
 /// limited in both size and time, because every receiver buffers its parts, and new members wait for its end.
 /// </summary>
-internal sealed class GroupSpeakers(GroupTable table, SeatList seats, OwnItems own, QuorumRules quorum)
+internal sealed class GroupSenders(GroupTable table, SeatList seats, OwnItems own, QuorumRules quorum)
 {
     /// <summary>
     /// A client counts as hung if all its requests are answered and it sends no further part for this long.
     /// </summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
-    public void Send(SayInGroup say, Speech speech, Effects effects)
+    public void Send(SayInGroup say, PendingSend speech, Effects effects)
     {
         Invariant.That(speech.Outcome is null && speech.Left == say.Messages.Count);
         var seat = seats.Find(say.Group, say.Member, say.Call);
@@ -82,7 +82,7 @@ internal sealed class GroupSpeakers(GroupTable table, SeatList seats, OwnItems o
         var item = new GroupItem(
             act.Kind, act.Group, seat.Id, Number: 0, act.Content, IsPart: act.IsPart, To: act.To, About: act.About,
             Quorum: check.Value);
-        own.Add(item, new Speech(act.Call, messages: 1, needsQuorum));
+        own.Add(item, new PendingSend(act.Call, messages: 1, needsQuorum));
     }
 
     /// <summary>
@@ -90,7 +90,7 @@ internal sealed class GroupSpeakers(GroupTable table, SeatList seats, OwnItems o
     /// have changed while the message waited, for example when partitions merged.
     /// </summary>
     /// <returns>Why the message is not delivered; null if it is.</returns>
-    public GroupOutcome? WhyNotHeard(GroupItem item)
+    public GroupOutcome? WhyNotDelivered(GroupItem item)
     {
         Invariant.That(item.IsMessage);
         // A group without members in this partition may have its quorum in another one.

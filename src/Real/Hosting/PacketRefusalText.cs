@@ -6,7 +6,7 @@ namespace Ocf.Real;
 /// Describes refused packets from incompatible senders, such as those with another key, cluster name or version, for
 /// the log and the status.
 /// </summary>
-internal sealed class StrangerText(ClusterConfiguration configuration)
+internal sealed class PacketRefusalText(ClusterConfiguration configuration)
 {
     public string Of(PacketRefusal refusal)
     {

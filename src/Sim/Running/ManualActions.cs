@@ -7,7 +7,7 @@ namespace Ocf.Sim;
 /// <summary>
 /// Simulates an operator who starts, stops, promotes or demotes instances by hand, bypassing the cluster.
 /// </summary>
-internal sealed class SimHands(World world, WorldFacts facts)
+internal sealed class ManualActions(World world, WorldFacts facts)
 {
     public void Do(NodeId node, int resource, HandAction action)
     {

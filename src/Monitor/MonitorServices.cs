@@ -7,7 +7,7 @@ namespace Ocf.Monitor;
 /// Wires up the monitor's interfaces (HTTP API, live page, SNMP, alerts, metrics) with their routes and background
 /// tasks.
 /// </summary>
-internal static class Faces
+internal static class MonitorServices
 {
     public static void Add(ParseResult parsed, Routes routes, List<Func<CancellationToken, Task>> work, TextWriter log)
     {

@@ -13,7 +13,7 @@ namespace Ocf.Scenarios;
 /// the target. Each further repetition needs a view that knows of a still later incarnation.
 /// <see cref="NeedlessStops"/> checks the rest of the invariant.
 /// </summary>
-internal sealed class Thrifty(IServiceTruth truth) : IChecker
+internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
 {
     private readonly NodeSet[] _heardOff = new NodeSet[truth.Cluster.Nodes.Count];
     private readonly NodeSet[] _repeating = new NodeSet[truth.Cluster.Nodes.Count];

@@ -7,7 +7,7 @@ namespace Ocf.Sim;
 /// reconnects the network, which is not a bug. So a smaller scenario must not leave more faults unrepaired than the
 /// larger one did.
 /// </summary>
-internal static class Harm
+internal static class UnrepairedFaults
 {
     /// <summary>The keys with which a step limits its own duration.</summary>
     private static readonly string[] Ends = ["for", "down-for", "count"];

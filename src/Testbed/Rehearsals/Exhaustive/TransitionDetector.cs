@@ -14,7 +14,7 @@ namespace Ocf.Cli;
 /// If false, only the first node's vote or view counts. At that moment some nodes have made the step and others have
 /// not.
 /// </param>
-internal sealed class Moments(bool tellsNodesApart)
+internal sealed class TransitionDetector(bool tellsNodesApart)
 {
     private static readonly Transition[] Watched =
         [Transition.View, Transition.Vote, Transition.Change, Transition.Detach];

@@ -7,7 +7,7 @@ namespace Ocf.Sim;
 /// Checks the notifications that the instances of one clone with <c>notify</c> receive about each other (RA API 1.1).
 /// An instance must be notified before and after each change, and of each lost instance before another takes its place.
 /// </summary>
-internal sealed class PeerWord(World world, int resource)
+internal sealed class CloneNotifications(World world, int resource)
 {
     private readonly Dictionary<(NodeId Node, string Id), PeerNews> _last = [];
     private readonly Instance[] _instances = [.. world.Configuration.Nodes.Select(_ => new Instance())];
@@ -19,7 +19,7 @@ internal sealed class PeerWord(World world, int resource)
 
     /// <summary>Records a notification that an instance has received.</summary>
     /// <param name="id">The resource's id in the call. During a rename an instance has two ids.</param>
-    public void Hears(NodeId node, string id, PeerNews news)
+    public void OnNotified(NodeId node, string id, PeerNews news)
     {
         _last[(node, id)] = news;
         // A node that ends an instance by itself notifies only that one.
