@@ -73,9 +73,9 @@ internal sealed class ClientConnection(ClusterOptions options, ConnectionContext
         {
             while (!isOver)
             {
-                var told = await answers.Reader.ReadAsync(ending);
-                isOver = told.IsLast;
-                yield return told;
+                var response = await answers.Reader.ReadAsync(ending);
+                isOver = response.IsLast;
+                yield return response;
             }
         }
         finally
@@ -143,10 +143,10 @@ internal sealed class ClientConnection(ClusterOptions options, ConnectionContext
 
     private async Task ReceiveAsync(Connection node)
     {
-        while (await node.ReadAnyAsync(client.ConnectionClosed) is { } told)
-            if (_calls.TryGetValue(told.Call, out var answers)
+        while (await node.ReadAnyAsync(client.ConnectionClosed) is { } response)
+            if (_calls.TryGetValue(response.Call, out var answers)
                 && await answers.Writer.WaitToWriteAsync(client.ConnectionClosed))
-                answers.Writer.TryWrite(told);
+                answers.Writer.TryWrite(response);
         _caller.Abort();
         client.Abort();
     }

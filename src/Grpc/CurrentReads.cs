@@ -52,8 +52,8 @@ internal sealed class CurrentReads(ClientConnection connection, TimeSpan timeout
     private async Task<Standing> ReadNothingAsync(bool isNewest, CancellationToken stop)
     {
         var read = new ReadState(Key: "", IsPrefix: false, isNewest, IsWatch: false, After: 0);
-        var told = await connection.AskAsync(read, stop).FirstAsync(stop);
-        Statuses.ThrowIfRefused(told);
-        return told.Standing;
+        var response = await connection.AskAsync(read, stop).FirstAsync(stop);
+        Statuses.ThrowIfRefused(response);
+        return response.Standing;
     }
 }

@@ -17,10 +17,10 @@ internal sealed class NodeCalls
         if (request is ReadState read)
             await features.GetRequiredFeature<CurrentReads>().PrepareAsync(read, call.CancellationToken);
         var connection = features.GetRequiredFeature<ClientConnection>();
-        await foreach (var told in connection.AskAsync(request, call.CancellationToken))
+        await foreach (var response in connection.AskAsync(request, call.CancellationToken))
         {
-            Statuses.ThrowIfRefused(told);
-            await answers.WriteAsync(told, call.CancellationToken);
+            Statuses.ThrowIfRefused(response);
+            await answers.WriteAsync(response, call.CancellationToken);
         }
     }
 }

@@ -33,15 +33,15 @@ internal sealed class NodeMethods : IServiceMethodProvider<NodeCalls>
     }
 
     /// <summary>Encodes the message <c>Answer</c>, in which each answer type's tag is its field number.</summary>
-    private static byte[] Write(ClientTold told)
+    private static byte[] Write(ClientTold response)
     {
         const int callField = 1, standingField = 2;
         using var bytes = new MemoryStream();
         using var output = new CodedOutputStream(bytes, bufferSize: 256);
         output.WriteTag(callField, WireFormat.WireType.Varint);
-        output.WriteUInt64(told.Call);
-        WriteField(standingField, told.Standing.Encode);
-        if (told.Answer is { } answer) WriteField(answer.Tag, answer.Encode);
+        output.WriteUInt64(response.Call);
+        WriteField(standingField, response.Standing.Encode);
+        if (response.Answer is { } answer) WriteField(answer.Tag, answer.Encode);
         output.Flush();
         return bytes.ToArray();
 

@@ -72,8 +72,8 @@ internal sealed record RemoteClient(string Name, ClientAccess Access)
     {
         using var probe = await Connection.OpenAsync(node, cancellation, from: from);
         await probe.AskAsync(new WatchMembership(), cancellation);
-        return await probe.ReadAnyAsync(cancellation) is { } told
-            ? told.Status != ClientStatus.Forbidden
+        return await probe.ReadAnyAsync(cancellation) is { } response
+            ? response.Status != ClientStatus.Forbidden
             : throw new NodeUnavailableException($"{node}: the node has closed the connection");
     }
 }

@@ -37,9 +37,9 @@ internal static class Statuses
         _ => null,
     };
 
-    public static void ThrowIfRefused(ClientTold told)
+    public static void ThrowIfRefused(ClientTold response)
     {
-        if (told.Status != ClientStatus.Answered) throw Of(CodeOf(told.Status), told.Why);
+        if (response.Status != ClientStatus.Answered) throw Of(CodeOf(response.Status), response.Why);
     }
 
     private static StatusCode CodeOf(ClientStatus status) => status switch

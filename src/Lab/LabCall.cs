@@ -15,7 +15,7 @@ internal sealed class LabCall(Action<ClientAnswer?> then) : IClient
         _link.Ask(call: 1, request);
     }
 
-    public void Told(ClientAnswer answer, bool isLast)
+    public void OnAnswer(ClientAnswer answer, bool isLast)
     {
         _link?.Close();
         then(answer);

@@ -68,7 +68,7 @@ internal sealed class LabLink(LabNode node, ulong session, IClient client, Actio
         if (error == SocketError.WouldBlock) return false;
         _isBroken = received <= 0;
         _count += Math.Max(0, received);
-        while (!IsClosed && !_isBroken && TakeFrame() is { } told) Deliver(told);
+        while (!IsClosed && !_isBroken && TakeFrame() is { } response) Deliver(response);
         return true;
     }
 
@@ -86,7 +86,7 @@ internal sealed class LabLink(LabNode node, ulong session, IClient client, Actio
         var length = ClientFrames.LengthOf(_bytes, ClientFrames.MaxTold);
         if (header + length > _count) return null;
         if (length is not { } known
-            || !ClientFrames.TryDecode<ClientTold>(_bytes.AsSpan(header, known), Composition.Codec, out var told))
+            || !ClientFrames.TryDecode<ClientTold>(_bytes.AsSpan(header, known), Composition.Codec, out var response))
         {
             blame($"a client on {node.Name} is told bytes that are no answer");
             _isBroken = true;
@@ -95,13 +95,13 @@ internal sealed class LabLink(LabNode node, ulong session, IClient client, Actio
 
         _count -= header + known;
         _bytes.AsSpan(header + known, _count).CopyTo(_bytes);
-        return told;
+        return response;
     }
 
-    private void Deliver(ClientTold told)
+    private void Deliver(ClientTold response)
     {
-        if (told.Answer is ClientAnswer answer) client.Told(answer, told.IsLast);
-        else if (told.Status is ClientStatus.Lost or ClientStatus.TryAgain) _isBroken = true;
-        else blame($"a client on {node.Name} is refused: {told.Why}");
+        if (response.Answer is ClientAnswer answer) client.OnAnswer(answer, response.IsLast);
+        else if (response.Status is ClientStatus.Lost or ClientStatus.TryAgain) _isBroken = true;
+        else blame($"a client on {node.Name} is refused: {response.Why}");
     }
 }

@@ -85,9 +85,9 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken ending)
         }
     }
 
-    private void Send(Told? told)
+    private void Send(Told? response)
     {
-        if (told is not null) lab.Loop.Post(() => lab.Report(node: null, told));
+        if (response is not null) lab.Loop.Post(() => lab.Report(node: null, response));
     }
 
     /// <summary>Records an offence if the answer has not arrived. A paused node is given more time.</summary>

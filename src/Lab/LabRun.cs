@@ -128,9 +128,9 @@ public sealed class LabRun
 
     private void Report(NodeId? node, Happening what)
     {
-        var told = KeyEvent.Of(_lab is null ? 0 : _lab.Loop.Now.Ticks, number: 0, node, what, _scenario.Cluster);
-        _story.Add(told);
-        _listener(told);
+        var change = KeyEvent.Of(_lab is null ? 0 : _lab.Loop.Now.Ticks, number: 0, node, what, _scenario.Cluster);
+        _story.Add(change);
+        _listener(change);
     }
 
     private List<string> Replaced() =>

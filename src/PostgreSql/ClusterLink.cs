@@ -120,13 +120,13 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
             var state = DatabaseState.In(listed[0].Generation);
             await connection.AskAsync(new ReadState(
                 DatabaseKeys.PrefixOf(resource), IsPrefix: true, IsNewest: false, IsWatch: true, After: 0), none);
-            while (await connection.ReadAsync(none) is { Answer: StateTold told } && told.Revision >= current)
+            while (await connection.ReadAsync(none) is { Answer: StateTold response } && response.Revision >= current)
             {
                 // Start over if the whole state is replaced, because it may belong to another generation.
-                if (told.IsWhole && State is not null) return;
-                foreach (var entry in told.Entries) state = state.With(entry.Key, entry.Value, entry.Changed);
-                foreach (var gone in told.Gone) state = state.With(gone.Key, null, revision: 0);
-                if (told.IsMore) continue;
+                if (response.IsWhole && State is not null) return;
+                foreach (var entry in response.Entries) state = state.With(entry.Key, entry.Value, entry.Changed);
+                foreach (var gone in response.Gone) state = state.With(gone.Key, null, revision: 0);
+                if (response.IsMore) continue;
                 State = state;
                 wake();
             }

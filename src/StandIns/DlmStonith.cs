@@ -18,15 +18,15 @@ internal sealed class DlmStonith(Cluster cluster, TextWriter error, Func<string,
             ?? throw new CommandFailure(
                 ExitCode.Usage, "only dlm_controld runs this, for a node that it has lost; use 'ocf fence NODE'");
         var request = new AskDlmRecovery(peer.Number, peer.Incarnation);
-        var told = await AskAsync(request);
-        for (var member = told.Member; !told.MayRecover;)
+        var response = await AskAsync(request);
+        for (var member = response.Member; !response.MayRecover;)
         {
             await Task.Delay(AskDlmRecovery.Interval);
-            if (told.Refusal != "") throw new CommandFailure(ExitCode.Unsatisfied, told.Refusal);
+            if (response.Refusal != "") throw new CommandFailure(ExitCode.Unsatisfied, response.Refusal);
             // The node may have rebooted. Fail, so that the daemon waits post_join_delay for it and then asks again.
-            if (told.Member != 0 && told.Member != member)
+            if (response.Member != 0 && response.Member != member)
                 throw new CommandFailure(ExitCode.Unsatisfied, $"node {peer.Id} has joined before it was fenced");
-            told = await AskAsync(request with { Fence = peer.Wins ? 0 : member });
+            response = await AskAsync(request with { Fence = peer.Wins ? 0 : member });
         }
 
         return ExitCode.Success;

@@ -66,9 +66,9 @@ internal static class NodeTools
             return;
         }
 
-        var told = await TerminateAsync(incarnation: null);
-        if (told.Life is not null) told = await TerminateAsync(told.Life);
-        if (told.Outcome == FenceOutcome.Failed) throw new CommandFailure(ExitCode.Unsatisfied, told.Why);
+        var fenced = await TerminateAsync(incarnation: null);
+        if (fenced.Life is not null) fenced = await TerminateAsync(fenced.Life);
+        if (fenced.Outcome == FenceOutcome.Failed) throw new CommandFailure(ExitCode.Unsatisfied, fenced.Why);
 
         async Task<NodeFenced> TerminateAsync(ulong? incarnation) =>
             (await store.Cluster.CallAsync<NodeFenced>(new TerminateNode(by, incarnation), limit)).Parts[0];

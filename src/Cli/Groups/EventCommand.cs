@@ -86,8 +86,8 @@ internal static class EventCommand
                     Subjects = parsed.GetValue(subjects) ?? [],
                     Priority = parsed.GetValue(priority),
                 };
-                await foreach (var told in cluster.Topic(names[0]).ReadAsync(wanted, stop))
-                    Print(told, names.Length > 1 ? $"{told.Topic} " : "", parsed.GetValue(isLong), terminal);
+                await foreach (var topicEvent in cluster.Topic(names[0]).ReadAsync(wanted, stop))
+                    Print(topicEvent, names.Length > 1 ? $"{topicEvent.Topic} " : "", parsed.GetValue(isLong), terminal);
                 return ExitCode.Success;
             });
         return command.With(after, cursor, subjects, priority, isLong);
@@ -96,12 +96,12 @@ internal static class EventCommand
     private static Option<T> Option<T>(string name, string value, string description) =>
         new(name) { HelpName = value, Description = description };
 
-    private static void Print(TopicEvent told, string topic, bool isLong, Terminal terminal)
+    private static void Print(TopicEvent topicEvent, string topic, bool isLong, Terminal terminal)
     {
-        if (told.Missed > 0) terminal.Output.WriteLine($"{topic}({Words.Count((long)told.Missed, "event")} not kept)");
-        var header = $" {told.At:u} {told.Publisher}@{told.Node} p{told.Priority} {told.Subject}".TrimEnd();
-        var text = told.IsBinary ? $"base64:{Convert.ToBase64String(told.Data.Span)}" : told.Text;
-        terminal.Output.WriteLine($"{topic}{told.Number}{(isLong ? header : "")}: {text}");
+        if (topicEvent.Missed > 0) terminal.Output.WriteLine($"{topic}({Words.Count((long)topicEvent.Missed, "event")} not kept)");
+        var header = $" {topicEvent.At:u} {topicEvent.Publisher}@{topicEvent.Node} p{topicEvent.Priority} {topicEvent.Subject}".TrimEnd();
+        var text = topicEvent.IsBinary ? $"base64:{Convert.ToBase64String(topicEvent.Data.Span)}" : topicEvent.Text;
+        terminal.Output.WriteLine($"{topic}{topicEvent.Number}{(isLong ? header : "")}: {text}");
         terminal.Output.Flush();
     }
 }

@@ -99,17 +99,17 @@ internal static class VoteCommand
 
     private static async Task UntilVotersAsync(VotingGroup place, int weight, CancellationToken stop) =>
         await place.ReadAsync(stop).Prepend(place.Joined).OfType<VotersTold>()
-            .FirstAsync(told => told.Voters.Sum(voter => voter.Weight) >= weight, stop);
+            .FirstAsync(response => response.Voters.Sum(voter => voter.Weight) >= weight, stop);
 
     private static async Task VoteUntilLostAsync(
         VotingGroup place, string[] command, Terminal terminal, CancellationToken stop)
     {
         try
         {
-            await foreach (var told in place.ReadAsync(stop))
+            await foreach (var response in place.ReadAsync(stop))
             {
-                if (told is VoteDecided decided) Print(decided, terminal);
-                if (told is VoteAsked asked) await place.VoteAsync(asked, await AskAsync(command, asked, stop), stop);
+                if (response is VoteDecided decided) Print(decided, terminal);
+                if (response is VoteAsked asked) await place.VoteAsync(asked, await AskAsync(command, asked, stop), stop);
             }
         }
         catch (OutcomeUnknownException lost)

@@ -42,13 +42,13 @@ public sealed class ClusterBarrier : IClusterBarrier
     {
         TextLimit.Check(text, SessionLimits.Text, "the text of a party");
         cancellation.ThrowIfCancellationRequested();
-        var told = await WaitAsync(text, cancellation).ConfigureAwait(false);
-        if (told.Outcome == BarrierOutcome.Withdrawn) cancellation.ThrowIfCancellationRequested();
-        var nodes = string.Join(", ", told.Nodes);
+        var response = await WaitAsync(text, cancellation).ConfigureAwait(false);
+        if (response.Outcome == BarrierOutcome.Withdrawn) cancellation.ThrowIfCancellationRequested();
+        var nodes = string.Join(", ", response.Nodes);
         var late = $"the time at the barrier '{_name}' is over" + (nodes == "" ? "" : $"; missing: {nodes}");
-        return told.Outcome switch
+        return response.Outcome switch
         {
-            BarrierOutcome.Released => new BarrierPass(told.Generation, told.Parties[0].Id == told.Party, told.Parties),
+            BarrierOutcome.Released => new BarrierPass(response.Generation, response.Parties[0].Id == response.Party, response.Parties),
             BarrierOutcome.Withdrawn => throw new TimeoutException(late),
             BarrierOutcome.TimedOut => throw new BarrierBrokenException(late),
             _ => throw new BarrierBrokenException($"the barrier '{_name}' has lost a party on {nodes}"),
@@ -79,11 +79,11 @@ public sealed class ClusterBarrier : IClusterBarrier
         var enter = new EnterBarrier(ServiceSession.JoinCall, new(text, _options.Timeout, _options.OnTimeout));
         try
         {
-            var told = await _session
+            var response = await _session
                 .AskAsync<BarrierTold>(enter, timeout.Token, GoesOn, call => orders.Add(WithdrawAsync(call)))
                 .ConfigureAwait(false);
-            return refusal is null || told.Outcome == BarrierOutcome.Released
-                ? told
+            return refusal is null || response.Outcome == BarrierOutcome.Released
+                ? response
                 : throw new BarrierBrokenException(refusal);
         }
         catch (OperationCanceledException)
@@ -109,10 +109,10 @@ public sealed class ClusterBarrier : IClusterBarrier
                 .ConfigureAwait(false);
         }
 
-        bool GoesOn(BarrierTold told)
+        bool GoesOn(BarrierTold response)
         {
-            if (told.Outcome == BarrierOutcome.Fence) orders.AddRange(told.Nodes.Select(FenceAsync));
-            return told.Outcome == BarrierOutcome.Fence;
+            if (response.Outcome == BarrierOutcome.Fence) orders.AddRange(response.Nodes.Select(FenceAsync));
+            return response.Outcome == BarrierOutcome.Fence;
         }
 
         async Task FenceAsync(string node)

@@ -106,10 +106,10 @@ internal sealed class ChangeSender(INodeLink link, SessionScope scope)
         {
             var open = new OpenClientSession(IsLocal: scope == SessionScope.Node);
             await connection.AskAsync(open, cancellation).ConfigureAwait(false);
-            var told = await connection.ReadAnyAsync(cancellation).ConfigureAwait(false);
-            if (told is null or { Status: ClientStatus.Lost }) return null;
+            var response = await connection.ReadAnyAsync(cancellation).ConfigureAwait(false);
+            if (response is null or { Status: ClientStatus.Lost }) return null;
             // A node of an earlier release finds the request invalid, and gets the change without a session.
-            if (told.Status != ClientStatus.Invalid && Connection.Accept(told)?.Answer is ClientSessionOpened opened)
+            if (response.Status != ClientStatus.Invalid && Connection.Accept(response)?.Answer is ClientSessionOpened opened)
                 retry.OnOpened(opened, ClientEnvironment.NewNumber());
         }
 

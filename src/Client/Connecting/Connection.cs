@@ -121,11 +121,11 @@ internal sealed class Connection : IDisposable
 
     /// <summary>Returns the answer if it reports success, or null if the call was lost.</summary>
     /// <exception cref="RequestRefusedException">The node refused the request.</exception>
-    public static ClientTold? Accept(ClientTold? told) => told switch
+    public static ClientTold? Accept(ClientTold? response) => response switch
     {
         null or { Status: ClientStatus.Lost } => null,
-        { Status: ClientStatus.Answered } => told,
-        _ => throw new RequestRefusedException(told.Why) { IsForbidden = told.Status == ClientStatus.Forbidden },
+        { Status: ClientStatus.Answered } => response,
+        _ => throw new RequestRefusedException(response.Why) { IsForbidden = response.Status == ClientStatus.Forbidden },
     };
 
     /// <summary>The next answer, also if it refuses a request; null if the connection has ended.</summary>
@@ -138,7 +138,7 @@ internal sealed class Connection : IDisposable
             var frame = await ReadAsync(length, cancellation).ConfigureAwait(false);
             LastLength = length;
             _watch?.OnAnswer();
-            return ClientFrames.TryDecode<ClientTold>(frame.Span, _codec, out var told) ? told : null;
+            return ClientFrames.TryDecode<ClientTold>(frame.Span, _codec, out var response) ? response : null;
         }
         catch (IOException)
         {

@@ -94,8 +94,8 @@ internal sealed class ServiceSession : IAsyncDisposable
             await SendAsync(request, call).ConfigureAwait(false);
             onSent?.Invoke(call);
             while (true)
-                if ((T)await NextAsync(answers, stop).ConfigureAwait(false) is var told && goesOn?.Invoke(told) != true)
-                    return told;
+                if ((T)await NextAsync(answers, stop).ConfigureAwait(false) is var response && goesOn?.Invoke(response) != true)
+                    return response;
         }
         finally
         {
@@ -167,19 +167,19 @@ internal sealed class ServiceSession : IAsyncDisposable
     {
         try
         {
-            while (_end is null && await _connection.ReadAnyAsync(default).ConfigureAwait(false) is { } told)
+            while (_end is null && await _connection.ReadAnyAsync(default).ConfigureAwait(false) is { } response)
             {
                 // A node cannot report the call number of a request that it cannot decode, but it refuses such requests
                 // in order.
-                if (told is { Call: 0, Status: ClientStatus.Invalid } && !_optional.IsEmpty)
-                    told = told with { Call = _optional.Keys.Min() };
-                _optional.TryRemove(told.Call, out _);
-                var answer = told.Answer ?? (told.Status == ClientStatus.Lost
+                if (response is { Call: 0, Status: ClientStatus.Invalid } && !_optional.IsEmpty)
+                    response = response with { Call = _optional.Keys.Min() };
+                _optional.TryRemove(response.Call, out _);
+                var answer = response.Answer ?? (response.Status == ClientStatus.Lost
                     ? new ProgramRefused(RefusalReason.Lost, "the node could not keep the answers of this client")
-                    : new ProgramRefused(RefusalReason.Invalid, told.Why));
-                if (told is { Call: <= JoinCall, IsLast: true }) _end = answer;
-                if (!_open.TryGetValue(told.Call, out var answers)) continue;
-                if (told.IsLast) _open.TryRemove(told.Call, out _);
+                    : new ProgramRefused(RefusalReason.Invalid, response.Why));
+                if (response is { Call: <= JoinCall, IsLast: true }) _end = answer;
+                if (!_open.TryGetValue(response.Call, out var answers)) continue;
+                if (response.IsLast) _open.TryRemove(response.Call, out _);
                 if (!answers.Writer.TryWrite(answer)) answers.Writer.TryComplete();
             }
         }

@@ -21,13 +21,13 @@ internal static class WholeCall
         using var connection = await link.Node.OpenAsync(timeout ?? TimeSpan.MaxValue, cancellation)
             .ConfigureAwait(false);
         await connection.AskAsync(request, cancellation).ConfigureAwait(false);
-        for (var parts = new List<T>(); await connection.ReadAnyAsync(cancellation).ConfigureAwait(false) is { } told;)
+        for (var parts = new List<T>(); await connection.ReadAnyAsync(cancellation).ConfigureAwait(false) is { } response;)
         {
             // A node that cannot decode a request does not know the number of its call either.
-            if (told is { Call: 0, Status: ClientStatus.Invalid }) throw RequestRefusedException.ByEarlierRelease();
-            if (Connection.Accept(told)?.Answer is not T part) break;
+            if (response is { Call: 0, Status: ClientStatus.Invalid }) throw RequestRefusedException.ByEarlierRelease();
+            if (Connection.Accept(response)?.Answer is not T part) break;
             parts.Add(part);
-            if (told.IsLast) return (parts, told.Standing);
+            if (response.IsLast) return (parts, response.Standing);
         }
 
         return null;

@@ -162,14 +162,14 @@ public sealed class Topic : ITopic
         while (true)
         {
             using var connection = await _state.Link.WaitForNodeAsync(cancellation).ConfigureAwait(false);
-            while (await NextAsync(connection, wanted, places, cancellation).ConfigureAwait(false) is { } told)
+            while (await NextAsync(connection, wanted, places, cancellation).ConfigureAwait(false) is { } response)
             {
-                if (told.IsLeaving && wanted.EndsWithNode) yield break;
-                if (told.IsLeaving) break;
-                var i = told.Place;
-                places[i] = places[i] with { After = told.Last };
-                missed[i] = missed[i] + told.Lost;
-                foreach (var next in told.Events.Where(each => each.Id > begin))
+                if (response.IsLeaving && wanted.EndsWithNode) yield break;
+                if (response.IsLeaving) break;
+                var i = response.Place;
+                places[i] = places[i] with { After = response.Last };
+                missed[i] = missed[i] + response.Lost;
+                foreach (var next in response.Events.Where(each => each.Id > begin))
                 {
                     var (number, text, subject, priority, publisher, node, at, id, reference, bytes) = next;
                     DateTimeOffset? time = at == 0 ? null : DateTimeOffset.FromUnixTimeSeconds(at);

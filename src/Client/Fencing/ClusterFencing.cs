@@ -37,10 +37,10 @@ public sealed class ClusterFencing : IClusterFencing
     /// </summary>
     internal async Task<ulong> IncarnationOfAsync(string node, bool isOff, CancellationToken cancellation)
     {
-        var told = await AskAsync(new FenceNode(node, Operator: "", isOff, Patience), cancellation)
+        var fenced = await AskAsync(new FenceNode(node, Operator: "", isOff, Patience), cancellation)
             .ConfigureAwait(false)
             ?? throw new NodeUnavailableException(_link.WhyUnanswered);
-        return told.Life ?? throw new RequestRefusedException(told.Why);
+        return fenced.Life ?? throw new RequestRefusedException(fenced.Why);
     }
 
     /// <summary>Fences a node, and completes when a device has confirmed that it is off.</summary>
@@ -96,11 +96,11 @@ public sealed class ClusterFencing : IClusterFencing
         await connection.AskAsync(new TestDevices(device ?? ""), cancellation).ConfigureAwait(false);
         for (var isLast = false; !isLast;)
         {
-            var told = await connection.ReadAsync(cancellation).ConfigureAwait(false);
-            if (told is not { Answer: DeviceTested test })
+            var response = await connection.ReadAsync(cancellation).ConfigureAwait(false);
+            if (response is not { Answer: DeviceTested test })
                 throw new NodeUnavailableException(_link.WhyUnanswered);
             yield return test;
-            isLast = told.IsLast;
+            isLast = response.IsLast;
         }
     }
 

@@ -307,17 +307,17 @@ public sealed class Group : IGroup
     {
         try
         {
-            while (_refusal is null && await _place.ReadAsync(_ending.Token).ConfigureAwait(false) is { } told)
+            while (_refusal is null && await _place.ReadAsync(_ending.Token).ConfigureAwait(false) is { } response)
             {
                 if (_handler is not null) _sender.Gather();
-                if (told.Answer is SaidInGroup { Outcome: var outcome })
+                if (response.Answer is SaidInGroup { Outcome: var outcome })
                 {
-                    if (told.Call != _place.Call) _sender.OnSaid(told.Call, outcome);
+                    if (response.Call != _place.Call) _sender.OnSaid(response.Call, outcome);
                     else _refusal = Refusal(outcome);
                 }
 
-                if (told.Answer is GroupStateTold) _stateWait?.Pause();
-                foreach (var happened in _reader.Read(told.Answer))
+                if (response.Answer is GroupStateTold) _stateWait?.Pause();
+                foreach (var happened in _reader.Read(response.Answer))
                     if (_handler is not null) Handle(_handler, happened);
                     else if (!_isSendOnly) _inbox.Add(happened);
                 if (_inbox.IsFull) await WaitForReaderAsync().ConfigureAwait(false);

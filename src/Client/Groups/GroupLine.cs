@@ -133,9 +133,9 @@ internal sealed class GroupLine
         try
         {
             // Stop at call zero: the node could not decode a frame, and no membership can tell whether it was its own.
-            for (var count = 1; await Connection.ReadAnyAsync(default).ConfigureAwait(false) is { Call: > 0 } told;)
+            for (var count = 1; await Connection.ReadAnyAsync(default).ConfigureAwait(false) is { Call: > 0 } response;)
             {
-                Pass(told);
+                Pass(response);
                 // Yield during a flood, so that the readers get threads and do not appear to be stuck.
                 if (count++ % 256 == 0) await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
             }
@@ -149,11 +149,11 @@ internal sealed class GroupLine
         foreach (var caller in _callers.Values) caller.End();
     }
 
-    private void Pass(ClientTold told)
+    private void Pass(ClientTold response)
     {
-        if (!_callers.TryGetValue(told.Call, out var caller)) return;
-        if (told.Call != caller.Call) EndRequest(told.Call);
-        caller.Receive(told, Connection.LastLength);
+        if (!_callers.TryGetValue(response.Call, out var caller)) return;
+        if (response.Call != caller.Call) EndRequest(response.Call);
+        caller.Receive(response, Connection.LastLength);
     }
 
     private void EndRequest(ulong call)

@@ -13,11 +13,11 @@ internal static class GroupListing
         {
             using var connection = await link.ConnectAsync(cancellation).ConfigureAwait(false);
             await connection.AskAsync(new ListGroups(after), cancellation).ConfigureAwait(false);
-            if (await connection.ReadAsync(cancellation).ConfigureAwait(false) is not { Answer: GroupsTold told })
+            if (await connection.ReadAsync(cancellation).ConfigureAwait(false) is not { Answer: GroupsTold response })
                 throw new NodeUnavailableException(connection.WhyUnanswered);
-            foreach (var (name, members) in told.Groups) groups[name] = members;
-            if (told.Groups.Count < GroupsTold.MaxGroups) return groups;
-            after = told.Groups[^1].Group;
+            foreach (var (name, members) in response.Groups) groups[name] = members;
+            if (response.Groups.Count < GroupsTold.MaxGroups) return groups;
+            after = response.Groups[^1].Group;
         }
     }
 
@@ -31,8 +31,8 @@ internal static class GroupListing
         await connection.AskAsync(listen, cancellation).ConfigureAwait(false);
         var reader = new GroupReader(group, skipsOwn: false);
         IReadOnlyList<GroupMember> members = [];
-        while (await connection.ReadAsync(cancellation).ConfigureAwait(false) is { } told)
-            foreach (var happened in reader.Read(told.Answer))
+        while (await connection.ReadAsync(cancellation).ConfigureAwait(false) is { } response)
+            foreach (var happened in reader.Read(response.Answer))
                 if (happened is GroupMembers part) members = part.Members;
                 else return members;
         throw new NodeUnavailableException(connection.WhyUnanswered);

@@ -67,10 +67,10 @@ internal sealed class GroupPlace(GroupLine line)
     /// <summary>
     /// Queues an answer from a shared connection. A member whose queue overflows is evicted from the group.
     /// </summary>
-    public void Receive(ClientTold told, int length)
+    public void Receive(ClientTold response, int length)
     {
         if (_answers is null || IsOver) return;
-        if (Interlocked.Add(ref _bytes, length) <= MaxBytes && _answers.Writer.TryWrite(new(told, length))) return;
+        if (Interlocked.Add(ref _bytes, length) <= MaxBytes && _answers.Writer.TryWrite(new(response, length))) return;
         _isEvicted = true;
         _ = LeaveAsync(hasFailed: true);
         while (_answers.Reader.TryRead(out _))
@@ -112,8 +112,8 @@ internal sealed class GroupPlace(GroupLine line)
         // An eviction may have dropped the answer before this one.
         if (!answers.Reader.TryRead(out var next) || _isEvicted) return null;
         Interlocked.Add(ref _bytes, -next.Length);
-        return Connection.Accept(next.Told);
+        return Connection.Accept(next.Response);
     }
 
-    private readonly record struct Answer(ClientTold Told, int Length);
+    private readonly record struct Answer(ClientTold Response, int Length);
 }

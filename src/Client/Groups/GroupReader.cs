@@ -47,7 +47,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
 
     public IEnumerable<GroupEvent> Read(Message? answer)
     {
-        if (answer is GroupStateTold told) return HandleStateTransfer(told);
+        if (answer is GroupStateTold response) return HandleStateTransfer(response);
         var events = EventsOf(answer);
         if (_heldEvents is null) return events;
         // A reply is for this client alone, and changes no state of the group.
@@ -88,7 +88,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
         GroupViewEnds ends => [End(ends)],
         GroupViewBegins begins => [new GroupView(begins.View, begins.Nodes)],
         GroupAsked asked => [new GroupApplication(MemberOf(asked.Program))],
-        GroupQuorumTold told => [new GroupQuorumChanged(HasQuorum = told.IsQuorate)],
+        GroupQuorumTold response => [new GroupQuorumChanged(HasQuorum = response.IsQuorate)],
         _ => [],
     };
 
@@ -131,24 +131,24 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
         return new GroupMembers(_members = listed.ToImmutable(), joined, gone, changed.View) { Met = met };
     }
 
-    private IEnumerable<GroupEvent> HandleStateTransfer(GroupStateTold told)
+    private IEnumerable<GroupEvent> HandleStateTransfer(GroupStateTold response)
     {
-        switch (told.Step)
+        switch (response.Step)
         {
             case GroupStateStep.Wanted:
-                return [new StateAsked(told.Member, told.Request)];
+                return [new StateAsked(response.Member, response.Request)];
             case GroupStateStep.Coming or GroupStateStep.Begins:
                 // Drop the messages held so far, because the state will include their effects.
                 var before = DrainHeldEvents().Where(happened => happened is not GroupMessage);
                 _heldEvents = [];
-                Donor = Find(told.Member);
+                Donor = Find(response.Member);
                 _state.Clear();
                 return before;
             case GroupStateStep.Lost:
                 return DrainHeldEvents();
             default:
-                _state.AddRange(told.Content.Bytes.Span);
-                return told.Step == GroupStateStep.Part ? [] : [new GroupState(_state.ToArray()), .. DrainHeldEvents()];
+                _state.AddRange(response.Content.Bytes.Span);
+                return response.Step == GroupStateStep.Part ? [] : [new GroupState(_state.ToArray()), .. DrainHeldEvents()];
         }
     }
 
@@ -173,37 +173,37 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
     /// Returns the event for a message. Returns null if more parts are to come, its first part was missed, or it is an
     /// own message that is skipped.
     /// </summary>
-    private GroupEvent? Receive(MessageTold told)
+    private GroupEvent? Receive(MessageTold message)
     {
-        var content = told.Content.Bytes;
-        if (told.About > 0) return new GroupReply(told.About, MessageOf(told, content));
-        if (skipsOwn && told.From == Own?.Call) return null;
-        if (told.IsRest && !_parts.ContainsKey(told.From)) return null;
-        if (!told.IsRest) _parts.Remove(told.From);
-        if (told.IsPart || _parts.ContainsKey(told.From))
+        var content = message.Content.Bytes;
+        if (message.About > 0) return new GroupReply(message.About, MessageOf(message, content));
+        if (skipsOwn && message.From == Own?.Call) return null;
+        if (message.IsRest && !_parts.ContainsKey(message.From)) return null;
+        if (!message.IsRest) _parts.Remove(message.From);
+        if (message.IsPart || _parts.ContainsKey(message.From))
         {
-            if (!_parts.TryGetValue(told.From, out var parts)) _parts.Add(told.From, parts = []);
+            if (!_parts.TryGetValue(message.From, out var parts)) _parts.Add(message.From, parts = []);
             parts.AddRange(content.Span);
-            if (told.IsPart) return null;
+            if (message.IsPart) return null;
             content = parts.ToArray();
-            _parts.Remove(told.From);
+            _parts.Remove(message.From);
         }
 
-        return MessageOf(told, content);
+        return MessageOf(message, content);
     }
 
-    private GroupMessage MessageOf(MessageTold told, ReadOnlyMemory<byte> content)
+    private GroupMessage MessageOf(MessageTold message, ReadOnlyMemory<byte> content)
     {
-        var member = Find(told.From);
+        var member = Find(message.From);
         return new GroupMessage(member, content)
         {
             Group = group,
-            Sender = member ?? StrangerOf(told.From, told.Outsider),
-            Number = told.Number,
-            View = told.View,
-            IsSafe = told.IsSafe,
-            IsTransitional = told.View == _endedView,
-            Call = told.From,
+            Sender = member ?? StrangerOf(message.From, message.Outsider),
+            Number = message.Number,
+            View = message.View,
+            IsSafe = message.IsSafe,
+            IsTransitional = message.View == _endedView,
+            Call = message.From,
         };
     }
 
@@ -229,9 +229,9 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
         ? _expelled.FirstOrDefault(member => member.Call == id)
         : MemberOf(new MemberJoined(id, outsider.Node, Text: "", WasThere: false, outsider.Process));
 
-    private static GroupMember MemberOf(MemberJoined told) =>
-        new($"{told.Id.Node.Index}.{told.Id.Life}.{told.Id.Number}", told.Node, told.Text)
+    private static GroupMember MemberOf(MemberJoined joined) =>
+        new($"{joined.Id.Node.Index}.{joined.Id.Life}.{joined.Id.Number}", joined.Node, joined.Text)
         {
-            Call = told.Id, Process = told.Process,
+            Call = joined.Id, Process = joined.Process,
         };
 }

@@ -66,11 +66,11 @@ public sealed class ClusterLocks : LockScope, IClusterLocks
         for (var after = ""; ;)
         {
             await connection.AskAsync(new ListLocks(after, filter), cancellation).ConfigureAwait(false);
-            if (await connection.ReadAsync(cancellation).ConfigureAwait(false) is not { Answer: LocksListed told })
+            if (await connection.ReadAsync(cancellation).ConfigureAwait(false) is not { Answer: LocksListed response })
                 throw new NodeUnavailableException(connection.WhyUnanswered);
-            all.AddRange(told.Locks.Select(LockEntry.Of));
-            if (!told.IsMore) return new LockList(all, told.AwaitedNodes, told.IsTooEarly);
-            after = told.Locks[^1].Key;
+            all.AddRange(response.Locks.Select(LockEntry.Of));
+            if (!response.IsMore) return new LockList(all, response.AwaitedNodes, response.IsTooEarly);
+            after = response.Locks[^1].Key;
         }
     }
 

@@ -151,10 +151,10 @@ public sealed class Hold : IHold
     {
         try
         {
-            _call = (await _line.AskAsync(request, OnTold).ConfigureAwait(false)).Number;
+            _call = (await _line.AskAsync(request, OnAnswer).ConfigureAwait(false)).Number;
             if (waited.CanBeCanceled && await TryGiveUpAsync(waited, cancellation).ConfigureAwait(false)) return false;
             var answer = Connection.Accept(await _decided.Task.WaitAsync(cancellation).ConfigureAwait(false))?.Answer;
-            if (answer is HoldTold { State: HoldState.Ended } told && RefusalOf(request, told.Outcome) is { } why)
+            if (answer is HoldTold { State: HoldState.Ended } response && RefusalOf(request, response.Outcome) is { } why)
                 throw new RequestRefusedException($"'{_key}' cannot be held: {why}");
             if (answer is HoldTold { State: HoldState.Held } held) Token = held.Token;
             return Token > 0;
@@ -182,17 +182,17 @@ public sealed class Hold : IHold
         return true;
     }
 
-    private void OnTold(ClientTold? told)
+    private void OnAnswer(ClientTold? response)
     {
-        if (told?.Answer is HoldTold { State: HoldState.Waiting })
+        if (response?.Answer is HoldTold { State: HoldState.Waiting })
         {
             _queued.TrySetResult();
             return;
         }
 
-        if (told?.Answer is not HoldTold { State: HoldState.Held })
+        if (response?.Answer is not HoldTold { State: HoldState.Held })
             _ = ClientEnvironment.WatchCallbacks(_lost.CancelAsync());
-        _decided.TrySetResult(told);
+        _decided.TrySetResult(response);
     }
 
     private async Task EndAsync(bool wasHeld)
@@ -213,9 +213,9 @@ public sealed class Hold : IHold
         var gone = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var watch = await _line.AskAsync(
             new ReadState(_key, IsPrefix: false, IsNewest: false, IsWatch: true, After: 0),
-            told =>
+            response =>
         {
-            if (told?.Answer is not StateTold now || now.Entries.All(entry => Token > 0 && entry.Created != Token))
+            if (response?.Answer is not StateTold now || now.Entries.All(entry => Token > 0 && entry.Created != Token))
                 gone.TrySetResult();
         }).ConfigureAwait(false);
         await gone.Task.ConfigureAwait(false);

@@ -22,9 +22,9 @@ internal sealed class LeaveNotice(LockLine line) : IAsyncDisposable
     /// </summary>
     public async Task BeginAsync(string program, CancellationToken cancellation)
     {
-        var call = await line.AskAsync(new WatchLeave(program), told =>
+        var call = await line.AskAsync(new WatchLeave(program), response =>
         {
-            if (told?.Answer is not LeaveStepTold step) return;
+            if (response?.Answer is not LeaveStepTold step) return;
             if (step.Step is LeaveStep.Start or LeaveStep.Completed)
                 _ = ClientEnvironment.WatchCallbacks(_leaving.CancelAsync());
             if (step.Step == LeaveStep.Validate) _steps.Writer.TryWrite(step);

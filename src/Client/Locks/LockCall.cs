@@ -21,14 +21,14 @@ internal sealed class LockCall(ulong number, Action<ClientTold?>? listener)
     public Task<ClientTold?> First => _first.Task;
 
     /// <summary>The outcome in an answer. Without an answer it is <see cref="LockOutcome.Lost"/>.</summary>
-    /// <param name="told">The answer.</param>
+    /// <param name="response">The answer.</param>
     /// <param name="name">The name of the lock or lockspace, for error messages.</param>
     /// <exception cref="Exception">The outcome is one that is an error for every kind of request.</exception>
-    public static LockOutcome OutcomeOf(ClientTold? told, string name)
+    public static LockOutcome OutcomeOf(ClientTold? response, string name)
     {
-        if (told is null or { Status: ClientStatus.Lost }) return LockOutcome.Lost;
-        if (told.Answer is not LockTold answer)
-            throw new RequestRefusedException(told.Why) { IsForbidden = told.Status == ClientStatus.Forbidden };
+        if (response is null or { Status: ClientStatus.Lost }) return LockOutcome.Lost;
+        if (response.Answer is not LockTold answer)
+            throw new RequestRefusedException(response.Why) { IsForbidden = response.Status == ClientStatus.Forbidden };
         var why = answer.Outcome switch
         {
             LockOutcome.Deadlock =>
@@ -49,20 +49,20 @@ internal sealed class LockCall(ulong number, Action<ClientTold?>? listener)
 
     /// <summary>Passes an answer to the listener.</summary>
     /// <returns>True for the first answer, with which the caller must complete the call.</returns>
-    public bool Receive(ClientTold? told)
+    public bool Receive(ClientTold? response)
     {
-        listener?.Invoke(told);
+        listener?.Invoke(response);
         var isFirst = !_isAnswered;
         _isAnswered = true;
         return isFirst;
     }
 
     /// <summary>Completes the call, which runs the waiting client's continuation on this thread.</summary>
-    public void Complete(ClientTold? told) => _first.SetResult(told);
+    public void Complete(ClientTold? response) => _first.SetResult(response);
 
     /// <summary>Completes the call with null, because the connection has ended.</summary>
     public void Abort()
     {
-        if (Receive(told: null)) _ = Task.Run(() => Complete(told: null));
+        if (Receive(response: null)) _ = Task.Run(() => Complete(response: null));
     }
 }

@@ -26,7 +26,7 @@ public sealed class LockHold : ILockHold
     private readonly LockOptions _options;
     private readonly CancellationTokenSource _lost = new();
     private volatile CancellationTokenSource _wanted = new();
-    private volatile LockTold _told = Nothing;
+    private volatile LockTold _grant = Nothing;
     private volatile LockCall? _conversion;
     private Task? _released;
 
@@ -42,25 +42,25 @@ public sealed class LockHold : ILockHold
     public string Name { get; }
 
     /// <summary>The granted mode.</summary>
-    public LockMode Mode => _told.Mode;
+    public LockMode Mode => _grant.Mode;
 
     /// <summary>
     /// The fencing token, which is greater than that of every earlier holder. Storage that has seen a greater token can
     /// refuse requests that carry this one.
     /// </summary>
-    public ulong Token => _told.Token;
+    public ulong Token => _grant.Token;
 
     /// <summary>The short text that the last writer has left, as of when the lock was granted.</summary>
-    public string Value => _told.Value.Text;
+    public string Value => _grant.Value.Text;
 
     /// <summary>The value as bytes, for a value that is not text.</summary>
-    public ReadOnlyMemory<byte> ValueBytes => _told.Value.Content.Bytes;
+    public ReadOnlyMemory<byte> ValueBytes => _grant.Value.Content.Bytes;
 
     /// <summary>
     /// Whether a client that held a write mode ended without leaving a value. If so, the protected data may be half
     /// changed.
     /// </summary>
-    public bool IsValueStale => _told.Value.IsStale;
+    public bool IsValueStale => _grant.Value.IsStale;
 
     /// <summary>
     /// Cancelled when the lock is released or lost. It is lost when the node ends, leaves the cluster or loses its
@@ -77,7 +77,7 @@ public sealed class LockHold : ILockHold
     /// <summary>
     /// Whether the lock was in a weaker mode during its last conversion, so that data the client has read may be stale.
     /// </summary>
-    public bool WasDemoted => _told.WasDemoted;
+    public bool WasDemoted => _grant.WasDemoted;
 
     /// <summary>
     /// See <see cref="LockOptions.OnBlocking"/>. A client sets another callback, or none, before it converts the lock.
@@ -207,7 +207,7 @@ public sealed class LockHold : ILockHold
     internal async ValueTask<LockOutcome> AcquireAsync(
         LockRequest request, CancellationToken cancellation, TimeSpan? limit = null)
     {
-        var call = await Line.AskAsync(request, OnTold).ConfigureAwait(false);
+        var call = await Line.AskAsync(request, OnAnswer).ConfigureAwait(false);
         Call = call.Number;
         try
         {
@@ -255,13 +255,13 @@ public sealed class LockHold : ILockHold
         return await call.First.ConfigureAwait(false);
     }
 
-    private void OnTold(ClientTold? told)
+    private void OnAnswer(ClientTold? response)
     {
-        switch (told?.Answer)
+        switch (response?.Answer)
         {
             case LockTold { Outcome: LockOutcome.Granted } granted:
-                Call = told.Call;
-                _told = granted;
+                Call = response.Call;
+                _grant = granted;
                 break;
             case LockTold { Outcome: LockOutcome.Wanted } wanted:
                 _ = ClientEnvironment.WatchCallbacks(_wanted.CancelAsync());
@@ -274,10 +274,10 @@ public sealed class LockHold : ILockHold
         }
     }
 
-    private void OnConverted(ClientTold? told)
+    private void OnConverted(ClientTold? response)
     {
-        if (told?.Answer is not LockTold { Token: > 0 } answer) return;
-        _told = answer;
+        if (response?.Answer is not LockTold { Token: > 0 } answer) return;
+        _grant = answer;
         if (answer.Outcome == LockOutcome.Granted && _wanted.IsCancellationRequested) _wanted = new();
     }
 }

@@ -145,30 +145,30 @@ internal sealed class LockLine
 
     private async Task ListenAsync(Task<ClientTold?> next)
     {
-        while (await next.ConfigureAwait(false) is { } told)
+        while (await next.ConfigureAwait(false) is { } response)
         {
             LockCall? call;
-            if (told.Call == 0)
+            if (response.Call == 0)
                 lock (_calls)
-                    told = told with { Call = _calls.FirstOrDefault(each => each.Value.IsOfThisRelease).Key };
+                    response = response with { Call = _calls.FirstOrDefault(each => each.Value.IsOfThisRelease).Key };
             lock (_calls)
-                if (_calls.TryGetValue(told.Call, out call) && told.IsLast)
-                    _calls.Remove(told.Call);
-            var isFirst = call?.Receive(told) == true;
+                if (_calls.TryGetValue(response.Call, out call) && response.IsLast)
+                    _calls.Remove(response.Call);
+            var isFirst = call?.Receive(response) == true;
             next = ReadAsync();
             if (call is null || !isFirst) continue;
             // Never run another call's continuation on a thread that reads in place, which may hold a monitor or be
             // awaited by that continuation.
             if (next.IsCompleted || _inPlace is { } asking && asking != call)
             {
-                _ = Task.Run(() => call.Complete(told));
+                _ = Task.Run(() => call.Complete(response));
                 continue;
             }
 
             // Run the client's continuation on this thread, which saves a switch. It may block, so hand off the
             // listening first.
             next.ConfigureAwait(false).GetAwaiter().UnsafeOnCompleted(() => _ = ListenAsync(next));
-            call.Complete(told);
+            call.Complete(response);
             return;
         }
 

@@ -114,9 +114,9 @@ public abstract class LockScope : ILockScope
         TextLimit.Check(name, LockLimits.Name, "the name of a lock", nameof(name));
         var line = await ConnectAsync(TimeSpan.Zero, cancellation).ConfigureAwait(false);
         var call = await line.AskAsync(new PurgeLocks(Root?.Call ?? 0, name, node, program)).ConfigureAwait(false);
-        var told = await call.First.WaitAsync(cancellation).ConfigureAwait(false);
-        if (told?.Answer is LocksPurged purged) return purged.Count;
-        LockCall.OutcomeOf(told, node == "" ? name : node);
+        var response = await call.First.WaitAsync(cancellation).ConfigureAwait(false);
+        if (response?.Answer is LocksPurged purged) return purged.Count;
+        LockCall.OutcomeOf(response, node == "" ? name : node);
         throw new OutcomeUnknownException(
             line.WhyFrozen ?? "the members have changed, and some orphans may be left: purge again");
     }

@@ -53,8 +53,8 @@ public sealed class ClusterLiveness : IClusterLiveness
         Connection connection, CancellationToken cancellation) =>
         (await connection.ReadAsync(cancellation).ConfigureAwait(false))?.Answer switch
         {
-            LivenessTold told => told.Peers,
-            RoutersTold told => told.Routers,
+            LivenessTold response => response.Peers,
+            RoutersTold response => response.Routers,
             _ => null,
         };
 }

@@ -73,9 +73,9 @@ internal static class MembershipCalls
 
     /// <summary>Null if the node ended, or this program did not read for so long that answers were lost.</summary>
     private static async Task<Membership?> ReadAsync(Connection connection, CancellationToken cancellation) =>
-        await connection.ReadAsync(cancellation).ConfigureAwait(false) is { Answer: MembershipTold told }
+        await connection.ReadAsync(cancellation).ConfigureAwait(false) is { Answer: MembershipTold response }
             ? new Membership(
-                told.Node, told.View, told.IsQuorate,
-                [.. told.Members.Select(member => new Member(member.Name, member.Incarnation))])
+                response.Node, response.View, response.IsQuorate,
+                [.. response.Members.Select(member => new Member(member.Name, member.Incarnation))])
             : null;
 }

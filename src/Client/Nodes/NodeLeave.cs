@@ -52,9 +52,9 @@ public sealed class NodeLeave
             using var connection = await link.WaitForNodeAsync(cancellation).ConfigureAwait(false);
             var call = Watch;
             await connection.AskAsync(new WatchLeave(program, allMembers), cancellation, call).ConfigureAwait(false);
-            while (await connection.ReadAsync(cancellation).ConfigureAwait(false) is { } told)
+            while (await connection.ReadAsync(cancellation).ConfigureAwait(false) is { } response)
             {
-                if (told is not { Call: Watch, Answer: LeaveStepTold(var step, var number, var node) }) continue;
+                if (response is not { Call: Watch, Answer: LeaveStepTold(var step, var number, var node) }) continue;
                 var leave = new NodeLeave(step, node);
                 yield return leave;
                 if (step == LeaveStep.Completed && node == "") yield break;

@@ -35,7 +35,7 @@ public sealed record NumberedMembership(ulong Sequence, IReadOnlyList<Member> Me
         var views = MembershipCalls.WatchAsync(state.Link, ended.Token).GetAsyncEnumerator(ended.Token);
         await using var closing = views.ConfigureAwait(false);
         var next = views.MoveNextAsync().AsTask();
-        NumberedMembership? told = null;
+        NumberedMembership? membership = null;
         try
         {
             while (await next.ConfigureAwait(false))
@@ -44,10 +44,10 @@ public sealed record NumberedMembership(ulong Sequence, IReadOnlyList<Member> Me
                 next = views.MoveNextAsync().AsTask();
                 var lost = now.Members.Count == 0 ? MembershipEvent.Evicted : MembershipEvent.NotPrimary;
                 if (now.IsQuorate)
-                    await foreach (var each in UntilAsync(next, FollowAsync(state, now, told)).ConfigureAwait(false))
-                        yield return told = each;
-                else if (told is { Event: not MembershipEvent.Evicted } && told.Event != lost)
-                    yield return told = told with { Event = lost };
+                    await foreach (var each in UntilAsync(next, FollowAsync(state, now, membership)).ConfigureAwait(false))
+                        yield return membership = each;
+                else if (membership is { Event: not MembershipEvent.Evicted } && membership.Event != lost)
+                    yield return membership = membership with { Event = lost };
             }
         }
         finally
@@ -60,16 +60,16 @@ public sealed record NumberedMembership(ulong Sequence, IReadOnlyList<Member> Me
     /// Yields the memberships after the last reported one, while the node stays in one view with quorum.
     /// </summary>
     private static async IAsyncEnumerable<NumberedMembership> FollowAsync(
-        ClusterState state, Membership now, NumberedMembership? told,
+        ClusterState state, Membership now, NumberedMembership? membership,
         [EnumeratorCancellation] CancellationToken cancellation = default)
     {
         // Compare the sequence too: even with equal members, the others may have continued without this node meanwhile.
         var topic = new Topic(state, Topics.Lives);
         var last = await topic.UseWithRetryAsync(TopicAct.Open, cursor: "", number: null, cancellation).ConfigureAwait(false);
-        if (told is { Event: MembershipEvent.NotPrimary or MembershipEvent.Evicted } && told.Sequence == last
-            && now.Members.ToHashSet().SetEquals(told.Members))
-            yield return told with { Event = MembershipEvent.PrimaryRestored };
-        var after = told?.Sequence ?? Math.Max(last, 1) - 1;
+        if (membership is { Event: MembershipEvent.NotPrimary or MembershipEvent.Evicted } && membership.Sequence == last
+            && now.Members.ToHashSet().SetEquals(membership.Members))
+            yield return membership with { Event = MembershipEvent.PrimaryRestored };
+        var after = membership?.Sequence ?? Math.Max(last, 1) - 1;
         await foreach (var read in topic.ReadAsync(after, cancellation).ConfigureAwait(false))
             yield return new(read.Number, [.. read.Text["lives=".Length..].Split(',').Select(MemberOf)]);
     }

@@ -195,16 +195,16 @@ public sealed class ClusterState : IClusterState
                 new ReadState(prefix, IsPrefix: true, IsNewest: false, IsWatch: true, last), cancellation)
                 .ConfigureAwait(false);
             var parts = new List<StateTold>();
-            while (await connection.ReadAsync(cancellation).ConfigureAwait(false) is { Answer: StateTold told })
+            while (await connection.ReadAsync(cancellation).ConfigureAwait(false) is { Answer: StateTold response })
             {
                 // A node treats revision zero as a request for all entries, even if nothing has changed since then.
-                if (hasBegun && last == 0 && told.Revision == 0) continue;
-                if (told.IsWhole && hasBegun && !resynchronise) throw new RevisionCompactedException(last);
-                parts.Add(told);
-                if (told.IsMore) continue;
+                if (hasBegun && last == 0 && response.Revision == 0) continue;
+                if (response.IsWhole && hasBegun && !resynchronise) throw new RevisionCompactedException(last);
+                parts.Add(response);
+                if (response.IsMore) continue;
                 var update = UpdateOf(parts);
                 parts.Clear();
-                last = update.IsWhole ? told.Revision : Math.Max(last, told.Revision);
+                last = update.IsWhole ? response.Revision : Math.Max(last, response.Revision);
                 hasBegun = true;
                 if (update.IsWhole || update.Entries.Count + update.Removed.Count > 0) yield return update;
             }
@@ -229,10 +229,10 @@ public sealed class ClusterState : IClusterState
             await connection.AskAsync(new ReadState(key, isPrefix, isNewest, IsWatch: false, After: 0), cancellation)
                 .ConfigureAwait(false);
             var parts = new List<StateTold>();
-            while (await connection.ReadAsync(cancellation).ConfigureAwait(false) is { Answer: StateTold told })
+            while (await connection.ReadAsync(cancellation).ConfigureAwait(false) is { Answer: StateTold response })
             {
-                parts.Add(told);
-                if (!told.IsMore) return UpdateOf(parts);
+                parts.Add(response);
+                if (!response.IsMore) return UpdateOf(parts);
             }
 
             if (connection.IsFrozen) throw new NodeUnavailableException(connection.WhyUnanswered);

@@ -67,15 +67,15 @@ public sealed class ClusterTransactions : IClusterTransactions
             try
             {
                 await connection.AskAsync(begin, cancellation).ConfigureAwait(false);
-                var told = await connection.ReadAsync(cancellation).ConfigureAwait(false);
-                if (told?.Answer is TransactionTold { Outcome: TransactionOutcome.Open } begun)
+                var response = await connection.ReadAsync(cancellation).ConfigureAwait(false);
+                if (response?.Answer is TransactionTold { Outcome: TransactionOutcome.Open } begun)
                 {
                     var transaction = new ClusterTransaction(connection, begun.Id);
                     connection = null;
                     return transaction;
                 }
 
-                if (told?.Answer is TransactionTold { Outcome: TransactionOutcome.Invalid })
+                if (response?.Answer is TransactionTold { Outcome: TransactionOutcome.Invalid })
                     throw new ArgumentOutOfRangeException(nameof(patience), patience, "it is more than 0, up to a day");
             }
             finally
@@ -158,8 +158,8 @@ public sealed class ClusterTransactions : IClusterTransactions
         {
             var recover = new RecoverBranches(store.Name, [.. reports.Take(TransactionLimits.Branches)]);
             await connection.AskAsync(recover, cancellation, call).ConfigureAwait(false);
-            var told = await connection.ReadAsync(cancellation).ConfigureAwait(false);
-            if (told?.Answer is not TransactionTold { Outcome: TransactionOutcome.Open } answer)
+            var response = await connection.ReadAsync(cancellation).ConfigureAwait(false);
+            if (response?.Answer is not TransactionTold { Outcome: TransactionOutcome.Open } answer)
                 throw new NodeUnavailableException(_state.Link.AtNode("the node has no quorum, or does not answer"));
             var tried = await Task.WhenAll(answer.Orders.Select(order => TryEndAsync(store, order, cancellation)))
                 .ConfigureAwait(false);

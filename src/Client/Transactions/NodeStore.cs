@@ -47,8 +47,8 @@ public sealed class NodeStore : ITransactionStore
         if (request is PrepareBranch { IsRetry: true })
             await connection.EnsureSafeRetryAsync(cancellation).ConfigureAwait(false);
         await connection.AskAsync(request, cancellation).ConfigureAwait(false);
-        var told = await connection.ReadAsync(cancellation).ConfigureAwait(false);
-        return told?.Answer as T ?? throw new OutcomeUnknownException(connection.WhyUnanswered);
+        var response = await connection.ReadAsync(cancellation).ConfigureAwait(false);
+        return response?.Answer as T ?? throw new OutcomeUnknownException(connection.WhyUnanswered);
     }
 
     private async Task<bool> EndAsync(EndBranch end, CancellationToken cancellation) =>

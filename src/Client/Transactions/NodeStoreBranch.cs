@@ -28,8 +28,8 @@ public sealed class NodeStoreBranch : ITransactionBranch
     {
         if (_writes.TryGetValue(key, out var written)) return written;
         if (_reads.TryGetValue(key, out var known)) return known.Value;
-        var told = await _store.AskAsync<StoreTold>(new ReadStore([key]), cancellation).ConfigureAwait(false);
-        return (_reads[key] = told.Entries[0]).Value;
+        var response = await _store.AskAsync<StoreTold>(new ReadStore([key]), cancellation).ConfigureAwait(false);
+        return (_reads[key] = response.Entries[0]).Value;
     }
 
     /// <summary>Changes an entry when the transaction commits.</summary>
@@ -62,8 +62,8 @@ public sealed class NodeStoreBranch : ITransactionBranch
         StoreWrite[] writes = [.. _writes.Select(write => new StoreWrite(write.Key, write.Value))];
         var request = new PrepareBranch(_branch, reads, writes, isAlone, _idempotencyKey, IsRetry: _mayBeCommitted);
         _mayBeCommitted |= isAlone;
-        var told = await _store.AskAsync<BranchTold>(request, cancellation).ConfigureAwait(false);
-        if (told.State == BranchState.Unreachable) throw new OutcomeUnknownException(told.Why);
-        return told.State != BranchState.Refused ? told.State : throw new TransactionRolledBackException(told.Why);
+        var response = await _store.AskAsync<BranchTold>(request, cancellation).ConfigureAwait(false);
+        if (response.State == BranchState.Unreachable) throw new OutcomeUnknownException(response.Why);
+        return response.State != BranchState.Refused ? response.State : throw new TransactionRolledBackException(response.Why);
     }
 }

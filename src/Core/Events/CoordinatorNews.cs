@@ -190,7 +190,7 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
     {
         Invariant.That(_underWay == 0); // Otherwise the topic could lack an event that this node has submitted.
         var lines = new SortedDictionary<string, string>(StringComparer.Ordinal);
-        foreach (var told in topics.EventsOf(topic)) lines[Announcement.KeyOf(told.Text)] = told.Text;
+        foreach (var published in topics.EventsOf(topic)) lines[Announcement.KeyOf(published.Text)] = published.Text;
         return lines;
     }
 

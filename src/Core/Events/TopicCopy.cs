@@ -30,7 +30,7 @@ internal sealed class TopicCopy(ComponentContext context)
     /// <summary>Returns at most that many of the newest events, oldest first.</summary>
     public IEnumerable<EventTold> Newest(int most) =>
         After(most < Events.Count ? Events.GetKeyAtIndex(Events.Count - most - 1) : 0).TakeLast(most)
-            .Select(each => ToTold(each, HeaderOf(each)));
+            .Select(each => ToAnswer(each, HeaderOf(each)));
 
     /// <summary>
     /// Returns the matching events after a client's position, up to the next gap, and the number of events lost before
@@ -38,7 +38,7 @@ internal sealed class TopicCopy(ComponentContext context)
     /// </summary>
     public EventsTold Next(ReadEvents read, TopicPlace place)
     {
-        var told = new List<EventTold>();
+        var responses = new List<EventTold>();
         var lost = 0UL;
         var last = place.After;
         var size = 0;
@@ -49,20 +49,20 @@ internal sealed class TopicCopy(ComponentContext context)
             var number = isKept ? kept.Current.Number : Last;
             Invariant.That(number > last && number <= Last);
             var gap = (isKept ? number - 1 : number) - last;
-            if (gap > 0 && told.Count > 0) break;
+            if (gap > 0 && responses.Count > 0) break;
             lost += gap;
             last = number;
             if (!isKept) continue;
             var header = HeaderOf(kept.Current);
             if (header.Priority > read.Priority || header.Generation != (place.Generation ?? Head.Generation)) continue;
             if (read.Subjects.Count > 0 && !read.Subjects.Any(filter => Matches(filter, header.Subject))) continue;
-            var next = ToTold(kept.Current, header);
-            told.Add(next);
+            var next = ToAnswer(kept.Current, header);
+            responses.Add(next);
             size += Overhead + next.Text.Length + (next.Bytes?.Bytes.Length ?? 0);
         }
 
-        Invariant.That(lost + (ulong)told.Count <= last - place.After);
-        return new EventsTold(lost, told, last);
+        Invariant.That(lost + (ulong)responses.Count <= last - place.After);
+        return new EventsTold(lost, responses, last);
     }
 
     private IEnumerable<KeptEvent> After(ulong last)
@@ -83,7 +83,7 @@ internal sealed class TopicCopy(ComponentContext context)
             with { Node = record.Node, Generation = Head.Generation }
         : (kept.Entry?.Data ?? default).Unpack<EventHeader>();
 
-    private EventTold ToTold(KeptEvent kept, EventHeader header)
+    private EventTold ToAnswer(KeptEvent kept, EventHeader header)
     {
         var (text, revision) = kept.Record is { } record
             ? (record.Text, record.Revision)

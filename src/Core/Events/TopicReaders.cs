@@ -94,11 +94,11 @@ internal sealed class TopicReaders(ComponentContext context)
     private static EventsTold Earliest(List<(string Key, EventsTold Told)> news)
     {
         news.Sort((one, other) => Compare(one.Told.Events[0], one.Key, other.Told.Events[0], other.Key));
-        var (key, told) = news[0];
-        if (news is not [_, var (nextKey, next), ..]) return told;
-        EventTold[] before = [.. told.Events.TakeWhile(each => Compare(each, key, next.Events[0], nextKey) < 0)];
+        var (key, response) = news[0];
+        if (news is not [_, var (nextKey, next), ..]) return response;
+        EventTold[] before = [.. response.Events.TakeWhile(each => Compare(each, key, next.Events[0], nextKey) < 0)];
         Invariant.That(before.Length > 0);
-        return told with { Events = before, Last = before[^1].Number };
+        return response with { Events = before, Last = before[^1].Number };
     }
 
     private bool HasNews(Reader reader)

@@ -178,10 +178,10 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
         return room.Waiting >= MaxWaiting || _waiting.Count - _common.Waiting - _notices.Waiting >= rooms * MaxWaiting;
     }
 
-    private void Put(ClientTold told, Room room)
+    private void Put(ClientTold response, Room room)
     {
         room.Waiting++;
-        _waiting.Enqueue((told, room));
+        _waiting.Enqueue((response, room));
     }
 
     private Event? EndAsLost(ulong call)

@@ -97,11 +97,11 @@ public sealed class Routes
             routes.Add(new Route(raised, hearers));
         }
 
-        foreach (var told in kind.Tells)
+        foreach (var notified in kind.Tells)
         {
-            if (FindHearers(told).Length > 0)
-                throw new CompositionFault($"{kind} tells {told.Name} to observers only, and a component hears it");
-            routes.Add(new Route(told, Hearers: []));
+            if (FindHearers(notified).Length > 0)
+                throw new CompositionFault($"{kind} tells {notified.Name} to observers only, and a component hears it");
+            routes.Add(new Route(notified, Hearers: []));
         }
 
         return [.. routes];

@@ -272,8 +272,8 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
             case LockListWanted wanted:
                 effects.Send(from, new LockListTold(wanted.View, wanted.Number, _report.Select(wanted, now)));
                 break;
-            case LockListTold told:
-                _lists.OnTold(from, told, NamesOf(Awaited), effects);
+            case LockListTold response:
+                _lists.OnAnswer(from, response, NamesOf(Awaited), effects);
                 break;
             case DeadlockFound found:
                 if (_wishes.Waiting(found.Number, found.Turn) is not { } victim) break;
@@ -308,7 +308,7 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
             NameRecalled recalled => LockKey.IsKey(recalled.Name) && LockPlace.MasterOf(recalled.Name, view) == from,
             MasterOpen => _search.HasAsked(from),
             LockReceipt receipt => _post.HasRequested(from, receipt),
-            LockListTold told => _lists.Expects(from, told),
+            LockListTold response => _lists.Expects(from, response),
             PurgeDone done => _purges.Expects(from, done),
             DeadlockSuspected => _self == view.Coordinator,
             DeadlockFound => from == view.Coordinator,

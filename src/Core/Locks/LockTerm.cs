@@ -127,8 +127,8 @@ internal sealed class LockTerm(
             case WaitsWanted wanted:
                 effects.Send(from, new WaitsTold(view.Id, wanted.Round, Owned(locks.All, now), Waits()));
                 break;
-            case WaitsTold told:
-                Deadlocks.OnTold(now, from, told, effects);
+            case WaitsTold response:
+                Deadlocks.OnWaitsReported(now, from, response, effects);
                 break;
         }
     }

@@ -58,11 +58,11 @@ internal sealed class AlertSession(Cluster cluster, AlertDelivery delivery, Text
 
     private async Task ReceiveAsync(Connection node, CancellationToken stop)
     {
-        while (await node.ReadAnyAsync(stop) is { } told)
+        while (await node.ReadAnyAsync(stop) is { } response)
         {
-            if (told is { Call: 0, Status: ClientStatus.Invalid }) throw RequestRefusedException.ByEarlierRelease();
-            if (told.Call != OfferCall) continue;
-            switch (Connection.Accept(told)?.Answer)
+            if (response is { Call: 0, Status: ClientStatus.Invalid }) throw RequestRefusedException.ByEarlierRelease();
+            if (response.Call != OfferCall) continue;
+            switch (Connection.Accept(response)?.Answer)
             {
                 case AlertsAssigned assigned:
                     _refusal = "";

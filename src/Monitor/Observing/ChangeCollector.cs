@@ -118,10 +118,10 @@ internal sealed class ChangeCollector
     {
         using var connection = await AwaitNodeAsync(_cluster.ConnectAsync(stop));
         await connection.AskAsync(_position.Next, stop);
-        var told = await AwaitNodeAsync(connection.ReadAnyAsync(stop))
+        var response = await AwaitNodeAsync(connection.ReadAnyAsync(stop))
             ?? throw new NodeUnavailableException("the node ended before it answered");
         var wasOfEarlierRelease = _isOfEarlierRelease;
-        _isOfEarlierRelease = told.Status == ClientStatus.Invalid;
+        _isOfEarlierRelease = response.Status == ClientStatus.Invalid;
         if (_isOfEarlierRelease)
         {
             _problem = "";
@@ -133,7 +133,7 @@ internal sealed class ChangeCollector
         }
 
         var batches = 0;
-        for (; Connection.Accept(told) is { Answer: ChangeBatch batch, IsLast: var isLast }; batches++)
+        for (; Connection.Accept(response) is { Answer: ChangeBatch batch, IsLast: var isLast }; batches++)
         {
             _problem = "";
             _waitingSince = null;
@@ -143,7 +143,7 @@ internal sealed class ChangeCollector
             using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, silence.Token);
             try
             {
-                told = await connection.ReadAnyAsync(either.Token);
+                response = await connection.ReadAnyAsync(either.Token);
             }
             catch (OperationCanceledException) when (!stop.IsCancellationRequested)
             {

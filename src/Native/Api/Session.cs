@@ -124,8 +124,8 @@ internal sealed class Session : IDisposable
         using (connection)
         {
             await LastingConnection.WatchAsync(connection, Ended);
-            while (await connection.ReadAnyAsync(Ended) is { } told)
-                if (told.Answer is MembershipTold view)
+            while (await connection.ReadAnyAsync(Ended) is { } response)
+                if (response.Answer is MembershipTold view)
                     _lacksQuorum = !view.IsQuorate;
         }
     }

@@ -101,7 +101,7 @@ internal abstract class CorosyncHandle : IDisposable
     public T Ask<T>(ClientRequest request) where T : ClientAnswer
     {
         ClientTold? first = null;
-        var call = Begin(request, told => first ??= told);
+        var call = Begin(request, response => first ??= response);
         Await(() => first is not null);
         Cancel(call);
         return Connection.Accept(first)?.Answer as T ?? throw new NodeUnavailableException("the answer was lost");
@@ -195,12 +195,12 @@ internal abstract class CorosyncHandle : IDisposable
         try
         {
             if (_failure is not null || !_socket.Fill()) return false;
-            while (_socket.Next() is { } told)
+            while (_socket.Next() is { } response)
             {
-                if (told.Call == 0) throw new CsException(CsError.NotSupported, told.Why);
-                if (!_calls.TryGetValue(told.Call, out var onAnswer)) continue;
-                if (told.IsLast) _calls.Remove(told.Call);
-                onAnswer(told);
+                if (response.Call == 0) throw new CsException(CsError.NotSupported, response.Why);
+                if (!_calls.TryGetValue(response.Call, out var onAnswer)) continue;
+                if (response.IsLast) _calls.Remove(response.Call);
+                onAnswer(response);
             }
         }
         catch (Exception fault)

@@ -37,9 +37,9 @@ internal static class DlmDaemon
     public static void OnJoined(CorosyncHandle handle, string group)
     {
         if (!IsThisProcess || group != Group) return;
-        while (handle.Ask<DlmRecoveryTold>(new AskDlmRecovery()) is { IsAllKnown: false } told)
+        while (handle.Ask<DlmRecoveryTold>(new AskDlmRecovery()) is { IsAllKnown: false } response)
         {
-            if (told.Refusal != "") throw PacemakerGuard.Refuse($"ocf: {told.Refusal}");
+            if (response.Refusal != "") throw PacemakerGuard.Refuse($"ocf: {response.Refusal}");
             Thread.Sleep(AskDlmRecovery.Interval);
         }
     }
@@ -81,8 +81,8 @@ internal static class DlmDaemon
         {
             try
             {
-                var told = (await cluster.CallAsync<DlmRecoveryTold>(request, ended).ConfigureAwait(false)).Parts[0];
-                if (told.MayRecover || told.Member > request.Fence) break;
+                var response = (await cluster.CallAsync<DlmRecoveryTold>(request, ended).ConfigureAwait(false)).Parts[0];
+                if (response.MayRecover || response.Member > request.Fence) break;
             }
             catch (Exception)
             {

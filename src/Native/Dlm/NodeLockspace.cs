@@ -77,10 +77,10 @@ internal sealed class NodeLockspace(Cluster cluster, LockspaceClient client)
             name, LockMode.Exclusive, TimeSpan.Zero, AnchorProgram, Owner: "", (uint)LockFlags.Persistent, client.Root);
         while (true)
         {
-            var told = await client.AskAsync(take).ConfigureAwait(false);
-            lock (client.Gate) client.Channel.Abandon(told.Call);
-            if (LockFaults.Of(told, client.Name) is not { } fault) return true;
-            if (told.Answer is LockTold { Outcome: LockOutcome.Busy }) return false;
+            var response = await client.AskAsync(take).ConfigureAwait(false);
+            lock (client.Gate) client.Channel.Abandon(response.Call);
+            if (LockFaults.Of(response, client.Name) is not { } fault) return true;
+            if (response.Answer is LockTold { Outcome: LockOutcome.Busy }) return false;
             if (fault.Errno != Errno.EAGAIN) throw fault;
             // As in the kernel, a creation waits for the end of a recovery.
             await Task.Delay(Pause).ConfigureAwait(false);
@@ -89,8 +89,8 @@ internal sealed class NodeLockspace(Cluster cluster, LockspaceClient client)
 
     private async Task PurgeAsync(string node, string program)
     {
-        var told = await client.AskAsync(new PurgeLocks(client.Root, Name: "", node, program)).ConfigureAwait(false);
-        if (LockFaults.Of(told, node) is { } fault) throw fault;
+        var response = await client.AskAsync(new PurgeLocks(client.Root, Name: "", node, program)).ConfigureAwait(false);
+        if (LockFaults.Of(response, node) is { } fault) throw fault;
     }
 
     private async Task<IEnumerable<LockEntry>> ListAsync(string node) =>

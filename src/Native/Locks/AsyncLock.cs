@@ -44,7 +44,7 @@ internal sealed class AsyncLock(LockspaceClient space, string name, string owner
         space.Add(this);
         _isPersistent = operation.Flags.HasFlag(LockFlags.Persistent);
         Begin(operation);
-        _call = SendAcquire(operation.Mode, operation.WaitTimeout, operation.Flags, told => OnAnswer(operation, told));
+        _call = SendAcquire(operation.Mode, operation.WaitTimeout, operation.Flags, response => OnAnswer(operation, response));
     }
 
     public void Convert(LockOperation operation)
@@ -55,11 +55,11 @@ internal sealed class AsyncLock(LockspaceClient space, string name, string owner
         if (becomesPersistent && Grant?.Mode != LockMode.Null)
             throw Fault(Errno.ENOTSUP, "only a new lock, or one in mode NL, can become persistent");
         Begin(operation);
-        if (!becomesPersistent) SendConversion(operation, told => OnAnswer(operation, told));
+        if (!becomesPersistent) SendConversion(operation, response => OnAnswer(operation, response));
         else
             SendAcquire(
                 LockMode.Null, operation.WaitTimeout, LockFlags.Persistent | LockFlags.NoOrder,
-                told => OnReplacement(operation, told));
+                response => OnReplacement(operation, response));
     }
 
     /// <summary>
@@ -74,7 +74,7 @@ internal sealed class AsyncLock(LockspaceClient space, string name, string owner
         IsEnding = true;
         Finish(Fault(Errno.ECANCELED, "the lock was released"));
         Begin(operation);
-        if (operation.ChangesValue) SendConversion(operation, told => SendRelease(LockFaults.Of(told, name)));
+        if (operation.ChangesValue) SendConversion(operation, response => SendRelease(LockFaults.Of(response, name)));
         else SendRelease(writeFault: null);
     }
 
@@ -123,10 +123,10 @@ internal sealed class AsyncLock(LockspaceClient space, string name, string owner
     private ulong SendAcquire(LockMode mode, TimeSpan timeout, LockFlags flags, Action<ClientTold> answered)
     {
         var take = new TakeLock(name, mode, timeout, LockspaceClient.Program, owner, (uint)flags, space.Root);
-        return space.Channel.Ask(take, told =>
+        return space.Channel.Ask(take, response =>
         {
-            if (told.Answer is LockTold { Outcome: LockOutcome.Wanted } wanted) blocking(wanted.Mode);
-            else answered(told);
+            if (response.Answer is LockTold { Outcome: LockOutcome.Wanted } wanted) blocking(wanted.Mode);
+            else answered(response);
         });
     }
 
@@ -134,19 +134,19 @@ internal sealed class AsyncLock(LockspaceClient space, string name, string owner
     /// Continues a conversion that makes the lock persistent. Persistence is fixed at acquisition, so the old NL lock
     /// is swapped for the new persistent NL lock, which is then converted.
     /// </summary>
-    private void OnReplacement(LockOperation operation, ClientTold told)
+    private void OnReplacement(LockOperation operation, ClientTold response)
     {
-        if (told.IsLast)
+        if (response.IsLast)
         {
-            OnAnswer(operation, told);
+            OnAnswer(operation, response);
             return;
         }
 
         var isWanted = _pending == operation && _withdrawal is null;
-        space.Channel.Ask(new ReleaseLock(isWanted ? _call : told.Call, ReleaseScope.All));
+        space.Channel.Ask(new ReleaseLock(isWanted ? _call : response.Call, ReleaseScope.All));
         if (isWanted)
         {
-            _call = told.Call;
+            _call = response.Call;
             _isPersistent = true;
             SendConversion(operation, answer => OnAnswer(operation, answer));
         }
@@ -170,12 +170,12 @@ internal sealed class AsyncLock(LockspaceClient space, string name, string owner
         space.Channel.Ask(new ReleaseLock(_call, ReleaseScope.All), _ => End(writeFault));
     }
 
-    private void OnAnswer(LockOperation operation, ClientTold told)
+    private void OnAnswer(LockOperation operation, ClientTold response)
     {
-        var fault = LockFaults.Of(told, name);
+        var fault = LockFaults.Of(response, name);
         if (fault?.Errno == Errno.ENOLCK) space.Fail(fault);
         if (_pending != operation) return;
-        if (told.Answer is LockTold { Token: > 0 } granted) Grant = granted;
+        if (response.Answer is LockTold { Token: > 0 } granted) Grant = granted;
         fault = fault?.Errno switch
         {
             Errno.ECANCELED => _withdrawal ?? fault,

@@ -33,13 +33,13 @@ internal sealed class LockChannel(Connection connection, object gate) : IDisposa
     /// <summary>Passes answers to their listeners until the connection ends.</summary>
     public async Task ListenAsync()
     {
-        while (await connection.ReadAnyAsync(default).ConfigureAwait(false) is { } told)
+        while (await connection.ReadAnyAsync(default).ConfigureAwait(false) is { } response)
         {
             lock (gate)
             {
-                if (!_listeners.TryGetValue(told.Call, out var listener)) continue;
-                if (told.IsLast) _listeners.Remove(told.Call);
-                listener(told);
+                if (!_listeners.TryGetValue(response.Call, out var listener)) continue;
+                if (response.IsLast) _listeners.Remove(response.Call);
+                listener(response);
             }
         }
     }

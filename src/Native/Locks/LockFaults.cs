@@ -7,21 +7,21 @@ namespace Ocf.Native;
 internal static class LockFaults
 {
     /// <summary>Returns the error for an answer, or null if the request succeeded.</summary>
-    public static ErrnoException? Of(ClientTold told, string name)
+    public static ErrnoException? Of(ClientTold response, string name)
     {
-        var (errno, why) = told switch
+        var (errno, why) = response switch
         {
             { Answer: LockTold answer } => Explain(answer),
             { Status: ClientStatus.Answered } => default,
             { Status: ClientStatus.Lost } => (Errno.ENOLCK, "the node has dropped answers; open the lockspace again"),
-            { Status: ClientStatus.Forbidden } => (Errno.EACCES, told.Why),
-            { Status: ClientStatus.TryAgain } => (Errno.ENOBUFS, told.Why),
-            _ => (Errno.EINVAL, told.Why),
+            { Status: ClientStatus.Forbidden } => (Errno.EACCES, response.Why),
+            { Status: ClientStatus.TryAgain } => (Errno.ENOBUFS, response.Why),
+            _ => (Errno.EINVAL, response.Why),
         };
         return errno == default ? null : new(errno, $"'{name}': {why}");
     }
 
-    private static (Errno, string) Explain(LockTold told) => told.Outcome switch
+    private static (Errno, string) Explain(LockTold response) => response.Outcome switch
     {
         LockOutcome.Granted or LockOutcome.Done or LockOutcome.Released => default,
         LockOutcome.Busy => (Errno.EAGAIN, "a conflicting lock is held or requested, by this client or another"),
@@ -33,9 +33,9 @@ internal static class LockFaults
         LockOutcome.Forbidden => (Errno.EACCES, "the lockspace is restricted to administrators"),
         LockOutcome.Full =>
             (Errno.ENOBUFS, $"a node has at most {LockLimits.OnNode} locks, and {LockLimits.OnName} of one name"),
-        LockOutcome.Invalid => (Errno.EINVAL, told.Why),
+        LockOutcome.Invalid => (Errno.EINVAL, response.Why),
         LockOutcome.Lost or LockOutcome.ParentNotGranted =>
             (Errno.ENOLCK, "the node has lost its lease or leaves the cluster; open the lockspace again"),
-        _ => (Errno.EIO, $"unexpected answer {told.Outcome}"),
+        _ => (Errno.EIO, $"unexpected answer {response.Outcome}"),
     };
 }

@@ -75,9 +75,9 @@ internal sealed class LockspaceClient : IDisposable
     {
         var first = new TaskCompletionSource<ClientTold>(TaskCreationOptions.RunContinuationsAsynchronously);
         lock (Gate)
-            Channel.Ask(request, told =>
+            Channel.Ask(request, response =>
             {
-                if (!first.TrySetResult(told) && LockFaults.Of(told, Name) is { Errno: Errno.ENOLCK } loss) Fail(loss);
+                if (!first.TrySetResult(response) && LockFaults.Of(response, Name) is { Errno: Errno.ENOLCK } loss) Fail(loss);
             });
         return Task.WhenAny(first.Task, _failed.Task).Unwrap();
     }
@@ -147,12 +147,12 @@ internal sealed class LockspaceClient : IDisposable
     {
         if (Name == "") return null;
         TextLimit.Check(Name, LockLimits.Space, "the name of a lockspace");
-        var told = await AskAsync(new OpenLockspace(Name, rules, IsNew: false, asAdministrator, Program))
+        var response = await AskAsync(new OpenLockspace(Name, rules, IsNew: false, asAdministrator, Program))
             .ConfigureAwait(false);
-        if (rules is null && !asAdministrator && told.Answer is LockTold { Outcome: LockOutcome.Forbidden })
+        if (rules is null && !asAdministrator && response.Answer is LockTold { Outcome: LockOutcome.Forbidden })
             return await OpenAsync(rules: null, asAdministrator: true).ConfigureAwait(false);
-        Root = told.Call;
-        return LockFaults.Of(told, Name);
+        Root = response.Call;
+        return LockFaults.Of(response, Name);
     }
 
     private async Task ListenAsync()

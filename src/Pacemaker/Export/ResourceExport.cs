@@ -22,7 +22,7 @@ internal static class ResourceExport
             ResourceDefaults = usual == 0 ? [] : [ExportedCluster.Block([(Stickiness, $"{usual}")])],
             Resources = [.. input.Resources.Select(each => Adapt(each, cluster))],
             Colocations =
-                [.. input.Colocations.Zip(cluster.Colocations, (told, own) => told with { Influence = own.Influence })],
+                [.. input.Colocations.Zip(cluster.Colocations, (constraint, own) => constraint with { Influence = own.Influence })],
             // Omit the generated orders. For an order after any of several resources, Pacemaker derives the stops
             // itself.
             Orders = [.. input.Orders.Where(each => each.Id != ""), .. InstanceLimits.Orders(cluster.Groups)],

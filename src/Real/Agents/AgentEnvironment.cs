@@ -102,15 +102,15 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
             yield return ("migrate_target", isSource ? other : Node);
         }
 
-        if (call.Notification is not { } told) yield break;
+        if (call.Notification is not { } notification) yield break;
         if (call.Action == "notify")
         {
-            yield return ("notify_type", told.IsBefore ? "pre" : "post");
-            yield return ("notify_operation", told.Operation);
+            yield return ("notify_type", notification.IsBefore ? "pre" : "post");
+            yield return ("notify_operation", notification.Operation);
         }
 
-        yield return ("notify_all_uname", string.Join(' ', told.Instances.Select(each => each.Node)));
-        foreach (var (name, which) in Parts(told))
+        yield return ("notify_all_uname", string.Join(' ', notification.Instances.Select(each => each.Node)));
+        foreach (var (name, which) in Parts(notification))
         {
             yield return ($"notify_{name}_resource", ListOf(which.Select(each => each.Resource)));
             yield return ($"notify_{name}_uname", ListOf(which.Select(each => each.Node)));
@@ -133,15 +133,15 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
     }
 
     /// <summary>The instances that a notification lists under each of its names.</summary>
-    private static IEnumerable<(string Name, NotifiedInstance[] Instances)> Parts(AgentNotification told)
+    private static IEnumerable<(string Name, NotifiedInstance[] Instances)> Parts(AgentNotification notification)
     {
         foreach (var operation in (string[])["start", "stop", "promote", "demote"])
-            yield return (operation, [.. told.Instances.Where(each =>
-                each.Planned.Contains(operation) || (each.IsSubject && operation == told.Operation))]);
-        yield return ("active", [.. told.Instances.Where(each => each.IsActive)]);
-        yield return ("inactive", [.. told.Instances.Where(each => !each.IsActive)]);
-        NotifiedInstance[] promoted = [.. told.Instances.Where(each => each.IsPromoted)];
-        NotifiedInstance[] unpromoted = [.. told.Instances.Where(each => each.IsActive && !each.IsPromoted)];
+            yield return (operation, [.. notification.Instances.Where(each =>
+                each.Planned.Contains(operation) || (each.IsSubject && operation == notification.Operation))]);
+        yield return ("active", [.. notification.Instances.Where(each => each.IsActive)]);
+        yield return ("inactive", [.. notification.Instances.Where(each => !each.IsActive)]);
+        NotifiedInstance[] promoted = [.. notification.Instances.Where(each => each.IsPromoted)];
+        NotifiedInstance[] unpromoted = [.. notification.Instances.Where(each => each.IsActive && !each.IsPromoted)];
         yield return ("promoted", promoted);
         yield return ("master", promoted);
         yield return ("unpromoted", unpromoted);

@@ -118,9 +118,9 @@ internal sealed class ClientSession(
     {
         lock (calls)
         {
-            if (calls.Answer(answered, standing) is not { } told) return;
-            if (_isIdle) Gather(told);
-            else Pass(calls.Keep(told));
+            if (calls.Answer(answered, standing) is not { } response) return;
+            if (_isIdle) Gather(response);
+            else Pass(calls.Keep(response));
         }
     }
 
@@ -154,7 +154,7 @@ internal sealed class ClientSession(
     private StateAuthor Sign() =>
         new(_user?.Abridge(calls.Caller) ?? calls.Caller, DateTimeOffset.UtcNow.ToUnixTimeSeconds());
 
-    private void Gather(ClientTold told)
+    private void Gather(ClientTold response)
     {
         if (_gathered.Count == 0)
         {
@@ -162,14 +162,14 @@ internal sealed class ClientSession(
             port.FlushSoon(this);
         }
 
-        Add(told);
+        Add(response);
         if (++_together == MaxTogether || _gathered.Count >= MaxGathered) Flush();
     }
 
-    private void Add(ClientTold told)
+    private void Add(ClientTold response)
     {
         Span<byte> header = stackalloc byte[ClientFrames.HeaderLength];
-        var content = ClientFrames.EncodeForNow(told, header);
+        var content = ClientFrames.EncodeForNow(response, header);
         _hasLongAnswers |= MayUse && content.Length >= LongAnswer;
         _gathered.AddRange(header);
         _gathered.AddRange(content);
@@ -222,7 +222,7 @@ internal sealed class ClientSession(
         {
             while (true)
             {
-                while (_gathered.Count < MaxGathered && calls.Next() is { } told) Add(told);
+                while (_gathered.Count < MaxGathered && calls.Next() is { } response) Add(response);
                 if (_gathered.Count == 0) return _isIdle = true;
                 // One turn of a busy node brings more than the usual buffer holds, so the client could never catch up.
                 if (_hasLongAnswers && !_isEnlarged) SocketBuffers.Enlarge(socket);

@@ -104,7 +104,7 @@ internal sealed class FenceRunner(
         var read = await Task.WhenAll(agents.Select(each => DescribeAsync(each, isUrgent: true))).ConfigureAwait(false);
         return AgentScopes.Apply(next, running, device => AgentScopes.OrRemembered(
             read[agents.IndexOf(device.Agent)], remembered.Contains(device.Agent),
-            UnfencingAgents.IsTold(device.Agent)));
+            UnfencingAgents.IsLearned(device.Agent)));
     }
 
     /// <summary>

@@ -9,14 +9,14 @@ namespace Ocf.Real;
 internal sealed class UnfencingAgents(string directory)
 {
     // Static, because a node whose disk is full would otherwise restart again and again on learning of the same agent.
-    private static readonly ConcurrentDictionary<string, bool> Told = new();
+    private static readonly ConcurrentDictionary<string, bool> Learned = new();
 
     private readonly string _path = Path.Combine(directory, "unfencing-agents");
 
     /// <inheritdoc cref="UnfencingLearned"/>
-    public static void Learn(string agent) => Told[agent] = true;
+    public static void Learn(string agent) => Learned[agent] = true;
 
-    public static bool IsTold(string agent) => Told.ContainsKey(agent);
+    public static bool IsLearned(string agent) => Learned.ContainsKey(agent);
 
     /// <exception cref="StoreFault">The file is there, and cannot be read.</exception>
     public string[] Read()

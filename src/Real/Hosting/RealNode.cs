@@ -112,7 +112,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
         };
         Network.FoundClosed += node => Pump.PostCommand(new PortClosed(node));
         _carrier = WatchCarrier(place.EndPoints);
-        if (events is not null) Network.Refused.Told += events.OnPacketsRefused;
+        if (events is not null) Network.Refused.Reported += events.OnPacketsRefused;
         Migration = new StoreMigration(configuration, self);
         _disk = new FileDisk(place.DataDirectory, Codec, Pump.PostDurable, Migration);
         Pump.TurnEnded += _disk.Submit;

@@ -20,7 +20,7 @@ internal sealed class RefusedPackets
     private readonly SortedDictionary<(FrameFault Fault, int Sender), Entry> _entries = [];
 
     /// <summary>Raised on the node's thread when a refusal should be reported.</summary>
-    public event Action<PacketRefusal>? Told;
+    public event Action<PacketRefusal>? Reported;
 
     /// <summary>The refusals that occurred within the last minute.</summary>
     public IReadOnlyList<PacketRefusal> Recent
@@ -45,12 +45,12 @@ internal sealed class RefusedPackets
             if (!_entries.TryGetValue(key, out var entry)) _entries.Add(key, entry = new Entry());
             entry.Count++;
             entry.Last = Stopwatch.GetTimestamp();
-            if (entry.Told != 0 && !IsOver(entry.Told)) return;
-            entry.Told = entry.Last;
+            if (entry.LastReported != 0 && !IsOver(entry.LastReported)) return;
+            entry.LastReported = entry.Last;
             refusal = Refusal(key, entry);
         }
 
-        Told?.Invoke(refusal);
+        Reported?.Invoke(refusal);
     }
 
     /// <summary>
@@ -73,6 +73,6 @@ internal sealed class RefusedPackets
     {
         public long Count;
         public long Last;
-        public long Told;
+        public long LastReported;
     }
 }

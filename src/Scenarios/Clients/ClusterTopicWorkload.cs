@@ -30,7 +30,7 @@ internal sealed class ClusterTopicWorkload(IClientStage stage, Workload workload
     {
         protected override ClientRequest After(ClientAnswer answer) => answer switch
         {
-            EventsTold told => new ReadEvents(topic, told.Last, Subjects: []),
+            EventsTold response => new ReadEvents(topic, response.Last, Subjects: []),
             StateChanged { Result.Outcome: StateOutcome.Done } => new ReadEvents(topic, After: 0, Subjects: []),
             _ => first,
         };

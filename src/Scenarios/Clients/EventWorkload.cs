@@ -66,7 +66,7 @@ internal sealed class EventWorkload(IClientStage stage, Workload workload) : Cli
         {
             _isAnswered = true;
             IsWaiting = false;
-            if (answer is EventsTold told) _places[told.Place] = _places[told.Place] with { After = told.Last };
+            if (answer is EventsTold response) _places[response.Place] = _places[response.Place] with { After = response.Last };
         }
     }
 
@@ -77,8 +77,8 @@ internal sealed class EventWorkload(IClientStage stage, Workload workload) : Cli
 
         protected override ClientRequest After(ClientAnswer answer) => answer switch
         {
-            EventsTold told when open.Cursor != "" => open with { Act = TopicAct.Acknowledge, Number = told.Last },
-            EventsTold told => new ReadEvents(open.Topic, told.Last, _subjects),
+            EventsTold response when open.Cursor != "" => open with { Act = TopicAct.Acknowledge, Number = response.Last },
+            EventsTold response => new ReadEvents(open.Topic, response.Last, _subjects),
             StateChanged { Result: (StateOutcome.Done, var after, _) } => new ReadEvents(open.Topic, after, _subjects),
             _ => open,
         };

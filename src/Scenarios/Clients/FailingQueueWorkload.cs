@@ -94,7 +94,7 @@ internal sealed class FailingQueueWorkload(IClientStage stage, Workload workload
             List(0);
         }
 
-        public void Told(ClientAnswer answer, bool isLast)
+        public void OnAnswer(ClientAnswer answer, bool isLast)
         {
             if (answer is QueueListed([.., var last], IsMore: true)) List(last.Number);
             if (Noted.Contains(answer)) return;

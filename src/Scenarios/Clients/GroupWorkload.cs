@@ -94,7 +94,7 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
                 IsPart: place < LongMessageJudge.Parts - 1, NeedsQuorum: message % 2 == 0);
         }
 
-        public void Told(ClientAnswer answer, bool isLast)
+        public void OnAnswer(ClientAnswer answer, bool isLast)
         {
             var stage = workload.Stage;
             if (answer is GroupChanged or GroupQuorumTold) stage.Note(node, new ProgramTalked(this, answer));

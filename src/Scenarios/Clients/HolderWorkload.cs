@@ -37,7 +37,7 @@ internal sealed class HolderWorkload(IClientStage stage, Workload workload) : Cl
             _link.Ask(call: 1, hold);
         }
 
-        public void Told(ClientAnswer answer, bool isLast)
+        public void OnAnswer(ClientAnswer answer, bool isLast)
         {
             if (answer is HoldTold { State: HoldState.Held, Token: var token })
             {

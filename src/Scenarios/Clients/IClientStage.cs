@@ -54,7 +54,7 @@ internal interface IClientLink
 /// <summary>A client on a node.</summary>
 internal interface IClient
 {
-    void Told(ClientAnswer answer, bool isLast);
+    void OnAnswer(ClientAnswer answer, bool isLast);
 
     /// <summary>Called when the client's connection has ended, so that it will receive nothing more.</summary>
     void Ended();

@@ -46,7 +46,7 @@ internal abstract class JudgedClient(ClientWorkload workload, NodeId node, Dice 
         workload.Work(this, dice);
     }
 
-    public void Told(ClientAnswer answer, bool isLast)
+    public void OnAnswer(ClientAnswer answer, bool isLast)
     {
         Note(answer);
         Receive(answer);

@@ -34,7 +34,7 @@ internal sealed class LeaseWorkload(IClientStage stage, Workload workload) : Cli
             After(terms.BetweenLooks.Ticks, Check);
         }
 
-        public void Told(ClientAnswer answer, bool isLast)
+        public void OnAnswer(ClientAnswer answer, bool isLast)
         {
             if (isLast) Ended();
             if (answer is not HoldTold { State: HoldState.Held } held) return;
@@ -143,7 +143,7 @@ internal sealed class LeaseWorkload(IClientStage stage, Workload workload) : Cli
             _link.Ask(call: 1, request);
         }
 
-        public void Told(ClientAnswer answer, bool isLast)
+        public void OnAnswer(ClientAnswer answer, bool isLast)
         {
             _link?.Close();
             then(answer);

@@ -68,28 +68,28 @@ internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : Cli
 
         protected override void OnTurn()
         {
-            if (_hangs || _open is not [var told, ..]) return;
+            if (_hangs || _open is not [var response, ..]) return;
             _open.RemoveAt(0);
-            if (told.Node == "") _worksUntil = 0;
-            Ask(new FinishLeaveStep(FirstCall, told.Number, Dice.Below(3) == 0 ? "it is busy" : "", told.Node));
+            if (response.Node == "") _worksUntil = 0;
+            Ask(new FinishLeaveStep(FirstCall, response.Number, Dice.Below(3) == 0 ? "it is busy" : "", response.Node));
         }
 
         protected override void Receive(ClientAnswer answer)
         {
             if (answer is MembershipTold { Members: [_, ..] } membership) _lacksQuorum = !membership.IsQuorate;
             if (_lacksQuorum) _worksUntil = 0;
-            if (answer is not LeaveStepTold told) return;
-            var last = _last.GetValueOrDefault(told.Node);
-            if (told.Number == last?.Number) return;
-            _last[told.Node] = told;
-            _open.RemoveAll(each => each.Node == told.Node);
-            if (told.Step is LeaveStep.Validate or LeaveStep.Start) _open.Add(told);
-            if (last is not null && !MayFollow(last.Step, told)) Blame($"is told {told.Step} after {last.Step}");
-            if (told.Node != "") return;
+            if (answer is not LeaveStepTold response) return;
+            var last = _last.GetValueOrDefault(response.Node);
+            if (response.Number == last?.Number) return;
+            _last[response.Node] = response;
+            _open.RemoveAll(each => each.Node == response.Node);
+            if (response.Step is LeaveStep.Validate or LeaveStep.Start) _open.Add(response);
+            if (last is not null && !MayFollow(last.Step, response)) Blame($"is told {response.Step} after {last.Step}");
+            if (response.Node != "") return;
 
             if (last is null) Ask(new WatchMembership());
             if (_stage.Now < _worksUntil) Blame("has yet to finish its work, and its node has left");
-            if (last is not null && told.Step == LeaveStep.Start && !_lacksQuorum)
+            if (last is not null && response.Step == LeaveStep.Start && !_lacksQuorum)
                 _worksUntil = _stage.Now + Timeout.Ticks / 4;
         }
 

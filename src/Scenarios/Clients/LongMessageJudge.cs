@@ -33,16 +33,16 @@ internal sealed class LongMessageJudge(Action<string> blame)
         return new GroupSaid(whole);
     }
 
-    private bool IsWhole(MessageTold told)
+    private bool IsWhole(MessageTold delivered)
     {
-        var isKnown = _begun.Remove(told.From, out var begun);
-        if (isKnown && !told.IsRest) blame("a long message has neither ended nor been abandoned");
-        if (!told.IsPart && !told.IsRest) return true;
-        if (told.IsRest && !isKnown) return false;
-        var message = BitConverter.ToInt32(told.Content.Bytes.Span);
-        var place = told.Content.Bytes.Span[^1];
+        var isKnown = _begun.Remove(delivered.From, out var begun);
+        if (isKnown && !delivered.IsRest) blame("a long message has neither ended nor been abandoned");
+        if (!delivered.IsPart && !delivered.IsRest) return true;
+        if (delivered.IsRest && !isKnown) return false;
+        var message = BitConverter.ToInt32(delivered.Content.Bytes.Span);
+        var place = delivered.Content.Bytes.Span[^1];
         if ((isKnown ? begun : (message, 0)) != (message, place)) blame("a client hears a long message with a gap");
-        if (told.IsPart) _begun.Add(told.From, (message, place + 1));
-        return !told.IsPart;
+        if (delivered.IsPart) _begun.Add(delivered.From, (message, place + 1));
+        return !delivered.IsPart;
     }
 }

@@ -17,23 +17,23 @@ internal sealed class MessageOrderJudge(Action<string> blame)
     private readonly Dictionary<MessageId, MessageId> _before = [];
     private readonly Dictionary<MessageId, MessageId> _after = [];
 
-    /// <param name="told">A whole message.</param>
+    /// <param name="delivered">A whole message.</param>
     /// <param name="last">The last short message that the client has received, if there is one.</param>
-    public void Receive(MessageTold told, ref MessageTold? last)
+    public void Receive(MessageTold delivered, ref MessageTold? last)
     {
-        MessageId message = (told.From, told.Number);
-        if (!Agrees(_views, message, told.View)) blame("clients hear one message in two views");
+        MessageId message = (delivered.From, delivered.Number);
+        if (!Agrees(_views, message, delivered.View)) blame("clients hear one message in two views");
         // Skip long messages, because a client that joins in the middle of one does not receive it.
-        if (told.IsRest) return;
+        if (delivered.IsRest) return;
         if (last is { } previous)
         {
-            var isFirst = previous.View != told.View;
+            var isFirst = previous.View != delivered.View;
             MessageId before = isFirst ? default : (previous.From, previous.Number);
             if (!Agrees(_before, message, before) || (!isFirst && !Agrees(_after, before, message)))
                 blame("clients hear the messages of a view in two orders, or with a gap");
         }
 
-        last = told;
+        last = delivered;
     }
 
     private static bool Agrees<T>(Dictionary<MessageId, T> known, MessageId message, T value) =>

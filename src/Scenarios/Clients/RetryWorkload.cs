@@ -87,9 +87,9 @@ internal sealed class RetryWorkload(IClientStage stage, Workload workload) : Cli
 
         private void Attempt(NodeId node) => Ask(node, request(retry.Session), answer =>
         {
-            var told = dice.Below(8) == 7 ? null : answer as StateChanged;
-            if (told is not null) workload.Stage.Note(node, new ProgramTalked(retry, told));
-            _result = retry.OnAttempt(told?.Result);
+            var changed = dice.Below(8) == 7 ? null : answer as StateChanged;
+            if (changed is not null) workload.Stage.Note(node, new ProgramTalked(retry, changed));
+            _result = retry.OnAttempt(changed?.Result);
             if (retry.Idle is { } idle) workload._idle.Push(idle);
             workload.Work(this, dice);
         });
@@ -122,7 +122,7 @@ internal sealed class RetryWorkload(IClientStage stage, Workload workload) : Cli
     {
         public IClientLink? Link { get; set; }
 
-        public void Told(ClientAnswer answer, bool isLast) => End(answer);
+        public void OnAnswer(ClientAnswer answer, bool isLast) => End(answer);
 
         public void Ended() => End(answer: null);
 

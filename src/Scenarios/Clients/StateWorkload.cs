@@ -92,12 +92,12 @@ internal sealed class StateWorkload : IClientWorkload
             workload._stage.Wake(workload._workload.Timeout.Ticks * 3 / 2, this);
         }
 
-        public void Told(ClientAnswer answer, bool isLast)
+        public void OnAnswer(ClientAnswer answer, bool isLast)
         {
             switch (answer)
             {
-                case StateTold told:
-                    var entry = told.Entries.Count > 0 ? told.Entries[0] : default;
+                case StateTold response:
+                    var entry = response.Entries.Count > 0 ? response.Entries[0] : default;
                     request.Result = entry.Key is null ? null : ValueOf(entry);
                     request.Revision = entry.Changed;
                     End(EntryType.Ok);

@@ -61,9 +61,9 @@ internal sealed class VoterWorkload(IClientStage stage, Workload workload) : Cli
 
         protected override void Receive(ClientAnswer answer)
         {
-            if (answer is VotersTold told)
+            if (answer is VotersTold response)
             {
-                _voters = told.Voters;
+                _voters = response.Voters;
                 IsWaiting = IsWaiting && _isIn;
                 _isIn = true;
             }

@@ -8,7 +8,7 @@ internal static class DeliveryRules
     public static GroupRule NoDuplication { get; } = new("no-duplication", "a process is told a message once")
     {
         OnDelivered = (process, message) =>
-            message.WasTold(process) ? $"{process} is told {message} again" : null,
+            message.WasDeliveredTo(process) ? $"{process} is told {message} again" : null,
     };
 
     public static GroupRule SameView { get; } = new("same-view", "a message is delivered in one view")
@@ -33,12 +33,12 @@ internal static class DeliveryRules
         {
             if (message.Level < GroupLevel.Safe || process.IsEnding || process.View is not { } view) return null;
             foreach (var other in view.Passed)
-                if (!message.WasTold(other))
+                if (!message.WasDeliveredTo(other))
                     return $"{process} is told {message} as safe, and {other} left {view} without it";
             return null;
         },
         OnPassed = (process, view) =>
-            view.Safe.Find(message => !message.WasTold(process)) is { } message
+            view.Safe.Find(message => !message.WasDeliveredTo(process)) is { } message
                 ? $"{process} leaves {view} without {message}, which others were told as safe"
                 : null,
     };

@@ -43,8 +43,8 @@ public sealed class GroupJudge(params IReadOnlyList<GroupRule> except)
             _processes.Add(entry.Process, process = new SeenProcess(entry.Process, _processes.Count));
         switch (entry)
         {
-            case GroupViewEntry told:
-                OnView(process, told);
+            case GroupViewEntry viewEntry:
+                OnView(process, viewEntry);
                 break;
             case GroupSentEntry sent:
                 foreach (var rule in _rules) Blame(rule, rule.OnSent(process), entry.Line);
@@ -70,24 +70,24 @@ public sealed class GroupJudge(params IReadOnlyList<GroupRule> except)
         _views.Clear();
     }
 
-    private void OnView(SeenProcess process, GroupViewEntry told)
+    private void OnView(SeenProcess process, GroupViewEntry entry)
     {
-        if (!_views.TryGetValue(told.View, out var view))
-            _views.Add(told.View, view = new SeenView(told.View, told.Members));
-        Blame(told.Line, rule => rule.OnView(process, view, told));
+        if (!_views.TryGetValue(entry.View, out var view))
+            _views.Add(entry.View, view = new SeenView(entry.View, entry.Members));
+        Blame(entry.Line, rule => rule.OnView(process, view, entry));
         foreach (var last in _views.Values)
         {
             if (last == view || last.Number > view.Number || last.Passed.Contains(process)) continue;
-            if (!last.Members.Contains(told.Process)) continue;
-            Blame(told.Line, rule => rule.OnPassed(process, last));
+            if (!last.Members.Contains(entry.Process)) continue;
+            Blame(entry.Line, rule => rule.OnPassed(process, last));
             last.Passed.Add(process);
         }
 
-        view.Arrivals.Add((process, process.View, told.Together));
+        view.Arrivals.Add((process, process.View, entry.Together));
         process.View = view;
         process.IsEnding = false;
         process.Place = 0;
-        ForgetViews(told.Line);
+        ForgetViews(entry.Line);
     }
 
     private void OnDelivered(SeenProcess process, GroupDeliveredEntry delivered)

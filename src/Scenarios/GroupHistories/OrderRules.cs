@@ -46,12 +46,12 @@ internal static class OrderRules
         var ordered = view.Messages.FindAll(message => message.Level >= level);
         foreach (var process in view.Receivers)
         {
-            if (ordered.TrueForAll(message => message.WasTold(process))) continue;
+            if (ordered.TrueForAll(message => message.WasDeliveredTo(process))) continue;
             var needed = new VectorClock();
             foreach (var message in ordered)
-                if (message.WasTold(process))
+                if (message.WasDeliveredTo(process))
                     addPast(needed, message);
-            var missing = ordered.Find(each => !each.WasTold(process) && each.Number <= needed[each.Sender]);
+            var missing = ordered.Find(each => !each.WasDeliveredTo(process) && each.Number <= needed[each.Sender]);
             if (missing is not null) return $"{process} was told in {view} what comes after {missing}, and not that";
         }
 

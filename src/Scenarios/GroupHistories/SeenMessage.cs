@@ -31,7 +31,7 @@ internal sealed class SeenMessage(GroupSentEntry sent, SeenProcess sender, int n
     /// <summary>The first process to which the message was delivered.</summary>
     public SeenProcess? FirstReceiver { get; private set; }
 
-    public bool WasTold(SeenProcess process) =>
+    public bool WasDeliveredTo(SeenProcess process) =>
         process.Index / 64 < _hearers.Length && (_hearers[process.Index / 64] & 1UL << process.Index) != 0;
 
     public void Deliver(SeenProcess process)

@@ -5,15 +5,15 @@ internal static class ViewRules
 {
     public static GroupRule SelfInclusion { get; } = new("self-inclusion", "a process is a member of its views")
     {
-        OnView = (process, view, told) => told.Members.Contains(told.Process)
+        OnView = (process, view, entry) => entry.Members.Contains(entry.Process)
             ? null
             : $"{process} is told of {view}, and is not in it",
     };
 
     public static GroupRule SameMembers { get; } = new("same-members", "a view has the same members for all processes")
     {
-        OnView = (process, view, told) =>
-            told.Members.All(view.Members.Contains) && view.Members.All(told.Members.Contains)
+        OnView = (process, view, entry) =>
+            entry.Members.All(view.Members.Contains) && view.Members.All(entry.Members.Contains)
                 ? null
                 : $"{process} is told other members of {view} than {view.Arrivals[0].Process} is",
     };
@@ -34,9 +34,9 @@ internal static class ViewRules
     public static GroupRule TransitionalSet { get; } = new(
         "transitional-set", "a process knows which members come from its own view")
     {
-        OnView = (process, view, told) =>
+        OnView = (process, view, entry) =>
         {
-            var together = told.Together;
+            var together = entry.Together;
             var stranger = together?.FirstOrDefault(name =>
                 !view.Members.Contains(name) || (name != $"{process}" && process.View?.Members.Contains(name) != true));
             if (stranger is not null)
@@ -63,9 +63,9 @@ internal static class ViewRules
             var other = view.Arrivals.Find(arrival => arrival.Last == last).Process;
             if (other is null) return null;
             var message = last.Messages.Find(each => each.Level >= GroupLevel.Reliable
-                && each.WasTold(process) != each.WasTold(other));
+                && each.WasDeliveredTo(process) != each.WasDeliveredTo(other));
             if (message is null) return null;
-            var (had, lacked) = message.WasTold(process) ? (process, other) : (other, process);
+            var (had, lacked) = message.WasDeliveredTo(process) ? (process, other) : (other, process);
             return $"{had} and {lacked} go from {last} to {view}, and only {had} was told {message}";
         },
     };

@@ -13,7 +13,7 @@ internal sealed class AttributeRequest(IStage stage, string command, SetAttribut
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
 
     private readonly Func<bool> _isNewest = stage.Acts.Wishes.NoteChangeOf(request.Name.Key);
-    private Told? _lastTold;
+    private Told? _lastReported;
 
     public void SendOnce(NodeId node)
     {
@@ -56,8 +56,8 @@ internal sealed class AttributeRequest(IStage stage, string command, SetAttribut
         });
     }
 
-    private void Report(Told? told)
+    private void Report(Told? response)
     {
-        if (told is not null && told != _lastTold) stage.Report(node: null, _lastTold = told);
+        if (response is not null && response != _lastReported) stage.Report(node: null, _lastReported = response);
     }
 }

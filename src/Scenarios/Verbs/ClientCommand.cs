@@ -16,7 +16,7 @@ public sealed class ClientCommand
     /// <param name="message">One of <see cref="Hosting.ComponentKind.Commands"/>.</param>
     public ClientCommand(string name, string meaning, string told, Message message)
     {
-        Told = told;
+        TimelineText = told;
         Message = message;
         Workload = new WorkloadKind(name, message);
         Verb = new VerbKind(
@@ -35,7 +35,7 @@ public sealed class ClientCommand
 
     public WorkloadKind Workload { get; }
 
-    internal string Told { get; }
+    internal string TimelineText { get; }
 
     internal Message Message { get; }
 }
@@ -56,7 +56,7 @@ public sealed record GiveCommand(ClientCommand Command, NodeSelector Nodes) : Di
         foreach (var node in stage.Targets(Nodes, Kind.Name))
         {
             if (!stage.IsReachable(node, Kind.Name)) continue;
-            stage.Report(Kind.Name, node, Command.Told);
+            stage.Report(Kind.Name, node, Command.TimelineText);
             stage.Acts.Command(node, Command.Message);
         }
 

@@ -42,10 +42,10 @@ internal sealed record ClusterStop(NodeSelector Nodes) : DirectVerb
             stage.Report(Word.Name, node, "is asked to stop the cluster");
             stage.Acts.Ask(node, new StopCluster(Timeout), answer =>
             {
-                var told = answer is OrderAnswered answered
+                var response = answer is OrderAnswered answered
                     ? CommandStory.Of(Command, answered.Outcome, answered.Why, wasSoAlready: false, shortfall: null)
                     : CommandStory.InDoubt(Command, $"{stage.Cluster.NameOf(node)} ended before it answered");
-                if (told is not null) stage.Report(node: null, told);
+                if (response is not null) stage.Report(node: null, response);
             });
         }
 

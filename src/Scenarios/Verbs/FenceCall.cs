@@ -48,10 +48,10 @@ internal sealed class FenceCall(IStage stage, NodeId target, bool isConfirmation
         _ => CommandStory.InDoubt(Command, (answer as NodeFenced)?.Why ?? "the node ended before it answered"),
     });
 
-    private void End(Told told)
+    private void End(Told response)
     {
         _isOver = true;
-        stage.Report(node: null, told);
+        stage.Report(node: null, response);
         stage.Changed();
     }
 }

@@ -43,7 +43,7 @@ internal sealed class CausalWalk(RecordedRun run)
         var latest = 0L;
         foreach (var node in run.Scenario.Cluster.AllNodes)
         {
-            if (run.LastTold(number, told => told.Node == node) is not { } last) continue;
+            if (run.LastKeyEvent(number, change => change.Node == node) is not { } last) continue;
             _facts.Add(Clue.Of(last, Weights.Stuck - 1));
             latest = Math.Max(latest, last.Number);
         }
@@ -84,7 +84,7 @@ internal sealed class CausalWalk(RecordedRun run)
     /// </summary>
     private bool Note(RecordedEvent happened)
     {
-        foreach (var told in run.ToldIn(happened.Number)) NoteTold(told);
+        foreach (var change in run.KeyEventsIn(happened.Number)) NoteKeyEvent(change);
         var isSilence = false;
         foreach (var step in run.StepsIn(happened.Number))
         {
@@ -110,24 +110,24 @@ internal sealed class CausalWalk(RecordedRun run)
         return isSilence;
     }
 
-    private void NoteTold(KeyEvent told)
+    private void NoteKeyEvent(KeyEvent change)
     {
-        var fact = Clue.Of(told, WeightOf(told.What));
-        switch (told.What)
+        var fact = Clue.Of(change, WeightOf(change.What));
+        switch (change.What)
         {
             case PromiseBroken:
                 return;
             case FenceAsked or FenceAnswered:
-                if (FaultBefore<FailDevice>(told.Number) is { } device) _open.Enqueue(device.Number);
-                if (told.What is FenceAnswered { Outcome: PowerOutcome.Off } answer
-                    && run.HasPower(answer.Target, told.Number))
+                if (FaultBefore<FailDevice>(change.Number) is { } device) _open.Enqueue(device.Number);
+                if (change.What is FenceAnswered { Outcome: PowerOutcome.Off } answer
+                    && run.HasPower(answer.Target, change.Number))
                 {
-                    var lie = $"{told.Text}, which is not true";
+                    var lie = $"{change.Text}, which is not true";
                     fact = fact with { Text = lie, DeduplicationKey = lie, Weight = Weights.WrongBelief };
                 }
 
                 break;
-            case AgentFailed when FaultBefore<FailResource>(told.Number) is { } agent:
+            case AgentFailed when FaultBefore<FailResource>(change.Number) is { } agent:
                 _open.Enqueue(agent.Number);
                 break;
         }
@@ -160,7 +160,7 @@ internal sealed class CausalWalk(RecordedRun run)
 
     private void NoteRivals(long number, NodeId node, QuorumDecided decided)
     {
-        if (run.LastTold(number - 1, told => told.Node == node && told.What is ViewChanged) is { } before)
+        if (run.LastKeyEvent(number - 1, change => change.Node == node && change.What is ViewChanged) is { } before)
             _facts.Add(Clue.Of(before, Weights.Deed));
         if (!decided.Quorate) return;
         foreach (var rival in Rivals.OfQuorum(run, number, node, decided)) Follow(rival);

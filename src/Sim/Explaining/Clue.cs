@@ -15,11 +15,11 @@ internal sealed record Clue(long Number, long Time, NodeId? Node, string Text, i
     /// </summary>
     public object DeduplicationKey { get; init; } = Text;
 
-    public static Clue Of(KeyEvent told, int weight) => new(told.Number, told.Time, told.Node, told.Text, weight)
+    public static Clue Of(KeyEvent change, int weight) => new(change.Number, change.Time, change.Node, change.Text, weight)
     {
-        DeduplicationKey = told.What is ViewChanged { View: var view, IsQuorate: var isQuorate }
+        DeduplicationKey = change.What is ViewChanged { View: var view, IsQuorate: var isQuorate }
             ? (view.Nodes, isQuorate)
-            : told.Text,
+            : change.Text,
     };
 }
 

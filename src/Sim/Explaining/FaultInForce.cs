@@ -51,13 +51,13 @@ public sealed record FaultInForce(int Step, int Line, TimeSpan Since, long Event
     /// Whether a fault on a machine had no effect. The world reports no key event if the machine was already down.
     /// </summary>
     private static bool MadeNoDifference(RecordedRun run, RecordedDeed deed) =>
-        deed.Verb.Kind.Family == VerbFamily.Machines && !run.ToldIn(deed.Number).Any();
+        deed.Verb.Kind.Family == VerbFamily.Machines && !run.KeyEventsIn(deed.Number).Any();
 
     private static string Describe(RecordedRun run, RecordedDeed deed)
     {
-        var told = run.ToldIn(deed.Number).Where(each => each.What is not (PromiseBroken or Healed)).Select(
+        var storyLines = run.KeyEventsIn(deed.Number).Where(each => each.What is not (PromiseBroken or Healed)).Select(
             each => each.Node is { } node ? $"{run.NameOf(node)} {each.Text}" : each.Text);
-        var text = string.Join("; ", told.Distinct().Take(3));
+        var text = string.Join("; ", storyLines.Distinct().Take(3));
         if (text == "") text = deed.Verb.Kind.Name;
         return deed.Step.Id == "" ? text : $"'{deed.Step.Id}': {text}";
     }

@@ -44,8 +44,8 @@ public static class FaultSpan
             if (down.Number > deed.Number) break;
             if (down.Number < deed.Number || !IsDown(down.What)) continue;
             var boot = run.Story.FirstOrDefault(
-                told => told.Number > deed.Number && told.Node == down.Node
-                    && told.What is DaemonChanged { IsRunning: true });
+                change => change.Number > deed.Number && change.Node == down.Node
+                    && change.What is DaemonChanged { IsRunning: true });
             if (boot is null) return null;
             last = Math.Max(last, boot.Time);
         }

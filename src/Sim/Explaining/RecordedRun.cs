@@ -31,10 +31,10 @@ internal sealed class RecordedRun(Scenario scenario, RunResult run)
         for (var i = first; i < steps.Count && steps[i].Number == number; i++) yield return steps[i];
     }
 
-    public IEnumerable<KeyEvent> ToldIn(long number)
+    public IEnumerable<KeyEvent> KeyEventsIn(long number)
     {
         var story = Run.Story;
-        var first = FirstWhere(story, told => told.Number >= number);
+        var first = FirstWhere(story, change => change.Number >= number);
         for (var i = first; i < story.Count && story[i].Number == number; i++) yield return story[i];
     }
 
@@ -53,16 +53,16 @@ internal sealed class RecordedRun(Scenario scenario, RunResult run)
     }
 
     /// <summary>Returns the newest matching key event up to that event number, or null.</summary>
-    public KeyEvent? LastTold(long number, Predicate<KeyEvent> chosen)
+    public KeyEvent? LastKeyEvent(long number, Predicate<KeyEvent> chosen)
     {
-        for (var i = FirstWhere(Run.Story, told => told.Number > number) - 1; i >= 0; i--)
+        for (var i = FirstWhere(Run.Story, change => change.Number > number) - 1; i >= 0; i--)
             if (chosen(Run.Story[i]))
                 return Run.Story[i];
         return null;
     }
 
     public bool HasPower(NodeId node, long number) =>
-        LastTold(number, told => told.Node == node && told.What is PowerChanged)?.What is PowerChanged { IsOn: true };
+        LastKeyEvent(number, change => change.Node == node && change.What is PowerChanged)?.What is PowerChanged { IsOn: true };
 
     /// <summary>Returns the newest action of the scenario up to that event whose verb matches, or null.</summary>
     public RecordedDeed? LastDeed(long number, Predicate<Verb> chosen) =>

@@ -16,9 +16,9 @@ internal static class Rivals
         foreach (var active in run.Recording.Active[resource])
         {
             if (active.Node == starting || active.From > now || (active.Until >= 0 && active.Until <= now)) continue;
-            var started = run.LastTold(
-                number, told => told.Node == active.Node && told.Time == active.From
-                    && told.What is ResourceChanged { How: ResourceChange.Start });
+            var started = run.LastKeyEvent(
+                number, change => change.Node == active.Node && change.Time == active.From
+                    && change.What is ResourceChanged { How: ResourceChange.Start });
             if (started is null) continue;
             yield return Clue.Of(started, Weights.Deed);
         }
@@ -35,9 +35,9 @@ internal static class Rivals
                 .Select(step => step.Happened).OfType<QuorumDecided>().FirstOrDefault();
             if (other == node || last is not { Quorate: true }) continue;
             if (last.View.Nodes.Overlaps(decided.View.Nodes)) continue;
-            var told = run.LastTold(number, each => each.Node == other && each.What is ViewChanged);
-            if (told is null) continue;
-            yield return Clue.Of(told, Weights.WrongBelief);
+            var change = run.LastKeyEvent(number, each => each.Node == other && each.What is ViewChanged);
+            if (change is null) continue;
+            yield return Clue.Of(change, Weights.WrongBelief);
         }
     }
 }

@@ -14,8 +14,8 @@ internal static class Silence
     /// <summary>Returns the number of the event that caused the silence, or null if none is found.</summary>
     public static long? CauseOf(RecordedRun run, long number, NodeId hearer, NodeId lost)
     {
-        var state = run.LastTold(
-            number, told => told.Node == lost && told.What is PowerChanged or DaemonChanged or DaemonFrozen);
+        var state = run.LastKeyEvent(
+            number, change => change.Node == lost && change.What is PowerChanged or DaemonChanged or DaemonFrozen);
         if (state?.What is PowerChanged { IsOn: false } or DaemonChanged { IsRunning: false }
             or DaemonFrozen { IsFrozen: true })
             return state.Number;
@@ -24,9 +24,9 @@ internal static class Silence
             return (run.LastDeed(packets[^1].Number, Cuts) ?? run.LastDeed(number, Cuts))?.Number;
         if (packets.Count > 0 && run.LastDeed(number, Loses) is { } link) return link.Number;
         // Otherwise either the peer or the receiver was temporarily away.
-        return run.LastTold(
+        return run.LastKeyEvent(
             number,
-            told => (told.Node == lost || told.Node == hearer) && told.What
+            change => (change.Node == lost || change.Node == hearer) && change.What
                 is DaemonChanged { IsRunning: true } or DaemonFrozen { IsFrozen: false } or PartChanged)?.Number;
     }
 

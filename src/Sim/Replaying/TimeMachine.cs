@@ -71,11 +71,11 @@ public sealed class TimeMachine
     /// </summary>
     public bool GoToNext(Predicate<KeyEvent> wanted)
     {
-        var told = Story.Count;
+        var storyLength = Story.Count;
         while (Next())
         {
-            for (; told < Story.Count; told++)
-                if (wanted(Story[told]))
+            for (; storyLength < Story.Count; storyLength++)
+                if (wanted(Story[storyLength]))
                     return true;
         }
 

@@ -20,7 +20,7 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
     private static readonly long HeldUp = TimeSpan.FromSeconds(10).Ticks;
 
     // By node: the incarnation that was last commanded to leave.
-    private readonly int[] _toldToLeave = new int[world.Configuration.Nodes.Count];
+    private readonly int[] _askedToLeave = new int[world.Configuration.Nodes.Count];
     private SimFile? _wanted;
     private SimFile? _distributed;
     private SimFile? _sent;
@@ -167,8 +167,8 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
         {
             var node = world.Nodes[id.Index];
             if (!node.IsHealthy || !world.Truth.Beliefs.IsQuorate(id)) continue;
-            if (_toldToLeave[id.Index] == node.IncarnationCount) continue;
-            _toldToLeave[id.Index] = node.IncarnationCount;
+            if (_askedToLeave[id.Index] == node.IncarnationCount) continue;
+            _askedToLeave[id.Index] = node.IncarnationCount;
             world.Operators.Give(node, OperatorAction.Leave, id, subject: 0);
         }
     }

@@ -46,7 +46,7 @@ internal sealed class ConditionPoll
     {
         private readonly List<ClientAnswer> _parts = [];
 
-        public void Told(ClientAnswer answer, bool isLast)
+        public void OnAnswer(ClientAnswer answer, bool isLast)
         {
             _parts.Add(answer);
             if (isLast) poll.OnAnswered(node, _parts);

@@ -53,7 +53,7 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
 
         // An exemption at the other site does not apply here, and no verb that can fail or stop a run acts there.
         _stage = new SimStage(World, _facts, _script, own, _ => { }, _ => { }, () => { });
-        World.Chronicle.Told += ForwardKeyEvent;
+        World.Chronicle.EventAdded += ForwardKeyEvent;
     }
 
     public World World { get; }
@@ -122,10 +122,10 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     private bool Uses(string ticket) =>
         Truth.Tickets?.HoldersOf(ticket).IsEmpty == false || TicketUses.Users(Truth, ticket).Any();
 
-    private void ForwardKeyEvent(KeyEvent told)
+    private void ForwardKeyEvent(KeyEvent change)
     {
-        var subject = told.Node is { } node ? World.Configuration.NameOf(node) + " " : "";
-        _home.Report(node: null, new Told("other-site", $"at {Name} {subject}{told.Text}"));
+        var subject = change.Node is { } node ? World.Configuration.NameOf(node) + " " : "";
+        _home.Report(node: null, new Told("other-site", $"at {Name} {subject}{change.Text}"));
     }
 
     private Action Do(RivalAct act, string ticket)

@@ -96,7 +96,7 @@ internal sealed class ScenarioRun
         _steps = new StepDriver(scenario.Steps, _stage, _judge);
         _commands = new CommandClients(_stage, scenario.Workloads);
         if (options.Record) _world.Simulation.Recorder = _recorder = new Recorder(_world);
-        if (options.OnKeyEvent is { } listener) _world.Chronicle.Told += told => listener(told, _facts);
+        if (options.OnKeyEvent is { } listener) _world.Chronicle.EventAdded += change => listener(change, _facts);
     }
 
     public World World => _world;

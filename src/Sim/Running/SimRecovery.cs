@@ -64,15 +64,15 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, Script scri
     }
 
     private void Fetch(NodeId node, ulong next, List<BackupPart> parts, Action<string?> then) =>
-        Ask<BackupTold>(node, new GetBackup(next), told =>
+        Ask<BackupTold>(node, new GetBackup(next), response =>
         {
-            if (told?.Part is not { } part)
+            if (response?.Part is not { } part)
             {
-                then(told?.Refusal ?? NoAnswer);
+                then(response?.Refusal ?? NoAnswer);
             }
-            else if (told.Next != 0)
+            else if (response.Next != 0)
             {
-                Fetch(node, told.Next, [.. parts, part], then);
+                Fetch(node, response.Next, [.. parts, part], then);
             }
             else
             {

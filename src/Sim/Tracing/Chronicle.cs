@@ -14,11 +14,11 @@ internal sealed class Chronicle
     /// <summary>The number of events that were dropped because the log was full.</summary>
     public long DroppedCount { get; private set; }
 
-    public event Action<KeyEvent>? Told;
+    public event Action<KeyEvent>? EventAdded;
 
     public void Add(KeyEvent happened)
     {
-        Told?.Invoke(happened);
+        EventAdded?.Invoke(happened);
         if (_events.Count < MaxEvents) _events.Add(happened);
         else DroppedCount++;
     }

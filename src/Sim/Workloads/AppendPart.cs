@@ -6,12 +6,12 @@ namespace Ocf.Sim;
 /// <param name="Keys">The lists that it reads, and whether it appends to them.</param>
 internal sealed record AppendPart(SimNode Store, IReadOnlyList<(string Key, bool IsAppended)> Keys)
 {
-    private StoreTold? _told;
+    private StoreTold? _readResult;
     private int _disk;
 
     public string Name => AppendWorkload.NameOf(Store);
 
-    public bool IsRead => _told is not null;
+    public bool IsRead => _readResult is not null;
 
     /// <summary>
     /// Whether the disk that was read has been replaced. The store is not replicated, so the new disk holds a different
@@ -30,15 +30,15 @@ internal sealed record AppendPart(SimNode Store, IReadOnlyList<(string Key, bool
 
     public IEnumerable<string> Appends => Keys.Where(each => each.IsAppended).Select(each => ListOf(each.Key));
 
-    public void Learn(StoreTold told)
+    public void Learn(StoreTold response)
     {
-        _told = told;
+        _readResult = response;
         _disk = Disk;
     }
 
     public PrepareBranch Prepare(string branch, string value, bool isAlone) => new(
         branch,
-        [.. Keys.Select((each, place) => new StoreRead(each.Key, _told?.Entries[place].Version ?? 0))],
+        [.. Keys.Select((each, place) => new StoreRead(each.Key, _readResult?.Entries[place].Version ?? 0))],
         [
             .. from each in Keys.Index()
                where each.Item.IsAppended
@@ -48,5 +48,5 @@ internal sealed record AppendPart(SimNode Store, IReadOnlyList<(string Key, bool
 
     private string ListOf(string key) => _disk == 0 ? $"{Name}/{key}" : $"{Name}/{key} on disk {_disk + 1}";
 
-    private string ValueAt(int place) => _told?.Entries[place].Value ?? "";
+    private string ValueAt(int place) => _readResult?.Entries[place].Value ?? "";
 }

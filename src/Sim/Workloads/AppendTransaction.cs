@@ -27,18 +27,18 @@ internal sealed class AppendTransaction(
         node.Schedule(delay: 0, NodeInput.Command, number: 0, new BeginTransaction(timeout, Text: "") { Call = _call });
     }
 
-    public void Told(ClientAnswer answer, bool isLast)
+    public void OnAnswer(ClientAnswer answer, bool isLast)
     {
-        if (_isOver || answer is not TransactionTold told) return;
-        if (_id == "" && told.Id != "")
+        if (_isOver || answer is not TransactionTold response) return;
+        if (_id == "" && response.Id != "")
         {
-            _id = told.Id;
+            _id = response.Id;
             workload.Work(this, dice);
             return;
         }
 
-        if (_id != "") workload.Ends(value, told.Outcome);
-        foreach (var order in told.Orders) _orders.Enqueue(order);
+        if (_id != "") workload.Ends(value, response.Outcome);
+        foreach (var order in response.Orders) _orders.Enqueue(order);
         if (_orders.Count == 0) Ended();
         else workload.Work(this, dice);
     }
@@ -64,13 +64,13 @@ internal sealed class AppendTransaction(
 
     private void Read(AppendPart part) => new SimCall(part.Store, answer =>
     {
-        if (answer is not StoreTold told)
+        if (answer is not StoreTold response)
         {
             Ended();
             return;
         }
 
-        part.Learn(told);
+        part.Learn(response);
         if (parts.All(each => each.IsRead))
         {
             var reads = parts.SelectMany(each => each.Reads).ToDictionary();

@@ -33,7 +33,7 @@ internal sealed class BranchKeeper(AppendWorkload workload, SimNode node, SimNod
 
         new SimCall(store, answer =>
         {
-            if (answer is BranchTold told) _reports.Add(ReportOf(order.Branch, told.State));
+            if (answer is BranchTold response) _reports.Add(ReportOf(order.Branch, response.State));
             workload.World.Truth.Changed |= Aspect.Operators;
             workload.Work(this, dice);
         }).Ask(new EndBranch(order.Branch, order.Action == BranchAction.Commit));

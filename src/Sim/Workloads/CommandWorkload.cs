@@ -69,7 +69,7 @@ internal sealed class CommandWorkload(World world, Workload workload) : SimWorkl
                 order with { Call = _call, IsRetry = isLate, Caller = "uid=0" });
         }
 
-        public void Told(ClientAnswer answer, bool isLast)
+        public void OnAnswer(ClientAnswer answer, bool isLast)
         {
             if (answer is OrderAnswered { Outcome: OperatorOutcome.Done })
             {

@@ -67,7 +67,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
         else End(isClean: true);
     }
 
-    public void Told(ClientAnswer answer, bool isLast)
+    public void OnAnswer(ClientAnswer answer, bool isLast)
     {
         if (_isOver || answer is LockTold { Outcome: LockOutcome.Wanted or LockOutcome.Done }) return;
         workload.World.Truth.Changed |= Aspect.Operators;
@@ -77,8 +77,8 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
                 _call = _call with { Number = _call.Number + 1 };
                 Acquire();
                 break;
-            case LockTold { Outcome: LockOutcome.Granted } told:
-                OnGranted(told);
+            case LockTold { Outcome: LockOutcome.Granted } response:
+                OnGranted(response);
                 break;
             case LockTold { Outcome: LockOutcome.Unavailable } when _isPurging:
                 workload.Work(this, dice);
@@ -86,13 +86,13 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
             case LockTold { Outcome: LockOutcome.NotFound or LockOutcome.Busy or LockOutcome.Mismatch } when _isOrphan:
                 Ledger.Blame($"the orphan of '{plan.Path}' is gone, though no client has purged it");
                 break;
-            case LockTold { Outcome: LockOutcome.Invalid } told:
-                Ledger.Blame($"a sound request for '{plan.Path}' is refused: {told.Why}");
+            case LockTold { Outcome: LockOutcome.Invalid } response:
+                Ledger.Blame($"a sound request for '{plan.Path}' is refused: {response.Why}");
                 break;
-            case LockTold { Outcome: not LockOutcome.Lost } told when _conversion is not null:
+            case LockTold { Outcome: not LockOutcome.Lost } response when _conversion is not null:
                 _conversion = null;
-                _mode = told.Mode;
-                Ledger.Kept(plan.Path, this, node.Id, told.Mode, plan.Range);
+                _mode = response.Mode;
+                Ledger.Kept(plan.Path, this, node.Id, response.Mode, plan.Range);
                 workload.Work(this, dice);
                 break;
             default:
@@ -126,13 +126,13 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
         }
     }
 
-    private void OnGranted(LockTold told)
+    private void OnGranted(LockTold response)
     {
         if (_conversion is { Value: { } value }) Ledger.Wrote(plan.Path, value);
-        if (_isOrphan) Ledger.Kept(plan.Path, this, node.Id, told.Mode, plan.Range);
-        else Ledger.Granted(plan.Path, this, node.Id, told, plan.Range);
+        if (_isOrphan) Ledger.Kept(plan.Path, this, node.Id, response.Mode, plan.Range);
+        else Ledger.Granted(plan.Path, this, node.Id, response, plan.Range);
         _conversion = null;
-        _mode = told.Mode;
+        _mode = response.Mode;
         _isOrphan = false;
         workload.Work(this, dice, times: dice.Below(10) == 0 || plan.IsCalm && _mode == LockMode.Null ? 10 : 1);
     }
@@ -227,7 +227,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
 
         public Action? OnGranted { get; set; }
 
-        public void Told(ClientAnswer answer, bool isLast)
+        public void OnAnswer(ClientAnswer answer, bool isLast)
         {
             if (isLast) Ended();
             else if (answer is LockTold { Outcome: LockOutcome.Granted }) OnGranted?.Invoke();

@@ -29,18 +29,18 @@ internal sealed class LockTransaction(LockWorkload workload, SimNode node, Dice 
         AcquireNext();
     }
 
-    public void Told(ClientAnswer answer, bool isLast)
+    public void OnAnswer(ClientAnswer answer, bool isLast)
     {
-        if (_isOver || answer is not LockTold told || told.Outcome == LockOutcome.Wanted) return;
-        if (told.Outcome != LockOutcome.Granted)
+        if (_isOver || answer is not LockTold response || response.Outcome == LockOutcome.Wanted) return;
+        if (response.Outcome != LockOutcome.Granted)
         {
-            if (told.Outcome == LockOutcome.Deadlock && workload.Favourite == this)
+            if (response.Outcome == LockOutcome.Deadlock && workload.Favourite == this)
                 Ledger.Blame($"the transaction with the highest priority is refused '{names[_taken]}' in a deadlock");
             Ended();
             return;
         }
 
-        Ledger.Granted(names[_taken++], this, node.Id, told);
+        Ledger.Granted(names[_taken++], this, node.Id, response);
         workload.World.Truth.Changed |= Aspect.Operators;
         if (_taken < names.Count) AcquireNext();
         else workload.Work(this, dice);

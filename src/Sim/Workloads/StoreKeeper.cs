@@ -25,10 +25,10 @@ internal sealed class StoreKeeper(TransactionWorkload workload, SimNode node, Di
         Ask();
     }
 
-    public void Told(ClientAnswer answer, bool isLast)
+    public void OnAnswer(ClientAnswer answer, bool isLast)
     {
-        if (_isOver || answer is not TransactionTold told) return;
-        foreach (var order in told.Orders) _orders.Enqueue(order);
+        if (_isOver || answer is not TransactionTold response) return;
+        foreach (var order in response.Orders) _orders.Enqueue(order);
         if (_orders.Count == 0) Ended();
         else workload.Work(this, dice);
     }

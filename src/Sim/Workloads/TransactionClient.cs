@@ -36,12 +36,12 @@ internal sealed class TransactionClient(
             new BeginTransaction(timeout, Text: "", QuorumOf: group) { Call = _call });
     }
 
-    public void Told(ClientAnswer answer, bool isLast)
+    public void OnAnswer(ClientAnswer answer, bool isLast)
     {
-        if (_isOver || answer is not TransactionTold told) return;
-        if (_id == "" && told.Id != "")
+        if (_isOver || answer is not TransactionTold response) return;
+        if (_id == "" && response.Id != "")
         {
-            _id = told.Id;
+            _id = response.Id;
             _working.AddRange(stores);
             _reports.AddRange(stores.Select(store =>
                 new BranchReport(store.Name, BranchIn(store), BranchState.Worked)));
@@ -49,14 +49,14 @@ internal sealed class TransactionClient(
             return;
         }
 
-        if (told.Outcome == TransactionOutcome.Prepared) workload.Superior.Decide(_id, isCommit: dice.Below(2) == 0);
-        var mayCommit = told.Outcome == TransactionOutcome.Prepared
-            || told.Orders.Any(order => order.Action is BranchAction.Commit or BranchAction.CommitAtOnce);
+        if (response.Outcome == TransactionOutcome.Prepared) workload.Superior.Decide(_id, isCommit: dice.Below(2) == 0);
+        var mayCommit = response.Outcome == TransactionOutcome.Prepared
+            || response.Orders.Any(order => order.Action is BranchAction.Commit or BranchAction.CommitAtOnce);
         if (mayCommit && group == TransactionWorkload.EmptyGroup)
             workload.World.Transactions.Blame($"{_id} may commit, and has named a group without voters");
-        workload.World.Transactions.Told(_id, told.Outcome);
+        workload.World.Transactions.Told(_id, response.Outcome);
         workload.World.Truth.Changed |= Aspect.Operators;
-        foreach (var order in told.Orders) _orders.Enqueue(order);
+        foreach (var order in response.Orders) _orders.Enqueue(order);
         if (_orders.Count == 0) End();
         else workload.Work(this, dice, times: dice.Below(10) == 0 ? 10 : 1);
     }

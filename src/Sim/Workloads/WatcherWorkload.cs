@@ -70,7 +70,7 @@ internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkl
                 Habit.Rare when _turns % TurnsOfRest == 0 => int.MaxValue,
                 _ => 0,
             };
-            while (reads-- > 0 && _connection.Read() is { } told) Receive(told);
+            while (reads-- > 0 && _connection.Read() is { } response) Receive(response);
             if (_turns-- > 0 && !_connection.HasEnded)
             {
                 workload.Work(this, dice);
@@ -88,17 +88,17 @@ internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkl
             _connection.Ask(++_call, new ReadState(Key: "", IsPrefix: true, IsNewest: false, IsWatch: true, _revision));
         }
 
-        private void Receive(ClientTold told)
+        private void Receive(ClientTold response)
         {
-            if (told.Call != _call) return;
-            if (told.Answer is StateTold part)
+            if (response.Call != _call) return;
+            if (response.Answer is StateTold part)
             {
                 _parts.Add(part);
                 if (!part.IsMore) Learn();
             }
             else
             {
-                Invariant.That(told.Status == ClientStatus.Lost);
+                Invariant.That(response.Status == ClientStatus.Lost);
                 Watch();
             }
         }

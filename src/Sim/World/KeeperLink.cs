@@ -46,18 +46,18 @@ internal sealed class KeeperLink(SimNode node, string resource, Action onNews) :
     public bool TryCommit(DatabaseRecord record, ulong revision) => DatabaseKeys.Record(resource) is var key
         && TryWrite(key, record.ToText(), [new StateCondition(key, revision)]);
 
-    public void Told(ClientAnswer answer, bool isLast)
+    public void OnAnswer(ClientAnswer answer, bool isLast)
     {
-        if (answer is not StateTold told || isLast)
+        if (answer is not StateTold response || isLast)
         {
             Close();
             return;
         }
 
-        if (told.IsWhole) _reading = DatabaseState.In(_reading.Record.Generation);
-        foreach (var entry in told.Entries) _reading = _reading.With(entry.Key, entry.Value, entry.Changed);
-        foreach (var gone in told.Gone) _reading = _reading.With(gone.Key, null, revision: 0);
-        if (told.IsMore) return;
+        if (response.IsWhole) _reading = DatabaseState.In(_reading.Record.Generation);
+        foreach (var entry in response.Entries) _reading = _reading.With(entry.Key, entry.Value, entry.Changed);
+        foreach (var gone in response.Gone) _reading = _reading.With(gone.Key, null, revision: 0);
+        if (response.IsMore) return;
         State = _reading;
         onNews();
     }

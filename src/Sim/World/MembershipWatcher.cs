@@ -20,17 +20,17 @@ internal sealed class MembershipWatcher(World world, NodeId id) : IClient
     public void Begin(NodeHost host, SimClients clients) =>
         host.OnCommand(new WatchMembership { Call = clients.Connect(this) });
 
-    public void Told(ClientAnswer answer, bool isLast)
+    public void OnAnswer(ClientAnswer answer, bool isLast)
     {
-        if (answer is not MembershipTold told) return;
+        if (answer is not MembershipTold response) return;
         var name = world.Configuration.NameOf(id);
-        if (told.Node != name)
+        if (response.Node != name)
             world.ReportWrongAnswer($"a client on {name} is told what it did not ask");
-        else if (told.View < _last?.View)
+        else if (response.View < _last?.View)
             world.ReportWrongAnswer($"a client on {name} is told of an earlier view after a later one");
-        else if (world.Truth.Beliefs.ViewOf(id) is { } view && view.Id.Packed == told.View && !MatchesView(told, view))
+        else if (world.Truth.Beliefs.ViewOf(id) is { } view && view.Id.Packed == response.View && !MatchesView(response, view))
             world.ReportWrongAnswer($"a client on {name} is told other members than those of {view}");
-        _last = told;
+        _last = response;
     }
 
     public void Ended()
@@ -38,12 +38,12 @@ internal sealed class MembershipWatcher(World world, NodeId id) : IClient
     }
 
     /// <summary>Whether the notification matches the view. A node that has left reports no members.</summary>
-    private bool MatchesView(MembershipTold told, View view)
+    private bool MatchesView(MembershipTold response, View view)
     {
-        if (told.Members.Count == 0) return !told.IsQuorate;
-        if (told.Members.Count != view.Members.Count) return false;
-        for (var i = 0; i < told.Members.Count; i++)
-            if (told.Members[i].Name != world.Configuration.NameOf(view.Members[i].Node))
+        if (response.Members.Count == 0) return !response.IsQuorate;
+        if (response.Members.Count != view.Members.Count) return false;
+        for (var i = 0; i < response.Members.Count; i++)
+            if (response.Members[i].Name != world.Configuration.NameOf(view.Members[i].Node))
                 return false;
         return true;
     }

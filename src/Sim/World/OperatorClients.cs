@@ -133,10 +133,10 @@ internal sealed class OperatorClients(World world) : IWorldPart
     {
         var (command, outcome, why, wasSoAlready) = answer;
         var text = CommandStory.TextOf(command, world.Configuration);
-        var told = !given.IsRetry ? CommandStory.Of(text, outcome, why, wasSoAlready, Shortfall(command))
+        var response = !given.IsRetry ? CommandStory.Of(text, outcome, why, wasSoAlready, Shortfall(command))
             : outcome == OperatorOutcome.Done ? new Told("command", $"'{text}' is done after a retry")
             : null;
-        if (told is not null) world.Report(node: null, told);
+        if (response is not null) world.Report(node: null, response);
     }
 
     private string? Shortfall(OperatorCommand command)

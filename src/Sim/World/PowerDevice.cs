@@ -358,7 +358,7 @@ internal sealed class PowerDevice : IWorldPart
             if (outcome == PowerOutcome.Off && ShowsUnconfirmedCut(session))
                 _world.Truth.FenceAnswered(session.Requester.Id, session.Call.Target, outcome);
             Note(session, FencingKind.Told, session.Call.Target, outcome);
-            _world.Watcher.StateTold(session.Call.Target, outcome);
+            _world.Watcher.OnPowerStateReported(session.Call.Target, outcome);
             var name = _world.Configuration.NameOf(session.Call.Target);
             // Without this report, the log would show a node that is off being fenced again for no apparent reason.
             if (session.Call.Action == PowerAction.Status && outcome is PowerOutcome.Failed or PowerOutcome.Unknown)

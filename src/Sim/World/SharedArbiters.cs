@@ -33,8 +33,8 @@ internal sealed class SharedArbiters(World home, IOtherCluster rival)
         void Return(Message? answer, string fault)
         {
             if (IsCut(host, node)) return;
-            if (answer is TicketAnswer told && call.Request is TicketRequest asked)
-                _answers[(asked.Ticket, host)] = told;
+            if (answer is TicketAnswer response && call.Request is TicketRequest asked)
+                _answers[(asked.Ticket, host)] = response;
             var reply = new ArbiterReply(call.Id, answer, fault);
             rival.Enter(_ => exchange.Reply(SlownessOf(host) + rival.World.Witnesses.DelayOf(host, node), reply));
         }

@@ -491,7 +491,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
 
     private sealed record ScoreTold(Action Then) : IClient
     {
-        public void Told(ClientAnswer answer, bool isLast) => Then();
+        public void OnAnswer(ClientAnswer answer, bool isLast) => Then();
 
         public void Ended()
         {

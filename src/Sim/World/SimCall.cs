@@ -29,7 +29,7 @@ internal sealed class SimCall(SimNode node, Action<ClientAnswer?> then) : IClien
         End(answer: null);
     }
 
-    public void Told(ClientAnswer answer, bool isLast) => End(answer);
+    public void OnAnswer(ClientAnswer answer, bool isLast) => End(answer);
 
     public void Ended() => End(answer: null);
 

@@ -61,7 +61,7 @@ internal sealed class SimClients : IClients
     {
         var (call, answer, isLast) = answered;
         if (isLast && IsLoss(answer) && _clients.ContainsKey(call.Session)) LossCount++;
-        if (_clients.TryGetValue(call.Session, out var client)) client.Told(answer, isLast);
+        if (_clients.TryGetValue(call.Session, out var client)) client.OnAnswer(answer, isLast);
         else if (_connections.TryGetValue(call.Session, out var connection)) connection.Deliver(answered, standing);
     }
 

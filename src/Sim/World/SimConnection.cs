@@ -42,10 +42,10 @@ internal sealed class SimConnection(World world, SimNode node, ProgramCalls call
     /// <summary>Returns the next answer; null if there is none yet.</summary>
     public ClientTold? Read()
     {
-        if (!_socket.TryDequeue(out var told)) return null;
+        if (!_socket.TryDequeue(out var response)) return null;
         _reads++;
         Fill();
-        return told;
+        return response;
     }
 
     /// <summary>Closes the connection, from the side of either the client or the daemon.</summary>
@@ -58,7 +58,7 @@ internal sealed class SimConnection(World world, SimNode node, ProgramCalls call
 
     public void Deliver(Answered answered, Standing standing)
     {
-        if (calls.Answer(answered, standing) is { } told) Pass(calls.Keep(told));
+        if (calls.Answer(answered, standing) is { } response) Pass(calls.Keep(response));
     }
 
     public void Lose(ulong call) => Pass(calls.Lose(call));
@@ -83,8 +83,8 @@ internal sealed class SimConnection(World world, SimNode node, ProgramCalls call
 
     private void Fill()
     {
-        while (!HasEnded && _socket.Count < Room && calls.Next() is { } told)
-            _socket.Enqueue(told);
+        while (!HasEnded && _socket.Count < Room && calls.Next() is { } response)
+            _socket.Enqueue(response);
         if (HasEnded || _isWatched || !calls.HasNews) return;
         _isWatched = true;
         world.Simulation.Schedule(ProgramCalls.Patience.Ticks, new Occurrence(this, Code: 0, Number: _reads));

@@ -17,7 +17,7 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
     // The meta-data by agent; null if reading it has failed.
     private readonly Dictionary<string, FenceAbilities?> _read = [];
     private readonly HashSet<string> _failed = [];
-    private readonly HashSet<string> _told = [];
+    private readonly HashSet<string> _reportedByPeers = [];
     private (int Disk, string[] Agents) _remembered = (0, []);
     private Dice? _dice;
     private long _delay;
@@ -32,7 +32,7 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
         var scoped = AgentScopes.Apply(AsWritten(file), running, device => AgentScopes.OrRemembered(
             Describe(device, isUrgent: true),
             _remembered.Disk == node.Disk.Number && _remembered.Agents.Contains(device.Agent),
-            _told.Contains(device.Agent)));
+            _reportedByPeers.Contains(device.Agent)));
         return scoped.Fencing.Select(OriginOf).SequenceEqual(file.Fencing.Select(OriginOf)) ? file : scoped;
 
         static ScopeOrigin OriginOf(FencingDevice device) => device.Origin;
@@ -41,12 +41,12 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
     /// <summary>Persists what is known about the agents of the cluster file that the node runs from now on.</summary>
     public void Remember()
     {
-        _told.Clear();
+        _reportedByPeers.Clear();
         if (node.Disk.Error == "") _remembered = (node.Disk.Number, [.. AgentScopes.ToRemember(node.Program.File)]);
     }
 
     /// <summary>Records a peer's report about an agent, for which the node restarts within its process.</summary>
-    public void Learn(string agent) => _told.Add(agent);
+    public void Learn(string agent) => _reportedByPeers.Add(agent);
 
     /// <summary>Retries the agents whose meta-data could not be read.</summary>
     public void Happen(in Occurrence occurrence)

@@ -58,7 +58,7 @@ internal sealed class Watcher(World world)
         else if (outcome == PowerOutcome.Unknown) Coverage.Count(FencingProbes.Unknown);
     }
 
-    public void StateTold(NodeId target, PowerOutcome outcome)
+    public void OnPowerStateReported(NodeId target, PowerOutcome outcome)
     {
         if (outcome == PowerOutcome.On) Coverage.Count(FencingProbes.ShownOn);
         if (outcome == PowerOutcome.Off)

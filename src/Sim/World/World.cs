@@ -208,9 +208,9 @@ internal sealed class World : IHostObserver
     /// <summary>Adds a key event to the run's chronicle and to its trace hash.</summary>
     public void Report(NodeId? node, Happening what)
     {
-        var told = KeyEvent.Of(Simulation.Now, Simulation.Events, node, what, Configuration);
-        Trace.World(told.Time, what.Kind, node, told.Text);
-        Chronicle.Add(told);
+        var change = KeyEvent.Of(Simulation.Now, Simulation.Events, node, what, Configuration);
+        Trace.World(change.Time, what.Kind, node, change.Text);
+        Chronicle.Add(change);
     }
 
     private static SlotOrder? OrderOf(Reordering? reordering, IChoices choices) => reordering is null

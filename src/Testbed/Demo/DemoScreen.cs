@@ -42,12 +42,12 @@ internal static class DemoScreen
         foreach (var header in (string[])["node", "state", "members it sees", "runs"]) table.AddColumn(header);
         foreach (var node in frames[shown].Nodes) table.AddRow(Cells(node));
         var events = frames.Take(shown + 1).Where(frame => frame.Happened != "").TakeLast(Lines);
-        var told = string.Join('\n', events.Select(frame =>
+        var eventText = string.Join('\n', events.Select(frame =>
             Markup.Escape($"{Words.Moment(frame.At),11}  {frame.Happened}")).DefaultIfEmpty(" "));
         return new Rows(
             table,
             new Markup($"[dim]virtual time {Markup.Escape(Words.Moment(now))}[/]"),
-            new Markup(told));
+            new Markup(eventText));
     }
 
     private static string[] Cells(DemoNode node)

@@ -27,9 +27,9 @@ internal static class DemoTimeline
 
     public static void Write(IReadOnlyList<DemoFrame> frames, Stream stream)
     {
-        var told = Told(frames);
+        var frameLines = NotableEvents(frames);
         var axis = Top + frames[0].Nodes.Count * RowHeight;
-        var height = axis + 56 + told.Count * LineHeight;
+        var height = axis + 56 + frameLines.Count * LineHeight;
         using var svg = XmlWriter.Create(stream, XmlOutput.Settings);
         svg.WriteStartElement("svg", "http://www.w3.org/2000/svg");
         Attributes(svg, ("viewBox", $"0 0 {Width} {height}"), ("font-family", "sans-serif"), ("font-size", "13"));
@@ -37,14 +37,14 @@ internal static class DemoTimeline
         DrawLegend(svg);
         for (var node = 0; node < frames[0].Nodes.Count; node++) DrawNode(svg, frames, node);
         DrawAxis(svg, frames[^1].At, axis);
-        for (var i = 0; i < told.Count; i++) DrawEvent(svg, frames, told[i], i, axis);
+        for (var i = 0; i < frameLines.Count; i++) DrawEvent(svg, frames, frameLines[i], i, axis);
         svg.WriteEndElement();
     }
 
     /// <summary>
     /// Selects the events that interest a newcomer: faults, power changes, and where the resource runs.
     /// </summary>
-    private static List<DemoFrame> Told(IEnumerable<DemoFrame> frames) =>
+    private static List<DemoFrame> NotableEvents(IEnumerable<DemoFrame> frames) =>
         [.. frames.Where(frame => frame.What is not null && !IsUsual(frame.What, frame.At))];
 
     private static bool IsUsual(Happening what, TimeSpan at) => what

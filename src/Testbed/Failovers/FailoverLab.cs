@@ -35,9 +35,9 @@ internal sealed class FailoverLab
     /// Records when a daemon dies. A killed process is reported again when the lab reaps it, so only the first report
     /// counts.
     /// </summary>
-    private void Receive(KeyEvent told)
+    private void Receive(KeyEvent change)
     {
-        if (told is not { What: DaemonChanged changed, Node: { } node }) return;
+        if (change is not { What: DaemonChanged changed, Node: { } node }) return;
         if (!changed.IsRunning && !_isDead)
         {
             _deaths.Add((_scenario.Cluster.NameOf(node), DateTimeOffset.UtcNow));

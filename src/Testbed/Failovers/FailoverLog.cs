@@ -28,10 +28,10 @@ internal sealed class FailoverLog
         var off = First(LogEvent.FenceConfirmed, namesNode: true);
         var start = Array.Find(lines, line => line.Fact.Event == LogEvent.ResourceStarted);
         if (missed is null || view is null || order is null || off is null || start is null) return null;
-        var told = start.At - start.Fact.Took;
-        if (told < off.At) told = off.At; // The agent's time is measured by another clock.
+        var orderedAt = start.At - start.Fact.Took;
+        if (orderedAt < off.At) orderedAt = off.At; // The agent's time is measured by another clock.
         return new Failover(
-            [missed.At - died, view.At - died, order.At - died, off.At - died, told - died, start.At - died]);
+            [missed.At - died, view.At - died, order.At - died, off.At - died, orderedAt - died, start.At - died]);
 
         Line? First(LogEvent what, bool namesNode) =>
             Array.Find(lines, line => line.Fact.Event == what && line.Fact.Subjects.Contains(node) == namesNode);

@@ -107,9 +107,9 @@ internal static class LabCommand
             var started = DateTimeOffset.UtcNow;
             var progress = terminal.ErrorIsLive;
             var chosen = LabStacks.Of(parsed.GetValue(stack));
-            var result = LabRun.Run(scenario, seeded, parsed.GetRequiredValue(folder), told =>
+            var result = LabRun.Run(scenario, seeded, parsed.GetRequiredValue(folder), change =>
             {
-                var line = StoryLine.Of(told, scenario.Cluster);
+                var line = StoryLine.Of(change, scenario.Cluster);
                 if (progress) terminal.Error.WriteLine($"{Words.Moment(line.At),11}  {line.Node}  {line.Text}");
             }, Real.LogFormat.Text, chosen);
             var name = parsed.GetValue(resultName) ?? scenario.Name;

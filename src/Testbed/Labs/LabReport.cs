@@ -30,7 +30,7 @@ internal static class LabReport
             [.. result.Promises.Select(invariant => Invariant(invariant, result, repeat)),
                 .. result.Claims.Select(claim => Claim(claim, result, repeat))],
             result.Limits,
-            [.. result.Story.Select(told => StoryLine.Of(told, scenario.Cluster))],
+            [.. result.Story.Select(change => StoryLine.Of(change, scenario.Cluster))],
             Note(result) + (stack == LabStack.Ocf ? "" : "\nplayed on Pacemaker, without the invariants of Ocf alone"),
             repeat)
         {

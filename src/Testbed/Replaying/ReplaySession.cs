@@ -105,7 +105,7 @@ internal sealed class ReplaySession(TimeMachine machine, Scenario scenario, Repl
                 machine.GoTo(long.MaxValue);
                 break;
             case "next":
-                machine.GoToNext(told => argument is null || told.What.Kind == argument || IsAbout(told, argument));
+                machine.GoToNext(change => argument is null || change.What.Kind == argument || IsAbout(change, argument));
                 break;
             default:
                 var near = Spelling.Nearest(command, Words);
@@ -118,6 +118,6 @@ internal sealed class ReplaySession(TimeMachine machine, Scenario scenario, Repl
         return null;
     }
 
-    private bool IsAbout(KeyEvent told, string name) =>
-        told.Node is { } node && scenario.Cluster.NameOf(node) == name;
+    private bool IsAbout(KeyEvent change, string name) =>
+        change.Node is { } node && scenario.Cluster.NameOf(node) == name;
 }

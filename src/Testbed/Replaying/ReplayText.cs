@@ -18,7 +18,7 @@ internal sealed class ReplayText(TimeMachine machine, Scenario scenario, Termina
         if (events.Count == 0) _output.WriteLine("before the first event");
         else if (machine.Event > events.Count) _output.WriteLine($"event {Words.Number(machine.Event)}");
         else _output.WriteLine(Describe(events[^1]));
-        foreach (var told in machine.Story.Where(told => told.Number == machine.Event)) ShowStory(told);
+        foreach (var change in machine.Story.Where(change => change.Number == machine.Event)) ShowStory(change);
         if (machine.Bug != "") _output.WriteLine(terminal.Bad($"  the run ends with a bug of Ocf: {machine.Bug}"));
         else if (machine.IsOver) _output.WriteLine("  the run is over");
     }
@@ -79,10 +79,10 @@ internal sealed class ReplayText(TimeMachine machine, Scenario scenario, Termina
         if (count > 0) _output.WriteLine($"        and {Words.Count(count, "event")} like it before");
     }
 
-    private void ShowStory(KeyEvent told)
+    private void ShowStory(KeyEvent change)
     {
-        var subject = told.Node is { } node ? scenario.Cluster.NameOf(node) + " " : "";
-        _output.WriteLine($"  {subject}{told.Text}");
+        var subject = change.Node is { } node ? scenario.Cluster.NameOf(node) + " " : "";
+        _output.WriteLine($"  {subject}{change.Text}");
     }
 
     private string Describe(in RecordedEvent happened)

@@ -30,11 +30,11 @@ internal static class EventLines
             json.WriteString("world", results.Report.World);
             json.WriteNumber("seed", results.Report.ShownSeed);
         });
-        foreach (var told in results.Report.Story)
-            Write(stream, told.At.Ticks, told.Kind, json =>
+        foreach (var line in results.Report.Story)
+            Write(stream, line.At.Ticks, line.Kind, json =>
             {
-                if (told.Node != "") json.WriteString("node", told.Node);
-                json.WriteString("text", told.Text);
+                if (line.Node != "") json.WriteString("node", line.Node);
+                json.WriteString("text", line.Text);
             });
     }
 
@@ -57,7 +57,7 @@ internal static class EventLines
         private readonly Recording _recording = results.Recording;
         private readonly IReadOnlyList<KeyEvent> _story = results.Shown.Story;
         private readonly HashSet<long> _causes = CausesIn(results.Recording);
-        private int _told;
+        private int _nextKeyEvent;
         private int _lost;
         private long _beats;
         private long _second;
@@ -71,7 +71,7 @@ internal static class EventLines
 
         public void Add(RecordedEvent happened)
         {
-            AddTold(happened.Number - 1);
+            AddKeyEvents(happened.Number - 1);
             CountBeats(happened.Time);
             if (!IsWritten(happened.Number)) _beats++;
             else
@@ -84,13 +84,13 @@ internal static class EventLines
                     if (happened.Content is not null) json.WriteString("what", EventWords.NameOf(happened.Content));
                 });
             AddLost(happened.Number);
-            AddTold(happened.Number);
+            AddKeyEvents(happened.Number);
         }
 
         public void Finish()
         {
             AddLost(long.MaxValue);
-            AddTold(long.MaxValue);
+            AddKeyEvents(long.MaxValue);
             if (_beats > 0) WriteBeats(results.Shown.VirtualTime.Ticks);
         }
 
@@ -114,16 +114,16 @@ internal static class EventLines
             }
         }
 
-        private void AddTold(long until)
+        private void AddKeyEvents(long until)
         {
-            for (; _told < _story.Count && _story[_told].Number <= until; _told++)
+            for (; _nextKeyEvent < _story.Count && _story[_nextKeyEvent].Number <= until; _nextKeyEvent++)
             {
-                var told = _story[_told];
-                Write(told.Time, told.What.Kind, json =>
+                var change = _story[_nextKeyEvent];
+                Write(change.Time, change.What.Kind, json =>
                 {
-                    json.WriteNumber("event", told.Number);
-                    if (told.Node is { } node) json.WriteString("node", NameOf(node));
-                    json.WriteString("text", told.Text);
+                    json.WriteNumber("event", change.Number);
+                    if (change.Node is { } node) json.WriteString("node", NameOf(node));
+                    json.WriteString("text", change.Text);
                 });
             }
         }

@@ -177,6 +177,6 @@ internal sealed record FailedRun(ulong Seed, TimeSpan At, FailureKind? Kind, str
 /// <param name="Node">The node that it is about; empty for the scenario itself.</param>
 internal sealed record StoryLine(TimeSpan At, string Node, string Kind, string Text)
 {
-    public static StoryLine Of(KeyEvent told, ClusterConfiguration cluster) => new(
-        new TimeSpan(told.Time), told.Node is { } node ? cluster.NameOf(node) : "", told.What.Kind, told.Text);
+    public static StoryLine Of(KeyEvent change, ClusterConfiguration cluster) => new(
+        new TimeSpan(change.Time), change.Node is { } node ? cluster.NameOf(node) : "", change.What.Kind, change.Text);
 }

@@ -37,9 +37,9 @@ internal static class ShivizLog
         var clocks = new VectorClocks();
         var sendings = SendingsIn(results.Recording);
         var first = FirstEvent(results, sendings);
-        var told = results.Shown.Story.ToLookup(each => each.Number);
+        var changes = results.Shown.Story.ToLookup(each => each.Number);
         if (first == 1)
-            foreach (var key in told[0])
+            foreach (var key in changes[0])
                 yield return Entry(clocks, key.Number, HostOf(results, key), key.Time, key.Text);
         foreach (var happened in results.Recording.Events.Skip((int)first - 1))
         {
@@ -51,7 +51,7 @@ internal static class ShivizLog
                     clocks, happened.Number, NameOf(results, node), happened.Time, Describe(results, happened));
             }
 
-            foreach (var key in told[happened.Number])
+            foreach (var key in changes[happened.Number])
                 yield return Entry(clocks, key.Number, HostOf(results, key), key.Time, key.Text);
             foreach (var sender in sendings.GetValueOrDefault(happened.Number, NodeSet.Empty))
                 clocks.Remember(NameOf(results, sender), happened.Number);
@@ -82,11 +82,11 @@ internal static class ShivizLog
     private static long FirstEvent(ScenarioResults results, Dictionary<long, NodeSet> sendings)
     {
         var events = results.Recording.Events;
-        var told = results.Shown.Story.ToLookup(each => each.Number);
+        var changes = results.Shown.Story.ToLookup(each => each.Number);
         var count = 0;
         for (var i = events.Count - 1; i >= 0; i--)
         {
-            count += told[events[i].Number].Count() + (IsShown(events[i], sendings) ? 1 : 0);
+            count += changes[events[i].Number].Count() + (IsShown(events[i], sendings) ? 1 : 0);
             if (count > MaxLines) return events[i].Number + 1;
         }
 
@@ -101,8 +101,8 @@ internal static class ShivizLog
             : name == "" ? EventWords.KindOf(happened) : $"{EventWords.KindOf(happened)} {name}";
     }
 
-    private static string HostOf(ScenarioResults results, KeyEvent told) =>
-        told.Node is { } node ? NameOf(results, node) : Outside;
+    private static string HostOf(ScenarioResults results, KeyEvent change) =>
+        change.Node is { } node ? NameOf(results, node) : Outside;
 
     private static string NameOf(ScenarioResults results, NodeId node) => results.Scenario.Cluster.NameOf(node);
 }

@@ -29,9 +29,9 @@ internal sealed class InProcessLocks
     {
         var began = Stopwatch.GetTimestamp();
         var call = new ClientCall(Session: 1, ++_calls);
-        var told = Run(
+        var response = Run(
             new TakeLock("own", LockMode.Exclusive, Timeout.InfiniteTimeSpan, Text: "", Owner: "") { Call = call });
-        Invariant.That(told is LockTold { Outcome: LockOutcome.Granted });
+        Invariant.That(response is LockTold { Outcome: LockOutcome.Granted });
         Run(new CallEnded(call));
         return Stopwatch.GetElapsedTime(began).Ticks;
     }

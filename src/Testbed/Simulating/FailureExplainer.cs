@@ -35,11 +35,11 @@ internal static class FailureExplainer
     {
         var first = claim.Failures[0];
         var why = Explanation.Of(scenario, run, claim.Id, first.Kind, first.At, first.Explanation);
-        var explained = first with { Why = Told(scenario, run, why) };
+        var explained = first with { Why = ToWhy(scenario, run, why) };
         return claim with { Failures = [explained, .. claim.Failures.Skip(1)] };
     }
 
-    private static Why Told(Scenario scenario, RunResult run, Explanation why)
+    private static Why ToWhy(Scenario scenario, RunResult run, Explanation why)
     {
         var names = why.Nodes.Select(scenario.Cluster.NameOf);
         return new Why(

@@ -44,9 +44,9 @@ internal static class FaultBands
     {
         var name = Name(deed.Verb);
         var id = deed.Step.Id == "" ? "" : $"{deed.Step.Id}: ";
-        var told = run.Result.Story.Where(one => one.Number == deed.Number && one.What is not PromiseBroken).ToArray();
-        if (Array.Find(told, one => one.Node is null) is { } general) return id + general.Text;
-        if (told is not [{ Node: { } node } first, ..]) return id + name;
+        var changes = run.Result.Story.Where(one => one.Number == deed.Number && one.What is not PromiseBroken).ToArray();
+        if (Array.Find(changes, one => one.Node is null) is { } general) return id + general.Text;
+        if (changes is not [{ Node: { } node } first, ..]) return id + name;
         return $"{id}{run.Scenario.Cluster.NameOf(node)} {first.Text}";
     }
 

@@ -93,13 +93,13 @@ internal sealed class NodeBands
     private static IEnumerable<Change> Changes(TimelineRun run)
     {
         var changes = new List<Change>();
-        foreach (var told in run.Result.Story)
+        foreach (var keyEvent in run.Result.Story)
         {
-            if (told.Node is not { } node) continue;
-            var rank = told.What is DaemonChanged { IsRunning: false } or PowerChanged { IsOn: false } ? 2 : 0;
-            var isFenced = run.Result.Fencing.Any(entry => entry.Target == node && entry.Time == told.Time
+            if (keyEvent.Node is not { } node) continue;
+            var rank = keyEvent.What is DaemonChanged { IsRunning: false } or PowerChanged { IsOn: false } ? 2 : 0;
+            var isFenced = run.Result.Fencing.Any(entry => entry.Target == node && entry.Time == keyEvent.Time
                 && entry.Kind is FencingKind.Cut or FencingKind.CutInstead);
-            changes.Add(new Change(told.Number, rank, told.Time, node, told.What, isFenced, Decided: null));
+            changes.Add(new Change(keyEvent.Number, rank, keyEvent.Time, node, keyEvent.What, isFenced, Decided: null));
         }
 
         foreach (var step in run.Recording.Steps)

@@ -37,9 +37,9 @@ internal static class PowerBands
             var by = run.Scenario.Cluster.NameOf(asked.By);
             var target = run.Scenario.Cluster.NameOf(asked.Target);
             var number = run.Result.Story.FirstOrDefault(
-                told => told.Time == asked.Time && told.Node == asked.By && told.What is FenceAsked)?.Number ?? 0;
+                change => change.Time == asked.Time && change.Node == asked.By && change.What is FenceAsked)?.Number ?? 0;
             var died = run.Result.Story.FirstOrDefault(
-                told => told.Node == asked.By && told.Time >= asked.Time && told.What is PowerChanged { IsOn: false });
+                change => change.Node == asked.By && change.Time >= asked.Time && change.What is PowerChanged { IsOn: false });
             if (died is not null && (end is null || end.Time > died.Time))
             {
                 yield return new Band(asked.Time, died.Time, "order-open", $"{by} → {target}: dies with {by}", number);
@@ -64,7 +64,7 @@ internal static class PowerBands
     private static bool HasPower(NodeId node, long time, TimelineRun run)
     {
         var last = run.Result.Story.LastOrDefault(
-            told => told.Node == node && told.Time <= time && told.What is PowerChanged);
+            change => change.Node == node && change.Time <= time && change.What is PowerChanged);
         return last?.What is PowerChanged { IsOn: true };
     }
 }

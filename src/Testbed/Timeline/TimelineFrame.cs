@@ -33,14 +33,14 @@ internal static class TimelineFrame
         foreach (var row in Rows(run)) WriteRow(json, row);
         json.WriteEndArray();
         json.WriteStartArray("story");
-        foreach (var told in run.Result.Story)
+        foreach (var change in run.Result.Story)
         {
             json.WriteStartArray();
-            json.WriteNumberValue(told.Time);
-            json.WriteNumberValue(told.Number);
-            json.WriteStringValue(told.What.Kind);
-            json.WriteNumberValue(told.Node is { } node ? node.Index + 1 : 0);
-            json.WriteStringValue(told.Text);
+            json.WriteNumberValue(change.Time);
+            json.WriteNumberValue(change.Number);
+            json.WriteStringValue(change.What.Kind);
+            json.WriteNumberValue(change.Node is { } node ? node.Index + 1 : 0);
+            json.WriteStringValue(change.Text);
             json.WriteEndArray();
         }
 

@@ -76,11 +76,11 @@ internal static class TimelineText
         var first = story.Count <= MaxRows ? 0 : Math.Max(0, story.Count - MaxRows);
         if (first > 0)
             rows.Append($"<tr><td colspan=\"4\">{Words.Count(first, "earlier event")} not shown</td></tr>\n");
-        foreach (var told in story.Skip(first))
+        foreach (var change in story.Skip(first))
         {
-            var node = told.Node is { } one ? run.Scenario.Cluster.NameOf(one) : "";
-            rows.Append($"<tr data-e=\"{told.Number}\"><td>{Words.Moment(new TimeSpan(told.Time))}</td>")
-                .Append($"<td>{Text(node)}</td><td>{Text(told.What.Kind)}</td><td>{Text(told.Text)}</td></tr>\n");
+            var node = change.Node is { } one ? run.Scenario.Cluster.NameOf(one) : "";
+            rows.Append($"<tr data-e=\"{change.Number}\"><td>{Words.Moment(new TimeSpan(change.Time))}</td>")
+                .Append($"<td>{Text(node)}</td><td>{Text(change.What.Kind)}</td><td>{Text(change.Text)}</td></tr>\n");
         }
 
         return rows.ToString();

@@ -72,10 +72,10 @@ internal sealed class CrashMatrix(CrashSite site, CrashProgram program, TextWrit
         await site.StartNodesAsync(stop);
         var number = (++_last).ToString(CultureInfo.InvariantCulture);
         var point = $"{(victim.Length == 1 ? "node " : "")}{victim} is killed {program.Moments[moment]}";
-        var (isKilled, told) = await WriteAsync(number, victim, moment, stop);
+        var (isKilled, reported) = await WriteAsync(number, victim, moment, stop);
         // Once a store was asked to commit, the transaction must commit, even if the client died without learning the
         // outcome.
-        if (isKilled && program.Moments[moment].Order == WatchedStore.Commit) told ??= true;
+        if (isKilled && program.Moments[moment].Order == WatchedStore.Commit) reported ??= true;
         await site.StartStoresAsync(stop);
         var helper = victim == CrashSite.Member ? CrashSite.Participant : CrashSite.Member;
         var doubt = await RecoverAsync(helper, point, stop);
@@ -84,7 +84,7 @@ internal sealed class CrashMatrix(CrashSite site, CrashProgram program, TextWrit
         if (isCommitted && found.Count < program.Stores.Count)
             throw new CommandFailure(ExitCode.ClaimFailed, $"{point}: committed only in {string.Join(" and ", found)}");
         var outcome = isCommitted ? "committed" : "rolled back";
-        if (told == !isCommitted)
+        if (reported == !isCommitted)
             throw new CommandFailure(ExitCode.ClaimFailed, $"{point}: {outcome}, and the program was told otherwise");
         if (!isKilled) return false;
         output.WriteLine($"{point}: {outcome} within {Words.Span(doubt)}");
@@ -111,8 +111,8 @@ internal sealed class CrashMatrix(CrashSite site, CrashProgram program, TextWrit
         }
 
         var isKilled = false;
-        var told = await program.WriteAsync(number, program.Moments[moment], Kill, stop);
-        return (isKilled, told);
+        var reported = await program.WriteAsync(number, program.Moments[moment], Kill, stop);
+        return (isKilled, reported);
 
         void Kill()
         {

@@ -85,8 +85,8 @@ internal static class CrashTestCommand
                     scenario, seed, RunOptions.Default, new CrashPoint(node, step, PowerToo: true)))
                 {
                     crashes++;
-                    isLate = run.Story.Any(told =>
-                        told.What is PowerChanged { IsOn: false } && told.Time > Last.Ticks);
+                    isLate = run.Story.Any(change =>
+                        change.What is PowerChanged { IsOn: false } && change.Time > Last.Ticks);
                     if (Failure.FirstOf(run) is not { } failure) continue;
                     terminal.Output.WriteLine(
                         $"{scenario.Cluster.NameOf(node)} loses power in step {step}, disk state {crash.DiskState}: "

@@ -88,7 +88,7 @@ internal sealed class ClientBridge(World world, SimNode node, object owner)
 
     private void WriteAnswers()
     {
-        while (End.Peer.Unread < BufferBytes && _connection.Read() is { } told) Write(told);
+        while (End.Peer.Unread < BufferBytes && _connection.Read() is { } response) Write(response);
     }
 
     private void Close()
@@ -97,5 +97,5 @@ internal sealed class ClientBridge(World world, SimNode node, object owner)
         End.Break();
     }
 
-    private void Write(ClientTold told) => End.TryWrite(ClientFrames.Encode(told));
+    private void Write(ClientTold response) => End.TryWrite(ClientFrames.Encode(response));
 }

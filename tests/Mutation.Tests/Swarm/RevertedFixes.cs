@@ -123,8 +123,8 @@ internal static class RevertedFixes
             "A stalled disk keeps a client from learning that it has lost its lock.")
             { Breaks = ["S7"], Needs = run => HasHolders(run) && (LeavesPower(run) || IsUnfenced(run)) },
         new("a-candidate-outlasts-its-lease", "state", "Groups/State/StateHolds.cs",
-            "if (hold.Told == HoldState.Held) End(",
-            "if (hold.Told != HoldState.Held && ON) continue; if (hold.Told == HoldState.Held) End(",
+            "if (hold.Reported == HoldState.Held) End(",
+            "if (hold.Reported != HoldState.Held && ON) continue; if (hold.Reported == HoldState.Held) End(",
             "A client that waited is told of a grant that the log has taken back.")
             { Breaks = ["S7"], Needs = run => Plays(run, "state-holder") && IsUnfenced(run) },
         new("an-election-waits-for-fencing-that-is-off", "state", "Groups/State/StateHolds.cs",

@@ -55,9 +55,9 @@ internal static class BackupCommand
         var next = 0UL;
         do
         {
-            var told = (await cluster.CallAsync<BackupTold>(new GetBackup(next), stop)).Parts[0];
-            parts.Add(told.Part ?? throw new RequestRefusedException(told.Refusal));
-            next = told.Next;
+            var response = (await cluster.CallAsync<BackupTold>(new GetBackup(next), stop)).Parts[0];
+            parts.Add(response.Part ?? throw new RequestRefusedException(response.Refusal));
+            next = response.Next;
         }
         while (next != 0);
 

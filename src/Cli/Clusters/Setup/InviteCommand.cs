@@ -137,10 +137,10 @@ internal static class InviteCommand
             .Append(now.Nodes.Count).Max();
         try
         {
-            var told = await cluster.Client.Configuration.CallAsync<NodeNumberTold>(
+            var response = await cluster.Client.Configuration.CallAsync<NodeNumberTold>(
                 new GetNodeNumber(atLeast), cluster.RemainingTime, cluster.Stop);
-            if (told.Refusal != "") throw new CommandFailure(ExitCode.Unsatisfied, told.Refusal);
-            return told.Number.Index;
+            if (response.Refusal != "") throw new CommandFailure(ExitCode.Unsatisfied, response.Refusal);
+            return response.Number.Index;
         }
         catch (RequestRefusedException refused) when (!refused.IsForbidden)
         {

@@ -39,7 +39,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private string? _disk;
     private string _boot = "";
     private ulong _generation;
-    private bool _isBootTold;
+    private bool _hasLoadedEntries;
     private bool _isBootRenewed;
     private bool _isQuorate;
     private bool _hasVotes;
@@ -97,7 +97,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         switch (input.Event)
         {
             case Started started:
-                Invariant.That(!_isBootTold);
+                Invariant.That(!_hasLoadedEntries);
                 _boot = started.Boot;
                 _generation = started.Generation?.Number ?? 0;
                 break;
@@ -130,7 +130,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             case Reconfigured reconfigured:
                 // Report all attributes again, because placement may now depend on different ones.
                 configuration = reconfigured.Next;
-                if (_isBootTold) effects.Raise(All with { IsCurrent = _wasCurrent });
+                if (_hasLoadedEntries) effects.Raise(All with { IsCurrent = _wasCurrent });
                 break;
             case RoutersCounted counted:
                 OnRoutersCounted(counted, effects);
@@ -318,7 +318,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         change.IsRemoving = change.Value is null;
         // A remote node may write before it has a copy. Renew the boot first, or a later renewal would remove the
         // write.
-        if (!_isBootTold) RenewBoot(effects);
+        if (!_hasLoadedEntries) RenewBoot(effects);
         effects.Raise(new ComponentCommand(new StateCommand(conditions, [action]), change));
     }
 
@@ -350,7 +350,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
 
     private void OnEntriesChanged(Instant now, ClusterEntriesChanged changed, Effects effects)
     {
-        Invariant.That(changed.IsWhole || _isBootTold);
+        Invariant.That(changed.IsWhole || _hasLoadedEntries);
         if (changed.IsWhole) _known.Clear();
         var values = new List<AttributeValue>();
         if (changed.IsWhole) _knownBoot = null;
@@ -370,8 +370,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             foreach (var delayed in _changes.ReleaseDelayed(name)) Submit(delayed, effects);
         }
 
-        if (!_isBootTold && (_knownBoot != _boot || configuration.RemoteNodes.Contains(self))) RenewBoot(effects);
-        _isBootTold = true;
+        if (!_hasLoadedEntries && (_knownBoot != _boot || configuration.RemoteNodes.Contains(self))) RenewBoot(effects);
+        _hasLoadedEntries = true;
         _wasCurrent = _wasCurrent || changed.IsCurrent;
         if (values.Count > 0 || changed.IsWhole)
             effects.Raise(

@@ -41,8 +41,8 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
             case RelayDue due when due.View == _view?.Id:
                 Ask(_view, effects);
                 break;
-            case AttributesRelayed told when told.View == _view?.Id && told.Number == _received + 1:
-                OnTold(told, effects);
+            case AttributesRelayed relayed when relayed.View == _view?.Id && relayed.Number == _received + 1:
+                OnRelayed(relayed, effects);
                 break;
             case ComponentCommand command when AttributeRelay.IsRelayed(command.Command):
                 if (command.Purpose is not null || _waiting.Count < MaxWaiting) _waiting.Enqueue(command);
@@ -75,22 +75,22 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
             effects.Send(view.Coordinator, new CommandRelayed(view.Id, _done + 1, next.Command));
     }
 
-    private void OnTold(AttributesRelayed told, Effects effects)
+    private void OnRelayed(AttributesRelayed relayed, Effects effects)
     {
         Invariant.That(_view is not null);
-        Invariant.That(_received > 0 || told.IsWhole); // The first message has all attributes.
-        if (_received > 0 && _unfinished is { } last && last.IsWhole != told.IsWhole)
+        Invariant.That(_received > 0 || relayed.IsWhole); // The first message has all attributes.
+        if (_received > 0 && _unfinished is { } last && last.IsWhole != relayed.IsWhole)
         {
-            effects.Dispute(_view.Coordinator, told);
+            effects.Dispute(_view.Coordinator, relayed);
             return;
         }
 
-        _unfinished = told.IsLast ? null : told;
+        _unfinished = relayed.IsLast ? null : relayed;
         _received++;
-        _parts.AddRange(told.Entries.Select(each => new ClusterEntry(each.Key, each.Value, each.Revision)));
-        if (!told.IsLast) return;
-        effects.Raise(new ClusterEntriesChanged(_parts, told.IsWhole, IsCurrent: !_wasCurrent));
-        ReportDecisions(told.IsWhole, effects);
+        _parts.AddRange(relayed.Entries.Select(each => new ClusterEntry(each.Key, each.Value, each.Revision)));
+        if (!relayed.IsLast) return;
+        effects.Raise(new ClusterEntriesChanged(_parts, relayed.IsWhole, IsCurrent: !_wasCurrent));
+        ReportDecisions(relayed.IsWhole, effects);
         _parts = [];
         _wasCurrent = true;
     }

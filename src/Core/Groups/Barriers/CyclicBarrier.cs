@@ -37,7 +37,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
         else
         {
             var party = Add(new PartyEntry());
-            Send(party.Call, Told(BarrierOutcome.Joined, party));
+            Send(party.Call, CreateAnswer(BarrierOutcome.Joined, party));
             if (rules is { Parties: BarrierParties.Nodes, OnLoss: not PartyLoss.Wait })
                 State.Notices.Add(new SessionWatch(party.Call, rules.Nodes));
         }
@@ -64,7 +64,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
 
     protected override void OnCancel(Party member, ulong request)
     {
-        if (member.Data.Request.Number == request) EndWait(member, Told(BarrierOutcome.Withdrawn, member));
+        if (member.Data.Request.Number == request) EndWait(member, CreateAnswer(BarrierOutcome.Withdrawn, member));
     }
 
     protected override void OnTimer(Party member, bool areNodesOff)
@@ -73,7 +73,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
         var wish = member.Data.Arrival.OnTimeout;
         var stragglers = Stragglers;
         if (areNodesOff) OnFenced(member);
-        else if (wish == BarrierTimeout.Withdraw) EndWait(member, Told(BarrierOutcome.Withdrawn, member, stragglers));
+        else if (wish == BarrierTimeout.Withdraw) EndWait(member, CreateAnswer(BarrierOutcome.Withdrawn, member, stragglers));
         else if (wish == BarrierTimeout.Break || member.Id == Head.Accuser) Break(BarrierOutcome.TimedOut, stragglers);
         else if (!Head.Condemned.IsEmpty) SetTimer(member, FenceTimeout);
         else Condemn(member, stragglers);
@@ -161,7 +161,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
             .. from party in parties
                select new BarrierParty(party.Id, State.NameOf(party.Call.Node), party.Data.Arrival?.Text ?? ""),
         ];
-        foreach (var party in parties) EndWait(party, Told(BarrierOutcome.Released, party) with { Parties = all });
+        foreach (var party in parties) EndWait(party, CreateAnswer(BarrierOutcome.Released, party) with { Parties = all });
         Head = Head with { Generation = Head.Generation + 1, Begun = 0 };
     }
 
@@ -178,7 +178,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
         }
 
         Head = Head with { Condemned = stragglers, Accuser = accuser.Id };
-        Send(accuser.Data.Request, Told(BarrierOutcome.Fence, accuser, stragglers));
+        Send(accuser.Data.Request, CreateAnswer(BarrierOutcome.Fence, accuser, stragglers));
         SetTimer(accuser, FenceTimeout, stragglers);
     }
 
@@ -195,7 +195,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
     private void Break(BarrierOutcome why, NodeSet nodes)
     {
         Invariant.That(why is BarrierOutcome.TimedOut or BarrierOutcome.PartyLost);
-        foreach (var party in Members.ToArray()) Remove(party, Told(why, party, nodes));
+        foreach (var party in Members.ToArray()) Remove(party, CreateAnswer(why, party, nodes));
     }
 
     private void EndWait(Party party, BarrierTold answer)
@@ -206,7 +206,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
         SetTimer(party, delay: null);
     }
 
-    private BarrierTold Told(BarrierOutcome outcome, Party party, NodeSet nodes = default)
+    private BarrierTold CreateAnswer(BarrierOutcome outcome, Party party, NodeSet nodes = default)
     {
         Invariant.That(outcome != BarrierOutcome.Fence || nodes == Head.Condemned);
         return new BarrierTold(

@@ -85,7 +85,7 @@ internal sealed class GroupClients
     /// </summary>
     public void Begin(View view, NodeSet together, Effects effects)
     {
-        Invariant.That(News.IsAllTold); // No client may receive an item of the old view after the new view.
+        Invariant.That(News.IsAllDelivered); // No client may receive an item of the old view after the new view.
         Invariant.That(view.Nodes.Contains(together) && view.Id.Packed > _view);
         var lost = _table.Keep(together);
         foreach (var (group, _) in lost) ReportEnds(group, effects);
@@ -199,9 +199,9 @@ internal sealed class GroupClients
     private void OnSaid(GroupItem item)
     {
         Invariant.That((item.Kind == GroupItemKind.Replied) == (item.About > 0));
-        var isTold = !(item.IsPart || item.IsRest) || _long.OnPart(item);
+        var isReported = !(item.IsPart || item.IsRest) || _long.OnPart(item);
         if (item is { IsRest: true, IsPart: false }) _states.Ask(item.Group);
-        if (!isTold) return;
+        if (!isReported) return;
         Outsider? outsider = item.Process is { } its ? new(_node.Configuration.NameOf(item.From.Node), its) : null;
         var message = new MessageTold(
             item.From, item.Content, item.IsPart, item.IsRest, item.Number, _view, item.IsSafe, item.About, outsider);

@@ -123,7 +123,7 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
         Invariant.That(!IsIn && _received.Count == 0);
         IsIn = true;
         MemberJoined[] all =
-            [.. members.Select(each => Told(each.Key, each.Value.Text, each.Value.Process, each.Key != id))];
+            [.. members.Select(each => DescribeMember(each.Key, each.Value.Text, each.Value.Process, each.Key != id))];
         foreach (var part in all.Chunk(GroupChanged.MaxMembers).DefaultIfEmpty([]))
             Send(new GroupChanged(view.Id.Packed, part, Gone: []), effects);
         ReportView(view, effects);
@@ -138,7 +138,7 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
     }
 
     public void ReportJoined(ulong view, ProgramCall joined, MemberEntry member, bool wasThere, Effects effects) =>
-        Send(new GroupChanged(view, [Told(joined, member.Text, member.Process, wasThere)], Gone: []), effects);
+        Send(new GroupChanged(view, [DescribeMember(joined, member.Text, member.Process, wasThere)], Gone: []), effects);
 
     /// <summary>Reports the end of a view to the client, at most once per view.</summary>
     public void ReportEnds(GroupViewEnds ends, Effects effects)
@@ -153,7 +153,7 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
     public void ReportAsked(GroupItem item, Effects effects)
     {
         Invariant.That(item.Kind == GroupItemKind.Joined && item.Group == Group);
-        if (IsMember) Send(new GroupAsked(Told(item.From, item.Content, item.Process, wasThere: false)), effects);
+        if (IsMember) Send(new GroupAsked(DescribeMember(item.From, item.Content, item.Process, wasThere: false)), effects);
     }
 
     /// <summary>Sends an answer to the client, after all buffered messages.</summary>
@@ -211,6 +211,6 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
         else _held.Add(answer);
     }
 
-    private MemberJoined Told(ProgramCall member, Payload text, ProgramProcess? process, bool wasThere) => new(
+    private MemberJoined DescribeMember(ProgramCall member, Payload text, ProgramProcess? process, bool wasThere) => new(
         member, node.Configuration.NameOf(member.Node), Encoding.UTF8.GetString(text.Bytes.Span), wasThere, process);
 }

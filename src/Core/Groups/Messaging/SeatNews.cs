@@ -13,7 +13,7 @@ internal sealed class SeatNews(SeatList seats, QuorumRules quorum)
     private readonly List<GroupSeat> _hearing = [];
     private readonly List<GroupSeat> _held = [];
 
-    public bool IsAllTold => _hearing.Count == 0;
+    public bool IsAllDelivered => _hearing.Count == 0;
 
     /// <param name="only">The only client that receives the message; null for all of the group.</param>
     public void Receive(string group, MessageTold message, ProgramCall? only)
@@ -34,7 +34,7 @@ internal sealed class SeatNews(SeatList seats, QuorumRules quorum)
     /// <summary>Holds back the answers of groups with quorum, before the last items of a view are delivered.</summary>
     public void Hold()
     {
-        Invariant.That(IsAllTold);
+        Invariant.That(IsAllDelivered);
         foreach (var seat in seats.All)
             if (quorum.IsQuorate(seat.Group) == true && seat.TryHold())
                 _held.Add(seat);
@@ -43,7 +43,7 @@ internal sealed class SeatNews(SeatList seats, QuorumRules quorum)
     /// <summary>Sends the held answers, once all pending quorum decisions have arrived.</summary>
     public void Release(Effects effects)
     {
-        Invariant.That(IsAllTold); // Otherwise a message would overtake the loss of quorum.
+        Invariant.That(IsAllDelivered); // Otherwise a message would overtake the loss of quorum.
         foreach (var seat in _held) seat.Release(quorum.IsQuorate(seat.Group) == true, effects);
         _held.Clear();
     }

@@ -25,10 +25,10 @@ internal sealed class Sequencer(View view)
     private ulong _ended;
     private ulong _lastSafe;
     private ulong _stable;
-    private ulong _told;
+    private ulong _announcedStable;
 
     /// <summary>Whether the stable position should be announced, because safe items are waiting for it.</summary>
-    public bool HasNews => _told < _lastSafe && _stable > _told;
+    public bool HasNews => _announcedStable < _lastSafe && _stable > _announcedStable;
 
     /// <summary>Whether a turn can be granted: a member is waiting, and not too much is in flight.</summary>
     public bool HasTurn => _waiting.Count > 0 && _unstable.Count < MaxUnstable && _given - _ended < MaxOpen;
@@ -65,7 +65,7 @@ internal sealed class Sequencer(View view)
     public OrderStable News()
     {
         Invariant.That(HasNews);
-        return new OrderStable(view.Id, _told = _stable);
+        return new OrderStable(view.Id, _announcedStable = _stable);
     }
 
     private void Confirm(NodeId member, ulong received)
@@ -73,7 +73,7 @@ internal sealed class Sequencer(View view)
         _received[member.Index] = Math.Max(_received[member.Index], received);
         _stable = ulong.MaxValue;
         foreach (var each in view.Nodes) _stable = Math.Min(_stable, _received[each.Index]);
-        Invariant.That(_stable >= _told); // The announced stable position never goes back.
+        Invariant.That(_stable >= _announcedStable); // The announced stable position never goes back.
         while (_unstable.TryPeek(out var place) && place <= _stable) _unstable.Dequeue();
     }
 }

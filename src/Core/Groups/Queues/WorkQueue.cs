@@ -226,9 +226,9 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
         Invariant.That(worker.IsOpen && worker.Data.Wish is not null);
         var entry = message.Data.Unpack<QueuedEntry>();
         Update(message, entry with { Attempts = entry.Attempts + 1 });
-        var told = new QueuedMessage(
+        var queuedMessage = new QueuedMessage(
             message.Created, message.Value, entry.Priority, entry.Attempts + 1, State.Revision);
-        Send(worker.Data.Wish.Value, told, isLast: true);
+        Send(worker.Data.Wish.Value, queuedMessage, isLast: true);
         worker.Data = worker.Data with { Since = State.Revision, Message = message.Key };
     }
 

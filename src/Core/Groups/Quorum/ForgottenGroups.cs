@@ -71,13 +71,13 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
 
     /// <summary>Handles a page of a peer's group names, after the caller has marked those groups.</summary>
     /// <returns>True if it was the last answer that was missing.</returns>
-    public bool OnTold(NodeId from, GroupNamesTold told, Effects effects)
+    public bool OnNamesReceived(NodeId from, GroupNamesTold response, Effects effects)
     {
         Invariant.That(from != self, from, self);
-        if (told.View != _view || !_unheard.Contains(from)) return false;
-        if (told.Names.Count == GroupNamesTold.MaxNames)
+        if (response.View != _view || !_unheard.Contains(from)) return false;
+        if (response.Names.Count == GroupNamesTold.MaxNames)
         {
-            effects.Send(from, new GroupNamesWanted(_view, told.Names[^1]));
+            effects.Send(from, new GroupNamesWanted(_view, response.Names[^1]));
             return false;
         }
 

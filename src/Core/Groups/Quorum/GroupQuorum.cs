@@ -96,8 +96,8 @@ public sealed class GroupQuorum : IComponent
             case GroupNamesWanted wanted:
                 OnNamesWanted(input.From, wanted, effects);
                 break;
-            case GroupNamesTold told:
-                OnNamesTold(input.From, told, effects);
+            case GroupNamesTold response:
+                OnNamesReceived(input.From, response, effects);
                 break;
             case Started started:
                 OnStarted(started, effects);
@@ -217,11 +217,11 @@ public sealed class GroupQuorum : IComponent
         .Where(each => each.Value.MayConcern(node, wanted.View.Packed))
         .Select(each => each.Key).Take(GroupNamesTold.MaxNames);
 
-    private void OnNamesTold(NodeId from, GroupNamesTold told, Effects effects)
+    private void OnNamesReceived(NodeId from, GroupNamesTold response, Effects effects)
     {
         Invariant.That(from != _self, from, _self);
-        foreach (var group in told.Names) VoteOf(group)?.MarkForgotten(effects);
-        if (!_forgotten.OnTold(from, told, effects)) return;
+        foreach (var group in response.Names) VoteOf(group)?.MarkForgotten(effects);
+        if (!_forgotten.OnNamesReceived(from, response, effects)) return;
         Invariant.That(!_forgotten.State.MayBeAny);
         foreach (var vote in _votes.Values) vote.Send(_forgotten.State, effects);
     }

@@ -28,7 +28,7 @@ public sealed record DecisionsWanted(ViewId View) : Event;
 /// </remarks>
 internal sealed class DecisionEntries(ReplicatedLog log, StateMachine machine)
 {
-    private DecisionsLogged _told = new(Entries: [], ViewId.None, IsAgreed: true);
+    private DecisionsLogged _reported = new(Entries: [], ViewId.None, IsAgreed: true);
     private LogPoint _seen;
 
     // The position of the last command about these entries, if that was not applied when it was seen.
@@ -48,15 +48,15 @@ internal sealed class DecisionEntries(ReplicatedLog log, StateMachine machine)
     /// </summary>
     public void Report(ViewId view, Effects effects)
     {
-        var entries = HasNews() ? Read() : _told.Entries;
+        var entries = HasNews() ? Read() : _reported.Entries;
         _seen = log.Last;
         var wholeIn = view == _wantedIn && _seen.Term == view.Packed ? view : ViewId.None;
         var isAgreed = _newest <= machine.At.Position;
-        var isSame = ReferenceEquals(entries, _told.Entries) || entries.SequenceEqual(_told.Entries);
-        var hasGoneOn = wholeIn != ViewId.None && (wholeIn, isAgreed) != (_told.WholeIn, _told.IsAgreed);
+        var isSame = ReferenceEquals(entries, _reported.Entries) || entries.SequenceEqual(_reported.Entries);
+        var hasGoneOn = wholeIn != ViewId.None && (wholeIn, isAgreed) != (_reported.WholeIn, _reported.IsAgreed);
         if (isSame && !hasGoneOn && !_isAsked) return;
         _isAsked = false;
-        effects.Raise(_told = new DecisionsLogged(entries, wholeIn, isAgreed));
+        effects.Raise(_reported = new DecisionsLogged(entries, wholeIn, isAgreed));
     }
 
     private bool HasNews()

@@ -49,7 +49,7 @@ internal sealed class StateHolds(
 
         var number = requests.Give(command, call: null, effects);
         Invariant.That(requests.IsUnderWay(number), number); // Else the hold would miss its result.
-        _holds.Add(number, new Hold(hold, Told: null));
+        _holds.Add(number, new Hold(hold, Reported: null));
     }
 
     /// <summary>
@@ -63,7 +63,7 @@ internal sealed class StateHolds(
         if (change != TenureChange.Ended) return;
         foreach (var (number, hold) in _holds.Where(each => each.Value.Request.IsExclusive).ToArray())
         {
-            if (hold.Told == HoldState.Held) End(number, hold, StateOutcome.Unavailable, effects);
+            if (hold.Reported == HoldState.Held) End(number, hold, StateOutcome.Unavailable, effects);
             else if (_holds.Remove(number)) _deferred.Add(hold.Request);
             Release(number, hold, effects);
         }
@@ -109,7 +109,7 @@ internal sealed class StateHolds(
         }
 
         if (!machine.Changes.Any(FreesPermit)) return;
-        var waiting = _holds.Where(each => each.Value is { Told: HoldState.Waiting, Request.Permits: not null });
+        var waiting = _holds.Where(each => each.Value is { Reported: HoldState.Waiting, Request.Permits: not null });
         foreach (var (number, hold) in waiting.OrderBy(each => each.Value.Key, StringComparer.Ordinal).ToArray())
             Check(number, hold, StateOutcome.Done, effects);
     }
@@ -199,13 +199,13 @@ internal sealed class StateHolds(
             return;
         }
 
-        if (entry is not null && hold is { Request.Permits: { } limit, Told: not HoldState.Held })
+        if (entry is not null && hold is { Request.Permits: { } limit, Reported: not HoldState.Held })
             isWaiting |= !HoldPermit.Admits(QueueOf(hold.Key), entry.Created, limit);
         var state = isWaiting ? HoldState.Waiting : HoldState.Held;
         Invariant.That(
-            entry is not null && (hold.Told != HoldState.Held || !isWaiting), hold.Told, isWaiting);
-        if (hold.Told == state) return;
-        _holds[number] = hold with { Told = state };
+            entry is not null && (hold.Reported != HoldState.Held || !isWaiting), hold.Reported, isWaiting);
+        if (hold.Reported == state) return;
+        _holds[number] = hold with { Reported = state };
         var token = isWaiting ? 0 : entry.Created;
         effects.Answer(hold.Call, new HoldTold(state, token, StateOutcome.Done), isLast: false);
     }
@@ -226,8 +226,8 @@ internal sealed class StateHolds(
         effects.Answer(hold.Call, new HoldTold(HoldState.Ended, Token: 0, outcome));
     }
 
-    /// <param name="Told">The state last reported to the client; null while its command is pending.</param>
-    private sealed record Hold(HoldEntry Request, HoldState? Told)
+    /// <param name="Reported">The state last reported to the client; null while its command is pending.</param>
+    private sealed record Hold(HoldEntry Request, HoldState? Reported)
     {
         public ClientCall Call => Request.Call;
 

@@ -15,7 +15,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     /// <summary>
     /// The most watches that receive the whole state in one step. Thousands would delay the heartbeats.
     /// </summary>
-    private const int MaxToldAtOnce = 4;
+    private const int MaxResyncsPerStep = 4;
 
     private static readonly string TrailPrefix = StateTopic.PrefixOf(AuditTrail.Topic);
 
@@ -48,7 +48,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     public void Answer(ReadState read, Effects effects)
     {
         Invariant.That(!_watches.ContainsKey(read.Call), read.Call);
-        if (read.IsWatch) _watches.Add(read.Call, new Watch(read) { Told = machine.At.Position });
+        if (read.IsWatch) _watches.Add(read.Call, new Watch(read) { LastSent = machine.At.Position });
         if (read.Query is { } query) effects.Answer(read.Call, query.AnswerFrom(new StateEditor(machine, node)));
         else if (read.IsWatch && CanResume(read)) ReportSince(read, effects);
         else ReportAll(read, effects);
@@ -64,9 +64,9 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     {
         foreach (var watch in _watches.Values)
         {
-            if (!watch.Read.IsPrefix || watch.Told >= (keepsRemovals ? _removed.LastUnder(watch.Read.Key) : _applied))
+            if (!watch.Read.IsPrefix || watch.LastSent >= (keepsRemovals ? _removed.LastUnder(watch.Read.Key) : _applied))
                 continue;
-            watch.Told = _applied;
+            watch.LastSent = _applied;
             Send(watch.Read, _applied, isWhole: false, entries: [], gone: [], effects);
         }
 
@@ -98,7 +98,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         if (_watches.Count == 0) return;
         foreach (var (_, watch) in _watches)
             if (Send(watch.Read, change, effects))
-                watch.Told = change.Revision;
+                watch.LastSent = change.Revision;
     }
 
     /// <summary>Brings the watches up to date after a snapshot from another member has replaced the state.</summary>
@@ -114,7 +114,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
 
     public void NotifyThoseBehind(Effects effects)
     {
-        foreach (var (call, watch) in _behind.Take(MaxToldAtOnce).ToArray())
+        foreach (var (call, watch) in _behind.Take(MaxResyncsPerStep).ToArray())
         {
             Invariant.That(watch.IsWatch);
             _behind.Remove(call);
@@ -191,7 +191,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         foreach (var entry in entries)
         {
             MakeRoom(entry.CountBytes());
-            there.Add(StateValue.Told(entry, entry.Holder is { } by ? node.Configuration.NameOf(by.Node) : ""));
+            there.Add(StateValue.ToClientEntry(entry, entry.Holder is { } by ? node.Configuration.NameOf(by.Node) : ""));
         }
 
         foreach (var each in gone)
@@ -236,7 +236,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         public ReadState Read => read;
 
         /// <summary>The last revision that the client was sent.</summary>
-        public ulong Told { get; set; }
+        public ulong LastSent { get; set; }
     }
 
     /// <param name="Parts">What the command changed, in order.</param>

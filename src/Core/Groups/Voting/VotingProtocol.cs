@@ -173,7 +173,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
     {
         Invariant.That(proposal.Limit is not null && (Head.Phase == 0) == (before.Length == 0));
         Head = Head with { Phase = Head.Phase + 1 };
-        Voter? applicant = ApplicantOf(proposal) is { } known ? Told(known) : null;
+        Voter? applicant = ApplicantOf(proposal) is { } known ? ToVoter(known) : null;
         var asked = new VoteAsked(Head.Number, Head.Phase, proposal, before, applicant);
         foreach (var voter in Electorate)
         {
@@ -194,7 +194,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
                let source = voter.Data.Vote is not null ? VoteSource.Cast
                    : voter.Data.IsTardy ? VoteSource.Tardy
                    : VoteSource.Lost
-               select new CountedVote(Told(voter), voter.Data.Vote ?? byDefault, source, voter.Data.Message),
+               select new CountedVote(ToVoter(voter), voter.Data.Vote ?? byDefault, source, voter.Data.Message),
         ];
         var all = votes.Sum(vote => vote.Voter.Weight);
         var needed = proposal.NeedsMajority ? all / 2 + 1 : proposal.Needed > 0 ? proposal.Needed : all;
@@ -247,10 +247,10 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
 
     private void NotifyVoters(IEnumerable<VoterSession> members)
     {
-        Voter[] voters = [.. Voters.Select(Told)];
+        Voter[] voters = [.. Voters.Select(ToVoter)];
         foreach (var member in members) Send(member.Call, new VotersTold(member.Id, voters, Head.State, Head.Last));
     }
 
-    private Voter Told(VoterSession voter) =>
+    private Voter ToVoter(VoterSession voter) =>
         new(voter.Id, State.NameOf(voter.Call.Node), voter.Data.Text, voter.Data.Weight);
 }

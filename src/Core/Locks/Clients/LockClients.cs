@@ -24,7 +24,7 @@ internal sealed class LockClients(
     public void OnRequest(LockRequest request, Instant now, Effects effects)
     {
         // Each handler returns the last answer to the request, or null if the request goes on.
-        var told = request switch
+        var response = request switch
         {
             TakeLock or OpenLockspace when IsLeaving => LockTold.Of(LockOutcome.Unavailable),
             TakeLock take => Acquire(take, now, effects),
@@ -34,9 +34,9 @@ internal sealed class LockClients(
             ReleaseLock release => Release(release, effects),
             _ => throw new InvariantViolation("every request about a lock has a handler"),
         };
-        if (told is null) return;
-        if (request is ReleaseLock) releases.Answer(request.Call, told);
-        else effects.Answer(request.Call, told);
+        if (response is null) return;
+        if (request is ReleaseLock) releases.Answer(request.Call, response);
+        else effects.Answer(request.Call, response);
     }
 
     /// <summary>A client wants no more answers, or has died.</summary>
@@ -96,7 +96,7 @@ internal sealed class LockClients(
         own.MoveBelow(parent);
         locks.Bind(take.Call, own);
         wishes.DropIfUnneeded(former, effects);
-        effects.Answer(take.Call, own.Told(LockOutcome.Granted), isLast: false);
+        effects.Answer(take.Call, own.ToAnswer(LockOutcome.Granted), isLast: false);
         LockWishes.Notify(own, effects);
         return null;
     }
@@ -122,9 +122,9 @@ internal sealed class LockClients(
     private LockTold? Convert(ConvertLock convert, Instant now, Effects effects)
     {
         if (locks.TakenBy(convert, convert.Lock) is not { } own) return LockTold.Of(LockOutcome.NotFound);
-        if (own is not { Mode: { } held, Wish: null }) return own.Told(LockOutcome.InProgress);
+        if (own is not { Mode: { } held, Wish: null }) return own.ToAnswer(LockOutcome.InProgress);
         if (LockRules.FaultOf(convert, own, held) is { } fault)
-            return own.Told(LockOutcome.Invalid) with { Why = fault };
+            return own.ToAnswer(LockOutcome.Invalid) with { Why = fault };
         var flags = (LockFlags)convert.Flags;
         if (own.Terms.IsFair && !convert.Mode.IsWithin(held)) flags |= LockFlags.QueueConversion;
         Invariant.That(!own.IsSpace && own.Parent?.IsOver != true);
@@ -146,7 +146,7 @@ internal sealed class LockClients(
     {
         if (locks.TakenBy(release, release.Lock) is not { } own) return LockTold.Of(LockOutcome.NotFound);
         if (release.Scope == ReleaseScope.Alone && (own.HasChildren || own.Wish is not null))
-            return own.Told(own.HasChildren ? LockOutcome.HasChildren : LockOutcome.InProgress);
+            return own.ToAnswer(own.HasChildren ? LockOutcome.HasChildren : LockOutcome.InProgress);
         Invariant.That(release.Scope <= ReleaseScope.Children && !own.IsOrphan);
         foreach (var each in release.Scope is ReleaseScope.Alone or ReleaseScope.All ? [own] : own.CopyChildren())
             wishes.Drop(each, isClean: !each.IsOrphan, effects);

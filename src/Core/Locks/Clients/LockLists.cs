@@ -62,20 +62,20 @@ internal sealed class LockLists
     }
 
     /// <param name="awaited">The nodes that must be known to be off before a lock is granted.</param>
-    public void OnTold(NodeId from, LockListTold told, IReadOnlyList<string> awaited, Effects effects)
+    public void OnAnswer(NodeId from, LockListTold response, IReadOnlyList<string> awaited, Effects effects)
     {
-        Invariant.That(told.Number <= _last);
-        if (!_open.TryGetValue(told.Number, out var question) || !question.Add(from, told.Locks)) return;
-        Invariant.That(told.View == _view?.Id);
-        _open.Remove(told.Number);
+        Invariant.That(response.Number <= _last);
+        if (!_open.TryGetValue(response.Number, out var question) || !question.Add(from, response.Locks)) return;
+        Invariant.That(response.View == _view?.Id);
+        _open.Remove(response.Number);
         if (_view is not null) _open.Values.ElementAtOrDefault(Window - 1)?.Ask(_view, effects);
         if (question.IsWithdrawn) return;
         var (locks, isMore) = question.Result();
         effects.Answer(question.Asked.Call, new LocksListed(locks, isMore, awaited));
     }
 
-    public bool Expects(NodeId from, LockListTold told) =>
-        told.Number <= _last && (!_open.TryGetValue(told.Number, out var question) || question.Awaits(from));
+    public bool Expects(NodeId from, LockListTold response) =>
+        response.Number <= _last && (!_open.TryGetValue(response.Number, out var question) || question.Awaits(from));
 
     private static bool IsAfter(string name, string other) => string.CompareOrdinal(name, other) > 0;
 

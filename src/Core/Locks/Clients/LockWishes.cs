@@ -53,12 +53,12 @@ internal sealed class LockWishes(
         Invariant.That(!own.IsOver && locks.Find(own.Taken.Call) == own);
         own.IsOrphan = true;
         locks.Unbind(own.Taken.Call);
-        if (outcome is { } last) effects.Answer(own.Taken.Call, own.Told(last));
+        if (outcome is { } last) effects.Answer(own.Taken.Call, own.ToAnswer(last));
         if (own.Wish is not { Call: { } call } wish) return;
         wish.Call = null;
         if (call == own.Taken.Call) return;
         locks.Unbind(call);
-        effects.Answer(call, own.Told(outcome ?? LockOutcome.Lost));
+        effects.Answer(call, own.ToAnswer(outcome ?? LockOutcome.Lost));
     }
 
     /// <summary>Releases a lock and its descendants, including their pending requests.</summary>
@@ -253,8 +253,8 @@ internal sealed class LockWishes(
     {
         Invariant.That(own.Mode is not null);
         if (own is not { IsOrphan: false, Blocked: { } mode }) return;
-        var told = own.Told(LockOutcome.Wanted) with { Mode = mode, Signal = signal };
-        effects.Answer(own.Taken.Call, told, isLast: false);
+        var response = own.ToAnswer(LockOutcome.Wanted) with { Mode = mode, Signal = signal };
+        effects.Answer(own.Taken.Call, response, isLast: false);
     }
 
     /// <summary>
@@ -334,12 +334,12 @@ internal sealed class LockWishes(
         }
         else if (wish.Call == own.Taken.Call)
         {
-            effects.Answer(own.Taken.Call, own.Told(outcome), isLast: false);
+            effects.Answer(own.Taken.Call, own.ToAnswer(outcome), isLast: false);
         }
         else if (wish.Call is { } conversion)
         {
             locks.Unbind(conversion);
-            effects.Answer(conversion, own.Told(outcome) with { WasDemoted = wish.WasDemoted });
+            effects.Answer(conversion, own.ToAnswer(outcome) with { WasDemoted = wish.WasDemoted });
         }
     }
 }

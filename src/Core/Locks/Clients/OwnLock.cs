@@ -89,7 +89,7 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant 
         if (parent is not null) (parent._children ??= []).Add(number, this);
     }
 
-    public LockTold Told(LockOutcome outcome) => new(outcome, Mode ?? LockMode.Null, Token, Value);
+    public LockTold ToAnswer(LockOutcome outcome) => new(outcome, Mode ?? LockMode.Null, Token, Value);
 
     public void Grant(LockNews news)
     {

@@ -13,7 +13,7 @@ internal sealed class PendingReleases(LockPost post)
     private readonly List<Reply> _unsent = [];
     private readonly Queue<(PostMark[] Marks, Reply[] Replies)> _sent = [];
 
-    public void Answer(ClientCall call, LockTold told) => _unsent.Add(new Reply(told, call, To: default));
+    public void Answer(ClientCall call, LockTold response) => _unsent.Add(new Reply(response, call, To: default));
 
     public void Send(NodeId to, PurgeDone done) => _unsent.Add(new Reply(done, Call: default, to));
 

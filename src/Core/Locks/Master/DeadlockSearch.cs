@@ -28,13 +28,13 @@ internal sealed class DeadlockSearch(View view, TimeSpan timeout)
         Ask(now, effects);
     }
 
-    public void OnTold(Instant now, NodeId from, WaitsTold told, Effects effects)
+    public void OnWaitsReported(Instant now, NodeId from, WaitsTold response, Effects effects)
     {
-        if (told.Round != _round || !_missing.Contains(from)) return;
-        foreach (var known in told.Locks)
+        if (response.Round != _round || !_missing.Contains(from)) return;
+        foreach (var known in response.Locks)
             _graph.Add(new ProgramCall(from, view.IncarnationOf(from), known.Number), known);
-        foreach (var wait in told.Waits) _graph.Add(wait);
-        Invariant.That(view.Contains(from) && told.View == view.Id);
+        foreach (var wait in response.Waits) _graph.Add(wait);
+        Invariant.That(view.Contains(from) && response.View == view.Id);
         _missing -= from;
         if (_missing.IsEmpty) Judge(now, effects);
     }

@@ -7,7 +7,7 @@ namespace Ocf.Locks;
 internal sealed class LockClaim(ProgramCall id, LockRange? range = null)
 {
     // A bit for each mode that the holder has been notified of since the grant, and for each weaker mode within those.
-    private int _told;
+    private int _notifiedModes;
 
     public ProgramCall Id => id;
 
@@ -56,12 +56,12 @@ internal sealed class LockClaim(ProgramCall id, LockRange? range = null)
     public static LockClaim Of(ProgramCall id, ReturnedLock known) => new(id, known.Range)
     {
         Mode = known.Mode, Token = known.Token, Wanted = known.Wanted, Flags = (LockFlags)known.Flags,
-        _told = known.Notified, IsWitness = known.IsWitness, Signal = known.Signal, Asked = known.Asked,
+        _notifiedModes = known.Notified, IsWitness = known.IsWitness, Signal = known.Signal, Asked = known.Asked,
         HeardUpTo = known.HeardUpTo,
     };
 
     public ReturnedLock Return() =>
-        new(id.Number, Mode, Token, range, Wanted, (uint)Flags, _told, IsWitness, Signal, Asked, HeardUpTo);
+        new(id.Number, Mode, Token, range, Wanted, (uint)Flags, _notifiedModes, IsWitness, Signal, Asked, HeardUpTo);
 
     /// <summary>Whether this claim's granted mode keeps another claim from getting a mode.</summary>
     public bool Blocks(LockClaim other, LockMode? mode) =>
@@ -81,7 +81,7 @@ internal sealed class LockClaim(ProgramCall id, LockRange? range = null)
         Mode = mode;
         Wanted = null;
         Token = token;
-        _told = 0;
+        _notifiedModes = 0;
         HeardUpTo = 0;
     }
 
@@ -95,10 +95,10 @@ internal sealed class LockClaim(ProgramCall id, LockRange? range = null)
     public bool TryNotify(LockMode wanted)
     {
         Invariant.That(Mode?.Allows(wanted) == false);
-        var before = _told;
+        var before = _notifiedModes;
         for (var mode = LockMode.Null; mode <= wanted; mode++)
             if (mode.IsWithin(wanted))
-                _told |= 1 << (int)mode;
-        return _told != before;
+                _notifiedModes |= 1 << (int)mode;
+        return _notifiedModes != before;
     }
 }

@@ -58,8 +58,8 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
             case SettingsWanted wanted:
                 OnSettingsWanted(input.From, wanted, effects);
                 break;
-            case SettingsTold told:
-                OnSettingsTold(input.From, told, effects);
+            case SettingsTold response:
+                OnSettingsReceived(input.From, response, effects);
                 break;
             case ContactsChanged changed:
                 OnContactsChanged(changed);
@@ -94,32 +94,32 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
         effects.Send(from, new SettingsTold(configuration.Revision, wanted.First, Settings.Count, [.. page]));
     }
 
-    private void OnSettingsTold(NodeId from, SettingsTold told, Effects effects)
+    private void OnSettingsReceived(NodeId from, SettingsTold response, Effects effects)
     {
         if (_comparisons[from.Index] is not { Result.Difference: "" } comparison) return;
         Invariant.That(comparison.Result.Node == from);
         Invariant.That(!comparison.Result.IsRelease); // A differing release is known as the difference from the start.
-        if (told.First != comparison.Compared) return; // An answer that came twice.
+        if (response.First != comparison.Compared) return; // An answer that came twice.
         var at = 0;
-        while (at < told.Settings.Count && told.First + at < Settings.Count
-            && told.Settings[at] == Settings[told.First + at]) at++;
-        var compared = told.First + at;
+        while (at < response.Settings.Count && response.First + at < Settings.Count
+            && response.Settings[at] == Settings[response.First + at]) at++;
+        var compared = response.First + at;
         Invariant.That(compared <= Settings.Count);
         Setting? here = compared < Settings.Count ? Settings[compared] : null;
-        Setting? there = at < told.Settings.Count ? told.Settings[at] : null;
-        if (there is null && compared < told.Total || here is null && there is null)
+        Setting? there = at < response.Settings.Count ? response.Settings[at] : null;
+        if (there is null && compared < response.Total || here is null && there is null)
         {
             _comparisons[from.Index] = comparison with { Compared = compared };
             // Ask for the next page at once. At one page per heartbeat, 5,000 resources would take minutes.
-            if (at > 0 && compared < told.Total) effects.Send(from, new SettingsWanted(compared));
+            if (at > 0 && compared < response.Total) effects.Send(from, new SettingsWanted(compared));
             return;
         }
 
         var difference = Describe(here, there, configuration.NameOf(from));
         // An empty difference means "not known yet", so the other node would be asked for ever.
         Invariant.That(difference != "");
-        if (told.Revision != configuration.Revision)
-            difference += $" (revision {configuration.Revision} here, {told.Revision} there)";
+        if (response.Revision != configuration.Revision)
+            difference += $" (revision {configuration.Revision} here, {response.Revision} there)";
         var result = comparison.Result with { Difference = difference };
         _comparisons[from.Index] = comparison with { Result = result };
         effects.Raise(result);

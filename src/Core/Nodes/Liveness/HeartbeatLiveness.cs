@@ -36,7 +36,7 @@ public sealed class HeartbeatLiveness(
     private NodeSet _others = members - self;
     private ulong _incarnation;
     private BeaconSet _beacon = new(0, Level: 0, NodeSet.Empty, IsMajority: false);
-    private BeaconSet? _told;
+    private BeaconSet? _sentBeacon;
     private PeersIgnored? _ignored;
     private Instant _beatAt;
     private ulong _beats;
@@ -192,7 +192,7 @@ public sealed class HeartbeatLiveness(
         _disk.ApplyTiming(next.Timing);
         _farewell.ApplyTiming(next.Timing);
         MayActAlone = LivenessKinds.LetsActAlone(next);
-        _told = null;
+        _sentBeacon = null;
         Beat(now, effects);
         if (_others != before && !_farewell.HasBegun) Report(effects);
     }
@@ -388,12 +388,12 @@ public sealed class HeartbeatLiveness(
         var history = _beacon.Level >= FeatureLevel.Identity ? _histories.Report : null;
         if (!ReferenceEquals(said.History, history) || said.Round != round
             || said.Hears != Hears || said.Doubts != Doubts || said.HasSlowProcessor != isSlow
-            || said.Narrow != narrow || said.HasStalled != _probes.HasStalled || !ReferenceEquals(_told, _beacon))
+            || said.Narrow != narrow || said.HasStalled != _probes.HasStalled || !ReferenceEquals(_sentBeacon, _beacon))
             _heard[self.Index] = new Heartbeat(
                 _incarnation, _fitness.Configuration, Hears, _beacon.Value, _fitness.Speaks.Oldest,
                 _fitness.Speaks.Newest, _beacon.Level, round, Doubts, _beacon.Refuses, isSlow, Echo: null, narrow,
                 _probes.HasStalled, _histories.Generation, history, history is null ? 0 : Watchdog);
-        _told = _beacon;
+        _sentBeacon = _beacon;
         var beat = _heard[self.Index];
         effects.Send(_others, said.Round == round ? beat : beat with { Echo = _trips.BeginRound(now, round) });
     }

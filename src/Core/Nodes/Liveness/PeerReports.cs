@@ -26,7 +26,7 @@ internal sealed class PeerReports(
         "large-packets-lost", "gets no large packets from {peers}; {remedy}",
         "raise the MTU of the path to at least 1280");
 
-    private Judgement[] _told = new Judgement[heard.Length];
+    private Judgement[] _reported = new Judgement[heard.Length];
     private (NodeSet Suspects, NodeSet Returning) _sets;
     private NodeSet _withOtherNetworks;
 
@@ -59,7 +59,7 @@ internal sealed class PeerReports(
         Networks?.Forget(others - peers);
         others = peers;
         heard = said;
-        peers.MakeRoomIn(ref _told);
+        peers.MakeRoomIn(ref _reported);
         if (next.SequenceEqual(Networks?.Names ?? [])) return;
         Networks = next.Count > 1 ? new(self, next) : null;
         HasNews = true;
@@ -89,8 +89,8 @@ internal sealed class PeerReports(
         foreach (var peer in others)
         {
             var judgement = Judge(peer);
-            if (judgement == _told[peer.Index] && !_withOtherNetworks.Contains(peer)) continue;
-            _told[peer.Index] = judgement;
+            if (judgement == _reported[peer.Index] && !_withOtherNetworks.Contains(peer)) continue;
+            _reported[peer.Index] = judgement;
             effects.Raise(new PeerJudged(peer, EvidenceOf(peer, now)));
             if (Networks is not null) effects.Raise(new NetworksJudged(peer));
         }

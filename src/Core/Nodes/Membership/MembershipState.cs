@@ -9,7 +9,7 @@ namespace Ocf.Nodes;
 /// </summary>
 internal sealed class MembershipState(NodeId self, ClusterConfiguration configuration)
 {
-    private (ulong, int, NodeSet, bool) _told;
+    private (ulong, int, NodeSet, bool) _reportedBeacon;
     private Connectivity? _withRemotes;
     private NodeSet _remotes;
     private ClusterConfiguration? _next;
@@ -353,8 +353,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         var asksForView = (IsSpent && (Contacts.WithOpenBreaks | _unreached).IsEmpty) || IsOutdated;
         var isMajority = View is not null && Contacts.WinsOutright(View.Nodes);
         var telling = (Beacon | (asksForView ? ViewId.Spent : 0), level, Refused, isMajority);
-        if (telling == _told) return;
-        _told = telling;
+        if (telling == _reportedBeacon) return;
+        _reportedBeacon = telling;
         effects.Raise(new BeaconSet(telling.Item1, level, Refused, isMajority));
         if (!KeptOut.IsEmpty) effects.Raise(new NodesKeptOut(KeptOut));
     }

@@ -10,7 +10,7 @@ namespace Ocf.Nodes;
 internal sealed class Promise(NodeSet configured)
 {
     private ulong[] _lastSeen = new ulong[configured.IndexLimit];
-    private ulong[] _told = [];
+    private ulong[] _sharedLastSeen = [];
     private ulong _incarnation;
     private ulong _store;
     private bool _hasEvidence;
@@ -50,7 +50,7 @@ internal sealed class Promise(NodeSet configured)
     /// <summary>
     /// The newest incarnation of each node, as a copy that messages and records share until an incarnation changes.
     /// </summary>
-    public IReadOnlyList<ulong> LastSeen => _told.AsSpan().SequenceEqual(_lastSeen) ? _told : _told = [.. _lastSeen];
+    public IReadOnlyList<ulong> LastSeen => _sharedLastSeen.AsSpan().SequenceEqual(_lastSeen) ? _sharedLastSeen : _sharedLastSeen = [.. _lastSeen];
 
     /// <summary>The newest protocol level that this node promised to speak.</summary>
     public int Level { get; private set; }

@@ -22,7 +22,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
     private readonly Refusals _refusals = new(configuration.AllNodes, configuration.Timing.Consensus);
     private readonly RemoteReach _reach = new(configuration);
     private readonly RivalAttachments _rivals = new(configuration);
-    private RemotesWanted _told = new(NodeSet.Empty, ViewId.None);
+    private RemotesWanted _reported = new(NodeSet.Empty, ViewId.None);
     private Connectivity? _connectivity;
     private QuorumDecided? _decided;
     private NodeSet _dismissed;
@@ -65,14 +65,14 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
                 break;
         }
 
-        if (_connectivity is { } connectivity && !(configuration.RemoteNodes | _told.Nodes).IsEmpty)
+        if (_connectivity is { } connectivity && !(configuration.RemoteNodes | _reported.Nodes).IsEmpty)
             Check(input.Now, connectivity, effects);
     }
 
     public void Describe(StateText state)
     {
         if (configuration.RemoteNodes.IsEmpty) return;
-        state.Add("remote nodes in contact", _told.Nodes);
+        state.Add("remote nodes in contact", _reported.Nodes);
         state.Add("refuses for a while", _refusals.Nodes);
     }
 
@@ -116,11 +116,11 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
         foreach (var node in nodes)
             if (connectivity.Said[node.Index].Incarnation < _decided?.View.LastLifeOf(node) || IsGivenUp(node, connectivity))
                 nodes -= node;
-        var wanted = _told with { Nodes = nodes, Yielding = _reach.FindYielding(now, connectivity, headed, effects) };
+        var wanted = _reported with { Nodes = nodes, Yielding = _reach.FindYielding(now, connectivity, headed, effects) };
         var isOutdated = headed is { Level: >= FeatureLevel.RemoteNodes }
             && (_isSpent || nodes != headed.Remotes || !wanted.Yielding.IsEmpty);
         var outdated = isOutdated ? headed : FindViewWithLostRemote(connectivity);
-        if (outdated is not null && outdated.Id != _told.Outdated && now >= _mayAskAt)
+        if (outdated is not null && outdated.Id != _reported.Outdated && now >= _mayAskAt)
         {
             // The next view may be proposed by a member with other contacts, and be outdated at once.
             _mayAskAt = now + configuration.Timing.Heartbeat;
@@ -128,8 +128,8 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
             wanted = wanted with { Outdated = outdated.Id };
         }
 
-        if (wanted != _told) effects.Raise(_told = wanted);
-        Invariant.That(!_told.Nodes.Overlaps(configuration.MemberNodes));
+        if (wanted != _reported) effects.Raise(_reported = wanted);
+        Invariant.That(!_reported.Nodes.Overlaps(configuration.MemberNodes));
     }
 
     /// <summary>

@@ -74,13 +74,13 @@ public sealed class MembershipWatch(NodeId self, ClusterConfiguration configurat
 
     private void Report(Effects effects)
     {
-        var told = _decided is { View: var view }
+        var response = _decided is { View: var view }
             ? new MembershipTold(_current.Node, view.Id.Packed, _authority.IsHeld, MembersOf(view))
             : _current with { IsQuorate = false, Members = [] };
-        Invariant.That(told.Members.Count > 0 || !told.IsQuorate);
-        if (told == _current) return;
-        _current = told;
-        foreach (var watcher in _watchers) effects.Answer(watcher, told, isLast: false);
+        Invariant.That(response.Members.Count > 0 || !response.IsQuorate);
+        if (response == _current) return;
+        _current = response;
+        foreach (var watcher in _watchers) effects.Answer(watcher, response, isLast: false);
     }
 
     private IReadOnlyList<MemberTold> MembersOf(View view)

@@ -27,7 +27,7 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
         foreach (var step in _open.Values)
         {
             step.Awaited.Add(watch.Call);
-            effects.Answer(watch.Call, step.Told, isLast: false);
+            effects.Answer(watch.Call, step.Notification, isLast: false);
         }
 
         if (_clients.Count == 1) Report(Peers, effects);
@@ -51,8 +51,8 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
         Invariant.That(finish.Node != "");
         foreach (var (peer, step) in _open)
         {
-            if (step.Told.Number != finish.Number || !step.Awaited.Contains(watch)) continue;
-            if (finish.Veto != "" && step is { Told.Step: LeaveStep.Validate, Veto: null })
+            if (step.Notification.Number != finish.Number || !step.Awaited.Contains(watch)) continue;
+            if (finish.Veto != "" && step is { Notification.Step: LeaveStep.Validate, Veto: null })
             {
                 step.Veto = (_clients[watch], finish.Veto);
                 Report(NodeSet.Of(peer), effects);
@@ -68,10 +68,10 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
         var last = _open.GetValueOrDefault(from);
         if (_clients.Count == 0 || last?.NumberAtPeer >= progress.Number) return;
         _open.Remove(from);
-        if (last is not null && progress.Step != LeaveStep.Start) Send(LeaveStep.Aborted, last.Told.Node, effects);
+        if (last is not null && progress.Step != LeaveStep.Start) Send(LeaveStep.Aborted, last.Notification.Node, effects);
         if (progress.Step is not (LeaveStep.Validate or LeaveStep.Start)) return;
-        var told = Send(progress.Step, node.Configuration.NameOf(from), effects);
-        _open.Add(from, new OpenStep(told, progress.Number, [.. _clients.Keys]));
+        var response = Send(progress.Step, node.Configuration.NameOf(from), effects);
+        _open.Add(from, new OpenStep(response, progress.Number, [.. _clients.Keys]));
         Report(NodeSet.Of(from), effects);
     }
 
@@ -80,7 +80,7 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
     {
         view = next;
         foreach (var peer in gone)
-            if (_open.Remove(peer, out var step) && step.Told is var last)
+            if (_open.Remove(peer, out var step) && step.Notification is var last)
                 Send(last.Step == LeaveStep.Start ? LeaveStep.Completed : LeaveStep.Aborted, last.Node, effects);
         Invariant.That(_open.Keys.All(next.Contains));
         Report(Peers, effects);
@@ -99,9 +99,9 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
     private LeaveStepTold Send(LeaveStep step, string peer, Effects effects)
     {
         Invariant.That(peer != "" && step != LeaveStep.Staying);
-        var told = new LeaveStepTold(step, ++_lastNumber, peer);
-        foreach (var call in _clients.Keys) effects.Answer(call, told, isLast: false);
-        return told;
+        var response = new LeaveStepTold(step, ++_lastNumber, peer);
+        foreach (var call in _clients.Keys) effects.Answer(call, response, isLast: false);
+        return response;
     }
 
     private void Report(NodeSet peers, Effects effects)
@@ -121,7 +121,7 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
         }
     }
 
-    private sealed record OpenStep(LeaveStepTold Told, ulong NumberAtPeer, SortedSet<ClientCall> Awaited)
+    private sealed record OpenStep(LeaveStepTold Notification, ulong NumberAtPeer, SortedSet<ClientCall> Awaited)
     {
         public (string Program, string Why)? Veto { get; set; }
     }

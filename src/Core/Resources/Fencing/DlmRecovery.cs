@@ -16,24 +16,24 @@ internal static class DlmRecovery
             : KernelDlm.ObjectionTo(cluster);
         if (refusal is not null || off.View is not { } view) return new DlmRecoveryTold(refusal ?? "");
 
-        var told = new DlmRecoveryTold(
+        var response = new DlmRecoveryTold(
             Refusal: "", off.IsQuorate && (view.Nodes | off.KnownOff).Contains(cluster.MemberNodes));
         // A later incarnation alone proves nothing, because the kernel outlives a restart of the daemon. A fenced one
         // must have left the view: else dlm_controld begins a recovery with it, and never completes the next.
         if (request.Incarnation > 0 && off.Facts.Any(fact =>
                 (ulong)fact.Node.Index == request.Number && fact.Life >= request.Incarnation
                 && !(view.Contains(fact.Node) && off.IsOver(fact.Node))))
-            return told with { MayRecover = true };
+            return response with { MayRecover = true };
 
         // The resource manager fences a lost node, with its delays and limits. It has no reason to fence a member, so
         // that is requested here.
         var members = (view.Nodes - off.Self).Those(node => (ulong)node.Index == request.Number);
-        if (members.IsEmpty) return told;
+        if (members.IsEmpty) return response;
         var target = members.Lowest;
         var incarnation = view.IncarnationOf(members.Lowest);
         if (request.Fence == incarnation && off.IsQuorate && !cluster.Properties.MaintenanceMode
             && view.Level >= FeatureLevel.FenceCommands)
             effects.Send(view.Coordinator, new FenceOrdered(view.Id, target, incarnation, "dlm_controld"));
-        return told with { Member = incarnation };
+        return response with { Member = incarnation };
     }
 }

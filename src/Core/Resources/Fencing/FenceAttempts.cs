@@ -41,7 +41,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     public string Reason { get; private set; } = "";
 
     /// <summary>The state that was last reported to the other components.</summary>
-    public FencingChanged Told { get; private set; } = new(ViewId.None, NodeSet.Empty, NodeSet.Empty);
+    public FencingChanged LastReported { get; private set; } = new(ViewId.None, NodeSet.Empty, NodeSet.Empty);
 
     public ImpairedWait Impaired { get; } = new(off);
 
@@ -85,7 +85,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         foreach (var attempt in _attempts)
             if (attempt is { IsExecuting: true, CutsPower: true } && off.IsInCharge)
                 barred += attempt.Target;
-        Invariant.That(Told.Pending.Contains(barred)); // The status names each node that is kept out.
+        Invariant.That(LastReported.Pending.Contains(barred)); // The status names each node that is kept out.
         if (barred == _barred) return;
         _barred = barred;
         effects.Raise(new NodesBarred(barred));
@@ -212,17 +212,17 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
                 pending += attempt.Target;
         var standings = off.Standings;
         Invariant.That(!standings.Gone.Overlaps(off.View.Nodes));
-        Invariant.That(standings.View.CompareTo(Told.View) >= 0);
+        Invariant.That(standings.View.CompareTo(LastReported.View) >= 0);
         var detached = off.Detachments.Away;
         var inView = off.FencedMembers;
-        var isNews = Told.Standings != standings || Told.Detached != detached;
-        if (!isNews && (Told.Pending, Told.Unsteady, Told.Members) == (pending, rate.Unsteady, inView)) return;
-        Told = new FencingChanged(standings.View, standings.Off, pending)
+        var isNews = LastReported.Standings != standings || LastReported.Detached != detached;
+        if (!isNews && (LastReported.Pending, LastReported.Unsteady, LastReported.Members) == (pending, rate.Unsteady, inView)) return;
+        LastReported = new FencingChanged(standings.View, standings.Off, pending)
         {
             Fenced = standings.Fenced, Ended = standings.Ended, Unsteady = rate.Unsteady, Detached = detached,
             Members = inView,
         };
-        effects.Raise(Told);
+        effects.Raise(LastReported);
         if (!isNews) return;
         var members = configuration.MemberNodes;
         if (PairRules.FencedNodeKeepsQuorum(configuration)) effects.Raise(new PeersFenced(standings.Fenced & members));

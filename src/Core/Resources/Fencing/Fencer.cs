@@ -87,14 +87,14 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
         _admission = new NodeAdmission(_off, _execution);
     }
 
-    public NodeSet KnownOff => _attempts.Told.KnownOff;
+    public NodeSet KnownOff => _attempts.LastReported.KnownOff;
 
-    internal DetachedNodes Detached => _attempts.Told.Detached;
+    internal DetachedNodes Detached => _attempts.LastReported.Detached;
 
     /// <summary>The nodes of the view that may get resources.</summary>
     internal NodeSet Admitted => _admission.Admitted;
 
-    public NodeSet Pending => _attempts.Told.Pending;
+    public NodeSet Pending => _attempts.LastReported.Pending;
 
     public IReadOnlyList<FenceEntry> Backlog => _backlog.Entries;
 
@@ -270,7 +270,7 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
         _backlog.Offer(_configuration, effects);
         Invariant.That(!KnownOff.Contains(_self));
         // The resource manager recovers nothing until it has the fencing state for its own view.
-        Invariant.That(_off.View is null || _attempts.Told.View == _off.View.Id);
+        Invariant.That(_off.View is null || _attempts.LastReported.View == _off.View.Id);
     }
 
     public void Describe(StateText state)

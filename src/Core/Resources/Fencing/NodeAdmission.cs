@@ -21,7 +21,7 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
     // The latest report of each peer. A report may arrive before its view is installed.
     private readonly List<(NodeId From, AdmissionReport Report)> _reports = [];
     private AdmissionReport _sent = new(ViewId.None, NodeStage.Admitted, IsArmed: false, NodeSet.Empty);
-    private AdmissionChanged _told = AdmissionChanged.Admitted;
+    private AdmissionChanged _lastReported = AdmissionChanged.Admitted;
     private SelfFencingChanged? _own;
     private NodeSet _holders;
     private NodeSet _unanswered;
@@ -107,7 +107,7 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
         }
 
         ReportVerdict(effects);
-        var stage = _told.IsAdmitted && !_lacksStorage ? NodeStage.Admitted : NodeStage.Voter;
+        var stage = _lastReported.IsAdmitted && !_lacksStorage ? NodeStage.Admitted : NodeStage.Voter;
         var isArmed = _own is { IsReady: true } && !_isStored;
         var cutting = execution.Cutting & view.Nodes;
         if (!isShared || (stage, isArmed, cutting) == (_sent.Stage, _sent.IsArmed, _sent.Cutting)) return;
@@ -148,7 +148,7 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
 
     private void ReportVerdict(Effects effects)
     {
-        if (Judge() is var verdict && verdict != _told) effects.Raise(_told = verdict);
+        if (Judge() is var verdict && verdict != _lastReported) effects.Raise(_lastReported = verdict);
     }
 
     private AdmissionChanged Judge()

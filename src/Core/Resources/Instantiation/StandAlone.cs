@@ -16,9 +16,9 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     private bool _mayRejoin = true;
     private bool _startsAgain;
     private bool _awaitsWitness;
-    private bool _toldStopped;
-    private bool _toldUnused;
-    private bool _toldIdle;
+    private bool _reportedStopped;
+    private bool _reportedUnused;
+    private bool _reportedIdle;
     private bool _checksLeftovers;
 
     /// <summary>How long a node may be without the others before it stops its resources for that.</summary>
@@ -102,8 +102,8 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     {
         ReportStopped(effects);
         ReportUnused(effects);
-        if (!HasStoodDown || _toldIdle || !resources.AreAllStopped(static _ => true)) return;
-        _toldIdle = true;
+        if (!HasStoodDown || _reportedIdle || !resources.AreAllStopped(static _ => true)) return;
+        _reportedIdle = true;
         effects.Raise(new StoodDownIdle());
     }
 
@@ -113,7 +113,7 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     /// </summary>
     public void OnStorageChanged(Effects effects)
     {
-        Invariant.That(!_toldUnused || IsFenced);
+        Invariant.That(!_reportedUnused || IsFenced);
         if (!IsFenced) return;
         RetryFailedStops();
         ReportUnused(effects);
@@ -137,7 +137,7 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
 
     private void ArmLeftoverCheck(Effects effects)
     {
-        _checksLeftovers = !_toldUnused;
+        _checksLeftovers = !_reportedUnused;
         if (_checksLeftovers) effects.After(Executor.TryAgainPause, new LeftoversDue());
     }
 
@@ -154,7 +154,7 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
         Invariant.That(resources.IsLeaving);
         Invariant.That(!_mayRejoin); // Until then the others may count on it, and would fence it.
         StopsEverything = true;
-        _toldStopped = false;
+        _reportedStopped = false;
         RetryFailedStops();
     }
 
@@ -169,16 +169,16 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
 
     private void ReportUnused(Effects effects)
     {
-        if (!IsFenced || _toldUnused || !resources.AreAllStopped(member => member.RequiresUnfencing)) return;
-        _toldUnused = true;
+        if (!IsFenced || _reportedUnused || !resources.AreAllStopped(member => member.RequiresUnfencing)) return;
+        _reportedUnused = true;
         effects.Raise(new StorageUnused());
     }
 
     private void ReportStopped(Effects effects)
     {
-        if (!StopsEverything || _toldStopped || !resources.AreAllStopped(_ => true)) return;
+        if (!StopsEverything || _reportedStopped || !resources.AreAllStopped(_ => true)) return;
         Invariant.That(resources.Stopping == 0);
-        _toldStopped = true;
+        _reportedStopped = true;
         effects.Raise(new EverythingStopped());
     }
 }

@@ -79,8 +79,8 @@ internal sealed class VoteHandle(Session session, VotingGroup group, CVoteOption
         using var arena = new Arena();
         switch (answer)
         {
-            case VotersTold told when callbacks.Members is not null:
-                callbacks.Members(Id, CVoteMembers.Write(told, arena), context);
+            case VotersTold response when callbacks.Members is not null:
+                callbacks.Members(Id, CVoteMembers.Write(response, arena), context);
                 break;
             case VoteAsked asked when callbacks.Asked is not null:
                 callbacks.Asked(Id, CVoteRound.Write(asked, arena), context);

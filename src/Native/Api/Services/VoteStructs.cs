@@ -47,10 +47,10 @@ internal readonly record struct CVoter(ulong Id, nint Node, nint Text, int Weigh
 /// <summary><c>struct ocf_vote_members</c></summary>
 internal readonly record struct CVoteMembers(ulong OwnId, nint State, nint Voters, nint VoterCount)
 {
-    public static unsafe CVoteMembers* Write(VotersTold told, Arena arena)
+    public static unsafe CVoteMembers* Write(VotersTold response, Arena arena)
     {
-        var voters = (nint)arena.Copy<CVoter>([.. told.Voters.Select(voter => CVoter.Of(voter, arena))]);
-        return arena.Copy<CVoteMembers>([new(told.Own, (nint)arena.Text(told.State), voters, told.Voters.Count)]);
+        var voters = (nint)arena.Copy<CVoter>([.. response.Voters.Select(voter => CVoter.Of(voter, arena))]);
+        return arena.Copy<CVoteMembers>([new(response.Own, (nint)arena.Text(response.State), voters, response.Voters.Count)]);
     }
 }
 

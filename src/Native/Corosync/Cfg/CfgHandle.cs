@@ -50,9 +50,9 @@ internal sealed unsafe class CfgHandle(nint onShutdown) : NodeHandle
         {
             if (_watch is not null || onShutdown == 0) return;
             var program = string.Concat(PacemakerGuard.Program.Take(WatchLeave.MaxName / 3));
-            _watch = Begin(new WatchLeave(program), told =>
+            _watch = Begin(new WatchLeave(program), response =>
             {
-                OnStep(AnswerOf<LeaveStepTold>(told));
+                OnStep(AnswerOf<LeaveStepTold>(response));
                 hasAnswer = true;
             });
         }
@@ -101,13 +101,13 @@ internal sealed unsafe class CfgHandle(nint onShutdown) : NodeHandle
     private static IPAddress Resolve(string host) =>
         Dns.GetHostAddresses(host).OrderBy(IPAddress.IsLoopback).ThenBy(each => each.AddressFamily).First();
 
-    private void OnStep(LeaveStepTold told)
+    private void OnStep(LeaveStepTold response)
     {
         var wasAsked = _step.Step == LeaveStep.Validate;
-        _step = told;
-        if (told.Step == LeaveStep.Validate) Notify(ShutdownRequest);
-        else if (told.Step == LeaveStep.Start && wasAsked) Reply(agrees: true);
-        else if (told.Step == LeaveStep.Start) Notify(ShutdownRegardless);
+        _step = response;
+        if (response.Step == LeaveStep.Validate) Notify(ShutdownRequest);
+        else if (response.Step == LeaveStep.Start && wasAsked) Reply(agrees: true);
+        else if (response.Step == LeaveStep.Start) Notify(ShutdownRegardless);
     }
 
     private void Notify(int kind) => Post(() => ((delegate* unmanaged<long, int, void>)onShutdown)(Id, kind));

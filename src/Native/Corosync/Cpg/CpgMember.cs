@@ -70,17 +70,17 @@ internal sealed class CpgMember
         _isLeaveAsked = true;
         _handle.Begin(
             new ActInGroup(Group, _call, GroupItemKind.Expelled, own.Call, Content: default, IsPart: false),
-            told => _isLeaveAsked = told.Answer is SaidInGroup { Outcome: GroupOutcome.Done });
+            response => _isLeaveAsked = response.Answer is SaidInGroup { Outcome: GroupOutcome.Done });
     }
 
-    private void OnAnswer(ClientTold told)
+    private void OnAnswer(ClientTold response)
     {
         Answers++;
-        IsOver = told.IsLast;
+        IsOver = response.IsLast;
         Outbox.IsDeliveryDue = false;
-        if (HasJoined && told is { IsLast: true, Answer: not SaidInGroup { Outcome: GroupOutcome.Expelled } })
+        if (HasJoined && response is { IsLast: true, Answer: not SaidInGroup { Outcome: GroupOutcome.Expelled } })
             throw new CsException(CsError.Library, $"the node has removed this process from '{Group}'");
-        foreach (var happened in _reader.Read(told.Answer))
+        foreach (var happened in _reader.Read(response.Answer))
             switch (happened)
             {
                 case GroupMessage message:
@@ -100,7 +100,7 @@ internal sealed class CpgMember
                     break;
             }
 
-        OrderRings(told.Answer);
+        OrderRings(response.Answer);
     }
 
     /// <summary>

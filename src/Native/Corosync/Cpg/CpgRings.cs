@@ -22,10 +22,10 @@ internal sealed class CpgRings(CorosyncHandle handle, CpgCallbacks callbacks)
     public void Watch()
     {
         var views = 0;
-        handle.Begin(new JoinGroup("libcpg rings", Text: "", IsMember: false, WantsViews: true), told =>
+        handle.Begin(new JoinGroup("libcpg rings", Text: "", IsMember: false, WantsViews: true), response =>
         {
-            if (told.IsLast) throw new CsException(CsError.Library, "the node has ended the watch of its views");
-            if (told.Answer is GroupViewBegins view && views++ > 0) Post(view.View, view.Nodes);
+            if (response.IsLast) throw new CsException(CsError.Library, "the node has ended the watch of its views");
+            if (response.Answer is GroupViewBegins view && views++ > 0) Post(view.View, view.Nodes);
         });
         handle.Await(() => views > 0);
     }

@@ -28,8 +28,8 @@ internal abstract class NodeHandle : CorosyncHandle
             ?? throw new CsException(CsError.NotSupported, "this library cannot read the node's cluster file");
     }
 
-    protected static T AnswerOf<T>(ClientTold told) where T : ClientAnswer =>
-        Connection.Accept(told)?.Answer as T ?? throw new NodeUnavailableException("an answer was lost");
+    protected static T AnswerOf<T>(ClientTold response) where T : ClientAnswer =>
+        Connection.Accept(response)?.Answer as T ?? throw new NodeUnavailableException("an answer was lost");
 
     private List<T> AskAll<T>(ClientRequest request) where T : ClientAnswer
     {

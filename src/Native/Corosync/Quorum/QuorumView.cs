@@ -24,17 +24,17 @@ internal sealed record QuorumView(ViewId Id, bool IsQuorate, (uint Id, ulong Inc
     /// Builds the view from a membership update. Returns null if a fresh status is needed, because a member is not in
     /// the node list, or the node may be the survivor of a two-node cluster.
     /// </summary>
-    public static QuorumView? Of(MembershipTold told, NodeList nodes)
+    public static QuorumView? Of(MembershipTold response, NodeList nodes)
     {
         (uint, ulong)[] members =
         [
             .. from node in nodes.All
-               join member in told.Members on node.Name equals member.Name
+               join member in response.Members on node.Name equals member.Name
                select (NodeList.IdOf(node.Number), member.Incarnation),
         ];
-        return members.Length < told.Members.Count || told is { IsQuorate: false, Members.Count: < 2 }
+        return members.Length < response.Members.Count || response is { IsQuorate: false, Members.Count: < 2 }
             ? null
-            : new(ViewId.FromPacked(told.View), told.IsQuorate, members);
+            : new(ViewId.FromPacked(response.View), response.IsQuorate, members);
     }
 
     /// <summary>

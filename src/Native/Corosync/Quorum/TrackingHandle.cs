@@ -34,7 +34,7 @@ internal abstract class TrackingHandle : NodeHandle
             if (_watch is not null) throw new CsException(CsError.Exist, "the handle tracks already");
             if (flags != Tracking.ChangesOnly) track.PostCurrent();
             if (flags == Tracking.Current) return;
-            _watch = Begin(new WatchMembership(), told => track.PostChange(AnswerOf<MembershipTold>(told)));
+            _watch = Begin(new WatchMembership(), response => track.PostChange(AnswerOf<MembershipTold>(response)));
         }
     }
 
@@ -78,20 +78,20 @@ internal abstract class TrackingHandle : NodeHandle
 
         public void PostCurrent() => Post(() => _view, isNewView: true);
 
-        public void PostChange(MembershipTold told)
+        public void PostChange(MembershipTold response)
         {
-            if (_posted == (told.View, told.IsQuorate)) return;
-            Post(() => Complete(told), isNewView: told.View != _posted.View);
-            _posted = (told.View, told.IsQuorate);
+            if (_posted == (response.View, response.IsQuorate)) return;
+            Post(() => Complete(response), isNewView: response.View != _posted.View);
+            _posted = (response.View, response.IsQuorate);
         }
 
         /// <summary>
         /// Builds the view for an update. Keeps the current view if a status has already shown a newer one, because
         /// ring ids must not go backwards.
         /// </summary>
-        private QuorumView Complete(MembershipTold told) => told.View < _view.Id.Packed
+        private QuorumView Complete(MembershipTold response) => response.View < _view.Id.Packed
             ? _view
-            : QuorumView.Of(told, _nodes) ?? QuorumView.Of(_nodes = _handle.ReadNodes());
+            : QuorumView.Of(response, _nodes) ?? QuorumView.Of(_nodes = _handle.ReadNodes());
 
         private void Post(Func<QuorumView> complete, bool isNewView)
         {

@@ -38,7 +38,7 @@ internal static partial class MetaDataReader
             : $"it follows version {version} of the standard, and this program follows 1.1";
         if (foreign is not null) faults.Add(foreign);
         return new AgentDescription(
-            Text(root, "version"), OneLine(Told(root, "shortdesc")), Paragraphs(Told(root, "longdesc")),
+            Text(root, "version"), OneLine(LocalizedText(root, "shortdesc")), Paragraphs(LocalizedText(root, "longdesc")),
             [.. parameters.Select(each => ReadParameter(each, faults))],
             [.. actions.Select(each => ReadAction(each, faults))]) { VersionFault = foreign };
     }
@@ -70,7 +70,7 @@ internal static partial class MetaDataReader
             faults.Add(MetaDataSchema.At(element, $"{name} has the unknown type '{type}'"));
         var group = Text(element, "unique-group");
         return new AgentParameter(
-            name, OneLine(Told(element, "shortdesc")), Paragraphs(Told(element, "longdesc")), type,
+            name, OneLine(LocalizedText(element, "shortdesc")), Paragraphs(LocalizedText(element, "longdesc")), type,
             [.. content?.Elements("option").Select(each => Text(each, "value")) ?? []],
             content?.Attribute("default")?.Value,
             IsSet(element, "required"),
@@ -121,7 +121,7 @@ internal static partial class MetaDataReader
     /// <summary>
     /// Returns the text of a child element. It may exist in several languages, of which English is preferred.
     /// </summary>
-    private static string Told(XElement element, string name)
+    private static string LocalizedText(XElement element, string name)
     {
         XElement[] all = [.. element.Elements(name)];
         return (all.FirstOrDefault(each => Text(each, "lang").StartsWith("en", StringComparison.Ordinal))

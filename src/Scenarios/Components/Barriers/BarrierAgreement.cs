@@ -26,22 +26,22 @@ internal sealed class BarrierAgreement(IProgramTruth truth) : ClientChecker<Barr
             case EnterBarrier { Arrival.Text: var text }:
                 _entered.Add((client.Id, client.Text = text));
                 return null;
-            case BarrierTold { Outcome: BarrierOutcome.Joined } told:
-                client.Id = told.Party;
-                client.Barrier = told.Barrier;
+            case BarrierTold { Outcome: BarrierOutcome.Joined } response:
+                client.Id = response.Party;
+                client.Barrier = response.Barrier;
                 return null;
-            case BarrierTold told:
+            case BarrierTold response:
                 var arrival = (client.Id, client.Text ?? "");
                 client.Text = null;
-                if (told.Outcome == BarrierOutcome.Withdrawn)
+                if (response.Outcome == BarrierOutcome.Withdrawn)
                     return Agrees(_counted, arrival, 0UL) ? null : "has withdrawn, and others have passed with it";
-                if (!Agrees(_ends, (told.Barrier, told.Generation), told with { Party = 0 }))
-                    return $"is told another end of generation {told.Generation} than other parties are";
-                if (told.Outcome == BarrierOutcome.PartyLost && client.Rules.OnLoss != PartyLoss.Break)
+                if (!Agrees(_ends, (response.Barrier, response.Generation), response with { Party = 0 }))
+                    return $"is told another end of generation {response.Generation} than other parties are";
+                if (response.Outcome == BarrierOutcome.PartyLost && client.Rules.OnLoss != PartyLoss.Break)
                     return $"is told that a loss has broken '{client.Rules.Barrier}', which is to shrink or wait";
-                if (told.Outcome != BarrierOutcome.Released) return null;
-                return told.Parties.Any(party => (party.Id, party.Text) == arrival)
-                    ? Judge(client.Rules, told)
+                if (response.Outcome != BarrierOutcome.Released) return null;
+                return response.Parties.Any(party => (party.Id, party.Text) == arrival)
+                    ? Judge(client.Rules, response)
                     : "passes with a generation that it has not entered";
             default:
                 return null;

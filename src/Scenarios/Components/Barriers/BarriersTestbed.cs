@@ -30,11 +30,11 @@ public static class BarriersTestbed
         Probes =
         [
             ProgramTalked.Probe<BarrierTold>(
-                "barriers: parties pass again", told => told is { Parties.Count: > 1, Generation: > 1 }),
+                "barriers: parties pass again", response => response is { Parties.Count: > 1, Generation: > 1 }),
             ProgramTalked.Probe<BarrierTold>(
-                "barriers: a party withdraws", told => told.Outcome is BarrierOutcome.Withdrawn),
+                "barriers: a party withdraws", response => response.Outcome is BarrierOutcome.Withdrawn),
             ProgramTalked.Probe<BarrierTold>(
-                "barriers: a party is lost", told => told.Outcome is BarrierOutcome.PartyLost),
+                "barriers: a party is lost", response => response.Outcome is BarrierOutcome.PartyLost),
         ],
     };
 }

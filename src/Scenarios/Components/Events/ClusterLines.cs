@@ -28,26 +28,26 @@ internal sealed class ClusterLines(ITruth truth)
     {
         if (read.Topic != Topics.Lives) return false;
         if (!_events.TryGetValue((read.Topic, read.After), out var last)) return true;
-        var told = Schemas[Topics.Lives].Match(last.Text).Groups["lives"].Value.Split(',').ToHashSet();
+        var published = Schemas[Topics.Lives].Match(last.Text).Groups["lives"].Value.Split(',').ToHashSet();
         foreach (var node in truth.Nodes)
             if (truth.ViewOf(node) is { } view
-                && told.SetEquals(view.Members.Select(each => $"{truth.Cluster.NameOf(each.Node)}:{each.Incarnation}")))
+                && published.SetEquals(view.Members.Select(each => $"{truth.Cluster.NameOf(each.Node)}:{each.Incarnation}")))
                 return false;
         return true;
     }
 
     /// <returns>The violation, as text that continues a sentence about the reader; null if there is none.</returns>
-    public string? Judge(ReadEvents read, EventsTold told)
+    public string? Judge(ReadEvents read, EventsTold response)
     {
         var last = read.After;
-        foreach (var next in told.Events)
+        foreach (var next in response.Events)
         {
             if (next.Number <= last) return $"is told event {next.Number} of '{read.Topic}' again or out of order";
             last = next.Number;
             if (Judge(read.Topic, next) is { } wrong) return wrong;
         }
 
-        return told.Last - read.After > told.Lost + (ulong)told.Events.Count
+        return response.Last - read.After > response.Lost + (ulong)response.Events.Count
             ? $"misses an event of '{read.Topic}' after number {read.After}"
             : null;
     }
@@ -56,24 +56,24 @@ internal sealed class ClusterLines(ITruth truth)
         || ((one with { Node = "" } == other || other with { Node = "" } == one)
             && RemovedPublisherExemption.Excuses(truth, one.Node + other.Node));
 
-    private string? Judge(string topic, EventTold told)
+    private string? Judge(string topic, EventTold published)
     {
-        if (!_events.TryAdd((topic, told.Number), told))
-            return AreSame(_events[(topic, told.Number)], told)
+        if (!_events.TryAdd((topic, published.Number), published))
+            return AreSame(_events[(topic, published.Number)], published)
                 ? null
-                : $"is told another event {told.Number} of '{topic}' than others are";
-        if (told.Text.Split('\n').FirstOrDefault(line => !Schemas[topic].IsMatch(line)) is { } line)
+                : $"is told another event {published.Number} of '{topic}' than others are";
+        if (published.Text.Split('\n').FirstOrDefault(line => !Schemas[topic].IsMatch(line)) is { } line)
             return $"is told '{line}', which has not the schema of '{topic}'";
-        if (!_events.TryGetValue((topic, told.Number - 1), out var before)) return null;
+        if (!_events.TryGetValue((topic, published.Number - 1), out var before)) return null;
         var isStale = topic == Topics.Membership
-            ? ViewOf(told).CompareTo(ViewOf(before)) <= 0
-            : topic == Topics.Lives && told.Text.Split('=', ',').ToHashSet().SetEquals(before.Text.Split('=', ','));
-        return isStale ? $"is told '{told.Text}' after '{before.Text}'" : null;
+            ? ViewOf(published).CompareTo(ViewOf(before)) <= 0
+            : topic == Topics.Lives && published.Text.Split('=', ',').ToHashSet().SetEquals(before.Text.Split('=', ','));
+        return isStale ? $"is told '{published.Text}' after '{before.Text}'" : null;
     }
 
-    private static (ulong Epoch, int Founder) ViewOf(EventTold told)
+    private static (ulong Epoch, int Founder) ViewOf(EventTold published)
     {
-        var parts = Schemas[Topics.Membership].Match(told.Text).Groups["view"].Value.Split('.');
+        var parts = Schemas[Topics.Membership].Match(published.Text).Groups["view"].Value.Split('.');
         return (ulong.Parse(parts[0], CultureInfo.InvariantCulture), int.Parse(parts[1], CultureInfo.InvariantCulture));
     }
 }

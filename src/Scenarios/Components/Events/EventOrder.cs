@@ -45,12 +45,12 @@ internal sealed class EventOrder(IProgramTruth truth) : ClientChecker<EventOrder
             case UseTopic { Act: TopicAct.Acknowledge, Number: { } number } use when done is not null:
                 _cursors[(use.Topic, use.Cursor)] = Math.Max(number, client.Least);
                 return null;
-            case ReadEvents read when what is EventsTold told && ClusterLines.IsClusterTopic(read.Topic):
-                return _cluster.Judge(read, told);
-            case ReadEvents read when what is EventsTold told:
-                var (topic, after, _) = read.Places.ElementAt(told.Place);
-                return Judge(read with { Topic = topic, After = after }, told)
-                    ?? (read.Others is null ? null : JudgeOrder(client, told));
+            case ReadEvents read when what is EventsTold response && ClusterLines.IsClusterTopic(read.Topic):
+                return _cluster.Judge(read, response);
+            case ReadEvents read when what is EventsTold response:
+                var (topic, after, _) = read.Places.ElementAt(response.Place);
+                return Judge(read with { Topic = topic, After = after }, response)
+                    ?? (read.Others is null ? null : JudgeOrder(client, response));
             default:
                 return null;
         }
@@ -62,9 +62,9 @@ internal sealed class EventOrder(IProgramTruth truth) : ClientChecker<EventOrder
         : !Agrees(_texts, (topic, number), text) ? $"is told another event {number} of '{topic}' than others are"
         : null;
 
-    private string? JudgeOrder(User client, EventsTold told)
+    private string? JudgeOrder(User client, EventsTold response)
     {
-        foreach (var next in told.Events)
+        foreach (var next in response.Events)
         {
             if (!Agrees(_ids, next.Text, next.Id)) return $"is told another id of '{next.Text}' than others are";
             if (next.Id <= client.LastId) return $"is told '{next.Text}' after a later event of another topic";
@@ -74,23 +74,23 @@ internal sealed class EventOrder(IProgramTruth truth) : ClientChecker<EventOrder
         return null;
     }
 
-    private string? Judge(ReadEvents read, EventsTold told)
+    private string? Judge(ReadEvents read, EventsTold response)
     {
         var next = 0;
         var skipped = 0UL;
-        for (var number = read.After + 1; number <= told.Last; number++)
+        for (var number = read.After + 1; number <= response.Last; number++)
         {
-            var isTold = next < told.Events.Count && told.Events[next].Number == number;
-            if (isTold && Place(read.Topic, number, told.Events[next++].Text) is { } wrong) return wrong;
+            var isReported = next < response.Events.Count && response.Events[next].Number == number;
+            if (isReported && Place(read.Topic, number, response.Events[next++].Text) is { } wrong) return wrong;
             var known = _texts.TryGetValue((read.Topic, number), out var text) ? _published[text] : null;
             var isWanted = read.Subjects is [] || (known is not null && read.Subjects.Contains(known.Subject));
-            if (isTold && !isWanted) return $"is told event {number} of '{read.Topic}' against its filter";
-            if (isTold || !isWanted) continue;
+            if (isReported && !isWanted) return $"is told event {number} of '{read.Topic}' against its filter";
+            if (isReported || !isWanted) continue;
             var isKept = known is { Retention: null } && _published.Count <= Topics.MaxEvents;
-            if (isKept || ++skipped > told.Lost) return $"misses event {number} of '{read.Topic}'";
+            if (isKept || ++skipped > response.Lost) return $"misses event {number} of '{read.Topic}'";
         }
 
-        return next < told.Events.Count ? $"is told event {told.Events[next].Number} again or out of order" : null;
+        return next < response.Events.Count ? $"is told event {response.Events[next].Number} again or out of order" : null;
     }
 
     internal sealed class User

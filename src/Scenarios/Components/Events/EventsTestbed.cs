@@ -31,9 +31,9 @@ public static class EventsTestbed
         Workloads = [Users, ClusterReaders],
         Probes =
         [
-            ProgramTalked.Probe<EventsTold>("events: a reader catches up", told => told.Events.Count > 1),
-            ProgramTalked.Probe<EventsTold>("events: a reader of two topics", told => told.Place > 0),
-            ProgramTalked.Probe<EventsTold>("events: a reader is told of lost ones", told => told.Lost > 0),
+            ProgramTalked.Probe<EventsTold>("events: a reader catches up", response => response.Events.Count > 1),
+            ProgramTalked.Probe<EventsTold>("events: a reader of two topics", response => response.Place > 0),
+            ProgramTalked.Probe<EventsTold>("events: a reader is told of lost ones", response => response.Lost > 0),
         ],
     };
 }

@@ -54,7 +54,7 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
     {
         FencingKind.Asked => OnAsked(entry),
         FencingKind.Cut => OnCut(entry),
-        FencingKind.Told => OnTold(entry),
+        FencingKind.Told => OnReported(entry),
         FencingKind.Restored => OnRestored(entry.Target),
         _ => null,
     };
@@ -155,7 +155,7 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
         return mutual ? $"{truth.Cluster.NamesOf(NodeSet.Of(entry.By) + entry.Target)} cut each other off" : null;
     }
 
-    private string? OnTold(FencingEntry entry)
+    private string? OnReported(FencingEntry entry)
     {
         var by = entry.By.Index;
         Refresh(entry.By);

@@ -45,11 +45,11 @@ internal sealed class GroupOrder(IExactTruth truth) : IChecker
                     }
 
                     break;
-                case ItemDelivered told:
+                case ItemDelivered delivered:
                     IsExercised = true;
-                    if (Receive(_names[node.Index], told.Item) is { } again) return again;
-                    if (told.IsEnding) _judge.Add(new GroupEndingEntry(_names[node.Index]));
-                    var words = Format(told.Item);
+                    if (Receive(_names[node.Index], delivered.Item) is { } again) return again;
+                    if (delivered.IsEnding) _judge.Add(new GroupEndingEntry(_names[node.Index]));
+                    var words = Format(delivered.Item);
                     _judge.Add(new GroupDeliveredEntry(_names[node.Index], words.Name, words.Content));
                     break;
             }

@@ -53,7 +53,7 @@ internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
         if (talked.What is JoinGroup { IsMember: true } join) _members[talked.Program] = new Member(node, join);
         if (talked.What is not (GroupChanged or GroupQuorumTold)) return false;
         if (!_members.TryGetValue(talked.Program, out var member)) return false;
-        if (talked.What is GroupQuorumTold told) member.Told = told.IsQuorate;
+        if (talked.What is GroupQuorumTold response) member.ReportedQuorum = response.IsQuorate;
         else if (member.IsIn) return false;
         return member.IsIn = true;
     }
@@ -69,13 +69,13 @@ internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
             var nodes = side.Aggregate(NodeSet.Empty, (all, member) => all + member.Node);
             var rules = side.Select(member => member.Join.Rules).FirstOrDefault(named => named != default);
             var due = Due(side.Key.Group, rules, nodes, view);
-            GroupQuorumRule? openRule = due is null && side.All(member => member.Told == false) ? rules.Quorum : null;
+            GroupQuorumRule? openRule = due is null && side.All(member => member.ReportedQuorum == false) ? rules.Quorum : null;
             IsExercised |= due is not null || rules.Quorum == GroupQuorumRule.LastView;
 
             // If either answer could be right, "no" needs an exemption. Only a group without a rule may receive
             // nothing.
-            if (rules.Quorum == GroupQuorumRule.LastView || side.Any(member => member.Told is not null)) due ??= true;
-            if (side.FirstOrDefault(member => member.Told != due) is not { } wrong) continue;
+            if (rules.Quorum == GroupQuorumRule.LastView || side.Any(member => member.ReportedQuorum is not null)) due ??= true;
+            if (side.FirstOrDefault(member => member.ReportedQuorum != due) is not { } wrong) continue;
             yield return _differences.Find(
                     old => (old.Member, old.View.Id, old.Nodes, old.Due, old.OpenRule)
                         == (wrong, view.Id, nodes, due, openRule))
@@ -125,7 +125,7 @@ internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
 
     private string Describe(Difference difference) =>
         $"a member of '{difference.Member.Join.Group}' on {truth.Cluster.NameOf(difference.Member.Node)} is still told "
-        + $"{Words(difference.Member.Told)} of its quorum, where {Words(difference.Due)} is due: the group has members "
+        + $"{Words(difference.Member.ReportedQuorum)} of its quorum, where {Words(difference.Due)} is due: the group has members "
         + $"on {truth.Cluster.NamesOf(difference.Nodes)}";
 
     private static string Words(bool? isQuorate) => isQuorate is { } known ? known ? "yes" : "no" : "nothing";
@@ -140,7 +140,7 @@ internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
         public bool IsIn { get; set; }
 
         /// <summary>The last quorum state that the client received; null before the first.</summary>
-        public bool? Told { get; set; }
+        public bool? ReportedQuorum { get; set; }
     }
 
     /// <summary>A member whose quorum state differs from the expected one.</summary>

@@ -10,5 +10,5 @@ public sealed record ProgramTalked(object Program, Message? What) : Event
     /// <summary>Creates a coverage probe that is reached when a client receives a matching answer.</summary>
     internal static Probe Probe<T>(string name, Predicate<T> when)
         where T : ClientAnswer =>
-        Scenarios.Probe.Of<ProgramTalked>(name, talked => talked.What is T told && when(told));
+        Scenarios.Probe.Of<ProgramTalked>(name, talked => talked.What is T message && when(message));
 }

@@ -29,7 +29,7 @@ internal sealed class TransientEntries(IProgramTruth truth) : ClientChecker<Tran
     {
         client.Watches |= what is ReadState { IsWatch: true };
         if (what is ChangeStateFor change) client.StaysUntil = _truth.Now + change.TimeToLive.Ticks;
-        if (what is HoldTold told) client.StaysUntil = told.State == HoldState.Held ? long.MaxValue : 0;
+        if (what is HoldTold response) client.StaysUntil = response.State == HoldState.Held ? long.MaxValue : 0;
         return what is StateTold { Entries.Count: 0 } && _truth.Now < client.StaysUntil
             ? $"finds '{client.Key}' gone before its time"
             : null;

@@ -28,14 +28,14 @@ internal sealed class VoteAgreement(IProgramTruth truth) : ClientChecker<VoteAgr
     {
         switch (what)
         {
-            case VotersTold told when client.Id == 0:
-                client.Id = told.Own;
-                client.Last = told.Last;
-                client.State = told.State;
-                client.Voters = [.. told.Voters.Select(voter => voter.Id)];
+            case VotersTold response when client.Id == 0:
+                client.Id = response.Own;
+                client.Last = response.Last;
+                client.State = response.State;
+                client.Voters = [.. response.Voters.Select(voter => voter.Id)];
                 return null;
-            case VotersTold told when client.Admits:
-                return Judge(client, told);
+            case VotersTold response when client.Admits:
+                return Judge(client, response);
             case CastVote { Ballot: var ballot }:
                 _cast.Add((client.Id, ballot.Number, ballot.Phase, ballot.Vote));
                 return null;
@@ -62,10 +62,10 @@ internal sealed class VoteAgreement(IProgramTruth truth) : ClientChecker<VoteAgr
         return votes.Any(each => each.Vote == Vote.Continue) ? Vote.Continue : Vote.Approve;
     }
 
-    private static string? Judge(Member client, VotersTold told)
+    private static string? Judge(Member client, VotersTold response)
     {
         var known = client.Voters;
-        client.Voters = [.. told.Voters.Select(voter => voter.Id)];
+        client.Voters = [.. response.Voters.Select(voter => voter.Id)];
         var stranger = client.Voters.Except(known).FirstOrDefault(voter => voter != client.Admitted);
         return stranger == 0 || (known.Length == 0 && client.Voters.Length == 1)
             ? null

@@ -31,15 +31,15 @@ public static class VotingTestbed
         [
             ProgramTalked.Probe<VoteDecided>(
                 "voting: admitted in several phases",
-                told => told is { IsApproved: true, Phase: > 1, Proposal.Admit: > 0 }),
+                decided => decided is { IsApproved: true, Phase: > 1, Proposal.Admit: > 0 }),
             ProgramTalked.Probe<ProgramRefused>(
-                "voting: an applicant was rejected", told => told.Reason == RefusalReason.NotAdmitted),
+                "voting: an applicant was rejected", refused => refused.Reason == RefusalReason.NotAdmitted),
             ProgramTalked.Probe<VoteDecided>(
-                "voting: approved after several phases", told => told is { IsApproved: true, Phase: > 1 }),
+                "voting: approved after several phases", decided => decided is { IsApproved: true, Phase: > 1 }),
             ProgramTalked.Probe<VoteDecided>(
-                "voting: a voter was tardy", told => told.Votes.Any(vote => vote.Source == VoteSource.Tardy)),
+                "voting: a voter was tardy", decided => decided.Votes.Any(vote => vote.Source == VoteSource.Tardy)),
             ProgramTalked.Probe<VoteDecided>(
-                "voting: a voter was lost", told => told.Votes.Any(vote => vote.Source == VoteSource.Lost)),
+                "voting: a voter was lost", decided => decided.Votes.Any(vote => vote.Source == VoteSource.Lost)),
         ],
     };
 }

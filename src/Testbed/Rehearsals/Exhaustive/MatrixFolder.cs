@@ -64,9 +64,9 @@ internal sealed partial class MatrixFolder(string folder, MatrixReport report)
             .Concat(events.Count > MostEvents ? [$"and {events.Count - MostEvents} more"] : []);
     }
 
-    private static string Describe(KeyEvent told, Scenario scenario) =>
-        $"{Words.Moment(new TimeSpan(told.Time)),11}  "
-        + $"{(told.Node is { } node ? $"{scenario.Cluster.NameOf(node)} " : "")}{told.Text}";
+    private static string Describe(KeyEvent change, Scenario scenario) =>
+        $"{Words.Moment(new TimeSpan(change.Time)),11}  "
+        + $"{(change.Node is { } node ? $"{scenario.Cluster.NameOf(node)} " : "")}{change.Text}";
 
     [GeneratedRegex(@"\A(faults-\d+-\d+\.(yaml|html)|row-\d+\.html)\z")]
     private static partial Regex OwnFile();

@@ -50,7 +50,7 @@ internal static class StateValue
         return sum < long.MinValue || sum > long.MaxValue ? null : (long)sum;
     }
 
-    public static EntryTold Told(StateEntry entry, string node) => new(
+    public static EntryTold ToClientEntry(StateEntry entry, string node) => new(
         entry.Key, entry.Type == StateType.Bytes ? "" : entry.Value, entry.Created, entry.Changed, node, entry.Type,
         entry.Type == StateType.Bytes ? new Payload(Convert.FromBase64String(entry.Value)) : default,
         entry.Type == StateType.Integer ? IntegerOf(entry.Value) : 0);

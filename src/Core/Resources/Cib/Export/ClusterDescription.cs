@@ -85,7 +85,7 @@ public static class ClusterDescription
         Resources = [.. input.Resources.Select(definition => Complete(definition, configuration))],
         TicketConstraints =
         [
-            .. input.TicketConstraints.Zip(configuration.Tickets, (told, own) => own with { Resource = told.Resource }),
+            .. input.TicketConstraints.Zip(configuration.Tickets, (constraint, own) => own with { Resource = constraint.Resource }),
         ],
     };
 

@@ -34,11 +34,11 @@ internal static class AgentScopes
     /// a node would treat a peer that only lost its storage as off, and not wait for its leases
     /// (a-node-remembers-that-a-silent-agent-unfences).
     /// </summary>
-    /// <param name="isTold">
+    /// <param name="isReported">
     /// See <see cref="UnfencingLearned"/>. It overrules the agent, or the node would restart in a loop.
     /// </param>
-    public static FenceAbilities OrRemembered(FenceAbilities read, bool hasUnfenced, bool isTold) =>
-        isTold || (hasUnfenced && ReferenceEquals(read, FenceAbilities.Unknown)) ? read with { Unfences = true } : read;
+    public static FenceAbilities OrRemembered(FenceAbilities read, bool hasUnfenced, bool isReported) =>
+        isReported || (hasUnfenced && ReferenceEquals(read, FenceAbilities.Unknown)) ? read with { Unfences = true } : read;
 
     /// <summary>Whether a device is only assumed to be a power switch, because no meta-data say otherwise.</summary>
     public static bool IsAssumed(FencingDevice device) =>

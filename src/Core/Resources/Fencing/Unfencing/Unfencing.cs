@@ -53,8 +53,8 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
     private Instant? _joinedAt;
     private ClusterConfiguration _configuration;
     private LifeOver? _end;
-    private StorageAccess _told = StorageAccess.Open;
-    private int _toldCuts;
+    private StorageAccess _reportedAccess = StorageAccess.Open;
+    private int _reportedCuts;
     private bool _isUnused;
     private bool _hasJoined;
     private bool _isQuorate;
@@ -156,8 +156,8 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
                 NotifyAgents(installed.View, effects);
                 Learn(effects);
                 break;
-            case AgentUnfences told:
-                _agentsOfPeers.Add(told.Agent);
+            case AgentUnfences unfences:
+                _agentsOfPeers.Add(unfences.Agent);
                 Learn(effects);
                 break;
             case QuorumDecided decided:
@@ -211,7 +211,7 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
 
         Report(effects);
         var wasHeld = _probation.HoldsStorage;
-        _probation.Step(input, _told, effects);
+        _probation.Step(input, _reportedAccess, effects);
         if (wasHeld && !_probation.HoldsStorage && _isUnused) AwaitQuorum(effects);
     }
 
@@ -258,7 +258,7 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
 
     private void OnStorageUnused(Effects effects)
     {
-        Invariant.That(_told == StorageAccess.Cut && !_isUnused);
+        Invariant.That(_reportedAccess == StorageAccess.Cut && !_isUnused);
         _isUnused = true;
         AwaitQuorum(effects);
     }
@@ -379,10 +379,10 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
         FencingDevice[] cutBy = access == StorageAccess.Cut
             ? [.. from gate in _gates where gate.Access == StorageAccess.Cut select gate.Device]
             : [];
-        if (access == _told && cutBy.Length == _toldCuts) return;
-        Invariant.That(cutBy.Length >= _toldCuts);
-        _told = access;
-        _toldCuts = cutBy.Length;
+        if (access == _reportedAccess && cutBy.Length == _reportedCuts) return;
+        Invariant.That(cutBy.Length >= _reportedCuts);
+        _reportedAccess = access;
+        _reportedCuts = cutBy.Length;
         effects.Raise(new StorageChanged(access, cutBy));
     }
 

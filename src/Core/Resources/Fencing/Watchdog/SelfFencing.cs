@@ -55,7 +55,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
     private QuorumDecided? _decided;
     private (ulong Hash, Votes Of) _votes;
     private ViewQuorum? _quorum;
-    private SelfFencingChanged? _told;
+    private SelfFencingChanged? _lastReported;
     private ulong _incarnation;
     private ulong _number;
     private NodeSet _granted;
@@ -207,7 +207,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
         var obstacle = !_device.IsArmed && _device.Problem != "" ? "its watchdog cannot be used"
             : LacksPill && _pill is { Problem: not "" } ? "no poison pill can reach it"
             : "";
-        if (_told?.IsReady != isReady || _told.Obstacle != obstacle) effects.Raise(_told = new(isReady, obstacle));
+        if (_lastReported?.IsReady != isReady || _lastReported.Obstacle != obstacle) effects.Raise(_lastReported = new(isReady, obstacle));
     }
 
     private void OnStarted(Started started, Effects effects)

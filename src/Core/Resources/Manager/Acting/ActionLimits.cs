@@ -91,7 +91,7 @@ internal sealed class ActionLimits(ClusterConfiguration configuration, ResourceT
     /// <summary>A notification is as urgent as the action that waits for it.</summary>
     private Urgency UrgencyOf(in PlannedAction action, PeerNews? news)
     {
-        var what = action.Action == AgentAction.Notify && news is { } told ? told.Action : action.Action;
+        var what = action.Action == AgentAction.Notify && news is { } peerUpdate ? peerUpdate.Action : action.Action;
         if (IsStop(what)) return Urgency.Stop;
         var members = Model.GroupOf(action.Resource).Members;
         for (var i = 0; i < members.Count; i++)

@@ -91,7 +91,7 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
                 subjects += each.Node;
         Invariant.That(subjects.Contains(action.Node));
         var round = _rounds[resource] ??= PlanRound(resource, action.Action, subjects, plan);
-        if (!HaveAllBeenTold(resource, round, effects) || round.IsAfter) return false;
+        if (!NotifyRemaining(resource, round, effects) || round.IsAfter) return false;
         var isMeant = round.Action == action.Action && round.Subjects.Contains(action.Node);
         round.HasBegun |= isMeant;
         return isMeant;
@@ -117,7 +117,7 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
                 _rounds[i] ??= FindBegun(i);
             }
 
-            if (_rounds[i] is not { } round || !HaveAllBeenTold(i, round, effects)) continue;
+            if (_rounds[i] is not { } round || !NotifyRemaining(i, round, effects)) continue;
             // Keep the round of a held action, or two related clones would cancel each other's rounds forever
             // (two-related-clones-are-notified-at-once).
             var isGivenUp = !round.HasBegun && !IsPlanned(i, round, planned) && plan.Scheduled?.IsHeld(i) != true;
@@ -129,7 +129,7 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
             {
                 round.IsAfter = true;
                 round.ToNotify = Active(i);
-                if (HaveAllBeenTold(i, round, effects)) _rounds[i] = null;
+                if (NotifyRemaining(i, round, effects)) _rounds[i] = null;
             }
         }
 
@@ -189,7 +189,7 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
         if (ended.IsEmpty || !IsQuiet(resource)) return;
         _lost[resource] -= ended;
         var round = new Round(AgentAction.Stop, ended) { HasBegun = true, IsAfter = true, ToNotify = Active(resource) };
-        if (!HaveAllBeenTold(resource, round, effects)) _rounds[resource] = round;
+        if (!NotifyRemaining(resource, round, effects)) _rounds[resource] = round;
         Invariant.That(_rounds[resource] is not null || Active(resource).IsEmpty);
     }
 
@@ -228,7 +228,7 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
     /// <summary>
     /// Sends the round's remaining notifications, as far as the action limits allow. Returns true once all are done.
     /// </summary>
-    private bool HaveAllBeenTold(int resource, Round round, Effects effects)
+    private bool NotifyRemaining(int resource, Round round, Effects effects)
     {
         Invariant.That(!round.IsAfter || round.HasBegun);
         round.ToNotify &= Recipients(resource, round);

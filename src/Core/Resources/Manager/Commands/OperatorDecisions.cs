@@ -274,8 +274,8 @@ internal sealed class OperatorDecisions
     /// Whether a remote node has received a state older than its record, which a new coordinator may send before it has
     /// caught up. An older number is accepted only if the views have restarted from empty disks.
     /// </summary>
-    private bool IsSetBack(OperatorState told) =>
-        IsRemote && _recorded.IsNewerThan(told) && _recorded.Epoch <= _view.Id.Packed;
+    private bool IsSetBack(OperatorState state) =>
+        IsRemote && _recorded.IsNewerThan(state) && _recorded.Epoch <= _view.Id.Packed;
 
     private void Log(Effects effects)
     {

@@ -14,23 +14,23 @@ namespace Ocf.Resources;
 internal sealed class LockedNodes(ManagerView view, OperatorDecisions decisions, MemberReports reports)
 {
     // The members that were asked to leave in this view.
-    private NodeSet _told;
+    private NodeSet _askedToLeave;
 
     // The members that have answered the roll call; null while none is open.
     private NodeSet? _staying;
     private ulong _calls;
 
     /// <summary>A locked member has yet to leave, or the others are being asked whether it may.</summary>
-    public bool IsUnderWay => !_told.IsEmpty || _staying is not null;
+    public bool IsUnderWay => !_askedToLeave.IsEmpty || _staying is not null;
 
     /// <summary>The locked members that have not been asked to leave yet.</summary>
     public NodeSet Due => view.Configuration.Properties.MaintenanceMode
         ? NodeSet.Empty
-        : (decisions.State.Locked & view.Members) - decisions.State.Maintenance - _told;
+        : (decisions.State.Locked & view.Members) - decisions.State.Maintenance - _askedToLeave;
 
     public void Forget()
     {
-        _told = NodeSet.Empty;
+        _askedToLeave = NodeSet.Empty;
         _staying = null;
     }
 
@@ -43,7 +43,7 @@ internal sealed class LockedNodes(ManagerView view, OperatorDecisions decisions,
     public void OnDrained(NodeId node, Effects effects)
     {
         Invariant.That(reports.AreComplete && Due.Contains(node));
-        var rest = (view.Members & view.Configuration.MemberNodes) - reports.Leaving - _told - node;
+        var rest = (view.Members & view.Configuration.MemberNodes) - reports.Leaving - _askedToLeave - node;
         if (!view.Quorum.WouldWin(view.Configuration, rest) || !decisions.TryConfirm(effects)) return;
         if (_staying is not { } staying)
         {
@@ -53,7 +53,7 @@ internal sealed class LockedNodes(ManagerView view, OperatorDecisions decisions,
         }
         else if (view.Quorum.WouldWin(view.Configuration, rest & staying))
         {
-            _told += node;
+            _askedToLeave += node;
             _staying = null;
             effects.Send(node, new LockedOut(view.Id));
         }
