@@ -71,9 +71,9 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken ending)
             var answer = client.AskAsync(request with { Seconds = (int)Timeout.TotalSeconds }, ending);
             lab.Loop.Post(
                 () => lab.Loop.After(Timeout + Grace, () => CheckAnswered(answer, speaker, request, wasPaused: false)));
-            var said = await answer.ConfigureAwait(false);
-            var outcome = said.Outcome ?? (said.Error is null ? OperatorOutcome.Done : OperatorOutcome.Refused);
-            Send(CommandStory.Of(text, outcome, said.Error ?? "", said.WasSoAlready, said.Shortfall));
+            var controlAnswer = await answer.ConfigureAwait(false);
+            var outcome = controlAnswer.Outcome ?? (controlAnswer.Error is null ? OperatorOutcome.Done : OperatorOutcome.Refused);
+            Send(CommandStory.Of(text, outcome, controlAnswer.Error ?? "", controlAnswer.WasSoAlready, controlAnswer.Shortfall));
         }
         catch (Exception end) when (end is IOException or OperationCanceledException)
         {

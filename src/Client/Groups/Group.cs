@@ -312,7 +312,7 @@ public sealed class Group : IGroup
                 if (_handler is not null) _sender.Gather();
                 if (response.Answer is SaidInGroup { Outcome: var outcome })
                 {
-                    if (response.Call != _place.Call) _sender.OnSaid(response.Call, outcome);
+                    if (response.Call != _place.Call) _sender.OnSendResult(response.Call, outcome);
                     else _refusal = Refusal(outcome);
                 }
 

@@ -83,7 +83,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
     private IReadOnlyList<GroupEvent> EventsOf(Message? answer) => answer switch
     {
         GroupChanged changed => [Change(changed)],
-        GroupSaid said => Receive(said.Messages),
+        GroupSaid delivered => Receive(delivered.Messages),
         MessageAbandoned abandoned => Forget(abandoned.From),
         GroupViewEnds ends => [End(ends)],
         GroupViewBegins begins => [new GroupView(begins.View, begins.Nodes)],

@@ -93,7 +93,7 @@ internal sealed class GroupSender(GroupPlace place, string group, Action? onWait
         _ = WriteAsync();
     }
 
-    public void OnSaid(ulong call, GroupOutcome outcome)
+    public void OnSendResult(ulong call, GroupOutcome outcome)
     {
         if (!_open.TryRemove(call, out var items)) return;
         Interlocked.Decrement(ref _unanswered);

@@ -172,14 +172,14 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
         if (topics.LastTextOf(Topics.Lives) != line) _due.Enqueue(new(Topics.Lives, "lives", line));
     }
 
-    private void CompareNodes(SortedDictionary<string, string> said)
+    private void CompareNodes(SortedDictionary<string, string> announced)
     {
         Invariant.That(_phase == Phase.Publishing);
         foreach (var each in node.Configuration.AllNodes)
         {
             var news = nodes.JudgementOf(each);
             var key = Announcement.KeyOf(news.Text);
-            var isNews = _judgements.TryGetValue(key, out var line) || said.TryGetValue(key, out line)
+            var isNews = _judgements.TryGetValue(key, out var line) || announced.TryGetValue(key, out line)
                 ? line != news.Text
                 : nodes.ConditionOf(each) is not (PeerCondition.Alive or PeerCondition.Unknown);
             if (isNews) _due.Enqueue(news);

@@ -21,9 +21,9 @@ internal static class AgentProcess
         // Start through nice, which changes nothing here, because an exec that hangs on a lost file system would block
         // this thread. A shell would drop variables whose names it cannot use.
         var launch = new Launch("/usr/bin/nice", ["-n", "0", .. command], variables);
-        var process = ChildProcess.Detached(launch, out var said, out var errors);
+        var process = ChildProcess.Detached(launch, out var standardOutput, out var errors);
         using var reading = new CancellationTokenSource(Timeout.InfiniteTimeSpan, time);
-        var output = Task.WhenAll(ReadAsync(new(said), reading.Token), ReadAsync(new(errors), reading.Token));
+        var output = Task.WhenAll(ReadAsync(new(standardOutput), reading.Token), ReadAsync(new(errors), reading.Token));
         try
         {
             var code = await process.WaitAsync(kill);

@@ -60,7 +60,7 @@ internal sealed class PgUpgrade(ServerPaths own, ServerPaths old, ServerPaths ne
     /// <param name="more">Further arguments.</param>
     public void Run(ServerPrograms programs, string data, params string[] more)
     {
-        var said = new List<string>();
+        var outputLines = new List<string>();
         try
         {
             // The servers that pg_upgrade starts must not inherit the keeper's lock, because a stop waits for that
@@ -73,12 +73,12 @@ internal sealed class PgUpgrade(ServerPaths own, ServerPaths old, ServerPaths ne
                     "-o", $"-c config_file='{OldConfig}'", "-O", $"-c config_file='{NextConfig}'", .. more,
                 ]);
         }
-        catch (IOException) when (said.Count > 0)
+        catch (IOException) when (outputLines.Count > 0)
         {
             var kept = own.InHome(Output);
             if (Directory.Exists(kept)) ServerFiles.Remove(kept);
             if (Directory.Exists($"{data}/{Output}")) new ServerPrograms(own).Run("cp", "-a", $"{data}/{Output}", kept);
-            throw new IOException($"pg_upgrade: {string.Join(' ', said).Replace($"{data}/{Output}", kept)}");
+            throw new IOException($"pg_upgrade: {string.Join(' ', outputLines).Replace($"{data}/{Output}", kept)}");
         }
         finally
         {
@@ -88,9 +88,9 @@ internal sealed class PgUpgrade(ServerPaths own, ServerPaths old, ServerPaths ne
         // Keep only the output after the last successful step, which describes the error.
         bool Note(string line)
         {
-            if (line.EndsWith(" ok", StringComparison.Ordinal)) said.Clear();
-            else if (line.Trim('-', ' ') is not ("" or "Failure, exiting") && said.Count < 20)
-                said.Add(string.Join(' ', line.Split(' ', StringSplitOptions.RemoveEmptyEntries)));
+            if (line.EndsWith(" ok", StringComparison.Ordinal)) outputLines.Clear();
+            else if (line.Trim('-', ' ') is not ("" or "Failure, exiting") && outputLines.Count < 20)
+                outputLines.Add(string.Join(' ', line.Split(' ', StringSplitOptions.RemoveEmptyEntries)));
             return false;
         }
     }

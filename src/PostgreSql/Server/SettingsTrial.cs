@@ -39,14 +39,14 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
         try
         {
             var config = CreateDatabase(trial, setup, folder);
-            var said = new List<string>();
-            var server = Background.Run(() => RunServer(trial, config, setup, said));
+            var serverLog = new List<string>();
+            var server = Background.Run(() => RunServer(trial, config, setup, serverLog));
             try
             {
                 var postmaster = new Postmaster(trial);
                 Postmaster.WaitFor(() => server.IsCompleted || postmaster.IsReady, ManagedServer.Timeout);
                 cancellation.ThrowIfCancellationRequested();
-                if (server.IsCompleted) return Explain(said, setup);
+                if (server.IsCompleted) return Explain(serverLog, setup);
                 if (CheckInSession(trial, setup) is { } mistake) return mistake;
             }
             finally
@@ -88,11 +88,11 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
     /// Runs the trial server. It must use nothing of the real server, which may have taken the memory and the huge
     /// pages. Only the agent can log in, since the rules under test are not loaded.
     /// </summary>
-    private void RunServer(ServerPaths trial, string config, TrialSetup setup, List<string> said) =>
+    private void RunServer(ServerPaths trial, string config, TrialSetup setup, List<string> serverLog) =>
         new ServerPrograms(paths, cancellation).Run(
             line =>
             {
-                said.Add(line);
+                serverLog.Add(line);
                 return true;
             },
             [
@@ -168,12 +168,12 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
     /// Extracts from the server's output why it did not start. If a file has errors, the fatal message only names the
     /// file, and an earlier message has the reason.
     /// </summary>
-    private static string Explain(List<string> said, TrialSetup setup)
+    private static string Explain(List<string> serverLog, TrialSetup setup)
     {
-        var complaints = said.Select(line => Complaint().Match(line)).Where(each => each.Success).ToList();
+        var complaints = serverLog.Select(line => Complaint().Match(line)).Where(each => each.Success).ToList();
         var fatal = complaints.Find(each => each.Groups[1].Value == "FATAL");
         var reason = (fatal?.Value.Contains("contains errors") == true ? complaints[0] : fatal)?.Groups[2].Value
-            ?? said.LastOrDefault("the server does not start");
+            ?? serverLog.LastOrDefault("the server does not start");
         return setup.NamesLines ? $"'settings': {Place().Replace(reason, " in line $1")}" : Place().Replace(reason, "");
     }
 

@@ -188,9 +188,9 @@ internal sealed class ControlCommands
         var date = DateTimeOffset.UtcNow.ToUnixTimeSeconds();
         return await _node.AskAsync(stack =>
         {
-            var said = stack.Of<IAttributes>().All;
+            var changed = stack.Of<IAttributes>().All;
             var stopped = request.Stopped ?? [];
-            if (stack.Of<IManager>().Foresee(next, said, date, stopped) is not { } change) return NotKnown;
+            if (stack.Of<IManager>().Foresee(next, changed, date, stopped) is not { } change) return NotKnown;
             var steps = change.Before.Select(step => PreviewStep.Of(step, _node.Configuration))
                 .Concat(change.After.Select(step => PreviewStep.Of(step, next)));
             return new ControlAnswer(Steps: [.. steps.Select(step => $"{step}")]);

@@ -115,9 +115,9 @@ internal sealed class NodeIncarnation(
         log.Notice("start", $"node {name} of cluster {configuration.Name} at {own}, data in {data.Location}");
         SystemdNotifier.Ready($"node {name} of cluster {configuration.Name}");
         ReportFaults(node, log);
-        var said = await _ended.Task.ConfigureAwait(false);
+        var incarnationEnd = await _ended.Task.ConfigureAwait(false);
         signals.Follow(heard: null);
-        var end = await StopFilesAsync(said, port, log).ConfigureAwait(false);
+        var end = await StopFilesAsync(incarnationEnd, port, log).ConfigureAwait(false);
         if (_departure is { } departure) await PartAsync(departure, node, control).ConfigureAwait(false);
         return end with { Awaited = _departure is { AwaitsSpace: true } ? node.Reserve : null };
     }
@@ -126,14 +126,14 @@ internal sealed class NodeIncarnation(
     /// Waits for pending file writes, and returns how the incarnation ends. If a write hangs, the process exits instead
     /// of restarting the node, because that write could land in the next incarnation's files.
     /// </summary>
-    private async Task<IncarnationEnd> StopFilesAsync(IncarnationEnd? said, ClusterFilePort port, NodeLog log)
+    private async Task<IncarnationEnd> StopFilesAsync(IncarnationEnd? end, ClusterFilePort port, NodeLog log)
     {
         var stopped = port.StopAsync();
         await stopped.WaitAsync(WriteTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (stopped.IsCompleted)
-            return said ?? new IncarnationEnd(Code: 0, port.Running, _refusedUpTo) { IsUnwritten = port.IsUnwritten };
+            return end ?? new IncarnationEnd(Code: 0, port.Running, _refusedUpTo) { IsUnwritten = port.IsUnwritten };
         log.Error("end", $"{options.ConfigPath} or its key has not answered within {WriteTimeout.TotalSeconds} s");
-        return said is { Next: null } last ? last : new IncarnationEnd(NodeExitCode.Store, Next: null);
+        return end is { Next: null } last ? last : new IncarnationEnd(NodeExitCode.Store, Next: null);
     }
 
     private AgreedText RevisionOf(byte[] file, ConfigurationFiles files)

@@ -90,11 +90,11 @@ public sealed class LimitJudge(Scenario scenario)
         var verdict = bound.Comparison.Compare(actual, bound.Value) ? Verdict.Held : Verdict.Failed;
         var worst = IsUpper(bound) ? measured.SeedOfGreatest : measured.SeedOfLeast;
         var over = sorted.Length == 1 ? "one value" : $"{sorted.Length} values";
-        var said = actual == OpenOutage.Duration
+        var description = actual == OpenOutage.Duration
             ? $"{bound.Text}: {OpenOutage.Description}"
             : $"{bound.Text}: {Show(metric, actual)} over {over}";
-        if (verdict == Verdict.Failed) said += $", worst with seed {worst}";
-        return new LimitResult(limit, bound, verdict, actual, worst, said);
+        if (verdict == Verdict.Failed) description += $", worst with seed {worst}";
+        return new LimitResult(limit, bound, verdict, actual, worst, description);
     }
 
     /// <summary>

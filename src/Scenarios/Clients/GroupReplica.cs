@@ -42,10 +42,10 @@ internal sealed class GroupReplica(ulong number, Func<HeardInGroup, ulong, bool>
                     (ulong)changed.Joined.Count,
                     (hash, gone) => StableHash.Mix(StableHash.Mix(hash, gone.Id.Node.Index + 1UL), gone.Id.Number));
                 return Apply(new HeardInGroup(From: default, unchecked((int)lost), isLoss));
-            case GroupSaid said:
-                for (var i = 0; i < said.Messages.Count; i++)
+            case GroupSaid delivered:
+                for (var i = 0; i < delivered.Messages.Count; i++)
                 {
-                    var message = said.Messages[i];
+                    var message = delivered.Messages[i];
                     if (!Apply(new HeardInGroup(message.From, BitConverter.ToInt32(message.Content.Bytes.Span))))
                         return false;
                 }

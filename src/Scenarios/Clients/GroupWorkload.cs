@@ -32,7 +32,7 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
         private ulong _call = Place;
         private string _group = "";
         private long _left = 1 + dice.Below(20);
-        private int _said;
+        private int _sentCount;
         private int _receivedCount;
         private readonly List<ProgramCall> _others = [];
         private readonly GroupReplica _replica = new(workload.NextNumber(), workload.IsSame);
@@ -78,7 +78,7 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
         private SayInGroup NextMessages()
         {
             var messages = new Payload[1 + dice.Below(3)];
-            for (var i = 0; i < messages.Length; i++) messages[i] = new Payload(BitConverter.GetBytes(++_said));
+            for (var i = 0; i < messages.Length; i++) messages[i] = new Payload(BitConverter.GetBytes(++_sentCount));
             return new SayInGroup(_group, Place, messages, IsSafe: dice.Below(5) == 0, IsPart: false);
         }
 
@@ -124,9 +124,9 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
             {
                 Ended();
             }
-            else if (answer is GroupSaid said)
+            else if (answer is GroupSaid delivered)
             {
-                for (var i = 0; i < said.Messages.Count; i++) Receive(said.Messages[i]);
+                for (var i = 0; i < delivered.Messages.Count; i++) Receive(delivered.Messages[i]);
             }
 
             if (!_replica.Receive(answer)) stage.ReportWrongAnswer("a client has another state of its group than others have");

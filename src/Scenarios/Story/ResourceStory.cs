@@ -62,7 +62,7 @@ public sealed record FenceAnswered(NodeId Target, PowerOutcome Outcome) : Happen
 {
     internal override string Describe(ClusterConfiguration cluster)
     {
-        var said = Outcome == PowerOutcome.Off ? "off" : $"not fenced ({Outcome.ToString().ToLowerInvariant()})";
-        return $"is told that {cluster.NameOf(Target)} is {said}";
+        var outcomeText = Outcome == PowerOutcome.Off ? "off" : $"not fenced ({Outcome.ToString().ToLowerInvariant()})";
+        return $"is told that {cluster.NameOf(Target)} is {outcomeText}";
     }
 }

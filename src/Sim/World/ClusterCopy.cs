@@ -98,9 +98,9 @@ internal sealed class ClusterCopy(World world, NodeId self, ClusterConfiguration
             LastSeen: [],
             ProtocolLevel.Newest);
         Step(new ViewInstalled(view));
-        var said = Enumerable.Repeat(
+        var heartbeats = Enumerable.Repeat(
             new Heartbeat(Incarnation: 1, Configuration: 0, nodes, Beacon: 0), nodes.IndexLimit);
-        Step(new ConnectivityChanged(new Connectivity(self, [.. said])));
+        Step(new ConnectivityChanged(new Connectivity(self, [.. heartbeats])));
         return view;
     }
 

@@ -26,7 +26,7 @@ internal sealed class PowerDevice : IWorldPart
     private readonly List<DeviceFault> _faults = [];
     private readonly PoisonPillDisk _pills;
     private NodeSet _cutByIt;
-    private NodeSet _saidToBeCut;
+    private NodeSet _reportedCut;
 
     // The nodes that can still write because the disk has no reservation until the first node registers.
     private NodeSet _unreserved;
@@ -129,12 +129,12 @@ internal sealed class PowerDevice : IWorldPart
     {
         if (LeavesPower) return;
         _cutByIt -= node;
-        _saidToBeCut -= node;
+        _reportedCut -= node;
     }
 
     public bool HasCut(NodeId node) => _cutByIt.Contains(node);
 
-    public bool HasSaidCut(NodeId node) => _saidToBeCut.Contains(node);
+    public bool HasReportedCut(NodeId node) => _reportedCut.Contains(node);
 
     public void Happen(in Occurrence occurrence)
     {
@@ -346,8 +346,8 @@ internal sealed class PowerDevice : IWorldPart
             if (outcome == PowerOutcome.Off)
             {
                 // With two power supplies, the node counts as off only once both are reported off.
-                _saidToBeCut += session.Call.Target;
-                if (!LeavesPower && !_world.Power.AreSuppliesSaidToBeCut(session.Call.Target)) return;
+                _reportedCut += session.Call.Target;
+                if (!LeavesPower && !_world.Power.AreSuppliesReportedCut(session.Call.Target)) return;
             }
 
             _world.Truth.FenceAnswered(session.Requester.Id, session.Call.Target, outcome);

@@ -385,8 +385,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             if (_node.Stack?.Of<IAttributes>().Find(name) != score)
             {
                 var call = _node.Clients.Connect(new ScoreTold(() => End(run, outcome, exitCode, reason)));
-                var said = new SetAttribute(name, score, TimeSpan.Zero) { Call = call };
-                _node.Schedule(delay: 0, NodeInput.Command, number: 0, said);
+                var attribute = new SetAttribute(name, score, TimeSpan.Zero) { Call = call };
+                _node.Schedule(delay: 0, NodeInput.Command, number: 0, attribute);
                 LimitWrites(run);
                 return;
             }

@@ -54,8 +54,8 @@ internal sealed class SimPower
         PowerSupplies.AreCut(_world.Configuration, node, device => _devices[device.Index].HasCut(node));
 
     /// <summary>Whether the devices have reported all power supplies of a machine as cut, rightly or not.</summary>
-    public bool AreSuppliesSaidToBeCut(NodeId node) =>
-        PowerSupplies.AreCut(_world.Configuration, node, device => _devices[device.Index].HasSaidCut(node));
+    public bool AreSuppliesReportedCut(NodeId node) =>
+        PowerSupplies.AreCut(_world.Configuration, node, device => _devices[device.Index].HasReportedCut(node));
 
     /// <summary>Whether no device fences the node from the shared storage.</summary>
     public bool HasStorage(NodeId node)

@@ -52,8 +52,8 @@ internal sealed class SupposedScenario(SupposedCluster supposed, SchedulerInput 
         {
             var name = Name(node.Name);
             var record = input.Status.FirstOrDefault(each => each.Id == node.Id);
-            var said = node.Attributes.Concat(record?.Attributes ?? []).SelectMany(block => block.Values);
-            foreach (var (key, value) in said.DistinctBy(each => each.Key))
+            var attributeValues = node.Attributes.Concat(record?.Attributes ?? []).SelectMany(block => block.Values);
+            foreach (var (key, value) in attributeValues.DistinctBy(each => each.Key))
                 if (key is "standby" or "maintenance")
                 {
                     if (value is "on" or "true" or "yes" or "1") yield return $"at: 20s, {key}: {name}";

@@ -23,12 +23,12 @@ internal sealed class PinnedProcess : IDisposable
             // As './ocf node run' sets it.
             Environment = { ["DOTNET_GCgen0size"] = "1000000" },
         }) ?? throw new CommandFailure(ExitCode.Unavailable, "'taskset' does not start; install util-linux");
-        var said = "";
-        _process.ErrorDataReceived += (_, line) => said = line.Data ?? said;
+        var received = "";
+        _process.ErrorDataReceived += (_, line) => received = line.Data ?? received;
         _process.BeginErrorReadLine();
         for (var clock = Stopwatch.StartNew(); !File.Exists(socket); Thread.Sleep(Pause))
             if (_process.HasExited || clock.Elapsed > Timeout)
-                throw new CommandFailure(ExitCode.Unavailable, $"'ocf {arguments[0]}' does not start: {said}");
+                throw new CommandFailure(ExitCode.Unavailable, $"'ocf {arguments[0]}' does not start: {received}");
     }
 
     public TimeSpan ProcessorTime => _process.TotalProcessorTime;

@@ -164,7 +164,7 @@ internal sealed class GroupClients
         switch (item.Kind)
         {
             case GroupItemKind.Said or GroupItemKind.Replied:
-                OnSaid(item);
+                OnMessage(item);
                 break;
             case GroupItemKind.Unfinished:
                 _long.OnUnfinished(item);
@@ -196,7 +196,7 @@ internal sealed class GroupClients
         }
     }
 
-    private void OnSaid(GroupItem item)
+    private void OnMessage(GroupItem item)
     {
         Invariant.That((item.Kind == GroupItemKind.Replied) == (item.About > 0));
         var isReported = !(item.IsPart || item.IsRest) || _long.OnPart(item);

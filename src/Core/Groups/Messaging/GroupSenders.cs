@@ -138,8 +138,8 @@ internal sealed class GroupSenders(GroupTable table, SeatList seats, OwnItems ow
         var lacksSeat = seat is null && (say.IsPart || say.Member > 0); // It may be the last part of a long message.
         if (say.Group == "" || say.Messages.Count == 0 || lacksSeat) return GroupOutcome.Invalid;
         if (say.Once != "" && (say.IsPart || seat is { IsWithinMessage: true })) return GroupOutcome.Invalid;
-        if (seat?.Unfinished?.Bytes is { } said)
-            return said + say.Messages[0].Bytes.Length > SayInGroup.MaxLength ? GroupOutcome.Invalid : null;
+        if (seat?.Unfinished?.Bytes is { } unfinishedBytes)
+            return unfinishedBytes + say.Messages[0].Bytes.Length > SayInGroup.MaxLength ? GroupOutcome.Invalid : null;
         if (own.IsFull) return GroupOutcome.Busy;
         if (table.RulesOf(say.Group) is not { IsClosed: true } rules) return null;
         // A message may follow its join at once, unless that join can fail.

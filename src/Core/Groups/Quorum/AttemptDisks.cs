@@ -11,20 +11,20 @@ namespace Ocf.Groups;
 internal static class AttemptDisks
 {
     /// <summary>Whether an open attempt was made while that node had another disk.</summary>
-    public static bool IsReplaced(PrimaryKnown node, List<PrimaryKnown> said) =>
-        said.Exists(each => NodesOfAttempts(each).Contains(node.From) && DiskOf(node.From, each) != node.Disk);
+    public static bool IsReplaced(PrimaryKnown node, List<PrimaryKnown> reports) =>
+        reports.Exists(each => NodesOfAttempts(each).Contains(node.From) && DiskOf(node.From, each) != node.Disk);
 
     /// <summary>
     /// Returns, by node index, each node's oldest disk among the unresolved attempts and a new attempt by the reporting
     /// nodes.
     /// </summary>
-    public static ulong[] Oldest(List<PrimaryKnown> said)
+    public static ulong[] Oldest(List<PrimaryKnown> reports)
     {
-        Invariant.That(said.Count > 0, said.Count);
+        Invariant.That(reports.Count > 0, reports.Count);
         var disks = new ulong[NodeSet.Capacity];
-        var named = said[0].Nodes.Nodes;
-        foreach (var each in said) disks[each.From.Index] = each.Disk;
-        foreach (var each in said)
+        var named = reports[0].Nodes.Nodes;
+        foreach (var each in reports) disks[each.From.Index] = each.Disk;
+        foreach (var each in reports)
         foreach (var node in NodesOfAttempts(each))
         {
             if (!named.Contains(node) || DiskOf(node, each) < disks[node.Index]) disks[node.Index] = DiskOf(node, each);
@@ -34,8 +34,8 @@ internal static class AttemptDisks
         return disks[..(Array.FindLastIndex(disks, disk => disk > 0) + 1)];
     }
 
-    private static ulong DiskOf(NodeId node, PrimaryKnown said) => said.Disks.ElementAtOrDefault(node.Index);
+    private static ulong DiskOf(NodeId node, PrimaryKnown report) => report.Disks.ElementAtOrDefault(node.Index);
 
-    private static NodeSet NodesOfAttempts(PrimaryKnown said) =>
-        said.Tried.Aggregate(NodeSet.Empty, (nodes, tried) => nodes | tried.Nodes);
+    private static NodeSet NodesOfAttempts(PrimaryKnown report) =>
+        report.Tried.Aggregate(NodeSet.Empty, (nodes, tried) => nodes | tried.Nodes);
 }

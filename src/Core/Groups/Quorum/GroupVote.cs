@@ -113,11 +113,11 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
     }
 
     /// <returns>The primary, if this node now knows that it is formed.</returns>
-    public GroupPrimary? Receive(NodeId from, PrimaryKnown said, Effects effects)
+    public GroupPrimary? Receive(NodeId from, PrimaryKnown report, Effects effects)
     {
-        Invariant.That(said.From == from && said.Group == known.Group, said.From, from, said.Group, known.Group);
+        Invariant.That(report.From == from && report.Group == known.Group, report.From, from, report.Group, known.Group);
         // Keep a report that is ahead until this node reaches the same position in the order.
-        if (!_known.TryGetValue(from, out var last) || !last.Nodes.IsAfter(said.Nodes)) _known[from] = said;
+        if (!_known.TryGetValue(from, out var last) || !last.Nodes.IsAfter(report.Nodes)) _known[from] = report;
         return Advance(effects);
     }
 
@@ -153,38 +153,38 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
     private void Try(Effects effects)
     {
         Invariant.That(_attempt is null && _now.Nodes.Contains(self), _now.Nodes, self);
-        var said = new List<PrimaryKnown>();
+        var reports = new List<PrimaryKnown>();
         var nodes = _now.Nodes;
         foreach (var node in nodes)
-            if (_known.TryGetValue(node, out var each) && each.Nodes == _now) said.Add(each);
+            if (_known.TryGetValue(node, out var each) && each.Nodes == _now) reports.Add(each);
             else return;
-        for (var i = 0; i < said.Count; i++)
-            if (AttemptDisks.IsReplaced(said[i], said))
-                said[i] = said[i] with { MayHaveForgotten = true, HadEmptyDisk = true };
-        var own = said.Single(each => each.From == self);
+        for (var i = 0; i < reports.Count; i++)
+            if (AttemptDisks.IsReplaced(reports[i], reports))
+                reports[i] = reports[i] with { MayHaveForgotten = true, HadEmptyDisk = true };
+        var own = reports.Single(each => each.From == self);
         // Nodes that could not refute the attempt persist it first. Otherwise it could stay unresolved forever without
         // them.
-        if (WouldKnow(own) && said.Exists(each => !WouldKnow(each) && !HasTried(each.From))) return;
-        Invariant.That(said.Count == nodes.Count, said.Count, nodes.Count);
-        var last = said.Select(each => each.Last).MaxBy(primary => primary.Number);
+        if (WouldKnow(own) && reports.Exists(each => !WouldKnow(each) && !HasTried(each.From))) return;
+        Invariant.That(reports.Count == nodes.Count, reports.Count, nodes.Count);
+        var last = reports.Select(each => each.Last).MaxBy(primary => primary.Number);
         // The reports include this node's own.
         Invariant.That(last.Number >= known.Last.Number, last.Number, known.Last.Number);
         GroupPrimary[] open =
         [
-            .. said.SelectMany(each => each.Tried).Distinct()
-                .Where(tried => tried.Number > last.Number && !IsRefuted(tried, said))
+            .. reports.SelectMany(each => each.Tried).Distinct()
+                .Where(tried => tried.Number > last.Number && !IsRefuted(tried, reports))
                 .OrderBy(tried => tried.Number),
         ];
         // Before the first primary each node names the voters, and their sets may differ after a change of the cluster.
-        var lasts = said.Select(each => each.Last).Where(primary => primary.Number == last.Number).Distinct();
-        if (!open.Concat(lasts).All(primary => primary.IsContinuedBy(Knowing(primary, said)))) return;
+        var lasts = reports.Select(each => each.Last).Where(primary => primary.Number == last.Number).Distinct();
+        if (!open.Concat(lasts).All(primary => primary.IsContinuedBy(Knowing(primary, reports)))) return;
         if (open.Length >= MaxTried) return;
-        var newest = said.SelectMany(each => each.Tried).Append(last).Max(primary => primary.Number);
-        if (last.Number == 0 && !_guarding.IsEmpty) newest = Math.Max(newest, said.Max(ForgottenNumbers));
+        var newest = reports.SelectMany(each => each.Tried).Append(last).Max(primary => primary.Number);
+        if (last.Number == 0 && !_guarding.IsEmpty) newest = Math.Max(newest, reports.Max(ForgottenNumbers));
         _attempt = new GroupPrimary(newest + 1, nodes);
         // The unresolved attempts that a new disk copies may have succeeded with the old disk.
-        if (!WouldKnow(own) && AttemptDisks.IsReplaced(own, said)) doubted = newest;
-        known = known with { Last = last, Tried = [.. open, _attempt.Value], Disks = AttemptDisks.Oldest(said) };
+        if (!WouldKnow(own) && AttemptDisks.IsReplaced(own, reports)) doubted = newest;
+        known = known with { Last = last, Tried = [.. open, _attempt.Value], Disks = AttemptDisks.Oldest(reports) };
         Invariant.That(
             newest >= known.Last.Number && known.Tried.Count <= MaxTried, newest, known.Last.Number, known.Tried.Count);
         effects.Raise(new GroupPrimaryTried(known.Group, _attempt.Value));
@@ -196,30 +196,30 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
     /// Returns an upper bound on the numbers of primaries that only the node's earlier disks knew. It also applies to a
     /// node that can form the first primary alone, because no peer can tell that node that its disk is new.
     /// </summary>
-    private static ulong ForgottenNumbers(PrimaryKnown said) =>
-        said.Disk > 0 && (said.HadEmptyDisk || said.Last.IsContinuedBy(NodeSet.Of(said.From)))
-            ? (said.Disk * NodeSet.Capacity + said.From.Index) << NumberBits
+    private static ulong ForgottenNumbers(PrimaryKnown report) =>
+        report.Disk > 0 && (report.HadEmptyDisk || report.Last.IsContinuedBy(NodeSet.Of(report.From)))
+            ? (report.Disk * NodeSet.Capacity + report.From.Index) << NumberBits
             : 0;
 
     /// <summary>
     /// Whether an attempt is known to have failed. That is so if one of its nodes has moved on without persisting it,
     /// or if all its nodes are present, remember it, and would know if it had succeeded.
     /// </summary>
-    private static bool IsRefuted(GroupPrimary tried, List<PrimaryKnown> said)
+    private static bool IsRefuted(GroupPrimary tried, List<PrimaryKnown> reports)
     {
         Invariant.That(tried.Number > 0, tried.Number);
-        var unknowing = tried.Nodes - Knowing(tried, said);
+        var unknowing = tried.Nodes - Knowing(tried, reports);
         return unknowing.IsEmpty
-            ? !said.Exists(each => tried.Nodes.Contains(each.From) && each.Doubted >= tried.Number)
-            : said.Exists(each => unknowing.Contains(each.From) && WouldKnow(each));
+            ? !reports.Exists(each => tried.Nodes.Contains(each.From) && each.Doubted >= tried.Number)
+            : reports.Exists(each => unknowing.Contains(each.From) && WouldKnow(each));
     }
 
     /// <summary>
     /// Whether a node would remember the attempts in which it took part. A node with a new disk does from its first
     /// attempt on, because that has a greater number than all primaries with the old disk.
     /// </summary>
-    private static bool WouldKnow(PrimaryKnown said) =>
-        !(said.MayHaveForgotten && said.HadEmptyDisk) || said.Last.Number > 0 || said.Tried.Count > 0;
+    private static bool WouldKnow(PrimaryKnown report) =>
+        !(report.MayHaveForgotten && report.HadEmptyDisk) || report.Last.Number > 0 || report.Tried.Count > 0;
 
     /// <summary>
     /// Returns the reporting nodes that count towards a majority of the primary. Every node of a primary has persisted
@@ -227,11 +227,11 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
     /// count. Before the first primary there is nothing to know, so such a node reports itself that it may have
     /// forgotten. It then counts only if no voter is missing that could know more.
     /// </summary>
-    private static NodeSet Knowing(GroupPrimary primary, List<PrimaryKnown> said)
+    private static NodeSet Knowing(GroupPrimary primary, List<PrimaryKnown> reports)
     {
         var nodes = NodeSet.Empty;
-        var isVoterMissing = !said[0].Nodes.Nodes.Contains(primary.Nodes);
-        foreach (var each in said)
+        var isVoterMissing = !reports[0].Nodes.Nodes.Contains(primary.Nodes);
+        foreach (var each in reports)
             if (primary.Number == 0
                     ? !(each.MayHaveForgotten && isVoterMissing)
                     : each.Last.Number >= primary.Number || each.Tried.Any(tried => tried.Number >= primary.Number))

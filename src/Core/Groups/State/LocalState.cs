@@ -102,12 +102,12 @@ internal sealed class LocalState(ComponentContext node)
         // At a lower level the record would make the store unreadable for the earlier release.
         Invariant.That(_level >= FeatureLevel.ReplicatedState, _level);
         // Buffer the answers: the host holds back only effects that follow the write, but the write needs the results.
-        var said = new Effects();
+        var localEffects = new Effects();
         var changes = _waiting.GetRange(0, Math.Min(_waiting.Count, MaxResults / 2));
         _waiting.RemoveRange(0, changes.Count);
-        foreach (var change in changes) said.Answer(change.Call, new StateChanged(Apply(change.ToCommand(), said)));
-        Invariant.That(said.Count >= changes.Count, said.Count, changes.Count);
-        Readers.BeforeSnapshot(keepsRemovals: false, said);
+        foreach (var change in changes) localEffects.Answer(change.Call, new StateChanged(Apply(change.ToCommand(), localEffects)));
+        Invariant.That(localEffects.Count >= changes.Count, localEffects.Count, changes.Count);
+        Readers.BeforeSnapshot(keepsRemovals: false, localEffects);
         var (head, pieces) = Machine.Snapshot();
         Invariant.That(Machine.Bytes <= StateLimits.LocalTotal, Machine.Bytes);
         var whole = new StatePiece(
@@ -115,10 +115,10 @@ internal sealed class LocalState(ComponentContext node)
             [.. pieces.SelectMany(piece => piece.Results).TakeLast(MaxResults)],
             pieces.Select(piece => piece.Sessions).OfType<SessionPiece>().SingleOrDefault());
         effects.Write(new LocalRecord(head with { Pieces = 1 }, whole));
-        for (var i = 0; i < said.Count; i++)
+        for (var i = 0; i < localEffects.Count; i++)
         {
-            Invariant.That(said[i].Kind == EffectKind.Answer, said[i].Kind);
-            var answered = (Answered)said[i].Event;
+            Invariant.That(localEffects[i].Kind == EffectKind.Answer, localEffects[i].Kind);
+            var answered = (Answered)localEffects[i].Event;
             effects.Answer(answered.Call, answered.Answer, answered.IsLast);
         }
 

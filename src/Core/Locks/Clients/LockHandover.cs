@@ -42,9 +42,9 @@ internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> values
         /// <summary>The approximate size of a lock in bytes, without its texts.</summary>
         private const int Overhead = 24;
 
-        private int _said;
+        private int _sent;
 
-        public IEnumerable<BroughtValue> Left => values.Skip(Math.Max(0, _said - locks.Length));
+        public IEnumerable<BroughtValue> Left => values.Skip(Math.Max(0, _sent - locks.Length));
 
         public LocksBrought Part(ViewId view, int from, ulong lastSpoilt)
         {
@@ -70,7 +70,7 @@ internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> values
                 }
             }
 
-            _said = Math.Max(_said, next);
+            _sent = Math.Max(_sent, next);
             Invariant.That(next > from || next == end);
             Invariant.That(brought.Count + known.Count <= LockLimits.Parts);
             return new LocksBrought(view, from, next, next == end, brought, known, lastSpoilt);

@@ -123,15 +123,15 @@ public sealed record Connectivity(NodeId Self, ImmutableArray<Heartbeat> Said)
     public Connectivity Among(NodeSet nodes)
     {
         Invariant.That(nodes.Contains(Self));
-        var said = Said.Select(each => each with { Hears = each.Hears & nodes, Doubts = each.Doubts & nodes });
-        return new Connectivity(Self, [.. said]) { Returning = Returning & nodes, Flapping = Flapping & nodes };
+        var heartbeats = Said.Select(each => each with { Hears = each.Hears & nodes, Doubts = each.Doubts & nodes });
+        return new Connectivity(Self, [.. heartbeats]) { Returning = Returning & nodes, Flapping = Flapping & nodes };
     }
 
-    private static NodeSet BothWays(NodeId self, ImmutableArray<Heartbeat> said)
+    private static NodeSet BothWays(NodeId self, ImmutableArray<Heartbeat> heartbeats)
     {
         var reachable = NodeSet.Of(self);
-        foreach (var peer in said[self.Index].Hears)
-            if (said[peer.Index].Hears.Contains(self))
+        foreach (var peer in heartbeats[self.Index].Hears)
+            if (heartbeats[peer.Index].Hears.Contains(self))
                 reachable += peer;
         return reachable;
     }

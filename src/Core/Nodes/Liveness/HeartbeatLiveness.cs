@@ -287,14 +287,14 @@ public sealed class HeartbeatLiveness(
             _disk.DiscountStall(late);
         }
 
-        var said = _heard[self.Index];
+        var heartbeat = _heard[self.Index];
         _peers.Processor.OnTimer(late);
         _peers.JudgeLinks(now);
         _histories.Review(now, _others, _peers.Pace.Token, effects);
         if (_disk.TryAsk(now)) effects.Raise(DiskAsked.Instance);
         Doubts = (_disk.IsSlow ? _peers.Lossy + self : _peers.Lossy) | (_probes.Narrow & _others);
         if (!NoteSilence(now, effects)) Beat(now, effects);
-        if (!said.JudgesAs(_heard[self.Index])) Report(effects);
+        if (!heartbeat.JudgesAs(_heard[self.Index])) Report(effects);
 
         // Also probe ignored peers. Otherwise their links would stay narrow, and the probation would never end.
         var probed = Hears | (_peers.Returning & (_ignored?.Peers ?? NodeSet.Empty));
@@ -382,20 +382,20 @@ public sealed class HeartbeatLiveness(
         if (_farewell.HasBegun) return;
         Invariant.That(_incarnation > 0);
         var round = 1 + _beats / BeatHistory.BeatsInRound;
-        var said = _heard[self.Index];
+        var heartbeat = _heard[self.Index];
         var isSlow = _peers.Processor.IsSlow;
         var narrow = _probes.Settled & Doubts;
         var history = _beacon.Level >= FeatureLevel.Identity ? _histories.Report : null;
-        if (!ReferenceEquals(said.History, history) || said.Round != round
-            || said.Hears != Hears || said.Doubts != Doubts || said.HasSlowProcessor != isSlow
-            || said.Narrow != narrow || said.HasStalled != _probes.HasStalled || !ReferenceEquals(_sentBeacon, _beacon))
+        if (!ReferenceEquals(heartbeat.History, history) || heartbeat.Round != round
+            || heartbeat.Hears != Hears || heartbeat.Doubts != Doubts || heartbeat.HasSlowProcessor != isSlow
+            || heartbeat.Narrow != narrow || heartbeat.HasStalled != _probes.HasStalled || !ReferenceEquals(_sentBeacon, _beacon))
             _heard[self.Index] = new Heartbeat(
                 _incarnation, _fitness.Configuration, Hears, _beacon.Value, _fitness.Speaks.Oldest,
                 _fitness.Speaks.Newest, _beacon.Level, round, Doubts, _beacon.Refuses, isSlow, Echo: null, narrow,
                 _probes.HasStalled, _histories.Generation, history, history is null ? 0 : Watchdog);
         _sentBeacon = _beacon;
         var beat = _heard[self.Index];
-        effects.Send(_others, said.Round == round ? beat : beat with { Echo = _trips.BeginRound(now, round) });
+        effects.Send(_others, heartbeat.Round == round ? beat : beat with { Echo = _trips.BeginRound(now, round) });
     }
 
     private void Report(Effects effects)

@@ -54,10 +54,10 @@ public sealed partial record Heartbeat(
     /// <summary>
     /// Restricts an array of heartbeats, indexed by node, to the given nodes, and pads it to have an entry for each.
     /// </summary>
-    internal static Heartbeat[] Among(Heartbeat[] said, NodeSet nodes) =>
+    internal static Heartbeat[] Among(Heartbeat[] heartbeats, NodeSet nodes) =>
     [
-        .. said.Select(each => each.Among(nodes)),
-        .. Enumerable.Repeat(None, Math.Max(0, nodes.IndexLimit - said.Length)),
+        .. heartbeats.Select(each => each.Among(nodes)),
+        .. Enumerable.Repeat(None, Math.Max(0, nodes.IndexLimit - heartbeats.Length)),
     ];
 
     internal Heartbeat Among(NodeSet nodes) => nodes.Contains(Hears) ? this : this with { Hears = Hears & nodes };

@@ -53,12 +53,12 @@ internal sealed class PeerReports(
         where !peers.IsEmpty
         select ImpairedNetwork.About(network.Item, NamesOf(peers));
 
-    public void Reconfigure(NodeSet peers, Heartbeat[] said, IReadOnlyList<string> next)
+    public void Reconfigure(NodeSet peers, Heartbeat[] heartbeats, IReadOnlyList<string> next)
     {
-        Invariant.That(said.Length >= peers.IndexLimit && !peers.Contains(self));
+        Invariant.That(heartbeats.Length >= peers.IndexLimit && !peers.Contains(self));
         Networks?.Forget(others - peers);
         others = peers;
-        heard = said;
+        heard = heartbeats;
         peers.MakeRoomIn(ref _reported);
         if (next.SequenceEqual(Networks?.Names ?? [])) return;
         Networks = next.Count > 1 ? new(self, next) : null;
@@ -159,12 +159,12 @@ internal sealed class PeerReports(
     private Judgement Judge(NodeId peer)
     {
         Invariant.That(others.Contains(peer));
-        var said = heard[peer.Index];
+        var heartbeat = heard[peer.Index];
         var isHeard = detector.Hears.Contains(peer);
         return new Judgement(
-            detector.ConditionOf(peer), detector.Lossy.Contains(peer), isHeard && said.Doubts.Contains(self),
-            isHeard && !said.Hears.Contains(self), isHeard && said.Doubts.Contains(peer),
-            isHeard && said.HasSlowProcessor, !isHeard && !detector.HasCarrier);
+            detector.ConditionOf(peer), detector.Lossy.Contains(peer), isHeard && heartbeat.Doubts.Contains(self),
+            isHeard && !heartbeat.Hears.Contains(self), isHeard && heartbeat.Doubts.Contains(peer),
+            isHeard && heartbeat.HasSlowProcessor, !isHeard && !detector.HasCarrier);
     }
 
     private readonly record struct Judgement(

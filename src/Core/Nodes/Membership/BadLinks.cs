@@ -130,5 +130,5 @@ internal readonly struct BadLinks(Connectivity connectivity, NodeSet heard, Majo
     }
 
     private NodeSet HeardInFullBy(NodeId node) =>
-        connectivity.Said[node.Index] is var said && said.HasStalled ? said.Hears - said.Narrow : said.Hears;
+        connectivity.Said[node.Index] is var heartbeat && heartbeat.HasStalled ? heartbeat.Hears - heartbeat.Narrow : heartbeat.Hears;
 }

@@ -70,12 +70,12 @@ internal sealed class Precedence(NodeSet configured)
     /// </summary>
     private static ViewId LastViewOf(NodeId node, Connectivity connectivity, View? view, bool isNew)
     {
-        var said = connectivity.Said[node.Index];
-        var its = ViewId.FromPacked(said.Beacon);
+        var heartbeat = connectivity.Said[node.Index];
+        var its = ViewId.FromPacked(heartbeat.Beacon);
         if (view is null || its.CompareTo(view.Id) > 0) return its;
         if (node == connectivity.Self) return view.Id;
         var mayHaveInstalled = isNew || !connectivity.Hears.Contains(node);
-        return mayHaveInstalled && view.IncarnationOf(node) == said.Incarnation ? view.Id : its;
+        return mayHaveInstalled && view.IncarnationOf(node) == heartbeat.Incarnation ? view.Id : its;
     }
 
     /// <param name="Age">How many members of its view are older, as far as known.</param>

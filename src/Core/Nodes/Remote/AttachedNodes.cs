@@ -152,13 +152,13 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
         Invariant.That(view.Coordinator == self);
         foreach (var node in view.Remotes)
         {
-            var said = connectivity.Said.ElementAtOrDefault(node.Index) ?? Heartbeat.None;
-            if (!connectivity.Reachable.Contains(node) || said.Incarnation != view.LastLifeOf(node)
-                || said.Beacon == (view.Id.Packed | ViewId.Spent) || _rivals.HasOvertaken(said, view))
+            var heartbeat = connectivity.Said.ElementAtOrDefault(node.Index) ?? Heartbeat.None;
+            if (!connectivity.Reachable.Contains(node) || heartbeat.Incarnation != view.LastLifeOf(node)
+                || heartbeat.Beacon == (view.Id.Packed | ViewId.Spent) || _rivals.HasOvertaken(heartbeat, view))
             {
                 _isSpent = true;
             }
-            else if (said.Beacon == view.Id.Packed)
+            else if (heartbeat.Beacon == view.Id.Packed)
             {
                 _refusals.Forgive(NodeSet.Of(node));
                 _misses[node.Index] = 0;

@@ -160,9 +160,9 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
         Invariant.That(view.Id == Last);
         if (!_isSpent && (isStuck || _connectivity?.Reachable.Contains(view.Coordinator) != true))
             Report(isSpent: true, effects);
-        var said = _connectivity?.Said.ElementAtOrDefault(view.Coordinator.Index) ?? Heartbeat.None;
-        var hasMovedOn = said.Incarnation > view.IncarnationOf(view.Coordinator)
-            || ViewId.FromPacked(said.Beacon).CompareTo(view.Id) > 0;
+        var heartbeat = _connectivity?.Said.ElementAtOrDefault(view.Coordinator.Index) ?? Heartbeat.None;
+        var hasMovedOn = heartbeat.Incarnation > view.IncarnationOf(view.Coordinator)
+            || ViewId.FromPacked(heartbeat.Beacon).CompareTo(view.Id) > 0;
         if (_isOver || !(_isSpent || hasMovedOn)) return;
         _isOver = true;
         effects.After(Timeout, new DetachedTooLong(view.Id));

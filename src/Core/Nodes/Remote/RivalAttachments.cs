@@ -22,9 +22,9 @@ internal sealed class RivalAttachments(ClusterConfiguration configuration)
         foreach (var node in _authority.IsContested ? remotes : NodeSet.Empty)
         {
             // A node that is in this view and reports an older one is about to accept this view.
-            var said = connectivity.Said[node.Index];
-            if ((said.Beacon & ViewId.Spent) == 0 && IsWithRival(said, view)
-                && (!view.Remotes.Contains(node) || HasOvertaken(said, view))) taken += node;
+            var heartbeat = connectivity.Said[node.Index];
+            if ((heartbeat.Beacon & ViewId.Spent) == 0 && IsWithRival(heartbeat, view)
+                && (!view.Remotes.Contains(node) || HasOvertaken(heartbeat, view))) taken += node;
         }
 
         return taken;
@@ -34,9 +34,9 @@ internal sealed class RivalAttachments(ClusterConfiguration configuration)
     /// Whether a remote node has accepted a later view of the other half, so that it is not at fault for missing this
     /// one.
     /// </summary>
-    public bool HasOvertaken(Heartbeat said, View view) =>
-        !_authority.ExcludesRivals && IsWithRival(said, view) && ViewId.FromPacked(said.Beacon).CompareTo(view.Id) > 0;
+    public bool HasOvertaken(Heartbeat heartbeat, View view) =>
+        !_authority.ExcludesRivals && IsWithRival(heartbeat, view) && ViewId.FromPacked(heartbeat.Beacon).CompareTo(view.Id) > 0;
 
-    private static bool IsWithRival(Heartbeat said, View view) =>
-        ViewId.FromPacked(said.Beacon) is { Epoch: > 0, Founder: var founder } && !view.Contains(founder);
+    private static bool IsWithRival(Heartbeat heartbeat, View view) =>
+        ViewId.FromPacked(heartbeat.Beacon) is { Epoch: > 0, Founder: var founder } && !view.Contains(founder);
 }

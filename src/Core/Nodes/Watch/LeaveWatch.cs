@@ -139,15 +139,15 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
         foreach (var peer in next.Nodes - node.Self)
             if (_watchers.ContainsKey((peer, default)))
                 Send((peer, default), effects);
-        foreach (var ((from, _), (view, said)) in early ?? []) Receive(from, view, said, effects);
+        foreach (var ((from, _), (view, message)) in early ?? []) Receive(from, view, message, effects);
     }
 
-    private void Receive(NodeId from, ViewId view, Message said, Effects effects)
+    private void Receive(NodeId from, ViewId view, Message message, Effects effects)
     {
         Invariant.That(from != node.Self);
-        if (view.CompareTo(_view?.Id ?? ViewId.None) > 0) (_early ??= [])[(from, said.Tag)] = (view, said);
+        if (view.CompareTo(_view?.Id ?? ViewId.None) > 0) (_early ??= [])[(from, message.Tag)] = (view, message);
         if (view != _view?.Id || !_view.Contains(from)) return;
-        switch (said)
+        switch (message)
         {
             case LeaveProgress progress:
                 _others?.OnProgress(from, progress, effects);

@@ -44,17 +44,17 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth f
             if (question.Resource >= 0 && place < 0) continue;
             if (question.Node is { } node && snapshot.Status.Nodes.All(each => each.Number != node.Index)) continue;
             var real = Ask(LiveFacts.All[question.Fact], question.Of(question.Resource));
-            if (Ask(live[question.Fact], question.Of(place)) is not { } said
+            if (Ask(live[question.Fact], question.Of(place)) is not { } reported
                 || !Equals(real, before.GetValueOrDefault(question.Text))) continue;
             IsExercised = true;
-            if (Agree(question, said, real, snapshot.Details.Waits.Count > 0)
+            if (Agree(question, reported, real, snapshot.Details.Waits.Count > 0)
                 || IsExcused(question, asked, snapshot)) continue;
             _offence ??=
-                $"{truth.Cluster.NameOf(asked)} says that {question.Text} is {Show(said)}, and it is {Show(real)}";
+                $"{truth.Cluster.NameOf(asked)} says that {question.Text} is {Show(reported)}, and it is {Show(real)}";
         }
     }
 
-    private bool Agree(Question question, object said, object? real, bool isWaiting) => (question.Name, said) switch
+    private bool Agree(Question question, object reported, object? real, bool isWaiting) => (question.Name, reported) switch
     {
         // The ground truth counts all failures, but a node only those since its start and the last expiry.
         ("failcount", int count) => count <= (int?)real,
@@ -64,7 +64,7 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth f
         // The ground truth sees only calls of agents and devices, but a waiting plan (as between retries) is
         // unfinished.
         ("stable", false) when isWaiting || fencing.IsFencingPending => true,
-        _ => said.Equals(real),
+        _ => reported.Equals(real),
     };
 
     private bool IsExcused(Question question, NodeId asked, ClusterSnapshot snapshot)

@@ -24,7 +24,7 @@ internal sealed class Coordinator
     private readonly LastTargets _lastTargets;
     private readonly AskAgain _askAgain;
     private LostNodes _lost;
-    private WhatIsSaid _said;
+    private PlacementAttributes _attributes;
     private FencingChanged _fencing = new(ViewId.None, NodeSet.Empty, NodeSet.Empty);
     private NodeSet _condemned;
     private NodeSet _offWithQuorum;
@@ -45,7 +45,7 @@ internal sealed class Coordinator
         Confined = new Confinement(view);
         Reprobes = new Reprobes(view);
         _lost = new LostNodes(view);
-        _said = new WhatIsSaid(Configuration);
+        _attributes = new PlacementAttributes(Configuration);
         Dates = new DateRules(Configuration);
         Peers = new PeerRounds(view, Reports, Actions);
         Departure = new Departure(view, decisions, SendReport);
@@ -100,11 +100,11 @@ internal sealed class Coordinator
     /// <summary>The history of actions; null in the simulator, whose timeline shows more.</summary>
     public ResourceHistory? History { get; set; }
 
-    public PlacementLocks Locks => _said.Locks;
+    public PlacementLocks Locks => _attributes.Locks;
 
-    public PromotionScores Scores => _said.Scores;
+    public PromotionScores Scores => _attributes.Scores;
 
-    public ShortDisks Disks => _said.Disks;
+    public ShortDisks Disks => _attributes.Disks;
 
     /// <summary>The last plan. Its information about groups is valid only on the coordinator.</summary>
     public Plan Plan { get; private set; }
@@ -116,7 +116,7 @@ internal sealed class Coordinator
     public bool IsStable => _view.IsCoordinator && Reports.AreComplete && Actions.Count == 0 && FencingWanted.IsEmpty
         && !_isPlanOutdated && Plan.IsSettled && !_awaitsOrphans && !Grants.Locked.IsUnderWay && !Reprobes.IsUnderWay;
 
-    private StateCurrency Currency => State.Judge(_said.Tickets.AreKnown);
+    private StateCurrency Currency => State.Judge(_attributes.Tickets.AreKnown);
 
     private Standings Standings => _view.Standings.Current;
 
@@ -133,7 +133,7 @@ internal sealed class Coordinator
         Confined.OnReconfigured(former, effects);
         Dates.OnReconfigured(changed, effects);
         _lastTargets.OnReconfigured(former, Configuration);
-        _said = new(Configuration, _said);
+        _attributes = new(Configuration, _attributes);
         Plan = new(Configuration.Groups.Count);
         Missing.OnReconfigured(former.AllNodes);
         InvalidatePlan();
@@ -284,13 +284,13 @@ internal sealed class Coordinator
     /// </summary>
     public void OnAttributesChanged(AttributesChanged changed, Effects effects)
     {
-        var isNews = _said.Apply(changed);
+        var isNews = _attributes.Apply(changed);
         Locks.ArmLimits(effects);
         Disks.Arm(effects);
         if (isNews) InvalidatePlan();
     }
 
-    public bool ApplyLeases(TicketLeasesChanged changed) => _said.Tickets.Apply(changed);
+    public bool ApplyLeases(TicketLeasesChanged changed) => _attributes.Tickets.Apply(changed);
 
     public void OnStateNews(Event news)
     {
@@ -417,10 +417,10 @@ internal sealed class Coordinator
         LastTargets = _lastTargets.All,
         MayRun = _lost.MayRun, Confined = Confined.Nodes,
         MayMigrate = _view.Current is { Level: >= FeatureLevel.LiveMigration },
-        PromotionScores = _said.Scores.All, Electable = Scores.Electable, Databases = Scores.Databases,
-        Facts = _said.Facts.All, FailedBefore = _said.Failures.Bans,
-        Tickets = _said.Tickets.All, PendingTickets = _said.Tickets.Pending,
-        AreTicketsKnown = _said.Tickets.AreKnown,
+        PromotionScores = _attributes.Scores.All, Electable = Scores.Electable, Databases = Scores.Databases,
+        Facts = _attributes.Facts.All, FailedBefore = _attributes.Failures.Bans,
+        Tickets = _attributes.Tickets.All, PendingTickets = _attributes.Tickets.Pending,
+        AreTicketsKnown = _attributes.Tickets.AreKnown,
             LacksAttributes = _view.Current is { Level: < FeatureLevel.ReplicatedState },
         Currency = Currency, CatchingUp = State.CatchingUp,
         Date = Dates.Date,

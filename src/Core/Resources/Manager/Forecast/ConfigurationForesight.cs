@@ -17,10 +17,10 @@ public sealed record ForeseenChange(IReadOnlyList<PlannedAction> Before, IReadOn
 
 /// <summary>A dry run of a configuration change, as <see cref="Foresight"/> is for an operator's command.</summary>
 /// <param name="now">The situation under the current configuration.</param>
-/// <param name="said">All attributes that agents and operators have set for nodes and tickets.</param>
+/// <param name="changed">All attributes that agents and operators have set for nodes and tickets.</param>
 /// <param name="date">In seconds since 1970.</param>
 internal sealed class ConfigurationForesight(
-    Situation now, OperatorState decisions, ClusterConfiguration next, AttributesChanged said, long date)
+    Situation now, OperatorState decisions, ClusterConfiguration next, AttributesChanged changed, long date)
 {
     private readonly ClusterConfiguration _present = now.Configuration;
 
@@ -33,7 +33,7 @@ internal sealed class ConfigurationForesight(
     public ForeseenChange Foresee(IReadOnlyList<string> toStop)
     {
         Invariant.That(now.Quorate && now.Reported.Contains(now.Members));
-        Invariant.That(said.IsWhole);
+        Invariant.That(changed.IsWhole);
         var before = DryRun.Of(now with
         {
             IsWanted = [.. _present.Groups.Select((group, i) => now.IsWanted[i] && !IsDisabled(group))],
@@ -133,17 +133,17 @@ internal sealed class ConfigurationForesight(
 
     private Situation Describe(ResourceTable table)
     {
-        var known = new WhatIsSaid(next);
-        known.Apply(said with
+        var known = new PlacementAttributes(next);
+        known.Apply(changed with
         {
             Changes =
             [
-                .. said.Changes,
+                .. changed.Changes,
                 .. from renamed in _renamed
                 from node in next.Names
                 from names in PromotionScores.NamesOf(node, renamed.First())
                     .Zip(PromotionScores.NamesOf(node, renamed.Key))
-                join each in said.Changes on names.First equals each.Name
+                join each in changed.Changes on names.First equals each.Name
                 select each with { Name = names.Second },
             ],
         });

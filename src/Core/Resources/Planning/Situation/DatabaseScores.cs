@@ -14,8 +14,8 @@ internal static class DatabaseScores
     /// <summary>Returns the promotion score of any resource, database or not; null if nothing is known.</summary>
     public static int? PromotionScoreOf(this in Situation situation, int resource, NodeId node)
     {
-        var said = situation.PromotionScores?[resource, node.Index];
-        if (situation.Databases?[resource] is not { } state || said == Score.MinusInfinity) return said;
+        var reported = situation.PromotionScores?[resource, node.Index];
+        if (situation.Databases?[resource] is not { } state || reported == Score.MinusInfinity) return reported;
         var present = situation.KeepersOf(resource);
         if (!present.Contains(node)) return Score.MinusInfinity;
         if (situation.Table[node, resource].State is not ResourceState.Started and var role)

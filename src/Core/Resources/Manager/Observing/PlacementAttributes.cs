@@ -11,7 +11,7 @@ namespace Ocf.Resources;
 /// <param name="former">
 /// The instance for the previous configuration in this incarnation; null if there was none.
 /// </param>
-internal sealed class WhatIsSaid(ClusterConfiguration configuration, WhatIsSaid? former = null)
+internal sealed class PlacementAttributes(ClusterConfiguration configuration, PlacementAttributes? former = null)
 {
     public PromotionScores Scores { get; } = new(configuration);
 
