@@ -13,7 +13,7 @@ internal sealed class GroupClients
     private readonly ComponentContext _node;
     private readonly GroupTable _table;
     private readonly OwnItems _own;
-    private readonly SeatList _seats = new();
+    private readonly SubscriptionList _subscriptions = new();
     private readonly LongMessages _long;
     private readonly StateTransfers _states;
     private readonly Introductions _introductions;
@@ -31,49 +31,49 @@ internal sealed class GroupClients
         _node = node;
         _table = table;
         _own = own;
-        Quorum = new QuorumRules(table, _seats);
-        News = new SeatNews(_seats, Quorum);
-        _long = new LongMessages(_seats);
-        _states = new StateTransfers(table, _seats, own, _long);
+        Quorum = new QuorumRules(table, _subscriptions);
+        News = new DeliveryBuffer(_subscriptions, Quorum);
+        _long = new LongMessages(_subscriptions);
+        _states = new StateTransfers(table, _subscriptions, own, _long);
         _introductions = new Introductions(table, own, _long);
-        Speakers = new GroupSenders(table, _seats, own, Quorum);
-        _members = new MemberChanges(table, _seats, own, _long, _states, Quorum, Speakers);
+        Speakers = new GroupSenders(table, _subscriptions, own, Quorum);
+        _members = new MemberChanges(table, _subscriptions, own, _long, _states, Quorum, Speakers);
     }
 
     public GroupSenders Speakers { get; }
 
-    public int Count => _seats.Count;
+    public int Count => _subscriptions.Count;
 
     public QuorumRules Quorum { get; }
 
-    public SeatNews News { get; }
+    public DeliveryBuffer News { get; }
 
     /// <param name="view">
     /// Null between two views. A listener then receives the member list when the next view begins.
     /// </param>
     public void Join(JoinGroup asked, View? view, Effects effects)
     {
-        Invariant.That(_seats.Find(asked.Call) is null);
+        Invariant.That(_subscriptions.Find(asked.Call) is null);
         if (GroupRequestRules.Resolve(asked, _node.Configuration) is not { } join)
         {
             effects.Answer(asked.Call, new SaidInGroup(GroupOutcome.Invalid));
             return;
         }
 
-        var seat = new GroupSeat(join.Call, _own.NextCall(), join, _node);
-        _seats.Add(seat);
-        if (join.IsMember) _own.Add(seat.Joins(GroupItemKind.Joined));
-        else if (view is not null) seat.ReportAll(view, _table.MembersOf(join.Group), effects);
+        var subscription = new GroupSubscription(join.Call, _own.NextCall(), join, _node);
+        _subscriptions.Add(subscription);
+        if (join.IsMember) _own.Add(subscription.Joins(GroupItemKind.Joined));
+        else if (view is not null) subscription.ReportAll(view, _table.MembersOf(join.Group), effects);
     }
 
     /// <summary>A client wants no more answers, or has died.</summary>
     public void End(CallEnded ended)
     {
-        if (_seats.Find(ended.Call) is not { } seat) return;
-        _seats.Remove(seat);
+        if (_subscriptions.Find(ended.Call) is not { } subscription) return;
+        _subscriptions.Remove(subscription);
         var kind = ended.HasDied ? GroupItemKind.Died : GroupItemKind.Left;
-        if (seat.IsMember || seat.IsWithinMessage)
-            _own.Add(new GroupItem(kind, seat.Group, seat.Id, Number: 0, Content: default));
+        if (subscription.IsMember || subscription.IsWithinMessage)
+            _own.Add(new GroupItem(kind, subscription.Group, subscription.Id, Number: 0, Content: default));
     }
 
     /// <summary>Prepares for the delivery of the view's remaining items.</summary>
@@ -92,7 +92,7 @@ internal sealed class GroupClients
         _view = view.Id.Packed;
         _begun = view;
         _ends = null;
-        foreach (var seat in _seats.All) seat.ReportView(view, effects);
+        foreach (var subscription in _subscriptions.All) subscription.ReportView(view, effects);
         _own.EndView(effects);
         _introductions.Begin(view.Nodes, together);
         foreach (var (group, from) in _long.Unfinished.ToArray())
@@ -102,10 +102,10 @@ internal sealed class GroupClients
             _members.ReportGone(group, [.. gone.Select(id => new MemberGone(id, GoneReason.NodeGone))], _view, effects);
         if (_introductions.HaveEnded()) Unite(effects);
         Quorum.Renew(_view, place: 0, effects);
-        foreach (var seat in _seats.All)
-            if (seat is { IsMember: false, IsIn: false }) seat.ReportAll(view, _table.MembersOf(seat.Group), effects);
+        foreach (var subscription in _subscriptions.All)
+            if (subscription is { IsMember: false, IsIn: false }) subscription.ReportAll(view, _table.MembersOf(subscription.Group), effects);
             // Ask again, because members that were not asked before may admit the client.
-            else if (seat.Deciders is not null && together != view.Nodes) _members.AskAgain(seat);
+            else if (subscription.Deciders is not null && together != view.Nodes) _members.AskAgain(subscription);
     }
 
     /// <summary>Delivers the next item of the total order.</summary>
@@ -154,7 +154,7 @@ internal sealed class GroupClients
     {
         if (_ends is null) return;
         Invariant.That(_ends.View == _view);
-        foreach (var seat in _seats.Of(group)) seat.ReportEnds(_ends, effects);
+        foreach (var subscription in _subscriptions.Of(group)) subscription.ReportEnds(_ends, effects);
     }
 
     /// <summary>Dispatches a delivered item by its kind, and notifies the clients that it concerns.</summary>
@@ -175,8 +175,8 @@ internal sealed class GroupClients
             case GroupItemKind.Changed:
                 var changed = _table.Change(item.Group, item.From, member => member with { Text = item.Content });
                 if (changed is null) break;
-                foreach (var seat in _seats.Of(item.Group))
-                    seat.ReportJoined(_view, item.From, changed, wasThere: true, effects);
+                foreach (var subscription in _subscriptions.Of(item.Group))
+                    subscription.ReportJoined(_view, item.From, changed, wasThere: true, effects);
                 break;
             case GroupItemKind.Allowed or GroupItemKind.Refused:
                 _members.OnAnswered(item, effects);

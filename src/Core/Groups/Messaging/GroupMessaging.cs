@@ -17,7 +17,7 @@ namespace Ocf.Groups;
 /// This folder implements process groups on a total order of messages. <c>Sequencer</c> and <c>Turns</c> make the order
 /// within a view, <c>ItemStream</c> buffers it, and <c>OrderChange</c> flushes it between views. <c>GroupTable</c>
 /// derives the members of each group from that order. <c>GroupClients</c> connects the local clients, each through a
-/// <c>GroupSeat</c>.
+/// <c>GroupSubscription</c>.
 /// </para>
 /// </remarks>
 public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog

@@ -5,7 +5,7 @@ namespace Ocf.Groups;
 /// <summary>
 /// Tracks the multi-part messages that have begun in the total order and not yet ended (paper 4.3.3).
 /// </summary>
-internal sealed class LongMessages(SeatList seats)
+internal sealed class LongMessages(SubscriptionList subscriptions)
 {
     private readonly List<(string Group, ProgramCall From)> _unfinished = [];
 
@@ -50,7 +50,7 @@ internal sealed class LongMessages(SeatList seats)
     public bool Abandon(string group, ProgramCall from, Effects effects)
     {
         if (!End(group, from)) return false;
-        foreach (var seat in seats.Of(group)) seat.Send(new MessageAbandoned(from), effects);
+        foreach (var subscription in subscriptions.Of(group)) subscription.Send(new MessageAbandoned(from), effects);
         Invariant.That(!_unfinished.Contains((group, from)));
         return true;
     }
@@ -69,7 +69,7 @@ internal sealed class LongMessages(SeatList seats)
         _torn.Remove((group, from));
         _divided.Remove((group, from));
         Invariant.That(Math.Max(_torn.Count, _divided.Count) <= _unfinished.Count);
-        foreach (var seat in seats.Of(group)) seat.Missed.Remove(from);
+        foreach (var subscription in subscriptions.Of(group)) subscription.Missed.Remove(from);
         return true;
     }
 }

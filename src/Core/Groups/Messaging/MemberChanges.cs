@@ -8,12 +8,12 @@ namespace Ocf.Groups;
 /// clients on this node.
 /// </summary>
 internal sealed class MemberChanges(
-    GroupTable table, SeatList seats, OwnItems own, LongMessages messages, StateTransfers states, QuorumRules quorum,
+    GroupTable table, SubscriptionList subscriptions, OwnItems own, LongMessages messages, StateTransfers states, QuorumRules quorum,
     GroupSenders speakers)
 {
     public void OnJoined(GroupItem item, View view, Effects effects)
     {
-        var mine = seats.Find(item.Group, item.From);
+        var mine = subscriptions.Find(item.Group, item.From);
         Invariant.That(view.Contains(item.From.Node) && mine is not { IsMember: false });
         if (item.Kind != GroupItemKind.Present && table.RulesOf(item.Group) is { } rules)
         {
@@ -26,7 +26,7 @@ internal sealed class MemberChanges(
             if (rules.AsksMembers && item.Kind == GroupItemKind.Joined)
             {
                 if (mine is { IsIn: false }) mine.Deciders = [.. table.MembersOf(item.Group).Keys];
-                foreach (var seat in seats.Of(item.Group)) seat.ReportAsked(item, effects);
+                foreach (var subscription in subscriptions.Of(item.Group)) subscription.ReportAsked(item, effects);
                 return;
             }
 
@@ -46,9 +46,9 @@ internal sealed class MemberChanges(
         var member = new MemberEntry(item.Content, item.Rules, state, item.To, item.About, item.Process);
         if (!table.Add(item.Group, item.From, member)) return;
         effects.Raise(new GroupSizeChanged(item.Group, table.MembersOf(item.Group).Count));
-        foreach (var seat in seats.Of(item.Group))
-            if (seat != mine || seat.IsIn)
-                seat.ReportJoined(view.Id.Packed, item.From, member, item.Kind == GroupItemKind.Present, effects);
+        foreach (var subscription in subscriptions.Of(item.Group))
+            if (subscription != mine || subscription.IsIn)
+                subscription.ReportJoined(view.Id.Packed, item.From, member, item.Kind == GroupItemKind.Present, effects);
         if (mine is not { IsIn: false }) return;
         mine.IsAllowed = false;
         mine.ReportAll(view, table.MembersOf(item.Group), effects);
@@ -61,13 +61,13 @@ internal sealed class MemberChanges(
     /// <summary>A member has decided about a client that wants to join.</summary>
     public void OnAnswered(GroupItem item, Effects effects)
     {
-        if (seats.Find(item.Group, item.To) is not { Deciders: not null } seat) return;
-        Invariant.That(seat is { IsMember: true, IsIn: false });
+        if (subscriptions.Find(item.Group, item.To) is not { Deciders: not null } subscription) return;
+        Invariant.That(subscription is { IsMember: true, IsIn: false });
         // Only the first answer counts, because a later refusal would leave a member without a client.
-        seat.Deciders = null;
-        seat.IsAllowed = item.Kind == GroupItemKind.Allowed;
-        if (item.Kind == GroupItemKind.Refused) Refuse(seat, GroupOutcome.Refused, effects);
-        else own.Add(seat.Joins(GroupItemKind.Admitted));
+        subscription.Deciders = null;
+        subscription.IsAllowed = item.Kind == GroupItemKind.Allowed;
+        if (item.Kind == GroupItemKind.Refused) Refuse(subscription, GroupOutcome.Refused, effects);
+        else own.Add(subscription.Joins(GroupItemKind.Admitted));
     }
 
     public void OnGone(GroupItem item, ulong view, Effects effects)
@@ -83,7 +83,7 @@ internal sealed class MemberChanges(
         if (messages.Abandon(item.Group, gone, effects)) states.Ask(item.Group);
         if (item.Kind == GroupItemKind.Abandoned || !table.Remove(item.Group, gone)) return;
         ReportGone(item.Group, [new MemberGone(gone, reason)], view, effects);
-        if (seats.Find(item.Group, gone) is { } expelled) Refuse(expelled, GroupOutcome.Expelled, effects);
+        if (subscriptions.Find(item.Group, gone) is { } expelled) Refuse(expelled, GroupOutcome.Expelled, effects);
     }
 
     /// <summary>
@@ -95,7 +95,7 @@ internal sealed class MemberChanges(
         foreach (var member in gone)
         {
             messages.Abandon(group, member, effects);
-            if (seats.Find(group, member) is { } seat) Refuse(seat, GroupOutcome.OtherRules, effects);
+            if (subscriptions.Find(group, member) is { } subscription) Refuse(subscription, GroupOutcome.OtherRules, effects);
         }
 
         // Clients that were let in ask again, because the member that has decided may be gone.
@@ -103,9 +103,9 @@ internal sealed class MemberChanges(
         own.Drop(
             item => item.Group == group && (putOut.Contains(item.From) || item.Kind == GroupItemKind.Admitted),
             effects);
-        foreach (var seat in seats.Of(group))
-            if (seat.IsAllowed)
-                AskAgain(seat);
+        foreach (var subscription in subscriptions.Of(group))
+            if (subscription.IsAllowed)
+                AskAgain(subscription);
         MemberGone[] expelled = [.. gone.Select(member => new MemberGone(member, GoneReason.Expelled))];
         if (expelled.Length > 0) ReportGone(group, expelled, view, effects);
     }
@@ -114,34 +114,34 @@ internal sealed class MemberChanges(
     {
         Invariant.That(gone.Length > 0 && !table.MembersOf(group).ContainsKey(gone[0].Id));
         foreach (var part in gone.Chunk(GroupChanged.MaxMembers))
-        foreach (var seat in seats.Of(group))
-            seat.Send(new GroupChanged(view, Joined: [], part), effects);
+        foreach (var subscription in subscriptions.Of(group))
+            subscription.Send(new GroupChanged(view, Joined: [], part), effects);
         effects.Raise(new GroupSizeChanged(group, table.MembersOf(group).Count));
         states.Ask(group);
         // No member that was asked is left to let the client in.
-        foreach (var seat in seats.Of(group))
-            if (seat.Deciders?.Any(table.MembersOf(group).ContainsKey) == false)
-                AskAgain(seat);
+        foreach (var subscription in subscriptions.Of(group))
+            if (subscription.Deciders?.Any(table.MembersOf(group).ContainsKey) == false)
+                AskAgain(subscription);
     }
 
     /// <summary>
     /// Repeats a client's request to join. Answers are ignored until the request is ordered, so that a client has only
     /// one request in flight.
     /// </summary>
-    public void AskAgain(GroupSeat seat)
+    public void AskAgain(GroupSubscription subscription)
     {
-        Invariant.That(seat is { IsMember: true, IsIn: false });
-        seat.Deciders = null;
-        seat.IsAllowed = false;
-        own.Add(seat.Joins(GroupItemKind.Joined));
+        Invariant.That(subscription is { IsMember: true, IsIn: false });
+        subscription.Deciders = null;
+        subscription.IsAllowed = false;
+        own.Add(subscription.Joins(GroupItemKind.Joined));
     }
 
     /// <summary>Refuses a client's join, or removes the client from its group, and ends its call.</summary>
-    private void Refuse(GroupSeat seat, GroupOutcome why, Effects effects)
+    private void Refuse(GroupSubscription subscription, GroupOutcome why, Effects effects)
     {
-        Invariant.That(seats.Find(seat.Call) == seat);
-        speakers.Abandon(seat, refusal: null);
-        seat.ReportRemoval(why, effects);
-        seats.Remove(seat);
+        Invariant.That(subscriptions.Find(subscription.Call) == subscription);
+        speakers.Abandon(subscription, refusal: null);
+        subscription.ReportRemoval(why, effects);
+        subscriptions.Remove(subscription);
     }
 }

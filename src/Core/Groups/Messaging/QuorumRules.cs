@@ -6,7 +6,7 @@ namespace Ocf.Groups;
 /// Tracks which nodes have members of each group, and whether the group has quorum on this node (paper 4.3.2). It
 /// raises each change of the nodes, and passes the resulting decision on to the clients.
 /// </summary>
-internal sealed class QuorumRules(GroupTable table, SeatList seats)
+internal sealed class QuorumRules(GroupTable table, SubscriptionList subscriptions)
 {
     /// <summary>
     /// The most groups with dynamic voting. Each writes a record and sends two messages in every new view, and a node
@@ -84,6 +84,6 @@ internal sealed class QuorumRules(GroupTable table, SeatList seats)
     private void Report(string group, bool isQuorate, Effects effects)
     {
         Invariant.That(isQuorate == (IsQuorate(group) == true));
-        foreach (var seat in seats.Of(group)) seat.Send(new GroupQuorumTold(isQuorate), effects);
+        foreach (var subscription in subscriptions.Of(group)) subscription.Send(new GroupQuorumTold(isQuorate), effects);
     }
 }

@@ -11,15 +11,15 @@ namespace Ocf.Groups;
 /// A long message spans several positions. A client that joins in the middle of one asks only after that message has
 /// ended, so that the state includes what the client has missed.
 /// </remarks>
-internal sealed class StateTransfers(GroupTable table, SeatList seats, OwnItems own, LongMessages messages)
+internal sealed class StateTransfers(GroupTable table, SubscriptionList subscriptions, OwnItems own, LongMessages messages)
 {
-    public void OnJoined(GroupSeat seat)
+    public void OnJoined(GroupSubscription subscription)
     {
-        Invariant.That(seat is { IsIn: true, IsMember: true, Asked: null });
+        Invariant.That(subscription is { IsIn: true, IsMember: true, Asked: null });
         foreach (var (group, from) in messages.Unfinished)
-            if (group == seat.Group)
-                seat.Missed.Add(from);
-        Ask(seat.Group);
+            if (group == subscription.Group)
+                subscription.Missed.Add(from);
+        Ask(subscription.Group);
     }
 
     /// <summary>
@@ -28,16 +28,16 @@ internal sealed class StateTransfers(GroupTable table, SeatList seats, OwnItems 
     public void Ask(string group)
     {
         var members = table.MembersOf(group);
-        foreach (var seat in seats.Of(group))
+        foreach (var subscription in subscriptions.Of(group))
         {
-            if (!members.TryGetValue(seat.Id, out var member) || member.State != MemberState.Wanted) continue;
-            if (seat.Missed.Count > 0 || messages.IsDivided(group)) continue;
-            if (seat.Asked is { } asked && (asked == default || members.ContainsKey(asked))) continue;
+            if (!members.TryGetValue(subscription.Id, out var member) || member.State != MemberState.Wanted) continue;
+            if (subscription.Missed.Count > 0 || messages.IsDivided(group)) continue;
+            if (subscription.Asked is { } asked && (asked == default || members.ContainsKey(asked))) continue;
             var keeper = table.KeeperOf(group) ?? default;
-            Invariant.That(keeper != seat.Id);
-            seat.Asked = keeper;
+            Invariant.That(keeper != subscription.Id);
+            subscription.Asked = keeper;
             var kind = keeper == default ? GroupItemKind.StateLost : GroupItemKind.StateWanted;
-            own.Add(new GroupItem(kind, group, seat.Id, Number: 0, Content: default, To: keeper));
+            own.Add(new GroupItem(kind, group, subscription.Id, Number: 0, Content: default, To: keeper));
         }
     }
 
@@ -47,7 +47,7 @@ internal sealed class StateTransfers(GroupTable table, SeatList seats, OwnItems 
         var members = table.MembersOf(item.Group);
         // Around a partition several requests can be under way, and an earlier one may have been answered.
         if (members.GetValueOrDefault(item.From)?.State != MemberState.Wanted) return;
-        var joiner = seats.Find(item.Group, item.From);
+        var joiner = subscriptions.Find(item.Group, item.From);
         if (!members.ContainsKey(item.To) || messages.IsDivided(item.Group))
         {
             AskAgain(joiner, item.To);
@@ -56,7 +56,7 @@ internal sealed class StateTransfers(GroupTable table, SeatList seats, OwnItems 
 
         table.Change(item.Group, item.From, member => member with { Donor = item.To, Request = item.Number });
         joiner?.Send(new GroupStateTold(GroupStateStep.Begins, item.To, Content: default), effects);
-        var donor = seats.Find(item.Group, item.To);
+        var donor = subscriptions.Find(item.Group, item.To);
         Invariant.That(donor is null or { IsIn: true }); // Otherwise the donor would miss the request.
         donor?.Send(new GroupStateTold(GroupStateStep.Wanted, item.From, Content: default, item.Number), effects);
     }
@@ -71,13 +71,13 @@ internal sealed class StateTransfers(GroupTable table, SeatList seats, OwnItems 
         if (member.State != MemberState.Wanted || (member.Donor, member.Request) != (item.From, item.About)) return;
         if (!item.IsPart) SetKept(item.Group, item.To);
         var step = item.IsPart ? GroupStateStep.Part : GroupStateStep.Ends;
-        seats.Find(item.Group, item.To)?.Send(new GroupStateTold(step, item.From, item.Content), effects);
+        subscriptions.Find(item.Group, item.To)?.Send(new GroupStateTold(step, item.From, item.Content), effects);
     }
 
     public void OnLost(GroupItem item, Effects effects)
     {
         Invariant.That(item.Kind == GroupItemKind.StateLost && item.To == default);
-        var joiner = seats.Find(item.Group, item.From);
+        var joiner = subscriptions.Find(item.Group, item.From);
         if (table.KeeperOf(item.Group) is not null)
         {
             AskAgain(joiner, asked: default);
@@ -95,7 +95,7 @@ internal sealed class StateTransfers(GroupTable table, SeatList seats, OwnItems 
     /// Repeats a failed request, unless the new member has already asked another donor, because two states would then
     /// mix.
     /// </summary>
-    private void AskAgain(GroupSeat? joiner, ProgramCall asked)
+    private void AskAgain(GroupSubscription? joiner, ProgramCall asked)
     {
         if (joiner is null || joiner.Asked != asked) return;
         Invariant.That(joiner.IsMember);

@@ -15,10 +15,10 @@ public sealed class StateTransfersTests
 
     public StateTransfersTests()
     {
-        var (table, seats) = (new GroupTable(), new SeatList());
+        var (table, seats) = (new GroupTable(), new SubscriptionList());
         table.Add("g", Donor, new MemberEntry(default, default, MemberState.Kept));
         table.Add("g", Joiner, new MemberEntry(default, default, MemberState.Wanted));
-        var seat = new GroupSeat(
+        var seat = new GroupSubscription(
             StateClients.NextCall(), Joiner, new JoinGroup("g", "", true),
             new ComponentContext(Joiner.Node, TestConfiguration.Of(2, new())));
         var view = new Ocf.Nodes.View(new(1, Joiner.Node), [new(Joiner.Node, 1, 1)], [1, 1]);

@@ -9,7 +9,7 @@ namespace Ocf.Groups;
 /// The subscription of one local client to one process group, as a member, a listener or a client waiting to join. It
 /// buffers and sends the answers to that client.
 /// </summary>
-internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join, ComponentContext node)
+internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGroup join, ComponentContext node)
 {
     /// <summary>The size at which an answer is full, in bytes.</summary>
     private const int MaxAnswer = 256 << 10;

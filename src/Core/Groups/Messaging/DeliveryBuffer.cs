@@ -8,10 +8,10 @@ namespace Ocf.Groups;
 /// nodes is decided only after that step. So answers for groups with quorum wait for the decision, and a loss of quorum
 /// is reported before the messages.
 /// </remarks>
-internal sealed class SeatNews(SeatList seats, QuorumRules quorum)
+internal sealed class DeliveryBuffer(SubscriptionList subscriptions, QuorumRules quorum)
 {
-    private readonly List<GroupSeat> _hearing = [];
-    private readonly List<GroupSeat> _held = [];
+    private readonly List<GroupSubscription> _hearing = [];
+    private readonly List<GroupSubscription> _held = [];
 
     public bool IsAllDelivered => _hearing.Count == 0;
 
@@ -19,15 +19,15 @@ internal sealed class SeatNews(SeatList seats, QuorumRules quorum)
     public void Receive(string group, MessageTold message, ProgramCall? only)
     {
         Invariant.That((only is null) == (message.About == 0));
-        foreach (var seat in seats.Of(group))
-            if ((only is null || seat.Id == only) && seat.Receive(message))
-                _hearing.Add(seat);
+        foreach (var subscription in subscriptions.Of(group))
+            if ((only is null || subscription.Id == only) && subscription.Receive(message))
+                _hearing.Add(subscription);
     }
 
     /// <summary>Sends each client its buffered messages as one batch.</summary>
     public void DeliverReceived(Effects effects)
     {
-        foreach (var seat in _hearing) seat.DeliverReceived(effects);
+        foreach (var subscription in _hearing) subscription.DeliverReceived(effects);
         _hearing.Clear();
     }
 
@@ -35,16 +35,16 @@ internal sealed class SeatNews(SeatList seats, QuorumRules quorum)
     public void Hold()
     {
         Invariant.That(IsAllDelivered);
-        foreach (var seat in seats.All)
-            if (quorum.IsQuorate(seat.Group) == true && seat.TryHold())
-                _held.Add(seat);
+        foreach (var subscription in subscriptions.All)
+            if (quorum.IsQuorate(subscription.Group) == true && subscription.TryHold())
+                _held.Add(subscription);
     }
 
     /// <summary>Sends the held answers, once all pending quorum decisions have arrived.</summary>
     public void Release(Effects effects)
     {
         Invariant.That(IsAllDelivered); // Otherwise a message would overtake the loss of quorum.
-        foreach (var seat in _held) seat.Release(quorum.IsQuorate(seat.Group) == true, effects);
+        foreach (var subscription in _held) subscription.Release(quorum.IsQuorate(subscription.Group) == true, effects);
         _held.Clear();
     }
 }
