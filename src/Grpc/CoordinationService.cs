@@ -117,12 +117,12 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
         ServeAsync(context, CallKind.Change, async (cluster, stop) =>
         {
             var topic = cluster.Topic(Required(request.Topic, "topic"));
-            var news = new NewEvent(request.Text)
+            var newEvent = new NewEvent(request.Text)
             {
                 Subject = request.Subject, Priority = RankOf(request.Priority), Publisher = CallerOf(context).Name,
             };
-            if (request.HasData) news = news with { Bytes = request.Data.Memory };
-            return new Receipt { Number = await topic.PublishAsync(news, stop) };
+            if (request.HasData) newEvent = newEvent with { Bytes = request.Data.Memory };
+            return new Receipt { Number = await topic.PublishAsync(newEvent, stop) };
         });
 
     public override Task Subscribe(

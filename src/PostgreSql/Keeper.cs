@@ -15,7 +15,7 @@ internal sealed class Keeper : IDisposable
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250), OpenTime = TimeSpan.FromSeconds(1);
 
-    private readonly AutoResetEvent _news = new(false);
+    private readonly AutoResetEvent _wakeUp = new(false);
     private readonly Stopwatch _sinceReport = Stopwatch.StartNew(), _sinceStep = Stopwatch.StartNew();
     private readonly ServerPaths _paths;
     private readonly NodeId _self;
@@ -84,7 +84,7 @@ internal sealed class Keeper : IDisposable
 
     private static bool IsIoError(Exception fault) => fault is IOException or UnauthorizedAccessException;
 
-    private void Wake() => _news.Set();
+    private void Wake() => _wakeUp.Set();
 
     private void Loop()
     {
@@ -96,7 +96,7 @@ internal sealed class Keeper : IDisposable
             {
                 var pause = RunRound();
                 sinceRound.Restart();
-                _news.WaitOne(pause);
+                _wakeUp.WaitOne(pause);
             }
             catch (Exception fault) when (IsIoError(fault) && sinceRound.Elapsed < ManagedServer.Timeout)
             {
@@ -195,7 +195,7 @@ internal sealed class Keeper : IDisposable
     private bool Publish(CopyInput input)
     {
         if (CopyRules.Report(input) is not { } report) return false;
-        if (!report.IsNewsAfter(input.State?.ReportOf(_self), _sinceReport.Elapsed)) return true;
+        if (!report.DiffersFrom(input.State?.ReportOf(_self), _sinceReport.Elapsed)) return true;
         if (_cluster.TryWrite(DatabaseKeys.Report(_resource, _self), report.ToText())) _sinceReport.Restart();
         return false;
     }

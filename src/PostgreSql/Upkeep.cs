@@ -41,7 +41,7 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     /// </summary>
     public void RunIfDue(LocalCopy local, CopyContext context, ReplicationLogin? login)
     {
-        var isNew = IsDue || _ownership.HasNews || _compared != cluster.Settings
+        var isNew = IsDue || _ownership.HasPendingResult || _compared != cluster.Settings
             || (_last < ServerState.Standby && local.Server > _last);
         // Drop the differences that this copy found as a standby against the primary that it now replaces.
         if (local.Server == ServerState.Primary && Facts is { Differing: [_, ..] })

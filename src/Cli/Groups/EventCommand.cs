@@ -49,14 +49,14 @@ internal static class EventCommand
         var retention = Option<int?>("--retention", "SECONDS", "Drop the event after this time");
         return ClientCommand.Create("publish", "Add an event to a topic", [topic, text], (parsed, cluster, stop) =>
         {
-            var news = new NewEvent(parsed.GetRequiredValue(text))
+            var newEvent = new NewEvent(parsed.GetRequiredValue(text))
             {
                 Subject = parsed.GetValue(subject) ?? "",
                 Priority = parsed.GetValue(priority) ?? Topics.LowestPriority,
                 Retention = parsed.GetValue(retention) is { } seconds ? TimeSpan.FromSeconds(seconds) : null,
                 Publisher = Environment.UserName,
             };
-            return cluster.Topic(parsed.GetRequiredValue(topic)).PublishAsync(news, stop);
+            return cluster.Topic(parsed.GetRequiredValue(topic)).PublishAsync(newEvent, stop);
         }).With(subject, priority, retention);
     }
 

@@ -23,7 +23,7 @@ internal sealed class ServiceSession : IAsyncDisposable
     private readonly Connection _connection;
     private readonly ConcurrentDictionary<ulong, Channel<Message>> _open = new();
     private readonly ConcurrentDictionary<ulong, bool> _optional = new();
-    private readonly Channel<Message> _news;
+    private readonly Channel<Message> _joinAnswers;
     private readonly SemaphoreSlim _turn = new(1);
     private readonly Task _receiving;
     private volatile Message? _end;
@@ -34,7 +34,7 @@ internal sealed class ServiceSession : IAsyncDisposable
     {
         _connection = connection;
         First = first;
-        _news = Open(JoinCall);
+        _joinAnswers = Open(JoinCall);
         _receiving = ReceiveAsync();
     }
 
@@ -67,7 +67,7 @@ internal sealed class ServiceSession : IAsyncDisposable
     }
 
     /// <summary>The next answer to the join.</summary>
-    public Task<Message> NextAsync(CancellationToken stop) => NextAsync(_news, stop);
+    public Task<Message> NextAsync(CancellationToken stop) => NextAsync(_joinAnswers, stop);
 
     /// <summary>
     /// Sends a request and waits for its last answer. Cancels the call at the node if the wait ends earlier.
@@ -189,6 +189,6 @@ internal sealed class ServiceSession : IAsyncDisposable
         }
 
         _end ??= new ProgramRefused(RefusalReason.Lost, _connection.WhyUnanswered);
-        foreach (var answers in _open.Values.Append(_news)) answers.Writer.TryComplete();
+        foreach (var answers in _open.Values.Append(_joinAnswers)) answers.Writer.TryComplete();
     }
 }

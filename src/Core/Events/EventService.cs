@@ -15,7 +15,7 @@ namespace Ocf.Events;
 /// <para>
 /// This folder implements topics of events on the replicated state. <c>EventService</c> serves the clients,
 /// <c>TopicProcedure</c> and <c>TopicLog</c> store the events, and <c>TopicReaders</c> delivers them on each node.
-/// <c>ClusterTopic</c> lists the cluster's own topics, to which <c>CoordinatorNews</c> and <c>StateChronicle</c>
+/// <c>ClusterTopic</c> lists the cluster's own topics, to which <c>CoordinatorAnnouncer</c> and <c>StateChronicle</c>
 /// publish.
 /// </para>
 /// </remarks>
@@ -27,19 +27,19 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     /// <summary>The longest wait for the end of a retention, in seconds. The timer is then set anew.</summary>
     private const int MaxWait = 3600;
 
-    private readonly NodeNews _nodes = new(node);
+    private readonly NodeAnnouncements _nodes = new(node);
 
     // Null until the cluster has a topic, or a client asks for one.
     private TopicReaders? _readers;
 
     // Null until one of the topics that the coordinator publishes to is open.
-    private CoordinatorNews? _common;
+    private CoordinatorAnnouncer? _common;
 
     // Null until this node has a line for the topic of the nodes.
-    private NewsQueue? _own;
+    private AnnouncementQueue? _own;
 
     // Null until an operator gives a command on this node.
-    private NewsQueue? _audit;
+    private AnnouncementQueue? _audit;
 
     // The date at which the clock of this node was zero, and the present one, in seconds since 1970.
     private long _epoch;
@@ -88,10 +88,10 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
             case MirroredEntriesChanged changed:
                 OnChanged(changed, effects);
                 break;
-            case ComponentCommandDone { Purpose: CoordinatorNews common } done:
+            case ComponentCommandDone { Purpose: CoordinatorAnnouncer common } done:
                 common.OnDone(done.Result.Outcome, _view);
                 break;
-            case ComponentCommandDone { Purpose: NewsQueue own }:
+            case ComponentCommandDone { Purpose: AnnouncementQueue own }:
                 own.OnDone(effects);
                 break;
             case PeerJudged judged:
@@ -176,7 +176,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
         var isOpen = IsOpen(Topics.Nodes);
         if (wasOpen != isOpen) effects.Raise(new NodeNewsWanted(isOpen));
         if (!isOpen) _own?.Clear();
-        if (_common is null && CoordinatorNews.IsWanted(Readers)) _common = new(node, Readers, _nodes);
+        if (_common is null && CoordinatorAnnouncer.IsWanted(Readers)) _common = new(node, Readers, _nodes);
         if (_common is null) return;
         foreach (var entry in changed.Written) _common.OnWritten(entry);
     }
@@ -224,10 +224,10 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     private void Publish(Event happened, Effects effects)
     {
         if (happened is CommandAudited command) Audit(command, effects);
-        if (NewsOf(happened) is not { } news) return;
-        Invariant.That(IsOpen(news.Topic)); // Otherwise the event would open the topic.
-        if (news.Topic == Topics.Nodes) (_own ??= new()).Add(news.ToCommand(_now), effects);
-        else effects.Raise(new ProgramCommand(news.ToCommand(_now)));
+        if (AnnouncementOf(happened) is not { } announcement) return;
+        Invariant.That(IsOpen(announcement.Topic)); // Otherwise the event would open the topic.
+        if (announcement.Topic == Topics.Nodes) (_own ??= new()).Add(announcement.ToCommand(_now), effects);
+        else effects.Raise(new ProgramCommand(announcement.ToCommand(_now)));
     }
 
     /// <summary>
@@ -248,9 +248,9 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     /// Returns the line that this node publishes about itself for an event. Null if there is none, or its topic is not
     /// open.
     /// </summary>
-    private Announcement? NewsOf(Event happened) => happened switch
+    private Announcement? AnnouncementOf(Event happened) => happened switch
     {
-        TopicNews news when IsOpen(news.TopicName) => news.Announce(node),
+        TopicNews update when IsOpen(update.TopicName) => update.Announce(node),
         LeaveBegun when IsOpen(Topics.Nodes) => Announcement.OfPart(node, "daemon", name: "", "leaving"),
         GroupQuorumDecided(var group, var isQuorate, _) when IsOpen(Topics.Nodes) =>
             Announcement.OfPart(node, "group", group, isQuorate ? "quorate" : "inquorate"),

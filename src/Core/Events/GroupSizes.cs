@@ -21,13 +21,13 @@ internal sealed class GroupSizes
 
     public void Clear() => _sizes.Clear();
 
-    public void OnChanged(Announcement news)
+    public void OnChanged(Announcement announcement)
     {
-        Invariant.That(news.Topic == Topics.Groups);
+        Invariant.That(announcement.Topic == Topics.Groups);
         if (++_changes % Topics.MaxEvents == 0) ForgetPublished();
-        var key = Announcement.KeyOf(news.Text);
+        var key = Announcement.KeyOf(announcement.Text);
         if (_sizes.TryGetValue(key, out var known) || _sizes.Count < MaxGroups)
-            _sizes[key] = new Size(news, _changes, known?.Published);
+            _sizes[key] = new Size(announcement, _changes, known?.Published);
     }
 
     public void OnPublished(string line)
@@ -42,20 +42,20 @@ internal sealed class GroupSizes
     /// <param name="lines">By their keys: the last lines that the topic still has.</param>
     public IEnumerable<Announcement> Unpublished(SortedDictionary<string, string> lines) =>
         from each in _sizes
-        where (each.Value.Published ?? lines.GetValueOrDefault(each.Key)) != each.Value.News.Text
+        where (each.Value.Published ?? lines.GetValueOrDefault(each.Key)) != each.Value.Announcement.Text
         orderby each.Value.Change
-        select each.Value.News;
+        select each.Value.Announcement;
 
     private void ForgetPublished()
     {
-        foreach (var (key, (news, change, published)) in _sizes.ToArray())
+        foreach (var (key, (announcement, change, published)) in _sizes.ToArray())
         {
             Invariant.That(change < _changes);
-            if (published == news.Text && _changes - change > Kept) _sizes.Remove(key);
+            if (published == announcement.Text && _changes - change > Kept) _sizes.Remove(key);
         }
     }
 
     /// <param name="Change">The sequence number of the change, counted over all groups.</param>
     /// <param name="Published">Null if this node has seen no line about the group since the entry was made.</param>
-    private sealed record Size(Announcement News, long Change, string? Published);
+    private sealed record Size(Announcement Announcement, long Change, string? Published);
 }

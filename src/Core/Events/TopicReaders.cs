@@ -59,10 +59,10 @@ internal sealed class TopicReaders(ComponentContext context)
         for (var i = 0; i < changed.Removed.Count; i++) Copy(changed.Removed[i], isThere: false);
         if (changed.Audited.Count > 0) Copy(changed.Audited);
         if (_waiting.Count == 0) return;
-        var woken = _waiting.FindAll(HasNews);
-        _waiting.RemoveAll(HasNews);
+        var woken = _waiting.FindAll(HasUpdates);
+        _waiting.RemoveAll(HasUpdates);
         foreach (var reader in woken) Read(reader, effects);
-        Invariant.That(!_waiting.Exists(HasNews));
+        Invariant.That(!_waiting.Exists(HasUpdates));
     }
 
     /// <summary>How an event sorts among those of all topics. Only the events of one command share an id.</summary>
@@ -76,32 +76,32 @@ internal sealed class TopicReaders(ComponentContext context)
     private void Read(Reader reader, Effects effects)
     {
         var passed = reader.Passed;
-        var news = new List<(string Key, EventsTold Told)>();
+        var update = new List<(string Key, EventsTold Told)>();
         for (var i = 0; i < reader.Places.Length; i++)
         {
             var (key, place) = reader.Places[i];
             if (_topics.GetValueOrDefault(key)?.Next(reader.Read, place) is not { } next) continue;
             Invariant.That(next.Last >= place.After);
-            if (next is { Lost: > 0 } or { Events.Count: > 0 }) news.Add((key, next with { Place = i }));
+            if (next is { Lost: > 0 } or { Events.Count: > 0 }) update.Add((key, next with { Place = i }));
             else reader.Places[i].Place = place with { After = next.Last };
         }
 
-        if (news.Count == 0) _waiting.Add(reader);
+        if (update.Count == 0) _waiting.Add(reader);
         else effects.Answer(
-            reader.Read.Call, passed ?? news.Find(each => each.Told.Events is []).Told ?? Earliest(news));
+            reader.Read.Call, passed ?? update.Find(each => each.Told.Events is []).Told ?? Earliest(update));
     }
 
-    private static EventsTold Earliest(List<(string Key, EventsTold Told)> news)
+    private static EventsTold Earliest(List<(string Key, EventsTold Told)> update)
     {
-        news.Sort((one, other) => Compare(one.Told.Events[0], one.Key, other.Told.Events[0], other.Key));
-        var (key, response) = news[0];
-        if (news is not [_, var (nextKey, next), ..]) return response;
+        update.Sort((one, other) => Compare(one.Told.Events[0], one.Key, other.Told.Events[0], other.Key));
+        var (key, response) = update[0];
+        if (update is not [_, var (nextKey, next), ..]) return response;
         EventTold[] before = [.. response.Events.TakeWhile(each => Compare(each, key, next.Events[0], nextKey) < 0)];
         Invariant.That(before.Length > 0);
         return response with { Events = before, Last = before[^1].Number };
     }
 
-    private bool HasNews(Reader reader)
+    private bool HasUpdates(Reader reader)
     {
         foreach (var (key, place) in reader.Places)
             if (_topics.GetValueOrDefault(key)?.Last > place.After)

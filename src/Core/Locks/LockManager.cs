@@ -210,11 +210,11 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
 
     private void HandleOwnMessages(Effects effects)
     {
-        while (_term is { } term && _post.TryTakeOwn(out var orders, out var news))
+        while (_term is { } term && _post.TryTakeOwn(out var orders, out var update))
         {
-            Invariant.That(orders.Length + news.Length > 0);
+            Invariant.That(orders.Length + update.Length > 0);
             foreach (var order in orders) term.OnOrder(order, effects);
-            foreach (var each in news) _wishes.OnNews(each, effects);
+            foreach (var each in update) _wishes.OnUpdate(each, effects);
         }
     }
 
@@ -304,7 +304,7 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
             LocksBrought brought => brought.Locks.All(each => LockPlace.MasterOf(each.Name, view) == _self)
                 && brought.Values.All(each => LockPlace.MasterOf(each.Name, view) == _self),
             LocksDecided decided => decided.News.All(
-                news => news.Delegated == "" || LockPlace.MasterOf(news.Delegated, view) == from),
+                update => update.Delegated == "" || LockPlace.MasterOf(update.Delegated, view) == from),
             NameRecalled recalled => LockKey.IsKey(recalled.Name) && LockPlace.MasterOf(recalled.Name, view) == from,
             MasterOpen => _search.HasAsked(from),
             LockReceipt receipt => _post.HasRequested(from, receipt),
@@ -326,24 +326,24 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
     /// </summary>
     private void OnDecided(NodeId from, LocksDecided decided, LockTerm term, Instant now, Effects effects)
     {
-        foreach (var news in decided.News)
+        foreach (var update in decided.News)
         {
-            if (!_wishes.Fits(from, news) || (news.Outcome == LockOutcome.Granted && !term.Fits(news)))
+            if (!_wishes.Fits(from, update) || (update.Outcome == LockOutcome.Granted && !term.Fits(update)))
             {
                 _post.Dispute(from, decided, effects);
                 return;
             }
 
-            OnNews(news, term, now, effects);
+            OnUpdate(update, term, now, effects);
         }
     }
 
-    private void OnNews(in LockNews news, LockTerm term, Instant now, Effects effects)
+    private void OnUpdate(in LockNews update, LockTerm term, Instant now, Effects effects)
     {
-        Invariant.That(news.Delegated == "" || news.Outcome == LockOutcome.Granted);
-        _wishes.OnNews(news, effects);
-        if (news.Outcome == LockOutcome.Granted) term.OnGranted(news, _locks, effects);
-        if (news.Delegated != "") _wishes.Follow(news.Delegated, now, effects);
+        Invariant.That(update.Delegated == "" || update.Outcome == LockOutcome.Granted);
+        _wishes.OnUpdate(update, effects);
+        if (update.Outcome == LockOutcome.Granted) term.OnGranted(update, _locks, effects);
+        if (update.Delegated != "") _wishes.Follow(update.Delegated, now, effects);
     }
 
     private void OnClient(Instant now, Event happened, Effects effects)

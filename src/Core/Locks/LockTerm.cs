@@ -60,11 +60,11 @@ internal sealed class LockTerm(
     public void OnOrder(LockOrder order, Effects effects) => Master.OnOrder(post.Self, order, effects);
 
     /// <summary>Handles another master's grant to this node, which may also delegate the name to it.</summary>
-    public void OnGranted(LockNews news, OwnLocks locks, Effects effects)
+    public void OnGranted(LockNews update, OwnLocks locks, Effects effects)
     {
-        Invariant.That(news.Outcome == LockOutcome.Granted);
-        Master.Follow(news.Token);
-        if (news.Delegated != "") Master.AcceptDelegation(news, locks.Find(news.Number), effects);
+        Invariant.That(update.Outcome == LockOutcome.Granted);
+        Master.Follow(update.Token);
+        if (update.Delegated != "") Master.AcceptDelegation(update, locks.Find(update.Number), effects);
     }
 
     public void Send(Effects effects) => post.Send(view.Id, Master.LastToken, effects);

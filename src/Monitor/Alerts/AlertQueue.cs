@@ -73,8 +73,8 @@ internal sealed class AlertQueue
         await foreach (var entry in observer.FollowAsync(_read.Position, stop))
         {
             var change = entry.Change;
-            var isNews = _cursor.IsNews(entry, time.GetUtcNow());
-            var variables = isNews ? AlertVariables.Of(change, Node, Target) : null;
+            var isNew = _cursor.ShouldReport(entry, time.GetUtcNow());
+            var variables = isNew ? AlertVariables.Of(change, Node, Target) : null;
             if (change.Kind == ChangeKind.ViewInstalled) coordinator = change.Node;
             if (variables is not null && change.Kind == ChangeKind.AttributeChanged)
             {
@@ -87,7 +87,7 @@ internal sealed class AlertQueue
             lock (_gate)
             {
                 _read.Position = entry.Sequence;
-                if (isNews && change.Kind == ChangeKind.Gap) SkipNumber(change);
+                if (isNew && change.Kind == ChangeKind.Gap) SkipNumber(change);
                 if (variables is not null)
                 {
                     _unfinished++;

@@ -34,7 +34,7 @@ internal sealed class FeedCursor
     /// Whether an entry should be reported. A new feed begins with the node's history, which is skipped by its time. If
     /// the clock has been set back before the cursor's start, everything is reported.
     /// </summary>
-    public bool IsNews(FeedEntry entry, DateTimeOffset now) =>
+    public bool ShouldReport(FeedEntry entry, DateTimeOffset now) =>
         entry.Change.At >= _since || now.ToUnixTimeMilliseconds() < _since;
 
     /// <summary>

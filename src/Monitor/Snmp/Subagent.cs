@@ -81,7 +81,7 @@ internal sealed class Subagent
         try
         {
             await foreach (var entry in _observer.FollowAsync(_cursor.Position, stop))
-                if (_cursor.IsNews(entry, _time.GetUtcNow()))
+                if (_cursor.ShouldReport(entry, _time.GetUtcNow()))
                     _queue.Add(entry);
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)

@@ -70,7 +70,7 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
     }
 
     /// <summary>Whether a check has finished and <see cref="Advance"/> has yet to pick up its result.</summary>
-    public bool HasNews => _check is { IsCompleted: true } && !IsOwnershipProven && Fault is null;
+    public bool HasPendingResult => _check is { IsCompleted: true } && !IsOwnershipProven && Fault is null;
 
     public void Dispose()
     {

@@ -151,7 +151,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
             Token = call.Token,
             Nodes = name.IsBuiltIn ? AgentEnvironment.DescribeNodes(configuration) : [],
             OtherNode = call.Peer is { } peer ? configuration.NameOf(peer) : null,
-            Notification = call.News is { } news ? Describe(news, resource) : null,
+            Notification = call.News is { } update ? Describe(update, resource) : null,
         };
         host.Run(invocation, OnEnded);
 
@@ -175,17 +175,17 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
         }
     }
 
-    private AgentNotification Describe(PeerNews news, Resource resource)
+    private AgentNotification Describe(PeerNews update, Resource resource)
     {
-        var whole = news.Transition
-            ?? new(news.Active, news.Promoted, Demote: default, Stop: default, Start: default, Promote: default);
+        var whole = update.Transition
+            ?? new(update.Active, update.Promoted, Demote: default, Stop: default, Start: default, Promote: default);
         var instances = configuration.AllNodes.Select(node => new NotifiedInstance(
             resource.Id, configuration.NameOf(node), whole.Active.Contains(node), whole.Promoted.Contains(node),
-            news.Subjects.Contains(node))
+            update.Subjects.Contains(node))
         {
             Planned =
                 [.. from each in CloneTransition.Phases where whole.NodesOf(each).Contains(node) select each.Word()],
         });
-        return new AgentNotification(news.IsBefore, news.Action.Word(), instances);
+        return new AgentNotification(update.IsBefore, update.Action.Word(), instances);
     }
 }

@@ -19,32 +19,32 @@ internal sealed class CloneNotifications(World world, int resource)
 
     /// <summary>Records a notification that an instance has received.</summary>
     /// <param name="id">The resource's id in the call. During a rename an instance has two ids.</param>
-    public void OnNotified(NodeId node, string id, PeerNews news)
+    public void OnNotified(NodeId node, string id, PeerNews update)
     {
-        _last[(node, id)] = news;
+        _last[(node, id)] = update;
         // A node that ends an instance by itself notifies only that one.
-        if (news is { IsBefore: true, Transition: null } && news.Subjects == NodeSet.Of(node)
-            && news.Action is AgentAction.Stop or AgentAction.Demote) return;
+        if (update is { IsBefore: true, Transition: null } && update.Subjects == NodeSet.Of(node)
+            && update.Action is AgentAction.Stop or AgentAction.Demote) return;
         var instance = _instances[node.Index];
         instance.Incarnation = world.Nodes[node.Index].IncarnationCount;
-        instance.Before = news.IsBefore ? news : null;
-        if (!news.IsBefore)
+        instance.Before = update.IsBefore ? update : null;
+        if (!update.IsBefore)
         {
-            instance.Owed -= news.Subjects;
-            instance.Lost -= news.Subjects;
+            instance.Owed -= update.Subjects;
+            instance.Lost -= update.Subjects;
         }
         else if (!instance.Owed.IsEmpty && instance.OwedIn == ViewOf(node))
         {
             // A failed instance is notified only of its own demotion or stop.
             var isFailed = world.Truth.Resource(resource).HasFailedIn(node, instance.Incarnation);
-            if (!isFailed || news.Action is not (AgentAction.Stop or AgentAction.Demote)
-                || !news.Subjects.Contains(node)) Missed++;
+            if (!isFailed || update.Action is not (AgentAction.Stop or AgentAction.Demote)
+                || !update.Subjects.Contains(node)) Missed++;
         }
     }
 
     public bool Expects(NodeId node, AgentCall call) =>
-        _last.GetValueOrDefault((node, call.Definition.Id)) is { IsBefore: true } news && news.Action == call.Action
-        && news.Subjects.Contains(node);
+        _last.GetValueOrDefault((node, call.Definition.Id)) is { IsBefore: true } update && update.Action == call.Action
+        && update.Subjects.Contains(node);
 
     public void Begins(NodeId node, AgentAction action)
     {
@@ -55,7 +55,7 @@ internal sealed class CloneNotifications(World world, int resource)
         foreach (var peer in PeersOf(node))
         {
             var instance = _instances[peer.Index];
-            var hasHeard = instance.Before is { } news && news.Action == action && news.Subjects.Contains(node);
+            var hasHeard = instance.Before is { } update && update.Action == action && update.Subjects.Contains(node);
             // A new primary may replace one that is off, so that loss need not have been notified yet.
             var missesLoss = action == AgentAction.Promote && !(instance.Lost - node).IsEmpty;
             if (missesLoss || !hasHeard) Missed++;

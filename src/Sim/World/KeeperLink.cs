@@ -9,7 +9,7 @@ namespace Ocf.Sim;
 /// One connection of a simulated database keeper to its node. It watches and writes the database's entries in the
 /// replicated state.
 /// </summary>
-internal sealed class KeeperLink(SimNode node, string resource, Action onNews) : IClient
+internal sealed class KeeperLink(SimNode node, string resource, Action onUpdate) : IClient
 {
     private static readonly TimeSpan WriteTimeout = TimeSpan.FromSeconds(2);
 
@@ -59,7 +59,7 @@ internal sealed class KeeperLink(SimNode node, string resource, Action onNews) :
         foreach (var gone in response.Gone) _reading = _reading.With(gone.Key, null, revision: 0);
         if (response.IsMore) return;
         State = _reading;
-        onNews();
+        onUpdate();
     }
 
     public void Ended()
@@ -82,7 +82,7 @@ internal sealed class KeeperLink(SimNode node, string resource, Action onNews) :
         void OnAnswered(ClientAnswer? answer)
         {
             _writing.Remove(key);
-            if (answer is StateChanged { Result.Outcome: StateOutcome.Done }) onNews();
+            if (answer is StateChanged { Result.Outcome: StateOutcome.Done }) onUpdate();
         }
     }
 }

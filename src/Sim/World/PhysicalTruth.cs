@@ -134,7 +134,7 @@ internal sealed class PhysicalTruth
 
     public void Reloaded(int resource, NodeId node) => _outdated[Touch(resource)] -= node;
 
-    public int MissedNews(int resource) => _notifications[resource]?.Missed ?? 0;
+    public int MissedNotifications(int resource) => _notifications[resource]?.Missed ?? 0;
 
     public bool IsActive(int resource, NodeId node) => _resources[resource].PresentOn.Contains(node);
 
@@ -225,8 +225,8 @@ internal sealed class PhysicalTruth
             _world.Exemptions.Settling.OnActionBegins(node, call.Resource, _world.Simulation.Now, call.Timeout);
         else
             _world.Exemptions.Settling.OnMonitorBegins(node, call.Resource, _world.Simulation.Now, call.Timeout);
-        if (call is { Action: AgentAction.Notify, News: { } news })
-            _notifications[call.Resource]?.OnNotified(node, call.Definition.Id, news);
+        if (call is { Action: AgentAction.Notify, News: { } update })
+            _notifications[call.Resource]?.OnNotified(node, call.Definition.Id, update);
         else if (call.Action.ChangesInstance()) _notifications[call.Resource]?.Begins(node, call.Action);
         var stops = call.Action is AgentAction.Stop or AgentAction.MigrateTo;
         if (stops) DryRuns.OnStop(call.Resource, node);

@@ -186,9 +186,9 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
     {
         var isCalm = world.Simulation.Now - world.Truth.LastFaultAt > CalmMs * TimeSpan.TicksPerMillisecond;
         if (CopyRules.Report(input) is not { } report) return;
-        var isNews = report.IsNewsAfter(input.State?.ReportOf(id), isCalm ? TimeSpan.Zero : Node.Now - _publishedAt);
-        if (isNews && _link?.TryPublish(report) == true) _publishedAt = Node.Now;
-        if (!isNews && report.Copy.Server != ServerState.Starting) _startEndsAtMs = 0;
+        var isNew = report.DiffersFrom(input.State?.ReportOf(id), isCalm ? TimeSpan.Zero : Node.Now - _publishedAt);
+        if (isNew && _link?.TryPublish(report) == true) _publishedAt = Node.Now;
+        if (!isNew && report.Copy.Server != ServerState.Starting) _startEndsAtMs = 0;
     }
 
     private void Commit(DatabaseState known, DatabaseRecord next)

@@ -257,7 +257,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public int PreparedOn(NodeId node) => world.Nodes[node.Index].Stack?.Of<TransactionalStore>().Prepared ?? 0;
 
-    public int MissedNews(int resource) => world.Truth.MissedNews(resource);
+    public int MissedNews(int resource) => world.Truth.MissedNotifications(resource);
 
     public int Outdated(int resource) => world.Truth.Outdated(resource);
 

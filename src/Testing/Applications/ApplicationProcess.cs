@@ -61,7 +61,7 @@ internal sealed class ApplicationProcess
     {
         if (_node.IsFrozen) return;
         while (_inputs.TryDequeue(out var input)) Run(input);
-        if (_bridges.Exists(static bridge => bridge.HasNews))
+        if (_bridges.Exists(static bridge => bridge.CanDeliver))
             Run(() => _bridges.RemoveAll(static bridge => !bridge.DeliverAnswers()));
     }
 

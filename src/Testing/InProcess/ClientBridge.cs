@@ -37,7 +37,7 @@ internal sealed class ClientBridge(World world, SimNode node, object owner)
     public void OnClientGone() => _hasClientGone = true;
 
     /// <summary>Whether <see cref="DeliverAnswers"/> has something to do.</summary>
-    public bool HasNews => _connection.HasAnswer ? End.Peer.Unread < BufferBytes : _connection.HasEnded;
+    public bool CanDeliver => _connection.HasAnswer ? End.Peer.Unread < BufferBytes : _connection.HasEnded;
 
     /// <summary>
     /// Reads the requests that the client has written. This is the polling alternative to a listening task.

@@ -100,7 +100,7 @@ public sealed class RecorderTests
 
     private static StateEntry Published(int number)
     {
-        var news = FenceNews.Of(Attempt(number), Cluster);
+        var news = FenceAnnouncements.Of(Attempt(number), Cluster);
         return new StateEntry(
             StateTopic.KeyOf(Topics.KeyOf(Topics.Fencing), (ulong)number), news.Text, 1, 1, null, false, [],
             new EventHeader(news.Subject, news.Id, 0, 0).Pack());

@@ -133,7 +133,7 @@ internal sealed class UnfencedCopies
             _settings, machine.Node, Nodes, machine.Members, state, Observe(machine), DetailsOf(machine),
             machine.Attempt, age);
         var sinceReport = OneIn(10) ? CopyReport.ProgressPause : TimeSpan.Zero;
-        if (ReportOf(machine, input) is { } report && report.IsNewsAfter(state.ReportOf(machine.Node), sinceReport))
+        if (ReportOf(machine, input) is { } report && report.DiffersFrom(state.ReportOf(machine.Node), sinceReport))
             _writes.Add(now => now.With(report));
         step = _rules(input);
         if (step is CopyStep.Commit { Record: var next })

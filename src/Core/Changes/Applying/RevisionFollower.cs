@@ -253,10 +253,10 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
 
     private void Fail(Pending failed, string why, Effects effects)
     {
-        var isNews = why != failed.Cause;
+        var isNew = why != failed.Cause;
         failed.Cause = why;
         failed.IsSkipped = true;
-        if (isNews) effects.Raise(new RevisionProgress($"{failed.Error}", IsError: true));
+        if (isNew) effects.Raise(new RevisionProgress($"{failed.Error}", IsError: true));
         if (failed.File is not null) effects.After(RetryInterval, new ChangeTimer(_retry = context.NextId()));
     }
 

@@ -42,8 +42,8 @@ internal sealed class StartHold(ChangeContext context, RevisionFollower follower
             case OutsiderHeard heard when stages.EntryOf(heard.Node) is { Stage: NodeStage.Removed }:
                 OnRemovedNode(input.Now, heard, effects);
                 break;
-            case RemovedNodeActive news:
-                Note(input.Now, news);
+            case RemovedNodeActive update:
+                Note(input.Now, update);
                 break;
             case ChangeTimer timer when timer.Id == _timer:
                 _timer = 0;
@@ -94,17 +94,17 @@ internal sealed class StartHold(ChangeContext context, RevisionFollower follower
             _ => null,
         };
         if (isActive is not { } active) return;
-        var news = new RemovedNodeActive(heard.Node, active);
-        Note(now, news);
+        var update = new RemovedNodeActive(heard.Node, active);
+        Note(now, update);
         // Forward the report: the removed node does not know members added after it, and one of them may be the
         // coordinator.
-        if (context.Level >= FeatureLevel.Tombstones) effects.Send(context.Present - context.Self, news);
+        if (context.Level >= FeatureLevel.Tombstones) effects.Send(context.Present - context.Self, update);
     }
 
-    private void Note(Instant now, RemovedNodeActive news)
+    private void Note(Instant now, RemovedNodeActive update)
     {
-        _active = news.IsActive ? _active + news.Node : _active - news.Node;
+        _active = update.IsActive ? _active + update.Node : _active - update.Node;
         // Allow extra time, because the removed node is silent while it restarts to stand down.
-        _activeUntil[news.Node.Index] = now + 2 * context.Configuration.Timing.Patience;
+        _activeUntil[update.Node.Index] = now + 2 * context.Configuration.Timing.Patience;
     }
 }

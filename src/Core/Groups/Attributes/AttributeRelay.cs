@@ -110,19 +110,19 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
         Invariant.That(_readers.IsEmpty || _wasCurrent && _coordinatedView?.Remotes.Contains(_readers) == true);
         _wasCurrent |= changed.IsCurrent;
         if (changed.IsWhole) _known.Clear();
-        var news = new List<RelayedEntry>();
+        var update = new List<RelayedEntry>();
         foreach (var (key, value, revision) in changed.Entries)
         {
             if (!key.StartsWith(AttributeName.Prefix, StringComparison.Ordinal)
                 && !key.StartsWith(Marks, StringComparison.Ordinal) && !ClusterEntry.IsDecision(key))
                 continue;
-            news.Add(new RelayedEntry(key, value, revision));
+            update.Add(new RelayedEntry(key, value, revision));
             if (value is null) _known.Remove(key);
-            else _known[key] = news[^1];
+            else _known[key] = update[^1];
         }
 
-        if (!changed.IsWhole && news.Count == 0) return;
-        foreach (var node in _readers) Send(node, news, changed.IsWhole, effects);
+        if (!changed.IsWhole && update.Count == 0) return;
+        foreach (var node in _readers) Send(node, update, changed.IsWhole, effects);
     }
 
     private void Send(NodeId node, IEnumerable<RelayedEntry> entries, bool isWhole, Effects effects)

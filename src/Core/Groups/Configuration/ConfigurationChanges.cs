@@ -162,12 +162,12 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
                     && wanted.Digest != DigestOf(_newest);
                 GiveNewer(input.From, isFork ? wanted.After - 1 : wanted.After, effects);
                 break;
-            case ChangeGiven given when IsNews(input.From, given.Number, given.Text, effects):
+            case ChangeGiven given when HasChanged(input.From, given.Number, given.Text, effects):
                 Learn(new AgreedText(given.Number, given.Text), effects);
                 break;
-            case RevisionPart part when part.Index > 0 || IsNews(input.From, part.Number, part.Text, effects):
+            case RevisionPart part when part.Index > 0 || HasChanged(input.From, part.Number, part.Text, effects):
                 if (_intake.Receive(input, part, configuration.Timing, effects) is { } whole
-                    && IsNews(input.From, whole.Number, whole.Text, effects)) Learn(whole, effects);
+                    && HasChanged(input.From, whole.Number, whole.Text, effects)) Learn(whole, effects);
                 break;
             case RevisionPartWanted(var number, var index):
                 var revision = number == configuration.Agreed.Number ? configuration.Agreed : _newest;
@@ -232,7 +232,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     /// would fence that peer. An edit of the votes is kept, because that is how an operator regains quorum.
     /// </summary>
     /// <param name="text">The text of the revision, or only its first part.</param>
-    private bool IsNews(NodeId from, ulong number, string text, Effects effects)
+    private bool HasChanged(NodeId from, ulong number, string text, Effects effects)
     {
         if (_dropsEdit && number == _newest.Number) return true;
         if (number != _newest.Number || _newest.Text == "") return number > _newest.Number;

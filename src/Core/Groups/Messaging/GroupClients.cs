@@ -32,7 +32,7 @@ internal sealed class GroupClients
         _table = table;
         _own = own;
         Quorum = new QuorumRules(table, _subscriptions);
-        News = new DeliveryBuffer(_subscriptions, Quorum);
+        Deliveries = new DeliveryBuffer(_subscriptions, Quorum);
         _long = new LongMessages(_subscriptions);
         _states = new StateTransfers(table, _subscriptions, own, _long);
         _introductions = new Introductions(table, own, _long);
@@ -46,7 +46,7 @@ internal sealed class GroupClients
 
     public QuorumRules Quorum { get; }
 
-    public DeliveryBuffer News { get; }
+    public DeliveryBuffer Deliveries { get; }
 
     /// <param name="view">
     /// Null between two views. A listener then receives the member list when the next view begins.
@@ -85,7 +85,7 @@ internal sealed class GroupClients
     /// </summary>
     public void Begin(View view, NodeSet together, Effects effects)
     {
-        Invariant.That(News.IsAllDelivered); // No client may receive an item of the old view after the new view.
+        Invariant.That(Deliveries.IsAllDelivered); // No client may receive an item of the old view after the new view.
         Invariant.That(view.Nodes.Contains(together) && view.Id.Packed > _view);
         var lost = _table.Keep(together);
         foreach (var (group, _) in lost) ReportEnds(group, effects);
@@ -205,6 +205,6 @@ internal sealed class GroupClients
         Outsider? outsider = item.Process is { } its ? new(_node.Configuration.NameOf(item.From.Node), its) : null;
         var message = new MessageTold(
             item.From, item.Content, item.IsPart, item.IsRest, item.Number, _view, item.IsSafe, item.About, outsider);
-        News.Receive(item.Group, message, item.Kind == GroupItemKind.Said ? null : item.To);
+        Deliveries.Receive(item.Group, message, item.Kind == GroupItemKind.Said ? null : item.To);
     }
 }

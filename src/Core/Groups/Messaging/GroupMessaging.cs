@@ -92,7 +92,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
             case ItemsDue:
                 Invariant.That(_isDue);
                 _isDue = _clients.Quorum.HasAsked = false;
-                _clients.News.Release(effects);
+                _clients.Deliveries.Release(effects);
                 _turns?.Send(effects);
                 if (_turns is not null) Deliver(isEnding: false, effects);
                 break;
@@ -214,7 +214,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         Invariant.That(view.Id.CompareTo(last.Id.View) > 0 && together.Contains(_self));
         Invariant.That(change.HasEnded);
         _clients.EndView(together);
-        if (_stream.Delivered < _stream.Received) _clients.News.Hold();
+        if (_stream.Delivered < _stream.Received) _clients.Deliveries.Hold();
         Deliver(isEnding: true, effects);
         _change = null;
         _stream = new ItemStream(OrderId.Of(view));
@@ -259,7 +259,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         }
 
         Invariant.That(!isEnding || _stream.Delivered == _stream.Received);
-        _clients.News.DeliverReceived(effects);
+        _clients.Deliveries.DeliverReceived(effects);
         if (_turns is { IsDue: true } || MustPause(effects)) SendSoon(effects);
     }
 

@@ -28,7 +28,7 @@ internal sealed class Sequencer(View view)
     private ulong _announcedStable;
 
     /// <summary>Whether the stable position should be announced, because safe items are waiting for it.</summary>
-    public bool HasNews => _announcedStable < _lastSafe && _stable > _announcedStable;
+    public bool HasUpdates => _announcedStable < _lastSafe && _stable > _announcedStable;
 
     /// <summary>Whether a turn can be granted: a member is waiting, and not too much is in flight.</summary>
     public bool HasTurn => _waiting.Count > 0 && _unstable.Count < MaxUnstable && _given - _ended < MaxOpen;
@@ -62,9 +62,9 @@ internal sealed class Sequencer(View view)
         return (_waiting.Dequeue(), new TurnGiven(view.Id, ++_given, _stable));
     }
 
-    public OrderStable News()
+    public OrderStable CreateStableNotice()
     {
-        Invariant.That(HasNews);
+        Invariant.That(HasUpdates);
         return new OrderStable(view.Id, _announcedStable = _stable);
     }
 

@@ -36,7 +36,7 @@ internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems 
     public View View => view;
 
     /// <summary>There is something for <see cref="Send"/>.</summary>
-    public bool IsDue => MustConfirm || _mine == _present || _sequencer is { HasNews: true } or { HasTurn: true };
+    public bool IsDue => MustConfirm || _mine == _present || _sequencer is { HasUpdates: true } or { HasTurn: true };
 
     private bool WantsTurn => own.HasNew && !_hasAsked;
 
@@ -116,10 +116,10 @@ internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems 
             else effects.Send(to, turn);
         }
 
-        if (!sequencer.HasNews) return;
-        var news = sequencer.News();
-        effects.Send(view.Nodes - self, news);
-        stream.OnStable(news.Stable);
+        if (!sequencer.HasUpdates) return;
+        var update = sequencer.CreateStableNotice();
+        effects.Send(view.Nodes - self, update);
+        stream.OnStable(update.Stable);
     }
 
     /// <summary>

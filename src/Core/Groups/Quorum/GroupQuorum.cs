@@ -259,9 +259,9 @@ public sealed class GroupQuorum : IComponent
         Invariant.That(_groups.ContainsKey(group), _groups.Count, group);
         var needsCluster = _groups[group].Rules is { NeedsCluster: true } or { Quorum: GroupQuorumRule.Cluster };
         var mayAct = isOwn && (_isClusterQuorate || !needsCluster);
-        var isNews = !_quorate.TryGetValue(group, out var before) || before.MayAct != mayAct;
+        var isNew = !_quorate.TryGetValue(group, out var before) || before.MayAct != mayAct;
         _quorate[group] = (isOwn, mayAct);
-        if (isNews) effects.Raise(new GroupQuorumDecided(group, mayAct, _groups[group].Nodes));
+        if (isNew) effects.Raise(new GroupQuorumDecided(group, mayAct, _groups[group].Nodes));
     }
 
     /// <summary>

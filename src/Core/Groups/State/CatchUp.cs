@@ -69,7 +69,7 @@ internal sealed class CatchUp(NodeId self, ReplicatedLog log, StateMachine machi
         if (_reported?.View != view)
         {
             if (view == ViewId.None || !IsCurrentIn(view)) return;
-            if (!WasCurrent) StateNews.ReportAll(machine, isCurrent: true, effects);
+            if (!WasCurrent) StateNotifier.ReportAll(machine, isCurrent: true, effects);
             if (_joiners.Contains(self)) requests.Give(StateCommand.Nothing, call: null, effects);
         }
         else if (_reported.HaveJoinersCaughtUp == _joiners.IsEmpty && _reported.CatchingUp == (_returned & _joiners))

@@ -48,7 +48,7 @@ internal sealed class DecisionEntries(ReplicatedLog log, StateMachine machine)
     /// </summary>
     public void Report(ViewId view, Effects effects)
     {
-        var entries = HasNews() ? Read() : _reported.Entries;
+        var entries = HasUpdates() ? Read() : _reported.Entries;
         _seen = log.Last;
         var wholeIn = view == _wantedIn && _seen.Term == view.Packed ? view : ViewId.None;
         var isAgreed = _newest <= machine.At.Position;
@@ -59,7 +59,7 @@ internal sealed class DecisionEntries(ReplicatedLog log, StateMachine machine)
         effects.Raise(_reported = new DecisionsLogged(entries, wholeIn, isAgreed));
     }
 
-    private bool HasNews()
+    private bool HasUpdates()
     {
         if (!log.Contains(_seen)) return true;
         for (var position = _seen.Position + 1; position <= log.Last.Position; position++)

@@ -18,7 +18,7 @@ namespace Ocf.Groups;
 /// <para>
 /// This folder connects the replicated state to a node's clients and components; its subfolders have the log and the
 /// state machine. <c>RequestsUnderWay</c> sends commands to the leader, <c>StateReaders</c> serves reads and watches,
-/// and <c>StateHolds</c> tracks held entries. <c>StateNews</c> notifies other components, and <c>CatchUp</c> decides
+/// and <c>StateHolds</c> tracks held entries. <c>StateNotifier</c> notifies other components, and <c>CatchUp</c> decides
 /// when this copy is current. <c>LocalState</c> keeps the entries that are not replicated.
 /// </para>
 /// </remarks>
@@ -49,7 +49,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
     private readonly LocalState _local;
     private readonly CatchUp _catchUp;
     private readonly LogScreen _screen;
-    private readonly StateNews _news;
+    private readonly StateNotifier _notifier;
     private ViewId _followedIn;
     // The highest protocol level seen. No later view of this node has a lower one.
     private int _level;
@@ -75,7 +75,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
         _decisions = new DecisionEntries(_log, _machine);
         _local = new LocalState(_node);
         _screen = new LogScreen(self, _member, _log, _machine, _requests);
-        _news = new StateNews(_machine);
+        _notifier = new StateNotifier(_machine);
         _catchUp = new CatchUp(self, _log, _machine, _requests);
     }
 
@@ -242,7 +242,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
                 _member.Restore(started, effects);
                 _readers.Restore(_log.Snapshot.Head);
                 _expiring.OnReplaced(_member.Now);
-                StateNews.ReportAll(_machine, isCurrent: false, effects);
+                StateNotifier.ReportAll(_machine, isCurrent: false, effects);
                 break;
             case ViewInstalled installed:
                 _member.OnViewInstalled(installed.View, effects);
@@ -381,7 +381,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
         }
 
         while (_machine.At.Position < _member.CommitIndex) Apply(_log[_machine.At.Position + 1], effects);
-        _news.EndBatch(effects);
+        _notifier.EndBatch(effects);
         Invariant.That(_machine.At.Position <= _log.Last.Position, _machine.At.Position, _log.Last.Position);
         _identity.Keep(_machine.Cluster, effects);
         if (!_member.HasBacklog) _catchUp.Report(view, effects);
@@ -418,7 +418,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
             effects.Dispute(
                 _member.Leader ?? _self, new CommandGiven(_followedIn, again.Number, entry.Command, Previous: 0));
         var result = _machine.Apply(entry, _editor);
-        _news.ReportChanges(effects);
+        _notifier.ReportChanges(effects);
         if (entry.Caller is { } caller && caller.Node == _self && caller.Life == _requests.Incarnation)
         {
             _requests.OnApplied(caller.Number, result, effects);
@@ -446,7 +446,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
         _sessions.Lose("this node has fallen too far behind the others", _level, effects);
         _readers.OnReplaced(_log.Snapshot.Head, effects);
         _expiring.OnReplaced(_member.Now);
-        StateNews.ReportAll(_machine, _catchUp.WasCurrent, effects, isReplaced: true);
+        StateNotifier.ReportAll(_machine, _catchUp.WasCurrent, effects, isReplaced: true);
         _catchUp.OnReplaced();
         effects.Raise(new StateApplied(_machine.At, _machine.Digest, IsFetched: true));
     }

@@ -182,21 +182,21 @@ internal sealed class LockWishes(
     public bool HasIssuedTurn(ulong turn) => turn <= _turn;
 
     /// <summary>Whether a decision from another node is a valid answer to what this node has asked of it.</summary>
-    public bool Fits(NodeId master, LockNews news)
+    public bool Fits(NodeId master, LockNews update)
     {
-        if (locks.Find(news.Number) is not { } own) return true;
+        if (locks.Find(update.Number) is not { } own) return true;
         if (own.Master != master || delegated.Contains(own.Key)) return false;
-        return (news.Outcome, own.Wish) switch
+        return (update.Outcome, own.Wish) switch
         {
             (LockOutcome.Wanted, _) => own.Mode is not null,
             (LockOutcome.Appointed, _) => own.Mode <= LockMode.ConcurrentRead,
             (LockOutcome.Dismissed or LockOutcome.Lost, _) => true,
             (_, null or { IsSent: false }) => false,
-            (LockOutcome.Granted, var wish) => news.Token > own.Token
-                && (news.Delegated == "" || news.Delegated == own.Key)
-                && (news.Mode == wish.Mode || news.Mode == wish.Flags.AlternativeTo(wish.Mode))
-                && (!news.IsWitness || (own.Taken.Range is null && news.Mode <= LockMode.ConcurrentRead))
-                && (!own.IsSpace || new SpaceTerms(news.Value.Content).IsPlausible),
+            (LockOutcome.Granted, var wish) => update.Token > own.Token
+                && (update.Delegated == "" || update.Delegated == own.Key)
+                && (update.Mode == wish.Mode || update.Mode == wish.Flags.AlternativeTo(wish.Mode))
+                && (!update.IsWitness || (own.Taken.Range is null && update.Mode <= LockMode.ConcurrentRead))
+                && (!own.IsSpace || new SpaceTerms(update.Value.Content).IsPlausible),
             (LockOutcome.Demoted, var wish) => wish.Flags.HasAny(LockFlags.DemoteOnDeadlock),
             (LockOutcome.Cancelled, var wish) => wish.Withdrawn is not null,
             (LockOutcome.Busy, var wish) => wish is { IsTry: true, IsBinding: false },
@@ -204,30 +204,30 @@ internal sealed class LockWishes(
         };
     }
 
-    public void OnNews(LockNews news, Effects effects)
+    public void OnUpdate(LockNews update, Effects effects)
     {
-        if (locks.Find(news.Number) is not { } own) return;
-        switch (news.Outcome)
+        if (locks.Find(update.Number) is not { } own) return;
+        switch (update.Outcome)
         {
             case LockOutcome.Granted when own is { IsSpace: true, IsPrivileged: false }
-                && new SpaceTerms(news.Value.Content).IsRestricted:
+                && new SpaceTerms(update.Value.Content).IsRestricted:
                 Detach(own, LockOutcome.Forbidden, effects);
                 Drop(own, isClean: true, effects);
                 break;
             case LockOutcome.Granted:
                 if (own is { IsSpace: true, Mode: null })
                     effects.Raise(new LockspaceUsed(own.Taken.Name, IsOpen: true));
-                own.Grant(news);
+                own.Grant(update);
                 Grants++;
                 Answer(own, LockOutcome.Granted, effects);
                 break;
             case LockOutcome.Wanted:
-                own.Blocked = news.Mode;
-                Notify(own, effects, news.Signal);
+                own.Blocked = update.Mode;
+                Notify(own, effects, update.Signal);
                 break;
             case LockOutcome.Appointed:
                 Invariant.That(own.Mode <= LockMode.ConcurrentRead);
-                own.Witnessed = news.Value;
+                own.Witnessed = update.Value;
                 break;
             case LockOutcome.Dismissed:
                 own.Witnessed = null;
@@ -241,9 +241,9 @@ internal sealed class LockWishes(
                 Drop(own, isClean: false, effects);
                 break;
             default:
-                Invariant.That(news.Outcome != LockOutcome.Cancelled || own.Wish?.Withdrawn is not null);
-                Invariant.That(news.Outcome != LockOutcome.Busy || own.Wish?.IsTry == true);
-                Answer(own, own.Wish?.Withdrawn ?? news.Outcome, effects);
+                Invariant.That(update.Outcome != LockOutcome.Cancelled || own.Wish?.Withdrawn is not null);
+                Invariant.That(update.Outcome != LockOutcome.Busy || own.Wish?.IsTry == true);
+                Answer(own, own.Wish?.Withdrawn ?? update.Outcome, effects);
                 break;
         }
     }

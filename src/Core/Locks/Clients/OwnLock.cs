@@ -91,12 +91,12 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant 
 
     public LockTold ToAnswer(LockOutcome outcome) => new(outcome, Mode ?? LockMode.Null, Token, Value);
 
-    public void Grant(LockNews news)
+    public void Grant(LockNews update)
     {
-        Invariant.That(news.Token > Token && Wish is not null);
-        (Mode, Token, Value, Flags, Blocked) = (news.Mode, news.Token, news.Value, Wish.Flags, null);
-        Invariant.That(news.Mode == Wish.Mode || news.Mode == Wish.Flags.AlternativeTo(Wish.Mode));
-        Witnessed = news.IsWitness ? news.Value : null;
+        Invariant.That(update.Token > Token && Wish is not null);
+        (Mode, Token, Value, Flags, Blocked) = (update.Mode, update.Token, update.Value, Wish.Flags, null);
+        Invariant.That(update.Mode == Wish.Mode || update.Mode == Wish.Flags.AlternativeTo(Wish.Mode));
+        Witnessed = update.IsWitness ? update.Value : null;
         // The value is older than the lockspace, which may have existed with other masters in between.
         if (Value.Version > 0 && Value.Version < Space?.Value.Version) Value = Value with { IsStale = true };
     }

@@ -126,20 +126,20 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
 
     /// <summary>Accepts a name that its master has delegated with a grant, because no other node uses it.</summary>
     /// <param name="own">The lock that was granted; null if its client has released it since.</param>
-    public void AcceptDelegation(LockNews news, OwnLock? own, Effects effects)
+    public void AcceptDelegation(LockNews update, OwnLock? own, Effects effects)
     {
-        Invariant.That(!_names.ContainsKey(news.Delegated));
+        Invariant.That(!_names.ContainsKey(update.Delegated));
         // Drop unsent requests for the name. If it were recalled before they left, the master would get each twice.
-        post.Forget(LockPlace.MasterOf(news.Delegated, view), news.Delegated);
-        Invariant.That(own is null || own.Key == news.Delegated && own.Wish is null);
-        delegated.Add(news.Delegated, news.Token);
+        post.Forget(LockPlace.MasterOf(update.Delegated, view), update.Delegated);
+        Invariant.That(own is null || own.Key == update.Delegated && own.Wish is null);
+        delegated.Add(update.Delegated, update.Token);
         if (own is not null)
         {
-            var name = NameOf(news.Delegated);
-            name.Learn(news.Value);
+            var name = NameOf(update.Delegated);
+            name.Learn(update.Value);
             var known = new ReturnedLock(
-                news.Number, news.Mode, news.Token, own.Taken.Range, Wanted: null, (uint)own.Lasting);
-            Restore(name, post.Self, known with { IsWitness = news.IsWitness });
+                update.Number, update.Mode, update.Token, own.Taken.Range, Wanted: null, (uint)own.Lasting);
+            Restore(name, post.Self, known with { IsWitness = update.IsWitness });
             Witnesses.Watch(name, effects);
         }
 

@@ -22,10 +22,10 @@ internal sealed class LockNotices(LockPost post)
         Invariant.That(!isWitness || !name.Queue.HasWriter);
         // A witness that is being dismissed counts until it has resigned.
         claim.IsWitness = isWitness || claim.IsWitness && claim.IsBystander;
-        var news = new LockNews(
+        var update = new LockNews(
             claim.Id.Number, LockOutcome.Granted, claim.Mode.Value, claim.Token, name.Value,
             isDelegated ? name.Name : "", isWitness);
-        post.Add(claim.Id.Node, news, effects);
+        post.Add(claim.Id.Node, update, effects);
     }
 
     /// <summary>Notifies the holders that block a try-lock.</summary>
@@ -62,7 +62,7 @@ internal sealed class LockNotices(LockPost post)
     private void Notify(LockClaim holder, LockClaim waiter, LockMode wanted, Effects effects)
     {
         Invariant.That(holder.Mode > LockMode.Null && wanted > LockMode.Null);
-        var news = new LockNews(holder.Id.Number, LockOutcome.Wanted, wanted, holder.Token, LockValue.None);
-        post.Add(holder.Id.Node, news with { Signal = waiter.Signal }, effects);
+        var update = new LockNews(holder.Id.Number, LockOutcome.Wanted, wanted, holder.Token, LockValue.None);
+        post.Add(holder.Id.Node, update with { Signal = waiter.Signal }, effects);
     }
 }

@@ -39,7 +39,7 @@ internal sealed class LockPost(NodeId self)
     public void Add(NodeId master, LockOrder order, Effects effects) => SendSoon(master, effects).Orders.Add(order);
 
     /// <summary>Queues a decision for the node of a client.</summary>
-    public void Add(NodeId node, LockNews news, Effects effects) => SendSoon(node, effects).News.Add(news);
+    public void Add(NodeId node, LockNews update, Effects effects) => SendSoon(node, effects).Updates.Add(update);
 
     /// <summary>
     /// Queues a message about a whole name. It is sent after the decisions and before the requests of the same batch.
@@ -57,16 +57,16 @@ internal sealed class LockPost(NodeId self)
 
     /// <summary>Removes and returns the requests and decisions that this node has queued for itself.</summary>
     /// <returns>False if there is nothing.</returns>
-    public bool TryTakeOwn(out LockOrder[] orders, out LockNews[] news)
+    public bool TryTakeOwn(out LockOrder[] orders, out LockNews[] update)
     {
         orders = [];
-        news = [];
+        update = [];
         if (!_to.Contains(self)) return false;
         _to -= self;
         var box = BoxOf(self);
         Invariant.That(box.Others.Count == 0 && box.Sent == 0);
         orders = [.. box.Orders];
-        news = [.. box.News];
+        update = [.. box.Updates];
         box.Clear();
         return true;
     }
@@ -88,7 +88,7 @@ internal sealed class LockPost(NodeId self)
         {
             var box = BoxOf(node);
             Invariant.That(box.Ready.Count == 0 || box.Sent - box.Received == Window);
-            foreach (var news in box.News.Chunk(LockLimits.Parts)) box.Ready.Enqueue(new LocksDecided(view, news));
+            foreach (var update in box.Updates.Chunk(LockLimits.Parts)) box.Ready.Enqueue(new LocksDecided(view, update));
             foreach (var message in box.Others) box.Ready.Enqueue(message);
             foreach (var some in box.Orders.Chunk(LockLimits.Parts))
                 box.Ready.Enqueue(new LocksOrdered(view, some, last));
@@ -188,7 +188,7 @@ internal sealed class LockPost(NodeId self)
     {
         public List<LockOrder> Orders { get; } = [];
 
-        public List<LockNews> News { get; } = [];
+        public List<LockNews> Updates { get; } = [];
 
         public List<PostedMessage> Others { get; } = [];
 
@@ -214,7 +214,7 @@ internal sealed class LockPost(NodeId self)
         public void Clear()
         {
             Orders.Clear();
-            News.Clear();
+            Updates.Clear();
             Others.Clear();
         }
     }

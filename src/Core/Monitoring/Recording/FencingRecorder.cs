@@ -45,10 +45,10 @@ internal sealed class FencingRecorder(ChangeHistory history)
                     begun.Attempt, FenceLine.Pending, Text: "", _why, At: 0));
                 break;
             case FenceEnded ended:
-                var news = FenceNews.Of(ended.Entry, cluster);
+                var update = FenceAnnouncements.Of(ended.Entry, cluster);
                 if (_early.Count > FenceHistory.Shown) _early.RemoveAt(0);
-                _early.Add(news.Id);
-                foreach (var line in FenceHistory.Read(news.Text)) Add(line);
+                _early.Add(update.Id);
+                foreach (var line in FenceHistory.Read(update.Text)) Add(line);
                 break;
             case DeviceCheckEnded check:
                 _checks[check.Device] = (now, check.Works);

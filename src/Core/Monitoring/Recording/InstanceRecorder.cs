@@ -30,7 +30,7 @@ internal sealed class InstanceRecorder(ChangeHistory history, IAgentRunner agent
 
     public void OnReply(AgentReply reply)
     {
-        if (!_running.Remove(reply.Id, out var run) || !IsNews(run.Call, reply, run.Expected)) return;
+        if (!_running.Remove(reply.Id, out var run) || !HasChanged(run.Call, reply, run.Expected)) return;
         var (call, began, expected) = run;
         var id = call.Definition.Id;
         var isProbe = call is { Action: AgentAction.Monitor, Interval.Ticks: 0 };
@@ -70,7 +70,7 @@ internal sealed class InstanceRecorder(ChangeHistory history, IAgentRunner agent
 
     private ResourceState StateOf(string id) => _states.GetValueOrDefault(id, ResourceState.Stopped);
 
-    private bool IsNews(AgentCall call, AgentReply reply, int expected)
+    private bool HasChanged(AgentCall call, AgentReply reply, int expected)
     {
         // With this code the node refuses a reload, and has not run the agent.
         if (call.Former is not null) return !AgentVerdict.Exited(reply, AgentVerdict.Unimplemented);

@@ -104,7 +104,7 @@ public sealed class HeartbeatLiveness(
                 break;
             case CarrierChanged carrier:
                 _peers.HasCarrier = carrier.IsUp;
-                Reports.HasNews = true;
+                Reports.HasUpdates = true;
                 _impairment.Judge(new Connectivity(self, [.. _heard]), carrier.IsUp, effects);
                 foreach (var peer in _others) _peers[peer].IsCutOff = !carrier.IsUp && !MayActAlone;
                 foreach (var peer in Hears) OnHint(input.Now, peer, effects);
@@ -316,7 +316,7 @@ public sealed class HeartbeatLiveness(
         _peers.Hears -= silent;
         Invariant.That(_others.Contains(Hears));
         Beat(now, effects);
-        Reports.HasNews = true;
+        Reports.HasUpdates = true;
         Reports.ReportChanges(now, effects); // Report first, so that the log shows cause before effect.
         Report(effects);
         return true;
@@ -360,7 +360,7 @@ public sealed class HeartbeatLiveness(
         if (incarnation != _peers[from].Incarnation) return;
         Invariant.That(incarnation > 0);
         _peers[from].HasDeparted = true;
-        Reports.HasNews = true;
+        Reports.HasUpdates = true;
         if (goodbye is Goodbye) effects.Raise(new PeerLeft(from, incarnation));
         if (!Hears.Contains(from)) return;
         _peers.Hears -= from;
@@ -402,7 +402,7 @@ public sealed class HeartbeatLiveness(
     {
         Invariant.That(!Hears.Contains(self));
         Invariant.That(_heard[self.Index].Hears == Hears);
-        Reports.HasNews = true;
+        Reports.HasUpdates = true;
         var seen = new Connectivity(self, [.. _heard]) { Returning = _peers.Returning, Flapping = _peers.Flapping };
         _impairment.Judge(seen, _peers.HasCarrier, effects);
         effects.Raise(new ConnectivityChanged(seen));

@@ -31,7 +31,7 @@ internal sealed class PeerReports(
     private NodeSet _withOtherNetworks;
 
     /// <summary>A heartbeat or a goodbye has brought news since the last report.</summary>
-    public bool HasNews { get; set; }
+    public bool HasUpdates { get; set; }
 
     /// <summary>Null with a single network.</summary>
     public NetworkWatch? Networks { get; private set; } = networks.Count > 1 ? new(self, networks) : null;
@@ -62,7 +62,7 @@ internal sealed class PeerReports(
         peers.MakeRoomIn(ref _reported);
         if (next.SequenceEqual(Networks?.Names ?? [])) return;
         Networks = next.Count > 1 ? new(self, next) : null;
-        HasNews = true;
+        HasUpdates = true;
         _withOtherNetworks = detector.Hears;
     }
 
@@ -71,7 +71,7 @@ internal sealed class PeerReports(
         Invariant.That(others.Contains(detector.Hears));
         if (detector.Hears.Contains(from) && Networks?.Receive(now, from, beat, detector.Pace.Heartbeat) == true)
         {
-            HasNews = true;
+            HasUpdates = true;
             _withOtherNetworks += from;
         }
     }
@@ -82,9 +82,9 @@ internal sealed class PeerReports(
     /// </summary>
     public void ReportChanges(Instant now, Effects effects)
     {
-        if (!HasNews && _sets == (detector.Suspects, detector.Returning)) return;
+        if (!HasUpdates && _sets == (detector.Suspects, detector.Returning)) return;
         Invariant.That(others.Contains(detector.Suspects | detector.Returning));
-        HasNews = false;
+        HasUpdates = false;
         _sets = (detector.Suspects, detector.Returning);
         foreach (var peer in others)
         {

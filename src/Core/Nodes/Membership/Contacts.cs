@@ -218,9 +218,9 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     public bool LearnOfNewDisk(NodeId node)
     {
         Invariant.That(!_spared.Overlaps(_nodes), _spared, _nodes);
-        var isNews = !_newDisks.Contains(node);
+        var isNew = !_newDisks.Contains(node);
         _newDisks += node;
-        return isNews && !_spared.IsEmpty;
+        return isNew && !_spared.IsEmpty;
     }
 
     public void ApplyConfiguration(ClusterConfiguration next)

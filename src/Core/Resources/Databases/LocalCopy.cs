@@ -168,7 +168,7 @@ internal sealed partial record CopyReport(NodeId Node, [Fixed64] ulong Election,
 
     public CopyName Name => new(Node, Copy.Id);
 
-    public bool IsNewsAfter(CopyReport? published, TimeSpan sinceThen) =>
+    public bool DiffersFrom(CopyReport? published, TimeSpan sinceThen) =>
         sinceThen >= ProgressPause ? this != published : WithoutProgress() != published?.WithoutProgress();
 
     /// <summary>

@@ -215,15 +215,15 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         Invariant.That(standings.View.CompareTo(LastReported.View) >= 0);
         var detached = off.Detachments.Away;
         var inView = off.FencedMembers;
-        var isNews = LastReported.Standings != standings || LastReported.Detached != detached;
-        if (!isNews && (LastReported.Pending, LastReported.Unsteady, LastReported.Members) == (pending, rate.Unsteady, inView)) return;
+        var isNew = LastReported.Standings != standings || LastReported.Detached != detached;
+        if (!isNew && (LastReported.Pending, LastReported.Unsteady, LastReported.Members) == (pending, rate.Unsteady, inView)) return;
         LastReported = new FencingChanged(standings.View, standings.Off, pending)
         {
             Fenced = standings.Fenced, Ended = standings.Ended, Unsteady = rate.Unsteady, Detached = detached,
             Members = inView,
         };
         effects.Raise(LastReported);
-        if (!isNews) return;
+        if (!isNew) return;
         var members = configuration.MemberNodes;
         if (PairRules.FencedNodeKeepsQuorum(configuration)) effects.Raise(new PeersFenced(standings.Fenced & members));
         effects.Raise(new NodesKnownOff(standings.Gone & members, standings.Fenced & members)
@@ -335,7 +335,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         var entry = new FenceEntry(
             attempt.Target, off.Self, attempt.Executor, level, attempt.Number, outcome, now - attempt.Since, text,
             attempt.Reason, at, attempt.Id);
-        FenceNews.Report(entry, off.View, off.Self, effects);
+        FenceAnnouncements.Report(entry, off.View, off.Self, effects);
         if (outcome == FenceOutcome.Confirmed)
         {
             _attempts[attempt.Target.Index] = null;

@@ -44,7 +44,7 @@ internal sealed class FenceBacklog
         if (_given > 0 || _records is not [var next, ..]) return;
         Invariant.That(next.Sequence > 0);
         _given = next.Sequence;
-        effects.Raise(FenceNews.Of(next.Entry, configuration));
+        effects.Raise(FenceAnnouncements.Of(next.Entry, configuration));
     }
 
     public void OnEntered(Effects effects)

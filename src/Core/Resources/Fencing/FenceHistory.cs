@@ -22,9 +22,9 @@ public static class FenceHistory
         var entered = events.LastEventsOf(Topics.Fencing, backlog.Any() ? Topics.MaxEvents : Shown);
         var waiting =
             from entry in backlog
-            select FenceNews.Of(entry, stack.Context.Configuration) into news
-            where !entered.Any(each => each.Publisher == news.Id)
-            select news.Text;
+            select FenceAnnouncements.Of(entry, stack.Context.Configuration) into update
+            where !entered.Any(each => each.Publisher == update.Id)
+            select update.Text;
         Invariant.That(entered.Count <= Topics.MaxEvents);
         return [.. entered.Select(each => each.Text).Concat(waiting).TakeLast(Shown).SelectMany(Read)];
     }

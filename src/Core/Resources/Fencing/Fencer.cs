@@ -474,6 +474,6 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
     private void Announce(FenceEntry entry, Effects effects)
     {
         Invariant.That(_off.View is not null);
-        FenceNews.Report(entry, _off.View, _self, effects);
+        FenceAnnouncements.Report(entry, _off.View, _self, effects);
     }
 }

@@ -80,13 +80,13 @@ internal sealed class AgentCalls(LocalResources resources)
     public void BeginStart(LocalResource resource, RunAction order, Effects effects)
     {
         var how = order.Action;
-        var news = order.News;
+        var update = order.News;
         resource.OwnNotices = null;
         resource.Obey(order);
         resources.Enter(resource, ResourceState.Starting, effects);
         var start = resource.Definition.StartTimeout;
         var migrate = resource.Definition.MigrateTimeout;
-        Call(resource, how, TimeSpan.Zero, how == AgentAction.Start ? start : migrate, effects, news);
+        Call(resource, how, TimeSpan.Zero, how == AgentAction.Start ? start : migrate, effects, update);
         Invariant.That(resource.State == ResourceState.Starting);
     }
 
@@ -374,24 +374,24 @@ internal sealed class AgentCalls(LocalResources resources)
             _ => (AgentAction.Stop, definition.StopTimeout),
         };
         timeout = own?.Remaining(timeout, resources.Tickets.Now) ?? timeout;
-        Call(resource, action, TimeSpan.Zero, timeout, effects, own?.News ?? resource.NewsOfChange);
+        Call(resource, action, TimeSpan.Zero, timeout, effects, own?.Update ?? resource.ChangeUpdate);
     }
 
     private void Notify(LocalResource resource, OwnNotices own, bool isBefore, Effects effects)
     {
         var timeout = own.Notify(resource.Definition, resources.Tickets.Now, isBefore);
-        Call(resource, AgentAction.Notify, TimeSpan.Zero, timeout, effects, own.News);
+        Call(resource, AgentAction.Notify, TimeSpan.Zero, timeout, effects, own.Update);
     }
 
     public void Call(
         LocalResource resource, AgentAction action, TimeSpan interval, TimeSpan timeout, Effects effects,
-        PeerNews? news = null, int depth = 0)
+        PeerNews? update = null, int depth = 0)
     {
         Invariant.That(resource.CallId == 0);
         // The index is part of the id, so that a reply finds its resource without a table.
         _lastId = ++_calls * Stride + resource.Definition.Index % Stride;
         var call = resource.BeginCall(_lastId, action, interval, timeout);
-        if (depth != 0 || news is not null) call = call with { Depth = depth, News = news };
+        if (depth != 0 || update is not null) call = call with { Depth = depth, News = update };
         if (action == AgentAction.Reload) Reloading++;
         effects.Ask(call, action.MayActivate() ? resources.Configuration.Timing.Token : TimeSpan.Zero);
     }

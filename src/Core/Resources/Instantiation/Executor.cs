@@ -189,8 +189,8 @@ public sealed class Executor : IInstantiation, IDescribed
             case Reconfigured changed:
                 OnReconfigured(changed.Next, effects);
                 break;
-            case NodeNewsWanted news:
-                _resources.IsPublished = news.IsWanted;
+            case NodeNewsWanted update:
+                _resources.IsPublished = update.IsWanted;
                 break;
             case RunAction action:
                 _orders.Handle(input.From, action, effects);

@@ -171,7 +171,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     /// The peer information that came with the request to stop, promote or demote. It is kept because the call may have
     /// to wait for another.
     /// </summary>
-    public PeerNews? NewsOfChange { get; private set; }
+    public PeerNews? ChangeUpdate { get; private set; }
 
     /// <summary>See <see cref="AgentCall.Token"/>.</summary>
     public ulong Token { get; private set; }
@@ -489,7 +489,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     /// </summary>
     public void Obey(RunAction? order)
     {
-        NewsOfChange = order?.News;
+        ChangeUpdate = order?.News;
         Peer = order?.Peer;
         if (order is { Action: AgentAction.Start or AgentAction.Promote or AgentAction.MigrateFrom })
             Token = order.Token;
@@ -530,9 +530,9 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         Invariant.That(CallId == 0 && Notice is not null);
         var precedesStop = State == ResourceState.Failed
             && Notice.News is { IsBefore: true, Action: AgentAction.Stop or AgentAction.Demote };
-        var news = _notified != Notice && (State.IsRunning() || precedesStop) ? Notice.News : null;
-        Notice = _notified = news is null ? null : Notice;
-        return news;
+        var update = _notified != Notice && (State.IsRunning() || precedesStop) ? Notice.News : null;
+        Notice = _notified = update is null ? null : Notice;
+        return update;
     }
 
     public void RequestRestart()

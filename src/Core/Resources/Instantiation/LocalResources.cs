@@ -261,10 +261,10 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         // Without a record, the next incarnation again suspects every resource of migrating here. Writing one early
         // would turn the remaining suspicions into real migrations, which keep a node fenced
         // (a-suspected-migration-keeps-no-node-from-unfencing).
-        var isNews = isSuspicion
+        var isNew = isSuspicion
             ? wasExpected && !All.Any(each => each.MayBeForgotten)
             : wasExpected || state == ResourceState.Expected;
-        if (isNews) effects.Write(Expected());
+        if (isNew) effects.Write(Expected());
         Report(resource, effects);
         if (resource.IsUnprobed) Store(resource, effects);
         if (IsPublished) effects.Raise(new StateEntered(resource.Definition.Id, state));

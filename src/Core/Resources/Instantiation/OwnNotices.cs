@@ -13,7 +13,7 @@ namespace Ocf.Resources;
 /// </param>
 internal sealed class OwnNotices(NodeSet self, NodeSet nodes)
 {
-    private PeerNews _news;
+    private PeerNews _update;
     private Instant? _since;
 
     /// <summary>The action is announced, or being announced.</summary>
@@ -24,11 +24,11 @@ internal sealed class OwnNotices(NodeSet self, NodeSet nodes)
     /// </summary>
     public bool IsUrgent { get; private set; }
 
-    public PeerNews News => _news;
+    public PeerNews Update => _update;
 
     public void Begin(AgentAction action, bool isUrgent)
     {
-        _news = new PeerNews(
+        _update = new PeerNews(
             IsBefore: true, action, self, nodes, action == AgentAction.Demote ? self : NodeSet.Empty, Transition: null);
         IsAnnounced = false;
         IsUrgent = isUrgent;
@@ -37,7 +37,7 @@ internal sealed class OwnNotices(NodeSet self, NodeSet nodes)
     /// <summary>Returns the timeout of the notification that begins now.</summary>
     public TimeSpan Notify(Resource resource, Instant now, bool isBefore)
     {
-        _news = _news with { IsBefore = isBefore };
+        _update = _update with { IsBefore = isBefore };
         _since ??= now;
         IsAnnounced = true;
         return IsUrgent ? new TimeSpan(resource.StopTimeout.Ticks / 4) : resource.MonitorTimeout;

@@ -24,9 +24,9 @@ internal sealed class PeerNotices(LocalResources resources, AgentCalls calls)
     {
         if (resource is not { Notice: { } notice, CallId: 0 }) return;
         Invariant.That(!resource.State.IsChanging());
-        if (resource.AdvanceNotice() is { } news)
+        if (resource.AdvanceNotice() is { } update)
         {
-            calls.Call(resource, AgentAction.Notify, TimeSpan.Zero, resource.Definition.MonitorTimeout, effects, news);
+            calls.Call(resource, AgentAction.Notify, TimeSpan.Zero, resource.Definition.MonitorTimeout, effects, update);
         }
         else if (notice.View == resources.View?.Id && notice.ActionId > resource.LastActionIn(notice.View))
         {

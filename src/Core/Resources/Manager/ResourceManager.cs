@@ -421,7 +421,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
                 if (_coordinator.Disks.OnSettled(due)) _coordinator.InvalidatePlan();
                 break;
             case AttributesCurrent or StateOverdue or StateBehind or RivalsChanged or StartsHeld:
-                _coordinator.OnStateNews(input.Event);
+                _coordinator.OnStateChanged(input.Event);
                 break;
             default:
                 _coordinator.Departure.Handle(input);

@@ -17,10 +17,10 @@ internal static unsafe class EventExports
             var session = Handles.Get<Session>(handle);
             var target = session.Cluster.Topic(Arguments.Text(topic));
             var (text, bytes) = ServiceArguments.Data(data, length);
-            var news = new NewEvent(text ?? "") { Publisher = Path.GetFileName(Environment.ProcessPath) ?? "" };
-            if (bytes is not null) news = news with { Bytes = bytes };
-            if (properties is not null) news = ServiceArguments.Sized(properties).ApplyTo(news);
-            var published = session.Change(stop => target.PublishAsync(news, stop), Arguments.Timeout(timeout));
+            var newEvent = new NewEvent(text ?? "") { Publisher = Path.GetFileName(Environment.ProcessPath) ?? "" };
+            if (bytes is not null) newEvent = newEvent with { Bytes = bytes };
+            if (properties is not null) newEvent = ServiceArguments.Sized(properties).ApplyTo(newEvent);
+            var published = session.Change(stop => target.PublishAsync(newEvent, stop), Arguments.Timeout(timeout));
             if (number is not null) *number = published;
         });
 

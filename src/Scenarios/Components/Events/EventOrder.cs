@@ -34,7 +34,7 @@ internal sealed class EventOrder(IProgramTruth truth) : ClientChecker<EventOrder
         var asked = client.Asked;
         client.Asked = what as ClientRequest;
         var done = what is StateChanged { Result: (StateOutcome.Done, var made, _) } ? made : default(ulong?);
-        if (what is PublishEvent news) _published[news.Text] = news;
+        if (what is PublishEvent update) _published[update.Text] = update;
         if (what is UseTopic open) client.Least = _cursors.GetValueOrDefault((open.Topic, open.Cursor));
         switch (asked)
         {

@@ -17,7 +17,7 @@ internal static class ResourceFacts
         Fact.OfResources(
             "missed_news",
             "missed_news(db): how many changes of its instances another one was not told of in time (notify)",
-            MissedNews),
+            MissedUpdates),
         Fact.OfResources(
             "outdated",
             "outdated(vip): on how many nodes it runs without a parameter that has changed",
@@ -64,7 +64,7 @@ internal static class ResourceFacts
         return false;
     }
 
-    private static int? MissedNews(IFacts facts, int[] resources) =>
+    private static int? MissedUpdates(IFacts facts, int[] resources) =>
         facts is IExactTruth exact ? resources.Sum(exact.MissedNews) : null;
 
     private static int? Outdated(IFacts facts, int[] resources) =>

@@ -42,7 +42,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
     private bool _needsCommand;
     private int _repairs;
     private TimeSpan _lastChange;
-    private TimeSpan _lastNews;
+    private TimeSpan _lastNewTransition;
     private TimeSpan _overAt;
 
     /// <summary>Called with the cluster's facts when the cluster is calm for the first time.</summary>
@@ -141,7 +141,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
         if ((changed & Aspect.Machines) != 0 && !_keptOff.Those(Stage.Facts.HasPower).IsEmpty)
             Stage.After(Tick, KeepOff);
         if (_moments.Observe(world, Stage.Facts, changed) is not { } transition) return;
-        _lastChange = _lastNews = Stage.Now;
+        _lastChange = _lastNewTransition = Stage.Now;
         if (_struck.Count > 0) Offer($", when {transition}");
     }
 
@@ -174,7 +174,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
         _moments.Forget();
         _isStriking = false;
         _keptOff |= fault.KeepsOff;
-        _lastChange = _lastNews = Stage.Now;
+        _lastChange = _lastNewTransition = Stage.Now;
         foreach (var text in fault.Lasting)
         {
             var verb = (DirectVerb)space.StepOf(text).Verb;
@@ -213,7 +213,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
         var now = Stage.Now;
         var waits = space.Waits;
         if (_repairs == 0 && Lacks(ServicesTestbed.ServedDuringFaults)) return false;
-        if (now - _lastNews >= waits.Busy) return true;
+        if (now - _lastNewTransition >= waits.Busy) return true;
         if (World.Nodes.Any(node => node.IsBooting || (node.IsHealthy && node.Agents.IsMoving))) return false;
         var isPending = !(_repairs > 0 ? ExpectedAfterRepair() : Wanted).All(_observer.IsUp)
             || space.Cluster.Cluster.Resources.Any(each => !World.Truth.Resource(each.Index).Unnoticed.IsEmpty);
@@ -225,7 +225,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
             : isPending || _observer.MayFenceLater ? waits.Down
             : waits.Up;
         if (_repairs == 0) wait += _struck.Select(each => each.Fault.Latency).DefaultIfEmpty().Max();
-        return now >= waits.Start && (now - _lastChange >= wait || now - _lastNews >= wait + waits.Down);
+        return now >= waits.Start && (now - _lastChange >= wait || now - _lastNewTransition >= wait + waits.Down);
     }
 
     private bool Lacks(Promise invariant) => Stage is SimStage stage && stage.Lacks(invariant);
@@ -237,7 +237,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
     /// <returns>False if nothing is left to do.</returns>
     private bool OnCalm()
     {
-        _lastChange = _lastNews = Stage.Now;
+        _lastChange = _lastNewTransition = Stage.Now;
         if (_struck.Count == 0) OnRest?.Invoke(Stage.Facts);
         if (_next is { } fault)
         {

@@ -37,7 +37,7 @@ internal sealed class ActionLimits(ClusterConfiguration configuration, ResourceT
         for (var i = 0; i < situation.Configuration.Resources.Count; i++)
             foreach (var node in situation.Table.ChangingOn(i) & situation.Members)
                 if (situation.UnderWay(i, node) is { } action)
-                    limits.Add(new PlannedAction(i, node, action), news: null);
+                    limits.Add(new PlannedAction(i, node, action), update: null);
         return limits;
     }
 
@@ -59,10 +59,10 @@ internal sealed class ActionLimits(ClusterConfiguration configuration, ResourceT
 
     /// <summary>Returns the limit that holds the action back.</summary>
     /// <returns>The name of the setting; null if the action may begin.</returns>
-    public string? Reached(in PlannedAction action, PeerNews? news)
+    public string? Reached(in PlannedAction action, PeerNews? update)
     {
         var limits = configuration.Properties;
-        var urgency = UrgencyOf(action, news);
+        var urgency = UrgencyOf(action, update);
         if (CountOf(action.Node.Index, urgency) >= limits.NodeActionLimit) return "node-action-limit";
         if (limits.BatchLimit > 0 && CountOf(OfCluster, urgency) >= limits.BatchLimit) return "batch-limit";
         if (IsClassBusy(action.Resource, action.Node)) return "at-once";
@@ -72,9 +72,9 @@ internal sealed class ActionLimits(ClusterConfiguration configuration, ResourceT
                 : null;
     }
 
-    public void Add(in PlannedAction action, PeerNews? news)
+    public void Add(in PlannedAction action, PeerNews? update)
     {
-        _underWay.Add((action, UrgencyOf(action, news)));
+        _underWay.Add((action, UrgencyOf(action, update)));
         Count(action.Node, _underWay[^1].Urgency, change: 1);
     }
 
@@ -89,9 +89,9 @@ internal sealed class ActionLimits(ClusterConfiguration configuration, ResourceT
     private static bool IsStop(AgentAction action) => action is AgentAction.Stop or AgentAction.Demote;
 
     /// <summary>A notification is as urgent as the action that waits for it.</summary>
-    private Urgency UrgencyOf(in PlannedAction action, PeerNews? news)
+    private Urgency UrgencyOf(in PlannedAction action, PeerNews? update)
     {
-        var what = action.Action == AgentAction.Notify && news is { } peerUpdate ? peerUpdate.Action : action.Action;
+        var what = action.Action == AgentAction.Notify && update is { } peerUpdate ? peerUpdate.Action : action.Action;
         if (IsStop(what)) return Urgency.Stop;
         var members = Model.GroupOf(action.Resource).Members;
         for (var i = 0; i < members.Count; i++)

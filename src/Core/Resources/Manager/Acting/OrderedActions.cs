@@ -60,20 +60,20 @@ internal sealed class OrderedActions
     /// <summary>
     /// Sends the action. Returns false if a limit is reached, in which case the action is planned again later.
     /// </summary>
-    public bool TryOrder(in PlannedAction action, Effects effects, PeerNews? news = null)
+    public bool TryOrder(in PlannedAction action, Effects effects, PeerNews? update = null)
     {
         var place = PlaceOf(action.Resource, action.Node);
         Invariant.That(_pending[place] is null);
         Invariant.That(action.Action != AgentAction.MigrateTo || action.Peer is not null);
         Invariant.That(_view.IsCoordinator && _view.Members.Contains(action.Node));
-        if (Limits.Reached(action, news) is not null) return false;
+        if (Limits.Reached(action, update) is not null) return false;
         _pending[place] = new PendingAction(++LastActionId, action.Node, action.Action, Progress.Ordered)
         {
-            News = news,
+            News = update,
             Peer = action.Peer,
         };
         Count++;
-        Limits.Add(action, news);
+        Limits.Add(action, update);
         Send(place, effects);
         return true;
     }

@@ -101,7 +101,7 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
     /// Returns the peer information that is sent with the action; null if the clone has no notifications. A starting
     /// replica learns from it where its primary is.
     /// </summary>
-    public PeerNews? NewsOf(int resource) => _rounds[resource] is { } round ? NewsOf(resource, round) : null;
+    public PeerNews? UpdateOf(int resource) => _rounds[resource] is { } round ? UpdateOf(resource, round) : null;
 
     /// <summary>
     /// Advances the rounds: sends the notifications after finished actions, and ends the completed rounds.
@@ -235,8 +235,8 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
         foreach (var node in round.ToNotify)
         {
             if (actions.HasOn(resource, node)) continue;
-            var news = NewsOf(resource, round);
-            if (actions.TryOrder(new PlannedAction(resource, node, AgentAction.Notify), effects, news))
+            var update = UpdateOf(resource, round);
+            if (actions.TryOrder(new PlannedAction(resource, node, AgentAction.Notify), effects, update))
                 round.ToNotify -= node;
         }
 
@@ -248,7 +248,7 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
     /// Builds the round's notification. After an action, agents treat its whole list as done, so the nodes of later
     /// rounds are omitted.
     /// </summary>
-    private PeerNews NewsOf(int resource, Round round) => new(
+    private PeerNews UpdateOf(int resource, Round round) => new(
         !round.IsAfter, round.Action, round.Subjects, Active(resource), Promoted(resource),
         round.IsAfter ? round.Transition?.Without(round.Action, round.Later) : round.Transition);
 

@@ -150,7 +150,7 @@ internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
         var situation = coordinator.Observe(Reports);
         var limits = view.IsCoordinator ? coordinator.Actions.Limits : _limits ??= ActionLimits.In(situation);
         foreach (var due in Plan.Scheduled?.DueFor(group) ?? [])
-            if (situation.UnderWay(due.Resource, due.Node) is null && limits.Reached(due, news: null) is { } limit)
+            if (situation.UnderWay(due.Resource, due.Node) is null && limits.Reached(due, update: null) is { } limit)
                 return $"the {(due.Action == AgentAction.Expect ? "migration" : due.Action.Word())} of "
                     + $"{cluster.Resources[due.Resource].Id} on {cluster.NameOf(due.Node)} waits for other actions: "
                     + $"{limit} is reached";

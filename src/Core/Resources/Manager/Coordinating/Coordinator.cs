@@ -284,18 +284,18 @@ internal sealed class Coordinator
     /// </summary>
     public void OnAttributesChanged(AttributesChanged changed, Effects effects)
     {
-        var isNews = _attributes.Apply(changed);
+        var isNew = _attributes.Apply(changed);
         Locks.ArmLimits(effects);
         Disks.Arm(effects);
-        if (isNews) InvalidatePlan();
+        if (isNew) InvalidatePlan();
     }
 
     public bool ApplyLeases(TicketLeasesChanged changed) => _attributes.Tickets.Apply(changed);
 
-    public void OnStateNews(Event news)
+    public void OnStateChanged(Event @event)
     {
         var before = (Currency, State.CatchingUp);
-        State.Apply(news);
+        State.Apply(@event);
         if ((Currency, State.CatchingUp) != before) InvalidatePlan();
     }
 
@@ -356,7 +356,7 @@ internal sealed class Coordinator
             Invariant.That(!Plan.Fence.Contains(action.Node));
             Invariant.That(action.Action != AgentAction.Start || Reports.AreComplete);
             if (Peers.MayBegin(action, Plan, effects)
-                && Actions.TryOrder(action, effects, Peers.NewsOf(action.Resource)))
+                && Actions.TryOrder(action, effects, Peers.UpdateOf(action.Resource)))
                 History?.Add(action, Configuration, Plan, effects);
         }
 

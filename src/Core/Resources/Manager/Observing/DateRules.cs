@@ -26,15 +26,15 @@ internal sealed class DateRules(ClusterConfiguration configuration)
     {
         if (_rules.Length == 0) return false;
         Invariant.That(Date <= _nextChange);
-        var isNews = date < Date || date >= _nextChange;
-        if (isNews)
+        var isNew = date < Date || date >= _nextChange;
+        if (isNew)
         {
             Date = date;
             _nextChange = NextChangeAfter(date);
         }
         Invariant.That(_nextChange > date); // Otherwise the timer would fire endlessly.
         effects.After(TimeSpan.FromSeconds(Math.Min(_nextChange, date + RecheckSeconds) - date), new DateDue(_changes));
-        return isNews;
+        return isNew;
     }
 
     public bool OnDue(DateDue due, Effects effects) => due.Changes == _changes && OnClockRead(due.Date, effects);

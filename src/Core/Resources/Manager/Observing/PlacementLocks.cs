@@ -25,20 +25,20 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
     /// <returns>False if no lock has changed.</returns>
     public bool Apply(AttributesChanged changed)
     {
-        var isNews = changed.IsWhole && _entries is not null;
+        var isNew = changed.IsWhole && _entries is not null;
         if (changed.IsWhole) _entries = null;
         for (var i = 0; i < changed.Changes.Count; i++)
         {
             var (name, value) = changed.Changes[i];
             if (name.Scope != Scope) continue;
-            isNews = true;
+            isNew = true;
             if (value is null) Entries.Remove(name.Owner);
             else Entries[name.Owner] = new Entry { Lock = Read(name.Owner, value) };
         }
 
-        if (isNews) All = [.. Entries.Values.Select(entry => entry.Lock).OfType<PlacementLock>()];
+        if (isNew) All = [.. Entries.Values.Select(entry => entry.Lock).OfType<PlacementLock>()];
         Invariant.That(All.Count <= configuration.Groups.Count);
-        return isNews;
+        return isNew;
     }
 
     /// <summary>

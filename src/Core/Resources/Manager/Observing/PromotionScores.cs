@@ -53,10 +53,10 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
             Electable = [];
         }
         if (changed.IsWhole) _bans.Clear();
-        var isNews = changed.IsWhole;
+        var isNew = changed.IsWhole;
         foreach (var (name, value) in changed.Changes)
-            isNews |= name.Scope == PromotionBan.Scope ? ApplyBan(name, value) : ApplyReport(name, value);
-        return ApplyDatabases(changed) | isNews;
+            isNew |= name.Scope == PromotionBan.Scope ? ApplyBan(name, value) : ApplyReport(name, value);
+        return ApplyDatabases(changed) | isNew;
     }
 
     private static DatabaseState?[]? NoEntries(ClusterConfiguration cluster, ulong generation) =>
@@ -68,15 +68,15 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
     {
         if (Databases is null) return false;
         var all = changed.IsWhole ? NoEntries(configuration, changed.Generation) : [.. Databases];
-        var isNews = false;
+        var isNew = false;
         foreach (var change in changed.Changes.Where(each => each.Name.Scope == AttributeName.Database))
             if (configuration.FindResource(change.Name.Owner) is >= 0 and var resource && all?[resource] is { } state)
             {
                 all[resource] = state.With(change.Name.Key, change.Value, change.Revision);
-                isNews = true;
+                isNew = true;
             }
         Databases = all;
-        return isNews;
+        return isNew;
     }
 
     private bool ApplyBan(AttributeName name, string? value)

@@ -51,7 +51,7 @@ internal sealed class TicketStates(ClusterConfiguration configuration)
     /// <returns>True if the tickets may have changed.</returns>
     public bool Apply(AttributesChanged changed)
     {
-        var isNews = (changed.IsWhole && _states.Count > 0) || (changed.IsCurrent && !AreKnown);
+        var isNew = (changed.IsWhole && _states.Count > 0) || (changed.IsCurrent && !AreKnown);
         AreKnown |= changed.IsCurrent;
         if (changed.IsWhole) _states.Clear();
         foreach (var (name, value) in changed.Changes)
@@ -59,13 +59,13 @@ internal sealed class TicketStates(ClusterConfiguration configuration)
             if (name != AttributeName.Ticket(name.Owner) || configuration.FindArbitrated(name.Owner) is not null)
                 continue;
             if (!configuration.Tickets.Any(each => each.Ticket == name.Owner)) continue;
-            isNews = true;
+            isNew = true;
             if (value is null) _states.Remove(name.Owner);
             else _states[name.Owner] = value;
         }
 
-        if (isNews) Renew();
-        return isNews;
+        if (isNew) Renew();
+        return isNew;
     }
 
     private void Renew()

@@ -39,10 +39,10 @@ internal sealed class NodeFacts
     /// <returns>True if an attribute that rules read may have changed.</returns>
     public bool Apply(AttributesChanged changed)
     {
-        var isNews = false;
+        var isNew = false;
         if (changed.IsWhole)
         {
-            isNews = Array.Exists(_all, facts => facts is { Count: > 0 });
+            isNew = Array.Exists(_all, facts => facts is { Count: > 0 });
             Array.Clear(_all);
         }
 
@@ -51,13 +51,13 @@ internal sealed class NodeFacts
             if (name.Scope is not (AttributeName.Permanent or AttributeName.Transient)) continue;
             if (!IsAskedFor(name.Name)) continue;
             if (_configuration.FindNode(name.Owner) is not { } node) continue;
-            isNews = true;
+            isNew = true;
             if (value is null) _all[node.Index]?.Remove((name.Scope, name.Name));
             else (_all[node.Index] ??= [])[(name.Scope, name.Name)] = value;
         }
 
-        if (isNews) All = [.. _all.Select(Listed)];
-        return isNews;
+        if (isNew) All = [.. _all.Select(Listed)];
+        return isNew;
     }
 
     /// <summary>

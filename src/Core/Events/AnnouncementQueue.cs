@@ -8,7 +8,7 @@ namespace Ocf.Events;
 /// that loses quorum stops all its resources together, and one command per line would leave no room for the commands of
 /// clients.
 /// </summary>
-internal sealed class NewsQueue
+internal sealed class AnnouncementQueue
 {
     /// <summary>
     /// Half the number of commands that a node sends to the leader at once. A leaving node does not wait for the queued

@@ -10,7 +10,7 @@ namespace Ocf.Resources;
 /// <summary>
 /// Turns the result of a fencing attempt into an event of the fencing history, which is a topic (paper 4.4.3).
 /// </summary>
-internal static class FenceNews
+internal static class FenceAnnouncements
 {
     /// <summary>
     /// Sends the entry to the <see cref="FenceBacklog"/> of the node that will add it to the history.

@@ -15,7 +15,7 @@ public sealed record MirroredEntriesChanged(
 }
 
 /// <summary>Notifies the other components of this node of changes to the entries that concern them.</summary>
-internal sealed class StateNews(StateMachine machine)
+internal sealed class StateNotifier(StateMachine machine)
 {
     // Most commands change no mirrored entry, and the records of a whole batch share one event.
     private readonly List<AuditRecord> _audited = [];

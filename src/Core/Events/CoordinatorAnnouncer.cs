@@ -16,7 +16,7 @@ namespace Ocf.Events;
 /// The commands apply only in the view that issued them. So no event of an earlier view can arrive after the
 /// comparison, and a coordinator that was partitioned publishes nothing outdated when it returns.
 /// </remarks>
-internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics, NodeNews nodes)
+internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders topics, NodeAnnouncements nodes)
 {
     private const int MaxViews = 64;
 
@@ -60,11 +60,11 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
         _due.Clear();
     }
 
-    public void Add(Announcement news)
+    public void Add(Announcement announcement)
     {
-        Invariant.That(news.Topic is Topics.Liveness or Topics.Groups);
-        if (news.Topic == Topics.Groups) _sizes.OnChanged(news);
-        if (_phase == Phase.Publishing) _due.Enqueue(news);
+        Invariant.That(announcement.Topic is Topics.Liveness or Topics.Groups);
+        if (announcement.Topic == Topics.Groups) _sizes.OnChanged(announcement);
+        if (_phase == Phase.Publishing) _due.Enqueue(announcement);
         // Drop an overlong queue. The next comparison finds the latest event for each node and group again.
         if (_due.Count > _mostDue) Invalidate();
         Invariant.That(_due.Count <= _mostDue);
@@ -118,7 +118,7 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
             Submit(StateCommand.Nothing, view, effects);
         }
 
-        while (_underWay < Window && _due.TryDequeue(out var news)) Submit(news.ToCommand(date), view, effects);
+        while (_underWay < Window && _due.TryDequeue(out var announcement)) Submit(announcement.ToCommand(date), view, effects);
     }
 
     private static bool IsEventOf(string topic, StateEntry entry) =>
@@ -148,10 +148,10 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
         _phase = Phase.Publishing;
         if (_numbersIncarnations) CompareIncarnations(view);
         var published = ViewOf(topics.LastTextOf(Topics.Membership) ?? "");
-        foreach (var (id, news) in _views)
+        foreach (var (id, announcement) in _views)
             if (id.CompareTo(published) > 0 && id.CompareTo(_published) > 0)
-                _due.Enqueue(news);
-        foreach (var news in _sizes.Unpublished(LastLinesOf(Topics.Groups))) _due.Enqueue(news);
+                _due.Enqueue(announcement);
+        foreach (var announcement in _sizes.Unpublished(LastLinesOf(Topics.Groups))) _due.Enqueue(announcement);
         if (topics.IsOpen(Topics.Liveness)) CompareNodes(LastLinesOf(Topics.Liveness));
         _mostDue = _due.Count + 2 * Topics.MaxEvents;
     }
@@ -177,12 +177,12 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
         Invariant.That(_phase == Phase.Publishing);
         foreach (var each in node.Configuration.AllNodes)
         {
-            var news = nodes.JudgementOf(each);
-            var key = Announcement.KeyOf(news.Text);
-            var isNews = _judgements.TryGetValue(key, out var line) || announced.TryGetValue(key, out line)
-                ? line != news.Text
+            var announcement = nodes.JudgementOf(each);
+            var key = Announcement.KeyOf(announcement.Text);
+            var isNew = _judgements.TryGetValue(key, out var line) || announced.TryGetValue(key, out line)
+                ? line != announcement.Text
                 : nodes.ConditionOf(each) is not (PeerCondition.Alive or PeerCondition.Unknown);
-            if (isNews) _due.Enqueue(news);
+            if (isNew) _due.Enqueue(announcement);
         }
     }
 

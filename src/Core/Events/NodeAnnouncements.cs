@@ -8,7 +8,7 @@ namespace Ocf.Events;
 /// Tracks the liveness of peers and this node's quorum, and builds the lines for the corresponding topics (paper
 /// 4.8.3).
 /// </summary>
-internal sealed class NodeNews(ComponentContext node)
+internal sealed class NodeAnnouncements(ComponentContext node)
 {
     private PeerCondition[] _conditions = new PeerCondition[node.Configuration.AllNodes.IndexLimit];
     private bool _isQuorate;
