@@ -15,25 +15,25 @@ namespace Ocf.Grpc;
 /// </summary>
 internal static class DefaultTimeouts
 {
-    public static ClientRequest Apply(ClientRequest request, ClusterOptions usual) => request switch
+    public static ClientRequest Apply(ClientRequest request, ClusterOptions defaultValue) => request switch
     {
-        ChangeState change => change with { Patience = OrDefault(change.Patience, usual.RequestTimeout) },
-        ChangeStateFor change => change with { Patience = OrDefault(change.Patience, usual.RequestTimeout) },
-        PublishEvent publish => publish with { Patience = OrDefault(publish.Patience, usual.RequestTimeout) },
-        UseTopic use => use with { Patience = OrDefault(use.Patience, usual.RequestTimeout) },
-        PutInQueue put => put with { Patience = OrDefault(put.Patience, usual.RequestTimeout) },
-        PutWithLimit put => put with { Patience = OrDefault(put.Patience, usual.RequestTimeout) },
-        PutWithOrder put => put with { Patience = OrDefault(put.Patience, usual.RequestTimeout) },
-        EditQueue edit => edit with { Patience = OrDefault(edit.Patience, usual.RequestTimeout) },
-        BeginTransaction begin => begin with { Patience = OrDefault(begin.Patience, usual.CommandTimeout) },
-        OrderGiven command => command with { Patience = OrDefault(command.Patience, usual.CommandTimeout) },
-        ChangeConfiguration change => change with { Timeout = OrDefault(change.Timeout, usual.CommandTimeout) },
-        AwaitSettled wait => wait with { Timeout = OrDefault(wait.Timeout, usual.CommandTimeout) },
-        StopCluster stop => stop with { Timeout = OrDefault(stop.Timeout, usual.CommandTimeout) },
-        FenceNode fence => fence with { Patience = OrDefault(fence.Patience, usual.FenceTimeout) },
+        ChangeState change => change with { Patience = OrDefault(change.Patience, defaultValue.RequestTimeout) },
+        ChangeStateFor change => change with { Patience = OrDefault(change.Patience, defaultValue.RequestTimeout) },
+        PublishEvent publish => publish with { Patience = OrDefault(publish.Patience, defaultValue.RequestTimeout) },
+        UseTopic use => use with { Patience = OrDefault(use.Patience, defaultValue.RequestTimeout) },
+        PutInQueue put => put with { Patience = OrDefault(put.Patience, defaultValue.RequestTimeout) },
+        PutWithLimit put => put with { Patience = OrDefault(put.Patience, defaultValue.RequestTimeout) },
+        PutWithOrder put => put with { Patience = OrDefault(put.Patience, defaultValue.RequestTimeout) },
+        EditQueue edit => edit with { Patience = OrDefault(edit.Patience, defaultValue.RequestTimeout) },
+        BeginTransaction begin => begin with { Patience = OrDefault(begin.Patience, defaultValue.CommandTimeout) },
+        OrderGiven command => command with { Patience = OrDefault(command.Patience, defaultValue.CommandTimeout) },
+        ChangeConfiguration change => change with { Timeout = OrDefault(change.Timeout, defaultValue.CommandTimeout) },
+        AwaitSettled wait => wait with { Timeout = OrDefault(wait.Timeout, defaultValue.CommandTimeout) },
+        StopCluster stop => stop with { Timeout = OrDefault(stop.Timeout, defaultValue.CommandTimeout) },
+        FenceNode fence => fence with { Patience = OrDefault(fence.Patience, defaultValue.FenceTimeout) },
         _ => request,
     };
 
-    private static TimeSpan OrDefault(TimeSpan given, TimeSpan usual) =>
-        given > TimeSpan.Zero ? given : given == TimeSpan.Zero ? usual : ChangeState.MaxPatience;
+    private static TimeSpan OrDefault(TimeSpan given, TimeSpan defaultValue) =>
+        given > TimeSpan.Zero ? given : given == TimeSpan.Zero ? defaultValue : ChangeState.MaxPatience;
 }

@@ -90,9 +90,9 @@ internal static class Program
         SessionTimeout = ParseSeconds(parsed, NodeTimeout, DefaultNodeSeconds),
     };
 
-    private static TimeSpan ParseSeconds(ParseResult parsed, Option<int?> option, int usual)
+    private static TimeSpan ParseSeconds(ParseResult parsed, Option<int?> option, int defaultValue)
     {
-        var seconds = parsed.GetValue(option) ?? usual;
+        var seconds = parsed.GetValue(option) ?? defaultValue;
         return seconds is >= MinSeconds and <= MaxSeconds
             ? TimeSpan.FromSeconds(seconds)
             : throw new GatewayFailure($"{option.Name} is from {MinSeconds} to {MaxSeconds} seconds, not {seconds}");

@@ -8,7 +8,7 @@ namespace Ocf.Lab;
 internal sealed class CallLog(LabCluster lab)
 {
     /// <summary>A recurring monitor that takes longer may hang, so the cluster is not at rest.</summary>
-    private const double UsualMonitorSeconds = 0.5;
+    private const double DefaultMonitorSeconds = 0.5;
 
     private readonly LogTail _tail = new(lab.Agents.CallLog);
     private readonly List<RecordedCall> _calls = [];
@@ -45,7 +45,7 @@ internal sealed class CallLog(LabCluster lab)
         }
 
         foreach (var key in gone) End(key, code: null);
-        IsBusy |= _open.Values.Any(call => call.Action != "monitor" || Now - call.Begin > UsualMonitorSeconds);
+        IsBusy |= _open.Values.Any(call => call.Action != "monitor" || Now - call.Begin > DefaultMonitorSeconds);
     }
 
     private void End((LabNode, string) key, int? code)

@@ -22,9 +22,9 @@ internal sealed class LabNetwork
     private readonly IReadOnlyList<string> _routers;
     private NodeSet _unplugged;
 
-    /// <param name="usual">The quality of the links at the start, and after they are healed.</param>
+    /// <param name="defaultValue">The quality of the links at the start, and after they are healed.</param>
     /// <param name="changed">Is called when a scenario's change to the links has taken effect.</param>
-    public LabNetwork(LabShell shell, ClusterConfiguration cluster, NetworkModel usual, Action changed)
+    public LabNetwork(LabShell shell, ClusterConfiguration cluster, NetworkModel defaultValue, Action changed)
     {
         _shell = shell;
         _all = cluster.AllNodes;
@@ -33,7 +33,7 @@ internal sealed class LabNetwork
         var links = new List<LinkState>();
         foreach (var from in _all)
             foreach (var to in _all)
-                links.Add(new LinkState(usual.QualityOf(from, to), _networks.Length));
+                links.Add(new LinkState(defaultValue.QualityOf(from, to), _networks.Length));
         Cables = new Cables(_all, _all.Count, links, () =>
         {
             Apply();

@@ -7,7 +7,7 @@ public static class ScenarioReader
 {
     private const int MaxSummaryLength = 200;
 
-    private static readonly TimeSpan UsualLimit = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan DefaultLimit = TimeSpan.FromMinutes(10);
 
     /// <param name="bytes">The file's content, in UTF-8.</param>
     /// <param name="fileName">The file name to show in diagnostics.</param>
@@ -40,7 +40,7 @@ public static class ScenarioReader
         var summary = ReadSummary(values, file.Get("summary"));
         var tags = ReadTags(values, file.Get("tags"));
         var seeds = SeedsReader.Read(values, file.Get("seeds"));
-        var limit = values.Time(file.Get("limit"), "'limit'", UsualLimit);
+        var limit = values.Time(file.Get("limit"), "'limit'", DefaultLimit);
         var outcome = values.Word(
             file.Get("outcome"), "'outcome'", Outcome.Pass,
             ("pass", Outcome.Pass), ("fail", Outcome.Fail), ("unknown", Outcome.Unknown));

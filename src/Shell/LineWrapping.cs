@@ -7,7 +7,7 @@ namespace Ocf.Cli;
 /// </summary>
 internal static partial class LineWrapping
 {
-    public const int UsualColumns = 80;
+    public const int DefaultColumns = 80;
 
     private const int Hang = 2;
 

@@ -19,7 +19,7 @@ internal sealed class Terminal(TextWriter output, TextWriter error)
     public bool ErrorIsLive { get; init; }
 
     /// <summary>Returns the width of the screen. It is called only for a stream that is a terminal.</summary>
-    public Func<int> Columns { get; init; } = () => LineWrapping.UsualColumns;
+    public Func<int> Columns { get; init; } = () => LineWrapping.DefaultColumns;
 
     /// <summary>
     /// Whether the command may ask for confirmation: the session is interactive, and <c>--yes</c> was not given.
@@ -74,7 +74,7 @@ internal sealed class Terminal(TextWriter output, TextWriter error)
         {
             Testbed = testbed,
             OutputIsLive = live,
-            Columns = () => Console.WindowWidth is > 0 and var width ? width : LineWrapping.UsualColumns,
+            Columns = () => Console.WindowWidth is > 0 and var width ? width : LineWrapping.DefaultColumns,
             MayAsk = !Console.IsInputRedirected && !Console.IsOutputRedirected && !Console.IsErrorRedirected,
             ErrorIsLive = capable && !Console.IsErrorRedirected,
             ProgressLogInterval = TimeSpan.FromSeconds(30),

@@ -10,14 +10,14 @@ namespace Ocf.Sim.Coyote;
 /// <param name="slot">Inputs that reach a node within this time race. See <see cref="Reordering"/>.</param>
 public sealed class CoyoteSearch(TimeSpan slot) : ISearchStrategy
 {
-    private const int UsualIterations = 100;
+    private const int DefaultIterations = 100;
 
     /// <summary>The maximum number of runs per seed.</summary>
     public int Iterations
     {
         get;
         init => field = value > 0 ? value : throw new ArgumentOutOfRangeException(nameof(Iterations));
-    } = UsualIterations;
+    } = DefaultIterations;
 
     public CoyoteScheduler Scheduler { get; init; }
 

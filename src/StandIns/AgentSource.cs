@@ -41,7 +41,7 @@ internal static partial class AgentSource
     public static IReadOnlyList<SourceCall> CallsIn(string path)
     {
         var text = Read(path);
-        var libraries = Path.Combine(AgentHost.UsualRoot, "lib", "heartbeat");
+        var libraries = Path.Combine(AgentHost.StandardRoot, "lib", "heartbeat");
         text += string.Concat(Library().Matches(text).Select(each => Read($"{libraries}/{each.Groups[1]}")));
         text = Continuation().Replace(Prose().Replace(text, ""), " ")
             .Replace("ocf_promotion_score ", "crm_attribute -p ").Replace("crm_mon_no_validation", "crm_mon");

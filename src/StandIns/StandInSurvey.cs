@@ -13,7 +13,7 @@ internal static class StandInSurvey
         if (AgentName.TryParse(agent) is not { IsService: false } name) yield break;
         // This agent's only unsupported call is for versions of dlm_controld that do not report a merge themselves.
         if (agent == KernelDlm.Agent) yield break;
-        var path = name.PathUnder(AgentHost.UsualRoot);
+        var path = name.PathUnder(AgentHost.StandardRoot);
         if (ProgramFile.WhyNotRunnable(path) is not null) yield break;
         var calls = AgentSource.CallsIn(path);
         foreach (var call in calls.Select(each => each.Unsupported()).OfType<string>().Distinct())

@@ -25,7 +25,7 @@ internal static class JitProfile
     /// The assumed number of seeds per scenario if the command line gives none. Most scenarios have 50, but their runs
     /// are short.
     /// </summary>
-    private const int UsualSeeds = 20;
+    private const int DefaultSeeds = 20;
 
     /// <summary>
     /// Returns whether the job is long enough for PGO. Only the command line is examined, because a scenario may come
@@ -44,7 +44,7 @@ internal static class JitProfile
         if (Given<bool>(parsed, "--exhaustive")) return true;
         if (!parsed.CommandResult.Command.Options.Any(each => each.Name is "--seeds" or "--runs")) return false;
         var seeds = (Given<SeedSet>(parsed, "--seeds") ?? Given<SeedSet>(parsed, "--seed"))?.Count
-            ?? (ulong)(Given<int?>(parsed, "--runs") ?? UsualSeeds);
+            ?? (ulong)(Given<int?>(parsed, "--runs") ?? DefaultSeeds);
         return (Given<Shard>(parsed, "--shard") ?? Shard.Whole).CountOf(seeds) * CountFiles(parsed) >= LongRuns;
     }
 

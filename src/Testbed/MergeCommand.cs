@@ -38,7 +38,7 @@ internal static class MergeCommand
                     paths, path => CampaignFile.Read(path, FaultMatrix.FormatName, MatrixOutput.Read),
                     MatrixOutput.ShardOf, MatrixOutput.FindDifference);
                 var output = new MatrixOutput(
-                    parsed.GetValue(format), folder, ReportOptions.UsualTimelines, Environment.ProcessorCount);
+                    parsed.GetValue(format), folder, ReportOptions.DefaultTimelines, Environment.ProcessorCount);
                 return Task.FromResult(output.Write(MatrixOutput.Sum(parts), terminal, stop));
             }
 

@@ -9,14 +9,14 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class AgentMeasureCommand
 {
-    private const int UsualTimes = 20;
+    private const int DefaultTimes = 20;
 
     public static Command Create(Terminal terminal)
     {
         var agent = AgentArguments.Agent();
         var parameters = AgentArguments.Parameters();
         var root = AgentArguments.Root();
-        var times = NumberOption.Create("--times", "N", "How often the resource is started and stopped", UsualTimes);
+        var times = NumberOption.Create("--times", "N", "How often the resource is started and stopped", DefaultTimes);
         var to = new Option<string?>("--to")
         {
             Description = "Add what was measured to this file, for 'ocf rehearse --agent-times FILE'",

@@ -21,7 +21,7 @@ internal static class ArbiterCommand
     {
         Description = "The arbiter's directory",
         HelpName = "DIR",
-        DefaultValueFactory = _ => ArbiterProcess.UsualDirectory,
+        DefaultValueFactory = _ => ArbiterProcess.DefaultDirectory,
     };
 
     private static Argument<string> ClusterArgument() => new("CLUSTER") { Description = "The name of the cluster" };

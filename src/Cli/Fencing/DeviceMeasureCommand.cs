@@ -6,13 +6,13 @@ namespace Ocf.Cli;
 /// <summary><c>ocf fence device measure</c>: measures how long a fence device takes, for <c>ocf rehearse</c>.</summary>
 internal static class DeviceMeasureCommand
 {
-    private const int UsualTimes = 5;
+    private const int DefaultTimes = 5;
 
     public static Command Create(Terminal terminal)
     {
         var device = new Argument<string>("DEVICE") { Description = "Its id" };
         device.CompleteDevices();
-        var times = NumberOption.Create("--times", "N", "How often the node is switched off and on", UsualTimes);
+        var times = NumberOption.Create("--times", "N", "How often the node is switched off and on", DefaultTimes);
         var to = new Option<string?>("--to")
         {
             Description = "Add what was measured to this file, for 'ocf rehearse --device-times FILE'",

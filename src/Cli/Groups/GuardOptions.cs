@@ -5,12 +5,12 @@ namespace Ocf.Cli;
 /// <summary>The options that say how the command of a <see cref="HeldProgram"/> and its jobs are ended.</summary>
 internal sealed class GuardOptions
 {
-    private const int UsualJobSeconds = 60;
+    private const int FallbackJobSeconds = 60;
     private const int MaxSeconds = 7 * 24 * 60 * 60;
 
     private readonly Option<int?> _jobTimeout = NumberOption.Optional(
         "--job-timeout", "SECONDS",
-        $"Wait so long for jobs that the command leaves, then end them (default: {UsualJobSeconds})",
+        $"Wait so long for jobs that the command leaves, then end them (default: {FallbackJobSeconds})",
         least: 0,
         MaxSeconds);
 
@@ -32,7 +32,7 @@ internal sealed class GuardOptions
 
     public Option[] All => [_jobTimeout, _keepJobs, _killAfter];
 
-    private static int DefaultJobSeconds => CompatibilityMode.EndsLeftoverJobsAtOnce ? 0 : UsualJobSeconds;
+    private static int DefaultJobSeconds => CompatibilityMode.EndsLeftoverJobsAtOnce ? 0 : FallbackJobSeconds;
 
     public GuardTimes Read(ParseResult parsed) => new(
         parsed.GetValue(_keepJobs) ? null : 1000 * (parsed.GetValue(_jobTimeout) ?? DefaultJobSeconds),

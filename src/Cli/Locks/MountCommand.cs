@@ -21,7 +21,7 @@ internal static class MountCommand
             "--timeout",
             "SECONDS",
             "How long a non-blocking call waits for the cluster",
-            usual: 5,
+            defaultValue: 5,
             most: MaxTimeoutSeconds);
         var command = ClientCommand.CreateEndless(
             "mount", "Serve a folder in which flock and fcntl exclude processes on all nodes", [folder],

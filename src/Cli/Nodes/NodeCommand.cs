@@ -44,9 +44,9 @@ internal static class NodeCommand
         };
         command.SetAction(parsed =>
         {
-            var usual = new NodeProcessOptions(parsed.GetRequiredValue(config));
+            var defaultValue = new NodeProcessOptions(parsed.GetRequiredValue(config));
             return NodeProcess.RunAsync(
-                usual with
+                defaultValue with
                 {
                     Node = parsed.GetValue(node),
                     WriteCib = Pacemaker.CibWriter.Write,
@@ -55,11 +55,11 @@ internal static class NodeCommand
                     DataDirectory = parsed.GetValue(data),
                     ControlSocket = parsed.GetValue(socket),
                     LogFormat = parsed.GetValue(format),
-                    AgentRoot = parsed.GetValue(root) ?? usual.AgentRoot,
-                    FenceAgentFolder = parsed.GetValue(fences) ?? usual.FenceAgentFolder,
+                    AgentRoot = parsed.GetValue(root) ?? defaultValue.AgentRoot,
+                    FenceAgentFolder = parsed.GetValue(fences) ?? defaultValue.FenceAgentFolder,
                     StopTimeout = TimeSpan.FromSeconds(parsed.GetValue(timeout)),
                     Realtime = !parsed.GetValue(ordinary),
-                    MaxProtocolLevel = parsed.GetValue(level) ?? usual.MaxProtocolLevel,
+                    MaxProtocolLevel = parsed.GetValue(level) ?? defaultValue.MaxProtocolLevel,
                 },
                 Read,
                 Console.OpenStandardError());

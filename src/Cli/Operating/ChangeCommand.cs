@@ -18,13 +18,13 @@ internal static class ChangeCommand
             resource.Arity = ArgumentArity.ZeroOrOne;
             resource.Description = "Its id or group (default: all)";
         }
-        var usual = kind.Subject == OperatorSubject.Node ? "the one asked"
+        var defaultValue = kind.Subject == OperatorSubject.Node ? "the one asked"
             : kind.Action == OperatorAction.Move ? "any other, by a ban where it runs"
             : kind.IsSwitchover ? "the standby with the least lag"
             : "where it runs";
         var node = new Argument<string?>("NODE")
         {
-            Description = $"Which node (default: {usual})",
+            Description = $"Which node (default: {defaultValue})",
             Arity = ArgumentArity.ZeroOrOne,
         };
         if (kind.Action == OperatorAction.ForcePromote)

@@ -6,8 +6,8 @@ namespace Ocf.Cli;
 /// <summary>An option that limits a time, in whole seconds.</summary>
 internal static class SecondsOption
 {
-    private const int UsualSeconds = 60;
+    private const int DefaultSeconds = 60;
 
     public static Option<int> Create(string name, string description) =>
-        NumberOption.Create(name, "SECONDS", description, UsualSeconds, most: (int)OrderGiven.MaxPatience.TotalSeconds);
+        NumberOption.Create(name, "SECONDS", description, DefaultSeconds, most: (int)OrderGiven.MaxPatience.TotalSeconds);
 }

@@ -12,7 +12,7 @@ internal sealed class InstalledAgents : IDoctorTools
 
     private readonly Dictionary<string, XElement?> _known = new(StringComparer.Ordinal);
 
-    private static string Root => AgentHost.UsualRoot;
+    private static string Root => AgentHost.StandardRoot;
 
     public string? Nearest(string word, IEnumerable<string> known) => Spelling.Nearest(word, known);
 

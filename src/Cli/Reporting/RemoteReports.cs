@@ -11,7 +11,7 @@ namespace Ocf.Cli;
 /// <param name="options">The options to pass to <c>ocf report</c> on each node.</param>
 internal sealed class RemoteReports(string login, IReadOnlyList<string> options) : IDisposable
 {
-    public const string UsualLogin = "ssh -o BatchMode=yes -o ConnectTimeout=10 {address}";
+    public const string DefaultLogin = "ssh -o BatchMode=yes -o ConnectTimeout=10 {address}";
 
     private const int MaxEncodedBytes = 24 << 20;
     private const int MaxWarnings = 10;

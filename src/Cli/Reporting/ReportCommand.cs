@@ -53,7 +53,7 @@ internal static class ReportCommand
                     return Save(report.IsEmpty ? null : report.Files(), report.Gaps, path, terminal);
                 string[] options = logFile is null ? ["--since", start] : ["--log", Absolute(logFile)];
                 using var remote = new RemoteReports(
-                    login ?? RemoteReports.UsualLogin, ["--config", Absolute(clusterFile), .. options]);
+                    login ?? RemoteReports.DefaultLogin, ["--config", Absolute(clusterFile), .. options]);
                 var whole = new ClusterReport(report, terminal.Error);
                 await whole.GatherAsync(remote, stop);
                 return Save(whole.IsEmpty ? null : whole.Files(), whole.Gaps, path, terminal);

@@ -9,11 +9,11 @@ namespace Ocf.Cli;
 internal static class NumberOption
 {
     /// <param name="unit">The placeholder for the number in the help.</param>
-    /// <param name="usual">The default value.</param>
+    /// <param name="defaultValue">The default value.</param>
     public static Option<int> Create(
-        string name, string unit, string description, int usual, int least = 1, int most = int.MaxValue)
+        string name, string unit, string description, int defaultValue, int least = 1, int most = int.MaxValue)
     {
-        var option = new Option<int>(name) { Description = description, DefaultValueFactory = _ => usual };
+        var option = new Option<int>(name) { Description = description, DefaultValueFactory = _ => defaultValue };
         Bound(option, unit, least, most);
         return option;
     }

@@ -50,11 +50,11 @@ public sealed class AgentModels(AgentModel? usual = null)
         {
             if (values.Named(item, "agent") is not { } agent) continue;
             if (values.Scalar(agent.Require("agent"), "'agent'") is not { } name) continue;
-            var usual = AgentModel.Usual;
+            var defaultValue = AgentModel.Usual;
             var model = new AgentModel(
-                values.Span(agent.Get("start"), "'start'") ?? usual.Start,
-                values.Span(agent.Get("stop"), "'stop'") ?? usual.Stop,
-                values.Span(agent.Get("monitor"), "'monitor'") ?? usual.Monitor)
+                values.Span(agent.Get("start"), "'start'") ?? defaultValue.Start,
+                values.Span(agent.Get("stop"), "'stop'") ?? defaultValue.Stop,
+                values.Span(agent.Get("monitor"), "'monitor'") ?? defaultValue.Monitor)
             {
                 Promote = values.Span(agent.Get("promote"), "'promote'"),
                 Demote = values.Span(agent.Get("demote"), "'demote'"),

@@ -51,7 +51,7 @@ internal sealed class AlertsText(ValueReader values)
     }
 
     private static MappingBuilder WriteOptions(MappingBuilder text, AlertOptions options, AlertOptions inherited) =>
-        text.AddFlag("enabled", options.IsEnabled, usual: true)
+        text.AddFlag("enabled", options.IsEnabled, defaultValue: true)
             .AddTime("timeout", options.Timeout, inherited.Timeout)
             .AddUnless(
                 options.TimestampFormat == inherited.TimestampFormat, "timestamp-format", options.TimestampFormat)

@@ -26,9 +26,9 @@ internal sealed class ComponentsReader(
     {
         foreach (var kind in added) _named.Add(kind.Role, kind);
         if (values.Mapping(node, "'components'") is not { } mapping) return [.. _named.Values];
-        var usual = Composition.For(configuration);
+        var defaultValue = Composition.For(configuration);
         foreach (var (role, name) in mapping.Mapping.Entries)
-            if (Find(role, name) is { } kind && !usual.Contains(kind))
+            if (Find(role, name) is { } kind && !defaultValue.Contains(kind))
                 _named[kind.Role] = kind;
         return [.. _named.Values];
     }

@@ -17,7 +17,7 @@ public sealed class DeviceModels
     public IReadOnlyCollection<KeyValuePair<string, DeviceModel>> All => _models;
 
     /// <summary>Returns the agent's model, or the default model if the agent is unknown.</summary>
-    public DeviceModel Of(string agent) => _models.GetValueOrDefault(agent, FencingReader.UsualModel);
+    public DeviceModel Of(string agent) => _models.GetValueOrDefault(agent, FencingReader.DefaultModel);
 
     public void Set(string agent, DeviceModel model) => _models[agent] = model;
 

@@ -14,7 +14,7 @@ internal sealed class FencingReader(
     ValueReader values, NodeNames nodes, ClusterProperties properties, QuorumOptions quorum, TimingOptions timing)
 {
     /// <summary>The default model, for a device whose timing the file does not give.</summary>
-    public static readonly DeviceModel UsualModel =
+    public static readonly DeviceModel DefaultModel =
         new(SpanDistribution.Uniform(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(2)));
 
     private readonly List<DeviceEntry> _devices = [];
@@ -46,7 +46,7 @@ internal sealed class FencingReader(
     }
 
     public static DeviceModel ReadModel(ValueReader values, MappingReader device) =>
-        new(values.Span(device.Get("off-takes"), "'off-takes'") ?? UsualModel.OffTakes)
+        new(values.Span(device.Get("off-takes"), "'off-takes'") ?? DefaultModel.OffTakes)
         {
             StatusTakes = values.Span(device.Get("status-takes"), "'status-takes'"),
             Fails = values.Percent(device.Get("fails"), "'fails'") ?? Probability.Never,
@@ -59,9 +59,9 @@ internal sealed class FencingReader(
         var agent = ReadAgent(agentNode);
         var targets = ReadTargets(device.Get("targets"));
         var cutsNode = device.Get("cuts");
-        var usualScope = FencingScopes.Of(agent);
+        var defaultScope = FencingScopes.Of(agent);
         var cuts = values.Word(
-            cutsNode, "'cuts'", usualScope,
+            cutsNode, "'cuts'", defaultScope,
             ("power", FencingScope.Power), ("network", FencingScope.Network), ("storage", FencingScope.Storage));
         var resources = ReadResources(device.Get("resources"), cuts);
         var parameters = ParameterText.Read(values, device.Get("params"));
@@ -79,7 +79,7 @@ internal sealed class FencingReader(
         var read = new FencingDevice(index, id, agent, targets, parameters, timeout, delays)
         {
             Cuts = cuts,
-            Origin = cutsNode is not null && cuts == FencingScope.Power && cuts == usualScope
+            Origin = cutsNode is not null && cuts == FencingScope.Power && cuts == defaultScope
                 ? ScopeOrigin.ExplicitPower
                 : ScopeOrigin.Configured,
             Reboots = reboots,

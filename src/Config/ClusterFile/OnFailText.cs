@@ -21,12 +21,12 @@ internal static class OnFailText
 
     public static FailurePolicy Read(ValueReader values, YamlNode? node, ClusterProperties properties)
     {
-        var usual = FailurePolicy.Default;
-        if (values.Mapping(node, "'on-fail'") is not { } mapping) return usual;
+        var defaultValue = FailurePolicy.Default;
+        if (values.Mapping(node, "'on-fail'") is not { } mapping) return defaultValue;
         var read = new FailurePolicy(
-            One("start", ForStart, usual.Start), One("monitor", Enum.GetValues<OnFail>(), usual.Monitor),
-            One("promote", ForRole, usual.Promote), One("demote", ForRole, usual.Demote),
-            One("stop", ForStop, usual.Stop));
+            One("start", ForStart, defaultValue.Start), One("monitor", Enum.GetValues<OnFail>(), defaultValue.Monitor),
+            One("promote", ForRole, defaultValue.Promote), One("demote", ForRole, defaultValue.Demote),
+            One("stop", ForStop, defaultValue.Stop));
         mapping.Finish();
         return read;
 

@@ -44,14 +44,14 @@ internal sealed class OptionsReader(ValueReader values)
     /// </summary>
     public TimingOptions ReadTiming(YamlNode? node)
     {
-        var usual = TimingOptions.Default;
-        if (values.Mapping(node, "'timing'") is not { } timing) return usual;
+        var defaultValue = TimingOptions.Default;
+        if (values.Mapping(node, "'timing'") is not { } timing) return defaultValue;
         var tokenNode = timing.Get("token");
-        var token = values.Time(tokenNode, "'token'", usual.Token);
+        var token = values.Time(tokenNode, "'token'", defaultValue.Token);
         var consensusNode = timing.Get("consensus");
         var consensus = values.Time(consensusNode, "'consensus'", token * 12 / 10);
         var joinNode = timing.Get("join");
-        var join = values.Time(joinNode, "'join'", usual.Join);
+        var join = values.Time(joinNode, "'join'", defaultValue.Join);
         if (token < LeastToken && tokenNode is not null)
             values.Diagnostics.Error(
                 tokenNode.Place, Codes.OutOfBounds, $"'token' must be at least {TimeText.Write(LeastToken)}");
@@ -72,10 +72,10 @@ internal sealed class OptionsReader(ValueReader values)
 
     public ClusterProperties ReadProperties(YamlNode? node)
     {
-        var usual = ClusterProperties.Default;
-        if (values.Mapping(node, "'properties'") is not { } properties) return usual;
+        var defaultValue = ClusterProperties.Default;
+        if (values.Mapping(node, "'properties'") is not { } properties) return defaultValue;
         var fencingNode = properties.Get("fencing-enabled");
-        var fencing = values.Flag(fencingNode, "'fencing-enabled'", usual.FencingEnabled);
+        var fencing = values.Flag(fencingNode, "'fencing-enabled'", defaultValue.FencingEnabled);
         if (!fencing && fencingNode is not null)
             values.Diagnostics.Warning(
                 fencingNode.Place,
@@ -87,18 +87,18 @@ internal sealed class OptionsReader(ValueReader values)
         var read = new ClusterProperties(
             fencing,
             ReadPolicy(properties.Get("no-quorum-policy"), fencing),
-            values.Time(properties.Get("fencing-timeout"), "'fencing-timeout'", usual.FencingTimeout),
-            values.Flag(properties.Get("startup-fencing"), "'startup-fencing'", usual.StartupFencing),
-            values.Time(properties.Get("dc-deadtime"), "'dc-deadtime'", usual.DcDeadtime),
-            ScoreText.Read(values, properties.Get("resource-stickiness"), "'resource-stickiness'", usual.Stickiness))
+            values.Time(properties.Get("fencing-timeout"), "'fencing-timeout'", defaultValue.FencingTimeout),
+            values.Flag(properties.Get("startup-fencing"), "'startup-fencing'", defaultValue.StartupFencing),
+            values.Time(properties.Get("dc-deadtime"), "'dc-deadtime'", defaultValue.DcDeadtime),
+            ScoreText.Read(values, properties.Get("resource-stickiness"), "'resource-stickiness'", defaultValue.Stickiness))
         {
             PlacementStrategy = ReadStrategy(properties.Get("placement-strategy")),
             NodeHealthStrategy = health,
             HealthScores = ReadHealthScores(properties, health),
             StartFailureIsFatal = values.Flag(
-                properties.Get("start-failure-is-fatal"), "'start-failure-is-fatal'", usual.StartFailureIsFatal),
+                properties.Get("start-failure-is-fatal"), "'start-failure-is-fatal'", defaultValue.StartFailureIsFatal),
             MaintenanceMode = values.Flag(
-                properties.Get("maintenance-mode"), "'maintenance-mode'", usual.MaintenanceMode),
+                properties.Get("maintenance-mode"), "'maintenance-mode'", defaultValue.MaintenanceMode),
             IsFencingDisarmed = values.Flag(
                 properties.Get("fencing-disarmed"), "'fencing-disarmed'", otherwise: false),
             StopAllResources = values.Flag(
@@ -117,12 +117,12 @@ internal sealed class OptionsReader(ValueReader values)
                 properties.Get("impaired-node-waits"), "'impaired-node-waits'", otherwise: true),
             PriorityFencingDelay = TimeOrZero("priority-fencing-delay"),
             FenceLoopWindow = values.Time(
-                properties.Get("fence-loop-window"), "'fence-loop-window'", usual.FenceLoopWindow, zeroAllowed: true),
+                properties.Get("fence-loop-window"), "'fence-loop-window'", defaultValue.FenceLoopWindow, zeroAllowed: true),
             BatchLimit = Limit("batch-limit", otherwise: 0, least: 0),
-            NodeActionLimit = Limit("node-action-limit", usual.NodeActionLimit, least: 1),
+            NodeActionLimit = Limit("node-action-limit", defaultValue.NodeActionLimit, least: 1),
             MigrationLimit = Limit("migration-limit", otherwise: 0, least: 0),
             ClientSessions = Limit(
-                "client-sessions", usual.ClientSessions, least: 1, ClusterProperties.MaxClientSessions),
+                "client-sessions", defaultValue.ClientSessions, least: 1, ClusterProperties.MaxClientSessions),
         };
         properties.MarkUnsupported("cluster-recheck-interval", "concurrent-fencing", "fencing-action");
         properties.Finish();

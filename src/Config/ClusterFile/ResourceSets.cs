@@ -79,7 +79,7 @@ internal sealed class ResourceSets(ValueReader values)
             own = (own.Find(entry.Key.Value), entry.Value) switch
             {
                 (null, _) => own with { Entries = [.. own.Entries, entry] },
-                (YamlMapping inner, YamlMapping usual) => own.With(entry.Key.Value, Merge(inner, usual)),
+                (YamlMapping inner, YamlMapping defaultValue) => own.With(entry.Key.Value, Merge(inner, defaultValue)),
                 _ => own,
             };
         return own;

@@ -16,7 +16,7 @@ internal sealed class ClusterWriter(
     public static YamlMapping Tree(ClusterConfiguration cluster, DeviceModels? devices = null) => new ClusterWriter(
         cluster,
         defaultName: "",
-        [.. cluster.Fencing.Select(device => devices?.Of(device.Agent) ?? FencingReader.UsualModel)],
+        [.. cluster.Fencing.Select(device => devices?.Of(device.Agent) ?? FencingReader.DefaultModel)],
         [.. cluster.Nodes.Select(_ => ClockModel.Right)]).Write();
 
     public YamlMapping Write()
@@ -95,52 +95,52 @@ internal sealed class ClusterWriter(
     private MappingBuilder Timing()
     {
         var (token, consensus, join) = _cluster.Timing;
-        var usual = TimingOptions.Default;
+        var defaultValue = TimingOptions.Default;
         var isFast = _cluster.Timing.FastDetection;
         return new MappingBuilder()
-            .AddTime("token", token, usual.Token)
+            .AddTime("token", token, defaultValue.Token)
             .AddTime("consensus", consensus, token * 12 / 10)
-            .AddTime("join", join, usual.Join)
+            .AddTime("join", join, defaultValue.Join)
             .AddUnless(isFast is null, "fast-detection", isFast == true ? "true" : "false");
     }
 
     private MappingBuilder Properties()
     {
         var given = _cluster.Properties;
-        var usual = ClusterProperties.Default;
+        var defaultValue = ClusterProperties.Default;
         var text = new MappingBuilder()
-            .AddFlag("fencing-enabled", given.FencingEnabled, usual.FencingEnabled)
+            .AddFlag("fencing-enabled", given.FencingEnabled, defaultValue.FencingEnabled)
             .AddUnless(
-                given.NoQuorumPolicy == usual.NoQuorumPolicy, "no-quorum-policy",
+                given.NoQuorumPolicy == defaultValue.NoQuorumPolicy, "no-quorum-policy",
                 given.NoQuorumPolicy.ToString().ToLowerInvariant())
-            .AddTime("fencing-timeout", given.FencingTimeout, usual.FencingTimeout)
-            .AddFlag("startup-fencing", given.StartupFencing, usual.StartupFencing)
-            .AddTime("dc-deadtime", given.DcDeadtime, usual.DcDeadtime)
+            .AddTime("fencing-timeout", given.FencingTimeout, defaultValue.FencingTimeout)
+            .AddFlag("startup-fencing", given.StartupFencing, defaultValue.StartupFencing)
+            .AddTime("dc-deadtime", given.DcDeadtime, defaultValue.DcDeadtime)
             .AddUnless(
-                given.Stickiness == usual.Stickiness, "resource-stickiness", ScoreText.Write(given.Stickiness))
+                given.Stickiness == defaultValue.Stickiness, "resource-stickiness", ScoreText.Write(given.Stickiness))
             .AddUnless(
-                given.PlacementStrategy == usual.PlacementStrategy, "placement-strategy",
+                given.PlacementStrategy == defaultValue.PlacementStrategy, "placement-strategy",
                 given.PlacementStrategy.ToString().ToLowerInvariant())
             .AddUnless(
-                given.NodeHealthStrategy == usual.NodeHealthStrategy, "node-health-strategy",
+                given.NodeHealthStrategy == defaultValue.NodeHealthStrategy, "node-health-strategy",
                 given.NodeHealthStrategy.Word())
-            .AddFlag("start-failure-is-fatal", given.StartFailureIsFatal, usual.StartFailureIsFatal)
-            .AddFlag("maintenance-mode", given.IsMaintenanceSet, usual.IsMaintenanceSet)
-            .AddFlag("fencing-disarmed", given.IsFencingDisarmed, usual.IsFencingDisarmed)
+            .AddFlag("start-failure-is-fatal", given.StartFailureIsFatal, defaultValue.StartFailureIsFatal)
+            .AddFlag("maintenance-mode", given.IsMaintenanceSet, defaultValue.IsMaintenanceSet)
+            .AddFlag("fencing-disarmed", given.IsFencingDisarmed, defaultValue.IsFencingDisarmed)
             .AddFlag("stop-all-resources", given.StopAllResources)
-            .AddFlag("symmetric-cluster", given.SymmetricCluster, usual: true)
+            .AddFlag("symmetric-cluster", given.SymmetricCluster, defaultValue: true)
             .AddFlag("shutdown-lock", given.ShutdownLock)
             .AddTime("shutdown-lock-limit", given.ShutdownLockLimit)
             .AddUnless(!given.IsFounded, "initial-cluster-state", "existing")
             .Add("routers", given.Routers.Count > 0 ? MappingBuilder.Words(given.Routers) : null)
             .AddUnlessEmpty(EnvironmentText.Key, ParameterText.Write(given.AgentEnvironment))
             .AddTime("sick-node-handover", given.SickNodeHandover)
-            .AddFlag("impaired-node-waits", given.ImpairedNodeWaits, usual.ImpairedNodeWaits)
+            .AddFlag("impaired-node-waits", given.ImpairedNodeWaits, defaultValue.ImpairedNodeWaits)
             .AddTime("priority-fencing-delay", given.PriorityFencingDelay)
-            .AddTime("fence-loop-window", given.FenceLoopWindow, usual.FenceLoopWindow)
-            .AddUnless(given.ClientSessions == usual.ClientSessions, "client-sessions", $"{given.ClientSessions}")
+            .AddTime("fence-loop-window", given.FenceLoopWindow, defaultValue.FenceLoopWindow)
+            .AddUnless(given.ClientSessions == defaultValue.ClientSessions, "client-sessions", $"{given.ClientSessions}")
             .AddUnless(given.BatchLimit == 0, "batch-limit", $"{given.BatchLimit}")
-            .AddUnless(given.NodeActionLimit == usual.NodeActionLimit, "node-action-limit", $"{given.NodeActionLimit}")
+            .AddUnless(given.NodeActionLimit == defaultValue.NodeActionLimit, "node-action-limit", $"{given.NodeActionLimit}")
             .AddUnless(given.MigrationLimit == 0, "migration-limit", $"{given.MigrationLimit}");
         foreach (var (name, score) in given.HealthScores.Given) text.Add(name, ScoreText.Write(score));
         return text;
@@ -151,9 +151,9 @@ internal sealed class ClusterWriter(
         var text = new MappingBuilder().Add("id", device.Id).Add("agent", device.Agent);
         if (device.Targets == _cluster.AllNodes) text.Add("targets", "all");
         else text.Add("targets", MappingBuilder.Words(device.Targets.Select(_cluster.NameOf)));
-        var isUsual = device.CutsByFile == FencingScopes.Of(device.Agent) && device.Origin != ScopeOrigin.ExplicitPower;
+        var isDefault = device.CutsByFile == FencingScopes.Of(device.Agent) && device.Origin != ScopeOrigin.ExplicitPower;
         text
-            .AddUnless(isUsual, "cuts", device.Cuts.ToString().ToLowerInvariant())
+            .AddUnless(isDefault, "cuts", device.Cuts.ToString().ToLowerInvariant())
             .AddUnless(!device.Reboots, "action", "reboot")
             .Add("resources", device.Resources.Count == 0 ? null : MappingBuilder.Words(device.Resources))
             .AddUnlessEmpty("params", ParameterText.Write(device.Parameters));

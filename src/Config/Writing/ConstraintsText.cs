@@ -41,6 +41,6 @@ internal static class ConstraintsText
         .Add("order", order.Id)
         .AddUnless(order.Kind == OrderKind.Mandatory, "kind", $"{order.Kind}")
         .AddFlag("symmetrical", order.Symmetrical, order.Kind != OrderKind.Serialize)
-        .AddFlag("require-all", order.RequireAll, usual: true)
+        .AddFlag("require-all", order.RequireAll, defaultValue: true)
         .Mapping;
 }

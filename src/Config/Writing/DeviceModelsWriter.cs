@@ -12,7 +12,7 @@ public static class DeviceModelsWriter
 
     /// <summary>Adds the keys that <see cref="FencingReader.ReadModel"/> reads.</summary>
     internal static MappingBuilder Add(MappingBuilder device, DeviceModel model) => device
-        .AddSpan("off-takes", model.OffTakes == FencingReader.UsualModel.OffTakes ? null : model.OffTakes)
+        .AddSpan("off-takes", model.OffTakes == FencingReader.DefaultModel.OffTakes ? null : model.OffTakes)
         .AddSpan("status-takes", model.StatusTakes)
         .AddPercent("fails", model.Fails == Probability.Never ? null : model.Fails);
 }

@@ -29,16 +29,16 @@ internal sealed class MappingBuilder
         return this;
     }
 
-    public MappingBuilder AddUnless(bool usual, string key, string text) => usual ? this : Add(key, text);
+    public MappingBuilder AddUnless(bool defaultValue, string key, string text) => defaultValue ? this : Add(key, text);
 
     public MappingBuilder AddUnlessEmpty(string key, MappingBuilder value) =>
         value.IsEmpty ? this : Add(key, value.Mapping);
 
-    public MappingBuilder AddFlag(string key, bool value, bool usual = false) =>
-        AddUnless(value == usual, key, value ? "true" : "false");
+    public MappingBuilder AddFlag(string key, bool value, bool defaultValue = false) =>
+        AddUnless(value == defaultValue, key, value ? "true" : "false");
 
-    public MappingBuilder AddTime(string key, TimeSpan value, TimeSpan usual = default) =>
-        AddUnless(value == usual, key, TimeText.Write(value));
+    public MappingBuilder AddTime(string key, TimeSpan value, TimeSpan defaultValue = default) =>
+        AddUnless(value == defaultValue, key, TimeText.Write(value));
 
     public MappingBuilder AddSpan(string key, SpanDistribution? value) =>
         AddUnless(value is null, key, value is null ? "" : DistributionText.Write(value));

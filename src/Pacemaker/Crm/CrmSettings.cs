@@ -22,13 +22,13 @@ internal static class CrmSettings
     /// Parses a statement that sets properties or defaults. The colon after the id is optional, because some guides
     /// omit it.
     /// </summary>
-    public static XElement Options(CibStatement words, string kind, string usualId)
+    public static XElement Options(CibStatement words, string kind, string defaultId)
     {
         var id = words.TakeIf(word => !word.IsPair && !word.Is("rule") && CrmRules.ScoreOf(word) is null);
         var set = words.Fill(words.Keyword.Element(kind, ("id", id?.Name)));
         if (id is { IsLabel: false } && !set.HasElements) throw words.Expected("NAME=VALUE");
         if ((set.Attribute("id") ?? set.Attribute("id-ref")) is null && set.Element("rule") is null)
-            set.SetAttributeValue("id", usualId);
+            set.SetAttributeValue("id", defaultId);
         return set;
     }
 

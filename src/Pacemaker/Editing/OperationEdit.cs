@@ -50,8 +50,8 @@ internal sealed class OperationEdit(
             .Where(each => !each.Annotations<object>().Contains(CibText.Guess)).ToList();
         typed.ForEach(CheckAction);
         var isNew = change == OperationChange.Create;
-        var usual = ResourceOptions.DefaultsOf(entry.TextOf("agent")) with { Id = primitive.Text("id") };
-        var written = isNew ? usual : Read(primitive.Text("id"));
+        var defaultValue = ResourceOptions.DefaultsOf(entry.TextOf("agent")) with { Id = primitive.Text("id") };
+        var written = isNew ? defaultValue : Read(primitive.Text("id"));
         var former = WithAdvice(written, primitive);
         var stated = StatedKeys(typed);
         var responses = typed.Where(each => each.Attribute("on-fail") is not null)

@@ -65,7 +65,7 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
         foreach (var primitive in resources.Descendants("primitive"))
             CrmResources.SetAgent(primitive, start.With("Dummy"));
         // Without this the import would drop a score of zero, which matters in an opt-in cluster.
-        draft.UsualSet("crm_config", start).Put(start.With("symmetric-cluster=false"));
+        draft.DefaultSet("crm_config", start).Put(start.With("symmetric-cluster=false"));
         return resources.Parent ?? resources;
     }
 

@@ -16,10 +16,10 @@ internal static class ResourceExport
     public static SchedulerInput Of(ClusterConfiguration cluster)
     {
         var input = ClusterDescription.Of(cluster);
-        var usual = cluster.Properties.Stickiness;
+        var defaultValue = cluster.Properties.Stickiness;
         return input with
         {
-            ResourceDefaults = usual == 0 ? [] : [ExportedCluster.Block([(Stickiness, $"{usual}")])],
+            ResourceDefaults = defaultValue == 0 ? [] : [ExportedCluster.Block([(Stickiness, $"{defaultValue}")])],
             Resources = [.. input.Resources.Select(each => Adapt(each, cluster))],
             Colocations =
                 [.. input.Colocations.Zip(cluster.Colocations, (constraint, own) => constraint with { Influence = own.Influence })],
@@ -71,11 +71,11 @@ internal static class ResourceExport
     private static int? StickinessOf(string id, ClusterConfiguration cluster)
     {
         var group = cluster.Groups[cluster.FindGroupWith(id)];
-        var usual = cluster.Properties.Stickiness;
+        var defaultValue = cluster.Properties.Stickiness;
         var heirs = group.Members.Count(each => each.Stickiness == 0);
-        var isShared = group.Members.All(each => each.Started && each.Stickiness != usual)
-            && (long)usual * heirs == group.Stickiness;
-        if (id == group.Id) return isShared || group.Stickiness == usual ? null : group.Stickiness;
+        var isShared = group.Members.All(each => each.Started && each.Stickiness != defaultValue)
+            && (long)defaultValue * heirs == group.Stickiness;
+        if (id == group.Id) return isShared || group.Stickiness == defaultValue ? null : group.Stickiness;
         var own = group.Members.First(each => each.Id == id).Stickiness;
         if (isShared) return own == 0 ? null : own;
         if (id == group.Members[0].Id) own = Score.Add(own, group.Stickiness);
@@ -114,9 +114,9 @@ internal static class ResourceExport
     {
         var response = resource.OnFail.Monitor;
         var grace = intervalMs > 0 ? resource.Watch.StartGrace : default;
-        var isUsual = response == OnFail.Restart || (response == OnFail.Demote && role != Role.Promoted);
+        var isDefault = response == OnFail.Restart || (response == OnFail.Demote && role != Role.Promoted);
         return new OperationDefinition(
-            Id: "", "monitor", intervalMs, role, Enabled: true, isUsual ? null : $"{response}".ToLowerInvariant(),
+            Id: "", "monitor", intervalMs, role, Enabled: true, isDefault ? null : $"{response}".ToLowerInvariant(),
             ExportedCluster.Text(monitor.Timeout),
             grace == TimeSpan.Zero ? [] : [ExportedCluster.Block([("start-delay", ExportedCluster.Text(grace))])])
         {

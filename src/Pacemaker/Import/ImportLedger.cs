@@ -98,48 +98,48 @@ internal sealed class ImportLedger(string file, CibTree tree)
 
     private void Audit(CorosyncSection section)
     {
-        var usual = section.Name == SbdImport.Section ? ImportImpact.Fencing : ImportImpact.Quorum;
+        var defaultValue = section.Name == SbdImport.Section ? ImportImpact.Fencing : ImportImpact.Quorum;
         if (section.IsUnclosed)
             Add(
-                section.File, section.Line, usual,
+                section.File, section.Line, defaultValue,
                 $"'{section.Name}' has no closing brace, so settings may be missing: check that the file is complete");
         foreach (var line in section.Skipped)
-            Add(section.File, line, usual, "this line is left out: it is no setting, or a later line replaces it");
+            Add(section.File, line, defaultValue, "this line is left out: it is no setting, or a later line replaces it");
         foreach (var (key, value) in section.Values.Where(each => !section.ConsumedKeys.Contains(each.Key)))
-            if (Leftovers.Judge($"{{{section.Name}}}", key, value, usual) is var (impact, why))
+            if (Leftovers.Judge($"{{{section.Name}}}", key, value, defaultValue) is var (impact, why))
                 Add(section, key, impact, $"{key} of '{section.Name}' is left out: {why}");
     }
 
-    /// <param name="usual">The impact of an unknown setting in the parent element.</param>
-    private void Audit(CibElement element, ImportImpact usual)
+    /// <param name="defaultValue">The impact of an unknown setting in the parent element.</param>
+    private void Audit(CibElement element, ImportImpact defaultValue)
     {
         if (_omitted.Contains(element) || element is { Name: "status", IsRead: true }) return;
-        usual = element.Name switch
+        defaultValue = element.Name switch
         {
             _ when element.Name == "fencing-topology" || element.Peek("class") == "stonith" => ImportImpact.Fencing,
             "crm_config" or "nodes" or "resources" or "constraints" or "rsc_defaults" => ImportImpact.Placement,
             "operations" or "network" => ImportImpact.Operation,
-            _ => usual,
+            _ => defaultValue,
         };
         if (element is { IsRead: false, Parent: { } parent })
         {
             if (element is { Name: "acls", Content: [] }) return;
-            if (Leftovers.Judge($"<{parent.Name}>", element.Name, "", usual) is var (impact, why))
+            if (Leftovers.Judge($"<{parent.Name}>", element.Name, "", defaultValue) is var (impact, why))
                 Add(element, impact, $"<{element.Name}> in <{parent.Name}> is left out: {why}");
             return;
         }
 
         if (element is { Name: "nvpair", Parent: { } set } && !_consumed.Contains(element))
-            AuditPair(element, set, usual);
+            AuditPair(element, set, defaultValue);
         foreach (var (name, value, line, use) in element.Unread)
             if (use == CibUse.Invalid)
-                Add(file, line, usual, $"{Describe(name, value, element)} is left out: Ocf has no such value");
-            else if (Leftovers.Judge($"<{element.Name}>", name, value, usual) is var (impact, why))
+                Add(file, line, defaultValue, $"{Describe(name, value, element)} is left out: Ocf has no such value");
+            else if (Leftovers.Judge($"<{element.Name}>", name, value, defaultValue) is var (impact, why))
                 Add(file, line, impact, $"{Describe(name, value, element)} is left out: {why}");
-        foreach (var child in element.Content) Audit(child, usual);
+        foreach (var child in element.Content) Audit(child, defaultValue);
     }
 
-    private void AuditPair(CibElement pair, CibElement set, ImportImpact usual)
+    private void AuditPair(CibElement pair, CibElement set, ImportImpact defaultValue)
     {
         var (name, value) = AttributeReader.Pair(pair);
         var context = (set.Parent?.Name, set.Name) switch
@@ -147,7 +147,7 @@ internal sealed class ImportLedger(string file, CibTree tree)
             ("crm_config", _) => "property",
             ("node", _) => "node",
             ("op" or "op_defaults", _) => "op",
-            _ when usual == ImportImpact.Fencing => "device",
+            _ when defaultValue == ImportImpact.Fencing => "device",
             ("group", "meta_attributes") => "group",
             (_, "meta_attributes") => "meta",
             _ => set.Name,
@@ -155,8 +155,8 @@ internal sealed class ImportLedger(string file, CibTree tree)
         var verdict = value is null || _overridden.Contains(pair)
             ? (ImportImpact.Cosmetic, "it is overridden or applies to nothing, in Pacemaker too")
             : set.Child("rule") is not null
-                ? (Attributes.ImpactOf(name, usual), "only a location can depend on the node or the date here")
-                : Leftovers.Judge(context, name, value, usual);
+                ? (Attributes.ImpactOf(name, defaultValue), "only a location can depend on the node or the date here")
+                : Leftovers.Judge(context, name, value, defaultValue);
         if (verdict is var (impact, why)) Add(pair, impact, $"{Describe(name, value ?? "", pair)} is left out: {why}");
     }
 }

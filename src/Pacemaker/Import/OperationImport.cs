@@ -11,7 +11,7 @@ internal sealed class OperationImport(
     IReadOnlyList<AttributeBlock> defaults, TimeSpan? defaultTimeout, ClusterProperties properties, ImportLedger ledger)
 {
     private const int MaxDepth = 100;
-    private static readonly TimeSpan UsualTimeout = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(20);
 
     /// <summary>
     /// Intervals that differ by at most this much count as equal. Pacemaker needs different intervals for the two
@@ -175,7 +175,7 @@ internal sealed class OperationImport(
     /// </summary>
     private TimeSpan Shared(ResourceDefinition definition, List<Operation> operations)
     {
-        var longest = operations.Select((each, i) => i == 0 ? each.Limit : each.Timeout).Max() ?? UsualTimeout;
+        var longest = operations.Select((each, i) => i == 0 ? each.Limit : each.Timeout).Max() ?? DefaultTimeout;
         foreach (var each in operations.Where(each => each.Limit != longest))
             ledger.AddTimeout(
                 each.Element, definition.Id,
@@ -195,15 +195,15 @@ internal sealed class OperationImport(
     /// </summary>
     private OnFail Response(string action, List<Operation> operations, bool isPromotable)
     {
-        var usual = action == "stop" ? OnFail.Fence : OnFail.Restart;
+        var defaultValue = action == "stop" ? OnFail.Fence : OnFail.Restart;
         var given = operations.ConvertAll(each => each.Consume("on-fail", CibValue.Choice<OnFail>));
-        var response = given.Where(each => each is { } value && IsPossible(value)).Max() ?? usual;
+        var response = given.Where(each => each is { } value && IsPossible(value)).Max() ?? defaultValue;
         // An administrator who ignores a failed stop does not want the node fenced for it.
         if (action == "stop" && given.Contains(OnFail.Ignore)) response = OnFail.Block;
         // Without fencing Pacemaker blocks a failed stop, and stops after any other failure.
         if (response == OnFail.Fence && action != "stop" && !properties.FencingEnabled) return OnFail.Stop;
         // An unpromoted instance is restarted, as it has nothing to demote.
-        foreach (var (operation, own) in operations.Zip(given, (each, value) => (each, value ?? usual)))
+        foreach (var (operation, own) in operations.Zip(given, (each, value) => (each, value ?? defaultValue)))
             if (own != response && (own, response) != (OnFail.Restart, OnFail.Demote))
                 ledger.Add(
                     operation.Source, response == OnFail.Fence ? ImportImpact.Fencing : ImportImpact.Placement,
@@ -226,7 +226,7 @@ internal sealed class OperationImport(
     {
         public string Name => Source.Name;
 
-        public TimeSpan Limit => Timeout ?? UsualTimeout;
+        public TimeSpan Limit => Timeout ?? DefaultTimeout;
 
         public TimeSpan Interval => TimeSpan.FromMilliseconds(Source.IntervalMs);
 

@@ -10,15 +10,15 @@ internal static class PropertyImport
 
     public static ClusterProperties Of(Attributes options, Attributes defaults)
     {
-        var usual = ClusterProperties.Default;
-        var health = options.Consume("node-health-strategy", Health) ?? usual.NodeHealthStrategy;
+        var defaultValue = ClusterProperties.Default;
+        var health = options.Consume("node-health-strategy", Health) ?? defaultValue.NodeHealthStrategy;
         return new ClusterProperties(
-            options.Flag("fencing-enabled|stonith-enabled", usual.FencingEnabled),
+            options.Flag("fencing-enabled|stonith-enabled", defaultValue.FencingEnabled),
             options.Consume(Policy, text => CibValue.Choice<NoQuorumPolicy>(text == "suicide" ? "fence" : text))
-                ?? usual.NoQuorumPolicy,
-            options.Consume("fencing-timeout|stonith-timeout", CibValue.Timeout) ?? usual.FencingTimeout,
-            options.Flag("startup-fencing", usual.StartupFencing),
-            options.Consume("dc-deadtime", CibValue.Timeout) ?? usual.DcDeadtime,
+                ?? defaultValue.NoQuorumPolicy,
+            options.Consume("fencing-timeout|stonith-timeout", CibValue.Timeout) ?? defaultValue.FencingTimeout,
+            options.Flag("startup-fencing", defaultValue.StartupFencing),
+            options.Consume("dc-deadtime", CibValue.Timeout) ?? defaultValue.DcDeadtime,
             defaults.Consume("resource-stickiness", CibValue.Score)
                 ?? options.Score("default-resource-stickiness", otherwise: 0))
         {
@@ -26,15 +26,15 @@ internal static class PropertyImport
             NodeHealthStrategy = health,
             HealthScores = HealthScores.Read(
                 (name, otherwise) => health.Counts(name) ? options.Score(name, otherwise) : otherwise),
-            StartFailureIsFatal = options.Flag("start-failure-is-fatal", usual.StartFailureIsFatal),
-            MaintenanceMode = options.Flag("maintenance-mode", usual.MaintenanceMode),
+            StartFailureIsFatal = options.Flag("start-failure-is-fatal", defaultValue.StartFailureIsFatal),
+            MaintenanceMode = options.Flag("maintenance-mode", defaultValue.MaintenanceMode),
             StopAllResources = options.Flag("stop-all-resources", otherwise: false),
             SymmetricCluster = options.Flag("symmetric-cluster", otherwise: true),
             ShutdownLock = options.Flag("shutdown-lock", otherwise: false),
             ShutdownLockLimit = options.Time("shutdown-lock-limit"),
             PriorityFencingDelay = options.Time("priority-fencing-delay"),
             BatchLimit = Limit("batch-limit"),
-            NodeActionLimit = Limit("node-action-limit") is > 0 and var most ? most : usual.NodeActionLimit,
+            NodeActionLimit = Limit("node-action-limit") is > 0 and var most ? most : defaultValue.NodeActionLimit,
             MigrationLimit = Limit("migration-limit"),
         };
 

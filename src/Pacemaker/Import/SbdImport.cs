@@ -82,10 +82,10 @@ internal sealed class SbdImport(
     /// Returns the watchdog timeout, or null without watchdog fencing. A negative value means that it is derived from
     /// SBD's own setting.
     /// </summary>
-    private TimeSpan? Wait() => options.Consume(WatchdogTimeout, it => it is ['-', ..] ? UsualWait() : CibValue.Time(it))
+    private TimeSpan? Wait() => options.Consume(WatchdogTimeout, it => it is ['-', ..] ? DefaultWait() : CibValue.Time(it))
         is { Ticks: > 0 } wait ? wait : null;
 
-    private TimeSpan UsualWait() =>
+    private TimeSpan DefaultWait() =>
         2 * TimeSpan.FromSeconds(file.ConsumeNumber("SBD_WATCHDOG_TIMEOUT") ?? DefaultWatchdogSeconds);
 
     /// <summary>
@@ -93,7 +93,7 @@ internal sealed class SbdImport(
     /// fifth.
     /// </summary>
     private TimeSpan MessageWait(FencingDevice device) => device.Timeout == ClusterProperties.Default.FencingTimeout
-        ? UsualWait()
+        ? DefaultWait()
         : TimeSpan.FromSeconds((long)device.Timeout.TotalSeconds * 5 / 6);
 
     private TimeSpan Sufficient(TimeSpan wait, bool isPill, Action<string> report)

@@ -31,7 +31,7 @@ internal sealed partial class PcsConfig
 
         var draft = reader._draft;
         if (reader._name is { Text: not "" } name)
-            draft.UsualSet("crm_config", name).Put(name.With($"cluster-name={name.Text}"));
+            draft.DefaultSet("crm_config", name).Put(name.With($"cluster-name={name.Text}"));
         foreach (var (index, _) in Paste.Lines(text).Index().Where(it => PcsScript.Recognizes(it.Item, orCommented: true)))
             draft.Remark(
                 new CibWord(Text: "", index + 1, Column: 1, Unquoted: 0),
@@ -155,12 +155,12 @@ internal sealed partial class PcsConfig
     {
         foreach (var line in section.Consume("Meta Attrs", "Meta Attributes"))
             _draft.Section(name).Add(PcsConfigResources.Set(line, "meta_attributes"));
-        if (section.ConsumeSettings() is [_, ..] pairs) _draft.UsualSet(name, section.Whole).Put(pairs);
+        if (section.ConsumeSettings() is [_, ..] pairs) _draft.DefaultSet(name, section.Whole).Put(pairs);
     }
 
     private void Properties(PcsLine section)
     {
-        if (section.Rest.Text == "") _draft.UsualSet("crm_config", section.Whole).Put(section.ConsumeSettings());
+        if (section.Rest.Text == "") _draft.DefaultSet("crm_config", section.Whole).Put(section.ConsumeSettings());
         else _draft.Section("crm_config").Add(PcsConfigResources.Set(section, "cluster_property_set"));
     }
 

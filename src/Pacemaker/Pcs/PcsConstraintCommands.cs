@@ -102,10 +102,10 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
         var (role, name, _) = (words.TakeRole(), Name(), words.TakeKeyword("with"));
         var otherRole = words.TakeRole();
         var other = Name();
-        var usual = (role ?? otherRole) is null ? null : "Started";
+        var defaultValue = (role ?? otherRole) is null ? null : "Started";
         return words.ParseOptions(place.Element(
-            "rsc_colocation", ("rsc", name), ("rsc-role", role ?? usual), ("with-rsc", other),
-            ("with-rsc-role", otherRole ?? usual), ("score", TakeScore())));
+            "rsc_colocation", ("rsc", name), ("rsc-role", role ?? defaultValue), ("with-rsc", other),
+            ("with-rsc-role", otherRole ?? defaultValue), ("score", TakeScore())));
     }
 
     private XElement Ticket(CibWord place) => words.ParseOptions(

@@ -86,7 +86,7 @@ internal sealed class PcsDraft
     public XElement Node(CibWord name) => AssumedNodes.Node(_configuration, name);
 
     /// <summary>The set of properties or defaults that pcs changes if a command names none.</summary>
-    public XElement UsualSet(string section, CibWord place) =>
+    public XElement DefaultSet(string section, CibWord place) =>
         Section(section).Elements().FirstOrDefault(each => each.Element("rule") is null) ?? (section == "crm_config"
             ? Add(Section(section), place.Element("cluster_property_set"), "cib-bootstrap-options")
             : Add(Section(section), place.Element("meta_attributes"), $"{section}-meta_attributes"));

@@ -39,7 +39,7 @@ internal sealed class PcsSettingCommands(CibStatement words, PcsFlags flags, Pcs
     private void Properties(List<CibWord> pairs)
     {
         if (flags.Take("--node") is { } node) draft.Node(node).PutIn(Attributes, pairs);
-        else draft.UsualSet("crm_config", words.Keyword).Put(pairs);
+        else draft.DefaultSet("crm_config", words.Keyword).Put(pairs);
     }
 
     private void Defaults(string section)
@@ -47,7 +47,7 @@ internal sealed class PcsSettingCommands(CibStatement words, PcsFlags flags, Pcs
         var isNew = words.TakePhrase("set create");
         var set = isNew ? words.ParseOptions(words.Keyword.Element("meta_attributes"))
             : words.TakePhrase("set update") ? draft.Get(words.TakeName("a set"), "meta_attributes")
-            : draft.UsualSet(section, words.Keyword);
+            : draft.DefaultSet(section, words.Keyword);
         words.TakeKeyword("update", "meta");
         set.Put(words.TakePairs());
         if (!isNew) return;

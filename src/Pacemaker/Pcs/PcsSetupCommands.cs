@@ -95,7 +95,7 @@ internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDr
             _setup.Sbd.Add(first, $"SBD_DEVICE={string.Join(';', disks.Select(PathOf).Distinct())}");
         foreach (var pair in pairs.Except(disks))
             _setup.Sbd.Add(pair, pair.Name == "watchdog" ? $"SBD_WATCHDOG_DEV={PathOf(pair)}" : pair.Text);
-        draft.UsualSet("crm_config", words.Keyword).Put(words.Keyword.With("have-watchdog=true"));
+        draft.DefaultSet("crm_config", words.Keyword).Put(words.Keyword.With("have-watchdog=true"));
 
         static string PathOf(CibWord pair) => pair.Value.Split('@')[0];
     }

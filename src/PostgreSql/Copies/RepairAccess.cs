@@ -22,10 +22,10 @@ internal sealed class RepairAccess(ServerPaths paths, LocalCopy[] copies)
     /// </summary>
     public void KeepLostAndFound(bool isPrimary)
     {
-        var usual = paths.InData(LostAndFound);
+        var defaultValue = paths.InData(LostAndFound);
         var hidden = paths.InData(Disks.NotCopied + LostAndFound);
         var isWanted = isPrimary && copies.Any(each => each is { Data: not CopyData.Whole, IsIncomplete: false });
-        var (from, to) = isWanted ? (usual, hidden) : (hidden, usual);
+        var (from, to) = isWanted ? (defaultValue, hidden) : (hidden, defaultValue);
         if (Directory.Exists(from) && !Path.Exists(to)) Disks.Rename(from, to);
     }
 }

@@ -28,7 +28,7 @@ internal sealed partial class ArchiveReader(
     private const int MaxSkippedTimelines = 40;
 
     /// <summary>PostgreSQL treats a higher exit code as a failure of the command itself.</summary>
-    private const int LastUsualExitCode = 125;
+    private const int LastDefaultExitCode = 125;
 
     private const int PgBackRestNotFound = 1;
 
@@ -92,7 +92,7 @@ internal sealed partial class ArchiveReader(
     /// only prints a warning, and answers for the others.
     /// </summary>
     private bool IsError(ArchiveRefusal refusal) => options.Stanza == ""
-        ? refusal.ExitCode > LastUsualExitCode
+        ? refusal.ExitCode > LastDefaultExitCode
         : refusal.ExitCode != PgBackRestNotFound
             || (WalFolder.IsSegment(refusal.Name) && RepositoryError().IsMatch(refusal.Output));
 
@@ -102,11 +102,11 @@ internal sealed partial class ArchiveReader(
     /// </summary>
     private ArchiveRefusal? FindOutlier(List<ArchiveRefusal> refusals, Func<ArchiveRefusal, string> answerOf)
     {
-        var usual = refusals.GroupBy(answerOf).FirstOrDefault(group => group.Count() * 2 > refusals.Count)?.Key;
-        return usual is null
+        var defaultValue = refusals.GroupBy(answerOf).FirstOrDefault(group => group.Count() * 2 > refusals.Count)?.Key;
+        return defaultValue is null
             ? null
             : refusals.Find(each =>
-                answerOf(each) != usual && (Fetch(each.Name) is not { } again || answerOf(again) != usual));
+                answerOf(each) != defaultValue && (Fetch(each.Name) is not { } again || answerOf(again) != defaultValue));
     }
 
     [GeneratedRegex(@"repo\d+: \[\w+Error\]")]

@@ -22,7 +22,7 @@ internal sealed class Postmaster(ServerPaths paths)
     public static readonly TimeSpan ArchiverTimeout = TimeSpan.FromSeconds(5);
 
     private static readonly TimeSpan ConsumerTimeout = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan UsualStop = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan DefaultStop = TimeSpan.FromMilliseconds(500);
 
     private string PidFile => paths.InData("postmaster.pid");
 
@@ -98,7 +98,7 @@ internal sealed class Postmaster(ServerPaths paths)
         bool HasShutDown()
         {
             if (waited.Elapsed > ConsumerTimeout) EndConsumers(id);
-            return !IsOfServer(id) || (waited.Elapsed > UsualStop && HasOnlyArchiverLeft(id));
+            return !IsOfServer(id) || (waited.Elapsed > DefaultStop && HasOnlyArchiverLeft(id));
         }
     }
 
@@ -114,7 +114,7 @@ internal sealed class Postmaster(ServerPaths paths)
             if (cleanly > TimeSpan.Zero && TryShutDown(cleanly)) WaitFor(() => !IsOfServer(id), ArchiverTimeout);
             Signal(ImmediateStop);
             Signal(Libc.Continue);
-            WaitFor(() => !IsOfServer(id), UsualStop);
+            WaitFor(() => !IsOfServer(id), DefaultStop);
         }
 
         KillAll();

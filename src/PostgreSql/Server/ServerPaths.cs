@@ -46,13 +46,13 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
             .OrderByDescending(each => each.Version).ToList();
         if (options.Programs is { } programs) known.RemoveAll(each => each.Paths.Programs != programs);
         var data = options.Data ?? DataNamedIn(options.Config)
-            ?? UsualData(known.ConvertAll(each => each.Paths), context.Resource);
+            ?? DefaultData(known.ConvertAll(each => each.Paths), context.Resource);
         var version = VersionIn(data) ?? VersionIn(data + ".ocf");
-        var usual = known.Find(each => each.Paths.Data == data).Paths;
-        programs = options.Programs ?? usual?.Programs
+        var defaultValue = known.Find(each => each.Paths.Data == data).Paths;
+        programs = options.Programs ?? defaultValue?.Programs
             ?? known.Find(each => (version ?? each.Version) == each.Version || each.Version == 0).Paths?.Programs
             ?? known.FirstOrDefault().Paths?.Programs ?? "/usr/bin";
-        var config = options.Config ?? KnownConfig(data) ?? UsualConfig(data, root);
+        var config = options.Config ?? KnownConfig(data) ?? DefaultConfig(data, root);
         return new ServerPaths(programs, data, config);
     }
 
@@ -62,7 +62,7 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
     /// </summary>
     public void RememberConfig()
     {
-        if (Config == KnownConfig(Data) && Config != UsualConfig(Data, root: ""))
+        if (Config == KnownConfig(Data) && Config != DefaultConfig(Data, root: ""))
             ServerFiles.WriteIfChanged(InHome("config"), Config);
     }
 
@@ -93,7 +93,7 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
     /// Chooses the default data directory. One that this resource already runs is preferred, so that installing a newer
     /// version does not switch the agent away from its data.
     /// </summary>
-    private static string UsualData(List<ServerPaths> known, string resource)
+    private static string DefaultData(List<ServerPaths> known, string resource)
     {
         if (known.Count == 0)
             throw new AgentException(
@@ -159,7 +159,7 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
     /// Returns Debian's configuration file for that data directory, or else the file inside the directory. Release
     /// 0.4.0 did not follow includes, so a copy that it started with the file in the data directory keeps that file.
     /// </summary>
-    private static string UsualConfig(string data, string root)
+    private static string DefaultConfig(string data, string root)
     {
         var own = $"{data}/postgresql.conf";
         var isSettled = File.Exists(own) && new ServerPaths(Programs: "", data, own).Owner != "";

@@ -19,7 +19,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     /// <summary>
     /// How long files may wait without a warning. Some wait after every failover, which needs no operator.
     /// </summary>
-    private static readonly TimeSpan UsualWait = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan DefaultWait = TimeSpan.FromSeconds(30);
 
     /// <summary>A command that has neither failed nor succeeded for this long hangs.</summary>
     private static readonly TimeSpan LongestWait = TimeSpan.FromMinutes(2);
@@ -44,7 +44,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     /// <summary>The slots must keep the WAL from here on.</summary>
     public ulong KeptFrom { get; private set; }
 
-    public string? Fault => _waiting.Elapsed > UsualWait && _queue.Files is [var first, ..]
+    public string? Fault => _waiting.Elapsed > DefaultWait && _queue.Files is [var first, ..]
         ? _passFault ?? $"WAL waits for the archive, from {first} on: see to the archiving of the primary"
         : FindUnconfirmed() ?? _readBack.Fault;
 
@@ -125,7 +125,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         var oldest = ready.Order(StringComparer.Ordinal).FirstOrDefault();
         if (oldest != _oldest.Name) _sinceArchived.Restart();
         if (oldest != _oldest.Name) _oldest = (oldest, archiver.Failures);
-        return _sinceArchived.Elapsed > (archiver.Failures != _oldest.Failures ? UsualWait : LongestWait)
+        return _sinceArchived.Elapsed > (archiver.Failures != _oldest.Failures ? DefaultWait : LongestWait)
             ? ready.Length
             : 0;
     }

@@ -7,7 +7,7 @@ namespace Ocf.Real;
 public sealed class AgentBench : IDisposable
 {
     /// <summary>The timeout of an action for which the agent advises none.</summary>
-    public static TimeSpan UsualTimeout => AgentHost.UsualTimeout;
+    public static TimeSpan UsualTimeout => AgentHost.DefaultTimeout;
 
     private readonly string _home = Directory.CreateTempSubdirectory("ocf-agent-").FullName;
     private readonly string _root;
@@ -22,7 +22,7 @@ public sealed class AgentBench : IDisposable
 
     internal AgentBench(string? root, TimeProvider time)
     {
-        _root = root is null ? AgentHost.UsualRoot : Path.GetFullPath(root);
+        _root = root is null ? AgentHost.StandardRoot : Path.GetFullPath(root);
         _children = new ChildRunner(Environment.ProcessId == 1, new ChildNotes(_home)) { Time = time };
         var cib = Path.Combine(_home, "cib.xml");
         File.WriteAllText(cib, $"""
@@ -75,7 +75,7 @@ public sealed class AgentBench : IDisposable
     /// <summary>Asks an agent for its meta-data.</summary>
     /// <param name="timeout">How long that may take; null for the usual time.</param>
     public Task<DescribedAgent> DescribeAsync(AgentName agent, TimeSpan? timeout = null) =>
-        _host.DescribeAsync(agent, timeout ?? AgentHost.UsualTimeout);
+        _host.DescribeAsync(agent, timeout ?? AgentHost.DefaultTimeout);
 
     /// <summary>Ends every agent that still runs.</summary>
     public void Dispose()

@@ -20,11 +20,11 @@ internal sealed class AgentHost(
     public const string DefaultRoot = "/usr/lib/ocf";
 
     /// <summary>The variable OCF_ROOT, or else the default.</summary>
-    internal static string UsualRoot =>
+    internal static string StandardRoot =>
         Environment.GetEnvironmentVariable("OCF_ROOT") is { Length: > 0 } set ? Path.GetFullPath(set) : DefaultRoot;
 
     /// <summary>The timeout of an action for which the agent advises none.</summary>
-    public static readonly TimeSpan UsualTimeout = TimeSpan.FromSeconds(20);
+    public static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(20);
 
     /// <summary>The output limit for meta-data, which may be much longer than the output of other actions.</summary>
     public const int MaxMetaData = 1 << 20;

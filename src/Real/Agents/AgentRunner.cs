@@ -60,7 +60,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
         foreach (var resources in configuration.Resources.GroupBy(resource => resource.Agent))
         {
             if (AgentName.TryParse(resources.Key) is not { } name || host.WhyNotRunnable(name) is not null) continue;
-            var agent = await host.DescribeAsync(name, AgentHost.UsualTimeout);
+            var agent = await host.DescribeAsync(name, AgentHost.DefaultTimeout);
             if (agent.Description is not { } description) continue;
             var firstWith = new Dictionary<(string Names, string Values), string>();
             foreach (var resource in resources)
@@ -114,7 +114,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
 
     private async Task<bool> CanReloadAsync(Resource now, Resource next) =>
         !now.HasSameDefinition(next) && AgentName.TryParse(now.Agent) is { } name
-        && (await host.DescribeAsync(name, AgentHost.UsualTimeout)).Description is { } agent
+        && (await host.DescribeAsync(name, AgentHost.DefaultTimeout)).Description is { } agent
         && CanReload(agent, now, next);
 
     /// <summary>Whether the agent can apply all changed parameters while the resource runs.</summary>

@@ -32,7 +32,7 @@ internal sealed class ParameterValidator(AgentHost host)
         foreach (var users in inspect.Resources.GroupBy(change => change.Next.Agent))
         {
             if (AgentName.TryParse(users.Key) is not { IsService: false } name) continue;
-            if ((await host.DescribeAsync(name, AgentHost.UsualTimeout)).Description is not { } agent) continue;
+            if ((await host.DescribeAsync(name, AgentHost.DefaultTimeout)).Description is not { } agent) continue;
             foreach (var (now, next) in users)
             {
                 string[] found = [.. NewFaults(agent, now?.Agent == next.Agent ? now : null, next)];
@@ -88,7 +88,7 @@ internal sealed class ParameterValidator(AgentHost host)
     }
 
     private static AgentInvocation InvocationOf(AgentName name, Resource resource) =>
-        new(name, resource.Id, Action, AgentHost.UsualTimeout)
+        new(name, resource.Id, Action, AgentHost.DefaultTimeout)
         {
             Parameters = resource.Parameters,
             // The control group belongs to the instance that runs.

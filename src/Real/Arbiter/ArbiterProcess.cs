@@ -7,7 +7,7 @@ namespace Ocf.Real;
 /// <summary>The process <c>ocf arbiter run</c>.</summary>
 internal sealed class ArbiterProcess(string directory, IPEndPoint endPoint, NodeLog log)
 {
-    public const string UsualDirectory = "/var/lib/ocf-arbiter";
+    public const string DefaultDirectory = "/var/lib/ocf-arbiter";
 
     public TimeProvider Time { get; init; } = LeaseClock.OfMachine;
 

@@ -25,7 +25,7 @@ internal sealed class FenceRunner(
     /// <summary>The parameter of a poison pill that names the disk or file that all nodes share.</summary>
     private const string SharedDisk = "disk";
 
-    private static readonly string[] UsualEnvironment =
+    private static readonly string[] DefaultEnvironment =
         ["PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "HOME=/root", "LC_ALL=C.UTF-8"];
 
     public const string DefaultFolder = "/usr/sbin";
@@ -52,7 +52,7 @@ internal sealed class FenceRunner(
 
     private IReadOnlyList<KeyValuePair<string, string>> Variables => configuration.Properties.AgentEnvironment;
 
-    private List<string> Environment => AgentEnvironment.Override(UsualEnvironment, Variables);
+    private List<string> Environment => AgentEnvironment.Override(DefaultEnvironment, Variables);
 
     /// <summary>
     /// Closes the watchdogs. An armed watchdog keeps counting until the next incarnation of the node takes it over.
@@ -178,7 +178,7 @@ internal sealed class FenceRunner(
     }
 
     private static string FileOf(FencingDevice device) =>
-        ParameterOf(device, WatchdogFile) ?? HardwareWatchdog.UsualPath;
+        ParameterOf(device, WatchdogFile) ?? HardwareWatchdog.DefaultPath;
 
     private static string? ParameterOf(FencingDevice device, string name) =>
         device.Parameters.FirstOrDefault(each => each.Key == name).Value;

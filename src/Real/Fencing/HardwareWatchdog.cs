@@ -12,8 +12,8 @@ namespace Ocf.Real;
 /// <param name="attributes">The folder in which the kernel describes its watchdogs.</param>
 internal sealed class HardwareWatchdog(HardwareWatchdog.Control control, string attributes) : IDisposable
 {
-    public const string UsualPath = "/dev/watchdog";
-    public const string UsualAttributes = "/sys/class/watchdog";
+    public const string DefaultPath = "/dev/watchdog";
+    public const string DefaultAttributes = "/sys/class/watchdog";
 
     private const uint SetTimeout = 0xC0045706;
     private const uint GetSupport = 0x80285700;

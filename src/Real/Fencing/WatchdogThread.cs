@@ -34,7 +34,7 @@ internal sealed class WatchdogThread(Func<PowerCall, PowerReply> call, Action cl
 
     public static WatchdogThread Of(string path)
     {
-        var device = new HardwareWatchdog(Libc.Control, HardwareWatchdog.UsualAttributes);
+        var device = new HardwareWatchdog(Libc.Control, HardwareWatchdog.DefaultAttributes);
         return new WatchdogThread(asked => device.Do(asked, path), device.Dispose);
     }
 

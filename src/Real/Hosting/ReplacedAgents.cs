@@ -31,7 +31,7 @@ internal sealed class ReplacedAgents(AgentHost agents, FenceRunner power)
     {
         if (AgentName.TryParse(agent) is not { } name || agents.WhyNotRunnable(name) is not null) return false;
         if (!name.IsService) return true;
-        var run = await agents.RunAsync(new AgentInvocation(name, name.Type, "validate-all", AgentHost.UsualTimeout));
+        var run = await agents.RunAsync(new AgentInvocation(name, name.Type, "validate-all", AgentHost.DefaultTimeout));
         return !run.HasExited(AgentVerdict.NotInstalled);
     }
 }

@@ -95,9 +95,9 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
     /// <returns>The path of the copy; null if none is needed.</returns>
     public string? SaveIfForked(ulong number, byte[] content)
     {
-        const ulong usualLag = 20;
+        const ulong defaultLag = 20;
         if (!File.Exists(_agreed) || TryRead(_agreed) is not { } last) return null;
-        if (last.Number < number && number - last.Number <= usualLag) return null;
+        if (last.Number < number && number - last.Number <= defaultLag) return null;
         if (ConfigurationChange.Parse(last.Text) is not { } lost || lost.File.SequenceEqual(content)) return null;
         return SaveReplaced(lost.File);
     }

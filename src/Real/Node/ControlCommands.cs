@@ -15,7 +15,7 @@ namespace Ocf.Real;
 /// </summary>
 internal sealed class ControlCommands
 {
-    private const int UsualSeconds = 60;
+    private const int DefaultSeconds = 60;
 
     /// <summary>
     /// Changes within this interval are reported together, so that a busy node does not flood its watchers.
@@ -130,7 +130,7 @@ internal sealed class ControlCommands
         var id = request.Resource ?? "";
         if (isForeseen) return PreviewAsync(new PreviewCommand(kind.Action, node, id));
         return RunAsync(new OrderGiven(
-            kind.Action, node, id, TimeSpan.FromSeconds(request.Seconds ?? UsualSeconds), !request.NoWait,
+            kind.Action, node, id, TimeSpan.FromSeconds(request.Seconds ?? DefaultSeconds), !request.NoWait,
             Lifetime: TimeSpan.FromSeconds(request.Lifetime ?? 0), IsForAnyLife: true,
             // Clients of this protocol expect a move to be permanent.
             IsForced: request.Force || kind.Action == OperatorAction.Move)

@@ -53,7 +53,7 @@ internal sealed class DataDirectory : IDisposable
 
     public string Location { get; }
 
-    public static string UsualOf(string cluster, string node) => $"/var/lib/ocf/{cluster}/{node}";
+    public static string DefaultOf(string cluster, string node) => $"/var/lib/ocf/{cluster}/{node}";
 
     /// <summary>
     /// Locks a directory until the process ends. A thread that hangs in a write may outlast every incarnation, and the

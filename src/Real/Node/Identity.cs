@@ -33,7 +33,7 @@ internal static class Identity
         if ((configuration.FindNode(host) ?? configuration.FindNode(host.Split('.')[0])) is { } named)
             return NodeSet.Of(named);
         var found = WithLocalAddress(
-            configuration, node => new HostNames(dataDirectory ?? DataDirectory.UsualOf(configuration.Name, node)));
+            configuration, node => new HostNames(dataDirectory ?? DataDirectory.DefaultOf(configuration.Name, node)));
         if (!found.IsEmpty) return found;
         await resolved.LookUpAsync(HostNames.NamesOf(configuration, configuration.AllNodes)).ConfigureAwait(false);
         return WithLocalAddress(configuration, _ => resolved);

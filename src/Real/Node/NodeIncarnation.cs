@@ -67,7 +67,7 @@ internal sealed class NodeIncarnation(
         var configuration = settings.Cluster ?? throw new ArgumentException("a file with errors", nameof(settings));
         if (await wait.IdentifyAsync(configuration, options).ConfigureAwait(false) is not { } self) return default;
         var name = configuration.NameOf(self);
-        var data = DataDirectory.Keep(options.DataDirectory ?? DataDirectory.UsualOf(configuration.Name, name));
+        var data = DataDirectory.Keep(options.DataDirectory ?? DataDirectory.DefaultOf(configuration.Name, name));
         var files = new ConfigurationFiles(options.ConfigPath, data.Location);
         if (agreed is null && files.ReadInsteadOf(file) is { } kept) return new IncarnationEnd(Code: 0, kept);
         var key = options.LoadKey(settings, configuration);

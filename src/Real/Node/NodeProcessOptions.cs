@@ -17,7 +17,7 @@ public sealed record NodeProcessOptions(
     LogFormat LogFormat = LogFormat.Text)
 {
     /// <summary>Where resource agents are installed (OCF_ROOT).</summary>
-    public string AgentRoot { get; init; } = AgentHost.UsualRoot;
+    public string AgentRoot { get; init; } = AgentHost.StandardRoot;
 
     /// <summary>Where fence agents are installed.</summary>
     public string FenceAgentFolder { get; init; } = FenceRunner.DefaultFolder;

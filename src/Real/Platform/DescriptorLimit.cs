@@ -21,14 +21,14 @@ internal static partial class DescriptorLimit
     private const int AdministratorsShare = 8;
 
     /// <summary>FD_SETSIZE: a program that calls <c>select</c> fails with a higher descriptor.</summary>
-    private const ulong UsualSoft = 1024;
+    private const ulong DefaultSoft = 1024;
 
     private const int OpenFiles = 7;
 
     /// <summary>The soft limit with which this process began; null if it has not raised that.</summary>
     public static ulong? ForChildren { get; private set; }
 
-    public static long Current => Read() is { } own ? (long)Math.Min(own.Soft, int.MaxValue) : (long)UsualSoft;
+    public static long Current => Read() is { } own ? (long)Math.Min(own.Soft, int.MaxValue) : (long)DefaultSoft;
 
     /// <summary>Raises the soft limit to the hard one.</summary>
     public static void Raise()
@@ -36,7 +36,7 @@ internal static partial class DescriptorLimit
         if (ForChildren is not null || Read() is not { } own) return;
         // Unless the program is compiled natively, the .NET runtime has already raised the soft limit.
         var isNative = AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES") is null;
-        ForChildren = isNative ? own.Soft : Math.Min(own.Soft, UsualSoft);
+        ForChildren = isNative ? own.Soft : Math.Min(own.Soft, DefaultSoft);
         Set(process: 0, OpenFiles, own with { Soft = own.Hard }, former: 0);
     }
 

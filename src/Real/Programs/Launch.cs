@@ -10,7 +10,7 @@ namespace Ocf.Real;
 /// <summary>The file of a program, its arguments, and its whole environment as <c>NAME=value</c>.</summary>
 internal sealed partial record Launch(string Path, IReadOnlyList<string> Arguments, IReadOnlyList<string> Environment)
 {
-    private const string UsualPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+    private const string DefaultPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
     /// <summary>The program's <c>argv[0]</c>, or null to use its path.</summary>
     public string? Name { get; init; }
@@ -29,7 +29,7 @@ internal sealed partial record Launch(string Path, IReadOnlyList<string> Argumen
     /// <exception cref="IOException">There is no such program.</exception>
     public static string Find(string name)
     {
-        var folders = (System.Environment.GetEnvironmentVariable("PATH") ?? UsualPath).Split(':');
+        var folders = (System.Environment.GetEnvironmentVariable("PATH") ?? DefaultPath).Split(':');
         var paths = name.Contains('/') ? [name] : Array.ConvertAll(folders, at => $"{(at == "" ? "." : at)}/{name}");
         if (Array.Find(paths, IsExecutable) is { } found) return found;
         var why = Array.Find(paths, System.IO.Path.Exists) is { } other ? $"{other} is no executable file"

@@ -13,7 +13,7 @@ public sealed record ClusterDraw(
 
     private const string Key = "drawn";
 
-    private static readonly ClusterDraw Usual = new(LeastNodes: 1, MaxNodes);
+    private static readonly ClusterDraw Default = new(LeastNodes: 1, MaxNodes);
 
     /// <summary>Whether the swarm features of all slices are generated, including workloads and steps.</summary>
     public bool HasEverything { get; init; }
@@ -55,9 +55,9 @@ public sealed record ClusterDraw(
         var reader = new MappingReader(mapping, "a drawn 'cluster'", values.Diagnostics);
         var generated = values.Mapping(reader.Get(Key), $"'{Key}'");
         reader.Finish();
-        if (generated is null) return Usual;
+        if (generated is null) return Default;
         var nodes = values.Scalar(generated.Get("nodes"), "'nodes'");
-        var draw = Usual with
+        var draw = Default with
         {
             HasDependencies = values.Flag(generated.Get("dependencies"), "'dependencies'", otherwise: false),
             HasAllObjects = values.Flag(generated.Get("all-objects"), "'all-objects'", otherwise: false),
@@ -73,6 +73,6 @@ public sealed record ClusterDraw(
         values.Diagnostics.Error(
             nodes.Place, Codes.BadNumber,
             $"'{nodes.Value}' is no number of nodes to draw; write one such as 5, or a range from 1..{MaxNodes}");
-        return Usual;
+        return Default;
     }
 }

@@ -6,13 +6,13 @@ namespace Ocf.Scenarios;
 /// The state of one direction of the link between two nodes: its normal quality, combined with its active faults.
 /// </summary>
 /// <remarks>A packet travels on all networks, so it is lost only if each of them loses it.</remarks>
-internal sealed class LinkState(LinkQuality usual, int networks)
+internal sealed class LinkState(LinkQuality defaultQuality, int networks)
 {
     private readonly Probability[] _losses = new Probability[networks];
-    private readonly LinkQuality _usual = usual;
+    private readonly LinkQuality _defaultQuality = defaultQuality;
     private readonly List<LinkFault> _faults = [];
 
-    public LinkQuality Quality { get; private set; } = usual;
+    public LinkQuality Quality { get; private set; } = defaultQuality;
 
     public bool IsCut { get; private set; }
 
@@ -36,7 +36,7 @@ internal sealed class LinkState(LinkQuality usual, int networks)
     public ReadOnlySpan<Probability> Losses => _losses;
 
     /// <summary>The loss that is common to all networks.</summary>
-    public Probability CommonLoss { get; private set; } = usual.Loss;
+    public Probability CommonLoss { get; private set; } = defaultQuality.Loss;
 
     public bool Has(LinkFault fault) => _faults.Contains(fault);
 
@@ -66,7 +66,7 @@ internal sealed class LinkState(LinkQuality usual, int networks)
     /// <summary>Recomputes the state of the link from its active faults.</summary>
     public void Refresh()
     {
-        Quality = _usual;
+        Quality = _defaultQuality;
         IsCut = false;
         IsCutUntilRepaired = false;
         Unplugged = NodeSet.Empty;

@@ -4,7 +4,7 @@ namespace Ocf.Scenarios;
 internal static class LinkText
 {
     /// <summary>The default queue size in bytes, typical of one port of a small switch.</summary>
-    private const long UsualQueue = 64_000;
+    private const long DefaultQueue = 64_000;
 
     /// <summary>Reads the link properties that a mapping sets.</summary>
     public static LinkChange ReadChange(ValueReader values, MappingReader link)
@@ -25,7 +25,7 @@ internal static class LinkText
             Reorder = values.Percent(link.Get("reorder"), "'reorder'"),
             Corrupt = values.Percent(link.Get("corrupt"), "'corrupt'"),
             Bandwidth = bandwidth,
-            Queue = queue ?? (bandwidth is null ? null : UsualQueue),
+            Queue = queue ?? (bandwidth is null ? null : DefaultQueue),
             DropLarger = values.Size(link.Get("drop-larger"), "'drop-larger'"),
         };
     }
@@ -71,11 +71,11 @@ internal static class LinkText
         .AddUnless(change.DropLarger is null, "drop-larger", AmountText.WriteSize(change.DropLarger ?? 0));
 
     /// <summary>Writes the endpoints of a link.</summary>
-    /// <param name="usual">The default of <c>both-ways</c>.</param>
+    /// <param name="defaultValue">The default of <c>both-ways</c>.</param>
     public static MappingBuilder WriteEnds(
-        SelectorText nodes, NodeSelector from, NodeSelector to, bool bothWays, bool usual = false) =>
+        SelectorText nodes, NodeSelector from, NodeSelector to, bool bothWays, bool defaultValue = false) =>
         new MappingBuilder()
             .Add("from", nodes.Write(from))
             .Add("to", nodes.Write(to))
-            .AddFlag("both-ways", bothWays, usual);
+            .AddFlag("both-ways", bothWays, defaultValue);
 }

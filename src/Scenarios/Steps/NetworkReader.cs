@@ -8,11 +8,11 @@ internal static class NetworkReader
         var quality = LinkQuality.Default;
         var links = new List<LinkRule>();
         if (context.Values.Mapping(node, "'network'") is not { } network) return new NetworkModel(quality, links);
-        var usualNode = network.Get("default");
-        if (context.Values.Mapping(usualNode, "'default'") is { } usual)
+        var defaultNode = network.Get("default");
+        if (context.Values.Mapping(defaultNode, "'default'") is { } defaultValue)
         {
-            quality = quality.With(LinkText.ReadChange(context.Values, usual));
-            usual.Finish();
+            quality = quality.With(LinkText.ReadChange(context.Values, defaultValue));
+            defaultValue.Finish();
         }
 
         var reading = new VerbReading(context, "links", inRolling: false, lasts: null);
@@ -20,7 +20,7 @@ internal static class NetworkReader
             if (context.Values.Mapping(item, "a link") is { } link && LinkText.ReadRule(reading, link) is { } rule)
                 links.Add(CheckNamed(context, item, rule) with { Line = item.Place.Line });
         network.Finish();
-        return new NetworkModel(quality, links) { Line = usualNode?.Place.Line ?? 0 };
+        return new NetworkModel(quality, links) { Line = defaultNode?.Place.Line ?? 0 };
     }
 
     /// <summary>

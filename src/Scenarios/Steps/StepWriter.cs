@@ -50,10 +50,10 @@ internal sealed class StepWriter
 
     private void AddRepeat(MappingBuilder text, Repeat repeat, bool hasCondition)
     {
-        var usualTimes = repeat.Every is null && repeat.Once ? 1 : (int?)null;
+        var defaultTimes = repeat.Every is null && repeat.Once ? 1 : (int?)null;
         var isPlain = repeat is { Every: null, During: < 0, Once: true } && repeat.Chance == Probability.Always;
         text.AddSpan("every", repeat.Every)
-            .AddUnless(repeat.Times == usualTimes, "times", $"{repeat.Times}")
+            .AddUnless(repeat.Times == defaultTimes, "times", $"{repeat.Times}")
             .AddUnless(repeat.During < 0, "during", repeat.During < 0 ? "" : _steps[repeat.During].Id)
             .AddUnless(repeat.Once && !(isPlain && hasCondition), "once", repeat.Once ? "true" : "false")
             .AddUnless(

@@ -10,7 +10,7 @@ namespace Ocf.Scenarios;
 public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bool IsTransient, TimeSpan Dampen)
     : DirectVerb
 {
-    private const string UsualValue = "yes";
+    private const string DefaultValue = "yes";
     private const string Health = "#health-disk";
     private const string BanPrefix = PromotionBan.Scope + "/";
 
@@ -62,7 +62,7 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
     internal override YamlNode Write(StepWriter steps) => new MappingBuilder()
         .Add("node", steps.Nodes.Write(Nodes))
         .Add("name", Name)
-        .AddUnless(Value == UsualValue, "value", Value)
+        .AddUnless(Value == DefaultValue, "value", Value)
         .AddFlag("until-boot", IsTransient)
         .AddTime("dampen", Dampen)
         .Mapping;
@@ -148,13 +148,13 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
         if (reading.Mapping(value) is not { } given) return null;
         var nodes = reading.Nodes(given.Require("node"), "'node'");
         var name = reading.Values.Scalar(given.Require("name"), "'name'")?.Value;
-        var content = reading.Values.Scalar(given.Get("value"), "'value'")?.Value ?? UsualValue;
+        var content = reading.Values.Scalar(given.Get("value"), "'value'")?.Value ?? DefaultValue;
         var isTransient = reading.Values.Flag(given.Get("until-boot"), "'until-boot'", otherwise: false);
         var delay = given.Get("dampen");
         var dampen = reading.Values.Time(delay, "'dampen'", TimeSpan.Zero, zeroAllowed: true);
         if (delay is not null && dampen > SetAttribute.MaxDelay)
             reading.Values.Diagnostics.Error(delay.Place, Codes.OutOfBounds, "'dampen' must be 1h at most");
-        if (BannedGroup(name ?? "") is { } id && (content != UsualValue || isTransient || delay is not null
+        if (BannedGroup(name ?? "") is { } id && (content != DefaultValue || isTransient || delay is not null
             || !reading.Cluster.Groups.Any(each => each.Id == id && each is { IsPromotable: true, Instance: null })))
             reading.Error(
                 value.Place, Codes.OutOfBounds,

@@ -14,7 +14,7 @@ namespace Ocf.Scenarios;
 /// </param>
 public sealed record Chaos(IReadOnlyList<ChaosShare> Mix, TimeSpan MeanGap, ChaosEnd Then) : Verb
 {
-    private static readonly TimeSpan UsualGap = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan DefaultGap = TimeSpan.FromSeconds(5);
 
     private static readonly (string Word, ChaosEnd Value)[] Ends =
     [
@@ -117,7 +117,7 @@ public sealed record Chaos(IReadOnlyList<ChaosShare> Mix, TimeSpan MeanGap, Chao
             reading.Error(value.Place, Codes.Contradiction, "'chaos' cannot stand inside 'rolling'");
         if (reading.Mapping(value) is not { } chaos) return null;
         reading.ReadFor(chaos);
-        var gap = reading.Values.Time(chaos.Get("mean-gap"), "'mean-gap'", UsualGap);
+        var gap = reading.Values.Time(chaos.Get("mean-gap"), "'mean-gap'", DefaultGap);
         var mixNode = chaos.Get("mix");
         var beyondNode = chaos.Get("beyond");
         var beyond = reading.Values.Flag(beyondNode, "'beyond'", otherwise: false);

@@ -72,7 +72,7 @@ public sealed record Crash(NodeSelector Nodes, SpanDistribution? DownFor, bool L
 
     internal override YamlNode Write(StepWriter steps) => steps.Node(Nodes)
         .AddSpan("down-for", DownFor)
-        .AddFlag("lose-unsynced", LoseUnsynced, usual: true)
+        .AddFlag("lose-unsynced", LoseUnsynced, defaultValue: true)
         .AddSpan("boots-in", BootsIn)
         .Mapping;
 

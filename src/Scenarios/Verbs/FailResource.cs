@@ -130,7 +130,7 @@ public sealed record FailResource(
         .Add("how", Words.Of(Kinds, How))
         .AddUnless(!IsOfAgent(How), "action", Words.Of(Actions, Action))
         .AddSpan("takes", Takes == SpanDistribution.Zero ? null : Takes)
-        .AddUnless(ExitCode == UsualExitCode(How, Action), "rc", $"{ExitCode}")
+        .AddUnless(ExitCode == DefaultExitCode(How, Action), "rc", $"{ExitCode}")
         .AddUnless(Count is null, "count", $"{Count}")
         .Mapping;
 
@@ -192,7 +192,7 @@ public sealed record FailResource(
         var how = reading.Values.Word(fault.Get("how"), "'how'", ResourceFaultKind.Fail, Kinds);
         var action = ReadAction(reading, fault, how);
         var takes = reading.ReadSlowDuration(fault, how == ResourceFaultKind.Slow, "'how: slow'");
-        var exitCode = reading.Values.Number(fault.Get("rc"), "'rc'", UsualExitCode(how, action), least: 0, most: 255);
+        var exitCode = reading.Values.Number(fault.Get("rc"), "'rc'", DefaultExitCode(how, action), least: 0, most: 255);
         var count = reading.ReadCount(fault);
         fault.Finish();
         return resource is { } found ? new FailResource(found, nodes, how, action, exitCode, count, takes) : null;
@@ -217,7 +217,7 @@ public sealed record FailResource(
     private static bool IsOfAgent(ResourceFaultKind how) =>
         how is not (ResourceFaultKind.Die or ResourceFaultKind.Report);
 
-    private static int UsualExitCode(ResourceFaultKind how, AgentAction action) => how switch
+    private static int DefaultExitCode(ResourceFaultKind how, AgentAction action) => how switch
     {
         ResourceFaultKind.Lie => action == AgentAction.Monitor ? NotRunning : 0,
         _ => 1,

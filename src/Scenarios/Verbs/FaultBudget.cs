@@ -29,9 +29,9 @@ internal sealed record FaultBudget(
 
     private const int MaxFaults = 100;
 
-    private static readonly TimeSpan UsualCalm = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan DefaultCalm = TimeSpan.FromSeconds(5);
 
-    private static readonly Transition[] UsualTransitions = [Transition.Vote, Transition.View, Transition.Fencing];
+    private static readonly Transition[] DefaultTransitions = [Transition.Vote, Transition.View, Transition.Fencing];
 
     internal static VerbKind Word { get; } = new(
         "fault-budget", VerbFamily.Course,
@@ -82,8 +82,8 @@ internal sealed record FaultBudget(
     internal override YamlNode Write(StepWriter steps) => new MappingBuilder()
         .Add("faults", $"{Faults}")
         .Add("mix", MappingBuilder.Words(Mix.Select(kind => kind.Name)))
-        .Add("transitions", At.SequenceEqual(UsualTransitions) ? null : MappingBuilder.Words(At.Select(NameOf)))
-        .AddTime("calm", Calm, UsualCalm)
+        .Add("transitions", At.SequenceEqual(DefaultTransitions) ? null : MappingBuilder.Words(At.Select(NameOf)))
+        .AddTime("calm", Calm, DefaultCalm)
         .Mapping;
 
     internal override void Run(StepRun run, Action done) => new FaultBudgetRun(run, this, done).Begin();
@@ -100,8 +100,8 @@ internal sealed record FaultBudget(
         var mix = ReadWords(reading, mixNode, "'mix'", BudgetMove.Faults, kind => kind.Name);
         var at = budget.Get("transitions") is { } given
             ? ReadWords(reading, given, "'transitions'", Transition.All, NameOf)
-            : UsualTransitions;
-        var calm = reading.Values.Time(budget.Get("calm"), "'calm'", UsualCalm);
+            : DefaultTransitions;
+        var calm = reading.Values.Time(budget.Get("calm"), "'calm'", DefaultCalm);
         budget.Finish();
         if (mixNode is YamlSequence { Items.Count: 0 })
             reading.Error(mixNode.Place, Codes.MissingKey, "'mix' is empty: name a kind of fault, such as crash");

@@ -74,7 +74,7 @@ public sealed record Flap(
     public override bool IsEndedBy(Verb later) => later is Heal { IsFull: true };
 
     internal override YamlNode Write(StepWriter steps) => LinkText
-        .WriteEnds(steps.Nodes, From, To, BothWays, usual: true)
+        .WriteEnds(steps.Nodes, From, To, BothWays, defaultValue: true)
         .AddSpan("up", Up)
         .AddSpan("down", Down)
         .Mapping;

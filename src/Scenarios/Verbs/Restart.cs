@@ -10,7 +10,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Verb
 {
-    private static readonly SpanDistribution UsualDownFor = SpanDistribution.Fixed(TimeSpan.FromSeconds(1));
+    private static readonly SpanDistribution DefaultDownFor = SpanDistribution.Fixed(TimeSpan.FromSeconds(1));
 
     /// <summary>
     /// The time after which a service manager kills a daemon that was asked to stop (TimeoutStopSec).
@@ -34,7 +34,7 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
           - {node: n1, down-for: 20s}
         """,
         (reading, value) => reading.Target(
-            value, (nodes, restart) => new Restart(nodes, reading.ReadDownFor(restart) ?? UsualDownFor)
+            value, (nodes, restart) => new Restart(nodes, reading.ReadDownFor(restart) ?? DefaultDownFor)
             {
                 JoinTimeout = reading.Values.Time(restart?.Get("join-timeout"), "'join-timeout'", TimeSpan.Zero),
             }))

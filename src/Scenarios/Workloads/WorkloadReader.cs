@@ -13,7 +13,7 @@ internal sealed class WorkloadReader(ReadContext context, Testbed testbed)
     /// </summary>
     private const int MaxRate = 100_000;
 
-    private static readonly TimeSpan UsualThink = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan DefaultThink = TimeSpan.FromMilliseconds(100);
 
     private readonly List<Workload> _read = [];
 
@@ -88,7 +88,7 @@ internal sealed class WorkloadReader(ReadContext context, Testbed testbed)
                 rateNode.Place,
                 Codes.Contradiction,
                 $"{reader.Where} has 'think' and 'rate'; one says how often it asks");
-        var think = context.Values.Span(thinkNode, "'think'") ?? ExponentialWithMean(UsualThink);
+        var think = context.Values.Span(thinkNode, "'think'") ?? ExponentialWithMean(DefaultThink);
         if (context.Values.Scalar(rateNode, "'rate'") is not { } rate) return think;
         var parts = rate.Value.Split('/');
         if (parts.Length == 2 && parts[1] is "s" or "m"

@@ -73,17 +73,17 @@ public static class ScenarioWriter
     private static MappingBuilder Network(Scenario scenario)
     {
         var (quality, links) = scenario.Network;
-        var usual = LinkQuality.Default;
+        var defaultQuality = LinkQuality.Default;
         var change = new LinkChange
         {
-            Latency = quality.Latency == usual.Latency ? null : quality.Latency,
-            Loss = quality.Loss == usual.Loss ? null : quality.Loss,
-            Duplicate = quality.Duplicate == usual.Duplicate ? null : quality.Duplicate,
-            Reorder = quality.Reorder == usual.Reorder ? null : quality.Reorder,
-            Corrupt = quality.Corrupt == usual.Corrupt ? null : quality.Corrupt,
-            Bandwidth = quality.Bandwidth == usual.Bandwidth ? null : quality.Bandwidth,
-            Queue = quality.Queue == usual.Queue ? null : quality.Queue,
-            DropLarger = quality.DropLarger == usual.DropLarger ? null : quality.DropLarger,
+            Latency = quality.Latency == defaultQuality.Latency ? null : quality.Latency,
+            Loss = quality.Loss == defaultQuality.Loss ? null : quality.Loss,
+            Duplicate = quality.Duplicate == defaultQuality.Duplicate ? null : quality.Duplicate,
+            Reorder = quality.Reorder == defaultQuality.Reorder ? null : quality.Reorder,
+            Corrupt = quality.Corrupt == defaultQuality.Corrupt ? null : quality.Corrupt,
+            Bandwidth = quality.Bandwidth == defaultQuality.Bandwidth ? null : quality.Bandwidth,
+            Queue = quality.Queue == defaultQuality.Queue ? null : quality.Queue,
+            DropLarger = quality.DropLarger == defaultQuality.DropLarger ? null : quality.DropLarger,
         };
         var network = new MappingBuilder()
             .AddUnlessEmpty("default", LinkText.AddChange(new MappingBuilder(), change));

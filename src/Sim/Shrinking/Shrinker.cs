@@ -26,7 +26,7 @@ public static class Shrinker
     /// How many seeds are tried in the default input order. A failure that a search found may occur in that order too,
     /// and can then be reproduced without the search.
     /// </summary>
-    private const ulong UsualOrders = 100;
+    private const ulong DefaultOrders = 100;
 
     /// <summary>Shrinks the scenario. Returns null if the run with this seed does not fail.</summary>
     /// <param name="search">
@@ -45,10 +45,10 @@ public static class Shrinker
         if (found is null || Failure.FirstOf(found) is not { } failure) return null;
         var start = seed;
         var first = found;
-        if (search != ShrinkSearch.None && InUsualOrder(scenario, seed, options, failure, budget) is { } usual)
+        if (search != ShrinkSearch.None && InDefaultOrder(scenario, seed, options, failure, budget) is { } defaultValue)
         {
-            start = usual.Seed;
-            first = usual.Run;
+            start = defaultValue.Seed;
+            first = defaultValue.Run;
             search = ShrinkSearch.None;
         }
         var trials = new Trials(failure, options, budget, search, scenario.ReadWith)
@@ -69,10 +69,10 @@ public static class Shrinker
         return Result(trials, scenario, seed, first);
     }
 
-    private static (ulong Seed, RunResult Run)? InUsualOrder(
+    private static (ulong Seed, RunResult Run)? InDefaultOrder(
         Scenario scenario, ulong seed, RunOptions options, Failure failure, ShrinkBudget budget)
     {
-        for (ulong other = 0; other <= UsualOrders && !budget.IsTimeUp(); other++)
+        for (ulong other = 0; other <= DefaultOrders && !budget.IsTimeUp(); other++)
         {
             var tried = other == 0 ? seed : other;
             var run = ScenarioRunner.Run(scenario, tried, options);

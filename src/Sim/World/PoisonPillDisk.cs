@@ -16,7 +16,7 @@ internal sealed class PoisonPillDisk(World world, int device, Dice dice) : IWorl
     /// </summary>
     private const int MaxUnderWay = 8;
 
-    private static readonly SpanDistribution Usual =
+    private static readonly SpanDistribution DefaultLatency =
         SpanDistribution.Uniform(TimeSpan.FromMilliseconds(1), TimeSpan.FromMilliseconds(20));
 
     // The key is the disk's owner (null for the shared disk) and the node to which the slot belongs.
@@ -46,7 +46,7 @@ internal sealed class PoisonPillDisk(World world, int device, Dice dice) : IWorl
         }
 
         var slot = SlotFor(session, how);
-        var takes = dice.Draw(how is DeviceFaultKind.Slow or DeviceFaultKind.Late ? fault?.Takes ?? Usual : Usual);
+        var takes = dice.Draw(how is DeviceFaultKind.Slow or DeviceFaultKind.Late ? fault?.Takes ?? DefaultLatency : DefaultLatency);
         _underWay.Add((session, world.Simulation.Now + takes, how == DeviceFaultKind.Hang ? fault : null));
         var reply = new PowerReply(call.Id, PowerOutcome.On, Reason: "");
         if (call.Action == PowerAction.ReadSentence)

@@ -122,8 +122,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         if (call.Action == AgentAction.Start) _world.Operators.Confirmed.OnStart(_node.Id, call.Resource);
         run.Journey?.Begin();
         // The keeper simulates the duration of a promotion, so the agent adds only that of a monitor.
-        var usual = ModelOf(call.Resource).Of(run.Keeper is null ? call.Action : AgentAction.Monitor);
-        var duration = _dice.Draw(run.Fault is { How: ResourceFaultKind.Slow } slow ? slow.Takes : usual);
+        var defaultValue = ModelOf(call.Resource).Of(run.Keeper is null ? call.Action : AgentAction.Monitor);
+        var duration = _dice.Draw(run.Fault is { How: ResourceFaultKind.Slow } slow ? slow.Takes : defaultValue);
         var neverEnds = run.Fault?.How == ResourceFaultKind.NeverEnds;
         var hangs = neverEnds || run.Fault?.How == ResourceFaultKind.Hang || duration > call.Timeout.Ticks;
         _world.Simulation.Schedule(

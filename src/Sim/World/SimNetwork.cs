@@ -41,8 +41,8 @@ internal sealed class SimNetwork
         for (var i = 0; i < _links.Length; i++)
         {
             var name = $"{i / count}>{i % count}";
-            var usual = model.QualityOf(new NodeId((byte)(i / count)), new NodeId((byte)(i % count)));
-            _links[i] = new SimLink(world, name, new LinkState(usual, world.Configuration.NetworkCount));
+            var defaultQuality = model.QualityOf(new NodeId((byte)(i / count)), new NodeId((byte)(i % count)));
+            _links[i] = new SimLink(world, name, new LinkState(defaultQuality, world.Configuration.NetworkCount));
         }
 
         Cables = new Cables(

@@ -32,7 +32,7 @@ internal static class AgingCommand
     public static Command Create(Terminal terminal)
     {
         var rounds = NumberOption.Create(
-            "--rounds", "N", "How often each kind of work is measured", usual: 7, most: 100);
+            "--rounds", "N", "How often each kind of work is measured", defaultValue: 7, most: 100);
         var command = new Command("aging", "Measure a cluster whose histories are all full, beside a new one")
         {
             rounds,

@@ -45,9 +45,9 @@ internal static class DemoTimeline
     /// Selects the events that interest a newcomer: faults, power changes, and where the resource runs.
     /// </summary>
     private static List<DemoFrame> NotableEvents(IEnumerable<DemoFrame> frames) =>
-        [.. frames.Where(frame => frame.What is not null && !IsUsual(frame.What, frame.At))];
+        [.. frames.Where(frame => frame.What is not null && !IsDefault(frame.What, frame.At))];
 
-    private static bool IsUsual(Happening what, TimeSpan at) => what
+    private static bool IsDefault(Happening what, TimeSpan at) => what
         is ViewChanged { IsNew: true } or DaemonChanged { IsRunning: true }
         || (what is PowerChanged { IsOn: true } && at == TimeSpan.Zero);
 

@@ -9,7 +9,7 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class DeterminismCommand
 {
-    private const int UsualRuns = 100;
+    private const int DefaultRuns = 100;
 
     /// <summary>Hashes of this many runs fit into memory easily.</summary>
     private const int MostRuns = 10_000_000;
@@ -18,7 +18,7 @@ internal static class DeterminismCommand
     {
         var files = ScenarioFiles.Argument("FILE|DIR", "Scenario files, or folders of them");
         var runs = NumberOption.Create(
-            "--runs", "N", $"Take the seeds 1..N of each scenario (default: {UsualRuns})", UsualRuns, most: MostRuns);
+            "--runs", "N", $"Take the seeds 1..N of each scenario (default: {DefaultRuns})", DefaultRuns, most: MostRuns);
         var jobs = NumberOption.Jobs();
         var command = new Command("check-determinism", "Make every run in two processes and compare them")
         {

@@ -10,7 +10,7 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class ExploreCommand
 {
-    private const int UsualRuns = 1000;
+    private const int DefaultRuns = 1000;
 
     private const int MostSeeds = 1_000_000_000;
 
@@ -45,8 +45,8 @@ internal static class ExploreCommand
                 search(parsed).WithRunLimit(parsed.GetValue(runs)), parsed.GetValue(shard) ?? Shard.Whole,
                 parsed.GetValue(jobs), folder is not null);
             var enough = parsed.GetValue(minutes) is { } limit ? TimeSpan.FromMinutes(limit) : (TimeSpan?)null;
-            var usual = parsed.GetValue(runs) ?? (enough is null ? UsualRuns : MostSeeds);
-            var asked = parsed.GetValue(seed) ?? parsed.GetValue(seeds) ?? First(campaign.Search.SeedsFor(usual));
+            var defaultValue = parsed.GetValue(runs) ?? (enough is null ? DefaultRuns : MostSeeds);
+            var asked = parsed.GetValue(seed) ?? parsed.GetValue(seeds) ?? First(campaign.Search.SeedsFor(defaultValue));
             var report = Run(campaign, scenarios, asked, enough, terminal, stop);
             report = report with { IsStrict = parsed.GetValue(strict) };
             if (folder is not null)
@@ -109,7 +109,7 @@ internal static class ExploreCommand
     }
 
     private static Option<int?> Runs() => NumberOption.Optional(
-        "--runs", "N", $"Take the seeds 1..N of each scenario; coyote: seeds for N runs (default: {UsualRuns})",
+        "--runs", "N", $"Take the seeds 1..N of each scenario; coyote: seeds for N runs (default: {DefaultRuns})",
         most: MostSeeds);
 
     /// <summary>

@@ -16,9 +16,9 @@ internal sealed record SearchOptions(
     private const string Coyote = "coyote";
 
     private const int MostOrders = 10_000_000;
-    private const int UsualIterations = 100;
+    private const int DefaultIterations = 100;
 
-    private static readonly TimeSpan UsualSpan = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan DefaultSpan = TimeSpan.FromMilliseconds(20);
 
     private static readonly (string Word, CoyoteScheduler Value)[] Schedulers =
     [
@@ -28,7 +28,7 @@ internal sealed record SearchOptions(
     ];
 
     /// <summary>The default options.</summary>
-    public static SearchOptions Usual => Read("");
+    public static SearchOptions Default => Read("");
 
     public CoyoteScheduler Scheduler { get; init; }
 
@@ -48,7 +48,7 @@ internal sealed record SearchOptions(
 
     private bool IsExhaustive => Scheduler == CoyoteScheduler.DepthFirst;
 
-    private int RunsPerSeed => Iterations ?? (IsExhaustive ? Orders : UsualIterations);
+    private int RunsPerSeed => Iterations ?? (IsExhaustive ? Orders : DefaultIterations);
 
     private string WindowArguments =>
         (From is { } from ? $"--from {TimeText.Write(from)} " : "") + $"--span {TimeText.Write(Span)}";
@@ -130,13 +130,13 @@ internal sealed record SearchOptions(
             "--depth",
             "N",
             "pct: how many inputs must come in one certain order; coyote: the scheduler's bound",
-            usual: 3,
+            defaultValue: 3,
             most: 100);
         var from = Time("--from", "dfs: try orders from this virtual time on (default: the first fault)");
         var span = Time(
             "--span", "dfs: try them for so long; without --from, counted from the first race (default: 20ms)");
         var orders = NumberOption.Create(
-            "--orders", "N", "dfs: orders tried for a seed at most", usual: 10_000, most: MostOrders);
+            "--orders", "N", "dfs: orders tried for a seed at most", defaultValue: 10_000, most: MostOrders);
         var scheduler = new Option<string>("--scheduler")
         {
             Description = "coyote: random, probabilistic, prioritization, delay-bounding, portfolio (these four in "
@@ -146,7 +146,7 @@ internal sealed record SearchOptions(
         };
         scheduler.AcceptOnlyFromAmong([.. Schedulers.Select(each => each.Word)]);
         var iterations = NumberOption.Optional(
-            "--iterations", "N", $"coyote: runs of a seed at most (default: {UsualIterations})", most: MostOrders);
+            "--iterations", "N", $"coyote: runs of a seed at most (default: {DefaultIterations})", most: MostOrders);
         foreach (var option in new Option[] { strategy, slot, depth, from, span, orders, scheduler, iterations })
             command.Options.Add(option);
         command.Validators.Add(result =>
@@ -158,7 +158,7 @@ internal sealed record SearchOptions(
         });
         return parsed => new SearchOptions(
             parsed.GetValue(strategy) ?? Random, parsed.GetValue(slot) ?? Reordering.DefaultSlot,
-            parsed.GetValue(depth), parsed.GetValue(from), parsed.GetValue(span) ?? UsualSpan,
+            parsed.GetValue(depth), parsed.GetValue(from), parsed.GetValue(span) ?? DefaultSpan,
             parsed.GetValue(orders))
         {
             Scheduler = Array.Find(Schedulers, each => each.Word == parsed.GetValue(scheduler)).Value,

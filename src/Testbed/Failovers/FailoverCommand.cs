@@ -8,7 +8,7 @@ internal static class FailoverCommand
 {
     public static Command Create(Terminal terminal)
     {
-        var times = NumberOption.Create("--times", "N", "How often a node dies", usual: 100);
+        var times = NumberOption.Create("--times", "N", "How often a node dies", defaultValue: 100);
         var target = new Option<string>("--to")
         {
             Description = "Where failover.csv, failover.md and failover.png go",

@@ -11,7 +11,7 @@ internal static class RecoverySpeedCommand
     public static Command Create(Terminal terminal)
     {
         var times = NumberOption.Create(
-            "--times", "N", "How often the resource is moved, and how often it fails", usual: 100);
+            "--times", "N", "How often the resource is moved, and how often it fails", defaultValue: 100);
         var folder = new Option<string>("--to")
         {
             Description = "Where moves.md goes",

@@ -12,13 +12,13 @@ internal static class GroupBench
     {
         var group = new Argument<string>("GROUP") { Description = "A group that nothing else uses" };
         var size = NumberOption.Create(
-            "--size", "BYTES", "Bytes of each message, from 8 on", usual: 1024, least: sizeof(long));
+            "--size", "BYTES", "Bytes of each message, from 8 on", defaultValue: 1024, least: sizeof(long));
         var seconds = NumberOption.Create(
-            "--seconds", "SECONDS", "How long it measures, after a second to warm up", usual: 5);
+            "--seconds", "SECONDS", "How long it measures, after a second to warm up", defaultValue: 5);
         var window = NumberOption.Create(
-            "--window", "N", "Messages under way. More give a higher rate and longer delays", usual: 4096);
+            "--window", "N", "Messages under way. More give a higher rate and longer delays", defaultValue: 4096);
         var rate = NumberOption.Create(
-            "--rate", "N", "Messages a second; 0 for as many as the nodes take", usual: 0, least: 0);
+            "--rate", "N", "Messages a second; 0 for as many as the nodes take", defaultValue: 0, least: 0);
         var csv = new Option<bool>("--csv") { Description = "Print: messages a second, p50 and p99 in us" };
         return ClientCommand.CreateEndless(
             "bench", "Measure how many messages a second the nodes can carry", [group],

@@ -13,7 +13,7 @@ internal sealed record GrayCell(GrayWay Way, bool IsCoordinator, int Nodes)
     /// The limit on views in a run: six per minute while the node is degraded, plus three for the start, the death and
     /// the return.
     /// </summary>
-    public const int UsualViews = 12;
+    public const int DefaultViews = 12;
 
     /// <summary>
     /// The limit on views if the healthy nodes are not a majority. They then readmit the degraded node whenever it
@@ -50,7 +50,7 @@ internal sealed record GrayCell(GrayWay Way, bool IsCoordinator, int Nodes)
     /// <summary>The number of the degraded node. Node 1 is the coordinator of the first view.</summary>
     private int Degraded => IsCoordinator ? 1 : Nodes / 2 + 1;
 
-    public int MaxViews => HasHealthyMajority ? UsualViews : ViewsWithoutMajority;
+    public int MaxViews => HasHealthyMajority ? DefaultViews : ViewsWithoutMajority;
 
     private bool HasHealthyMajority => 2 * (Nodes - 2) > Nodes;
 

@@ -20,7 +20,7 @@ internal static class GrayPage
             - the p99 of the failover is at most one second above that of a cluster without a degraded node, where the
               healthy nodes are a majority. Among three nodes they are not and may need the degraded node. There it is
               at most 90 s, half a minute after that node is healthy again,
-            - at most {GrayCell.UsualViews} views of two or more members are installed in a run: six a minute while
+            - at most {GrayCell.DefaultViews} views of two or more members are installed in a run: six a minute while
               the node is degraded, and three for the start, the death of a node and the return of the degraded
               one. In a cluster of three there may be {GrayCell.ViewsWithoutMajority}, and
             - no healthy node is fenced and no invariant is broken.

@@ -64,12 +64,12 @@ internal sealed record DoctorFinding(Finding Finding, Attribution? Whose, IReadO
                     .Where(each => !each.IsKdump).Take(1)
                     .Select(each => new Fix.Delay(
                     each.Id, first,
-                    each.LongestDelay + (each.IsPoisonPill ? each.Timeout / 3 : Remedies.UsualDelay))));
+                    each.LongestDelay + (each.IsPoisonPill ? each.Timeout / 3 : Remedies.DefaultDelay))));
             case "leftover-move":
                 script.Clear(Text(place, "rsc"));
                 break;
             case "no-monitor" or "unwatched-role":
-                script.Monitor(place, IsDevice(place) ? TimeSpan.FromHours(1) : Remedies.UsualMonitor);
+                script.Monitor(place, IsDevice(place) ? TimeSpan.FromHours(1) : Remedies.DefaultMonitor);
                 break;
             case "ignored-stop-failure":
                 if (!cluster.Properties.FencingEnabled) script.Add($"# as long as fencing is off:");

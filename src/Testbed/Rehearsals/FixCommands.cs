@@ -69,7 +69,7 @@ internal sealed class FixCommands(PacemakerOrigin origin)
                 _script.Parameter(device, "pcmk_off_timeout", Seconds(time));
                 break;
             case Fix.Monitor(var id) when origin.PrimitiveOf(id) is { } primitive:
-                _script.Monitor(primitive, Remedies.UsualMonitor);
+                _script.Monitor(primitive, Remedies.DefaultMonitor);
                 break;
             case Fix.Monitor(var id):
                 _script.Add($"# Pacemaker itself defines the monitor of {id}, a part of a bundle");
@@ -78,7 +78,7 @@ internal sealed class FixCommands(PacemakerOrigin origin)
                 Respond(primitive, response);
                 break;
             case Fix.FailureTimeout(var id) when origin.PrimitiveOf(id) is { } primitive:
-                _script.Meta(primitive, "failure-timeout", Seconds(Remedies.UsualFailureTimeout));
+                _script.Meta(primitive, "failure-timeout", Seconds(Remedies.DefaultFailureTimeout));
                 break;
             case Fix.Unban unban:
                 Unban(unban);
@@ -104,7 +104,7 @@ internal sealed class FixCommands(PacemakerOrigin origin)
         {
             _script.Add($"# the delay keeps the two nodes from fencing each other; it needs Pacemaker 2.1.2 or later");
             var first = origin.NameOf(origin.Cluster.MemberNodes.Lowest);
-            parameters = [.. parameters, $"pcmk_delay_base={first}:{Seconds(Remedies.UsualDelay)}"];
+            parameters = [.. parameters, $"pcmk_delay_base={first}:{Seconds(Remedies.DefaultDelay)}"];
         }
 
         _script.Add(

@@ -24,9 +24,9 @@ internal sealed record Remedy(
 /// <param name="origin">The Pacemaker cluster that was imported; null if the input is a <c>cluster.yaml</c>.</param>
 internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? origin = null)
 {
-    public static readonly TimeSpan UsualMonitor = TimeSpan.FromSeconds(10);
-    public static readonly TimeSpan UsualFailureTimeout = TimeSpan.FromMinutes(1);
-    public static readonly TimeSpan UsualDelay = TimeSpan.FromSeconds(5);
+    public static readonly TimeSpan DefaultMonitor = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan DefaultFailureTimeout = TimeSpan.FromMinutes(1);
+    public static readonly TimeSpan DefaultDelay = TimeSpan.FromSeconds(5);
 
     private readonly ClusterConfiguration _cluster = rehearsed.Given;
 
@@ -104,7 +104,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     /// shrinks was only lucky with its agents' random durations.
     /// </summary>
     private static bool IsSlow(RehearsedService service) =>
-        service.Victims.Any(each => service.MonitorOf(each) - UsualMonitor >= Adviser.LeastGain);
+        service.Victims.Any(each => service.MonitorOf(each) - DefaultMonitor >= Adviser.LeastGain);
 
     private static IEnumerable<Remedy> Both(IEnumerable<Remedy> firsts, IEnumerable<Remedy> seconds) =>
         firsts.SelectMany(first => seconds.Where(each => !each.Fixes.Any(first.Fixes.Contains)).Select(first.And));
@@ -214,9 +214,9 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
         if (origin is null || !CanRace(_cluster)) return added;
         var node = _cluster.MemberNodes.Select(each => each)[^1];
         var delays = new TimeSpan[_cluster.Nodes.Count];
-        delays[node.Index] = UsualDelay;
+        delays[node.Index] = DefaultDelay;
         return new(
-            $"{added.Text}, with 'delay: {{{_cluster.NameOf(node)}: {TimeText.Write(UsualDelay)}}}'", added.Fixes,
+            $"{added.Text}, with 'delay: {{{_cluster.NameOf(node)}: {TimeText.Write(DefaultDelay)}}}'", added.Fixes,
             cluster => WithDelay(added.Apply(cluster)));
 
         ClusterConfiguration WithDelay(ClusterConfiguration next) =>
@@ -316,7 +316,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
         [
             .. OfMembers(
                 services, "'monitor: 10s'", (_, each) => !each.IsWatched && !RehearsedService.IsHelper(each),
-                WithUsualMonitor, id => new Fix.Monitor(id)),
+                WithDefaultMonitor, id => new Fix.Monitor(id)),
             .. OfMembers(
                 services, "'on-fail: {monitor: restart}'",
                 (_, each) => each.OnFail.Monitor is OnFail.Ignore or OnFail.Block or OnFail.Stop,
@@ -325,17 +325,17 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
             .. OfMembers(
                 services, "'failure-timeout: 1m'",
                 (_, each) => each is { MigrationThreshold: > 0, FailureTimeout.TotalMinutes: 0 or > 1 },
-                each => each with { FailureTimeout = UsualFailureTimeout }, id => new Fix.FailureTimeout(id)),
+                each => each with { FailureTimeout = DefaultFailureTimeout }, id => new Fix.FailureTimeout(id)),
         ];
         return all.Length < 2 ? all : [.. all, all.Aggregate((first, next) => first.And(next))];
     }
 
     private static IEnumerable<Remedy> ShorterMonitors(IReadOnlyList<RehearsedService> services) => OfMembers(
         services, "'monitor: 10s'",
-        (service, each) => service.Victims.Contains(each) && service.MonitorOf(each) > UsualMonitor, WithUsualMonitor,
+        (service, each) => service.Victims.Contains(each) && service.MonitorOf(each) > DefaultMonitor, WithDefaultMonitor,
         id => new Fix.Monitor(id));
 
-    private static Resource WithUsualMonitor(Resource resource) => resource with { Monitor = UsualMonitor };
+    private static Resource WithDefaultMonitor(Resource resource) => resource with { Monitor = DefaultMonitor };
 
     private static IEnumerable<Remedy> FenceOnStop(IReadOnlyList<RehearsedService> services) => OfMembers(
         services, "'on-fail: {stop: fence}'", (_, each) => each.OnFail.Stop == OnFail.Block,

@@ -20,8 +20,8 @@ internal static class ShrinkCommand
             Description = "Where to write the small scenario (default: standard output)", HelpName = "FILE",
         };
         var seconds = NumberOption.Create(
-            "--seconds", "S", "Stop after so long, with the smallest found until then", usual: 60);
-        var runs = NumberOption.Create("--runs", "N", "Stop after so many runs", usual: 5_000);
+            "--seconds", "S", "Stop after so long, with the smallest found until then", defaultValue: 60);
+        var runs = NumberOption.Create("--runs", "N", "Stop after so many runs", defaultValue: 5_000);
         var command = new Command("shrink", "Make a failing run as small as it can be")
         {
             file, seed, target, seconds, runs,
@@ -54,7 +54,7 @@ internal static class ShrinkCommand
         if (!TraceFiles.IsTrace(path))
             return new FoundRun(ScenarioFiles.Load([path], terminal)[0], TraceFiles.SeedOf(path, seed), search);
         var trace = TraceFiles.Read(path, seed);
-        if (search != SearchOptions.Usual)
+        if (search != SearchOptions.Default)
             throw new CommandFailure(ExitCode.Usage, $"'{path}' tells how it was searched for: leave out the search");
         try
         {

@@ -31,7 +31,7 @@ internal static class CrashTestCommand
             - {id: nothing-is-left-prepared, that: "up(all) and prepared(all) == 0", within: 1m, hold: 3s}
         """;
 
-    private const int UsualSteps = 50;
+    private const int DefaultSteps = 50;
 
     /// <summary>The virtual time by which all clients have finished, so that later crashes need no testing.</summary>
     private static readonly TimeSpan Last = TimeSpan.FromSeconds(10);
@@ -39,7 +39,7 @@ internal static class CrashTestCommand
     public static Command Create(Terminal terminal)
     {
         var every = NumberOption.Optional(
-            "--every", "N", $"Crash in each Nth step; 1 for all (default: {UsualSteps}, and 1 with --real)");
+            "--every", "N", $"Crash in each Nth step; 1 for all (default: {DefaultSteps}, and 1 with --real)");
         var real = new Option<bool>("--real")
         {
             Description = "Kill real nodes, a program, a PostgreSQL and a MariaDB, all of which the test starts",
@@ -62,7 +62,7 @@ internal static class CrashTestCommand
             }
 
             var first = parsed.GetValue(seed)?.All().First();
-            if (!parsed.GetValue(real)) return Run(parsed.GetValue(every) ?? UsualSteps, first ?? 1, terminal, stop);
+            if (!parsed.GetValue(real)) return Run(parsed.GetValue(every) ?? DefaultSteps, first ?? 1, terminal, stop);
             return first is null
                 ? await CrashMatrix.RunAsync(parsed.GetValue(every) ?? 1, terminal.Output, stop)
                 : throw new CommandFailure(ExitCode.Usage, "real processes follow no seed: leave out --seed or --real");

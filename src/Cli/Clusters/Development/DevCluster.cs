@@ -161,7 +161,7 @@ internal sealed class DevCluster(string folder, int count, bool hasMonitors, Ter
                 : $"{machine.Name} runs without a monitor; see {machine.MonitorLog}");
         terminal.Output.WriteLine("In another terminal try:");
         if (LocalNode.PathOf(socket: null) != Link) terminal.Output.WriteLine($"  export OCF_SOCKET='{Link}'");
-        var hasAgents = File.Exists(Path.Combine(AgentHost.UsualRoot, "resource.d/heartbeat/Dummy"));
+        var hasAgents = File.Exists(Path.Combine(AgentHost.StandardRoot, "resource.d/heartbeat/Dummy"));
         terminal.Output.WriteLine($"""
               ocf resource create web ocf:heartbeat:Dummy{(hasAgents ? "" : "   # after installing resource-agents")}
               ocf cluster dev power n1 off

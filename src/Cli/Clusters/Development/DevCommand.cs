@@ -13,15 +13,15 @@ internal static class DevCommand
 
     public static Command Create(Terminal terminal)
     {
-        var nodes = NumberOption.Create("--nodes", "N", "How many nodes", usual: 3, most: MaxNodes);
+        var nodes = NumberOption.Create("--nodes", "N", "How many nodes", defaultValue: 3, most: MaxNodes);
         var port = NumberOption.Create(
             "--port",
             "PORT",
             "The UDP port of n1; the others follow",
-            usual: 15415,
+            defaultValue: 15415,
             least: 1024,
             ushort.MaxValue - MaxNodes);
-        var token = NumberOption.Create("--token", "SECONDS", "Silence after which a node is lost", usual: 3, most: 60);
+        var token = NumberOption.Create("--token", "SECONDS", "Silence after which a node is lost", defaultValue: 3, most: 60);
         var noMonitor = new Option<bool>("--no-monitor") { Description = "Start no monitors, and so no live page" };
         var machine = new Option<string?>("--machine") { Description = "Be the process of one machine", Hidden = true };
         var command = new Command("dev", "Run a real cluster with fencing on this machine, without root, until Ctrl-C")

@@ -63,7 +63,7 @@ internal sealed class DevMachine(MachineFolder folder, bool hasMonitor, Terminal
             _node = Start(
                 folder.Log, folder.ProcessId, "node", "run", "--no-realtime", "--config", folder.Config,
                 "--node", folder.Name, "--data", folder.At("data"), "--socket", folder.Socket,
-                "--fence-agents", folder.Cluster, "--agents", AgentHost.UsualRoot);
+                "--fence-agents", folder.Cluster, "--agents", AgentHost.StandardRoot);
         // Pick a free port, so that several clusters can run. Reuse it after a reboot, so that an open page keeps
         // working.
         if (_monitor == 0 && hasMonitor)

@@ -15,14 +15,14 @@ namespace Ocf.Cli;
 /// </summary>
 internal sealed class Installation(ParseResult parsed, Terminal terminal)
 {
-    private const string UsualConfig = Client.NodeSocket.InstalledClusterFile;
+    private const string DefaultConfig = Client.NodeSocket.InstalledClusterFile;
 
-    public string Config => Given("--config") ?? UsualConfig;
+    public string Config => Given("--config") ?? DefaultConfig;
 
     public RevisionFile Revision => new(Config);
 
     /// <summary>Whether the node is the one that <c>ocf.service</c> runs.</summary>
-    public bool IsService => Config == UsualConfig && (Given("--data") ?? Given("--socket")) is null
+    public bool IsService => Config == DefaultConfig && (Given("--data") ?? Given("--socket")) is null
         && Directory.Exists("/run/systemd/system");
 
     /// <summary>The <see cref="StartOptions"/> that were given, as text to append to a command line.</summary>
@@ -45,7 +45,7 @@ internal sealed class Installation(ParseResult parsed, Terminal terminal)
     };
 
     public static Option<int> TimeoutOption(string description) =>
-        NumberOption.Create("--timeout", "SECONDS", description, usual: 900, most: 3600);
+        NumberOption.Create("--timeout", "SECONDS", description, defaultValue: 900, most: 3600);
 
     /// <summary>
     /// Adds the path options to a command, and an action that turns file and socket errors into command failures.
@@ -64,7 +64,7 @@ internal sealed class Installation(ParseResult parsed, Terminal terminal)
             }
         });
         return command.With(
-            new Option<string?>("--config") { Description = $"The cluster file (default: {UsualConfig})" },
+            new Option<string?>("--config") { Description = $"The cluster file (default: {DefaultConfig})" },
             new Option<string?>("--data") { Description = "Data (default: /var/lib/ocf/CLUSTER/NODE)" },
             LocalNode.SocketOption());
     }
@@ -72,7 +72,7 @@ internal sealed class Installation(ParseResult parsed, Terminal terminal)
     public NodeId SelfIn(ClusterConfiguration cluster) =>
         Identity.Of(cluster, Given("--node"), Config, Given("--data"));
 
-    public string DataOf(string cluster, string node) => Given("--data") ?? DataDirectory.UsualOf(cluster, node);
+    public string DataOf(string cluster, string node) => Given("--data") ?? DataDirectory.DefaultOf(cluster, node);
 
     public string SocketOf(string node) => Given("--socket") ?? Path.Combine(ClientFrames.SocketFolder, $"{node}.sock");
 

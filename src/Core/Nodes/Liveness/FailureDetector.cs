@@ -69,7 +69,7 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
     /// intervals after a hint that no more heartbeats will come.
     /// </summary>
     public TimeSpan LimitOf(NodeId peer) =>
-        IsFast && (this[peer].IsClosed || this[peer].IsCutOff) ? Shortest : UsualLimitOf(peer);
+        IsFast && (this[peer].IsClosed || this[peer].IsCutOff) ? Shortest : DefaultLimitOf(peer);
 
     /// <summary>Records a heartbeat. Returns false if it is stale, because a later one has already arrived.</summary>
     public bool Receive(Instant now, NodeId from, Heartbeat heartbeat)
@@ -91,7 +91,7 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
         if (!Hears.Contains(from) || this[from].Incarnation != sign.Incarnation) return;
 
         // While keep-alives arrive, the link detector does not shorten the timeout.
-        var shortening = Pace.Token - UsualLimitOf(from);
+        var shortening = Pace.Token - DefaultLimitOf(from);
         this[from].KeepAlive(now, shortening > Shortest ? shortening : Shortest);
     }
 
@@ -103,7 +103,7 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
     {
         var peers = NodeSet.Empty;
         foreach (var peer in detectors is null ? NodeSet.Empty : Hears)
-            if (now - this[peer].LastHeard > Pace.Heartbeat + Pace.Heartbeat / 8 && UsualLimitOf(peer) < Pace.Token)
+            if (now - this[peer].LastHeard > Pace.Heartbeat + Pace.Heartbeat / 8 && DefaultLimitOf(peer) < Pace.Token)
                 peers += peer;
         return peers;
     }
@@ -145,7 +145,7 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
         foreach (var peer in Hears)
         {
             if (now - this[peer].SilentSince > LimitOf(peer)) silent += peer;
-            else if (this[peer].IsLate(now, UsualLimitOf(peer))) late += peer;
+            else if (this[peer].IsLate(now, DefaultLimitOf(peer))) late += peer;
         }
 
         Suspects = late;
@@ -161,7 +161,7 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
         Invariant.That(others.Contains(Hears));
         var first = now + Pace.Heartbeat;
         foreach (var peer in Hears)
-            if (this[peer].SilentSince + UsualLimitOf(peer) is var due && due < first)
+            if (this[peer].SilentSince + DefaultLimitOf(peer) is var due && due < first)
                 first = due;
         var wait = first - now + new TimeSpan(1);
         if (wait <= Pace.Heartbeat) effects.After(wait, new SilenceDue(now + wait));
@@ -200,7 +200,7 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
     /// Returns the link detector's timeout for a peer. Returns a full token if there is no detector, or if either end
     /// is under load, because the link's history then predicts little.
     /// </summary>
-    private TimeSpan UsualLimitOf(NodeId peer) =>
+    private TimeSpan DefaultLimitOf(NodeId peer) =>
         this[peer].Detector is { } detector && !this[peer].HasSlowProcessor && !Processor.WasLate
             ? new TimeSpan(Math.Clamp(detector.Limit.Ticks, Shortest.Ticks, Pace.Token.Ticks))
             : Pace.Token;

@@ -19,7 +19,7 @@ internal sealed class StopPlan(int count, Func<int, StopSubject> subject, Func<S
     private enum Urgency : byte
     {
         None,
-        Usual,
+        Normal,
         Urgent,
     }
 
@@ -40,7 +40,7 @@ internal sealed class StopPlan(int count, Func<int, StopSubject> subject, Func<S
     public void Add(StopStep step, bool isUrgent = false)
     {
         var now = subject(step.Resource);
-        var urgency = isUrgent ? Urgency.Urgent : Urgency.Usual;
+        var urgency = isUrgent ? Urgency.Urgent : Urgency.Normal;
         if (_due[step.Index] >= urgency || !(now.IsManaged || isUrgent)) return;
         _due[step.Index] = urgency;
         // Only a stop proves that a failed instance has given up its role.

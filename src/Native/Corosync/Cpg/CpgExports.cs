@@ -8,7 +8,7 @@ namespace Ocf.Native;
 internal static unsafe class CpgExports
 {
     /// <summary><c>CPG_MEMBERS_MAX</c>.</summary>
-    private const int UsualMembers = 128;
+    private const int DefaultMembers = 128;
 
     [UnmanagedCallersOnly(EntryPoint = "cpg_initialize")]
     public static CsError Initialize(long* handle, CpgFunctions* callbacks) =>
@@ -69,7 +69,7 @@ internal static unsafe class CpgExports
             Arguments.Require(list);
             var members = CpgIteration.ReadMembers(open, CpgName.Read(group));
             // Corosync ignores the size of the list, so some programs do not set it.
-            return members.AsSpan().TryCopyTo(new(list, *count > 0 ? *count : UsualMembers))
+            return members.AsSpan().TryCopyTo(new(list, *count > 0 ? *count : DefaultMembers))
                 ? members.Length
                 : throw new CsException(CsError.TooBig, $"the group has {members.Length} members");
         });

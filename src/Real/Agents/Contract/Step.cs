@@ -6,7 +6,7 @@ namespace Ocf.Real;
 internal sealed record Step(string Action, params int[] Codes)
 {
     /// <summary>The interval of a recurring monitor. Agents tell it from a probe, which has none.</summary>
-    private static readonly TimeSpan Usual = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(10);
 
     public static readonly Step Start = Succeed("start");
 
@@ -15,11 +15,11 @@ internal sealed record Step(string Action, params int[] Codes)
     /// <summary>A monitor that finds the resource active, and in the unpromoted role if there are roles.</summary>
     public static readonly Step FindRunning = new("monitor", AgentVerdict.Success, AgentVerdict.Degraded)
     {
-        Interval = Usual,
+        Interval = DefaultTimeout,
     };
 
     public static readonly Step FindPromoted =
-        new("monitor", AgentVerdict.RunningPromoted, AgentVerdict.DegradedPromoted) { Interval = Usual };
+        new("monitor", AgentVerdict.RunningPromoted, AgentVerdict.DegradedPromoted) { Interval = DefaultTimeout };
 
     /// <summary>A probe that finds the resource cleanly stopped.</summary>
     public static readonly Step FindStopped = new("monitor", AgentVerdict.NotRunning);

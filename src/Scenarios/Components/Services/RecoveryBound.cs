@@ -47,9 +47,9 @@ internal static class RecoveryBound
         var model = truth.Agents.Of(resource.Agent);
         AgentAction[] actions =
             [AgentAction.Monitor, AgentAction.Demote, AgentAction.Stop, AgentAction.Start, AgentAction.Promote];
-        var usual = new TimeSpan(2 * actions.Sum(action => model.Of(action).High.Ticks));
+        var defaultValue = new TimeSpan(2 * actions.Sum(action => model.Of(action).High.Ticks));
         return truth.IsAgentBroken(resource.Index)
-            ? usual + resource.MonitorTimeout + resource.StopTimeout + resource.StartTimeout + resource.StopTimeout
-            : usual;
+            ? defaultValue + resource.MonitorTimeout + resource.StopTimeout + resource.StartTimeout + resource.StopTimeout
+            : defaultValue;
     }
 }

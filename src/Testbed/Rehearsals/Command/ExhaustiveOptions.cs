@@ -6,7 +6,7 @@ namespace Ocf.Cli;
 /// <summary><c>ocf rehearse --exhaustive</c>, and the options that only it has.</summary>
 internal sealed class ExhaustiveOptions
 {
-    private const int UsualFaults = 2;
+    private const int DefaultFaults = 2;
 
     /// <summary>Each further fault multiplies the runs by several hundred.</summary>
     private const int MostFaults = 3;
@@ -17,7 +17,7 @@ internal sealed class ExhaustiveOptions
     };
 
     private readonly Option<int?> _faults = NumberOption.Optional(
-        "--faults", "N", $"With --exhaustive: the most faults in a sequence (default: {UsualFaults})",
+        "--faults", "N", $"With --exhaustive: the most faults in a sequence (default: {DefaultFaults})",
         most: MostFaults);
 
     private readonly Option<bool> _full = new("--full")
@@ -72,7 +72,7 @@ internal sealed class ExhaustiveOptions
                 : Array.Empty<string>(),
             .. new Assumptions(given, cluster).All(),
         ];
-        var space = new SearchSpace(cluster, parsed.GetValue(_faults) ?? UsualFaults, parsed.GetValue(_full));
+        var space = new SearchSpace(cluster, parsed.GetValue(_faults) ?? DefaultFaults, parsed.GetValue(_full));
         return new ExhaustiveSearch(space, seeds, minutes is { } most ? TimeSpan.FromMinutes(most) : null, stop)
             .Run(assumptions, parsed.GetValue(_shard) ?? Shard.Whole, Jobs(parsed), terminal);
     }

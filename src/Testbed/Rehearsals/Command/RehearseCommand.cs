@@ -10,17 +10,17 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class RehearseCommand
 {
-    private const int UsualRuns = 25;
+    private const int DefaultRuns = 25;
     private const int FewestRuns = 3;
 
     /// <summary>A cluster with more resources than this gets proportionally fewer seeds.</summary>
-    private const int UsualResources = 200;
+    private const int DefaultResources = 200;
 
     public static Command Create(Terminal terminal)
     {
         var files = ClusterFiles();
         var seeds = SeedOptions.Many();
-        seeds.Description = $"Rehearse each fault with these seeds (default: 1..{UsualRuns}, fewer if large)";
+        seeds.Description = $"Rehearse each fault with these seeds (default: 1..{DefaultRuns}, fewer if large)";
         var times = new Option<string?>("--agent-times")
         {
             Description = "What 'ocf agent measure' wrote (default: the history of a CIB, or times of Debian's agents)",
@@ -63,7 +63,7 @@ internal static class RehearseCommand
             }
 
             var resources = source.Cluster.Resources.Count;
-            var asked = parsed.GetValue(seeds) ?? UsualSeeds(resources);
+            var asked = parsed.GetValue(seeds) ?? DefaultSeeds(resources);
             var runner = new RehearsalRunner(terminal, asked, resources, stop) { MaxDowntime = limit };
             var rehearsal = Rehearsal.Of(input, known, runner, parsed.GetValue(minutes));
             var report = new RehearsalReport(rehearsal, accepted);
@@ -84,9 +84,9 @@ internal static class RehearseCommand
         return files;
     }
 
-    private static SeedSet UsualSeeds(int resources) =>
+    private static SeedSet DefaultSeeds(int resources) =>
         new([new SeedRange(
-            First: 1, (ulong)Math.Clamp(UsualRuns * UsualResources / resources, FewestRuns, UsualRuns))]);
+            First: 1, (ulong)Math.Clamp(DefaultRuns * DefaultResources / resources, FewestRuns, DefaultRuns))]);
 
     private static KnownTimes ReadTimes(string? agents, string? devices, ImportedCluster source, Terminal terminal) =>
         new(

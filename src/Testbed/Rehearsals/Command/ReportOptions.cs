@@ -11,7 +11,7 @@ internal sealed class ReportOptions(Terminal terminal)
     /// The default number of full timelines. It is small because a page with every event costs as much as dozens of
     /// runs.
     /// </summary>
-    public const int UsualTimelines = 3;
+    public const int DefaultTimelines = 3;
 
     private readonly Option<string?> _accept = new("--accept")
     {
@@ -31,7 +31,7 @@ internal sealed class ReportOptions(Terminal terminal)
     private readonly Option<int?> _timelines = NumberOption.Optional(
         "--timelines",
         "N",
-        $"With --results: write every event of the N worst rows (default: {UsualTimelines})",
+        $"With --results: write every event of the N worst rows (default: {DefaultTimelines})",
         least: 0);
 
     private readonly Option<string> _format = FormatOption.Create("text", "json", "html", "failures");
@@ -72,7 +72,7 @@ internal sealed class ReportOptions(Terminal terminal)
     public TimeSpan? MaxDowntime(ParseResult parsed) => parsed.GetValue(_maxDowntime);
 
     public MatrixOutput ForMatrix(ParseResult parsed, int jobs) =>
-        new(parsed.GetValue(_format), parsed.GetValue(_folder), parsed.GetValue(_timelines) ?? UsualTimelines, jobs);
+        new(parsed.GetValue(_format), parsed.GetValue(_folder), parsed.GetValue(_timelines) ?? DefaultTimelines, jobs);
 
     public AcceptedFailures ReadAccepted(ParseResult parsed, ClusterConfiguration cluster) =>
         parsed.GetValue(_accept) is { } path ? AcceptedFailures.Read(path, cluster) : new(all: []);
@@ -82,7 +82,7 @@ internal sealed class ReportOptions(Terminal terminal)
         var folder = parsed.GetValue(_folder);
         var format = parsed.GetValue(_format);
         var charts = folder is not null || format == "html" ? OutageChart.AllOf(report, runner) : [];
-        var timelines = parsed.GetValue(_timelines) ?? UsualTimelines;
+        var timelines = parsed.GetValue(_timelines) ?? DefaultTimelines;
         if (folder is not null) new RehearsalFolder(folder, report, runner).Save(charts, timelines, stop);
         if (format == "json") terminal.WriteBytes(stream => RehearsalJson.Write(report, stream));
         else if (format == "html") new RehearsalPage(report, charts, files: [], terminal.Output).Write();

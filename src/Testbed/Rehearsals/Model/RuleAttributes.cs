@@ -57,7 +57,7 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
     {
         var name = ScoreName(resource);
         if (!resource.IsPromotable || resource.IsDatabase || !_read.Contains(name)) yield break;
-        var asked = Admitting(name).Select(each => Number(each, usual: 0)).Where(each => each > 1).Distinct()
+        var asked = Admitting(name).Select(each => Number(each, defaultValue: 0)).Where(each => each > 1).Distinct()
             .OrderDescending().ToList();
         var (promoted, replica) = (resource.AgentType, asked) switch
         {
@@ -82,16 +82,16 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
     private static string? Admitting(AttributeCondition test, bool bans) => (bans, test.Operation) switch
     {
         (true, "ne" or "lt") or (false, "eq" or "gte") => test.Value,
-        (true, "lte") or (false, "gt") => $"{Number(test.Value, usual: 0) + 1}",
+        (true, "lte") or (false, "gt") => $"{Number(test.Value, defaultValue: 0) + 1}",
         (true, "not_defined") or (false, "defined") => "1",
         _ => null,
     };
 
     private static AgentAttribute[] ModelsOf(Resource resource)
     {
-        var multiplier = Number(Parameter("multiplier"), usual: 1);
+        var multiplier = Number(Parameter("multiplier"), defaultValue: 1);
         var hosts = (Parameter("host_list") ?? "router").Split(' ', StringSplitOptions.RemoveEmptyEntries).Length;
-        var dampen = TimeSpan.FromSeconds(Math.Clamp(Number(Parameter("dampen")?.TrimEnd('s'), usual: 5), 0, 3600));
+        var dampen = TimeSpan.FromSeconds(Math.Clamp(Number(Parameter("dampen")?.TrimEnd('s'), defaultValue: 5), 0, 3600));
         var hana = $"hana_{Parameter("SID")?.ToLowerInvariant()}";
         return resource.AgentType switch
         {
@@ -129,8 +129,8 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
         string? Parameter(string name) => resource.Parameters.FirstOrDefault(each => each.Key == name).Value;
     }
 
-    private static long Number(string? text, int usual) =>
-        int.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : usual;
+    private static long Number(string? text, int defaultValue) =>
+        int.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : defaultValue;
 
     private static IEnumerable<string> NamesIn(LocationConstraint location) => location.Rules
         .SelectMany(rule => TestsIn(rule).Select(test => test.Attribute).Append(rule.ScoreAttribute)).OfType<string>();

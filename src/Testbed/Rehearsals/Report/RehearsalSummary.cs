@@ -7,7 +7,7 @@ namespace Ocf.Cli;
 internal sealed class RehearsalSummary(RehearsalReport report, Terminal terminal)
 {
     private const int Rows = 24;
-    private const int Columns = LineWrapping.UsualColumns;
+    private const int Columns = LineWrapping.DefaultColumns;
     private const int MostFixes = 3;
     private const int MostNameColumns = 24;
 

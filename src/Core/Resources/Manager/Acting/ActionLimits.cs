@@ -12,7 +12,7 @@ namespace Ocf.Resources;
 /// <param name="table">The reported states, which show what has failed on which node.</param>
 internal sealed class ActionLimits(ClusterConfiguration configuration, ResourceTable table)
 {
-    private const int Urgencies = (int)Urgency.Usual + 1;
+    private const int Urgencies = (int)Urgency.Normal + 1;
 
     private readonly List<(PlannedAction Action, Urgency Urgency)> _underWay = [];
 
@@ -23,7 +23,7 @@ internal sealed class ActionLimits(ClusterConfiguration configuration, ResourceT
     {
         Stop,
         Restart,
-        Usual,
+        Normal,
     }
 
     private SchedulerModel Model => field ??= SchedulerModel.Of(configuration);
@@ -97,7 +97,7 @@ internal sealed class ActionLimits(ClusterConfiguration configuration, ResourceT
         for (var i = 0; i < members.Count; i++)
             if (table[action.Node, members[i].Index].FailCount > 0)
                 return Urgency.Restart;
-        return Urgency.Usual;
+        return Urgency.Normal;
     }
 
     private int CountOf(int row, Urgency urgency) => _counts[row * Urgencies + (int)urgency];

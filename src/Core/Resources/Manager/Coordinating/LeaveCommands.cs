@@ -36,7 +36,7 @@ internal sealed class LeaveCommands(ManagerView view, Coordinator coordinator)
 
         if (known is null) _orders.Add(new Order(from, view.Id, request.Id));
         Invariant.That(_orders.Count <= NodeSet.Capacity);
-        var timeout = request.Seconds > 0 ? TimeSpan.FromSeconds(request.Seconds) : OperatorCommand.UsualTimeout;
+        var timeout = request.Seconds > 0 ? TimeSpan.FromSeconds(request.Seconds) : OperatorCommand.DefaultTimeout;
         _asksClients = true;
         effects.Raise(new LeaveProposed(request.MayBeVetoed, timeout));
     }
@@ -96,7 +96,7 @@ internal sealed class LeaveCommands(ManagerView view, Coordinator coordinator)
         if (coordinator.Departure.IsLeaving) return;
         Invariant.That(!coordinator.Departure.HasLeft); // After leaving, no client could be notified of a further step.
         _asksClients = true;
-        effects.Raise(new LeaveProposed(MayBeVetoed: false, OperatorCommand.UsualTimeout));
+        effects.Raise(new LeaveProposed(MayBeVetoed: false, OperatorCommand.DefaultTimeout));
     }
 
     /// <summary>

@@ -14,7 +14,7 @@ public sealed record OperatorCommand(OperatorAction Action, NodeId Node, int Res
     /// <summary>The maximum number of pending commands on one node; more are refused.</summary>
     public const int MaxWaiting = 64;
 
-    internal static readonly TimeSpan UsualTimeout = TimeSpan.FromMinutes(1);
+    internal static readonly TimeSpan DefaultTimeout = TimeSpan.FromMinutes(1);
 
     /// <summary>
     /// The id of that resource or group, which counts instead of the index: the configuration may change while the
@@ -23,7 +23,7 @@ public sealed record OperatorCommand(OperatorAction Action, NodeId Node, int Res
     public string? Subject { get; init; }
 
     /// <summary>The timeout within which the command is answered.</summary>
-    public TimeSpan Patience { get; init; } = UsualTimeout;
+    public TimeSpan Patience { get; init; } = DefaultTimeout;
 
     /// <summary>
     /// Whether the answer waits until the cluster has carried it out, and not only until no crash can undo it.
