@@ -116,7 +116,7 @@ public sealed class LabRun
         if (_isStopped || now >= _scenario.Limit || _invariants.AnyFailed || _judge.AnyFailed) return true;
         if (!_steps.AllDone || !AreClientsDone) return false;
         if (_lab.Pacemaker is not null) return _lab.Rest.IsSettled && _judge.AllDecided;
-        if (!_invariants.IsComplete(now - _steps.LastDeed))
+        if (!_invariants.IsComplete(now - _steps.LastActivity))
         {
             _wholeSince = null;
             return false;

@@ -119,7 +119,7 @@ public sealed class ClaimJudge
         if (decision.Verb.Kind.Role != VerbRole.Fault) return;
         var step = decision.Step.Index;
         _hasHit[step] = _hasHit.GetValueOrDefault(step) || decision.HasEffect;
-        _faults[step] = [.. _faults.GetValueOrDefault(step, []), .. decision.Deeds];
+        _faults[step] = [.. _faults.GetValueOrDefault(step, []), .. decision.Actions];
     }
 
     /// <summary>Returns remarks on the evidence that the finished run lacks, such as steps that never ran.</summary>

@@ -20,7 +20,7 @@ internal sealed class StepDriver
     }
 
     /// <summary>The last time at which a step started or ended.</summary>
-    public TimeSpan LastDeed { get; private set; }
+    public TimeSpan LastActivity { get; private set; }
 
     public bool AllDone
     {
@@ -120,7 +120,7 @@ internal sealed class StepDriver
         }
 
         state.Runs++;
-        LastDeed = _stage.Now;
+        LastActivity = _stage.Now;
         state.IsLast = repeat is null || repeat.Times == state.Runs;
         if (repeat is null || state.Dice.Happens(repeat.Chance)) Run(state, node);
         else if (state is { IsLast: true, Open: 0 }) Finish(state);
@@ -138,7 +138,7 @@ internal sealed class StepDriver
 
         void OnDone()
         {
-            LastDeed = _stage.Now;
+            LastActivity = _stage.Now;
             state.Open--;
             if (state is { IsLast: true, Open: 0 }) Finish(state);
         }

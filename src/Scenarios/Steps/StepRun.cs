@@ -41,10 +41,10 @@ internal sealed class StepRun(IStage stage, Step step, Dice dice, NodeId loopNod
     public Decision Decide(Verb verb)
     {
         var choose = new NodeChooser(stage, dice, loopNode);
-        var deeds = verb.Decide(choose);
+        var actions = verb.Decide(choose);
         TimeSpan? span = lasts is null ? null : dice.DrawTime(lasts);
-        var decision = new Decision(verb, deeds, span, step, choose.HitsNobody);
-        if (deeds is [var deed, ..] && deed.HasEffectOn(stage.Facts) is { } hasEffect)
+        var decision = new Decision(verb, actions, span, step, choose.HitsNobody);
+        if (actions is [var action, ..] && action.HasEffectOn(stage.Facts) is { } hasEffect)
             decision = decision with { HasEffect = hasEffect };
         stage.Decided(decision);
         Decided?.Invoke(decision);
@@ -80,10 +80,10 @@ internal sealed class StepRun(IStage stage, Step step, Dice dice, NodeId loopNod
     private Action Do(Decision decision)
     {
         Action undo = stage.Changed;
-        foreach (var deed in decision.Deeds)
+        foreach (var action in decision.Actions)
         {
-            Invariant.That(deed is DirectVerb);
-            undo += ((DirectVerb)deed).Do(stage);
+            Invariant.That(action is DirectVerb);
+            undo += ((DirectVerb)action).Do(stage);
         }
 
         return undo;

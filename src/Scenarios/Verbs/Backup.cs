@@ -26,7 +26,7 @@ internal sealed record Backup(NodeSelector Nodes) : Verb
     internal override void Run(StepRun run, Action done)
     {
         var stage = run.Stage;
-        var nodes = run.Decide(this).Deeds.OfType<Backup>().Single().Nodes.Named;
+        var nodes = run.Decide(this).Actions.OfType<Backup>().Single().Nodes.Named;
         if (stage.FindQuorate(each => nodes.Contains(each)) is { } node) stage.Acts.Recovery.Backup(node, End);
         else End("none of the nodes has quorum");
 

@@ -67,12 +67,12 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
         if (Find(node => !_stage.Facts.HasPower(node)) is { IsEmpty: false } dark && _dice.CoinFlip())
             Do(new PowerOn(NodeSelector.Of(NodeChooser.Draw(dark, count: 1, _dice))));
         var draw = new ChaosDraw(_stage.Cluster, _dice.Below, _end - _stage.Now);
-        var deed = DrawKind().Draw(draw);
-        if (deed.Verb is Restart) _openRestarts++;
-        var verb = deed.Verb is DiskFault { IsDamage: true } damage ? WithinBudget(damage) : deed.Verb;
-        Do(verb, deed.For, () =>
+        var action = DrawKind().Draw(draw);
+        if (action.Verb is Restart) _openRestarts++;
+        var verb = action.Verb is DiskFault { IsDamage: true } damage ? WithinBudget(damage) : action.Verb;
+        Do(verb, action.For, () =>
         {
-            if (deed.Verb is Restart) _openRestarts--;
+            if (action.Verb is Restart) _openRestarts--;
         });
         Next();
     }

@@ -73,7 +73,7 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
 
     internal override void Run(StepRun run, Action done)
     {
-        var restarts = run.Decide(this).Deeds.OfType<Restart>().ToList();
+        var restarts = run.Decide(this).Actions.OfType<Restart>().ToList();
         var open = restarts.Sum(restart => restart.Nodes.Named.Count);
         if (open == 0) done();
         foreach (var restart in restarts)

@@ -19,7 +19,7 @@ internal sealed class CausalWalk(RecordedRun run)
     private readonly Queue<long> _open = new();
     private readonly SortedSet<long> _passed = [];
     private readonly List<Clue> _facts = [];
-    private readonly SortedSet<long> _deeds = [.. run.Recording.Deeds.Select(deed => deed.Number)];
+    private readonly SortedSet<long> _actions = [.. run.Recording.Deeds.Select(action => action.Number)];
 
     public IEnumerable<Clue> Facts => _facts.DistinctBy(fact => (fact.Number, fact.Node, fact.Text));
 
@@ -64,7 +64,7 @@ internal sealed class CausalWalk(RecordedRun run)
                 if (!_passed.Add(happened.Number)) break;
                 if (!IsPlainBeat(happened, effect) && Note(happened)) break;
                 // An action of the scenario is a root cause, whatever it waited for.
-                if (_deeds.Contains(happened.Number)) break;
+                if (_actions.Contains(happened.Number)) break;
                 effect = happened;
             }
         }
@@ -142,7 +142,7 @@ internal sealed class CausalWalk(RecordedRun run)
     private RecordedDeed? FaultBefore<T>(long number)
         where T : Verb
     {
-        var last = run.LastDeed(number, verb => verb is T);
+        var last = run.LastAction(number, verb => verb is T);
         return last is null || (last.Until > last.From && last.Until <= run.EventAt(number).Time) ? null : last;
     }
 
@@ -161,7 +161,7 @@ internal sealed class CausalWalk(RecordedRun run)
     private void NoteRivals(long number, NodeId node, QuorumDecided decided)
     {
         if (run.LastKeyEvent(number - 1, change => change.Node == node && change.What is ViewChanged) is { } before)
-            _facts.Add(Clue.Of(before, Weights.Deed));
+            _facts.Add(Clue.Of(before, Weights.Action));
         if (!decided.Quorate) return;
         foreach (var rival in Rivals.OfQuorum(run, number, node, decided)) Follow(rival);
     }
@@ -252,7 +252,7 @@ internal sealed class CausalWalk(RecordedRun run)
         ViewChanged => Weights.View,
         PowerChanged { IsOn: true } or DaemonChanged { IsRunning: true } or DaemonFrozen { IsFrozen: false } =>
             Weights.Waiting,
-        ResourceChanged or AgentFailed or PowerChanged or DaemonChanged or DaemonFrozen => Weights.Deed,
+        ResourceChanged or AgentFailed or PowerChanged or DaemonChanged or DaemonFrozen => Weights.Action,
         _ => Weights.Fault,
     };
 }

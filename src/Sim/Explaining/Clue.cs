@@ -29,7 +29,7 @@ internal static class Weights
     public const int Fault = 90;
     public const int WrongBelief = 85;
     public const int Fencing = 80;
-    public const int Deed = 70;
+    public const int Action = 70;
     public const int Stuck = 65;
     public const int Order = 60;
     public const int Silence = 50;

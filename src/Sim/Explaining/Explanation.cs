@@ -62,7 +62,7 @@ public sealed record Explanation(
         // Drop minor clues from before the first fault; they only describe how the cluster was set up.
         var firstFault = facts.Where(fact => fact.Weight == Weights.Fault).MinBy(fact => fact.Number)?.Number ?? 0;
         return facts
-            .Where(fact => fact.Number >= firstFault || fact.Weight >= Weights.Deed)
+            .Where(fact => fact.Number >= firstFault || fact.Weight >= Weights.Action)
             .OrderByDescending(fact => fact.Number)
             .DistinctBy(fact => (fact.Node, fact.DeduplicationKey))
             .Index()

@@ -17,15 +17,15 @@ public sealed record FaultInForce(int Step, int Line, TimeSpan Since, long Event
     {
         var now = number == 0 ? 0 : run.Recording.Events[(int)number - 1].Time;
         var faults = new List<FaultInForce>();
-        foreach (var deed in run.Recording.Deeds)
+        foreach (var action in run.Recording.Deeds)
         {
-            if (deed.Number > number) break;
-            if (!FaultSpan.IsFault(deed.Verb) || MadeNoDifference(run, deed)) continue;
-            var cause = isCause(deed.Number);
-            if (IsOver(run, deed, now, cause)) continue;
-            var since = new TimeSpan(deed.From);
-            var text = Describe(run, deed);
-            faults.Add(new FaultInForce(deed.Step.Index, deed.Step.Line, since, deed.Number, text, cause));
+            if (action.Number > number) break;
+            if (!FaultSpan.IsFault(action.Verb) || MadeNoDifference(run, action)) continue;
+            var cause = isCause(action.Number);
+            if (IsOver(run, action, now, cause)) continue;
+            var since = new TimeSpan(action.From);
+            var text = Describe(run, action);
+            faults.Add(new FaultInForce(action.Step.Index, action.Step.Line, since, action.Number, text, cause));
         }
 
         while (faults.Count > MaxFaults)
@@ -41,24 +41,24 @@ public sealed record FaultInForce(int Step, int Line, TimeSpan Since, long Event
     /// Whether the fault had ended by that time. An instantaneous fault never counts as ended, nor does a node's outage
     /// that caused the failure, even if the node is up again.
     /// </summary>
-    private static bool IsOver(RecordedRun run, RecordedDeed deed, long now, bool isCause)
+    private static bool IsOver(RecordedRun run, RecordedDeed action, long now, bool isCause)
     {
-        if (isCause && deed.Verb.Lasts == Lasting.UntilBoot) return false;
-        return FaultSpan.EndOf(deed, run.Run) is { } end && end > deed.From && end <= now;
+        if (isCause && action.Verb.Lasts == Lasting.UntilBoot) return false;
+        return FaultSpan.EndOf(action, run.Run) is { } end && end > action.From && end <= now;
     }
 
     /// <summary>
     /// Whether a fault on a machine had no effect. The world reports no key event if the machine was already down.
     /// </summary>
-    private static bool MadeNoDifference(RecordedRun run, RecordedDeed deed) =>
-        deed.Verb.Kind.Family == VerbFamily.Machines && !run.KeyEventsIn(deed.Number).Any();
+    private static bool MadeNoDifference(RecordedRun run, RecordedDeed action) =>
+        action.Verb.Kind.Family == VerbFamily.Machines && !run.KeyEventsIn(action.Number).Any();
 
-    private static string Describe(RecordedRun run, RecordedDeed deed)
+    private static string Describe(RecordedRun run, RecordedDeed action)
     {
-        var storyLines = run.KeyEventsIn(deed.Number).Where(each => each.What is not (PromiseBroken or Healed)).Select(
+        var storyLines = run.KeyEventsIn(action.Number).Where(each => each.What is not (PromiseBroken or Healed)).Select(
             each => each.Node is { } node ? $"{run.NameOf(node)} {each.Text}" : each.Text);
         var text = string.Join("; ", storyLines.Distinct().Take(3));
-        if (text == "") text = deed.Verb.Kind.Name;
-        return deed.Step.Id == "" ? text : $"'{deed.Step.Id}': {text}";
+        if (text == "") text = action.Verb.Kind.Name;
+        return action.Step.Id == "" ? text : $"'{action.Step.Id}': {text}";
     }
 }

@@ -36,15 +36,15 @@ public static class FaultSpan
     /// Returns when the last of the nodes that the action took down started again; null if one never did. Only the key
     /// events show which nodes were chosen. If they name none, no node was up.
     /// </summary>
-    private static long? LastBoot(RecordedDeed deed, RunResult run)
+    private static long? LastBoot(RecordedDeed action, RunResult run)
     {
-        var last = deed.From;
+        var last = action.From;
         foreach (var down in run.Story)
         {
-            if (down.Number > deed.Number) break;
-            if (down.Number < deed.Number || !IsDown(down.What)) continue;
+            if (down.Number > action.Number) break;
+            if (down.Number < action.Number || !IsDown(down.What)) continue;
             var boot = run.Story.FirstOrDefault(
-                change => change.Number > deed.Number && change.Node == down.Node
+                change => change.Number > action.Number && change.Node == down.Node
                     && change.What is DaemonChanged { IsRunning: true });
             if (boot is null) return null;
             last = Math.Max(last, boot.Time);

@@ -65,8 +65,8 @@ internal sealed class RecordedRun(Scenario scenario, RunResult run)
         LastKeyEvent(number, change => change.Node == node && change.What is PowerChanged)?.What is PowerChanged { IsOn: true };
 
     /// <summary>Returns the newest action of the scenario up to that event whose verb matches, or null.</summary>
-    public RecordedDeed? LastDeed(long number, Predicate<Verb> chosen) =>
-        Recording.Deeds.LastOrDefault(deed => deed.Number <= number && chosen(deed.Verb));
+    public RecordedDeed? LastAction(long number, Predicate<Verb> chosen) =>
+        Recording.Deeds.LastOrDefault(action => action.Number <= number && chosen(action.Verb));
 
     /// <summary>
     /// Returns by binary search the index of the first item that matches. All later items must match too.

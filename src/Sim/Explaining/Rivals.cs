@@ -20,7 +20,7 @@ internal static class Rivals
                 number, change => change.Node == active.Node && change.Time == active.From
                     && change.What is ResourceChanged { How: ResourceChange.Start });
             if (started is null) continue;
-            yield return Clue.Of(started, Weights.Deed);
+            yield return Clue.Of(started, Weights.Action);
         }
     }
 

@@ -21,8 +21,8 @@ internal static class Silence
             return state.Number;
         var packets = LostBetween(run, number, hearer, lost);
         if (packets.Any(packet => packet.WasCut))
-            return (run.LastDeed(packets[^1].Number, Cuts) ?? run.LastDeed(number, Cuts))?.Number;
-        if (packets.Count > 0 && run.LastDeed(number, Loses) is { } link) return link.Number;
+            return (run.LastAction(packets[^1].Number, Cuts) ?? run.LastAction(number, Cuts))?.Number;
+        if (packets.Count > 0 && run.LastAction(number, Loses) is { } link) return link.Number;
         // Otherwise either the peer or the receiver was temporarily away.
         return run.LastKeyEvent(
             number,

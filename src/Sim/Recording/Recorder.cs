@@ -17,7 +17,7 @@ internal sealed class Recorder(World world) : IRecorder
     private readonly List<RecordedEvent> _events = [];
     private readonly List<RecordedStep> _steps = [];
     private readonly List<LostPacket> _lost = [];
-    private readonly List<RecordedDeed> _deeds = [];
+    private readonly List<RecordedDeed> _actions = [];
 
     /// <summary>The log of state changes; null if they are not recorded.</summary>
     public ChangeLog? Changes { get; set; }
@@ -55,11 +55,11 @@ internal sealed class Recorder(World world) : IRecorder
 
     public Action Did(Verb verb, Step step, Action done)
     {
-        var index = _deeds.Count;
-        _deeds.Add(new RecordedDeed(verb, step, _simulation.Events, _simulation.Now, Until: -1));
+        var index = _actions.Count;
+        _actions.Add(new RecordedDeed(verb, step, _simulation.Events, _simulation.Now, Until: -1));
         return () =>
         {
-            _deeds[index] = _deeds[index] with { Until = _simulation.Now };
+            _actions[index] = _actions[index] with { Until = _simulation.Now };
             done();
         };
     }
@@ -67,7 +67,7 @@ internal sealed class Recorder(World world) : IRecorder
     public Recording Finish(PhysicalTruth truth) => new(_events, _steps, _lost, _simulation.Events > _events.Count)
     {
         Roles = world.Roles,
-        Deeds = _deeds,
+        Deeds = _actions,
         Changes = Changes?.Changes ?? [],
         Active = [.. Enumerable.Range(0, truth.ResourceCount).Select(i => truth.Resource(i).Intervals)],
     };

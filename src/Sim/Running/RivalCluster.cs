@@ -30,8 +30,8 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     private bool _isEntered;
     private bool _hasMattered;
 
-    /// <param name="deeds">The run's log of actions.</param>
-    public RivalCluster(World home, ClusterParts parts, Func<ClusterConfiguration, NodeId, Stack> build, DeedLog deeds)
+    /// <param name="actions">The run's log of actions.</param>
+    public RivalCluster(World home, ClusterParts parts, Func<ClusterConfiguration, NodeId, Stack> build, ActionLog actions)
     {
         (_home, _arbiters) = (home, new SharedArbiters(home, this));
         var cluster = parts.Configuration;
@@ -46,9 +46,9 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
         _facts = new WorldFacts(World, _ => false);
         _script = new Script(World.Simulation);
         _story = new ComponentStory(_facts, testbed.Story, World.Report);
-        var own = new DeedLog
+        var own = new ActionLog
         {
-            PassTo = deed => deeds.Add(deed with { Verb = new AtOtherCluster(deed.Verb, cluster) }),
+            PassTo = action => actions.Add(action with { Verb = new AtOtherCluster(action.Verb, cluster) }),
         };
 
         // An exemption at the other site does not apply here, and no verb that can fail or stop a run acts there.

@@ -38,7 +38,7 @@ internal sealed class ScenarioRun
     private readonly ComponentStory _story;
     private readonly WorkloadPanel _workloads;
     private readonly CommandClients _commands;
-    private readonly DeedLog _deeds = new();
+    private readonly ActionLog _actions = new();
     private readonly Recorder? _recorder;
     private readonly List<Standstill> _standstills = [];
     private readonly long _earliestEnd;
@@ -88,7 +88,7 @@ internal sealed class ScenarioRun
         _meters = new MeterPanel(_facts, scenario.Testbed);
         _story = new ComponentStory(_facts, scenario.Testbed.Story, _world.Report);
         _stage = new SimStage(
-            _world, _facts, _script, _deeds, _invariants.Excuse, _invariants.Fail, () => _isStopped = true)
+            _world, _facts, _script, _actions, _invariants.Excuse, _invariants.Fail, () => _isStopped = true)
         {
             Lacks = _invariants.Lacks,
             HasBroken = _invariants.HasBroken,
@@ -141,8 +141,8 @@ internal sealed class ScenarioRun
             CrashStates = _world.CrashStates,
             Coverage = _world.Watcher.Coverage,
             Histories = _workloads.Histories,
-            Deeds = _deeds.Deeds,
-            DeedsAreCut = _deeds.IsCut,
+            Deeds = _actions.Actions,
+            DeedsAreCut = _actions.IsCut,
             Standstills = _standstills,
             Files = _world.Files,
         };
@@ -309,7 +309,7 @@ internal sealed class ScenarioRun
         scenario.Expect.Claims.Any(claim => claim is { Kind: ClaimKind.Recovers, Window.Until: null })
         || scenario.Expect.Limits.Any(limit => limit.Metric == "downtime_seconds");
 
-    private bool IsComplete(long now) => _invariants.IsComplete(new TimeSpan(now) - _steps.LastDeed);
+    private bool IsComplete(long now) => _invariants.IsComplete(new TimeSpan(now) - _steps.LastActivity);
 
     private bool HasRested(long now) =>
         now - _calmSince >= QuietPeriod || (_advancePrograms is not null && now - _lastIncomplete >= AfterWork);
@@ -352,7 +352,7 @@ internal sealed class ScenarioRun
             Reordering = options.Reordering,
             Testbed = scenario.Testbed,
             OtherCluster = scenario.OtherCluster is { } other
-                ? home => new RivalCluster(home, other, options.BuildStack, _deeds)
+                ? home => new RivalCluster(home, other, options.BuildStack, _actions)
                 : null,
         };
         return new World(

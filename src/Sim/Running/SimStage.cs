@@ -9,7 +9,7 @@ namespace Ocf.Sim;
 /// <param name="fail">Fails the run with the given reason.</param>
 /// <param name="stop">Ends the run.</param>
 internal sealed class SimStage(
-    World world, WorldFacts facts, Script script, DeedLog deeds, Action<Verb> excuse, Action<string> fail,
+    World world, WorldFacts facts, Script script, ActionLog actions, Action<Verb> excuse, Action<string> fail,
     Action stop) : IStage
 {
     public ClusterConfiguration Cluster => world.Configuration;
@@ -44,10 +44,10 @@ internal sealed class SimStage(
     public void Decided(Decision decision)
     {
         if (!decision.HitsNobody) world.Watcher.Coverage.CountFault(decision.Verb);
-        foreach (var deed in decision.Deeds) deeds.Add(new Deed(Now, deed, decision.For, decision.Step));
+        foreach (var action in decision.Actions) actions.Add(new Deed(Now, action, decision.For, decision.Step));
         if (!decision.HitsNobody) world.Truth.FaultChanged();
-        foreach (var deed in decision.HitsNobody ? [] : decision.Deeds)
-            world.InjectedFaults.Add(new InjectedFault(Now.Ticks, deed.Domain));
+        foreach (var action in decision.HitsNobody ? [] : decision.Actions)
+            world.InjectedFaults.Add(new InjectedFault(Now.Ticks, action.Domain));
         if (decision is { HitsNobody: false, Verb.Kind.Role: VerbRole.Fault })
             world.Options.Reordering?.Window?.OnFault(Now.Ticks);
         excuse(decision.Verb);

@@ -54,17 +54,17 @@ internal static class ScenarioExpander
         if (run.DeedsAreCut) return null;
         var steps = new List<Step>();
         var places = new SortedDictionary<string, int>(StringComparer.Ordinal);
-        foreach (var deed in run.Deeds)
+        foreach (var action in run.Deeds)
         {
-            var id = places.ContainsKey(deed.Step.Id) ? "" : deed.Step.Id;
-            if (deed.Verb is Wait && failure.Promise != StepsTestbed.Wait) continue;
+            var id = places.ContainsKey(action.Step.Id) ? "" : action.Step.Id;
+            if (action.Verb is Wait && failure.Promise != StepsTestbed.Wait) continue;
             // A flap is not delayed, because the exact tick at which it begins decides when the link goes up and down.
-            var trigger = At(deed.At + new TimeSpan(deed.Verb is Flap ? 0 : later.Ticks * (steps.Count + 1)));
-            var lasts = deed.For is { } span ? SpanDistribution.Fixed(span) : null;
-            var step = new Step(steps.Count, id, trigger, Repeat: null, lasts, deed.Verb, deed.Step.Line);
-            if (failure.Promise == ResourcesTestbed.Converges && deed.Step.Verb is Chaos)
+            var trigger = At(action.At + new TimeSpan(action.Verb is Flap ? 0 : later.Ticks * (steps.Count + 1)));
+            var lasts = action.For is { } span ? SpanDistribution.Fixed(span) : null;
+            var step = new Step(steps.Count, id, trigger, Repeat: null, lasts, action.Verb, action.Step.Line);
+            if (failure.Promise == ResourcesTestbed.Converges && action.Step.Verb is Chaos)
                 step = Ending(step, focused.Limit);
-            if (deed.Verb is not Wait && !CanBeRead(step, focused)) continue;
+            if (action.Verb is not Wait && !CanBeRead(step, focused)) continue;
             if (id != "") places.Add(id, steps.Count);
             steps.Add(step);
         }

@@ -35,7 +35,7 @@ internal sealed class MachineSleep(World world, SimNode node)
         _held.Clear();
         node.ThawClock();
         node.Clock.Jump(slept);
-        foreach (var deed in _afterwards) deed();
+        foreach (var action in _afterwards) action();
         _afterwards.Clear();
     }
 
@@ -52,9 +52,9 @@ internal sealed class MachineSleep(World world, SimNode node)
     /// Defers the action until the machine wakes, and returns true. Returns false if the machine is awake; the caller
     /// then acts itself.
     /// </summary>
-    public bool Postpones(Action deed)
+    public bool Postpones(Action action)
     {
-        if (Lasts) _afterwards.Add(deed);
+        if (Lasts) _afterwards.Add(action);
         return Lasts;
     }
 

@@ -14,7 +14,7 @@ internal sealed record GrayRun(ulong Seed, TimeSpan Failover, long Views, bool I
     public static GrayRun Of(RunResult run) => new(
         run.Seed,
         run.Claims.Single(result => result.Claim.Id == "failover").At
-            - run.Deeds.First(deed => deed.Step.Id == "lost").At,
+            - run.Deeds.First(action => action.Step.Id == "lost").At,
         run.Metrics[MembershipTestbed.SharedViewCount.Name][0],
         run.Claims.Any(result => result.Claim.Kind == ClaimKind.Never && result.Verdict == Verdict.Failed),
         run.Promises.FirstOrDefault(result => result.Verdict != Verdict.Held)?.Promise.Id ?? "");

@@ -100,7 +100,7 @@ internal sealed class RehearsalCell(
         var options = offenders.Watch(OptionsOf(observer)) with { KeepsLastStatus = true };
         var run = ScenarioRunner.Run(scenario, seed, options);
         if (run.Bug != "") throw new InvariantViolation($"{fault.Title}, seed {seed}: {run.Bug}");
-        var at = run.Deeds.FirstOrDefault(deed => deed.Step.Id == "fault")?.At ?? TimeSpan.Zero;
+        var at = run.Deeds.FirstOrDefault(action => action.Step.Id == "fault")?.At ?? TimeSpan.Zero;
         var broken = run.Promises.Where(each => each.Verdict == Verdict.Failed).ToList();
         var remaining = fault.Name is "stop" or "standby" ? observer.Reachable - node : observer.Reachable;
         var wasFenced = run.Fencing.Any(entry => entry.Kind == FencingKind.Asked);

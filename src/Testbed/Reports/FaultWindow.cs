@@ -13,11 +13,11 @@ internal readonly record struct FaultWindow(TimeSpan From, TimeSpan Until)
     /// </summary>
     public static IEnumerable<FaultWindow> All(ScenarioResults results)
     {
-        foreach (var deed in results.Recording.Deeds)
+        foreach (var action in results.Recording.Deeds)
         {
-            if (!FaultSpan.IsFault(deed.Verb)) continue;
-            var until = FaultSpan.EndOf(deed, results.Shown) ?? results.Shown.VirtualTime.Ticks;
-            if (until > deed.From) yield return new FaultWindow(new TimeSpan(deed.From), new TimeSpan(until));
+            if (!FaultSpan.IsFault(action.Verb)) continue;
+            var until = FaultSpan.EndOf(action, results.Shown) ?? results.Shown.VirtualTime.Ticks;
+            if (until > action.From) yield return new FaultWindow(new TimeSpan(action.From), new TimeSpan(until));
         }
     }
 }

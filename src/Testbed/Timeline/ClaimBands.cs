@@ -83,7 +83,7 @@ internal static class ClaimBands
         {
             if (claim.After < 0) return [(0, Math.Min(run.End, claim.Within.Ticks))];
             return RunsOf(claim.After, run)
-                .Select(deed => (deed.From, Math.Min(run.End, deed.From + claim.Within.Ticks)));
+                .Select(action => (action.From, Math.Min(run.End, action.From + claim.Within.Ticks)));
         }
 
         if (claim.Kind == ClaimKind.Recovers)
@@ -94,7 +94,7 @@ internal static class ClaimBands
         }
 
         if (claim.Window.During >= 0)
-            return RunsOf(claim.Window.During, run).Select(deed => (deed.From, deed.Until < 0 ? run.End : deed.Until));
+            return RunsOf(claim.Window.During, run).Select(action => (action.From, action.Until < 0 ? run.End : action.Until));
         var from = Edge(claim.Window.From, otherwise: 0, run);
         var until = Edge(claim.Window.Until, run.End, run);
         return from < until ? [(from, until)] : [];
@@ -108,7 +108,7 @@ internal static class ClaimBands
     }
 
     private static IEnumerable<RecordedDeed> RunsOf(int step, TimelineRun run) =>
-        run.Recording.Deeds.Where(deed => deed.Step == run.Scenario.Steps[step]);
+        run.Recording.Deeds.Where(action => action.Step == run.Scenario.Steps[step]);
 
     private static string Word(ClaimKind kind) => kind.ToString().ToLowerInvariant();
 }

@@ -22,7 +22,7 @@ internal sealed class EventColumns
     private readonly int[] _firstStep;
     private readonly TextTable _types = new();
     private readonly TextTable _payloads = new();
-    private readonly TextTable _deeds = new();
+    private readonly TextTable _actions = new();
 
     public EventColumns(TimelineRun run, int maxEvents = MaxEvents)
     {
@@ -66,12 +66,12 @@ internal sealed class EventColumns
         Column(json, "f", _kept.Select(at => Index(Event(at).From)));
         Column(json, "o", _kept.Select(at => Event(at).Component + 1L));
         Column(json, "p", _kept.Select(at => (long)PayloadOf(Event(at).Content)));
-        Column(json, "w", _kept.Select(at => (long)DeedsOf(at)));
+        Column(json, "w", _kept.Select(at => (long)HandlersOf(at)));
         Column(json, "u", _kept.Where(IsUnheard).Select(at => (long)_place[at + 1]));
         WriteLost(json);
         _types.Write(json, "types");
         _payloads.Write(json, "payloads");
-        _deeds.Write(json, "deeds");
+        _actions.Write(json, "deeds");
         json.WriteEndObject();
     }
 
@@ -132,7 +132,7 @@ internal sealed class EventColumns
     /// Describes which components handled the event, and what each received. Returns the text's index plus one, or 0
     /// for none.
     /// </summary>
-    private int DeedsOf(int at)
+    private int HandlersOf(int at)
     {
         if (_firstStep[at + 1] == 0 || IsBeat(Event(at).Content)) return 0;
         var steps = _run.Recording.Steps;
@@ -140,7 +140,7 @@ internal sealed class EventColumns
         for (var i = _firstStep[at + 1] - 1; i < steps.Count && steps[i].Number == at + 1; i++)
             text.Append(text.Length == 0 ? "" : ", ").Append(steps[i].Component).Append(' ')
                 .Append(PageWords.Name(steps[i].Happened));
-        return _deeds.Place(text.ToString()) + 1;
+        return _actions.Place(text.ToString()) + 1;
     }
 
     private static string TypeOf(RecordedEvent happened) => TypeOf(happened.Kind, happened.Content);

@@ -12,11 +12,11 @@ internal static class FaultBands
     public static IReadOnlyList<BandRow> Of(TimelineRun run)
     {
         var bands = new List<Band>();
-        foreach (var deed in run.Recording.Deeds)
+        foreach (var action in run.Recording.Deeds)
         {
-            if (deed.Verb.Kind.Family == VerbFamily.Course) continue;
-            var end = FaultSpan.EndOf(deed, run.Result) ?? run.End;
-            bands.Add(new Band(deed.From, end, Style(deed.Verb), Text(deed, run), deed.Number));
+            if (action.Verb.Kind.Family == VerbFamily.Course) continue;
+            var end = FaultSpan.EndOf(action, run.Result) ?? run.End;
+            bands.Add(new Band(action.From, end, Style(action.Verb), Text(action, run), action.Number));
         }
 
         return Packed(bands);
@@ -40,11 +40,11 @@ internal static class FaultBands
     }
 
     // Only the run's key events record the random choices of a step, such as which nodes or partitions.
-    private static string Text(RecordedDeed deed, TimelineRun run)
+    private static string Text(RecordedDeed action, TimelineRun run)
     {
-        var name = Name(deed.Verb);
-        var id = deed.Step.Id == "" ? "" : $"{deed.Step.Id}: ";
-        var changes = run.Result.Story.Where(one => one.Number == deed.Number && one.What is not PromiseBroken).ToArray();
+        var name = Name(action.Verb);
+        var id = action.Step.Id == "" ? "" : $"{action.Step.Id}: ";
+        var changes = run.Result.Story.Where(one => one.Number == action.Number && one.What is not PromiseBroken).ToArray();
         if (Array.Find(changes, one => one.Node is null) is { } general) return id + general.Text;
         if (changes is not [{ Node: { } node } first, ..]) return id + name;
         return $"{id}{run.Scenario.Cluster.NameOf(node)} {first.Text}";

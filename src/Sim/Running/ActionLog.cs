@@ -4,13 +4,13 @@ namespace Ocf.Sim;
 /// The actions that a run performed, in order. A repeating step can produce very many, so only the first ones are kept,
 /// and <see cref="IsCut"/> shows that there were more.
 /// </summary>
-internal sealed class DeedLog
+internal sealed class ActionLog
 {
     private const int Kept = 10_000;
 
-    private readonly List<Deed> _deeds = [];
+    private readonly List<Deed> _actions = [];
 
-    public IReadOnlyList<Deed> Deeds => _deeds;
+    public IReadOnlyList<Deed> Actions => _actions;
 
     public bool IsCut { get; private set; }
 
@@ -19,10 +19,10 @@ internal sealed class DeedLog
     /// </summary>
     public Action<Deed>? PassTo { get; init; }
 
-    public void Add(Deed deed)
+    public void Add(Deed action)
     {
-        if (PassTo is not null) PassTo(deed);
-        else if (_deeds.Count < Kept) _deeds.Add(deed);
+        if (PassTo is not null) PassTo(action);
+        else if (_actions.Count < Kept) _actions.Add(action);
         else IsCut = true;
     }
 }
