@@ -36,7 +36,7 @@ internal sealed class LabActs(LabCluster lab) : IActs
     {
         lab.Truth.Booting += node;
         if (bootsIn is null) Boot();
-        else lab.Loop.After(lab.Dice.DrawTime(bootsIn), Boot);
+        else lab.Loop.After(lab.RandomSource.DrawTime(bootsIn), Boot);
 
         void Boot()
         {

@@ -28,11 +28,11 @@ internal sealed class LabClients(LabCluster lab) : IClientStage, IDisposable
 
     public void Wake(long delay, IWorker worker) => lab.Loop.After(new TimeSpan(delay), worker.OnWake);
 
-    public NodeId? DrawRunning(Dice dice)
+    public NodeId? DrawRunning(RandomSource random)
     {
         LabNode[] running =
             [.. lab.Nodes.Where(node => Cluster.MemberNodes.Contains(node.Id) && lab.Truth.IsListening(node.Id))];
-        return running.Length == 0 ? null : dice.OneOf(running).Id;
+        return running.Length == 0 ? null : random.OneOf(running).Id;
     }
 
     public IClientLink Connect(NodeId node, IClient client)

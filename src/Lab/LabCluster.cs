@@ -31,7 +31,7 @@ internal sealed class LabCluster : IDisposable
         _folder = folder;
         _report = report;
         Choices = new SeededChoices(seed);
-        Dice = new Dice(Choices, "lab", owner: "");
+        RandomSource = new RandomSource(Choices, "lab", owner: "");
         var shell = new LabShell(_children);
         Agents = new LabAgents(this, folder, stack);
         Calls = new CallLog(this);
@@ -91,7 +91,7 @@ internal sealed class LabCluster : IDisposable
     /// </summary>
     public IChoices Choices { get; }
 
-    public Dice Dice { get; }
+    public RandomSource RandomSource { get; }
 
     /// <summary>What the verb <c>upgrade</c> installs.</summary>
     public LabProgram Upgraded { get; }

@@ -91,8 +91,8 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
         if (fault is not null) fault.Remaining--;
         var takes = fault?.How switch
         {
-            null => lab.Dice.DrawTime(scenario.Devices[target.Device].OffTakes),
-            DeviceFaultKind.Slow or DeviceFaultKind.Late => lab.Dice.DrawTime(fault.Takes),
+            null => lab.RandomSource.DrawTime(scenario.Devices[target.Device].OffTakes),
+            DeviceFaultKind.Slow or DeviceFaultKind.Late => lab.RandomSource.DrawTime(fault.Takes),
             DeviceFaultKind.Hang or DeviceFaultKind.BoardDead => Timeout.InfiniteTimeSpan,
             _ => TimeSpan.Zero,
         };

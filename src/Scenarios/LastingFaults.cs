@@ -8,15 +8,15 @@ namespace Ocf.Scenarios;
 /// cluster has recovered from the random faults, and outlasts every configured timer, so that invariant L11 applies to
 /// it.
 /// </summary>
-internal sealed class LastingFaults(ClusterConfiguration cluster, Dice dice)
+internal sealed class LastingFaults(ClusterConfiguration cluster, RandomSource random)
 {
     /// <summary>The start time, by which the last repair after the random faults is over.</summary>
     private const string Begins = "at: 3m";
 
     private static readonly TimeSpan Margin = TimeSpan.FromMinutes(1);
 
-    private readonly string _node = cluster.NameOf(NodeChooser.Draw(cluster.AllNodes, count: 1, dice).Lowest);
-    private readonly string _resource = cluster.Resources[(int)dice.Below(cluster.Resources.Count)].Id;
+    private readonly string _node = cluster.NameOf(NodeChooser.Draw(cluster.AllNodes, count: 1, random).Lowest);
+    private readonly string _resource = cluster.Resources[(int)random.Below(cluster.Resources.Count)].Id;
 
     /// <summary>
     /// The duration of the fault. The fence-loop window is not included, because its expiry changes nothing by itself.
@@ -30,7 +30,7 @@ internal sealed class LastingFaults(ClusterConfiguration cluster, Dice dice)
     public void AddOneTo(Draft draft)
     {
         var kinds = Kinds().ToList();
-        foreach (var step in kinds[(int)dice.Below(kinds.Count)]) draft.AddStep($"{Begins}, {step}");
+        foreach (var step in kinds[(int)random.Below(kinds.Count)]) draft.AddStep($"{Begins}, {step}");
     }
 
     private IEnumerable<string[]> Kinds()
@@ -48,7 +48,7 @@ internal sealed class LastingFaults(ClusterConfiguration cluster, Dice dice)
             $"{Lasts}, disk: {{node: all, how: slow, takes: {FaultSizes.SlowDisk}}}", $"{Lasts}, power-off: {_node}",
         ];
         yield return [$"{Lasts}, fail-resource: {{{Victim}, action: start}}", $"fail-resource: {{{Victim}, how: die}}"];
-        var action = dice.OneOf("start", "stop", "monitor");
+        var action = random.OneOf("start", "stop", "monitor");
         yield return
         [
             $"{Lasts}, fail-resource: {{{Victim}, action: {action}, how: hang}}",

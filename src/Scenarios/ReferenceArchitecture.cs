@@ -50,12 +50,12 @@ internal sealed class ReferenceArchitecture
         var switches = _cluster.Fencing.Any(each => each.IsShared) ? ", switch-error, switch-hang" : "";
         var witness = _cluster.Quorum.Witness is null ? "" : ", witness-down, witness-cut";
         draft.SuggestToChaos("mix", $"[{Mix}{switches}{witness}]");
-        var end = new Dice(choices, "architecture", "end").OneOf("heal-all", "heal-core");
+        var end = new RandomSource(choices, "architecture", "end").OneOf("heal-all", "heal-core");
         draft.SuggestToChaos("then", end);
         foreach (var clone in _cluster.Resources.Where(each => each.IsPromotable))
             draft.AddStep($"at: 5s..{Scenarios.Draft.End}, switchover: {{resource: {clone.Id}, to: random}}");
         if (end == "heal-all" && draft.NamesInvariant(ServicesTestbed.ServedDuringFaults.Word))
-            new LastingFaults(_cluster, new Dice(choices, "architecture", "lasting")).AddOneTo(draft);
+            new LastingFaults(_cluster, new RandomSource(choices, "architecture", "lasting")).AddOneTo(draft);
         return draft;
     }
 }

@@ -3,14 +3,14 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>A client that makes its next request in the turn after an answer, whatever the answer was.</summary>
-internal sealed class AskingClient(ClientWorkload workload, NodeId node, Dice dice, Func<Dice, ClientRequest> next)
-    : JudgedClient(workload, node, dice)
+internal sealed class AskingClient(ClientWorkload workload, NodeId node, RandomSource random, Func<RandomSource, ClientRequest> next)
+    : JudgedClient(workload, node, random)
 {
     private bool _isAnswered;
 
     protected override void OnTurn()
     {
-        if (_isAnswered) Ask(next(Dice));
+        if (_isAnswered) Ask(next(RandomSource));
         _isAnswered = false;
     }
 

@@ -11,22 +11,22 @@ internal sealed class BarrierWorkload(IClientStage stage, Workload workload) : C
 {
     private readonly Dictionary<long, JoinBarrier> _barriers = [];
 
-    protected override void BeginOn(NodeId node, Dice dice)
+    protected override void BeginOn(NodeId node, RandomSource random)
     {
-        var key = dice.Below(Keys);
+        var key = random.Below(Keys);
         if (!_barriers.TryGetValue(key, out var join))
         {
-            var parties = dice.OneOf(BarrierParties.Count, BarrierParties.Joined, BarrierParties.Nodes);
+            var parties = random.OneOf(BarrierParties.Count, BarrierParties.Joined, BarrierParties.Nodes);
             _barriers[key] = join = new JoinBarrier(
-                $"{Id}/{key}", parties, parties == BarrierParties.Count ? (int)dice.Between(2, 4) : 0,
+                $"{Id}/{key}", parties, parties == BarrierParties.Count ? (int)random.Between(2, 4) : 0,
                 parties == BarrierParties.Nodes ? [.. Stage.Cluster.Names.Take(2)] : [],
-                (PartyLoss)dice.Below(parties == BarrierParties.Joined ? 2 : 3));
+                (PartyLoss)random.Below(parties == BarrierParties.Joined ? 2 : 3));
         }
 
-        new Party(this, node, dice).Begin(join);
+        new Party(this, node, random).Begin(join);
     }
 
-    private sealed class Party(BarrierWorkload workload, NodeId node, Dice dice) : JudgedClient(workload, node, dice)
+    private sealed class Party(BarrierWorkload workload, NodeId node, RandomSource random) : JudgedClient(workload, node, random)
     {
         private bool _hasJoined;
         private int _arrivals;
@@ -34,13 +34,13 @@ internal sealed class BarrierWorkload(IClientStage stage, Workload workload) : C
 
         protected override void OnTurn()
         {
-            if (IsWaiting && Dice.Below(8) == 0) Ask(new WithdrawFromBarrier(_entry));
+            if (IsWaiting && RandomSource.Below(8) == 0) Ask(new WithdrawFromBarrier(_entry));
             if (!_hasJoined || IsWaiting) return;
             IsWaiting = true;
             // A withdrawal sent right after the entry races with the release. It has no timeout, which would hide a
             // missing answer.
-            TimeSpan? timeout = Dice.Below(6) == 0 ? null : TimeSpan.FromMilliseconds(Dice.OneOf(0, 300, 2000, 5000));
-            var wish = Dice.Below(20) == 0 ? BarrierTimeout.Break : BarrierTimeout.Withdraw;
+            TimeSpan? timeout = RandomSource.Below(6) == 0 ? null : TimeSpan.FromMilliseconds(RandomSource.OneOf(0, 300, 2000, 5000));
+            var wish = RandomSource.Below(20) == 0 ? BarrierTimeout.Break : BarrierTimeout.Withdraw;
             _entry = Ask(new EnterBarrier(FirstCall, new BarrierArrival($"{++_arrivals}", timeout, wish)));
             if (timeout is null) Ask(new WithdrawFromBarrier(_entry));
         }

@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>A client that derives each request from the previous answer, and sends it in its next turn.</summary>
-internal abstract class ChainingClient(ClientWorkload workload, NodeId node, Dice dice)
-    : JudgedClient(workload, node, dice)
+internal abstract class ChainingClient(ClientWorkload workload, NodeId node, RandomSource random)
+    : JudgedClient(workload, node, random)
 {
     private ClientRequest? _next;
 

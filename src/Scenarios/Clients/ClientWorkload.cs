@@ -27,36 +27,36 @@ internal abstract class ClientWorkload(IClientStage stage, Workload workload) : 
     public void Begin()
     {
         for (var i = 0; i < workload.Clients; i++)
-            BeginLater(new Dice(stage.Choices, "workload", $"{Id}/{i}"), workload.From.Ticks);
+            BeginLater(new RandomSource(stage.Choices, "workload", $"{Id}/{i}"), workload.From.Ticks);
     }
 
     /// <summary>Wakes the client after a think time, which simulates its own work.</summary>
     /// <param name="times">A multiplier of the think time, for a client that hangs.</param>
-    public void Work(IWorker client, Dice dice, int times = 1) =>
-        stage.Wake(dice.Draw(workload.Think) * times, client);
+    public void Work(IWorker client, RandomSource random, int times = 1) =>
+        stage.Wake(random.Draw(workload.Think) * times, client);
 
     /// <summary>Starts another client, after a delay, in the slot of one that has ended.</summary>
-    public void BeginAnother(Dice dice) => BeginLater(dice, atLeast: 0);
+    public void BeginAnother(RandomSource random) => BeginLater(random, atLeast: 0);
 
-    protected abstract void BeginOn(NodeId node, Dice dice);
+    protected abstract void BeginOn(NodeId node, RandomSource random);
 
     /// <summary>Called when a slot will start no more clients.</summary>
     protected virtual void OnClientDone()
     {
     }
 
-    private void BeginLater(Dice dice, long atLeast) =>
-        stage.Wake(atLeast + dice.Draw(workload.Think), new Client(this, dice));
+    private void BeginLater(RandomSource random, long atLeast) =>
+        stage.Wake(atLeast + random.Draw(workload.Think), new Client(this, random));
 
-    private void Begin(Dice dice)
+    private void Begin(RandomSource random)
     {
         if (!HasMore) OnClientDone();
-        else if (stage.DrawRunning(dice) is { } node) BeginOn(node, dice);
-        else BeginLater(dice, workload.Timeout.Ticks);
+        else if (stage.DrawRunning(random) is { } node) BeginOn(node, random);
+        else BeginLater(random, workload.Timeout.Ticks);
     }
 
-    private sealed class Client(ClientWorkload workload, Dice dice) : IWorker
+    private sealed class Client(ClientWorkload workload, RandomSource random) : IWorker
     {
-        public void OnWake() => workload.Begin(dice);
+        public void OnWake() => workload.Begin(random);
     }
 }

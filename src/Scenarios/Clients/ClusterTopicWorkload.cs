@@ -12,21 +12,21 @@ internal sealed class ClusterTopicWorkload(IClientStage stage, Workload workload
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
-    protected override void BeginOn(NodeId node, Dice dice)
+    protected override void BeginOn(NodeId node, RandomSource random)
     {
         // The topics for views, liveness and groups are published by a separate protocol.
-        var topic = dice.Below(3) == 0
-            ? dice.OneOf(Topics.Membership, Topics.Lives, Topics.Liveness, Topics.Groups)
-            : ClusterTopic.All[(int)dice.Below(ClusterTopic.All.Count)].Name;
+        var topic = random.Below(3) == 0
+            ? random.OneOf(Topics.Membership, Topics.Lives, Topics.Liveness, Topics.Groups)
+            : ClusterTopic.All[(int)random.Below(ClusterTopic.All.Count)].Name;
         var open = new UseTopic(topic, TopicAct.Open, Cursor: "", Number: 0, Once: "", Timeout);
         // The current view is published again after a removal, which would hide a view that is wrongly published twice.
-        var removes = dice.Below(10) == 0 && topic is not (Topics.Membership or Topics.Lives or Topics.Audit);
+        var removes = random.Below(10) == 0 && topic is not (Topics.Membership or Topics.Lives or Topics.Audit);
         var first = removes ? open with { Act = TopicAct.Remove, Number = null } : open;
-        new Reader(this, node, dice, topic, first).Begin(first);
+        new Reader(this, node, random, topic, first).Begin(first);
     }
 
-    private sealed class Reader(ClusterTopicWorkload workload, NodeId node, Dice dice, string topic, UseTopic first)
-        : ChainingClient(workload, node, dice)
+    private sealed class Reader(ClusterTopicWorkload workload, NodeId node, RandomSource random, string topic, UseTopic first)
+        : ChainingClient(workload, node, random)
     {
         protected override ClientRequest After(ClientAnswer answer) => answer switch
         {

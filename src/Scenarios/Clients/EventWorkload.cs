@@ -16,40 +16,40 @@ internal sealed class EventWorkload(IClientStage stage, Workload workload) : Cli
     private PublishEvent? _last;
     private long _published;
 
-    protected override void BeginOn(NodeId node, Dice dice)
+    protected override void BeginOn(NodeId node, RandomSource random)
     {
-        if (dice.Below(3) == 0)
+        if (random.Below(3) == 0)
         {
-            new AskingClient(this, node, dice, NextEvent).Begin(NextEvent(dice));
+            new AskingClient(this, node, random, NextEvent).Begin(NextEvent(random));
             return;
         }
 
-        if (Keys > 1 && dice.Below(4) == 0)
+        if (Keys > 1 && random.Below(4) == 0)
         {
             var read = new ReadEvents(
                 $"{Id}/0", After: 0, Subjects: [], Others: new OtherTopics([new TopicPlace($"{Id}/1", After: 0)]));
-            new TwoTopicReader(this, node, dice, read).Begin(read);
+            new TwoTopicReader(this, node, random, read).Begin(read);
             return;
         }
 
         var open = new UseTopic(
-            DrawTopic(dice), TopicAct.Open, dice.OneOf("", "c"), dice.Below(2) == 0 ? 0 : null, Once: "", Timeout);
-        new Reader(this, node, dice, open).Begin(open);
+            DrawTopic(random), TopicAct.Open, random.OneOf("", "c"), random.Below(2) == 0 ? 0 : null, Once: "", Timeout);
+        new Reader(this, node, random, open).Begin(open);
     }
 
-    private string DrawTopic(Dice dice) => $"{Id}/{dice.Below(Keys)}";
+    private string DrawTopic(RandomSource random) => $"{Id}/{random.Below(Keys)}";
 
-    private PublishEvent NextEvent(Dice dice)
+    private PublishEvent NextEvent(RandomSource random)
     {
-        if (_last is not null && dice.Below(5) == 0) return _last;
+        if (_last is not null && random.Below(5) == 0) return _last;
         var text = $"{Id}/{++_published}";
-        TimeSpan? retention = dice.Below(5) == 0 ? TimeSpan.FromSeconds(dice.Below(5)) : null;
+        TimeSpan? retention = random.Below(5) == 0 ? TimeSpan.FromSeconds(random.Below(5)) : null;
         return _last = new PublishEvent(
-            DrawTopic(dice), text, dice.OneOf("a", "b"), Publisher: "", (int)dice.Below(4), retention, text, Timeout);
+            DrawTopic(random), text, random.OneOf("a", "b"), Publisher: "", (int)random.Below(4), retention, text, Timeout);
     }
 
-    private sealed class TwoTopicReader(EventWorkload workload, NodeId node, Dice dice, ReadEvents first)
-        : JudgedClient(workload, node, dice)
+    private sealed class TwoTopicReader(EventWorkload workload, NodeId node, RandomSource random, ReadEvents first)
+        : JudgedClient(workload, node, random)
     {
         private readonly TopicPlace[] _places = [.. first.Places];
         private bool _isAnswered;
@@ -70,10 +70,10 @@ internal sealed class EventWorkload(IClientStage stage, Workload workload) : Cli
         }
     }
 
-    private sealed class Reader(EventWorkload workload, NodeId node, Dice dice, UseTopic open)
-        : ChainingClient(workload, node, dice)
+    private sealed class Reader(EventWorkload workload, NodeId node, RandomSource random, UseTopic open)
+        : ChainingClient(workload, node, random)
     {
-        private readonly string[] _subjects = dice.Below(3) == 0 ? ["a"] : [];
+        private readonly string[] _subjects = random.Below(3) == 0 ? ["a"] : [];
 
         protected override ClientRequest After(ClientAnswer answer) => answer switch
         {

@@ -20,34 +20,34 @@ internal sealed class FailingQueueWorkload(IClientStage stage, Workload workload
     private Auditor? _auditor;
     private long _put;
 
-    protected override void BeginOn(NodeId node, Dice dice)
+    protected override void BeginOn(NodeId node, RandomSource random)
     {
-        if (_auditor is null) (_auditor = new Auditor(this, new Dice(Stage.Choices, "workload", $"{Id}/audit"))).OnWake();
-        if (dice.Below(4) == 0) new AskingClient(this, node, dice, NextMessage).Begin(NextMessage(dice));
-        else if (dice.Below(4) == 0) new Operator(this, node, dice).Begin(new ListQueue(Id, After: 0));
-        else new Worker(this, node, dice).Begin(new JoinQueue(Id));
+        if (_auditor is null) (_auditor = new Auditor(this, new RandomSource(Stage.Choices, "workload", $"{Id}/audit"))).OnWake();
+        if (random.Below(4) == 0) new AskingClient(this, node, random, NextMessage).Begin(NextMessage(random));
+        else if (random.Below(4) == 0) new Operator(this, node, random).Begin(new ListQueue(Id, After: 0));
+        else new Worker(this, node, random).Begin(new JoinQueue(Id));
     }
 
     protected override void OnClientDone() => _auditor?.Noted.Clear();
 
-    private ClientRequest NextMessage(Dice dice)
+    private ClientRequest NextMessage(RandomSource random)
     {
         var text = $"{Id}/{++_put}";
-        var priority = (int)dice.Below(4);
-        var attempts = (int)dice.Between(1, 3);
-        if (dice.Below(2) == 0) return new PutWithLimit(Id, text, priority, attempts, Once: "", Timeout);
-        var order = (QueueOrder)dice.Below(3);
+        var priority = (int)random.Below(4);
+        var attempts = (int)random.Between(1, 3);
+        if (random.Below(2) == 0) return new PutWithLimit(Id, text, priority, attempts, Once: "", Timeout);
+        var order = (QueueOrder)random.Below(3);
         return new PutWithOrder(
-            Id, text + Ordered, priority, order, dice.Below(3) == 0 ? null : attempts, Once: "", Timeout);
+            Id, text + Ordered, priority, order, random.Below(3) == 0 ? null : attempts, Once: "", Timeout);
     }
 
-    private sealed class Worker(ClientWorkload queue, NodeId node, Dice dice) : ChainingClient(queue, node, dice)
+    private sealed class Worker(ClientWorkload queue, NodeId node, RandomSource random) : ChainingClient(queue, node, random)
     {
         protected override ClientRequest? After(ClientAnswer answer)
         {
             if (answer is QueuedMessage got)
             {
-                if (got.Text.EndsWith(Ordered, StringComparison.Ordinal) && Dice.Below(8) == 0)
+                if (got.Text.EndsWith(Ordered, StringComparison.Ordinal) && RandomSource.Below(8) == 0)
                     return new ReturnToQueue(LastCall);
                 if (got.Number % 3 > 0 || got.Attempt > QueuedEntry.FirstAttempts + 1)
                     return new FinishInQueue(FirstCall, got.Token);
@@ -59,12 +59,12 @@ internal sealed class FailingQueueWorkload(IClientStage stage, Workload workload
         }
     }
 
-    private sealed class Operator(ClientWorkload queue, NodeId node, Dice dice) : ChainingClient(queue, node, dice)
+    private sealed class Operator(ClientWorkload queue, NodeId node, RandomSource random) : ChainingClient(queue, node, random)
     {
         private readonly string _queue = queue.Id;
 
         protected override ClientRequest? After(ClientAnswer answer) => answer is QueueListed([_, ..] all, _)
-            ? new EditQueue(_queue, all[(int)Dice.Below(all.Count)].Number, Dice.Below(2) == 0, Once: "", Timeout)
+            ? new EditQueue(_queue, all[(int)RandomSource.Below(all.Count)].Number, RandomSource.Below(2) == 0, Once: "", Timeout)
             : new ListQueue(_queue, After: 0);
     }
 
@@ -73,7 +73,7 @@ internal sealed class FailingQueueWorkload(IClientStage stage, Workload workload
     /// worker that dies before receiving it, so only a listing shows the checker that the message is no longer due for
     /// delivery.
     /// </summary>
-    private sealed class Auditor(ClientWorkload queue, Dice dice) : IWorkingClient
+    private sealed class Auditor(ClientWorkload queue, RandomSource random) : IWorkingClient
     {
         private IClientLink? _link;
         private NodeId _node;
@@ -89,7 +89,7 @@ internal sealed class FailingQueueWorkload(IClientStage stage, Workload workload
         {
             queue.Stage.Wake(Timeout.Ticks, this);
             Ended();
-            if (queue.HasMore || queue.Stage.DrawRunning(dice) is not { } node) return;
+            if (queue.HasMore || queue.Stage.DrawRunning(random) is not { } node) return;
             (_node, _link) = (node, queue.Stage.Connect(node, this));
             List(0);
         }

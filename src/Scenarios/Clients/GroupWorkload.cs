@@ -16,22 +16,22 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
     private readonly MessageOrderJudge _order = new(stage.ReportWrongAnswer);
     private ulong _replicas;
 
-    protected override void BeginOn(NodeId node, Dice dice) =>
-        new Member(this, node, dice).Join($"g{dice.Below(Keys)}");
+    protected override void BeginOn(NodeId node, RandomSource random) =>
+        new Member(this, node, random).Join($"g{random.Below(Keys)}");
 
     private ulong NextNumber() => ++_replicas;
 
     private bool IsSame(HeardInGroup heard, ulong state) =>
         _states.TryAdd(heard, state) || _states[heard] == state;
 
-    private sealed class Member(GroupWorkload workload, NodeId node, Dice dice) : IWorkingClient
+    private sealed class Member(GroupWorkload workload, NodeId node, RandomSource random) : IWorkingClient
     {
         private const ulong Place = 1;
 
         private IClientLink? _link;
         private ulong _call = Place;
         private string _group = "";
-        private long _left = 1 + dice.Below(20);
+        private long _left = 1 + random.Below(20);
         private int _sentCount;
         private int _receivedCount;
         private readonly List<ProgramCall> _others = [];
@@ -54,7 +54,7 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
             var join = new JoinGroup(group, $"{_link.Session}", IsMember: true, rules, KeepsState: true);
             workload.Stage.Note(node, new ProgramTalked(this, join));
             _link.Ask(Place, join);
-            workload.Work(this, dice);
+            workload.Work(this, random);
         }
 
         /// <summary>Sends the next message, or ends the client once it has sent enough.</summary>
@@ -63,23 +63,23 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
             if (_isOver) return;
             if (_left-- == 0)
             {
-                _link?.End(Place, hasDied: dice.Below(2) == 0);
+                _link?.End(Place, hasDied: random.Below(2) == 0);
                 Ended();
                 return;
             }
 
-            if (_others.Count > 0 && dice.Below(20) == 0)
-                Act(GroupItemKind.Expelled, _others[(int)dice.Below(_others.Count)], content: default);
-            var say = _parts % LongMessageJudge.Parts > 0 || dice.Below(6) == 0 ? NextPart() : NextMessages();
+            if (_others.Count > 0 && random.Below(20) == 0)
+                Act(GroupItemKind.Expelled, _others[(int)random.Below(_others.Count)], content: default);
+            var say = _parts % LongMessageJudge.Parts > 0 || random.Below(6) == 0 ? NextPart() : NextMessages();
             _link?.Ask(++_call, say);
-            workload.Work(this, dice);
+            workload.Work(this, random);
         }
 
         private SayInGroup NextMessages()
         {
-            var messages = new Payload[1 + dice.Below(3)];
+            var messages = new Payload[1 + random.Below(3)];
             for (var i = 0; i < messages.Length; i++) messages[i] = new Payload(BitConverter.GetBytes(++_sentCount));
-            return new SayInGroup(_group, Place, messages, IsSafe: dice.Below(5) == 0, IsPart: false);
+            return new SayInGroup(_group, Place, messages, IsSafe: random.Below(5) == 0, IsPart: false);
         }
 
         /// <summary>
@@ -149,7 +149,7 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
             _isOver = true;
             workload.Stage.Note(node, new ProgramTalked(this, What: null));
             _link?.Close();
-            workload.BeginAnother(dice);
+            workload.BeginAnother(random);
         }
     }
 }

@@ -13,16 +13,16 @@ internal sealed class HolderWorkload(IClientStage stage, Workload workload) : Cl
     private readonly bool _usesSemaphores = workload.Kind == StateTestbed.Semaphores;
     private ulong _requests;
 
-    protected override void BeginOn(NodeId node, Dice dice)
+    protected override void BeginOn(NodeId node, RandomSource random)
     {
-        var client = new Client(this, node, dice);
-        var name = $"e{dice.Below(Keys)}";
+        var client = new Client(this, node, random);
+        var name = $"e{random.Below(Keys)}";
         var permit = _usesSemaphores ? new HoldPermit($"{Id}/{name}", HeldKeys.Permits, ++_requests, Text: "") : null;
         if (permit is null) client.Begin(name, new HoldEntry(name, "", IsExclusive: true));
         else client.Begin(HeldKeys.KeyOf(permit), permit);
     }
 
-    private sealed class Client(HolderWorkload workload, NodeId node, Dice dice) : IWorkingClient
+    private sealed class Client(HolderWorkload workload, NodeId node, RandomSource random) : IWorkingClient
     {
         private IClientLink? _link;
         private string _key = "";
@@ -43,7 +43,7 @@ internal sealed class HolderWorkload(IClientStage stage, Workload workload) : Cl
             {
                 _holds = new EntryHolder(node, token);
                 workload.Stage.HoldersOf(_key).Add(_holds.Value);
-                workload.Work(this, dice);
+                workload.Work(this, random);
             }
             else if (isLast)
             {
@@ -68,7 +68,7 @@ internal sealed class HolderWorkload(IClientStage stage, Workload workload) : Cl
             _link?.Close();
             workload.Stage.Note(node, new ProgramTalked(this, What: null));
             if (_holds is { } holder) workload.Stage.HoldersOf(_key).Remove(holder);
-            workload.BeginAnother(dice);
+            workload.BeginAnother(random);
         }
     }
 }

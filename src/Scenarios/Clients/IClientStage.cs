@@ -16,7 +16,7 @@ internal interface IClientStage
     void Wake(long delay, IWorker worker);
 
     /// <summary>Returns a random member whose daemon is running, even if frozen; null if there is none.</summary>
-    NodeId? DrawRunning(Dice dice);
+    NodeId? DrawRunning(RandomSource random);
 
     IClientLink Connect(NodeId node, IClient client);
 

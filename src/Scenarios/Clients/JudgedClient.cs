@@ -6,19 +6,19 @@ namespace Ocf.Scenarios;
 /// The base class of clients whose requests and answers are reported to the checkers (<see cref="ProgramTalked"/>).
 /// MODEL: a client is woken for up to 40 turns, and then leaves or dies.
 /// </summary>
-internal abstract class JudgedClient(ClientWorkload workload, NodeId node, Dice dice) : IWorkingClient
+internal abstract class JudgedClient(ClientWorkload workload, NodeId node, RandomSource random) : IWorkingClient
 {
     /// <summary>
     /// The number of the client's first call. Later requests use it to refer to what that call joined.
     /// </summary>
     protected const ulong FirstCall = 1;
 
-    private long _turns = dice.Between(1, 40);
+    private long _turns = random.Between(1, 40);
     private IClientLink? _link;
     private ulong _last = FirstCall - 1;
     private bool _isOver;
 
-    protected Dice Dice => dice;
+    protected RandomSource RandomSource => random;
 
     protected ulong LastCall => _last;
 
@@ -29,7 +29,7 @@ internal abstract class JudgedClient(ClientWorkload workload, NodeId node, Dice 
     {
         _link = workload.Stage.Connect(node, this);
         Ask(first);
-        workload.Work(this, dice);
+        workload.Work(this, random);
     }
 
     public void OnWake()
@@ -43,7 +43,7 @@ internal abstract class JudgedClient(ClientWorkload workload, NodeId node, Dice 
         }
 
         if (workload.HasMore) OnTurn();
-        workload.Work(this, dice);
+        workload.Work(this, random);
     }
 
     public void OnAnswer(ClientAnswer answer, bool isLast)
@@ -57,11 +57,11 @@ internal abstract class JudgedClient(ClientWorkload workload, NodeId node, Dice 
         if (_isOver) return;
         _isOver = true;
         Note(what: null);
-        var hasDied = dice.Below(2) == 0;
+        var hasDied = random.Below(2) == 0;
         _link?.End(FirstCall, hasDied);
         _link?.End(_last, hasDied);
         _link?.Close();
-        workload.BeginAnother(dice);
+        workload.BeginAnother(random);
     }
 
     protected abstract void OnTurn();

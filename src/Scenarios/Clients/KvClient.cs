@@ -3,12 +3,12 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// A key-value client that has one open request at a time, and makes all choices from its own random stream.
 /// </summary>
-internal sealed class KvClient(long process, Dice dice, int keys)
+internal sealed class KvClient(long process, RandomSource random, int keys)
 {
     /// <summary>By key: the last value that the client read or wrote, which its next <c>cas</c> expects.</summary>
     private readonly long?[] _known = new long?[keys];
 
-    public Dice Dice { get; } = dice;
+    public RandomSource RandomSource { get; } = random;
 
     /// <summary>By key: the revision that belongs to the value that it knows, where values have revisions.</summary>
     public ulong[] Revisions { get; } = new ulong[keys];
@@ -22,8 +22,8 @@ internal sealed class KvClient(long process, Dice dice, int keys)
 
     public KvRequest Ask(long now, long freshValue)
     {
-        var key = (int)Dice.Below(keys);
-        var function = Dice.Below(10) switch
+        var key = (int)RandomSource.Below(keys);
+        var function = RandomSource.Below(10) switch
         {
             < 5 => KvFunction.Read,
             < 8 => KvFunction.Write,

@@ -12,16 +12,16 @@ internal sealed class LeaseWorkload(IClientStage stage, Workload workload) : Cli
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
-    protected override void BeginOn(NodeId node, Dice dice)
+    protected override void BeginOn(NodeId node, RandomSource random)
     {
-        var terms = new LeaseTerms($"{Id}/{dice.Below(Keys)}", TimeSpan.FromMilliseconds(dice.OneOf(400, 1000, 2000)));
-        new Candidate(this, node, dice, terms).Begin();
+        var terms = new LeaseTerms($"{Id}/{random.Below(Keys)}", TimeSpan.FromMilliseconds(random.OneOf(400, 1000, 2000)));
+        new Candidate(this, node, random, terms).Begin();
     }
 
-    private sealed class Candidate(LeaseWorkload workload, NodeId node, Dice dice, LeaseTerms terms) : IClient
+    private sealed class Candidate(LeaseWorkload workload, NodeId node, RandomSource random, LeaseTerms terms) : IClient
     {
         private readonly IClientStage _stage = workload.Stage;
-        private long _renewals = dice.Between(1, 12);
+        private long _renewals = random.Between(1, 12);
         private IClientLink? _link;
         private ulong _token;
         private long _leadsUntil;
@@ -49,7 +49,7 @@ internal sealed class LeaseWorkload(IClientStage stage, Workload workload) : Cli
             StopLeading();
             _link?.End(1);
             _link?.Close();
-            workload.BeginAnother(dice);
+            workload.BeginAnother(random);
         }
 
         private void Check()
@@ -70,7 +70,7 @@ internal sealed class LeaseWorkload(IClientStage stage, Workload workload) : Cli
                 var until = _stage.Now + terms.Validity.Ticks;
                 Change(terms.Renewal(_token), isDone => OnRenewed(isDone && _stage.Now < until ? until : 0));
             }
-            else if (dice.CoinFlip())
+            else if (random.CoinFlip())
             {
                 StopLeading();
                 Change(terms.Resignation(_token), _ => Ended());

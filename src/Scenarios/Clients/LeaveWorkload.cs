@@ -14,13 +14,13 @@ internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : Cli
     /// <summary>The timeout of a leave command, the same as that of the verb <c>restart</c>.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(20);
 
-    protected override void BeginOn(NodeId node, Dice dice)
+    protected override void BeginOn(NodeId node, RandomSource random)
     {
-        if (dice.Below(8) == 0) new Operator(this, node, dice).Begin(new WatchMembership());
-        else new Watcher(this, node, dice).Begin(new WatchLeave("watcher", OfAllMembers: dice.Below(4) == 0));
+        if (random.Below(8) == 0) new Operator(this, node, random).Begin(new WatchMembership());
+        else new Watcher(this, node, random).Begin(new WatchLeave("watcher", OfAllMembers: random.Below(4) == 0));
     }
 
-    private sealed class Operator(LeaveWorkload workload, NodeId node, Dice dice) : JudgedClient(workload, node, dice)
+    private sealed class Operator(LeaveWorkload workload, NodeId node, RandomSource random) : JudgedClient(workload, node, random)
     {
         private bool _hasOrdered;
 
@@ -32,7 +32,7 @@ internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : Cli
         {
             if (_hasOrdered || answer is not MembershipTold { Members: [_, ..] members }) return;
             _hasOrdered = true;
-            var member = members[(int)Dice.Below(members.Count)];
+            var member = members[(int)RandomSource.Below(members.Count)];
             Ask(new OrderGiven(
                 OperatorAction.Leave,
                 member.Name,
@@ -58,12 +58,12 @@ internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : Cli
         // The node must wait for the client's work until this time. It has a margin for late answers and clock drift.
         private long _worksUntil;
 
-        public Watcher(LeaveWorkload workload, NodeId node, Dice dice)
-            : base(workload, node, dice)
+        public Watcher(LeaveWorkload workload, NodeId node, RandomSource random)
+            : base(workload, node, random)
         {
             _stage = workload.Stage;
             _node = node;
-            _hangs = dice.Below(6) == 0;
+            _hangs = random.Below(6) == 0;
         }
 
         protected override void OnTurn()
@@ -71,7 +71,7 @@ internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : Cli
             if (_hangs || _open is not [var response, ..]) return;
             _open.RemoveAt(0);
             if (response.Node == "") _worksUntil = 0;
-            Ask(new FinishLeaveStep(FirstCall, response.Number, Dice.Below(3) == 0 ? "it is busy" : "", response.Node));
+            Ask(new FinishLeaveStep(FirstCall, response.Number, RandomSource.Below(3) == 0 ? "it is busy" : "", response.Node));
         }
 
         protected override void Receive(ClientAnswer answer)

@@ -14,26 +14,26 @@ internal sealed class QueueWorkload(IClientStage stage, Workload workload) : Cli
     private PutInQueue? _last;
     private long _put;
 
-    protected override void BeginOn(NodeId node, Dice dice)
+    protected override void BeginOn(NodeId node, RandomSource random)
     {
-        if (dice.Below(5) == 0) new AskingClient(this, node, dice, NextMessage).Begin(NextMessage(dice));
-        else new Worker(this, node, dice).Begin(new JoinQueue(DrawQueue(dice)));
+        if (random.Below(5) == 0) new AskingClient(this, node, random, NextMessage).Begin(NextMessage(random));
+        else new Worker(this, node, random).Begin(new JoinQueue(DrawQueue(random)));
     }
 
-    private string DrawQueue(Dice dice) => $"{Id}/{dice.Below(Keys)}";
+    private string DrawQueue(RandomSource random) => $"{Id}/{random.Below(Keys)}";
 
-    private PutInQueue NextMessage(Dice dice)
+    private PutInQueue NextMessage(RandomSource random)
     {
-        if (_last is not null && dice.Below(5) == 0) return _last;
+        if (_last is not null && random.Below(5) == 0) return _last;
         var text = $"{Id}/{++_put}";
-        return _last = new PutInQueue(DrawQueue(dice), text, (int)dice.Below(4), text, Timeout);
+        return _last = new PutInQueue(DrawQueue(random), text, (int)random.Below(4), text, Timeout);
     }
 
-    private sealed class Worker(QueueWorkload queues, NodeId node, Dice dice) : ChainingClient(queues, node, dice)
+    private sealed class Worker(QueueWorkload queues, NodeId node, RandomSource random) : ChainingClient(queues, node, random)
     {
         protected override ClientRequest? After(ClientAnswer answer)
         {
-            if (answer is QueuedMessage got && Dice.Below(8) > 0) return new FinishInQueue(FirstCall, got.Token);
+            if (answer is QueuedMessage got && RandomSource.Below(8) > 0) return new FinishInQueue(FirstCall, got.Token);
             if (answer is not ProgramRefused) return new TakeFromQueue(FirstCall);
             Ended();
             return null;

@@ -18,21 +18,21 @@ internal sealed class QuorumWorkload(IClientStage stage, Workload workload) : Cl
         new(IsClosed: false, AsksMembers: false, GroupQuorumRule.Cluster),
     ];
 
-    protected override void BeginOn(NodeId node, Dice dice)
+    protected override void BeginOn(NodeId node, RandomSource random)
     {
-        var group = dice.Below(Keys);
-        var rules = dice.Below(12) switch
+        var group = random.Below(Keys);
+        var rules = random.Below(12) switch
         {
             0 => default,
             1 => Rules[(group + 1) % Rules.Length],
             _ => Rules[group % Rules.Length],
         };
         var join = new JoinGroup($"{Id}/{group}", Text: "", IsMember: true, rules);
-        new Member(this, node, dice, join.Group).Begin(join);
+        new Member(this, node, random, join.Group).Begin(join);
     }
 
-    private sealed class Member(QuorumWorkload workload, NodeId node, Dice dice, string group)
-        : JudgedClient(workload, node, dice)
+    private sealed class Member(QuorumWorkload workload, NodeId node, RandomSource random, string group)
+        : JudgedClient(workload, node, random)
     {
         protected override void OnTurn()
         {

@@ -20,11 +20,11 @@ internal sealed class RetryWorkload(IClientStage stage, Workload workload) : Cli
     private long _last;
     private ulong _sessions;
 
-    protected override void BeginOn(NodeId node, Dice dice)
+    protected override void BeginOn(NodeId node, RandomSource random)
     {
         // The read omits the last digit of the name, so one answer shows up to ten changes.
         var name = string.Create(CultureInfo.InvariantCulture, $"{Id}/{++_last:D9}");
-        (string Key, Func<SessionSequence?, ClientRequest> Request) change = dice.Below(4) switch
+        (string Key, Func<SessionSequence?, ClientRequest> Request) change = random.Below(4) switch
         {
             0 => (name, session => new ChangeState(
                 Conditions: [],
@@ -48,7 +48,7 @@ internal sealed class RetryWorkload(IClientStage stage, Workload workload) : Cli
                     Session: session)),
         };
         var retry = new ChangeRetry(_idle.TryPop(out var idle) ? idle : null);
-        new Client(this, dice, retry, change.Key, change.Request).OnWake();
+        new Client(this, random, retry, change.Key, change.Request).OnWake();
     }
 
     /// <summary>
@@ -57,7 +57,7 @@ internal sealed class RetryWorkload(IClientStage stage, Workload workload) : Cli
     private ulong NextSession() => unchecked(++_sessions + (Id.Aggregate(0UL, (sum, each) => sum * 131 + each) << 24));
 
     private sealed class Client(
-        RetryWorkload workload, Dice dice, ChangeRetry retry, string key, Func<SessionSequence?, ClientRequest> request)
+        RetryWorkload workload, RandomSource random, ChangeRetry retry, string key, Func<SessionSequence?, ClientRequest> request)
         : IWorker
     {
         private readonly long _end = workload.Stage.Now + Timeouts * workload._timeout.Ticks;
@@ -67,7 +67,7 @@ internal sealed class RetryWorkload(IClientStage stage, Workload workload) : Cli
         {
             if (!workload.HasMore) return;
             if (workload.Stage.Now >= _end) _result ??= retry.AtTimeout;
-            if (workload.Stage.DrawRunning(dice) is not { } node) workload.Stage.Wake(workload._timeout.Ticks, this);
+            if (workload.Stage.DrawRunning(random) is not { } node) workload.Stage.Wake(workload._timeout.Ticks, this);
             else if (_result is { } result) Read(node, new ConcludedChange(key, result.Outcome));
             else if (retry.NeedsSession) Open(node);
             else Attempt(node);
@@ -77,7 +77,7 @@ internal sealed class RetryWorkload(IClientStage stage, Workload workload) : Cli
         {
             if (answer is not ClientSessionOpened opened)
             {
-                workload.Work(this, dice);
+                workload.Work(this, random);
                 return;
             }
 
@@ -87,11 +87,11 @@ internal sealed class RetryWorkload(IClientStage stage, Workload workload) : Cli
 
         private void Attempt(NodeId node) => Ask(node, request(retry.Session), answer =>
         {
-            var changed = dice.Below(8) == 7 ? null : answer as StateChanged;
+            var changed = random.Below(8) == 7 ? null : answer as StateChanged;
             if (changed is not null) workload.Stage.Note(node, new ProgramTalked(retry, changed));
             _result = retry.OnAttempt(changed?.Result);
             if (retry.Idle is { } idle) workload._idle.Push(idle);
-            workload.Work(this, dice);
+            workload.Work(this, random);
         });
 
         private void Read(NodeId node, ConcludedChange change) =>
@@ -99,12 +99,12 @@ internal sealed class RetryWorkload(IClientStage stage, Workload workload) : Cli
             {
                 if (answer is null)
                 {
-                    workload.Work(this, dice);
+                    workload.Work(this, random);
                     return;
                 }
 
                 workload.Stage.Note(node, new ProgramTalked(change, answer));
-                workload.BeginAnother(dice);
+                workload.BeginAnother(random);
             });
 
         private void Ask(NodeId node, ClientRequest asked, Action<ClientAnswer?> then)

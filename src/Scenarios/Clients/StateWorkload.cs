@@ -43,13 +43,13 @@ internal sealed class StateWorkload : IClientWorkload
     {
         for (var i = 0; i < _workload.Clients; i++)
         {
-            var dice = new Dice(_stage.Choices, "workload", $"{Id}/{i}");
-            Rest(new KvClient(i, dice, _workload.Keys), _workload.From.Ticks);
+            var random = new RandomSource(_stage.Choices, "workload", $"{Id}/{i}");
+            Rest(new KvClient(i, random, _workload.Keys), _workload.From.Ticks);
         }
     }
 
     private void Rest(KvClient client, long atLeast) =>
-        _stage.Wake(atLeast + client.Dice.Draw(_workload.Think), new Resting(this, client));
+        _stage.Wake(atLeast + client.RandomSource.Draw(_workload.Think), new Resting(this, client));
 
     private void Ask(KvClient client)
     {
@@ -57,7 +57,7 @@ internal sealed class StateWorkload : IClientWorkload
         if (now >= _end || _seen.History.Operations.Count >= MaxOperations) return;
         var request = client.Ask(now, ++_lastValue);
         _seen.Invoked(request);
-        if (_stage.DrawRunning(client.Dice) is { } node) new Operation(this, request).Begin(node);
+        if (_stage.DrawRunning(client.RandomSource) is { } node) new Operation(this, request).Begin(node);
         else End(request, EntryType.Fail, "refused");
     }
 
@@ -87,7 +87,7 @@ internal sealed class StateWorkload : IClientWorkload
         public void Begin(NodeId node)
         {
             _link = workload._stage.Connect(node, this);
-            _link.Ask(call: 1, Ask(), request.Client.Dice.Draw(Latency));
+            _link.Ask(call: 1, Ask(), request.Client.RandomSource.Draw(Latency));
             // A node normally times a change out by itself, but a frozen node cannot, so the client has a timeout too.
             workload._stage.Wake(workload._workload.Timeout.Ticks * 3 / 2, this);
         }

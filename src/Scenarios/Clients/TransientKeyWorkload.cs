@@ -14,35 +14,35 @@ internal sealed class TransientKeyWorkload(IClientStage stage, Workload workload
     private string? _held;
     private long _made;
 
-    protected override void BeginOn(NodeId node, Dice dice)
+    protected override void BeginOn(NodeId node, RandomSource random)
     {
         var key = $"{TransientEntries.Prefix}{Id}/{++_made}";
-        if (_held is { } held && dice.Below(3) == 0)
-            new Expiring(this, node, dice, held).Begin(Read(held, isWatch: true));
-        else if (dice.Below(4) > 0) new Expiring(this, node, dice, key).Begin(Write(key, dice));
+        if (_held is { } held && random.Below(3) == 0)
+            new Expiring(this, node, random, held).Begin(Read(held, isWatch: true));
+        else if (random.Below(4) > 0) new Expiring(this, node, random, key).Begin(Write(key, random));
         else new AskingClient(
-            this, node, dice, _ => Read(key, isWatch: false)).Begin(new HoldEntry(_held = key, "", IsExclusive: false));
+            this, node, random, _ => Read(key, isWatch: false)).Begin(new HoldEntry(_held = key, "", IsExclusive: false));
     }
 
     private static ReadState Read(string key, bool isWatch) =>
         new(key, IsPrefix: false, IsNewest: true, isWatch, After: 0);
 
-    private static ChangeStateFor Write(string key, Dice dice) =>
+    private static ChangeStateFor Write(string key, RandomSource random) =>
         new(
             Conditions: [],
             [new StateWrite(key, "x")],
-            TimeSpan.FromMilliseconds(dice.Between(1, 4000)),
+            TimeSpan.FromMilliseconds(random.Between(1, 4000)),
             Once: "",
             Timeout);
 
-    private sealed class Expiring(ClientWorkload workload, NodeId node, Dice dice, string key)
-        : JudgedClient(workload, node, dice)
+    private sealed class Expiring(ClientWorkload workload, NodeId node, RandomSource random, string key)
+        : JudgedClient(workload, node, random)
     {
         private bool _isWritten;
 
         protected override void OnTurn()
         {
-            if (_isWritten) Ask(Dice.Below(2) == 0 ? Write(key, Dice) : Read(key, isWatch: true));
+            if (_isWritten) Ask(RandomSource.Below(2) == 0 ? Write(key, RandomSource) : Read(key, isWatch: true));
             _isWritten = false;
         }
 

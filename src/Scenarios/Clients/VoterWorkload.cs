@@ -11,16 +11,16 @@ internal sealed class VoterWorkload(IClientStage stage, Workload workload) : Cli
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(1);
 
-    protected override void BeginOn(NodeId node, Dice dice)
+    protected override void BeginOn(NodeId node, RandomSource random)
     {
-        var member = new Member(this, node, dice);
-        var group = dice.Below(Keys);
+        var member = new Member(this, node, random);
+        var group = random.Below(Keys);
         var quorum = group % 2 == 0 ? GroupQuorumRule.None : GroupQuorumRule.Majority;
         var admission = group < 2 ? null : new Admission(Limit, group % 2 == 0, group % 2 == 1);
-        member.Join(new JoinVoting($"g{group}", Text: "", (int)dice.Below(4), quorum, Admission: admission));
+        member.Join(new JoinVoting($"g{group}", Text: "", (int)random.Below(4), quorum, Admission: admission));
     }
 
-    private sealed class Member(VoterWorkload workload, NodeId node, Dice dice) : JudgedClient(workload, node, dice)
+    private sealed class Member(VoterWorkload workload, NodeId node, RandomSource random) : JudgedClient(workload, node, random)
     {
         private IReadOnlyList<Voter> _voters = [];
         private VoteAsked? _asked;
@@ -34,24 +34,24 @@ internal sealed class VoterWorkload(IClientStage stage, Workload workload) : Cli
 
         protected override void OnTurn()
         {
-            var state = Dice.Below(3) == 0 ? $"s{Dice.Below(1000)}" : null;
+            var state = RandomSource.Below(3) == 0 ? $"s{RandomSource.Below(1000)}" : null;
             if (_asked is { } asked)
             {
-                var vote = Dice.Below(4) > 0 ? Vote.Approve : Dice.OneOf(Vote.Reject, Vote.Continue, Vote.Continue);
-                bool? byDefault = Dice.Below(8) == 0 ? Dice.Below(2) == 0 : null;
+                var vote = RandomSource.Below(4) > 0 ? Vote.Approve : RandomSource.OneOf(Vote.Reject, Vote.Continue, Vote.Continue);
+                bool? byDefault = RandomSource.Below(8) == 0 ? RandomSource.Below(2) == 0 : null;
                 var ballot = new Ballot(asked.Number, asked.Phase, vote, Message: "", state, byDefault);
-                if (Dice.Below(10) > 0) Ask(new CastVote(FirstCall, ballot));
-                if (Dice.Below(10) > 0) _asked = null;
+                if (RandomSource.Below(10) > 0) Ask(new CastVote(FirstCall, ballot));
+                if (RandomSource.Below(10) > 0) _asked = null;
             }
-            else if (_voters.Count > 0 && Dice.Below(4) == 0)
+            else if (_voters.Count > 0 && RandomSource.Below(4) == 0)
             {
-                var rule = Dice.Below(3);
-                var expel = Dice.Below(10) == 0 ? _voters[(int)Dice.Below(_voters.Count)].Id : 0;
+                var rule = RandomSource.Below(3);
+                var expel = RandomSource.Below(10) == 0 ? _voters[(int)RandomSource.Below(_voters.Count)].Id : 0;
                 Ask(new ProposeVote(FirstCall, new Proposal(
                     Text: "",
-                    Dice.Below(8) == 0 ? null : Limit,
+                    RandomSource.Below(8) == 0 ? null : Limit,
                     state,
-                    Dice.Below(2) == 0,
+                    RandomSource.Below(2) == 0,
                     rule == 1,
                     rule == 2 ? 3 : 0,
                     Quorum: 0,

@@ -25,14 +25,14 @@ public sealed record ClusterDraw(
     internal YamlMapping Draw(IChoices choices)
     {
         if (!HasEverything) return new ClusterDrawer(choices, this).Draw();
-        var dice = new Dice(choices, "cluster", "shape");
-        var richness = dice.Below(4);
+        var random = new RandomSource(choices, "cluster", "shape");
+        var richness = random.Below(4);
         var shape = this with
         {
             HasDependencies = HasDependencies || richness == 2, HasAllObjects = HasAllObjects || richness == 3,
         };
         // Pairs are the most common clusters, and have rules of their own.
-        var isPair = LeastNodes <= 2 && MostNodes >= 2 && dice.OneOf(false, true, false);
+        var isPair = LeastNodes <= 2 && MostNodes >= 2 && random.OneOf(false, true, false);
         return new ClusterDrawer(choices, shape).Draw(isPair);
     }
 

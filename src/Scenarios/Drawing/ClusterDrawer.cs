@@ -9,8 +9,8 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class ClusterDrawer(IChoices choices, ClusterDraw draw)
 {
-    private readonly Dice _nodes = new(choices, "cluster", "nodes");
-    private readonly Dice _options = new(choices, "cluster", "options");
+    private readonly RandomSource _nodes = new(choices, "cluster", "nodes");
+    private readonly RandomSource _options = new(choices, "cluster", "options");
 
     public YamlMapping Draw(bool isPair = false)
     {

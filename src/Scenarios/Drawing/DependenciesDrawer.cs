@@ -6,19 +6,19 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class DependenciesDrawer
 {
-    private readonly Dice _dice;
+    private readonly RandomSource _random;
     private readonly List<YamlNode> _resources = [];
     private readonly List<YamlNode> _constraints = [];
     private readonly List<string> _promotable = [];
 
     public DependenciesDrawer(IChoices choices, YamlSequence resources)
     {
-        _dice = new Dice(choices, "cluster", "dependencies");
+        _random = new RandomSource(choices, "cluster", "dependencies");
         foreach (var (index, item) in resources.Items.Index())
         {
             var id = $"g{index + 1}";
             _resources.Add(index == 0 || item is not YamlMapping resource ? item : MaybeClone(resource, id));
-            if (index > 0) Depend(id, $"g{_dice.Between(1, index)}");
+            if (index > 0) Depend(id, $"g{_random.Between(1, index)}");
         }
     }
 
@@ -28,9 +28,9 @@ internal sealed class DependenciesDrawer
 
     private YamlMapping MaybeClone(YamlMapping resource, string id)
     {
-        if (_dice.OneOf(false, true, true)) return resource;
-        var clone = new MappingBuilder().AddFlag("interleave", _dice.CoinFlip()).AddFlag("ordered", _dice.CoinFlip());
-        if (_dice.CoinFlip())
+        if (_random.OneOf(false, true, true)) return resource;
+        var clone = new MappingBuilder().AddFlag("interleave", _random.CoinFlip()).AddFlag("ordered", _random.CoinFlip());
+        if (_random.CoinFlip())
         {
             _promotable.Add(id);
             clone.AddFlag("promotable", true);
@@ -42,12 +42,12 @@ internal sealed class DependenciesDrawer
 
     private void Depend(string id, string on)
     {
-        var isPromotable = _promotable.Contains(on) && _dice.CoinFlip();
+        var isPromotable = _promotable.Contains(on) && _random.CoinFlip();
         var (role, action) = isPromotable ? ("promoted ", "promote ") : ("", "");
-        if (_dice.CoinFlip())
-            Add("colocation", $"{id} with {role}{on}", "score", _dice.OneOf("", "", "100", "-INFINITY"));
-        if (_dice.CoinFlip())
-            Add("order", $"{action}{on} then {id}", "kind", _dice.OneOf("", "", "Optional", "Serialize"));
+        if (_random.CoinFlip())
+            Add("colocation", $"{id} with {role}{on}", "score", _random.OneOf("", "", "100", "-INFINITY"));
+        if (_random.CoinFlip())
+            Add("order", $"{action}{on} then {id}", "kind", _random.OneOf("", "", "Optional", "Serialize"));
     }
 
     private void Add(string key, string sentence, string option, string value) => _constraints.Add(

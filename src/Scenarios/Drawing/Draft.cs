@@ -13,7 +13,7 @@ internal sealed class Draft
     public const string End = "40s";
 
     private readonly List<Feature> _features = [];
-    private readonly Dice _dice;
+    private readonly RandomSource _random;
 
     /// <param name="file">A scenario whose cluster has already been generated.</param>
     public Draft(YamlMapping file, IChoices choices, IReadOnlyList<Feature> features)
@@ -27,8 +27,8 @@ internal sealed class Draft
         foreach (var feature in features)
         {
             if (!feature.Fits(this) || !_features.TrueForAll(feature.IsCompatibleWith)) continue;
-            _dice = new Dice(choices, "feature", feature.Name);
-            if (_dice.Below(feature.OneIn) != 0) continue;
+            _random = new RandomSource(choices, "feature", feature.Name);
+            if (_random.Below(feature.OneIn) != 0) continue;
             _features.Add(feature);
             feature.Add(this);
         }
@@ -85,7 +85,7 @@ internal sealed class Draft
     public bool HasResource(string id) =>
         Cluster.ItemsOf("resources").OfType<YamlMapping>().Any(each => each.TextOf("id") == id);
 
-    public string OneOf(params ReadOnlySpan<string> those) => _dice.OneOf(those);
+    public string OneOf(params ReadOnlySpan<string> those) => _random.OneOf(those);
 
     public string Get(string section, string key) => Part(Cluster, section).TextOf(key);
 

@@ -8,13 +8,13 @@ internal sealed class FencingDrawer(IChoices choices, string[] nodes, bool isTwo
 {
     private static readonly TimeSpan LongestOff = TimeSpan.FromSeconds(3);
 
-    private readonly Dice _dice = new(choices, "cluster", "fencing");
+    private readonly RandomSource _random = new(choices, "cluster", "fencing");
 
     public YamlSequence Draw()
     {
         var devices = new List<YamlNode>();
         var delays = Delays();
-        var shape = _dice.OneOf(Shape.Switch, Shape.Switch, Shape.TwoSwitches, Shape.Boards, Shape.BoardsAndSwitch);
+        var shape = _random.OneOf(Shape.Switch, Shape.Switch, Shape.TwoSwitches, Shape.Boards, Shape.BoardsAndSwitch);
         if (shape is Shape.Boards or Shape.BoardsAndSwitch)
             foreach (var node in nodes)
                 devices.Add(Device($"board-{node}", delays, node));
@@ -27,9 +27,9 @@ internal sealed class FencingDrawer(IChoices choices, string[] nodes, bool isTwo
     {
         var device = new MappingBuilder().Add("id", id).Add("agent", "sim:power-switch");
         if (target is not null) device.Add("targets", MappingBuilder.Words([target]));
-        var least = TimeSpan.FromMilliseconds(_dice.OneOf(200, 500, 1000));
+        var least = TimeSpan.FromMilliseconds(_random.OneOf(200, 500, 1000));
         return device
-            .AddSpan("off-takes", SpanDistribution.Uniform(least, _dice.OneOf(least * 2, LongestOff)))
+            .AddSpan("off-takes", SpanDistribution.Uniform(least, _random.OneOf(least * 2, LongestOff)))
             .AddUnlessEmpty("delay", delays)
             .Mapping;
     }
@@ -42,10 +42,10 @@ internal sealed class FencingDrawer(IChoices choices, string[] nodes, bool isTwo
     {
         var delays = new MappingBuilder();
         if (isTwoNode) return delays.AddTime(nodes[1], LongestOff);
-        var isDelayed = _dice.OneOf(false, false, true);
+        var isDelayed = _random.OneOf(false, false, true);
         foreach (var node in nodes)
             if (isDelayed)
-                delays.AddTime(node, TimeSpan.FromMilliseconds(_dice.OneOf(0, 500, 2000)));
+                delays.AddTime(node, TimeSpan.FromMilliseconds(_random.OneOf(0, 500, 2000)));
         return delays;
     }
 

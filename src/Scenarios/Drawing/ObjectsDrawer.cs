@@ -6,13 +6,13 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class ObjectsDrawer
 {
-    private readonly Dice _dice;
+    private readonly RandomSource _random;
     private readonly string[] _remotes;
 
     public ObjectsDrawer(IChoices choices, string[] members)
     {
-        _dice = new Dice(choices, "cluster", "objects");
-        _remotes = [.. Enumerable.Range(1, _dice.OneOf(0, 0, 1, 2)).Select(number => $"x{number}")];
+        _random = new RandomSource(choices, "cluster", "objects");
+        _remotes = [.. Enumerable.Range(1, _random.OneOf(0, 0, 1, 2)).Select(number => $"x{number}")];
         Nodes = [.. members, .. _remotes];
     }
 
@@ -21,7 +21,7 @@ internal sealed class ObjectsDrawer
 
     public YamlMapping Complete(YamlMapping cluster, DependenciesDrawer dependencies)
     {
-        var options = new ResourceOptionsDrawer(_dice, Nodes.Length);
+        var options = new ResourceOptionsDrawer(_random, Nodes.Length);
         List<YamlNode> resources = [.. dependencies.Resources.Items.OfType<YamlMapping>().Select(options.Vary)];
         string[] groups = [.. resources.OfType<YamlMapping>().Select(each => each.TextOf("id"))];
         // These are added after the dependencies were generated, because nothing may be colocated with all their
@@ -47,7 +47,7 @@ internal sealed class ObjectsDrawer
     private static YamlMapping Mapping(params (string Key, string Value)[] entries) =>
         entries.Aggregate(new MappingBuilder(), (all, each) => all.Add(each.Key, each.Value)).Mapping;
 
-    private bool OneIn(int count) => _dice.Below(count) == 0;
+    private bool OneIn(int count) => _random.Below(count) == 0;
 
     private YamlMapping NodesOf(YamlMapping cluster)
     {
@@ -57,7 +57,7 @@ internal sealed class ObjectsDrawer
             nodes = nodes.Put(name, Mapping(("remote", "true"), ("number", $"{NumberAfter(nodes)}")));
         foreach (var name in Nodes)
             if (nodes.Find(name) is YamlMapping node)
-                nodes = nodes.Put(name, node.Put("utilization", "cpu", _dice.OneOf("2", "4", "16")));
+                nodes = nodes.Put(name, node.Put("utilization", "cpu", _random.OneOf("2", "4", "16")));
         return nodes;
     }
 
@@ -80,7 +80,7 @@ internal sealed class ObjectsDrawer
         ];
         foreach (var (key, rarity, values) in all)
             if (OneIn(rarity))
-                cluster = cluster.Put("properties", key, _dice.OneOf<string>(values));
+                cluster = cluster.Put("properties", key, _random.OneOf<string>(values));
         return cluster;
     }
 
@@ -88,15 +88,15 @@ internal sealed class ObjectsDrawer
     {
         if (OneIn(8))
             yield return Mapping(
-                ("ticket", $"{id} needs site"), ("loss-policy", _dice.OneOf("stop", "demote", "freeze", "fence")));
+                ("ticket", $"{id} needs site"), ("loss-policy", _random.OneOf("stop", "demote", "freeze", "fence")));
         if (OneIn(8))
             yield return Mapping(
-                ("location", $"{id} if {_dice.OneOf("defined weak", "weak gt 1", "date-spec seconds=20-39")}"),
-                ("score", _dice.OneOf("-INFINITY", "-50", "200")));
+                ("location", $"{id} if {_random.OneOf("defined weak", "weak gt 1", "date-spec seconds=20-39")}"),
+                ("score", _random.OneOf("-INFINITY", "-50", "200")));
         if (Nodes.Length > 1 && OneIn(8))
             yield return Mapping(
-                ("location", $"{id} on {_dice.OneOf<string>(Nodes.AsSpan(1))}"), ("score", "-INFINITY"),
-                ("resource-discovery", _dice.OneOf("always", "never")));
+                ("location", $"{id} on {_random.OneOf<string>(Nodes.AsSpan(1))}"), ("score", "-INFINITY"),
+                ("resource-discovery", _random.OneOf("always", "never")));
     }
 
     /// <summary>
@@ -105,12 +105,12 @@ internal sealed class ObjectsDrawer
     private IEnumerable<YamlNode> Sets(string[] groups, string[] later)
     {
         if (later.Contains("t1"))
-            yield return Mapping(("colocation", "t with t"), ("score", _dice.OneOf("-100", "-INFINITY")));
+            yield return Mapping(("colocation", "t with t"), ("score", _random.OneOf("-100", "-INFINITY")));
         foreach (var id in later)
         {
-            var first = _dice.OneOf("", "", "tag", groups[^1], groups.Length > 1 ? $"g1 or {groups[^1]}" : "g1");
+            var first = _random.OneOf("", "", "tag", groups[^1], groups.Length > 1 ? $"g1 or {groups[^1]}" : "g1");
             if (first != "") yield return Mapping(("order", $"{first} then {id}"));
-            if (OneIn(5)) yield return Mapping(("colocation", $"{id} with {_dice.OneOf<string>(groups)}"));
+            if (OneIn(5)) yield return Mapping(("colocation", $"{id} with {_random.OneOf<string>(groups)}"));
         }
     }
 }

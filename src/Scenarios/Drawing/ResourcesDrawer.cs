@@ -8,12 +8,12 @@ internal sealed class ResourcesDrawer(IChoices choices, string[] nodes)
 {
     private const int Most = 4;
 
-    private readonly Dice _dice = new(choices, "cluster", "resources");
+    private readonly RandomSource _random = new(choices, "cluster", "resources");
     private int _members;
 
     public YamlSequence Draw()
     {
-        var count = _dice.Between(1, Most);
+        var count = _random.Between(1, Most);
         var resources = new List<YamlNode>();
         for (var number = 1; number <= count; number++) resources.Add(Resource($"g{number}"));
         return new YamlSequence(Place: default, resources);
@@ -22,7 +22,7 @@ internal sealed class ResourcesDrawer(IChoices choices, string[] nodes)
     private YamlMapping Resource(string id)
     {
         var resource = new MappingBuilder().Add("id", id);
-        var size = _dice.OneOf(1, 1, 2, 3);
+        var size = _random.OneOf(1, 1, 2, 3);
         if (size == 1) AddPrimitive(resource);
         else resource.Add(
             "group", new YamlSequence(Place: default, [.. Enumerable.Range(0, size).Select(_ => Member())]));
@@ -42,16 +42,16 @@ internal sealed class ResourcesDrawer(IChoices choices, string[] nodes)
 
     private void AddPrimitive(MappingBuilder resource) => resource
         .Add("agent", "ocf:heartbeat:Dummy")
-        .Add("monitor", _dice.OneOf("5s", "5s", "1s", "20s"))
-        .AddUnless(_dice.OneOf(true, true, false), "stop-timeout", "5s");
+        .Add("monitor", _random.OneOf("5s", "5s", "1s", "20s"))
+        .AddUnless(_random.OneOf(true, true, false), "stop-timeout", "5s");
 
     private MappingBuilder Meta()
     {
-        var threshold = _dice.OneOf(0, 0, 1, 3);
+        var threshold = _random.OneOf(0, 0, 1, 3);
         return new MappingBuilder()
             .AddUnless(threshold == 0, "migration-threshold", $"{threshold}")
-            .AddTime("failure-timeout", TimeSpan.FromSeconds(_dice.OneOf(0, 0, 10, 60)))
-            .AddUnless(_dice.OneOf(true, true, false), "resource-stickiness", _dice.OneOf("0", "100", "INFINITY"));
+            .AddTime("failure-timeout", TimeSpan.FromSeconds(_random.OneOf(0, 0, 10, 60)))
+            .AddUnless(_random.OneOf(true, true, false), "resource-stickiness", _random.OneOf("0", "100", "INFINITY"));
     }
 
     /// <summary>
@@ -61,10 +61,10 @@ internal sealed class ResourcesDrawer(IChoices choices, string[] nodes)
     private MappingBuilder Scores(ReadOnlySpan<string> among)
     {
         var scores = new MappingBuilder();
-        if (_dice.CoinFlip()) return scores;
+        if (_random.CoinFlip()) return scores;
         foreach (var node in among)
-            if (_dice.OneOf(false, false, true))
-                scores.Add(node, _dice.OneOf("1", "100", "INFINITY"));
+            if (_random.OneOf(false, false, true))
+                scores.Add(node, _random.OneOf("1", "100", "INFINITY"));
         return scores;
     }
 }

@@ -27,20 +27,20 @@ internal sealed class CommandClients(IStage stage, IReadOnlyList<Workload> workl
             if (workload.Kind.Command is not { } command) continue;
             for (var i = 0; i < workload.Clients; i++)
             {
-                var dice = new Dice(stage.Choices, "workload", $"{workload.Id}/{i}");
-                stage.After(workload.From + dice.DrawTime(workload.Think), () => SendCommand(workload, command, dice));
+                var random = new RandomSource(stage.Choices, "workload", $"{workload.Id}/{i}");
+                stage.After(workload.From + random.DrawTime(workload.Think), () => SendCommand(workload, command, random));
             }
         }
     }
 
-    private void SendCommand(Workload workload, Message command, Dice dice)
+    private void SendCommand(Workload workload, Message command, RandomSource random)
     {
         if (stage.Now >= workload.Until) return;
         var up = NodeSet.Empty;
         foreach (var node in stage.Cluster.AllNodes)
             if (stage.Facts.IsUp(node))
                 up += node;
-        foreach (var node in NodeChooser.Draw(up, count: 1, dice)) stage.Acts.Command(node, command);
-        stage.After(dice.DrawTime(workload.Think), () => SendCommand(workload, command, dice));
+        foreach (var node in NodeChooser.Draw(up, count: 1, random)) stage.Acts.Command(node, command);
+        stage.After(random.DrawTime(workload.Think), () => SendCommand(workload, command, random));
     }
 }

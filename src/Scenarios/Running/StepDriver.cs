@@ -16,7 +16,7 @@ internal sealed class StepDriver
     {
         _stage = stage;
         _judge = judge;
-        _steps = [.. steps.Select(step => new StepState(step, new Dice(stage.Choices, "step", $"{step.Index}")))];
+        _steps = [.. steps.Select(step => new StepState(step, new RandomSource(stage.Choices, "step", $"{step.Index}")))];
     }
 
     /// <summary>The last time at which a step started or ended.</summary>
@@ -107,7 +107,7 @@ internal sealed class StepDriver
     }
 
     private void After(StepState state, SpanDistribution delay, Action then) =>
-        _stage.After(state.Dice.DrawTime(delay), then);
+        _stage.After(state.RandomSource.DrawTime(delay), then);
 
     private void Fire(StepState state, NodeId node = default)
     {
@@ -122,7 +122,7 @@ internal sealed class StepDriver
         state.Runs++;
         LastActivity = _stage.Now;
         state.IsLast = repeat is null || repeat.Times == state.Runs;
-        if (repeat is null || state.Dice.Happens(repeat.Chance)) Run(state, node);
+        if (repeat is null || state.RandomSource.Happens(repeat.Chance)) Run(state, node);
         else if (state is { IsLast: true, Open: 0 }) Finish(state);
         if (state.Runs == 1) ArmThoseThatFollow(state);
         if (!state.IsLast && repeat is not null) Again(state, repeat, node);
@@ -134,7 +134,7 @@ internal sealed class StepDriver
         _stage.IsRecoveryPending = null; // This step may mean to leave the cluster down.
         _stage.Changed();
         _judge.StepRan(state.Step.Index, _stage.Now);
-        StepRun.Begin(_stage, state.Step, state.Dice, node, OnDone, _judge.NoteDecision);
+        StepRun.Begin(_stage, state.Step, state.RandomSource, node, OnDone, _judge.NoteDecision);
 
         void OnDone()
         {

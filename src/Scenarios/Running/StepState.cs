@@ -1,11 +1,11 @@
 namespace Ocf.Scenarios;
 
 /// <summary>The progress of one step during a run.</summary>
-internal sealed class StepState(Step step, Dice dice)
+internal sealed class StepState(Step step, RandomSource random)
 {
     public Step Step { get; } = step;
 
-    public Dice Dice { get; } = dice;
+    public RandomSource RandomSource { get; } = random;
 
     public bool IsArmed { get; set; }
 

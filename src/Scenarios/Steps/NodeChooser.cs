@@ -4,13 +4,13 @@ namespace Ocf.Scenarios;
 
 /// <summary>Resolves the node selectors of a verb to concrete nodes at the moment when its step runs.</summary>
 /// <param name="loopNode">The value of <c>$node</c>.</param>
-internal sealed class NodeChooser(IStage stage, Dice dice, NodeId loopNode)
+internal sealed class NodeChooser(IStage stage, RandomSource random, NodeId loopNode)
 {
     private readonly NodeSet _all = stage.Cluster.AllNodes;
 
     public NodeSet All => _all;
 
-    public Dice Dice => dice;
+    public RandomSource RandomSource => random;
 
     /// <summary>Whether the verb needs nodes that are up or powered, and none of the selected nodes is.</summary>
     public bool HitsNobody { get; private set; }
@@ -39,13 +39,13 @@ internal sealed class NodeChooser(IStage stage, Dice dice, NodeId loopNode)
     }
 
     /// <summary>Picks up to the given number of nodes at random.</summary>
-    public static NodeSet Draw(NodeSet from, int count, Dice dice)
+    public static NodeSet Draw(NodeSet from, int count, RandomSource random)
     {
         var chosen = NodeSet.Empty;
         var rest = from;
         while (chosen.Count < count && !rest.IsEmpty)
         {
-            var node = At(rest, (int)dice.Below(rest.Count));
+            var node = At(rest, (int)random.Below(rest.Count));
             chosen += node;
             rest -= node;
         }
@@ -72,7 +72,7 @@ internal sealed class NodeChooser(IStage stage, Dice dice, NodeId loopNode)
         if (downFor is null or { IsFixed: true }) return [make(nodes, downFor)];
         var verbs = new List<Verb>();
         foreach (var node in nodes.Named)
-            verbs.Add(make(NodeSelector.Of(NodeSet.Of(node)), SpanDistribution.Fixed(dice.DrawTime(downFor))));
+            verbs.Add(make(NodeSelector.Of(NodeSet.Of(node)), SpanDistribution.Fixed(random.DrawTime(downFor))));
         return verbs;
     }
 
@@ -90,15 +90,15 @@ internal sealed class NodeChooser(IStage stage, Dice dice, NodeId loopNode)
     {
         ChoiceKind.Named => choice.Nodes,
         ChoiceKind.All => _all,
-        ChoiceKind.Any => Draw(Where(_all, matters), count: 1, dice),
-        ChoiceKind.Random => Draw(_all, count: 1, dice),
-        ChoiceKind.Minority => Draw(_all, (_all.Count - 1) / 2, dice),
-        ChoiceKind.Majority => Draw(_all, _all.Count / 2 + 1, dice),
+        ChoiceKind.Any => Draw(Where(_all, matters), count: 1, random),
+        ChoiceKind.Random => Draw(_all, count: 1, random),
+        ChoiceKind.Minority => Draw(_all, (_all.Count - 1) / 2, random),
+        ChoiceKind.Majority => Draw(_all, _all.Count / 2 + 1, random),
         ChoiceKind.Coordinator => Coordinator(),
         ChoiceKind.Owner => stage.Facts.ActiveOn(choice.Resource),
         ChoiceKind.Primary => stage.Facts.PromotedOn(choice.Resource),
-        ChoiceKind.AnyOwner => Draw(stage.Facts.ActiveOn(choice.Resource), count: 1, dice),
-        ChoiceKind.AnyPrimary => Draw(stage.Facts.PromotedOn(choice.Resource), count: 1, dice),
+        ChoiceKind.AnyOwner => Draw(stage.Facts.ActiveOn(choice.Resource), count: 1, random),
+        ChoiceKind.AnyPrimary => Draw(stage.Facts.PromotedOn(choice.Resource), count: 1, random),
         ChoiceKind.LoopNode => NodeSet.Of(loopNode),
         _ => throw new InvariantViolation($"the choice {choice.Kind} is not implemented"),
     };

@@ -9,11 +9,11 @@ namespace Ocf.Scenarios;
 /// <param name="step">The step that the verb belongs to.</param>
 /// <param name="loopNode">The current node inside <c>rolling</c>.</param>
 /// <param name="lasts">The time after which the verb is undone. Null if it is never undone, or undoes itself.</param>
-internal sealed class StepRun(IStage stage, Step step, Dice dice, NodeId loopNode, SpanDistribution? lasts)
+internal sealed class StepRun(IStage stage, Step step, RandomSource random, NodeId loopNode, SpanDistribution? lasts)
 {
     public IStage Stage => stage;
 
-    public Dice Dice => dice;
+    public RandomSource RandomSource => random;
 
     public NodeId LoopNode => loopNode;
 
@@ -26,23 +26,23 @@ internal sealed class StepRun(IStage stage, Step step, Dice dice, NodeId loopNod
     /// <param name="done">Called when the verb has ended.</param>
     /// <param name="decided">Receives each decision of the step.</param>
     public static void Begin(
-        IStage stage, Step step, Dice dice, NodeId loopNode, Action done, Action<Decision>? decided = null) =>
-        new StepRun(stage, step, dice, loopNode, step.For) { Decided = decided }.Begin(step.Verb, done);
+        IStage stage, Step step, RandomSource random, NodeId loopNode, Action done, Action<Decision>? decided = null) =>
+        new StepRun(stage, step, random, loopNode, step.For) { Decided = decided }.Begin(step.Verb, done);
 
     /// <summary>Executes another verb as part of this one.</summary>
     public void Do(Verb verb, SpanDistribution? lasts, Action done) =>
-        new StepRun(stage, step, dice, loopNode: default, lasts) { Decided = Decided }.Begin(verb, done);
+        new StepRun(stage, step, random, loopNode: default, lasts) { Decided = Decided }.Begin(verb, done);
 
     /// <summary>Executes another verb in place of this one, on another cluster.</summary>
     public void DoOn(IStage other, Verb verb, Action done) =>
-        new StepRun(other, step, dice, loopNode: default, lasts) { Decided = Decided }.Begin(verb, done);
+        new StepRun(other, step, random, loopNode: default, lasts) { Decided = Decided }.Begin(verb, done);
 
     /// <summary>Resolves the verb to concrete verbs, and reports the decision to the stage.</summary>
     public Decision Decide(Verb verb)
     {
-        var choose = new NodeChooser(stage, dice, loopNode);
+        var choose = new NodeChooser(stage, random, loopNode);
         var actions = verb.Decide(choose);
-        TimeSpan? span = lasts is null ? null : dice.DrawTime(lasts);
+        TimeSpan? span = lasts is null ? null : random.DrawTime(lasts);
         var decision = new Decision(verb, actions, span, step, choose.HitsNobody);
         if (actions is [var action, ..] && action.HasEffectOn(stage.Facts) is { } hasEffect)
             decision = decision with { HasEffect = hasEffect };

@@ -19,7 +19,7 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
     private static readonly TimeSpan LastOrders = TimeSpan.FromSeconds(90);
 
     private readonly IStage _stage = run.Stage;
-    private readonly Dice _dice = run.Dice;
+    private readonly RandomSource _random = run.RandomSource;
     private readonly NodeSet _all = run.Stage.Cluster.AllNodes;
     private readonly List<ChaosShare> _on = [];
     private SpanDistribution _gap = SpanDistribution.Zero;
@@ -29,9 +29,9 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
 
     public void Begin()
     {
-        var lasts = _dice.DrawTime(run.Lasts ?? SpanDistribution.Zero);
+        var lasts = _random.DrawTime(run.Lasts ?? SpanDistribution.Zero);
         ChooseKinds();
-        var mean = new TimeSpan(_dice.Between(chaos.MeanGap.Ticks / 2, chaos.MeanGap.Ticks * 2));
+        var mean = new TimeSpan(_random.Between(chaos.MeanGap.Ticks / 2, chaos.MeanGap.Ticks * 2));
         _gap = new SpanDistribution(DistributionKind.Exponential, mean, TimeSpan.Zero);
         _end = _stage.Now + lasts;
         var names = string.Join(", ", _on.Select(share => share.Kind.Name));
@@ -50,23 +50,23 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
     private void ChooseKinds()
     {
         foreach (var share in chaos.Mix)
-            if (_dice.CoinFlip())
-                _on.Add(share with { Weight = share.Weight * (int)_dice.Between(1, MaxWeightFactor) });
-        if (_on.Count == 0 && chaos.Mix.Count > 0) _on.Add(chaos.Mix[(int)_dice.Below(chaos.Mix.Count)]);
+            if (_random.CoinFlip())
+                _on.Add(share with { Weight = share.Weight * (int)_random.Between(1, MaxWeightFactor) });
+        if (_on.Count == 0 && chaos.Mix.Count > 0) _on.Add(chaos.Mix[(int)_random.Below(chaos.Mix.Count)]);
     }
 
     private void Next()
     {
-        var gap = _dice.DrawTime(_gap);
+        var gap = _random.DrawTime(_gap);
         if (_on.Count > 0 && _stage.Now + gap < _end) _stage.After(gap, Strike);
     }
 
     private void Strike()
     {
         // Sometimes power a fenced node back on. Otherwise there would soon be no node left to hit.
-        if (Find(node => !_stage.Facts.HasPower(node)) is { IsEmpty: false } dark && _dice.CoinFlip())
-            Do(new PowerOn(NodeSelector.Of(NodeChooser.Draw(dark, count: 1, _dice))));
-        var draw = new ChaosDraw(_stage.Cluster, _dice.Below, _end - _stage.Now);
+        if (Find(node => !_stage.Facts.HasPower(node)) is { IsEmpty: false } dark && _random.CoinFlip())
+            Do(new PowerOn(NodeSelector.Of(NodeChooser.Draw(dark, count: 1, _random))));
+        var draw = new ChaosDraw(_stage.Cluster, _random.Below, _end - _stage.Now);
         var action = DrawKind().Draw(draw);
         if (action.Verb is Restart) _openRestarts++;
         var verb = action.Verb is DiskFault { IsDamage: true } damage ? WithinBudget(damage) : action.Verb;
@@ -85,7 +85,7 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
     private DiskFault WithinBudget(DiskFault damage)
     {
         if (chaos.Then == ChaosEnd.Nothing && damage.How != DiskFaultKind.Replaced) return damage;
-        var hit = NodeChooser.Draw(_all, count: 1, _dice);
+        var hit = NodeChooser.Draw(_all, count: 1, _random);
         if (!IsEnough(_all - (_spoilt | hit))) hit = _spoilt;
         _spoilt |= hit;
         return damage with { Nodes = NodeSelector.Of(hit) };
@@ -109,7 +109,7 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
     {
         var sum = 0;
         foreach (var share in _on) sum += share.Weight;
-        var drawn = _dice.Below(sum);
+        var drawn = _random.Below(sum);
         foreach (var share in _on)
             if ((drawn -= share.Weight) < 0)
                 return share.Kind;
@@ -137,15 +137,15 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
     {
         var spare = Find(node => IsEnough(_all - node - _spoilt));
         if (spare.IsEmpty) return;
-        var node = NodeSelector.Of(NodeChooser.Draw(spare, count: 1, _dice));
-        var draw = new ChaosDraw(_stage.Cluster, _dice.Below, Forever);
+        var node = NodeSelector.Of(NodeChooser.Draw(spare, count: 1, _random));
+        var draw = new ChaosDraw(_stage.Cluster, _random.Below, Forever);
         var bad =
             new LinkChange { Latency = draw.UpTo(leastMs: 5, mostMs: 2_000), Loss = draw.Percent(least: 1, most: 60) };
         // Heavy-tailed delays: the node sometimes stalls for seconds, like a machine that swaps.
         var bursts = new SpanDistribution(
             DistributionKind.Pareto, TimeSpan.FromMilliseconds(2), TimeSpan.Zero, ShapeThousandths: 1_100);
         Do(
-            _dice.OneOf<Verb>(
+            _random.OneOf<Verb>(
                 new ChangeLink(new LinkRule(node, NodeSelector.All, BothWays: true, bad)),
                 new Slow(node, draw.UpTo(leastMs: 5, mostMs: 400)),
                 new Slow(node, bursts),
@@ -164,12 +164,12 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
         var sound = Find(node => !_stage.Acts.IsStoreDamaged(node)) - _spoilt;
         while (core != _all)
         {
-            if (CanHaveQuorum(core) && _dice.CoinFlip()) break;
+            if (CanHaveQuorum(core) && _random.CoinFlip()) break;
             // Next prefer stores that a crash has only torn, since they are repaired at startup. An empty disk's vote
             // does not count.
             var next = sound - core is { IsEmpty: false } first ? first : _all - _spoilt - core;
             var left = next.IsEmpty ? _all - core : next;
-            core |= NodeChooser.Draw(left, count: 1, _dice);
+            core |= NodeChooser.Draw(left, count: 1, _random);
         }
 
         return core;
@@ -181,7 +181,7 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
         foreach (var node in rest)
         {
             var named = NodeSelector.Of(NodeSet.Of(node));
-            switch (_dice.Below(4))
+            switch (_random.Below(4))
             {
                 case 0:
                     Do(new PowerOff(named));

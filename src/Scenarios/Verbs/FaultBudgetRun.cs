@@ -22,8 +22,8 @@ internal sealed class FaultBudgetRun(StepRun run, FaultBudget budget, Action don
     private const int MaxWait = 12;
 
     private readonly IStage _stage = run.Stage;
-    private readonly Dice _moments = new(run.Stage.Choices, FaultBudget.MomentDomain, owner: "");
-    private readonly Dice _moves = new(run.Stage.Choices, FaultBudget.MoveDomain, owner: "");
+    private readonly RandomSource _moments = new(run.Stage.Choices, FaultBudget.MomentDomain, owner: "");
+    private readonly RandomSource _moves = new(run.Stage.Choices, FaultBudget.MoveDomain, owner: "");
     private int _left = budget.Faults;
 
     // Repairs are free, but bounded: a cluster may fence a machine each time that it is switched on.

@@ -91,7 +91,7 @@ public sealed record Flap(
         var cables = stage.Acts.Cables;
         cables.Add(fault, From.Named, To.Named, BothWays);
         var links = $"links from {stage.Cluster.NamesOf(From.Named)} to {stage.Cluster.NamesOf(To.Named)}";
-        var dice = new Dice(stage.Choices, "flap", $"{links} from {stage.Now.Ticks}");
+        var random = new RandomSource(stage.Choices, "flap", $"{links} from {stage.Now.Ticks}");
         Turn();
         return () =>
         {
@@ -105,7 +105,7 @@ public sealed record Flap(
             fault.Cut = !fault.Cut;
             cables.Refresh(fault);
             stage.Report("flap", node: null, $"{links} go {(fault.Cut ? "down" : "up")}");
-            stage.After(dice.DrawTime(fault.Cut ? Down : Up), Turn);
+            stage.After(random.DrawTime(fault.Cut ? Down : Up), Turn);
         }
     }
 

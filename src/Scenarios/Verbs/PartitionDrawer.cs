@@ -9,13 +9,13 @@ namespace Ocf.Scenarios;
 internal sealed class PartitionDrawer(NodeChooser choose)
 {
     private readonly NodeSet _all = choose.All;
-    private readonly Dice _dice = choose.Dice;
+    private readonly RandomSource _random = choose.RandomSource;
 
     public IReadOnlyList<NodeSet> Draw(PartitionShape shape) => shape switch
     {
-        PartitionShape.Halves => Apart(NodeChooser.Draw(_all, _all.Count / 2, _dice)),
-        PartitionShape.MajorityMinority => Apart(NodeChooser.Draw(_all, _all.Count / 2 + 1, _dice)),
-        PartitionShape.IsolateOne => Apart(NodeChooser.Draw(_all, count: 1, _dice)),
+        PartitionShape.Halves => Apart(NodeChooser.Draw(_all, _all.Count / 2, _random)),
+        PartitionShape.MajorityMinority => Apart(NodeChooser.Draw(_all, _all.Count / 2 + 1, _random)),
+        PartitionShape.IsolateOne => Apart(NodeChooser.Draw(_all, count: 1, _random)),
         PartitionShape.IsolateCoordinator => Apart(choose.Coordinator()),
         PartitionShape.Ring => GroupsOf(Ring()),
         PartitionShape.Random => GroupsOf(Randomly()),
@@ -35,7 +35,7 @@ internal sealed class PartitionDrawer(NodeChooser choose)
         var rest = _all;
         while (!rest.IsEmpty)
         {
-            var next = NodeChooser.Draw(rest, count: 1, _dice);
+            var next = NodeChooser.Draw(rest, count: 1, _random);
             order.Add(next.Lowest);
             rest -= next;
         }
@@ -51,8 +51,8 @@ internal sealed class PartitionDrawer(NodeChooser choose)
 
     private IReadOnlyList<NodeSet> Bridge()
     {
-        var middle = NodeChooser.Draw(_all, count: 1, _dice);
-        var side = NodeChooser.Draw(_all - middle, (_all.Count - 1) / 2, _dice);
+        var middle = NodeChooser.Draw(_all, count: 1, _random);
+        var side = NodeChooser.Draw(_all - middle, (_all.Count - 1) / 2, _random);
         return side.IsEmpty ? [_all] : [side | middle, _all - side];
     }
 
@@ -62,7 +62,7 @@ internal sealed class PartitionDrawer(NodeChooser choose)
         foreach (var left in _all)
         foreach (var right in _all)
         {
-            if (right.Index <= left.Index || _dice.CoinFlip()) continue;
+            if (right.Index <= left.Index || _random.CoinFlip()) continue;
             reaches[left.Index] += right;
             reaches[right.Index] += left;
         }

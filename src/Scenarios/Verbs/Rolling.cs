@@ -57,7 +57,7 @@ public sealed record Rolling(NodeSelector Nodes, IReadOnlyList<NodeSelector> Ord
 
     internal override void Run(StepRun run, Action done)
     {
-        var choose = new NodeChooser(run.Stage, run.Dice, loopNode: default);
+        var choose = new NodeChooser(run.Stage, run.RandomSource, loopNode: default);
         var nodes = new List<NodeId>();
         foreach (var selector in Order.Count > 0 ? Order : [Nodes])
             foreach (var node in choose.Any(selector).Named)
@@ -78,10 +78,10 @@ public sealed record Rolling(NodeSelector Nodes, IReadOnlyList<NodeSelector> Ord
             }
 
             var step = Each[index];
-            var delay = run.Dice.DrawTime(step.Trigger.After);
+            var delay = run.RandomSource.DrawTime(step.Trigger.After);
             run.Stage.After(
                 delay,
-                () => StepRun.Begin(run.Stage, step, run.Dice, nodes[turn], () => Next(turn, index + 1)));
+                () => StepRun.Begin(run.Stage, step, run.RandomSource, nodes[turn], () => Next(turn, index + 1)));
         }
     }
 

@@ -45,7 +45,7 @@ public static class ScheduleBench
 
     private sealed class CountedOrder(Func<int, int>? choose, IChoices choices) : IDeliveryOrder
     {
-        private readonly Dice _dice = new(choices, ChosenOrder.Domain, owner: "");
+        private readonly RandomSource _random = new(choices, ChosenOrder.Domain, owner: "");
 
         public int Made { get; private set; }
 
@@ -53,7 +53,7 @@ public static class ScheduleBench
         {
             if (due.Count == 1) return 0;
             Made++;
-            return choose?.Invoke(due.Count) ?? (int)_dice.Below(due.Count);
+            return choose?.Invoke(due.Count) ?? (int)_random.Below(due.Count);
         }
     }
 }

@@ -11,7 +11,7 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class PriorityOrder : IDeliveryOrder
 {
-    private readonly Dice _dice;
+    private readonly RandomSource _random;
     private readonly Dictionary<int, long> _priorities = []; // Looked up, never enumerated.
     private readonly List<long> _falls = [];
     private long _choices;
@@ -20,8 +20,8 @@ internal sealed class PriorityOrder : IDeliveryOrder
     /// <param name="length">The estimated number of choices in a run.</param>
     public PriorityOrder(IChoices choices, int depth, long length)
     {
-        _dice = new Dice(choices, "priority", owner: "");
-        for (var i = 1; i < depth; i++) _falls.Add(_dice.Below(Math.Max(1, length)));
+        _random = new RandomSource(choices, "priority", owner: "");
+        for (var i = 1; i < depth; i++) _falls.Add(_random.Below(Math.Max(1, length)));
     }
 
     public int Next(IReadOnlyList<DueInput> due, long now, bool shared)
@@ -43,7 +43,7 @@ internal sealed class PriorityOrder : IDeliveryOrder
     private long PriorityOf(int lane)
     {
         if (!_priorities.TryGetValue(lane, out var priority))
-            _priorities.Add(lane, priority = _dice.Below(uint.MaxValue));
+            _priorities.Add(lane, priority = _random.Below(uint.MaxValue));
         return priority;
     }
 }

@@ -10,8 +10,8 @@ internal sealed class ChosenOrder(IChoices choices) : IDeliveryOrder
     /// <summary>The domain of this order's random stream, by which a source of choices can recognize it.</summary>
     public const string Domain = "order";
 
-    private readonly Dice _dice = new(choices, Domain, owner: "");
+    private readonly RandomSource _random = new(choices, Domain, owner: "");
 
     public int Next(IReadOnlyList<DueInput> due, long now, bool shared) =>
-        due.Count == 1 ? 0 : (int)_dice.Below(due.Count);
+        due.Count == 1 ? 0 : (int)_random.Below(due.Count);
 }

@@ -9,11 +9,11 @@ namespace Ocf.Sim;
 /// commands of the transaction monitor. Its client may die before any of these steps.
 /// </summary>
 internal sealed class AppendTransaction(
-    AppendWorkload workload, SimNode node, Dice dice, string value, IReadOnlyList<AppendPart> parts) : IWorkingClient
+    AppendWorkload workload, SimNode node, RandomSource random, string value, IReadOnlyList<AppendPart> parts) : IWorkingClient
 {
     private readonly Queue<BranchOrder> _orders = [];
     private readonly List<BranchReport> _reports = [];
-    private long _steps = dice.Below(50);
+    private long _steps = random.Below(50);
     private ClientCall _call;
     private ulong _lastCall;
     private string _id = "";
@@ -23,7 +23,7 @@ internal sealed class AppendTransaction(
     {
         _call = node.Clients.Connect(this);
         _lastCall = _call.Number;
-        var timeout = TimeSpan.FromMilliseconds(dice.Between(1000, 20_000));
+        var timeout = TimeSpan.FromMilliseconds(random.Between(1000, 20_000));
         node.Schedule(delay: 0, NodeInput.Command, number: 0, new BeginTransaction(timeout, Text: "") { Call = _call });
     }
 
@@ -33,14 +33,14 @@ internal sealed class AppendTransaction(
         if (_id == "" && response.Id != "")
         {
             _id = response.Id;
-            workload.Work(this, dice);
+            workload.Work(this, random);
             return;
         }
 
         if (_id != "") workload.Ends(value, response.Outcome);
         foreach (var order in response.Orders) _orders.Enqueue(order);
         if (_orders.Count == 0) Ended();
-        else workload.Work(this, dice);
+        else workload.Work(this, random);
     }
 
     public void OnWake()
@@ -59,7 +59,7 @@ internal sealed class AppendTransaction(
         _isOver = true;
         if (node.IsRunning) node.Schedule(delay: 0, NodeInput.Command, number: 0, new CallEnded(_call));
         node.Clients.Disconnect(_call);
-        workload.BeginAnother(dice);
+        workload.BeginAnother(random);
     }
 
     private void Read(AppendPart part) => new SimCall(part.Store, answer =>
@@ -79,7 +79,7 @@ internal sealed class AppendTransaction(
                 new BranchReport(each.Name, $"{_id}{TransactionEntries.Separator}{each.Name}", BranchState.Worked)));
         }
 
-        workload.Work(this, dice);
+        workload.Work(this, random);
     }).Ask(part.Question);
 
     private void CarryOut(BranchOrder order)
@@ -100,7 +100,7 @@ internal sealed class AppendTransaction(
             _reports.Add(new BranchReport(order.Participant, order.Branch, state));
             workload.World.Truth.Changed |= Aspect.Operators;
             // Occasionally a client hangs long enough for a node to restart.
-            workload.Work(this, dice, times: dice.Below(20) == 0 ? 50 : 1);
+            workload.Work(this, random, times: random.Below(20) == 0 ? 50 : 1);
         }).Ask(request);
     }
 

@@ -39,26 +39,26 @@ internal sealed class AppendWorkload(World world, Workload workload) : SimWorklo
         if (++_ends % EndsBetweenChecks == 0) Judge();
     }
 
-    protected override void BeginOn(SimNode node, Dice dice)
+    protected override void BeginOn(SimNode node, RandomSource random)
     {
         var isOver = !base.HasMore;
         if (isOver && _ends > 0) Judge();
-        if (isOver || dice.Below(4) == 0)
+        if (isOver || random.Below(4) == 0)
         {
-            new BranchKeeper(this, node, World.Nodes.ElementAt((int)dice.Below(World.Nodes.Count())), dice).Begin();
+            new BranchKeeper(this, node, World.Nodes.ElementAt((int)random.Below(World.Nodes.Count())), random).Begin();
             return;
         }
 
-        var parts = World.Nodes.Where(_ => dice.CoinFlip()).Select(store => new AppendPart(store, [.. Draw(dice)]));
+        var parts = World.Nodes.Where(_ => random.CoinFlip()).Select(store => new AppendPart(store, [.. Draw(random)]));
         var value = string.Create(CultureInfo.InvariantCulture, $"{++_last}");
-        new AppendTransaction(this, node, dice, value, [.. parts]).Begin();
+        new AppendTransaction(this, node, random, value, [.. parts]).Begin();
     }
 
-    private IEnumerable<(string Key, bool IsAppended)> Draw(Dice dice)
+    private IEnumerable<(string Key, bool IsAppended)> Draw(RandomSource random)
     {
-        var first = dice.Below(Keys);
-        for (var i = 0L; i < Math.Min(Keys, 1 + dice.Below(2)); i++)
-            yield return (string.Create(CultureInfo.InvariantCulture, $"k{(first + i) % Keys}"), dice.CoinFlip());
+        var first = random.Below(Keys);
+        for (var i = 0L; i < Math.Min(Keys, 1 + random.Below(2)); i++)
+            yield return (string.Create(CultureInfo.InvariantCulture, $"k{(first + i) % Keys}"), random.CoinFlip());
     }
 
     private void Judge()

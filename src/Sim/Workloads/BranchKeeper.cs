@@ -8,7 +8,7 @@ namespace Ocf.Sim;
 /// A recovery client. It finds the branches that other clients left prepared in a node's store, and commits or rolls
 /// them back as its own node instructs.
 /// </summary>
-internal sealed class BranchKeeper(AppendWorkload workload, SimNode node, SimNode store, Dice dice) : IWorker
+internal sealed class BranchKeeper(AppendWorkload workload, SimNode node, SimNode store, RandomSource random) : IWorker
 {
     private readonly Queue<BranchOrder> _orders = [];
     private readonly List<BranchReport> _reports = [];
@@ -35,7 +35,7 @@ internal sealed class BranchKeeper(AppendWorkload workload, SimNode node, SimNod
         {
             if (answer is BranchTold response) _reports.Add(ReportOf(order.Branch, response.State));
             workload.World.Truth.Changed |= Aspect.Operators;
-            workload.Work(this, dice);
+            workload.Work(this, random);
         }).Ask(new EndBranch(order.Branch, order.Action == BranchAction.Commit));
     }
 
@@ -48,7 +48,7 @@ internal sealed class BranchKeeper(AppendWorkload workload, SimNode node, SimNod
             if (answer is TransactionTold { Orders: { Count: > 0 } orders })
             {
                 foreach (var order in orders) _orders.Enqueue(order);
-                workload.Work(this, dice);
+                workload.Work(this, random);
             }
             else
             {
@@ -60,5 +60,5 @@ internal sealed class BranchKeeper(AppendWorkload workload, SimNode node, SimNod
     private BranchReport ReportOf(string branch, BranchState state) =>
         new(AppendWorkload.NameOf(store), branch, state);
 
-    private void End() => workload.BeginAnother(dice);
+    private void End() => workload.BeginAnother(random);
 }

@@ -22,11 +22,11 @@ internal sealed class CommandWorkload(World world, Workload workload) : SimWorkl
     private readonly string _resource = workload.Via;
     private long _last;
 
-    protected override void BeginOn(SimNode node, Dice dice)
+    protected override void BeginOn(SimNode node, RandomSource random)
     {
-        var action = dice.CoinFlip()
-            ? dice.OneOf(OperatorAction.Move, OperatorAction.Unmove)
-            : dice.OneOf(OperatorAction.Restart, OperatorAction.Cleanup);
+        var action = random.CoinFlip()
+            ? random.OneOf(OperatorAction.Move, OperatorAction.Unmove)
+            : random.OneOf(OperatorAction.Restart, OperatorAction.Cleanup);
         var once = string.Create(CultureInfo.InvariantCulture, $"{++_last}-{action}-{Id}");
         var order = new OrderGiven(
             action,
@@ -37,20 +37,20 @@ internal sealed class CommandWorkload(World world, Workload workload) : SimWorkl
             once,
             IsForced: action == OperatorAction.Move); // The resource may be disabled.
         World.Truth.Orders.Add(action, node.Id, World.Configuration.FindGroupWith(_resource));
-        new Client(this, order, dice).OnWake();
+        new Client(this, order, random).OnWake();
     }
 
-    private sealed class Client(CommandWorkload workload, OrderGiven order, Dice dice) : IWorkingClient
+    private sealed class Client(CommandWorkload workload, OrderGiven order, RandomSource random) : IWorkingClient
     {
         private readonly long _number = workload._last;
-        private long _left = dice.Between(1, 3);
+        private long _left = random.Between(1, 3);
         private SimNode? _node;
         private ClientCall _call;
 
         /// <summary>Gives the command.</summary>
         public void OnWake()
         {
-            _node = workload.World.Nodes.DrawRunning(dice);
+            _node = workload.World.Nodes.DrawRunning(random);
             var isLate = workload._last - _number > SurelyKept;
             if (isLate) _left = 0;
             if (_node is null
@@ -85,8 +85,8 @@ internal sealed class CommandWorkload(World world, Workload workload) : SimWorkl
 
         private void End()
         {
-            if (_left > 0 && workload.HasMore) workload.Work(this, dice);
-            else workload.BeginAnother(dice);
+            if (_left > 0 && workload.HasMore) workload.Work(this, random);
+            else workload.BeginAnother(random);
         }
     }
 }

@@ -42,8 +42,8 @@ internal sealed class KvWorkload : IWorldPart, IClientWorkload
         _end = workload.Until?.Ticks ?? long.MaxValue;
         for (var i = 0; i < workload.Clients; i++)
         {
-            var dice = new Dice(world.Choices, "workload", $"{workload.Id}/{i}");
-            _clients.Add(new KvClient(i, dice, workload.Keys));
+            var random = new RandomSource(world.Choices, "workload", $"{workload.Id}/{i}");
+            _clients.Add(new KvClient(i, random, workload.Keys));
         }
     }
 
@@ -99,7 +99,7 @@ internal sealed class KvWorkload : IWorldPart, IClientWorkload
     }
 
     private void Rest(KvClient client, long atLeast) => _world.Simulation.Schedule(
-        atLeast + client.Dice.Draw(_workload.Think), new Occurrence(this, Think, Content: client));
+        atLeast + client.RandomSource.Draw(_workload.Think), new Occurrence(this, Think, Content: client));
 
     private void Ask(KvClient client)
     {
@@ -115,23 +115,23 @@ internal sealed class KvWorkload : IWorldPart, IClientWorkload
         Seen.Invoked(request);
         if (_service.Active.IsEmpty)
         {
-            Schedule(client.Dice.Draw(Latency), Refuse, request);
+            Schedule(client.RandomSource.Draw(Latency), Refuse, request);
             return;
         }
 
-        var chosen = client.Dice.Below(_service.Active.Count);
+        var chosen = client.RandomSource.Below(_service.Active.Count);
         foreach (var node in _service.Active)
             if (chosen-- == 0)
                 request.Node = node;
         request.Copy = _service.CopyOn(request.Node);
-        Schedule(client.Dice.Draw(Latency), Arrive, request);
+        Schedule(client.RandomSource.Draw(Latency), Arrive, request);
     }
 
     private void OnArrive(KvRequest request)
     {
         if (IsCutShort(request) || request.Copy is not { } copy) return;
         _service.Execute(copy, request);
-        Schedule(request.Client.Dice.Draw(Latency), Answer, request);
+        Schedule(request.Client.RandomSource.Draw(Latency), Answer, request);
     }
 
     private void OnAnswer(KvRequest request)

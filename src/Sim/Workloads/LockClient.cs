@@ -9,7 +9,7 @@ namespace Ocf.Sim;
 /// releases it or dies. A writer stores a new value before it lets others in, unless it dies. If a client dies with a
 /// persistent lock, its successor adopts or purges the orphan, and the ledger counts the lock as held in between.
 /// </summary>
-internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice, LockPlan plan) : ILockClient
+internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSource random, LockPlan plan) : ILockClient
 {
     private static readonly LockFlags[] AcquireFlags =
     [
@@ -20,8 +20,8 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
     private static readonly LockFlags[] ConvertFlags =
         [.. AcquireFlags, LockFlags.QueueConversion, LockFlags.DemoteOnDeadlock];
 
-    private bool _willDie = dice.Below(plan.IsPersistent ? 2 : 5) == 0;
-    private long _left = dice.Below(4);
+    private bool _willDie = random.Below(plan.IsPersistent ? 2 : 5) == 0;
+    private long _left = random.Below(4);
     private string _text = "";
 
     // The last call that acquired something. Earlier calls acquired its lockspace and parent lock.
@@ -60,7 +60,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
         if (_isOver) return;
         if (_isPurging) Purge();
         else if (_isOrphan) Begin();
-        else if (_left-- > 0) Convert(plan.DrawMode(dice));
+        else if (_left-- > 0) Convert(plan.DrawMode(random));
         else if (_willDie && plan.IsPersistent) LeaveOrphan();
         else if (_willDie) End(isClean: false);
         else if (LockRights.Of(_mode ?? LockMode.Null).WritesAlone) Convert(LockMode.Null);
@@ -81,7 +81,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
                 OnGranted(response);
                 break;
             case LockTold { Outcome: LockOutcome.Unavailable } when _isPurging:
-                workload.Work(this, dice);
+                workload.Work(this, random);
                 break;
             case LockTold { Outcome: LockOutcome.NotFound or LockOutcome.Busy or LockOutcome.Mismatch } when _isOrphan:
                 Ledger.Blame($"the orphan of '{plan.Path}' is gone, though no client has purged it");
@@ -93,7 +93,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
                 _conversion = null;
                 _mode = response.Mode;
                 Ledger.Kept(plan.Path, this, node.Id, response.Mode, plan.Range);
-                workload.Work(this, dice);
+                workload.Work(this, random);
                 break;
             default:
                 End(isClean: false);
@@ -109,16 +109,16 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
         {
             Ask(plan.Above(_call, _text));
         }
-        else if (_isOrphan && (!LockRights.Of(_mode ?? LockMode.Null).WritesAlone || dice.Below(3) == 0))
+        else if (_isOrphan && (!LockRights.Of(_mode ?? LockMode.Null).WritesAlone || random.Below(3) == 0))
         {
             Purge(); // A reader could adopt the orphan of another reader, whose successor would then miss it.
         }
         else
         {
             var flags = _isOrphan ? LockFlags.Adopt : Draw(AcquireFlags) | (_sentinel is null ? 0 : LockFlags.Persistent);
-            var mode = _mode ?? plan.DrawMode(dice);
-            var timeout = dice.Below(4) == 0 ? TimeSpan.Zero : DrawTimeout();
-            if (dice.Below(3) == 0) flags |= LockFlags.NotifyOfEach;
+            var mode = _mode ?? plan.DrawMode(random);
+            var timeout = random.Below(4) == 0 ? TimeSpan.Zero : DrawTimeout();
+            if (random.Below(3) == 0) flags |= LockFlags.NotifyOfEach;
             Ask(new TakeLock(plan.Name, mode, timeout, _text, Owner: "", (uint)flags, _call.Number - 1, plan.Range)
             {
                 Call = _call, Name = plan.Bytes == default ? plan.Name : "", BinaryName = plan.Bytes,
@@ -134,7 +134,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
         _conversion = null;
         _mode = response.Mode;
         _isOrphan = false;
-        workload.Work(this, dice, times: dice.Below(10) == 0 || plan.IsCalm && _mode == LockMode.Null ? 10 : 1);
+        workload.Work(this, random, times: random.Below(10) == 0 || plan.IsCalm && _mode == LockMode.Null ? 10 : 1);
     }
 
     private void Convert(LockMode mode)
@@ -157,7 +157,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
         Ledger.Converts(plan.Path, this, mode, _conversion.Value);
         var value = _conversion.Value is { } number ? LockLedger.ValueOf(number) : (Payload?)null;
         Ask(new ConvertLock(_call.Number, mode, DrawTimeout(), value, (uint)flags) { Call = Later(1) });
-        if (!isDown && dice.Below(10) == 0) Ask(new CancelLock(_call.Number) { Call = Later(2) });
+        if (!isDown && random.Below(10) == 0) Ask(new CancelLock(_call.Number) { Call = Later(2) });
     }
 
     private void LeaveOrphan()
@@ -165,7 +165,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
         _isOrphan = true;
         _willDie = false;
         Disconnect(hasDied: true);
-        workload.Work(this, dice, times: 3);
+        workload.Work(this, random, times: 3);
     }
 
     private void Purge()
@@ -185,7 +185,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
         if (isClean) Ask(new ReleaseLock(_call.Number, ReleaseScope.All) { Call = Later(1) });
         Disconnect(hasDied: !isClean);
         _sentinel?.End();
-        workload.BeginAnother(dice);
+        workload.BeginAnother(random);
     }
 
     /// <summary>Ends all calls, the parents first, as on a real connection.</summary>
@@ -196,10 +196,10 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
         node.Clients.Disconnect(_call);
     }
 
-    private LockFlags Draw(LockFlags[] flags) => dice.Below(3) == 0 ? flags[dice.Below(flags.Length)] : LockFlags.None;
+    private LockFlags Draw(LockFlags[] flags) => random.Below(3) == 0 ? flags[random.Below(flags.Length)] : LockFlags.None;
 
     private TimeSpan DrawTimeout() =>
-        dice.Below(2) == 0 ? LockPlan.Forever : TimeSpan.FromMilliseconds(dice.Between(1, 3000));
+        random.Below(2) == 0 ? LockPlan.Forever : TimeSpan.FromMilliseconds(random.Between(1, 3000));
 
     private ClientCall Later(ulong by) => _call with { Number = _call.Number + by };
 

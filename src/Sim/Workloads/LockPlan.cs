@@ -32,13 +32,13 @@ internal sealed record LockPlan(
     /// Generates a plan. Each rare kind of lock has a single name, so that its few clients contend for it.
     /// </summary>
     /// <param name="node">The node of the client, which may want to be the master of the lockspace.</param>
-    public static LockPlan Draw(string name, string node, Dice dice)
+    public static LockPlan Draw(string name, string node, RandomSource random)
     {
-        var plain = new LockPlan(name, name, Space: null, HasParent: false, Range: null, dice.Below(4) == 0);
+        var plain = new LockPlan(name, name, Space: null, HasParent: false, Range: null, random.Below(4) == 0);
         var rules = new LockspaceRules(
-            LockLimits.Value, IsFair: true, IsRestricted: false, dice.Below(4) == 0 ? [node] : []);
-        var first = (ulong)dice.Below(4);
-        return dice.Below(10) switch
+            LockLimits.Value, IsFair: true, IsRestricted: false, random.Below(4) == 0 ? [node] : []);
+        var first = (ulong)random.Below(4);
+        return random.Below(10) switch
         {
             0 => plain with { Name = "l0", Path = "space:l0", Space = rules },
             1 => plain with
@@ -46,15 +46,15 @@ internal sealed record LockPlan(
                 Name = LockName.Of(Inode.Bytes.Span), Bytes = Inode, Path = "space:parent > inode", Space = rules,
                 HasParent = true,
             },
-            2 => plain with { Name = "file", Path = "file", Range = new(first, first + (ulong)dice.Below(3)) },
+            2 => plain with { Name = "file", Path = "file", Range = new(first, first + (ulong)random.Below(3)) },
             3 or 4 => plain with { Name = "calm", Path = "calm", IsCalm = true },
             _ => plain,
         };
     }
 
-    public LockMode DrawMode(Dice dice) => IsCalm && dice.Below(4) > 0
-        ? dice.Below(3) == 0 ? LockMode.ProtectedRead : LockMode.Null
-        : (LockMode)dice.Below(6);
+    public LockMode DrawMode(RandomSource random) => IsCalm && random.Below(4) > 0
+        ? random.Below(3) == 0 ? LockMode.ProtectedRead : LockMode.Null
+        : (LockMode)random.Below(6);
 
     /// <summary>
     /// Returns the request for the lockspace or the parent lock. The number of the call gives the level, from 1.

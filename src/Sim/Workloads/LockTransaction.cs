@@ -8,7 +8,7 @@ namespace Ocf.Sim;
 /// A client of a <see cref="LockWorkload"/> that needs several locks at once, and acquires them one by one. Such
 /// transactions can deadlock, unless one of them is told to give up its locks.
 /// </summary>
-internal sealed class LockTransaction(LockWorkload workload, SimNode node, Dice dice, IReadOnlyList<string> names)
+internal sealed class LockTransaction(LockWorkload workload, SimNode node, RandomSource random, IReadOnlyList<string> names)
     : ILockClient
 {
     private ClientCall _call;
@@ -43,7 +43,7 @@ internal sealed class LockTransaction(LockWorkload workload, SimNode node, Dice 
         Ledger.Granted(names[_taken++], this, node.Id, response);
         workload.World.Truth.Changed |= Aspect.Operators;
         if (_taken < names.Count) AcquireNext();
-        else workload.Work(this, dice);
+        else workload.Work(this, random);
     }
 
     public void OnWake() => Ended();
@@ -59,13 +59,13 @@ internal sealed class LockTransaction(LockWorkload workload, SimNode node, Dice 
         for (var i = 0; node.IsRunning && i <= _taken && i < names.Count; i++)
             node.Schedule(delay: 0, NodeInput.Command, number: 0, new CallEnded(CallOf(i)));
         node.Clients.Disconnect(_call);
-        workload.BeginAnother(dice);
+        workload.BeginAnother(random);
     }
 
     private void AcquireNext()
     {
         var owner = $"{node.Id}/{_call.Session}";
-        var mode = dice.Below(3) == 0 ? LockMode.ProtectedRead : LockMode.Exclusive;
+        var mode = random.Below(3) == 0 ? LockMode.ProtectedRead : LockMode.Exclusive;
         var take = new TakeLock(names[_taken], mode, LockPlan.Forever, Text: "", owner)
         {
             Call = CallOf(_taken), Priority = _priority,

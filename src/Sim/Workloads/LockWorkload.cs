@@ -27,12 +27,12 @@ internal sealed class LockWorkload(World world, Workload workload) : SimWorkload
     /// </summary>
     protected override void OnClientDone() => World.Truth.Changed |= Aspect.Operators;
 
-    protected override void BeginOn(SimNode node, Dice dice)
+    protected override void BeginOn(SimNode node, RandomSource random)
     {
-        var first = dice.Below(Keys);
-        ILockClient client = Keys > 1 && dice.Below(4) == 0
-            ? new LockTransaction(this, node, dice, [$"l{first}", $"l{(first + 1 + dice.Below(Keys - 1)) % Keys}"])
-            : new LockClient(this, node, dice, LockPlan.Draw($"l{first}", World.Configuration.NameOf(node.Id), dice));
+        var first = random.Below(Keys);
+        ILockClient client = Keys > 1 && random.Below(4) == 0
+            ? new LockTransaction(this, node, random, [$"l{first}", $"l{(first + 1 + random.Below(Keys - 1)) % Keys}"])
+            : new LockClient(this, node, random, LockPlan.Draw($"l{first}", World.Configuration.NameOf(node.Id), random));
         client.Begin();
     }
 }

@@ -19,7 +19,7 @@ internal sealed class SimClientStage(World world) : IClientStage, IWorldPart
 
     public void Happen(in Occurrence occurrence) => (occurrence.Content as IWorker)?.OnWake();
 
-    public NodeId? DrawRunning(Dice dice) => world.Nodes.DrawRunning(dice)?.Id;
+    public NodeId? DrawRunning(RandomSource random) => world.Nodes.DrawRunning(random)?.Id;
 
     public IClientLink Connect(NodeId node, IClient client) =>
         new Link(world.Nodes[node.Index], world.Nodes[node.Index].Clients.Connect(client));

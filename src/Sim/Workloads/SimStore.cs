@@ -15,24 +15,24 @@ internal sealed class SimStore(World world, string name)
 
     public IEnumerable<string> Prepared => _prepared;
 
-    public BranchReport CarryOut(BranchOrder order, Dice dice)
+    public BranchReport CarryOut(BranchOrder order, RandomSource random)
     {
         var state = order.Action switch
         {
-            BranchAction.Prepare => Prepare(order.Branch, dice),
+            BranchAction.Prepare => Prepare(order.Branch, random),
             BranchAction.CommitAtOnce => CommitAtOnce(order.Branch),
             _ => End(order.Branch, order.Action == BranchAction.Commit),
         };
         world.Truth.Changed |= Aspect.Operators;
-        return new BranchReport(name, order.Branch, dice.Below(50) == 0 ? BranchState.Unreachable : state);
+        return new BranchReport(name, order.Branch, random.Below(50) == 0 ? BranchState.Unreachable : state);
     }
 
     /// <summary>Rolls back a branch that was not prepared when its connection ended.</summary>
     public void Lose(string branch) => world.Transactions.RolledBack(name, branch, world.Simulation.Now);
 
-    private BranchState Prepare(string branch, Dice dice)
+    private BranchState Prepare(string branch, RandomSource random)
     {
-        switch (dice.Below(15))
+        switch (random.Below(15))
         {
             case 0:
                 world.Transactions.RolledBack(name, branch, world.Simulation.Now);

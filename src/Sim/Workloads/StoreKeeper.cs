@@ -8,12 +8,12 @@ namespace Ocf.Sim;
 /// A recovery client. It resolves the branches that other clients left prepared in a store, until none is left or it
 /// dies.
 /// </summary>
-internal sealed class StoreKeeper(TransactionWorkload workload, SimNode node, Dice dice, SimStore store)
+internal sealed class StoreKeeper(TransactionWorkload workload, SimNode node, RandomSource random, SimStore store)
     : IWorkingClient
 {
     private readonly Queue<BranchOrder> _orders = [];
     private readonly List<BranchReport> _reports = [];
-    private long _steps = dice.Below(30);
+    private long _steps = random.Below(30);
     private ClientCall _call;
     private bool _isOver;
 
@@ -30,7 +30,7 @@ internal sealed class StoreKeeper(TransactionWorkload workload, SimNode node, Di
         if (_isOver || answer is not TransactionTold response) return;
         foreach (var order in response.Orders) _orders.Enqueue(order);
         if (_orders.Count == 0) Ended();
-        else workload.Work(this, dice);
+        else workload.Work(this, random);
     }
 
     public void OnWake()
@@ -44,8 +44,8 @@ internal sealed class StoreKeeper(TransactionWorkload workload, SimNode node, Di
             return;
         }
 
-        _reports.Add(store.CarryOut(_orders.Dequeue(), dice));
-        if (_orders.Count > 0) workload.Work(this, dice);
+        _reports.Add(store.CarryOut(_orders.Dequeue(), random));
+        if (_orders.Count > 0) workload.Work(this, random);
         else Ask();
     }
 
@@ -54,7 +54,7 @@ internal sealed class StoreKeeper(TransactionWorkload workload, SimNode node, Di
         if (_isOver) return;
         _isOver = true;
         node.Clients.Disconnect(_call);
-        if (HasSuccessor) workload.BeginAnother(dice);
+        if (HasSuccessor) workload.BeginAnother(random);
     }
 
     private void Ask()

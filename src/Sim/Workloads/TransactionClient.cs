@@ -10,14 +10,14 @@ namespace Ocf.Sim;
 /// commands it has and asks for no more. Some transactions are only prepared, for a <see cref="SimSuperior"/>.
 /// </summary>
 internal sealed class TransactionClient(
-    TransactionWorkload workload, SimNode node, Dice dice, IReadOnlyList<SimStore> stores, string group)
+    TransactionWorkload workload, SimNode node, RandomSource random, IReadOnlyList<SimStore> stores, string group)
     : IWorkingClient
 {
     private readonly Queue<BranchOrder> _orders = [];
     private readonly List<BranchReport> _reports = [];
     private readonly List<SimStore> _working = [];
-    private readonly bool _isSubordinate = dice.Below(5) == 0;
-    private long _steps = dice.Below(30);
+    private readonly bool _isSubordinate = random.Below(5) == 0;
+    private long _steps = random.Below(30);
     private ClientCall _call;
     private ulong _lastCall;
     private string _id = "";
@@ -28,7 +28,7 @@ internal sealed class TransactionClient(
     {
         _call = node.Clients.Connect(this);
         _lastCall = _call.Number;
-        var timeout = TimeSpan.FromMilliseconds(dice.Between(1, 20_000));
+        var timeout = TimeSpan.FromMilliseconds(random.Between(1, 20_000));
         node.Schedule(
             delay: 0,
             NodeInput.Command,
@@ -45,11 +45,11 @@ internal sealed class TransactionClient(
             _working.AddRange(stores);
             _reports.AddRange(stores.Select(store =>
                 new BranchReport(store.Name, BranchIn(store), BranchState.Worked)));
-            workload.Work(this, dice);
+            workload.Work(this, random);
             return;
         }
 
-        if (response.Outcome == TransactionOutcome.Prepared) workload.Superior.Decide(_id, isCommit: dice.Below(2) == 0);
+        if (response.Outcome == TransactionOutcome.Prepared) workload.Superior.Decide(_id, isCommit: random.Below(2) == 0);
         var mayCommit = response.Outcome == TransactionOutcome.Prepared
             || response.Orders.Any(order => order.Action is BranchAction.Commit or BranchAction.CommitAtOnce);
         if (mayCommit && group == TransactionWorkload.EmptyGroup)
@@ -58,7 +58,7 @@ internal sealed class TransactionClient(
         workload.World.Truth.Changed |= Aspect.Operators;
         foreach (var order in response.Orders) _orders.Enqueue(order);
         if (_orders.Count == 0) End();
-        else workload.Work(this, dice, times: dice.Below(10) == 0 ? 10 : 1);
+        else workload.Work(this, random, times: random.Below(10) == 0 ? 10 : 1);
     }
 
     public void Ended()
@@ -80,10 +80,10 @@ internal sealed class TransactionClient(
         {
             var store = stores.Single(each => each.Name == order.Participant);
             if (order.Action != BranchAction.Rollback) _working.Remove(store);
-            _reports.Add(store.CarryOut(order, dice));
+            _reports.Add(store.CarryOut(order, random));
         }
 
-        if (_orders.Count > 0) workload.Work(this, dice);
+        if (_orders.Count > 0) workload.Work(this, random);
         else if (_isAlone) End();
         else Report();
     }
@@ -115,6 +115,6 @@ internal sealed class TransactionClient(
         }
 
         foreach (var store in _working) store.Lose(BranchIn(store));
-        workload.End(dice);
+        workload.End(random);
     }
 }

@@ -21,7 +21,7 @@ internal sealed class TransactionWorkload : SimWorkload, IWorker
     private int _open;
     private int _settlingRounds;
     private bool _hasBegunAny;
-    private Dice? _spare;
+    private RandomSource? _spare;
 
     /// <param name="suffix">
     /// Makes the names of this workload's stores and superior unique. Recovery works by name, so another workload with
@@ -43,10 +43,10 @@ internal sealed class TransactionWorkload : SimWorkload, IWorker
     public bool IsSettling => !base.HasMore;
 
     /// <summary>Notes that a transaction has ended, and lets its client begin another.</summary>
-    public void End(Dice dice)
+    public void End(RandomSource random)
     {
         _open--;
-        BeginAnother(dice);
+        BeginAnother(random);
     }
 
     /// <summary>
@@ -54,7 +54,7 @@ internal sealed class TransactionWorkload : SimWorkload, IWorker
     /// </summary>
     public void OnWake()
     {
-        _spare ??= new Dice(World.Choices, "workload", $"{Id}/spare");
+        _spare ??= new RandomSource(World.Choices, "workload", $"{Id}/spare");
         if (!_hasBegunAny && World.Transactions.InDoubt is not null) BeginAnother(_spare.Value);
         _hasBegunAny = false;
         if (IsSettling && ++_settlingRounds > RandomRounds) RecoverAll(_spare.Value);
@@ -65,33 +65,33 @@ internal sealed class TransactionWorkload : SimWorkload, IWorker
     /// Recovers the superior and all stores, because a random choice of nodes and stores may miss a branch for longer
     /// than S8 allows.
     /// </summary>
-    private void RecoverAll(Dice dice)
+    private void RecoverAll(RandomSource random)
     {
-        if (Stage.DrawRunning(dice) is not { } id) return;
+        if (Stage.DrawRunning(random) is not { } id) return;
         var node = World.Nodes[id.Index];
         Superior.Recover(node, static () => { });
         foreach (var store in _stores.Where(each => each.Prepared.Any()))
-            new StoreKeeper(this, node, dice, store) { HasSuccessor = false }.Begin();
+            new StoreKeeper(this, node, random, store) { HasSuccessor = false }.Begin();
     }
 
-    protected override void BeginOn(SimNode node, Dice dice)
+    protected override void BeginOn(SimNode node, RandomSource random)
     {
         if (_spare is null) OnWake();
         _hasBegunAny = true;
-        if (!base.HasMore || dice.Below(3) == 0)
+        if (!base.HasMore || random.Below(3) == 0)
         {
-            if (dice.Below(3) == 0) Superior.Recover(node, () => BeginAnother(dice));
-            else new StoreKeeper(this, node, dice, _stores[dice.Below(_stores.Length)]).Begin();
+            if (random.Below(3) == 0) Superior.Recover(node, () => BeginAnother(random));
+            else new StoreKeeper(this, node, random, _stores[random.Below(_stores.Length)]).Begin();
             return;
         }
 
         _open++;
-        var first = dice.Below(_stores.Length);
-        var count = 1 + dice.Below(_stores.Length);
+        var first = random.Below(_stores.Length);
+        var count = 1 + random.Below(_stores.Length);
         SimStore[] used =
             [.. Enumerable.Range(0, (int)count).Select(number => _stores[(first + number) % _stores.Length])];
         // g0 and g1 are groups of the voter workload: g0 has no quorum rule, and g1 has one.
-        var group = _namesGroups ? dice.OneOf("g0", "g1", "g1", EmptyGroup) : "";
-        new TransactionClient(this, node, dice, used, group).Begin();
+        var group = _namesGroups ? random.OneOf("g0", "g1", "g1", EmptyGroup) : "";
+        new TransactionClient(this, node, random, used, group).Begin();
     }
 }

@@ -16,7 +16,7 @@ internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkl
     /// <summary>By revision: the hash of the state of the first client that was complete up to that revision.</summary>
     private readonly Dictionary<ulong, ulong> _known = [];
 
-    protected override void BeginOn(SimNode node, Dice dice) => new Client(this, node, dice).Begin();
+    protected override void BeginOn(SimNode node, RandomSource random) => new Client(this, node, random).Begin();
 
     private void Compare(SimNode node, ulong revision, ulong hash)
     {
@@ -41,24 +41,24 @@ internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkl
         Never,
     }
 
-    private sealed class Client(WatcherWorkload workload, SimNode node, Dice dice) : IWorker
+    private sealed class Client(WatcherWorkload workload, SimNode node, RandomSource random) : IWorker
     {
         private const int TurnsOfRest = 300;
 
         private readonly SimConnection _connection =
             node.Clients.Open(workload.World, node, ClientAccess.Read);
 
-        private readonly Habit _habit = dice.OneOf(Habit.Prompt, Habit.Slow, Habit.Rare, Habit.Never);
+        private readonly Habit _habit = random.OneOf(Habit.Prompt, Habit.Slow, Habit.Rare, Habit.Never);
         private readonly SortedDictionary<string, EntryTold> _entries = new(StringComparer.Ordinal);
         private readonly List<StateTold> _parts = [];
-        private long _turns = dice.Between(100, 1000);
+        private long _turns = random.Between(100, 1000);
         private ulong _call;
         private ulong _revision;
 
         public void Begin()
         {
             Watch();
-            workload.Work(this, dice);
+            workload.Work(this, random);
         }
 
         public void OnWake()
@@ -73,12 +73,12 @@ internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkl
             while (reads-- > 0 && _connection.Read() is { } response) Receive(response);
             if (_turns-- > 0 && !_connection.HasEnded)
             {
-                workload.Work(this, dice);
+                workload.Work(this, random);
                 return;
             }
 
             _connection.End();
-            workload.BeginAnother(dice);
+            workload.BeginAnother(random);
         }
 
         /// <summary>Starts a watch from the last revision that the client knows.</summary>

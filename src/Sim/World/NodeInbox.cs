@@ -19,7 +19,7 @@ internal sealed class NodeInbox(World world, SimNode node)
 
     // The processing time of the current input ran out while the daemon was frozen.
     private bool _isWorked;
-    private Dice? _dice;
+    private RandomSource? _random;
     private SpanDistribution? _takes;
 
     /// <summary>How long each input takes; null where that is no time at all.</summary>
@@ -75,8 +75,8 @@ internal sealed class NodeInbox(World world, SimNode node)
     {
         _working = occurrence;
         IsOpen = false;
-        _dice ??= new Dice(world.Choices, "processor", world.Configuration.NameOf(node.Id));
-        node.Schedule(_takes is null ? 0 : _dice.Value.Draw(_takes), NodeInput.Worked, number: 0);
+        _random ??= new RandomSource(world.Choices, "processor", world.Configuration.NameOf(node.Id));
+        node.Schedule(_takes is null ? 0 : _random.Value.Draw(_takes), NodeInput.Worked, number: 0);
     }
 
     private void Finish()

@@ -9,7 +9,7 @@ namespace Ocf.Sim;
 /// MODEL: a read returns the content from when it began. A write takes effect when it ends, even if its node has timed
 /// out or lost its power and never learns of that.
 /// </summary>
-internal sealed class PoisonPillDisk(World world, int device, Dice dice) : IWorldPart
+internal sealed class PoisonPillDisk(World world, int device, RandomSource random) : IWorldPart
 {
     /// <summary>
     /// The maximum number of pending requests per daemon, as on a real node. Further requests are refused.
@@ -46,7 +46,7 @@ internal sealed class PoisonPillDisk(World world, int device, Dice dice) : IWorl
         }
 
         var slot = SlotFor(session, how);
-        var takes = dice.Draw(how is DeviceFaultKind.Slow or DeviceFaultKind.Late ? fault?.Takes ?? DefaultLatency : DefaultLatency);
+        var takes = random.Draw(how is DeviceFaultKind.Slow or DeviceFaultKind.Late ? fault?.Takes ?? DefaultLatency : DefaultLatency);
         _underWay.Add((session, world.Simulation.Now + takes, how == DeviceFaultKind.Hang ? fault : null));
         var reply = new PowerReply(call.Id, PowerOutcome.On, Reason: "");
         if (call.Action == PowerAction.ReadSentence)

@@ -21,7 +21,7 @@ internal sealed class PowerDevice : IWorldPart
 
     private readonly World _world;
     private readonly int _index;
-    private readonly Dice _dice;
+    private readonly RandomSource _random;
     private readonly List<PowerSession> _queue = [];
     private readonly List<DeviceFault> _faults = [];
     private readonly PoisonPillDisk _pills;
@@ -35,8 +35,8 @@ internal sealed class PowerDevice : IWorldPart
     {
         _world = world;
         _index = index;
-        _dice = new Dice(world.Choices, "power", world.Configuration.Fencing[index].Id);
-        _pills = new PoisonPillDisk(world, index, _dice);
+        _random = new RandomSource(world.Choices, "power", world.Configuration.Fencing[index].Id);
+        _pills = new PoisonPillDisk(world, index, _random);
         if (world.Configuration.Fencing[index] is { Agent: SimulatedCluster.UnfencingAgent } device)
             _cutByIt = _unreserved = device.Targets;
     }
@@ -156,7 +156,7 @@ internal sealed class PowerDevice : IWorldPart
     /// fence each other, unless a delay separates their requests.
     /// </summary>
     private bool GoesOnAlone(PowerSession session) => session.Fault == DeviceFaultKind.Late
-        || (session.SentAt <= _world.Simulation.Now && session.Fault != DeviceFaultKind.Hang && !_dice.CoinFlip());
+        || (session.SentAt <= _world.Simulation.Now && session.Fault != DeviceFaultKind.Hang && !_random.CoinFlip());
 
     /// <summary>
     /// Answers a health check. Nothing depends on the answer, so it neither waits for other sessions nor consumes a
@@ -199,9 +199,9 @@ internal sealed class PowerDevice : IWorldPart
         if (session.Fault == DeviceFaultKind.Hang) return;
         var duration = session.Fault switch
         {
-            DeviceFaultKind.Slow or DeviceFaultKind.Late => _dice.Draw(takes),
-            DeviceFaultKind.Error => _dice.Draw(AnswerTravels),
-            _ => _dice.Draw(
+            DeviceFaultKind.Slow or DeviceFaultKind.Late => _random.Draw(takes),
+            DeviceFaultKind.Error => _random.Draw(AnswerTravels),
+            _ => _random.Draw(
                 (session.Call.Action == PowerAction.Off ? Model?.OffTakes : Model?.StatusTakes) ?? AnswerTravels),
         };
         var sleeps = session.Delay
@@ -215,7 +215,7 @@ internal sealed class PowerDevice : IWorldPart
     {
         takes = AnswerTravels;
         if (FaultFor(requester) is not { } fault)
-            return Model is { Fails: { PerMillion: > 0 } fails } && _dice.Happens(fails)
+            return Model is { Fails: { PerMillion: > 0 } fails } && _random.Happens(fails)
                 ? DeviceFaultKind.Error
                 : null;
         takes = fault.Takes;
@@ -336,7 +336,7 @@ internal sealed class PowerDevice : IWorldPart
         if (!session.Call.Device.IsHeuristic) Report(session, reply.Outcome);
         var answer = new Occurrence(
             session.Requester, NodeInput.Reply, session.Incarnation, session.Component, reply, (ulong)reply.Outcome);
-        _world.Simulation.Schedule(_dice.Draw(AnswerTravels), answer);
+        _world.Simulation.Schedule(_random.Draw(AnswerTravels), answer);
     }
 
     private void Report(PowerSession session, PowerOutcome outcome)

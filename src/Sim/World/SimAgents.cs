@@ -42,7 +42,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
 
     private readonly World _world;
     private readonly SimNode _node;
-    private readonly Dice _dice;
+    private readonly RandomSource _random;
     private readonly List<AgentRun> _running = [];
     private readonly Dictionary<AttributeName, string?> _sent = [];
     private readonly List<AgentRun> _leftovers = [];
@@ -53,7 +53,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     {
         _world = world;
         _node = node;
-        _dice = new Dice(world.Choices, "agents", world.Configuration.NameOf(node.Id));
+        _random = new RandomSource(world.Choices, "agents", world.Configuration.NameOf(node.Id));
     }
 
     public NodeId? Owner => _node.Id;
@@ -123,7 +123,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         run.Journey?.Begin();
         // The keeper simulates the duration of a promotion, so the agent adds only that of a monitor.
         var defaultValue = ModelOf(call.Resource).Of(run.Keeper is null ? call.Action : AgentAction.Monitor);
-        var duration = _dice.Draw(run.Fault is { How: ResourceFaultKind.Slow } slow ? slow.Takes : defaultValue);
+        var duration = _random.Draw(run.Fault is { How: ResourceFaultKind.Slow } slow ? slow.Takes : defaultValue);
         var neverEnds = run.Fault?.How == ResourceFaultKind.NeverEnds;
         var hangs = neverEnds || run.Fault?.How == ResourceFaultKind.Hang || duration > call.Timeout.Ticks;
         _world.Simulation.Schedule(
@@ -166,7 +166,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     public void KillOne()
     {
         if (_running.Count == 0 || _node.IsSuspended) return;
-        var run = _running[(int)_dice.Below(_running.Count)];
+        var run = _running[(int)_random.Below(_running.Count)];
         _running.Remove(run);
         DrawEffect(run);
         Reply(run, AgentOutcome.Broken, exitCode: 0, "ended by signal 9");
@@ -312,7 +312,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
 
     private bool DrawEffect(AgentRun run)
     {
-        var hasHappened = run.HasEffect && _dice.CoinFlip();
+        var hasHappened = run.HasEffect && _random.CoinFlip();
         if (hasHappened) ApplyEffect(run);
         return hasHappened;
     }
@@ -465,7 +465,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     {
         if (Faults.ConsumeFault(call) is { } fault) return fault;
         var fails = ModelOf(call.Resource).Fails;
-        if (fails == Probability.Never || !_dice.Happens(fails)) return null;
+        if (fails == Probability.Never || !_random.Happens(fails)) return null;
         return new AgentFault(call.Resource, call.Action, ResourceFaultKind.Fail, count: 1) { ExitCode = GeneralError };
     }
 

@@ -75,7 +75,7 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
     public void Crash(bool losesStore = false)
     {
         _host = null;
-        while (_unsynced.Count > 0 && Witnesses.Dice.CoinFlip()) SyncOne();
+        while (_unsynced.Count > 0 && Witnesses.RandomSource.CoinFlip()) SyncOne();
         _unsynced.Clear();
         if (losesStore) _stored = new StoredRecords();
         var lost = _unanswered.ToArray();

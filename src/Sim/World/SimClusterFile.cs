@@ -21,7 +21,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
     private static readonly TimeSpan TrialTakes = TimeSpan.FromMilliseconds(1);
 
     private readonly Queue<Occurrence> _held = new();
-    private Dice? _dice;
+    private RandomSource? _random;
 
     public NodeId? Owner => node.Id;
 
@@ -35,10 +35,10 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
             return;
         }
 
-        var dice = _dice ??= new Dice(world.Choices, "changes", world.Configuration.NameOf(node.Id));
+        var random = _random ??= new RandomSource(world.Choices, "changes", world.Configuration.NameOf(node.Id));
         var takes = call is KeepEvidence ? EvidenceTakes.Ticks
             : call is TryFile ? TrialTakes.Ticks
-            : dice.Draw(call is InstallRevision { IsLive: true } && dice.Below(8) == 0 ? Slow : Quick);
+            : random.Draw(call is InstallRevision { IsLive: true } && random.Below(8) == 0 ? Slow : Quick);
         if (call is InstallRevision or KeepEvidence or PrepareRevision or TryFile or KeyCall)
         {
             world.Simulation.Schedule(takes, new(this, Code: 0, node.IncarnationCount, component, call));

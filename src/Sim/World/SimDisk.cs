@@ -27,8 +27,8 @@ internal sealed class SimDisk : IDisk, IWorldPart
 
     private readonly World _world;
     private readonly SimNode _node;
-    private readonly Dice _dice;
-    private readonly Dice _faultDice;
+    private readonly RandomSource _random;
+    private readonly RandomSource _faultRandom;
     private readonly Queue<Pending> _pending = new();
     private readonly Queue<Pending> _cache = new();
     private readonly WireWriter _writer = new();
@@ -51,12 +51,12 @@ internal sealed class SimDisk : IDisk, IWorldPart
     {
         _world = world;
         _node = node;
-        _dice = new Dice(world.Choices, "disk", world.Configuration.NameOf(node.Id));
-        _faultDice = new Dice(world.Choices, "disk-fault", world.Configuration.NameOf(node.Id));
+        _random = new RandomSource(world.Choices, "disk", world.Configuration.NameOf(node.Id));
+        _faultRandom = new RandomSource(world.Choices, "disk-fault", world.Configuration.NameOf(node.Id));
         _drain = LyingDrain;
         _how = world.Options.DisksLie ? DiskFaultKind.LoseSync : DiskFaultKind.None;
         Latency = world.Options.DiskLatency;
-        Space = new SimSpace(world, node, _faultDice);
+        Space = new SimSpace(world, node, _faultRandom);
     }
 
     public NodeId? Owner => _node.Id;
@@ -214,7 +214,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
         _attempt++;
         _busy = false;
         var tears = _how == DiskFaultKind.Torn || PlannedState % 2 == 1;
-        for (var kept = PlannedState / 2 ?? _dice.Below(_pending.Count + 1); kept > 0; kept--)
+        for (var kept = PlannedState / 2 ?? _random.Below(_pending.Count + 1); kept > 0; kept--)
             Keep(_pending.Dequeue());
         if (tears && _pending.TryDequeue(out var torn)) _image.AppendTorn(torn.Change);
         _pending.Clear();
@@ -225,7 +225,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
     /// <summary>Handles a loss of power: only a random prefix of the unsynced cache survives.</summary>
     public void LosePower()
     {
-        if (_cache.Count > 0) EmptyCache(_faultDice.Below(_cache.Count + 1));
+        if (_cache.Count > 0) EmptyCache(_faultRandom.Below(_cache.Count + 1));
     }
 
     /// <summary>Reads the records that the next incarnation finds.</summary>
@@ -253,7 +253,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
         {
             _cache.Enqueue(done);
             if (_drain != SpanDistribution.Zero)
-                _world.Simulation.Schedule(_faultDice.Draw(_drain), new Occurrence(this, Drained, _cacheGeneration));
+                _world.Simulation.Schedule(_faultRandom.Draw(_drain), new Occurrence(this, Drained, _cacheGeneration));
         }
         else if (_misdirects)
         {
@@ -267,7 +267,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
     }
 
     // Returns -1 for the journal's header if there is no record to hit.
-    private int DrawPlace(int count) => count <= 0 ? -1 : (int)_faultDice.Below(count);
+    private int DrawPlace(int count) => count <= 0 ? -1 : (int)_faultRandom.Below(count);
 
     private void EmptyCache(long kept)
     {
@@ -288,7 +288,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
         var isCovered = _batch.Attempt == _attempt && _batch.Left > 0;
         var left = isCovered ? _batch.Left : _how == DiskFaultKind.Slow ? _pending.Count : 1;
         _batch = (_attempt, left - 1);
-        _world.Simulation.Schedule(isCovered ? 0 : _dice.Draw(Latency), new Occurrence(this, Synced, _attempt));
+        _world.Simulation.Schedule(isCovered ? 0 : _random.Draw(Latency), new Occurrence(this, Synced, _attempt));
     }
 
     private readonly record struct Pending(long Sequence, StoreChange Change);

@@ -19,7 +19,7 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
     private readonly HashSet<string> _failed = [];
     private readonly HashSet<string> _reportedByPeers = [];
     private (int Disk, string[] Agents) _remembered = (0, []);
-    private Dice? _dice;
+    private RandomSource? _random;
     private long _delay;
     private long _retries;
 
@@ -114,8 +114,8 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
             return SimulatedCluster.Describe(device);
         if (_failed.Add(device.Agent) && _failed.Count == 1)
             world.Simulation.Schedule(NextRetry(), new Occurrence(this, Code: 0, node.IncarnationCount));
-        _dice ??= new Dice(world.Choices, "meta-data", world.Configuration.NameOf(node.Id));
-        _delay = Math.Max(_delay, Math.Min(MaxTime, _dice.Value.Draw(fault.Takes)));
+        _random ??= new RandomSource(world.Choices, "meta-data", world.Configuration.NameOf(node.Id));
+        _delay = Math.Max(_delay, Math.Min(MaxTime, _random.Value.Draw(fault.Takes)));
         return null;
     }
 }

@@ -9,7 +9,7 @@ namespace Ocf.Sim;
 /// Simulates the keeper process that manages one copy of a database while its instance runs. Like the real keeper, it
 /// leaves all decisions to <see cref="CopyRules"/>. A step takes effect some time after it was decided.
 /// </summary>
-internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int resource, Dice dice) : IWorldPart
+internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int resource, RandomSource random) : IWorldPart
 {
     private const int PollMs = 250, UrgentPollMs = 20, RetryMs = 1000, CalmMs = 15_000, StartMs = 5000;
 
@@ -72,7 +72,7 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
         if (Settings is null) return;
         all.Refresh();
         _attempt = 0;
-        if (_step is CopyStep.Promote or CopyStep.Resume && dice.CoinFlip()) Promote(_step);
+        if (_step is CopyStep.Promote or CopyStep.Resume && random.CoinFlip()) Promote(_step);
         StopServer(isClean);
         Server.Worker.Forget();
         if (isClean && _link?.State?.ReportOf(id) is { } last) _link.TryPublish(last.AfterStop());
@@ -162,11 +162,11 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
         {
             CopyStep.Wait wait when wait.IsUrgent || Server.IsAboutToChange => UrgentPollMs,
             CopyStep.Wait or CopyStep.Commit => PollMs,
-            CopyStep.Create => dice.Between(300, 1000),
+            CopyStep.Create => random.Between(300, 1000),
             CopyStep.Promote or CopyStep.Resume =>
-                dice.Draw(world.Options.Agents.Of(Definition.Agent).Of(AgentAction.Promote))
+                random.Draw(world.Options.Agents.Of(Definition.Agent).Of(AgentAction.Promote))
                 / TimeSpan.TicksPerMillisecond,
-            _ => dice.Between(1, 20),
+            _ => random.Between(1, 20),
         });
     }
 

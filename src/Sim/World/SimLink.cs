@@ -7,7 +7,7 @@ namespace Ocf.Sim;
 /// <summary>One direction of the link between two nodes, with its own random stream.</summary>
 internal sealed class SimLink(World world, string name, LinkState state)
 {
-    private Dice? _routineDice;
+    private RandomSource? _routineRandom;
 
     public LinkState State => state;
 
@@ -15,7 +15,7 @@ internal sealed class SimLink(World world, string name, LinkState state)
 
     public bool IsCut => state.IsCut;
 
-    public Dice Dice { get; } = new(world.Choices, "link", name);
+    public RandomSource RandomSource { get; } = new(world.Choices, "link", name);
 
     /// <summary>The model of faults that depend on a packet's size or bits; null while the link has none.</summary>
     public SimWire? Wire => SimWire.Matters(state.Quality) ? field ??= new SimWire(world, name) : null;
@@ -24,8 +24,8 @@ internal sealed class SimLink(World world, string name, LinkState state)
     /// Returns the random stream for a message. Routine probes and keep-alives have their own, so that they do not
     /// shift the choices for other messages.
     /// </summary>
-    public Dice DiceFor(Message message) =>
+    public RandomSource RandomSourceFor(Message message) =>
         message is SizeProbe { IsRoutine: true } or KeepAlive
-            ? _routineDice ??= new Dice(world.Choices, "probes", name)
-            : Dice;
+            ? _routineRandom ??= new RandomSource(world.Choices, "probes", name)
+            : RandomSource;
 }

@@ -72,11 +72,11 @@ internal sealed class SimNetwork
     public void AnswerClosed(NodeId machine, NodeId sender)
     {
         var link = _links[machine.Index * _world.Configuration.Nodes.Count + sender.Index];
-        if ((link.IsCut && link.State.Rejecting != NodeSet.Of(machine)) || link.Dice.Happens(link.Quality.Loss)) return;
+        if ((link.IsCut && link.State.Rejecting != NodeSet.Of(machine)) || link.RandomSource.Happens(link.Quality.Loss)) return;
         foreach (var loss in link.State.Losses)
-            if (link.Dice.Happens(loss))
+            if (link.RandomSource.Happens(loss))
                 return;
-        var delay = link.Dice.Draw(link.Quality.Latency);
+        var delay = link.RandomSource.Draw(link.Quality.Latency);
         _world.Nodes[sender.Index].Schedule(delay, NodeInput.Command, number: 0, new PortClosed(machine));
     }
 
@@ -226,13 +226,13 @@ internal sealed class SimNetwork
     {
         Sent++;
         var link = _links[from.Index * _width + to.Index];
-        var dice = link.DiceFor(sent.Original);
+        var random = link.RandomSourceFor(sent.Original);
         var quality = link.Quality;
         long waits = 0;
         if (link.IsCut || (link.Wire is { } wire && !Carries(from, wire, quality, sent.Original, out waits))
             || (sent.Original is NetworkBeat beat
-                ? dice.Happens(link.State.CommonLoss) || dice.Happens(link.State.Losses[beat.Network])
-                : dice.Happens(quality.Loss)))
+                ? random.Happens(link.State.CommonLoss) || random.Happens(link.State.Losses[beat.Network])
+                : random.Happens(quality.Loss)))
         {
             Lost++;
             _world.Simulation.Recorder?.Lost(from, to, sent.Copy, link.IsCut);
@@ -241,8 +241,8 @@ internal sealed class SimNetwork
             return;
         }
 
-        Deliver(dice, quality, from, to, sent, waits);
-        if (dice.Happens(quality.Duplicate)) Deliver(dice, quality, from, to, sent, waits);
+        Deliver(random, quality, from, to, sent, waits);
+        if (random.Happens(quality.Duplicate)) Deliver(random, quality, from, to, sent, waits);
     }
 
     private bool Carries(NodeId from, SimWire wire, LinkQuality quality, Message original, out long waits)
@@ -254,10 +254,10 @@ internal sealed class SimNetwork
     }
 
     private void Deliver(
-        in Dice dice, LinkQuality quality, NodeId from, NodeId to, in Travelling sent, long waits)
+        in RandomSource random, LinkQuality quality, NodeId from, NodeId to, in Travelling sent, long waits)
     {
-        var delay = dice.Draw(quality.Latency);
-        if (dice.Happens(quality.Reorder)) delay += dice.Below(1 + delay * ReorderFactor);
+        var delay = random.Draw(quality.Latency);
+        if (random.Happens(quality.Reorder)) delay += random.Below(1 + delay * ReorderFactor);
         var node = _world.Nodes[to.Index];
         if (!node.Keys.Understands(_world.Nodes[from.Index], sent.Original)) return;
         var packet = new Occurrence(node, NodeInput.Message, Incarnation: 0, from.Index, sent.Copy, sent.Digest);

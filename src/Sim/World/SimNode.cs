@@ -18,7 +18,7 @@ internal sealed class SimNode : IWorldPart, IClock
     private readonly NodeInbox _inbox;
     private readonly MachineSleep _sleep;
     private readonly NodeTimers _timers;
-    private readonly Dice _dice;
+    private readonly RandomSource _random;
     private readonly SimBootNotes _notes = new();
     private int _departures;
     private ulong _refusedUpTo;
@@ -31,7 +31,7 @@ internal sealed class SimNode : IWorldPart, IClock
         _world = world;
         Id = id;
         Program = new SimProgram(world, id);
-        _dice = new Dice(world.Choices, "node", world.Configuration.NameOf(id));
+        _random = new RandomSource(world.Choices, "node", world.Configuration.NameOf(id));
         var clock = id.Index < world.Options.Clocks.Count ? world.Options.Clocks[id.Index] : ClockModel.Right;
         // A monotonic clock is never negative, and its origin means nothing.
         Clock = new NodeClock(Math.Abs(clock.Offset.Ticks), clock.DriftPpm);
@@ -183,7 +183,7 @@ internal sealed class SimNode : IWorldPart, IClock
         PowerGeneration++;
         _world.Power.GotPower(Id);
         _world.Truth.PowerChanged(Id, on: true, "gets power and boots");
-        _world.Simulation.Schedule(_dice.Draw(bootTime), new Occurrence(this, NodeInput.Boot, PowerGeneration));
+        _world.Simulation.Schedule(_random.Draw(bootTime), new Occurrence(this, NodeInput.Boot, PowerGeneration));
     }
 
     public void PowerOff(string why)

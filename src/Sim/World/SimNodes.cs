@@ -25,10 +25,10 @@ internal sealed class SimNodes : IEnumerable<SimNode>
         _byNumber[number] ?? throw new InvariantViolation($"no node has the number {number}");
 
     /// <summary>Returns a random member whose daemon runs; null if there is none.</summary>
-    public SimNode? DrawRunning(Dice dice)
+    public SimNode? DrawRunning(RandomSource random)
     {
         var running = _all.Count(IsRunningMember);
-        return running == 0 ? null : _all.Where(IsRunningMember).ElementAt((int)dice.Below(running));
+        return running == 0 ? null : _all.Where(IsRunningMember).ElementAt((int)random.Below(running));
     }
 
     public ReadOnlySpan<SimNode>.Enumerator GetEnumerator() => ((ReadOnlySpan<SimNode>)_all).GetEnumerator();

@@ -10,7 +10,7 @@ namespace Ocf.Sim;
 /// a loss of power. A restore uses whatever WAL is available, and leaves it to the rules to notice if that is too
 /// little.
 /// </summary>
-internal sealed class SimProcedureWorker(SimReplication all, Dice dice)
+internal sealed class SimProcedureWorker(SimReplication all, RandomSource random)
 {
     private (SimWal? Wal, LocalCopy Shown) _aside;
     private (SimWal Wal, SimWal Source)? _result;
@@ -32,7 +32,7 @@ internal sealed class SimProcedureWorker(SimReplication all, Dice dice)
     public void Examine(DatabaseProcedure procedure, SimWalRange[] fetched)
     {
         Work = new(procedure.Round, Failure: null);
-        _endsAtMs = all.NowMs + dice.Between(50, 1500);
+        _endsAtMs = all.NowMs + random.Between(50, 1500);
         _fetched = fetched;
     }
 
@@ -52,7 +52,7 @@ internal sealed class SimProcedureWorker(SimReplication all, Dice dice)
         Replacement = new(procedure.Id);
         Work = new(procedure.Round, Failure: null);
         Job = procedure.From is null ? CopyJob.Restore : CopyJob.Upgrade;
-        _endsAtMs = all.NowMs + dice.Between(500, 6000);
+        _endsAtMs = all.NowMs + random.Between(500, 6000);
         _goal = procedure.Goal;
         if (procedure.From is null)
             _result = FindTarget(record, procedure.Goal) is { } target
@@ -67,7 +67,7 @@ internal sealed class SimProcedureWorker(SimReplication all, Dice dice)
     public void Proceed()
     {
         if (Work is not { Failure: null } work || all.NowMs < _endsAtMs) return;
-        var hasFailed = Job == CopyJob.None ? dice.Below(20) == 19 : _result is null || dice.Below(6) == 5;
+        var hasFailed = Job == CopyJob.None ? random.Below(20) == 19 : _result is null || random.Below(6) == 5;
         if (!hasFailed && Job != CopyJob.None && Replacement is { } begun && _result is var (wal, source))
             Replacement = begun with
             {

@@ -15,7 +15,7 @@ internal sealed class SimReplication : IDatabaseTruth
     public const int FirstVersion = 15;
 
     private readonly World _world;
-    private readonly Dice[] _dice;
+    private readonly RandomSource[] _random;
     private readonly List<DatabaseFault>[] _faults;
 
     // Each major version has its own data directory.
@@ -32,10 +32,10 @@ internal sealed class SimReplication : IDatabaseTruth
         _resource = resource;
         Writes = new AcknowledgedWrites(world, resource);
         var nodes = NodeSet.FirstNodes(world.Configuration.Nodes.Count);
-        _dice = nodes.Select(node => new Dice(world.Choices, "database", $"{resource}/{node.Index}"));
+        _random = nodes.Select(node => new RandomSource(world.Choices, "database", $"{resource}/{node.Index}"));
         _faults = nodes.Select(_ => new List<DatabaseFault>());
         Servers = nodes.Select(node => ServerOf(node, FirstVersion));
-        Keepers = nodes.Select(node => new SimKeeper(world, this, node, resource, _dice[node.Index]));
+        Keepers = nodes.Select(node => new SimKeeper(world, this, node, resource, _random[node.Index]));
         var settings = DatabaseSettings.ParametersOf(world.Configuration.Resources[resource])("settings");
         HasSettings = settings is not null;
         LowersLimit = settings?.Contains("max_connections") == true;
@@ -99,7 +99,7 @@ internal sealed class SimReplication : IDatabaseTruth
     public SimServer ServerOf(NodeId node, int version)
     {
         if (_all.Find(each => each.Name.Node == node && each.Version == version) is { } known) return known;
-        _all.Add(new SimServer(this, node, _dice[node.Index], version, _faults[node.Index]));
+        _all.Add(new SimServer(this, node, _random[node.Index], version, _faults[node.Index]));
         return _all[^1];
     }
 

@@ -11,7 +11,7 @@ namespace Ocf.Sim;
 /// synchronous replication rule takes effect after a delay. An interrupted job leaves unusable data.
 /// </summary>
 /// <param name="faults">The database faults of the node, shared by its copies of all major versions.</param>
-internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int version, List<DatabaseFault> faults)
+internal sealed class SimServer(SimReplication all, NodeId node, RandomSource random, int version, List<DatabaseFault> faults)
 {
     /// <summary>The number of writes that a replication slot retains.</summary>
     private const int KeptWrites = 45_000;
@@ -55,7 +55,7 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
 
     public int Version => version;
 
-    public SimProcedureWorker Worker { get; } = new(all, dice);
+    public SimProcedureWorker Worker { get; } = new(all, random);
 
     public SimArchiver Archiver { get; } = new(all.Archive);
 
@@ -92,7 +92,7 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
     public bool IsAboutToChange =>
         !IsBroken && (_shown.Server == ServerState.Starting || Link.IsChecking || Link.HasReceiver != Link.MayConnect);
 
-    public SimUpstreamLink Link { get; } = new(all, dice);
+    public SimUpstreamLink Link { get; } = new(all, random);
 
     public CopyDetails Details => Link.Describe(Math.Max(_streamEndsAtMs, _replayedAtMs)) with
     {
@@ -191,7 +191,7 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
     public void BeginFetch()
     {
         _shown = _shown with { Job = CopyJob.Fetch };
-        _jobEndsAtMs = Now + dice.Between(50, 800);
+        _jobEndsAtMs = Now + random.Between(50, 800);
     }
 
     private LocalCopy ObserveData()
@@ -254,8 +254,8 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
         Invariant.That(Wal is not null && _shown.Server == ServerState.Down);
         Detach();
         _shown = _shown with { Server = ServerState.Starting };
-        _readyAtMs = Now + dice.Between(20, 150);
-        _replayedAtMs = _readyAtMs + dice.Between(0, _unreplayed / 2);
+        _readyAtMs = Now + random.Between(20, 150);
+        _replayedAtMs = _readyAtMs + random.Between(0, _unreplayed / 2);
     }
 
     /// <param name="isClean">In a clean stop, a primary writes a checkpoint and sends the rest of its WAL.</param>
@@ -266,7 +266,7 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
             standby.Wal = Wal;
             standby._streamEndsAtMs = 0;
         }
-        if (_shown.Server != ServerState.Down) _unreplayed = isClean && IsPrimary ? 0 : dice.Between(0, 2000);
+        if (_shown.Server != ServerState.Down) _unreplayed = isClean && IsPrimary ? 0 : random.Between(0, 2000);
         if (!isClean) _source = null;
         _isAtRest |= isClean && IsPrimary;
         if (IsPrimary && Wal is { } written) Archiver.OnPrimaryStopped(written);
@@ -286,7 +286,7 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
     {
         Detach();
         _shown = _shown with { Upstream = upstream, Obstacle = FollowObstacle.None };
-        _lag = dice.Between(1, 30);
+        _lag = random.Between(1, 30);
     }
 
     public void Detach()
@@ -298,7 +298,7 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
         Link.Detach();
         Worker.Cancel();
         _shown = _shown with { Upstream = null, Job = CopyJob.None };
-        _replayedAtMs = Math.Max(_replayedAtMs, Now + dice.Between(0, 20));
+        _replayedAtMs = Math.Max(_replayedAtMs, Now + random.Between(0, 20));
     }
 
     /// <summary>
@@ -314,14 +314,14 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
         if (job == CopyJob.Rewind && source.Wal?.Timeline.Number == Wal?.Timeline.Number) return false;
         Erase();
         _shown = _shown with { Data = CopyData.Partial, Job = job, Upstream = from };
-        _jobEndsAtMs = Now + (job == CopyJob.Rewind ? dice.Between(300, 1500) : dice.Between(1000, 3000));
+        _jobEndsAtMs = Now + (job == CopyJob.Rewind ? random.Between(300, 1500) : random.Between(1000, 3000));
         return true;
     }
 
     public void Apply(SyncRule rule)
     {
         _shown = _shown with { Rule = rule, Barrier = null };
-        _ruleAtMs = Now + dice.Between(1, 50);
+        _ruleAtMs = Now + random.Between(1, 50);
     }
 
     /// <summary>Promotes the standby to a new timeline, whose first record marks the end of recovery.</summary>
@@ -427,7 +427,7 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
     {
         if (source is not null && Now < _jobEndsAtMs) return;
         if (_shown.Job == CopyJob.Fetch) EndFetch(source?.Wal);
-        else if (source?.Wal is { } wal && ((_shown.Job == CopyJob.Copy && !_isFromBackup) || dice.Below(8) != 7))
+        else if (source?.Wal is { } wal && ((_shown.Job == CopyJob.Copy && !_isFromBackup) || random.Below(8) != 7))
             Fill(_isFromBackup ? wal.UpTo(wal.End / 2) : wal);
         Detach();
     }
@@ -439,10 +439,10 @@ internal sealed class SimServer(SimReplication all, NodeId node, Dice dice, int 
     private void EndFetch(SimWal? archived)
     {
         if (Wal is not { } own || archived is not { } history || own.SharedWith(history) < own.End) return;
-        _hasFetchFailed = dice.Below(8) == 7 || Has(DatabaseFault.CannotFlush);
+        _hasFetchFailed = random.Below(8) == 7 || Has(DatabaseFault.CannotFlush);
         if (_hasFetchFailed) return;
         Wal = history.UpTo(own.End + FetchedWrites);
-        _replayedAtMs = Now + dice.Between(0, 500);
+        _replayedAtMs = Now + random.Between(0, 500);
         _shown = _shown with { NewestTimeline = Math.Max(_shown.NewestTimeline, Wal.Value.Timeline.Number) };
     }
 

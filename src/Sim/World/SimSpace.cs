@@ -8,7 +8,7 @@ namespace Ocf.Sim;
 /// Simulates the free blocks and inodes of a node's file system. MODEL: on a full disk the store never compacts its
 /// journal, so each write uses up part of the reserve. The node learns of a change at the next measurement.
 /// </summary>
-internal sealed class SimSpace(World world, SimNode node, Dice dice) : IWorldPart
+internal sealed class SimSpace(World world, SimNode node, RandomSource random) : IWorldPart
 {
     private const long Bytes = 16L << 30;
     private const long Inodes = 1 << 20;
@@ -36,7 +36,7 @@ internal sealed class SimSpace(World world, SimNode node, Dice dice) : IWorldPar
         _fault++;
         if (_free > 0 && !_lacksInodes) _reserve = DiskMeasured.ReserveBytes;
         else if (takes != SpanDistribution.Zero)
-            world.Simulation.Schedule(dice.Draw(takes), new Occurrence(this, HalfSpent, _fault));
+            world.Simulation.Schedule(random.Draw(takes), new Occurrence(this, HalfSpent, _fault));
         if (Measured != before) MeasureSoon();
     }
 
@@ -68,7 +68,7 @@ internal sealed class SimSpace(World world, SimNode node, Dice dice) : IWorldPar
 
     private void MeasureSoon() =>
         world.Simulation.Schedule(
-            dice.Below(DiskMeasured.Interval.Ticks), new Occurrence(this, Measure, Incarnation: 0));
+            random.Below(DiskMeasured.Interval.Ticks), new Occurrence(this, Measure, Incarnation: 0));
 
     private void Report()
     {

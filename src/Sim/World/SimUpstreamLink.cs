@@ -7,7 +7,7 @@ namespace Ocf.Sim;
 /// Simulates a standby's link to its upstream server: the checks of that server, and the WAL receiver that may connect
 /// to it.
 /// </summary>
-internal sealed class SimUpstreamLink(SimReplication all, Dice dice)
+internal sealed class SimUpstreamLink(SimReplication all, RandomSource random)
 {
     private UpstreamWal? _checked;
     private long? _checkEndsAtMs;
@@ -38,7 +38,7 @@ internal sealed class SimUpstreamLink(SimReplication all, Dice dice)
     {
         IsChecking = true;
         _checked = null;
-        _checkEndsAtMs = Now + dice.Between(5, 40);
+        _checkEndsAtMs = Now + random.Between(5, 40);
     }
 
     public void EndCheck(UpstreamWal? result)
@@ -51,7 +51,7 @@ internal sealed class SimUpstreamLink(SimReplication all, Dice dice)
     {
         IsAttached = true;
         _hasStreamed = false;
-        _attachedAtMs = Now + dice.Between(5, 50);
+        _attachedAtMs = Now + random.Between(5, 50);
     }
 
     /// <summary>Called when the server reloads its settings.</summary>
@@ -68,7 +68,7 @@ internal sealed class SimUpstreamLink(SimReplication all, Dice dice)
         if (IsAttached)
         {
             _hasFailed = !_hasStreamed;
-            _receiverEndsAtMs = Now + dice.Between(0, 20);
+            _receiverEndsAtMs = Now + random.Between(0, 20);
         }
         IsAttached = false;
         _isLoaded = false;

@@ -26,7 +26,7 @@ internal sealed class SimWire(World world, string name)
     /// </summary>
     public const int MaxPiece = 1232 + 28 - Overhead;
 
-    private Dice? _dice;
+    private RandomSource? _random;
     private long _freeAt;
 
     public static bool Matters(LinkQuality quality) =>
@@ -74,7 +74,7 @@ internal sealed class SimWire(World world, string name)
 
     // The random stream is opened on first use, because most runs have no such link and would not use that many
     // streams.
-    private Dice Own() => _dice ??= new Dice(world.Choices, "wire", name);
+    private RandomSource Own() => _random ??= new RandomSource(world.Choices, "wire", name);
 }
 
 /// <summary>What becomes of a message on a <see cref="SimWire"/>.</summary>

@@ -29,10 +29,10 @@ internal sealed class SimWitnessPort(World world, SimNode node) : IWitnesses
             default:
                 Invariant.That(call is HeuristicsCall);
                 var fault = witnesses.FailsHeuristics(node.Id) ? "a command has exited with 1" : "";
-                var takes = witnesses.Dice.Between(2, 50) * TimeSpan.TicksPerMillisecond;
+                var takes = witnesses.RandomSource.Between(2, 50) * TimeSpan.TicksPerMillisecond;
 
                 // A ping that gets no answer fails only at its timeout.
-                if (fault != "" && witnesses.Dice.CoinFlip()) takes = long.MaxValue;
+                if (fault != "" && witnesses.RandomSource.CoinFlip()) takes = long.MaxValue;
                 Begin(new HeuristicsReply(call.Id, TimedOut)).Reply(takes, new HeuristicsReply(call.Id, fault));
                 break;
         }

@@ -17,7 +17,7 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
     private readonly SortedDictionary<string, SimQuorumDisk> _disks = new(StringComparer.Ordinal);
     private readonly List<WitnessFault> _faults = [];
     private readonly List<Action> _hanging = [];
-    private Dice? _dice;
+    private RandomSource? _random;
     private ulong _identity;
 
     public long FaultyAt { get; private set; } = -1;
@@ -36,7 +36,7 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
     /// </summary>
     public List<ulong> CopiedGenerations { get; } = [];
 
-    public Dice Dice => _dice ??= new Dice(world.Choices, "witness", "all");
+    public RandomSource RandomSource => _random ??= new RandomSource(world.Choices, "witness", "all");
 
     public SimArbiter Arbiter(string host) =>
         _arbiters.TryGetValue(host, out var arbiter) ? arbiter : _arbiters[host] = new SimArbiter(world, host);
@@ -109,7 +109,7 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
 
     /// <summary>Returns the travel time of one request or reply.</summary>
     public long DelayOf(string name, NodeId? node = null) =>
-        Dice.Draw(Find(WitnessFaultKind.Slow, name, node)?.Takes ?? Latency);
+        RandomSource.Draw(Find(WitnessFaultKind.Slow, name, node)?.Takes ?? Latency);
 
     /// <summary>Holds a request back, and retries it the next time that a fault ends.</summary>
     public void Hang(Action retry) => _hanging.Add(retry);

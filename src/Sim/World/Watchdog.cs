@@ -20,7 +20,7 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
     private static readonly long SlowCallTicks = TimeSpan.FromMilliseconds(50).Ticks;
 
     private readonly Queue<(int Component, PowerCall Call)> _calls = new();
-    private Dice? _dice;
+    private RandomSource? _random;
     private PowerReply? _lastFeed;
     private bool _wasSlow;
     private long _number;
@@ -104,8 +104,8 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
             return;
         }
 
-        _dice ??= new Dice(world.Choices, "watchdog", world.Configuration.NameOf(node.Id));
-        var takes = _dice.Value.Draw(fault.Takes);
+        _random ??= new RandomSource(world.Choices, "watchdog", world.Configuration.NameOf(node.Id));
+        var takes = _random.Value.Draw(fault.Takes);
         _wasSlow = takes > SlowCallTicks;
         world.Simulation.Schedule(takes, new Occurrence(this, Returns, node.IncarnationCount));
     }

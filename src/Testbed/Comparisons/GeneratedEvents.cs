@@ -11,9 +11,9 @@ internal static class GeneratedEvents
 
     public static string Write(ulong seed)
     {
-        var dice = new Dice(new SeededChoices(seed), "comparison", owner: "");
-        var resources = new GeneratedResources(dice);
-        var (summary, steps) = Draw(dice, dice.OneOf<GeneratedResources.Item>([.. resources.Items]));
+        var random = new RandomSource(new SeededChoices(seed), "comparison", owner: "");
+        var resources = new GeneratedResources(random);
+        var (summary, steps) = Draw(random, random.OneOf<GeneratedResources.Item>([.. resources.Items]));
         var lines = steps.Select((step, i) => $"{{{(i == 0 ? "when: stable" : "after: 0s")}, {step}}}");
         // The stickiness is never 0, because Ocf treats 0 as 1 and would break ties differently.
         return $$"""
@@ -26,8 +26,8 @@ internal static class GeneratedEvents
               nodes: [n1, n2, n3]
               timing: {token: 3s}
               properties:
-                resource-stickiness: {{dice.OneOf(1, 256, 256)}}
-                no-quorum-policy: {{dice.OneOf("stop", "stop", "demote", "freeze")}}
+                resource-stickiness: {{random.OneOf(1, 256, 256)}}
+                no-quorum-policy: {{random.OneOf("stop", "stop", "demote", "freeze")}}
               fencing:
                 - {id: pdu, agent: "sim:power-switch", off-takes: 2s}
               resources:
@@ -45,18 +45,18 @@ internal static class GeneratedEvents
             """;
     }
 
-    private static (string Summary, string[] Steps) Draw(Dice dice, GeneratedResources.Item item)
+    private static (string Summary, string[] Steps) Draw(RandomSource random, GeneratedResources.Item item)
     {
-        var id = dice.OneOf<string>(item.Members);
-        var node = dice.OneOf("n1", "n1", "n2", "n3");
+        var id = random.OneOf<string>(item.Members);
+        var node = random.OneOf("n1", "n1", "n2", "n3");
         var others = string.Join(", ", ((string[])["n1", "n2", "n3"]).Where(each => each != node));
         var hasRoles = item.Shape == GeneratedResources.Shape.Promotable;
         var host = hasRoles ? $"primary({id})" : item.IsClone ? node : $"owner({id})";
-        var how = dice.OneOf("hang", "fail");
+        var how = random.OneOf("hang", "fail");
         var cleanup = $"config: {{cleanup: {id}}}";
         var die = $"fail-resource: {{id: {id}, node: {host}, how: die}}";
-        var (up, down) = hasRoles && dice.CoinFlip() ? ("promote", "demote") : ("start", "stop");
-        return dice.Below(14) switch
+        var (up, down) = hasRoles && random.CoinFlip() ? ("promote", "demote") : ("start", "stop");
+        return random.Below(14) switch
         {
             0 => ("A node goes into standby and back.", [$"standby: {host}", Rest, "unstandby: all"]),
             1 => ("A node loses its power and returns.", [$"power-off: {host}", Rest, "power-on: all"]),
@@ -73,7 +73,7 @@ internal static class GeneratedEvents
                 [$"config: {{disable: {item.Id}}}", Rest, $"config: {{enable: {item.Id}}}"]),
             12 => ("A resource is banned from its node for a while.",
                 [$"ban: {{resource: {item.Id}, node: {host}}}", Rest, $"unmove: {item.Id}"]),
-            _ => ("A parameter changes.", [$"edit: resource update {id} {dice.OneOf("port", "reloadable")}=1"]),
+            _ => ("A parameter changes.", [$"edit: resource update {id} {random.OneOf("port", "reloadable")}=1"]),
         };
 
         string Fault(string action) =>

@@ -10,22 +10,22 @@ internal sealed class GeneratedResources
 {
     private const string Timeouts = "start-timeout: 6s, stop-timeout: 6s, monitor-timeout: 6s";
 
-    private readonly Dice _dice;
+    private readonly RandomSource _random;
     private int _score = 1;
 
-    public GeneratedResources(Dice dice)
+    public GeneratedResources(RandomSource random)
     {
-        _dice = dice;
-        var count = dice.Between(2, 4);
+        _random = random;
+        var count = random.Between(2, 4);
         for (var i = 0; i < count; i++)
         {
             var shape = i == 0
-                ? dice.OneOf(Shape.Promotable, Shape.Promotable, Shape.Clone, Shape.Group, Shape.Primitive)
-                : dice.OneOf(Shape.Primitive, Shape.Primitive, Shape.Group, Shape.Clone, Shape.Migrating);
+                ? random.OneOf(Shape.Promotable, Shape.Promotable, Shape.Clone, Shape.Group, Shape.Primitive)
+                : random.OneOf(Shape.Primitive, Shape.Primitive, Shape.Group, Shape.Clone, Shape.Migrating);
             var id = $"{(char)('a' + i)}";
             var item = new Item(id, shape, shape == Shape.Group ? [$"{id}1", $"{id}2"] : [id]);
             Define(item);
-            if (i > 0) Relate(item, dice.OneOf<Item>([.. Items]));
+            if (i > 0) Relate(item, random.OneOf<Item>([.. Items]));
             Items.Add(item);
         }
     }
@@ -48,10 +48,10 @@ internal sealed class GeneratedResources
 
     private void Define(Item item)
     {
-        var first = _dice.Below(3);
-        var second = (first + _dice.Between(1, 2)) % 3;
+        var first = _random.Below(3);
+        var second = (first + _random.Between(1, 2)) % 3;
         var place = item.IsClone
-            ? $"clone: {{interleave: {_dice.OneOf("true", "true", "false")}, notify: {_dice.OneOf("true", "false")}"
+            ? $"clone: {{interleave: {_random.OneOf("true", "true", "false")}, notify: {_random.OneOf("true", "false")}"
                 + (item.Shape == Shape.Promotable ? ", promotable: true}" : "}")
             : $"prefer: {{n{first + 1}: {2 * _score}, n{second + 1}: {_score}}}";
         _score *= 4;
@@ -67,14 +67,14 @@ internal sealed class GeneratedResources
             ? "agent: \"ocf:heartbeat:Stateful\", monitor: 1s"
             : "agent: \"ocf:heartbeat:Dummy\", monitor: 2s")
         + (shape == Shape.Migrating ? ", meta: {allow-migrate: true}"
-            : _dice.OneOf("", "", "", ", meta: {migration-threshold: 1}"));
+            : _random.OneOf("", "", "", ", meta: {migration-threshold: 1}"));
 
     private void Relate(Item item, Item earlier)
     {
         var followsRole = earlier.Shape == Shape.Promotable && !item.IsClone;
         var order = $"order: {(followsRole ? "promote" : "start")} {earlier.Id} then start {item.Id}";
         var colocation = $"colocation: {item.Id} with {(followsRole ? "promoted " : "")}{earlier.Id}";
-        string[] chosen = _dice.Below(6) switch
+        string[] chosen = _random.Below(6) switch
         {
             _ when item.IsClone && !earlier.IsClone => [order],
             0 => [order],

@@ -44,9 +44,9 @@ public sealed class DiceTests
     public void What_never_happens_and_what_always_happens_use_up_no_choice()
     {
         var choices = new SeededChoices(1);
-        var dice = new Dice(choices, "a", "b");
+        var dice = new RandomSource(choices, "a", "b");
         var before = new SeededChoices(1);
-        var same = new Dice(before, "a", "b");
+        var same = new RandomSource(before, "a", "b");
         Assert.False(dice.Happens(Probability.Never));
         Assert.True(dice.Happens(Probability.Always));
         Assert.Equal(same.Below(long.MaxValue), dice.Below(long.MaxValue));
@@ -54,7 +54,7 @@ public sealed class DiceTests
 
     private static List<long> Draw(SpanDistribution span)
     {
-        var dice = new Dice(new SeededChoices(11), "test", "dice");
+        var dice = new RandomSource(new SeededChoices(11), "test", "dice");
         return [.. Enumerable.Range(0, Draws).Select(_ => dice.Draw(span))];
     }
 }

@@ -14,11 +14,11 @@ internal sealed class QuorumScript
 {
     private const int Length = 10;
 
-    private readonly Dice _dice;
+    private readonly RandomSource _dice;
 
     public QuorumScript(int seed)
     {
-        (Seed, _dice) = (seed, new Dice(new SeededChoices((ulong)seed), "vqsim", ""));
+        (Seed, _dice) = (seed, new RandomSource(new SeededChoices((ulong)seed), "vqsim", ""));
         Family = Families[seed % Families.Length];
         var count = Family == "two_node" ? 2 : Family.StartsWith("atb") ? _dice.OneOf(2, 4, 4, 6) : Between(3, 6);
         Nodes = NodeSet.FirstNodes(count);

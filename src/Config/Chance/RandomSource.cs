@@ -5,7 +5,7 @@ namespace Ocf.Scenarios;
 /// The simulator's random source: draws numbers, events and durations from one stream of choices. It uses only integer
 /// arithmetic, so every machine gets the same results.
 /// </summary>
-internal readonly struct Dice(IChoices choices, string domain, string owner)
+internal readonly struct RandomSource(IChoices choices, string domain, string owner)
 {
     private readonly int _stream = choices.Open(domain, owner);
 
