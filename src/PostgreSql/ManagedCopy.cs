@@ -172,9 +172,9 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         server.Detach();
     }
 
-    /// <param name="former">Where the database ran before its last upgrade.</param>
+    /// <param name="previous">Where the database ran before its last upgrade.</param>
     public void Begin(
-        CopyJob kind, NodeId node, UpstreamServer source, bool isFromBackup = false, ServerPlace? former = null)
+        CopyJob kind, NodeId node, UpstreamServer source, bool isFromBackup = false, ServerPlace? previous = null)
     {
         Detach();
         var isWhole = _stored.Data == CopyData.Whole;
@@ -187,7 +187,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         _hasTriedBackup |= isFromBackup;
         _job = Run(kind, work =>
         {
-            if (former is not null) UpgradeJob.CarryLate(paths, server, former);
+            if (previous is not null) UpgradeJob.CarryLate(paths, server, previous);
             var steps = new RebuildJob(paths, server, self, work);
             try
             {

@@ -22,10 +22,10 @@ internal static class ImportedFile
         var members = whole.Nodes.Where(node => !node.IsRemote).ToList();
         if (imported.CorosyncIds.Count == 0)
             throw new CommandFailure(ExitCode.Usage, "--keep-pacemaker needs a corosync.conf with a nodelist");
-        foreach (var (former, name) in imported.Names)
-            if (former != name && members.Exists(node => node.Name == name))
+        foreach (var (previous, name) in imported.Names)
+            if (previous != name && members.Exists(node => node.Name == name))
                 throw new CommandFailure(
-                    ExitCode.BadConfiguration, $"Ocf cannot call a node '{former}'; first rename it in Pacemaker");
+                    ExitCode.BadConfiguration, $"Ocf cannot call a node '{previous}'; first rename it in Pacemaker");
         foreach (var (name, id) in imported.CorosyncIds.Where(_ => !KeepsIds(imported)))
             terminal.Error.WriteLine(
                 $"warning: {name} gets the nodeid {whole.FindNode(name)?.Index + 1} for {id}, because Ocf has only the "

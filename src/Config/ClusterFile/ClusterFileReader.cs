@@ -66,9 +66,9 @@ public static class ClusterFileReader
     {
         values.Number(file.Get("ocf"), "'ocf' (the version of the format)", otherwise: 1, least: 1, most: 1);
         var keyFile = values.Scalar(isKeyNeeded ? file.Require("key-file") : file.Get("key-file"), "'key-file'");
-        var former = values.Scalar(file.Get("former-key-file"), "'former-key-file'");
+        var previous = values.Scalar(file.Get("former-key-file"), "'former-key-file'");
         foreach (var key in file.Mapping.Entries.Select(each => each.Key.Value).Where(IsExtension)) file.Ignore(key);
-        return (keyFile?.Value ?? "", former?.Value ?? "", ReadAccess(values, file.Get("access")));
+        return (keyFile?.Value ?? "", previous?.Value ?? "", ReadAccess(values, file.Get("access")));
     }
 
     private static ClusterFile? ReadFile(YamlNode root, ValueReader values)

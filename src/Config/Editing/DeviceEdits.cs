@@ -30,8 +30,8 @@ internal sealed record UpdateDevice(string Id, IReadOnlyList<string> Words) : Fi
 
     internal override EditFault? Change(ref YamlMapping file)
     {
-        if (DeviceTree.Find(file, Id) is not { } former) return DeviceTree.Unknown(file, Id);
-        var device = former;
+        if (DeviceTree.Find(file, Id) is not { } previous) return DeviceTree.Unknown(file, Id);
+        var device = previous;
         var isMeta = false;
         var delay = default(string);
         foreach (var word in Words)
@@ -47,9 +47,9 @@ internal sealed record UpdateDevice(string Id, IReadOnlyList<string> Words) : Fi
         }
 
         var nodes = DeviceTree.NodesOf(file);
-        device = MappedTargets.AfterUpdate(former, device, nodes);
+        device = MappedTargets.AfterUpdate(previous, device, nodes);
         if (delay is not null && PutDelay(ref device, delay, nodes) is { } wrong) return EditFault.Misread(wrong);
-        file = DeviceTree.Replace(file, former, [device]);
+        file = DeviceTree.Replace(file, previous, [device]);
         return null;
     }
 

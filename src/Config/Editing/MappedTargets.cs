@@ -10,12 +10,12 @@ namespace Ocf.Scenarios;
 internal static class MappedTargets
 {
     /// <param name="nodes">The names of the cluster's nodes.</param>
-    public static YamlMapping AfterUpdate(YamlMapping former, YamlMapping device, string[] nodes)
+    public static YamlMapping AfterUpdate(YamlMapping previous, YamlMapping device, string[] nodes)
     {
-        var hasNewList = !ReferenceEquals(device.Find("targets"), former.Find("targets"));
+        var hasNewList = !ReferenceEquals(device.Find("targets"), previous.Find("targets"));
         var mapped = MappedBy(device);
-        if (hasNewList || mapped.Length == 0 || mapped.SequenceEqual(MappedBy(former))) return device;
-        if (DeviceTree.TargetsOf(device).Length > 0 && !FollowsMap(former, nodes)) return device;
+        if (hasNewList || mapped.Length == 0 || mapped.SequenceEqual(MappedBy(previous))) return device;
+        if (DeviceTree.TargetsOf(device).Length > 0 && !FollowsMap(previous, nodes)) return device;
         // A map that names no node has a typo. Use its names anyway, so that the file's validation reports them.
         var known = Array.FindAll(mapped, name => nodes.Any(node => NodeName.Same(node, name)));
         return device.Put("targets", MappingBuilder.Words(known.Length > 0 ? known : mapped));

@@ -16,7 +16,7 @@ internal static class NodeEdits
         {
             EditInNode add => new AddNode(NodeOf(add), add.Node.Id.Index).Change(text, out fault),
             EditOutNode remove => new RemoveNode(remove.Node).Change(text, out fault),
-            EditKeys keys => new SetKeyFiles(keys.Key, keys.FormerKey).Change(text, out fault),
+            EditKeys keys => new SetKeyFiles(keys.Key, keys.PreviousKey).Change(text, out fault),
             KeepModes modes =>
                 CommandedModes.Prune(CommandedModes.Keep(Encoding.UTF8.GetString(modes.Running.Bytes.Span), text)),
             _ => throw new InvariantViolation($"{call.GetType().Name} is no known edit"),

@@ -63,15 +63,15 @@ public sealed record DeleteResource(string Id) : FileEdit
     /// <summary>
     /// A changed file without the constraints and tag entries about resources that only the former has.
     /// </summary>
-    internal static YamlMapping WithoutReferences(YamlMapping changed, YamlMapping former)
+    internal static YamlMapping WithoutReferences(YamlMapping changed, YamlMapping previous)
     {
         // Constraints and tags may name the instances of a globally unique clone or a bundle.
         var instances =
-            from id in ResourceTree.IdsOf(former).Except(ResourceTree.IdsOf(changed))
+            from id in ResourceTree.IdsOf(previous).Except(ResourceTree.IdsOf(changed))
             from stem in (string[])[id, $"{id}-ip"]
             from number in Enumerable.Range(0, UniqueClone.MostInstances)
             select $"{stem}-{number}";
-        string[] gone = [.. ResourceTree.IdsOf(former).Concat(instances).Except(ResourceTree.IdsOf(changed))];
+        string[] gone = [.. ResourceTree.IdsOf(previous).Concat(instances).Except(ResourceTree.IdsOf(changed))];
         var file = ConstraintTree.Without(changed, gone);
         if (file.Find("tags") is not YamlMapping tags) return file;
         foreach (var (tag, members) in tags.Entries)

@@ -96,13 +96,13 @@ internal sealed class Allegiance(ChangeContext context)
 
     private void KeepEvidence(ClusterIdentity cluster, Effects effects)
     {
-        var former = _started.Evidence.Cluster;
+        var previous = _started.Evidence.Cluster;
         var evidence = new Evidence(cluster.Id, context.GenerationNumber);
         if (evidence == _started.Evidence) return;
         _evidence.Keep(evidence, dropsRevision: false, effects);
-        if (cluster.IsOriginal && former != 0 && former != cluster.Id)
+        if (cluster.IsOriginal && previous != 0 && previous != cluster.Id)
             effects.Raise(new RevisionProgress(
-                $"this node was in cluster {ClusterIdentity.TextOf(former)}, and is now in cluster "
+                $"this node was in cluster {ClusterIdentity.TextOf(previous)}, and is now in cluster "
                 + $"{ClusterIdentity.TextOf(cluster.Id)}, which was founded on empty data directories; 'ocf cluster "
                 + "restore' brings back a backup of the former", IsError: true));
     }

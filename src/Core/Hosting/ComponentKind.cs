@@ -88,7 +88,7 @@ public sealed record ComponentKind(string Role, string Name, int Family) : Compo
 /// <summary>The node identity and configuration from which a component is created.</summary>
 public sealed record ComponentContext(NodeId Self, ClusterConfiguration Configuration)
 {
-    private string?[]? _formerNames;
+    private string?[]? _previousNames;
 
     /// <summary>The configuration that the node runs now.</summary>
     public ClusterConfiguration Configuration
@@ -97,7 +97,7 @@ public sealed record ComponentContext(NodeId Self, ClusterConfiguration Configur
         internal set
         {
             foreach (var node in field.AllNodes - value.AllNodes)
-                (_formerNames ??= new string?[NodeSet.Capacity])[node.Index] = field.NameOf(node);
+                (_previousNames ??= new string?[NodeSet.Capacity])[node.Index] = field.NameOf(node);
             field = value;
         }
     } = Configuration;
@@ -112,5 +112,5 @@ public sealed record ComponentContext(NodeId Self, ClusterConfiguration Configur
     /// this incarnation has never known.
     /// </summary>
     internal string LastNameOf(NodeId node) =>
-        Knows(node) ? Configuration.NameOf(node) : _formerNames?[node.Index] ?? "";
+        Knows(node) ? Configuration.NameOf(node) : _previousNames?[node.Index] ?? "";
 }

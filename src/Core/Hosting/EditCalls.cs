@@ -12,8 +12,8 @@ internal sealed record EditInNode(long Id, Payload Content, NodeContact Node, st
 
 internal sealed record EditOutNode(long Id, Payload Content, string Node) : EditFile(Id, Content);
 
-/// <param name="FormerKey">Empty for none.</param>
-internal sealed record EditKeys(long Id, Payload Content, string Key, string FormerKey) : EditFile(Id, Content);
+/// <param name="PreviousKey">Empty for none.</param>
+internal sealed record EditKeys(long Id, Payload Content, string Key, string PreviousKey) : EditFile(Id, Content);
 
 /// <summary>Adds the modes that commands have set in the running file, unless this one names them.</summary>
 internal sealed record KeepModes(long Id, Payload Content, Payload Running) : EditFile(Id, Content);

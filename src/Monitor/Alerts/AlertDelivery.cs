@@ -46,7 +46,7 @@ internal sealed class AlertDelivery(
     /// </param>
     public async Task AssignAsync(AlertsAssigned? assigned)
     {
-        var former = _recipients;
+        var previous = _recipients;
         var next = new Dictionary<string, Recipient>();
         if (assigned is { Targets.Count: > 0 })
         {
@@ -56,13 +56,13 @@ internal sealed class AlertDelivery(
             {
                 var key = KeyOf(target);
                 while (next.ContainsKey(key)) key += "+";
-                var queue = (next[key] = former.GetValueOrDefault(key) ?? Start(key, assigned, target, agent)).Queue;
+                var queue = (next[key] = previous.GetValueOrDefault(key) ?? Start(key, assigned, target, agent)).Queue;
                 queue.Node = assigned;
                 queue.Target = target;
             }
         }
 
-        var removed = former.Values.Except(next.Values).ToList();
+        var removed = previous.Values.Except(next.Values).ToList();
         await Task.WhenAll(removed.Select(each => each.StopAsync()));
         var counts = removed.ConvertAll(each => each.Queue.Count);
         foreach (var count in counts.Where(each => each.Queued > 0))

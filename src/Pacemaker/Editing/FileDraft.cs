@@ -16,7 +16,7 @@ internal sealed class FileDraft
     private readonly YamlMapping _file;
     private readonly string[] _words;
     private readonly Dictionary<XElement, YamlMapping> _origins = [];
-    private readonly Dictionary<XElement, Dictionary<string, string>> _formerPairs = [];
+    private readonly Dictionary<XElement, Dictionary<string, string>> _previousPairs = [];
 
     /// <param name="hasAll">
     /// Whether to include all resources. If false, only those that the command names are included, with their groups.
@@ -54,10 +54,10 @@ internal sealed class FileDraft
     public IEnumerable<(string Name, string Value)> ChangesOf(XElement resource, string kind)
     {
         if (resource.Element(kind) is not { } set) return [];
-        var former = _formerPairs.GetValueOrDefault(set) ?? [];
+        var previous = _previousPairs.GetValueOrDefault(set) ?? [];
         var present = PairsOf(set);
-        var removed = former.Keys.Except(present.Keys).Select(name => (name, ""));
-        return removed.Concat(present.Except(former).Select(pair => (pair.Key, pair.Value)));
+        var removed = previous.Keys.Except(present.Keys).Select(name => (name, ""));
+        return removed.Concat(present.Except(previous).Select(pair => (pair.Key, pair.Value)));
     }
 
     /// <summary>Applies the command to the draft.</summary>
@@ -118,6 +118,6 @@ internal sealed class FileDraft
         foreach (var (name, value) in mappings.OfType<YamlMapping>().SelectMany(each => each.Entries))
             if (value is YamlScalar text)
                 set.Add(Start.Element("nvpair", ("name", name.Value), ("value", text.Value)));
-        _formerPairs[set] = PairsOf(set);
+        _previousPairs[set] = PairsOf(set);
     }
 }

@@ -52,12 +52,12 @@ internal sealed class OperationEdit(
         var isNew = change == OperationChange.Create;
         var defaultValue = ResourceOptions.DefaultsOf(entry.TextOf("agent")) with { Id = primitive.Text("id") };
         var written = isNew ? defaultValue : Read(primitive.Text("id"));
-        var former = WithAdvice(written, primitive);
+        var previous = WithAdvice(written, primitive);
         var stated = StatedKeys(typed);
         var responses = typed.Where(each => each.Attribute("on-fail") is not null)
             .ToLookup(each => each.Text("name"), each => each.Text("on-fail").ToLowerInvariant());
-        var all = change == OperationChange.Remove ? typed : Merge(OperationsOf(former), typed, former);
-        var next = KeepUntouched(Import(former, all), former, typed);
+        var all = change == OperationChange.Remove ? typed : Merge(OperationsOf(previous), typed, previous);
+        var next = KeepUntouched(Import(previous, all), previous, typed);
         foreach (var option in ResourceOptions.Operations.Options)
         {
             var isStated = stated.TryGetValue(option.Name, out var hasValue);
@@ -261,15 +261,15 @@ internal sealed class OperationEdit(
     /// Restores the settings that the command did not touch. The import may list equivalent monitors differently, which
     /// would look like a change.
     /// </summary>
-    private Resource KeepUntouched(Resource next, Resource former, List<XElement> typed)
+    private Resource KeepUntouched(Resource next, Resource previous, List<XElement> typed)
     {
         if (!typed.Exists(each => each.Text("name").StartsWith("migrate_", StringComparison.Ordinal)))
-            next = next with { MigrateTimeout = former.MigrateTimeout };
+            next = next with { MigrateTimeout = previous.MigrateTimeout };
         if (next.Watch.StartGrace == TimeSpan.Zero)
-            next = next with { Watch = next.Watch with { StartGrace = former.Watch.StartGrace } };
+            next = next with { Watch = next.Watch with { StartGrace = previous.Watch.StartGrace } };
         return change == OperationChange.Remove || typed.Exists(each => each.Text("name") is "monitor" or "notify")
             ? next
-            : next with { Monitor = former.Monitor, MonitorTimeout = former.MonitorTimeout, Watch = former.Watch };
+            : next with { Monitor = previous.Monitor, MonitorTimeout = previous.MonitorTimeout, Watch = previous.Watch };
     }
 
     private static YamlMapping WithWatch(YamlMapping entry, Resource next, Resource written)

@@ -144,11 +144,11 @@ internal sealed class ResourceWriteBack(
         return resource;
     }
 
-    private YamlMapping WithNeedsOfAgent(YamlMapping resource, YamlMapping? former)
+    private YamlMapping WithNeedsOfAgent(YamlMapping resource, YamlMapping? previous)
     {
         var hasResponse = (resource.Find("on-fail") as YamlMapping)?.TextOf("monitor") is not (null or "" or "restart");
         var needsDemote = AgentNeeds.LacksDemote(ResourceOptions.Defaults with { Agent = resource.TextOf("agent") });
-        if (!needsDemote || hasResponse || !IsPromotable(resource) || IsPromotable(former)) return resource;
+        if (!needsDemote || hasResponse || !IsPromotable(resource) || IsPromotable(previous)) return resource;
         notes.Add($"the monitor of {resource.TextOf("id")} got on-fail=demote: {AgentNeeds.WhyDemote}");
         return resource.Put("on-fail", "monitor", "demote");
 

@@ -72,7 +72,7 @@ internal sealed record CorosyncSection(string File, string Name, int Line)
 
     public void Set(string key, string value, int line)
     {
-        if (this[key] is { } former && former != value) Skipped.Add(Lines[key]);
+        if (this[key] is { } previous && previous != value) Skipped.Add(Lines[key]);
         Values[key] = value;
         Lines[key] = line;
     }

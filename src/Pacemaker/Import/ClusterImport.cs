@@ -46,7 +46,7 @@ internal sealed class ClusterImport(
             if (FencingImport.WithoutDevices(definition) is { } rest)
                 resources.Add(rest);
         foreach (var (id, plain) in resources.Names) Names[id] = plain;
-        foreach (var (former, node) in _nodes.FormerNames.Zip(_nodes.All)) Names[former] = node.Name;
+        foreach (var (previous, node) in _nodes.PacemakerNames.Zip(_nodes.All)) Names[previous] = node.Name;
         var quorum = corosync is null ? AssumedQuorum(members) : new QuorumImport(corosync, members, ledger).Make();
         if (_options.Peek(ExpectedVotes) == $"{members.Sum(node => node.Votes)}") _options.Consume(ExpectedVotes);
         var cluster = new ClusterConfiguration(

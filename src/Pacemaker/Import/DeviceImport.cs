@@ -178,7 +178,7 @@ internal sealed class DeviceImport(
         var inOrder = given.Select(each => each.Key).OfType<NodeId>().Union(device.Targets.Select(node => node));
         var entries = inOrder.Select(node => (Node: nodes.NameOf(node), Plug: needsKeys
             ? ReservationKey(node)
-            : given[node].LastOrDefault(nodes.FormerNames[node.Index])));
+            : given[node].LastOrDefault(nodes.PacemakerNames[node.Index])));
         var isNeeded = needsKeys || given.Count > 0
             || (new FenceParameters(device).FixedPlug is null && entries.Any(each => each.Node != each.Plug));
         if (!isNeeded) return device;
@@ -193,7 +193,7 @@ internal sealed class DeviceImport(
     private string ReservationKey(NodeId node)
     {
         var isHashed = _parameters.Peek("key_value") == "hash";
-        return Hash(cluster.Name) + (isHashed ? Hash(nodes.FormerNames[node.Index]) : $"{node.Index:d4}");
+        return Hash(cluster.Name) + (isHashed ? Hash(nodes.PacemakerNames[node.Index]) : $"{node.Index:d4}");
 
         static string Hash(string text) => Convert.ToHexStringLower(MD5.HashData(Encoding.UTF8.GetBytes(text)), 0, 2);
     }

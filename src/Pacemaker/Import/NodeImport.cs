@@ -11,7 +11,7 @@ namespace Ocf.Pacemaker;
 internal sealed class NodeImport
 {
     private readonly List<NodeConfiguration> _nodes = [];
-    private readonly List<string> _formerNames = [];
+    private readonly List<string> _pacemakerNames = [];
     private readonly ImportLedger _ledger;
 
     /// <exception cref="XmlException">There are no nodes, or too many.</exception>
@@ -40,7 +40,7 @@ internal sealed class NodeImport
     public IReadOnlyList<NodeConfiguration> All => _nodes;
 
     /// <summary>The nodes' names in Pacemaker, by node index.</summary>
-    public IReadOnlyList<string> FormerNames => _formerNames;
+    public IReadOnlyList<string> PacemakerNames => _pacemakerNames;
 
     public NodeSet Ids => NodeSet.FirstNodes(_nodes.Count);
 
@@ -56,13 +56,13 @@ internal sealed class NodeImport
     public static bool IsConnection(ResourceDefinition resource) =>
         resource is { Class: "ocf", Provider: "pacemaker", Type: "remote" };
 
-    public NodeId? Find(string? formerName) =>
-        _formerNames.FindIndex(each => NodeName.Same(each, formerName)) is >= 0 and var index
+    public NodeId? Find(string? previousName) =>
+        _pacemakerNames.FindIndex(each => NodeName.Same(each, previousName)) is >= 0 and var index
             ? new NodeId((byte)index)
             : null;
 
-    public NodeSet FindAll(IEnumerable<string?> formerNames) =>
-        formerNames.Select(Find).OfType<NodeId>().Aggregate(NodeSet.Empty, (all, node) => all + node);
+    public NodeSet FindAll(IEnumerable<string?> previousNames) =>
+        previousNames.Select(Find).OfType<NodeId>().Aggregate(NodeSet.Empty, (all, node) => all + node);
 
     public string NameOf(NodeId node) => _nodes[node.Index].Name;
 
@@ -168,7 +168,7 @@ internal sealed class NodeImport
                 source, ImportImpact.Setup, $"{node.Name} is called {name} here: {PlainName.WhyChanged(node.Name)}");
         // Only a plan uses the score of a node.
         _ledger.ElementOf(source)?.IgnoreAttributes("score");
-        _formerNames.Add(node.Name);
+        _pacemakerNames.Add(node.Name);
         _nodes.Add(node with
         {
             Name = name,

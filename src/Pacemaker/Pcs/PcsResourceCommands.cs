@@ -106,13 +106,13 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
     private void Update(XElement resource)
     {
         resource.PutIn(resource.Name == "primitive" ? "instance_attributes" : Meta, words.TakePairs());
-        var former = resource.Elements("operations").Elements().ToList();
+        var previous = resource.Elements("operations").Elements().ToList();
         while (words.TakeKeyword("op", "meta") is { } keyword)
             if (keyword.Is("meta")) resource.PutIn(Meta, words.TakePairs());
             else
                 foreach (var next in TakeOperations())
                 {
-                    former.Where(each => each.Parent is not null)
+                    previous.Where(each => each.Parent is not null)
                         .Where(each => Has(each, "name", next.Text("name")) && Has(each, "role", next.Text("role")))
                         .Take(1).Remove();
                     resource.Part("operations").Add(next);

@@ -21,7 +21,7 @@ internal sealed partial class NewData(ServerPaths paths, ManagedServer server, C
 
     public CancellationToken Cancellation => cancellation;
 
-    public FormerData Former => new(paths, Programs);
+    public PreviousData Previous => new(paths, Programs);
 
     public ServerProcess? Startup => server.Processes[ServerProcess.Startup].FirstOrDefault();
 
@@ -33,7 +33,7 @@ internal sealed partial class NewData(ServerPaths paths, ManagedServer server, C
     /// <param name="spaces">The folders of the tablespaces that the new data has.</param>
     public RebuildMark Mark(RebuildStage stage, IEnumerable<string> spaces)
     {
-        var mark = new RebuildMark(stage, Aside: "", Former.WalLink, [.. Former.Tablespaces.Union(spaces)]);
+        var mark = new RebuildMark(stage, Aside: "", Previous.WalLink, [.. Previous.Tablespaces.Union(spaces)]);
         mark.Write(paths);
         return mark;
     }

@@ -20,7 +20,7 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
     /// <summary>Whether the rewind failed although the source was available, so that only a new copy helps.</summary>
     public bool IsHopeless { get; private set; }
 
-    private FormerData Former => work.Former;
+    private PreviousData Previous => work.Previous;
 
     /// <summary>
     /// Creates the database. An unused one that the distribution's package created is kept, because its configuration
@@ -28,14 +28,14 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
     /// </summary>
     public void Create()
     {
-        Former.RestoreOwnFiles();
+        Previous.RestoreOwnFiles();
         if (RebuildMark.Read(paths) is not null || !_data.IsPristine)
         {
             var staged = new StagedData(paths, tablespaces: []);
             staged.Check();
             // A mark of any other stage would make this look like a partial database, and block the next attempt.
             var isEmpty = !OwnedFiles.Data(paths.Data).HasFiles && !OwnedFiles.Wal(paths.Wal).HasFiles;
-            if (!isEmpty) Former.Clear(isOnlyBehind: false);
+            if (!isEmpty) Previous.Clear(isOnlyBehind: false);
             var mark = work.Mark(RebuildStage.Creating, spaces: []);
             _programs.Run(
                 "initdb", "--data-checksums", "--auth-local=peer", "--auth-host=scram-sha-256", "-D", staged.Data,
@@ -54,13 +54,13 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         source.CheckIsPrimary();
         // Before version 16 pg_rewind takes the source's timeline from its last checkpoint.
         source.Checkpoint();
-        Former.RestoreOwnFiles();
+        Previous.RestoreOwnFiles();
         var spaces = OwnedFiles.TablespacesOf(paths.Data).UnionBy(source.Tablespaces, each => each.Key).ToDictionary();
         var staged = CheckFolders(spaces);
         if (FindRewindObstacle(source, spaces) is { } obstacle) throw GiveUp(source, obstacle);
         if (new WalFolder(paths.Wal).FilesBetween(fork, end.Lsn, _data.SegmentSize) is not { } diverged)
             throw GiveUp(source, "the diverged WAL is not complete");
-        Former.SetWalAside(diverged, end.Timeline, fork);
+        Previous.SetWalAside(diverged, end.Timeline, fork);
         if (!TryStopPast(fork)) throw GiveUp(source, $"the server does not stop cleanly; see {paths.Log}");
         _unarchived.EnqueueReady();
         if (!_unarchived.IsEmpty) _unarchived.Unshare(source.WalNames());
@@ -90,20 +90,20 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         DurableFile.CreateDirectory(paths.Data);
         if (paths.ConfigFolder != paths.Data && !server.OwnSettings.IsSaved)
             _programs.ReadSetting("port", paths.Config);
-        Former.RestoreOwnFiles();
+        Previous.RestoreOwnFiles();
         // Clear the leftovers of an earlier attempt, which occupy the space that this one needs.
         var isResumed = RebuildMark.Read(paths) is not null;
-        if (isResumed) Former.Clear(isOnlyBehind);
+        if (isResumed) Previous.Clear(isOnlyBehind);
         var staged = CheckFolders(source.Tablespaces);
         var size = CheckRoomForCopy(source);
         server.Stop(ManagedServer.Timeout);
         if (!isResumed)
         {
-            if (_data.IsPristine) Former.SetConfigurationAside();
+            if (_data.IsPristine) Previous.SetConfigurationAside();
             // The WAL of another database would spoil the archive.
             if (IsOfAnotherDatabase(upstream)) _unarchived.Abandon();
             else _unarchived.EnqueueReady();
-            Former.Clear(isOnlyBehind);
+            Previous.Clear(isOnlyBehind);
         }
 
         var spaces = source.Tablespaces.Values;
@@ -150,7 +150,7 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
     /// </summary>
     private StagedData CheckFolders(Dictionary<string, string> spaces)
     {
-        var own = Array.ConvertAll(Former.Tablespaces, Libc.IdentityOf);
+        var own = Array.ConvertAll(Previous.Tablespaces, Libc.IdentityOf);
         foreach (var folder in spaces.Values)
             if (!own.Contains(Libc.IdentityOf(folder)) && OwnedFiles.Tablespace(folder, paths).HasFiles)
                 throw new IOException($"the primary has a tablespace in {folder}, which has other data here: "
@@ -264,7 +264,7 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         server.Start(upstream.StreamFor(new(self, _data.Id)));
         if (!work.TryReplayUntil(server.IsConsistent, next is null ? null : FetchMore))
             throw new IOException($"its replay stands still: {new Postmaster(paths).LastLogMessage}; see {paths.Log}");
-        Former.Release();
+        Previous.Release();
 
         void FetchMore() => next = next is { } from ? fetch.Run(from) : null;
     }

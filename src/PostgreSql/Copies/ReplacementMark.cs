@@ -29,9 +29,9 @@ internal sealed record ReplacementMark(Replacement Data, string Aside, bool IsRe
     /// <summary>Sets the data aside, or deletes what an earlier attempt has made.</summary>
     public static ReplacementMark Begin(ServerPaths paths, NewData work, ulong procedure)
     {
-        var mark = Read(paths) ?? new ReplacementMark(new(procedure), work.Former.NewPlace);
+        var mark = Read(paths) ?? new ReplacementMark(new(procedure), work.Previous.NewPlace);
         mark.Write(paths);
-        work.Former.Clear(isOnlyBehind: false, RebuildMark.Read(paths) is null ? mark.Aside : null);
+        work.Previous.Clear(isOnlyBehind: false, RebuildMark.Read(paths) is null ? mark.Aside : null);
         return mark;
     }
 
@@ -58,21 +58,21 @@ internal sealed record ReplacementMark(Replacement Data, string Aside, bool IsRe
 
     public void PutBack(ServerPaths paths)
     {
-        var former = new FormerData(paths, new ServerPrograms(paths));
+        var previous = new PreviousData(paths, new ServerPrograms(paths));
         // Reset the result first, so that a repeated procedure does not mistake the data deleted here for complete.
         var back = this with { Data = new(Procedure: 0) };
         if (!IsReturning)
         {
             back.Write(paths);
-            if (RebuildMark.Read(paths) is not null) former.Clear(isOnlyBehind: false);
+            if (RebuildMark.Read(paths) is not null) previous.Clear(isOnlyBehind: false);
             (back with { IsReturning = true }).Write(paths);
         }
 
-        former.PutBack(Aside);
+        previous.PutBack(Aside);
         // A folder that held files of the operator was recreated instead of moved, so its identity has changed.
         new DataParts(paths).Forget();
         if (paths.HasData) RebuildMark.Remove(paths);
-        else new RebuildMark(RebuildStage.Creating, Aside: "", former.WalLink, Tablespaces: []).Write(paths);
+        else new RebuildMark(RebuildStage.Creating, Aside: "", previous.WalLink, Tablespaces: []).Write(paths);
         DurableFile.Delete(FileOf(paths));
     }
 

@@ -69,13 +69,13 @@ internal sealed class UpgradeJob(
     /// Carries the configuration over on a node that was down during the upgrade, before it gets its first copy of the
     /// new version.
     /// </summary>
-    public static void CarryLate(ServerPaths paths, ManagedServer server, ServerPlace former)
+    public static void CarryLate(ServerPaths paths, ManagedServer server, ServerPlace previous)
     {
         if (server.OwnSettings.IsSaved || new CarriedFiles(paths).AreWaiting) return;
         ServerPaths old;
         try
         {
-            old = ServerPaths.Find(server.Context.At(former));
+            old = ServerPaths.Find(server.Context.At(previous));
         }
         catch (AgentException)
         {

@@ -13,7 +13,7 @@ internal sealed class LocalWal(ServerPaths paths, params string[] others)
         get
         {
             var queue = new ArchiveQueue(paths);
-            string[] roots = [paths.InHome(FormerData.SetAside), Disks.KeptIn(paths.Wal, FormerData.SetAside)];
+            string[] roots = [paths.InHome(PreviousData.SetAside), Disks.KeptIn(paths.Wal, PreviousData.SetAside)];
             var aside = roots.SelectMany(ServerFiles.EntriesOf).OrderDescending(StringComparer.Ordinal)
                 .SelectMany(place => new[] { place, $"{place}/data/pg_wal", $"{place}/wal" });
             return [paths.Wal, queue.Own, queue.Inherited, .. aside, .. others];

@@ -205,7 +205,7 @@ internal sealed class RestoreSource(
         string? ReadLocal(int timeline) =>
             (isPresentDatabase ? LocalWal.HistoryIn(paths.Wal, timeline) : null)
             ?? (_goal.UndoesRestore && facts.Record.Restored is { Aside: not "" and var place }
-                ? LocalWal.HistoryIn(work.Former.WalIn(place), timeline)
+                ? LocalWal.HistoryIn(work.Previous.WalIn(place), timeline)
                 : null)
             ?? (archive.Fetch(WalFolder.HistoryName(timeline)) is null ? File.ReadAllText(archive.Fetched) : null)
             ?? LocalWal.HistoryIn(staged.Wal, timeline)

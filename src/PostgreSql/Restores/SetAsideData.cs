@@ -4,7 +4,7 @@ namespace Ocf.PostgreSql;
 /// The data that an earlier restore has set aside on this node. A restore that returns to it copies it like a backup,
 /// so that a failure or a power loss leaves it unchanged.
 /// </summary>
-/// <param name="place">See <see cref="FormerData.Clear"/>.</param>
+/// <param name="place">See <see cref="PreviousData.Clear"/>.</param>
 internal sealed class SetAsideData(ServerPaths paths, string place)
 {
     /// <summary>

@@ -102,13 +102,13 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
 
     public void Ask(int component, AgentCall call)
     {
-        if (call.Former is { } former) _ = ReloadAsync(component, call, former);
+        if (call.Former is { } previous) _ = ReloadAsync(component, call, previous);
         else Run(component, call);
     }
 
-    private async Task ReloadAsync(int component, AgentCall call, Resource former)
+    private async Task ReloadAsync(int component, AgentCall call, Resource previous)
     {
-        if (await Task.Run(() => CanReloadAsync(former, call.Definition))) Run(component, call);
+        if (await Task.Run(() => CanReloadAsync(previous, call.Definition))) Run(component, call);
         else answer(component, new AgentReply(call.Id, AgentOutcome.Exited, Unimplemented, Reason: ""));
     }
 

@@ -47,7 +47,7 @@ internal sealed class Admissions
         var keys = KeysOf(hello.Cluster);
         if (!keys.Contains(proved)) return false;
         if (!keys.Contains(hello.Fingerprint)) Set(hello.Cluster, hello.Fingerprint, proved);
-        else if (proved == keys[0] && !hello.HasFormerKey) Set(hello.Cluster, proved);
+        else if (proved == keys[0] && !hello.HasPreviousKey) Set(hello.Cluster, proved);
         return true;
     }
 }

@@ -27,7 +27,7 @@ public sealed record ClusterKey
     public ClusterKey? Former { get; init; }
 
     /// <summary>This key, and after it the former one.</summary>
-    internal ClusterKey[] Known => Former is { } former ? [this, former] : [this];
+    internal ClusterKey[] Known => Former is { } previous ? [this, previous] : [this];
 
     /// <summary>
     /// The unencrypted id of the cluster in packets, which distinguishes those of another cluster from forged ones.

@@ -109,10 +109,10 @@ internal sealed class HostNames
     }
 
     /// <summary>A node that gets a name which does not resolve here stays reachable at its former address.</summary>
-    public void Inherit(ClusterConfiguration former, ClusterConfiguration next)
+    public void Inherit(ClusterConfiguration previous, ClusterConfiguration next)
     {
-        foreach (var node in former.AllNodes & next.AllNodes)
-        foreach (var (old, host) in former.Nodes[node.Index].Addresses.Zip(next.Nodes[node.Index].Addresses))
+        foreach (var node in previous.AllNodes & next.AllNodes)
+        foreach (var (old, host) in previous.Nodes[node.Index].Addresses.Zip(next.Nodes[node.Index].Addresses))
             if (IsName(host) && AddressesOf(old) is [_, ..] addresses)
                 _known.TryAdd(host, addresses);
     }

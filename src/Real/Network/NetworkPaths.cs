@@ -14,8 +14,8 @@ internal sealed class NetworkPaths : IDisposable
     private readonly NodeId _self;
     private readonly Action<int> _refused;
     private Path[] _current = [];
-    private Path[] _former = [];
-    private long _formerUntil;
+    private Path[] _previous = [];
+    private long _previousUntil;
     private NodeSet _nodes;
 
     // The number of prepared address changes. While there is one, the previous sockets stay open, since it may undo the
@@ -46,8 +46,8 @@ internal sealed class NetworkPaths : IDisposable
         for (var i = 0; i < _current.Length; i++)
             if ((network ?? i) == i && _current[i].TryAdd(to, frames))
                 taken++;
-        for (var i = 0; i < _former.Length; i++)
-            if ((network ?? i) == i && _former[i].TryAdd(to, frames))
+        for (var i = 0; i < _previous.Length; i++)
+            if ((network ?? i) == i && _previous[i].TryAdd(to, frames))
                 taken++;
         return _nodes.Contains(to) ? taken : taken + AddForOutsider(to, frames);
     }
@@ -65,9 +65,9 @@ internal sealed class NetworkPaths : IDisposable
     }
 
     /// <param name="now">In milliseconds, as all times here.</param>
-    public void ForgetFormer(long now)
+    public void ForgetPrevious(long now)
     {
-        if (_former.Length > 0 && now >= _formerUntil && Volatile.Read(ref _prepared) == 0) Keep(_current, former: []);
+        if (_previous.Length > 0 && now >= _previousUntil && Volatile.Read(ref _prepared) == 0) Keep(_current, previous: []);
     }
 
     /// <summary>Binds the new addresses of this node. Null if no node has another address.</summary>
@@ -87,7 +87,7 @@ internal sealed class NetworkPaths : IDisposable
         NodeSocket[] sockets = [.. next.Bound, .. Sockets];
         var own = next.EndPoints.Of(_self).Select(at => sockets.First(socket => socket.Own.Equals(at)));
         Path[] paths = [.. own.Zip(next.EndPoints.Networks, (socket, to) => new Path(socket, Serialized(to)))];
-        _formerUntil = until;
+        _previousUntil = until;
         _nodes = next.EndPoints.Nodes;
         next.Release();
         Keep(paths, [.. _current.Select((path, i) => path.Without(paths.ElementAtOrDefault(i)))]);
@@ -108,7 +108,7 @@ internal sealed class NetworkPaths : IDisposable
             var node = new NodeId((byte)index);
             path.Closed += node;
             // A node that is to move may not listen at its new address yet.
-            if (_current.All(each => each.Closed.Contains(node)) && _former.All(each => each.AddressOf(node) is null))
+            if (_current.All(each => each.Closed.Contains(node)) && _previous.All(each => each.AddressOf(node) is null))
                 return node;
         }
 
@@ -120,7 +120,7 @@ internal sealed class NetworkPaths : IDisposable
         foreach (var path in _current) path.Closed -= node;
     }
 
-    public void Dispose() => Keep(current: [], former: []);
+    public void Dispose() => Keep(current: [], previous: []);
 
     private static SocketAddress?[] Serialized(IReadOnlyList<IPEndPoint?> network) =>
         [.. network.Select(each => each?.Serialize())];
@@ -160,12 +160,12 @@ internal sealed class NetworkPaths : IDisposable
         }
     }
 
-    private void Keep(Path[] current, Path[] former)
+    private void Keep(Path[] current, Path[] previous)
     {
-        NodeSocket[] used = [.. current.Concat(former).Select(path => path.From).Distinct()];
+        NodeSocket[] used = [.. current.Concat(previous).Select(path => path.From).Distinct()];
         foreach (var socket in Sockets.Except(used)) socket.Dispose();
         _current = current;
-        _former = former;
+        _previous = previous;
         Sockets = used;
     }
 

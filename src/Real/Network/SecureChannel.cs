@@ -82,16 +82,16 @@ internal sealed class SecureChannel : IDisposable
     }
 
     /// <summary>
-    /// Greets the peers that have not yet proved that they hold the current key, or the former key if <c>isFormer</c>
+    /// Greets the peers that have not yet proved that they hold the current key, or the former key if <c>isPrevious</c>
     /// is set. Successive greetings use each key in turn.
     /// </summary>
     /// <returns>The peers that have not proved it.</returns>
-    public NodeSet AskForKey(bool isFormer)
+    public NodeSet AskForKey(bool isPrevious)
     {
         var lacking = NodeSet.Empty;
         foreach (var peer in _peers)
         {
-            if (peer is null || peer.Session?.HasShown[isFormer ? ^1 : 0] == true) continue;
+            if (peer is null || peer.Session?.HasShown[isPrevious ? ^1 : 0] == true) continue;
             lacking += peer.Node;
             Greet(peer);
         }

@@ -121,7 +121,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
             _acknowledgements.ReleaseTo(_bundles.Peers);
             _bundles.ReleaseAll();
             _paths.Flush();
-            _paths.ForgetFormer(now);
+            _paths.ForgetPrevious(now);
         }
     }
 
@@ -138,16 +138,16 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
 
     /// <summary>
     /// Returns the nodes that do not prove within three seconds that they hold this node's current key, or its former
-    /// key if <c>isFormer</c> is set.
+    /// key if <c>isPrevious</c> is set.
     /// </summary>
-    internal async Task<NodeSet> FindWithoutKeyAsync(bool isFormer)
+    internal async Task<NodeSet> FindWithoutKeyAsync(bool isPrevious)
     {
         for (var tries = 30; ; tries--)
         {
             NodeSet lacking;
             lock (_gate)
             {
-                lacking = _channel.AskForKey(isFormer);
+                lacking = _channel.AskForKey(isPrevious);
                 _paths.Flush();
             }
 

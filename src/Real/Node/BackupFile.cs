@@ -85,8 +85,8 @@ internal sealed record BackupFile(byte[] ClusterFile, IReadOnlyList<BackupPart> 
 
         DurableFile.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(configPath)) ?? "/");
         if (!File.Exists(configPath)) DurableFile.Create(configPath, ClusterFile);
-        if (File.ReadAllBytes(configPath) is var former && !former.SequenceEqual(ClusterFile))
-            DurableFile.Replace(configPath + ".before-restore", former);
+        if (File.ReadAllBytes(configPath) is var previous && !previous.SequenceEqual(ClusterFile))
+            DurableFile.Replace(configPath + ".before-restore", previous);
         var text = new ConfigurationChange(Date, "restore", ClusterFile).ToString();
         var restored = new NextConfiguration(ClusterFile, new AgreedText(restoration.Revision, text));
         var files = new ConfigurationFiles(configPath, data.Location);

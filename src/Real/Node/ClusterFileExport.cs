@@ -17,10 +17,10 @@ internal sealed class ClusterFileExport(string path, ConfigurationFiles files, N
     public bool IsPending => !_last.IsCompletedSuccessfully || !_last.Result;
 
     /// <summary>Exports a revision. Returns when the file is written, or after the <see cref="Timeout"/>.</summary>
-    /// <param name="former">The file that the node has run so far.</param>
+    /// <param name="previous">The file that the node has run so far.</param>
     /// <param name="keepsEdit">The revision is not new, so the file may have been edited since its export.</param>
-    public void Run(NextConfiguration revision, byte[] former, bool keepsEdit) =>
-        Enqueue(() => TryExport(revision, former, keepsEdit, isRetry: false));
+    public void Run(NextConfiguration revision, byte[] previous, bool keepsEdit) =>
+        Enqueue(() => TryExport(revision, previous, keepsEdit, isRetry: false));
 
     /// <summary>Repeats the last export if it failed. An export that hangs is left to finish.</summary>
     public void Retry(NextConfiguration running)
@@ -36,7 +36,7 @@ internal sealed class ClusterFileExport(string path, ConfigurationFiles files, N
         _last.Wait(Timeout);
     }
 
-    private bool TryExport(NextConfiguration revision, byte[] former, bool keepsEdit, bool isRetry)
+    private bool TryExport(NextConfiguration revision, byte[] previous, bool keepsEdit, bool isRetry)
     {
         var number = revision.Agreed.Number;
         try
@@ -44,7 +44,7 @@ internal sealed class ClusterFileExport(string path, ConfigurationFiles files, N
             if (keepsEdit && files.IsExported(revision)) return true;
             // Keep the file if an operator has repaired or edited it since the node failed to replace it.
             if (isRetry && files.IsRewritten(revision)) return true;
-            if (!isRetry && files.Compare(former) == FileState.Outdated)
+            if (!isRetry && files.Compare(previous) == FileState.Outdated)
                 log.Warning("config", $"{path} is outdated, so revision {number} replaces it");
             if (files.Export(revision) is not { } why) return true;
             if (!isRetry)

@@ -137,7 +137,7 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
         var target = TargetOf(clusterFile);
         // Read the old content first. If only the directory sync fails, the file shows the new content, but a crash can
         // bring the old content back.
-        var former = File.Exists(target) ? File.ReadAllBytes(target) : [];
+        var previous = File.Exists(target) ? File.ReadAllBytes(target) : [];
         try
         {
             _copy.WriteRevision(LineOf(revision.Agreed));
@@ -147,7 +147,7 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
-            if (!IsUnwritable(former)) DurableFile.Replace(_outdated, former);
+            if (!IsUnwritable(previous)) DurableFile.Replace(_outdated, previous);
             return fault.Message;
         }
     }

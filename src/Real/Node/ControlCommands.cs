@@ -160,10 +160,10 @@ internal sealed class ControlCommands
         };
     }
 
-    private async Task<ControlAnswer> FindWithoutKeyAsync(bool isFormer)
+    private async Task<ControlAnswer> FindWithoutKeyAsync(bool isPrevious)
     {
         var names = new List<string>();
-        foreach (var node in await _node.Network.FindWithoutKeyAsync(isFormer).ConfigureAwait(false))
+        foreach (var node in await _node.Network.FindWithoutKeyAsync(isPrevious).ConfigureAwait(false))
             names.Add(_node.Configuration.NameOf(node));
         return new ControlAnswer(Nodes: names);
     }

@@ -37,7 +37,7 @@ internal static partial class DescriptorLimit
         // Unless the program is compiled natively, the .NET runtime has already raised the soft limit.
         var isNative = AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES") is null;
         ForChildren = isNative ? own.Soft : Math.Min(own.Soft, DefaultSoft);
-        Set(process: 0, OpenFiles, own with { Soft = own.Hard }, former: 0);
+        Set(process: 0, OpenFiles, own with { Soft = own.Hard }, previous: 0);
     }
 
     /// <summary>
@@ -55,10 +55,10 @@ internal static partial class DescriptorLimit
     private static Limits? Read() => Get(process: 0, OpenFiles, next: 0, out var limits) == 0 ? limits : null;
 
     [LibraryImport("libc", EntryPoint = "prlimit")]
-    private static partial int Get(int process, int resource, nint next, out Limits former);
+    private static partial int Get(int process, int resource, nint next, out Limits previous);
 
     [LibraryImport("libc", EntryPoint = "prlimit")]
-    private static partial int Set(int process, int resource, in Limits next, nint former);
+    private static partial int Set(int process, int resource, in Limits next, nint previous);
 
     /// <summary><c>struct rlimit</c> of a 64-bit Linux.</summary>
     private readonly record struct Limits(ulong Soft, ulong Hard);

@@ -140,9 +140,9 @@ internal sealed partial class UnixListener : IDisposable
             if (_isDisposed || (IdOf(_path) is { } found && found == _file)) return false;
             // Without this check, two processes with the same path would keep taking it from each other.
             if (IsAnswered()) throw new IOException("another process listens there");
-            var former = _socket;
+            var previous = _socket;
             _socket = Bind();
-            former.Dispose();
+            previous.Dispose();
             return true;
         }
     }

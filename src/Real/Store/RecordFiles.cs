@@ -174,10 +174,10 @@ internal sealed class RecordFiles : IDisposable
 
     private void StartJournal(ReadOnlySpan<byte> content, long ahead)
     {
-        using (var former = _journal)
+        using (var previous = _journal)
         {
             _journal = null;
-            if (former is not null) DurableFile.Close(former);
+            if (previous is not null) DurableFile.Close(previous);
         }
 
         DurableFile.Replace(Log, content, ahead);

@@ -140,7 +140,7 @@ internal sealed class ArbiterClient(
         var own = TlsIdentity.Of(present);
         var hello = new ArbiterHello(present.Name, self, own.Fingerprint, present.Former is not null);
         var (connection, refusal) = await GreetAsync(own, hello).ConfigureAwait(false);
-        foreach (var earlier in new[] { present.Former is { } former ? TlsIdentity.Of(former) : null, _accepted })
+        foreach (var earlier in new[] { present.Former is { } previous ? TlsIdentity.Of(previous) : null, _accepted })
         {
             if (connection is not null || earlier is null || earlier.Fingerprint == own.Fingerprint) continue;
             (await GreetAsync(earlier, hello).ConfigureAwait(false)).Connection?.Dispose();

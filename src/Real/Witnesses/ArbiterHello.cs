@@ -9,22 +9,22 @@ namespace Ocf.Real;
 /// The fingerprint of the cluster's current key. If the connection was authenticated with a former key, this introduces
 /// its successor.
 /// </param>
-/// <param name="HasFormerKey">Other nodes may still use the former key.</param>
-internal sealed record ArbiterHello(string Cluster, NodeId Node, string Fingerprint, bool HasFormerKey)
+/// <param name="HasPreviousKey">Other nodes may still use the former key.</param>
+internal sealed record ArbiterHello(string Cluster, NodeId Node, string Fingerprint, bool HasPreviousKey)
 {
     public const string Protocol = "ocf-arbiter/1";
 
     /// <returns>Null if the frame is malformed. Extra words are ignored, so that later releases can add some.</returns>
     public static ArbiterHello? Parse(byte[] frame) =>
-        Encoding.UTF8.GetString(frame).Split(' ') is [Protocol, var cluster, var node, var key, var former, ..]
-        && IsClusterName(cluster) && TlsIdentity.IsFingerprint(key) && bool.TryParse(former, out var hasFormer)
+        Encoding.UTF8.GetString(frame).Split(' ') is [Protocol, var cluster, var node, var key, var previous, ..]
+        && IsClusterName(cluster) && TlsIdentity.IsFingerprint(key) && bool.TryParse(previous, out var hasPrevious)
         && byte.TryParse(node, CultureInfo.InvariantCulture, out var number) && number < NodeSet.Capacity
-            ? new(cluster, new NodeId(number), key, hasFormer)
+            ? new(cluster, new NodeId(number), key, hasPrevious)
             : null;
 
     public static bool IsClusterName(string text) =>
         text.Length is > 0 and < 256 && !text.Any(letter => char.IsWhiteSpace(letter) || char.IsControl(letter));
 
     public byte[] ToFrame() =>
-        Encoding.UTF8.GetBytes($"{Protocol} {Cluster} {Node.Index} {Fingerprint} {HasFormerKey}");
+        Encoding.UTF8.GetBytes($"{Protocol} {Cluster} {Node.Index} {Fingerprint} {HasPreviousKey}");
 }

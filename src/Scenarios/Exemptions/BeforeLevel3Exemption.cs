@@ -13,8 +13,8 @@ internal static class BeforeLevel3Exemption
         + "lost node.");
 
     /// <summary>Excuses, for S3b, the reuse of the number of a group's primary.</summary>
-    public static bool ExcusesReusedNumber(IServiceTruth truth, NodeId node, NodeSet formerPrimary) =>
-        truth.ViewOf(node)?.Level < FeatureLevel.PrimaryGuards && formerPrimary.Overlaps(truth.ReplacedDisks)
+    public static bool ExcusesReusedNumber(IServiceTruth truth, NodeId node, NodeSet previousPrimary) =>
+        truth.ViewOf(node)?.Level < FeatureLevel.PrimaryGuards && previousPrimary.Overlaps(truth.ReplacedDisks)
         && truth.Exempts(Definition);
 
     /// <summary>Excuses, for S4, a view whose protocol level an absent node does not support.</summary>

@@ -31,7 +31,7 @@ internal sealed class DueWinners(ITruth truth)
     private ulong _revision;
 
     // How many votes the witness had given when the cluster was last reinstalled; null if it never was.
-    private int? _formerGrants;
+    private int? _previousGrants;
 
     /// <summary>The members of the quorate view, if no fault affects them.</summary>
     public NodeSet Calm => _calm?.View.Nodes ?? NodeSet.Empty;
@@ -72,7 +72,7 @@ internal sealed class DueWinners(ITruth truth)
             if (truth.Quorate(node) && truth.ViewOf(node) is { } view && !(view.Id.Packed < _settled?.View.Id.Packed)
                 && !_views.Exists(each => each.Id == view.Id && each.Nodes == view.Nodes))
                 _views.Add(view);
-        HasLostWriteQuorum |= _formerGrants is not null || _views.Exists(IsLost);
+        HasLostWriteQuorum |= _previousGrants is not null || _views.Exists(IsLost);
 
         var next = _views.FindLast(view =>
             view.Nodes.Those(node => truth.Quorate(node) && truth.ViewOf(node)?.Id == view.Id) == view.Nodes
@@ -89,7 +89,7 @@ internal sealed class DueWinners(ITruth truth)
     /// </summary>
     public void OnRecovered(NodeSet lost) => HasLostWriteQuorum |= _views.Exists(view => lost.Contains(view.Nodes));
 
-    public void OnLogIntact() => HasLostWriteQuorum = _formerGrants is not null;
+    public void OnLogIntact() => HasLostWriteQuorum = _previousGrants is not null;
 
     /// <summary>Whether these nodes must get quorum in a view of their own, unless a rival gets it first.</summary>
     public bool Include(NodeSet nodes) => nodes.Contains(Members) || _files.TrueForAll(file => Win(nodes, file));
@@ -126,7 +126,7 @@ internal sealed class DueWinners(ITruth truth)
         _settled = null;
         _calm = null;
         Survivors = NodeSet.Empty;
-        _formerGrants = Witness?.Grants.Count ?? 0;
+        _previousGrants = Witness?.Grants.Count ?? 0;
     }
 
     private void Settle((View View, long Since) calm)
@@ -218,7 +218,7 @@ internal sealed class DueWinners(ITruth truth)
         return witness.WipedAt <= since && file.Quorum.Witness == _files[0].Quorum.Witness
             && Handovers.Allow(keepers, file)
             && nodes.Those(witness.Serves) == nodes && _views.TrueForAll(view => view.Nodes.Overlaps(keepers))
-            && witness.Grants.Skip(_formerGrants ?? 0).Except(witness.StolenGrants).All(
+            && witness.Grants.Skip(_previousGrants ?? 0).Except(witness.StolenGrants).All(
                 grant => grant.View.Packed <= settled.Id.Packed || grant.Members.Overlaps(keepers));
     }
 }

@@ -330,7 +330,7 @@ internal sealed class ScenarioRun
     /// than <see cref="QuietPeriod"/>, and L10 must not judge its outdated answers meanwhile.
     /// </summary>
     private bool IsAboutToDetach(NodeId remote) =>
-        !_world.Nodes[remote.Index].IsFrozen && _world.Truth.Beliefs.IsAttachedToFormerView(remote);
+        !_world.Nodes[remote.Index].IsFrozen && _world.Truth.Beliefs.IsAttachedToPreviousView(remote);
 
     private bool IsStepDone(int step) => _steps.IsDone(step);
 

@@ -42,7 +42,7 @@ internal sealed class Beliefs(World world)
     public bool IsQuorate(NodeId node) => _quorate[node.Index];
 
     /// <summary>Whether the remote node relies on a view that no member has any more.</summary>
-    public bool IsAttachedToFormerView(NodeId remote) =>
+    public bool IsAttachedToPreviousView(NodeId remote) =>
         IsQuorate(remote) && !Array.Exists(_views, view => view?.Id == _attachedIn[remote.Index]);
 
     /// <summary>Returns the last incarnation in which the node stopped everything and left cleanly, or 0.</summary>

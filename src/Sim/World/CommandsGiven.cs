@@ -33,10 +33,10 @@ internal sealed class CommandsGiven(World world)
     public void OnDiskChanged(NodeId node) => History.OnSpace(node, isFull: false);
 
     /// <summary>Records that the cluster file replaces a group's preference for a node.</summary>
-    public void Prefer((int Group, NodeId Node)? former, (int Group, NodeId Node)? next)
+    public void Prefer((int Group, NodeId Node)? previous, (int Group, NodeId Node)? next)
     {
-        if (former == next) return;
-        if (former is var (group, node))
+        if (previous == next) return;
+        if (previous is var (group, node))
         {
             History.OnPreference(group, NodeSet.Empty);
 

@@ -90,7 +90,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     {
         if (_world.IndexOf(call.Definition) is var index && index != call.Resource)
             call = call with { Definition = call.Definition with { Index = index } };
-        if (call.Former is { } former && !RunningCopies.AreSameCopy(former, call.Definition))
+        if (call.Former is { } previous && !RunningCopies.AreSameCopy(previous, call.Definition))
         {
             var reply = new AgentReply(call.Id, AgentOutcome.Exited, Unimplemented, Reason: "");
             _world.Simulation.Schedule(

@@ -107,7 +107,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         ((SimFile)install.File).Applied?.Invoke(kept);
         world.Report(node.Id, new Told("reconfigure", $"applies change {next.Agreed.Number} of the configuration"));
         world.Truth.Changed |= Aspect.Scenario;
-        var former = node.Program.Written ?? node.Program.File;
+        var previous = node.Program.Written ?? node.Program.File;
         (node.Program.File, node.Keys.InUse) = (next, install.File.KeyFiles);
         node.FenceAgents.Remember();
         if (install.IsLive)
@@ -125,7 +125,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         }
 
         node.Program.File = node.Program.File with { Agreed = kept.Agreed };
-        if (install.MayWriteLater && node.Disk.Error != "") SetWritten(former);
+        if (install.MayWriteLater && node.Disk.Error != "") SetWritten(previous);
     }
 
     private void SetWritten(ClusterConfiguration? written)

@@ -26,9 +26,9 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
             && phase.After[it.Resource] is { CloneOptions: null } && !phase.Ocf.Touches(it.Resource)
             && (phase.Pacemaker.CopiesOf(it.Resource), phase.Ocf.CopiesOf(it.Resource)) == (2, 1)),
         new("adoption", (it, phase) => it is { Kind: Actions or Probes, Ocf: "" } && phase.Ocf.After.Any(each =>
-            phase.Before[each.Resource] is { } former && phase.After[each.Resource]?.Id != former.Id
+            phase.Before[each.Resource] is { } previous && phase.After[each.Resource]?.Id != previous.Id
             && !phase.Ocf.Touches(each.Resource) && phase.After.Follows(it.Resource, each.Resource))),
-        new("former-definition", HasFormerDefinition),
+        new("former-definition", HasPreviousDefinition),
         new("deleted-prerequisite", (it, phase) => it is { Kind: Actions, Pacemaker: "", Ocf: "stop start" }
             && phase.Ocf.Actions.Any(call => call.Action == "stop" && phase.After[call.Resource] is null
                 && phase.Before.Follows(it.Resource, call.Resource))),
@@ -150,7 +150,7 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
     /// Matches differences that come from a changed or deleted resource definition. An agent that is called without
     /// parameters cannot name its resource, so the resource may be empty.
     /// </summary>
-    private static bool HasFormerDefinition(Difference it, ComparedPhase phase) => phase.After[it.Resource] is { } now
+    private static bool HasPreviousDefinition(Difference it, ComparedPhase phase) => phase.After[it.Resource] is { } now
         ? it.Kind == Actions && it.Pacemaker.Replace("demote(7)", "demote", StringComparison.Ordinal) == it.Ocf
             && phase.Before[it.Resource]?.Parameters.SequenceEqual(now.Parameters) == false
         : it is { Kind: Actions, Resource: "", Ocf: "" } or { Kind: Actions, Pacemaker: "stop", Ocf: "demote stop" }

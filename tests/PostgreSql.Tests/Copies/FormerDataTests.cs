@@ -18,12 +18,12 @@ public sealed class FormerDataTests : IDisposable
 
     private readonly TemporaryFolder _root = new();
     private readonly ServerPaths _paths;
-    private readonly FormerData _former;
+    private readonly PreviousData _former;
 
     public FormerDataTests()
     {
         _paths = new ServerPaths("", _root.At("data"), "");
-        _former = new FormerData(_paths, new ServerPrograms(_paths));
+        _former = new PreviousData(_paths, new ServerPrograms(_paths));
         Put("data.ocf/PG_VERSION", "data/PG_VERSION", "data/global/pg_control");
         Put($"data/base/5/{Rows}", $"wal/{Rows}", $"space/PG_15_1/5/{Rows}");
         Directory.CreateDirectory(_root.At("data/pg_tblspc"));

@@ -96,11 +96,11 @@ public sealed class SeveralNetworksTests
         paths.Move(paths.PrepareFor(second)!, until: 10);
         using (paths.PrepareFor(first))
         {
-            paths.ForgetFormer(now: 20);
+            paths.ForgetPrevious(now: 20);
             Assert.Equal(2, paths.Add(new NodeId(1), null, [0]));
         }
 
-        paths.ForgetFormer(now: 20);
+        paths.ForgetPrevious(now: 20);
         Assert.Equal(1, paths.Add(new NodeId(1), null, [0]));
 
         static EndPoints Pair(IPAddress address) => new([LoopbackCluster.FreeEndPoints(2, address)]);

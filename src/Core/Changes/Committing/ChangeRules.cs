@@ -54,7 +54,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     /// Returns the index of the key that remains when the change drops one of the two running keys; else null.
     /// </summary>
     public static int? KeyToProve(ParsedFile now, ParsedFile next) =>
-        now.KeyFiles is [var key, var former] && next.KeyFiles.Contains(key) != next.KeyFiles.Contains(former)
+        now.KeyFiles is [var key, var previous] && next.KeyFiles.Contains(key) != next.KeyFiles.Contains(previous)
             ? next.KeyFiles.Contains(key) ? 0 : 1
             : null;
 

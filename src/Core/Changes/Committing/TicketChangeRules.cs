@@ -29,9 +29,9 @@ internal static class TicketChangeRules
                 yield return new Objection(
                     $"the sites of the ticket '{ticket.Id}' and the number of its arbiters cannot change; "
                     + "add a ticket of another name, grant it, and then change the constraints");
-            else if (kept is not null && ticket.Arbiters.FirstOrDefault(each => !Has(kept, each)) is { } former)
+            else if (kept is not null && ticket.Arbiters.FirstOrDefault(each => !Has(kept, each)) is { } previous)
                 yield return new Objection(
-                    $"another site could still get the ticket '{ticket.Id}' from {former.Host}; "
+                    $"another site could still get the ticket '{ticket.Id}' from {previous.Host}; "
                     + "stop that arbiter permanently before you replace it", CanBeForced: true);
         }
     }

@@ -50,7 +50,7 @@ internal sealed class RotationRound(ProcedureTools tools, Procedure procedure, b
         if (IsCheck && !(isFirst && Goal.NewKey != "")) return RoundEnd.Acceptable;
         if (isFirst) return Introduce(running, reports, effects);
         return hasBoth
-            ? Change(id => new EditKeys(id, running.Content, key, FormerKey: ""), obstacle, effects)
+            ? Change(id => new EditKeys(id, running.Content, key, PreviousKey: ""), obstacle, effects)
             : Delete(effects);
     }
 

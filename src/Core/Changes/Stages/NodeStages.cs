@@ -66,12 +66,12 @@ internal sealed class NodeStages(ChangeContext context, RevisionFollower followe
     /// </summary>
     public StateCommand Invite(NodeId node, ClusterConfiguration next)
     {
-        var former = Find(node)?.Entry;
-        var wasRemoved = former is { Stage: NodeStage.Removed } or { WasRemoved: true };
+        var previous = Find(node)?.Entry;
+        var wasRemoved = previous is { Stage: NodeStage.Removed } or { WasRemoved: true };
         var entry = new StageEntry(
             NodeStage.Learner, NodeContact.Of(node, next.Nodes[node.Index]), context.Revision + 1, context.Self,
-            wasRemoved, former?.Revision ?? 0, former?.KeyFile ?? "", former?.Tombstone ?? TombstoneState.Open,
-            former?.RetiredKey ?? default);
+            wasRemoved, previous?.Revision ?? 0, previous?.KeyFile ?? "", previous?.Tombstone ?? TombstoneState.Open,
+            previous?.RetiredKey ?? default);
         return StateCommand.Of(EntryText.WriteOf(entry.Key, entry), ClearAttributes(entry));
     }
 

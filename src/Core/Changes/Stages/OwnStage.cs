@@ -91,10 +91,10 @@ internal sealed class OwnStage(ChangeContext context, RevisionFollower follower,
         var isOutdated = report.Stage == NodeStage.Removed && !(isComparable && context.IsCurrent)
             && (report.Revision <= context.Revision || report.Revision < follower.Newest);
         if (isOutdated || (report.Revision, report.Position).CompareTo((_last.Revision, _last.Position)) < 0) return;
-        var former = _last;
+        var previous = _last;
         var wasRemoved = IsRemoved;
         _last = new StageRecord(report.Stage, context.GenerationNumber, report.Revision, report.Position);
-        if (_last != former && (IsRemoved || wasRemoved))
+        if (_last != previous && (IsRemoved || wasRemoved))
         {
             effects.Write(_last);
             effects.Send(context.Self, new StageStored());

@@ -90,12 +90,12 @@ internal sealed class LockClients(
         if (Array.Find(orphans, each => each.Mode == take.Mode && each.Wish is null) is not { } own)
             return LockTold.Of(orphans.Length == 0 ? LockOutcome.NotFound : LockOutcome.Busy);
         Invariant.That(own.Token > 0 && !own.IsSpace);
-        var former = own.Parent;
+        var previous = own.Parent;
         own.Taken = take;
         own.IsOrphan = false;
         own.MoveBelow(parent);
         locks.Bind(take.Call, own);
-        wishes.DropIfUnneeded(former, effects);
+        wishes.DropIfUnneeded(previous, effects);
         effects.Answer(take.Call, own.ToAnswer(LockOutcome.Granted), isLast: false);
         LockWishes.Notify(own, effects);
         return null;

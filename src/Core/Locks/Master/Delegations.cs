@@ -66,8 +66,8 @@ internal sealed class Delegations(View view)
     /// Whether a previous master's record only names a delegate that is still a member. Such a record is ignored,
     /// because that delegate reports its own state.
     /// </summary>
-    public static bool IsOutdated(BroughtValue former, View view) =>
-        former.Writer is { Number: 0, Life: > 0 } writer
+    public static bool IsOutdated(BroughtValue previous, View view) =>
+        previous.Writer is { Number: 0, Life: > 0 } writer
         && view.Contains(writer.Node) && view.IncarnationOf(writer.Node) == writer.Life;
 
     /// <summary>

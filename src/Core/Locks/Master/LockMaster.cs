@@ -65,9 +65,9 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
     {
         Invariant.That(!IsOpen && view.Contains(from));
         _lastSpoilt[from.Index] = brought.LastSpoilt;
-        foreach (var former in brought.Values)
-            if (!Delegations.IsOutdated(former, view))
-                NameOf(former.Name).Learn(former);
+        foreach (var previous in brought.Values)
+            if (!Delegations.IsOutdated(previous, view))
+                NameOf(previous.Name).Learn(previous);
         foreach (var known in brought.Locks)
         {
             Invariant.That(LockPlace.MasterOf(known.Name, view) == post.Self);

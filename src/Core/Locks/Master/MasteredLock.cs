@@ -7,7 +7,7 @@ namespace Ocf.Locks;
 internal sealed class MasteredLock(string name)
 {
     // What the master of an earlier view has reported about the name.
-    private BroughtValue? _former;
+    private BroughtValue? _previous;
 
     // Whether clients held the name before this view, even if they have released it since.
     private bool _isRestored;
@@ -39,19 +39,19 @@ internal sealed class MasteredLock(string name)
     public BroughtValue? Legacy(bool isOpen)
     {
         Invariant.That(isOpen || Held is null);
-        if (!isOpen) return _former;
+        if (!isOpen) return _previous;
         if (Queue.IsEmpty) return null;
         var writer = Queue.Granted.FirstOrDefault(claim => claim.Mode?.IsWriting() == true);
         return new BroughtValue(name, Value, writer?.Id ?? default);
     }
 
-    public void Learn(BroughtValue former)
+    public void Learn(BroughtValue previous)
     {
-        Invariant.That(former.Name == name);
-        Value = LockValue.Newer(Value, former.Value);
+        Invariant.That(previous.Name == name);
+        Value = LockValue.Newer(Value, previous.Value);
         // A report without a writer wins: a lock that has since ended knows more than its previous master.
-        var hasNoWriter = _former is { } known && known.Writer == default;
-        _former = new BroughtValue(name, Value, hasNoWriter ? default : former.Writer);
+        var hasNoWriter = _previous is { } known && known.Writer == default;
+        _previous = new BroughtValue(name, Value, hasNoWriter ? default : previous.Writer);
     }
 
     /// <summary>
@@ -99,7 +99,7 @@ internal sealed class MasteredLock(string name)
     {
         Invariant.That(!Queue.HasWaiter && Watch == 0);
         var isKnown = Queue.Granted.Any(claim => claim.Mode > LockMode.ConcurrentRead)
-            || (_former is { Writer: var writer }
+            || (_previous is { Writer: var writer }
                 ? writer == default || Queue.Find(writer) is not null || hasEndedWell(writer)
                 : !_isRestored);
         if (!isKnown && !HasWitness) Value = Value with { IsStale = true };

@@ -59,10 +59,10 @@ internal sealed class PairTransition
         }
     }
 
-    public void OnReconfigured(ClusterConfiguration former, ClusterConfiguration next)
+    public void OnReconfigured(ClusterConfiguration previous, ClusterConfiguration next)
     {
         _latestIsPair = PairRules.HalfHasQuorum(next);
-        _mayHaveBeenPair |= _latestIsPair || next.Agreed.Number != former.Agreed.Number + 1;
+        _mayHaveBeenPair |= _latestIsPair || next.Agreed.Number != previous.Agreed.Number + 1;
     }
 
     /// <summary>Called when this node has promised a view under the votes of the given configuration.</summary>

@@ -54,10 +54,10 @@ internal sealed class QuorumDisks(NodeId self, ulong incarnation, IReadOnlyList<
     /// Also uses the given former devices. They may overlap with the configured ones, and each is added only once
     /// because a sector must have one writer.
     /// </summary>
-    public void Include(IReadOnlyList<string> former)
+    public void Include(IReadOnlyList<string> previous)
     {
-        _devices.RemoveAll(device => !paths.Contains(device.Path) && !former.Contains(device.Path));
-        foreach (var path in former.Where(path => !_devices.Exists(device => device.Path == path)))
+        _devices.RemoveAll(device => !paths.Contains(device.Path) && !previous.Contains(device.Path));
+        foreach (var path in previous.Where(path => !_devices.Exists(device => device.Path == path)))
             _devices.Add(new QuorumDisk(self, path, nextCall));
     }
 

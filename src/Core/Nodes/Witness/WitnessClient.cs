@@ -368,7 +368,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     /// as a last resort. Its vote could get a node fenced that is only restarting, and that the new rules wait for
     /// (a-majority-survives-a-restart-during-a-change-of-witness).
     /// </summary>
-    private bool MayClaim(Instant now) => !IsChanging && (!Links.AimsAtFormer
+    private bool MayClaim(Instant now) => !IsChanging && (!Links.AimsAtPrevious
         || now >= _wantedSince + new TimeSpan(Math.Min(Timing.Token.Ticks, Timeout.Ticks / 2)));
 
     private Finding? OfVerdict(string witness) => _verdict?.Outcome switch

@@ -10,7 +10,7 @@ namespace Ocf.Nodes;
 internal sealed class WitnessLinks(NodeId self, Func<ulong> incarnation, Func<long> nextCall)
 {
     private WitnessOptions? _options;
-    private (string Address, IWitnessLink Link)? _former;
+    private (string Address, IWitnessLink Link)? _previous;
 
     public IWitnessLink? Configured { get; private set; }
 
@@ -18,12 +18,12 @@ internal sealed class WitnessLinks(NodeId self, Func<ulong> incarnation, Func<lo
     public string Address { get; private set; } = "";
 
     /// <summary>Where claims go.</summary>
-    public IWitnessLink? Voter => _former?.Link ?? Configured;
+    public IWitnessLink? Voter => _previous?.Link ?? Configured;
 
     /// <summary>The claim is for a witness that the file no longer names.</summary>
-    public bool AimsAtFormer { get; private set; }
+    public bool AimsAtPrevious { get; private set; }
 
-    public IEnumerable<IWitnessLink> All => new[] { Configured, _former?.Link }.OfType<IWitnessLink>();
+    public IEnumerable<IWitnessLink> All => new[] { Configured, _previous?.Link }.OfType<IWitnessLink>();
 
     /// <summary>Applies new witness options.</summary>
     /// <returns>True if they name a different witness.</returns>
@@ -40,7 +40,7 @@ internal sealed class WitnessLinks(NodeId self, Func<ulong> incarnation, Func<lo
         {
             Configured = LinkTo(next);
             Address = WitnessAddress.Of(next);
-            _former = null;
+            _previous = null;
         }
         return !isSame;
     }
@@ -54,18 +54,18 @@ internal sealed class WitnessLinks(NodeId self, Func<ulong> incarnation, Func<lo
     /// </param>
     public void Aim(ulong identity, string address)
     {
-        var former = address == "" || address == Address || Configured?.Serves(identity) == true
+        var previous = address == "" || address == Address || Configured?.Serves(identity) == true
             ? null
             : WitnessAddress.Parse(address);
-        AimsAtFormer = former is not null;
+        AimsAtPrevious = previous is not null;
         if (Configured is QuorumDisks disks)
         {
-            disks.Include((former as QuorumDiskOptions)?.Devices ?? []);
-            if (former is QuorumDiskOptions) former = null;
+            disks.Include((previous as QuorumDiskOptions)?.Devices ?? []);
+            if (previous is QuorumDiskOptions) previous = null;
         }
 
-        if (former is null || _former?.Address != address)
-            _former = LinkTo(former) is { } link ? (address, link) : null;
+        if (previous is null || _previous?.Address != address)
+            _previous = LinkTo(previous) is { } link ? (address, link) : null;
     }
 
     private IWitnessLink? LinkTo(WitnessOptions? witness) => witness switch

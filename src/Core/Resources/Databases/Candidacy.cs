@@ -161,7 +161,7 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
         var level = others.Where(each => each.Copy.Position == Local.Position).Select(each => each.Name).ToArray();
         IReadOnlyList<CopyName> complete = level.Length > 0 ? level[..1]
             : isForced || Record.Near.Count > 0 ? []
-            : Record.Primary is { } former && former.Node != input.Self ? new[] { former }
+            : Record.Primary is { } previous && previous.Node != input.Self ? new[] { previous }
             : Record.Holders;
         return (Record.Procedure?.Stage == DatabaseStage.Switching ? Record.In(DatabaseStage.Following) : Record) with
         {

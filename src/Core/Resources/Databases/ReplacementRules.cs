@@ -51,7 +51,7 @@ internal static class ReplacementRules
             (DatabaseStage.Ready, DatabaseTask.Undo) when record.Former is null =>
                 new CopyStep.Commit(record.In(DatabaseStage.Following)),
             (DatabaseStage.Ready, DatabaseTask.Undo) =>
-                isServing || GoBack(input, state) is not { } former ? new CopyStep.Wait() : new CopyStep.Commit(former),
+                isServing || GoBack(input, state) is not { } previous ? new CopyStep.Wait() : new CopyStep.Commit(previous),
             _ => null,
         };
 
@@ -140,10 +140,10 @@ internal static class ReplacementRules
     /// </summary>
     private static DatabaseRecord? GoBack(CopyInput input, DatabaseState state)
     {
-        if (state.Record.Former is not { } former) return null;
-        var record = Naming(state.Record, former.System, former.Timeline, former.Primary, former.Holders) with
+        if (state.Record.Former is not { } previous) return null;
+        var record = Naming(state.Record, previous.System, previous.Timeline, previous.Primary, previous.Holders) with
         {
-            ResumedAt = former.ResumedAt, Former = null, Left = null, Restored = null, NewSystem = former.System,
+            ResumedAt = previous.ResumedAt, Former = null, Left = null, Restored = null, NewSystem = previous.System,
         };
         return Succession.Missing(state with { Record = record }, input.Nodes, input.Members).IsEmpty ? record : null;
     }

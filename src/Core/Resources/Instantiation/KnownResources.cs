@@ -121,8 +121,8 @@ internal abstract class KnownResources
         var records = _store.Restore(started).ToArray();
         // Skip orphans whose id is configured again: they were not in the last configuration, and must not hide that
         // their successor was renamed back (a-rename-undone-by-a-restart-stops-nothing-under-its-user).
-        var former = records.Where(each => each.Successor == "" || Find(each.Resource) is null);
-        var renamed = Renames.Between([.. former.Select(each => each.ToResource())], Configuration.Resources);
+        var previous = records.Where(each => each.Successor == "" || Find(each.Resource) is null);
+        var renamed = Renames.Between([.. previous.Select(each => each.ToResource())], Configuration.Resources);
         var created = CreatedBeside(records.Select(each => each.Resource).Concat(renamed.Values));
         foreach (var record in records)
         {
@@ -197,17 +197,17 @@ internal abstract class KnownResources
     protected void Rearrange(ClusterConfiguration next, Effects effects)
     {
         Invariant.That(next.AllNodes.Contains(Self));
-        var former = Configuration;
+        var previous = Configuration;
         // An id whose instance is gone is free to become the new id of another resource.
         var deletedBefore = _deleted.Values
             .Where(each => next.FindResource(each.Id) < 0 || _orphans.ContainsKey(each.Id));
-        var renamed = Renames.Between([.. former.Resources, .. deletedBefore], next.Resources);
+        var renamed = Renames.Between([.. previous.Resources, .. deletedBefore], next.Resources);
         var earlierOrphans = Orphans.ToArray();
         var deleted = _all.Where(each => next.FindResource(each.Definition.Id) < 0)
             .Select(each => (Resource: each, Stays: !StopsWhenDeleted(each) || next.Properties.MaintenanceMode))
             .ToArray();
         var unmanaged = new SortedSet<string>(
-            from each in former.Resources
+            from each in previous.Resources
             where !Care.IsManaged[_groupOf[each.Index]]
             select renamed.GetValueOrDefault(each.Id, each.Id),
             StringComparer.Ordinal);
@@ -220,10 +220,10 @@ internal abstract class KnownResources
             IsUnderMaintenance = Care.IsUnderMaintenance || next.Properties.MaintenanceMode,
         };
         Arrange(next, (member, group, isUnprobed) => Carry(member, group, isUnprobed, effects));
-        var created = CreatedBeside(former.Resources.Select(each => each.Id).Concat(renamed.Values));
+        var created = CreatedBeside(previous.Resources.Select(each => each.Id).Concat(renamed.Values));
         foreach (var (resource, stays) in deleted)
         {
-            var dependencies = Dependencies.Of(resource.Definition, former);
+            var dependencies = Dependencies.Of(resource.Definition, previous);
             if (Find(renamed.GetValueOrDefault(resource.Definition.Id, "")) is { IsUnprobed: false } successor)
                 successor.Succeed(resource, effects);
             else if (!stays) FindReplacement(dependencies, created)?.Succeed(resource);

@@ -58,8 +58,8 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     /// <see cref="Applied"/>, which stays promotable until the instance is known not to be promoted. So a primary is
     /// found and demoted after a change that removes its roles.
     /// </summary>
-    public Resource Instance => _lastPromotable is { } former
-        ? Applied with { CloneOptions = former.CloneOptions, Instance = former.Instance }
+    public Resource Instance => _lastPromotable is { } previous
+        ? Applied with { CloneOptions = previous.CloneOptions, Instance = previous.Instance }
         : Applied;
 
     /// <summary>See <see cref="DefinitionRecord.IsInDoubt"/>.</summary>
@@ -279,18 +279,18 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     /// <param name="effects">
     /// Given only for a rename. The failures are then carried over, because otherwise the resource would move.
     /// </param>
-    public void Succeed(LocalResource former, Effects? effects = null)
+    public void Succeed(LocalResource previous, Effects? effects = null)
     {
-        former.PassOn(successor: null);
-        (Predecessor, former.Successor) = (former, this);
-        Token = Math.Max(Token, former.Token);
-        StartToken = former.StartToken;
-        if (effects is null || former is { FailCount: 0, Ban: ResourceBan.None }) return;
-        FailCount = former.FailCount;
-        Ban = former.Ban;
-        Reason = former.Reason;
-        Demands = former.Demands;
-        (Failed, FailedAt) = (former.Failed, former.FailedAt);
+        previous.PassOn(successor: null);
+        (Predecessor, previous.Successor) = (previous, this);
+        Token = Math.Max(Token, previous.Token);
+        StartToken = previous.StartToken;
+        if (effects is null || previous is { FailCount: 0, Ban: ResourceBan.None }) return;
+        FailCount = previous.FailCount;
+        Ban = previous.Ban;
+        Reason = previous.Reason;
+        Demands = previous.Demands;
+        (Failed, FailedAt) = (previous.Failed, previous.FailedAt);
         _failure++;
         ArmExpiry(effects);
     }

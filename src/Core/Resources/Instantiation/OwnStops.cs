@@ -44,9 +44,9 @@ internal sealed class OwnStops(LocalResources resources, AgentCalls calls, Stand
     {
         LocalResource[] all = [.. resources.All.Skip(resources.Orphans.Count), .. resources.Orphans];
         var order = StopOrder.Of(resources.Configuration);
-        var former = FormerEdges().ToLookup(each => each.Then.Index);
+        var previous = PreviousEdges().ToLookup(each => each.Then.Index);
         var plan =
-            new StopPlan(all.Length, i => SubjectOf(all[i]), step => order.Before(step).Concat(former[step.Index]));
+            new StopPlan(all.Length, i => SubjectOf(all[i]), step => order.Before(step).Concat(previous[step.Index]));
         foreach (var (resource, isPromotedOnly) in expired)
             plan.Add(new(Array.IndexOf(all, resource), isPromotedOnly), isUrgent: true);
         for (var i = 0; i < all.Length; i++)
@@ -75,7 +75,7 @@ internal sealed class OwnStops(LocalResources resources, AgentCalls calls, Stand
     /// Returns the stop order of the orphans, which the cluster file no longer has. Their indexes follow those of the
     /// configured resources.
     /// </summary>
-    private IEnumerable<StopEdge> FormerEdges()
+    private IEnumerable<StopEdge> PreviousEdges()
     {
         string[] ids = [.. resources.Orphans.Select(each => each.Definition.Id)];
         foreach (var (place, orphan) in resources.Orphans.Index())

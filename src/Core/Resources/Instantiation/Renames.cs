@@ -9,11 +9,11 @@ internal static class Renames
     /// <summary>
     /// Returns a map from old ids to new ones. Resources with equal definitions are paired in their order.
     /// </summary>
-    public static SortedDictionary<string, string> Between(IReadOnlyList<Resource> former, IReadOnlyList<Resource> next)
+    public static SortedDictionary<string, string> Between(IReadOnlyList<Resource> previous, IReadOnlyList<Resource> next)
     {
         var renamed = new SortedDictionary<string, string>(StringComparer.Ordinal);
-        var created = Without(next, former).ToLookup(each => each.Digest());
-        foreach (var alike in created.Count == 0 ? [] : Without(former, next).GroupBy(each => each.Digest()))
+        var created = Without(next, previous).ToLookup(each => each.Digest());
+        foreach (var alike in created.Count == 0 ? [] : Without(previous, next).GroupBy(each => each.Digest()))
         foreach (var (old, now) in alike.Zip(created[alike.Key]))
             if (old.HasSameDefinition(now) && old.IsPromotable == now.IsPromotable)
                 renamed.Add(old.Id, now.Id);

@@ -476,10 +476,10 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
     /// </summary>
     private void OnReconfigured(Instant now, Reconfigured changed, Effects effects)
     {
-        var former = Configuration;
+        var previous = Configuration;
         _view.Apply(changed.Next);
         _decisions.OnReconfigured(effects);
-        _coordinator.OnReconfigured(former, changed, effects);
+        _coordinator.OnReconfigured(previous, changed, effects);
         _snapshot.OnReconfigured(effects);
         _commands.OnReconfigured(effects);
         _readiness.OnReconfigured();

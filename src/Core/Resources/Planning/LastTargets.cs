@@ -18,10 +18,10 @@ internal sealed class LastTargets(int groups)
         && (!situation.KnowsState || situation.Table.HasAny(ResourceState.Unknown)
             || !(situation.Members | situation.KnownOff).Contains(situation.Configuration.AllNodes));
 
-    public void OnReconfigured(ClusterConfiguration former, ClusterConfiguration next)
+    public void OnReconfigured(ClusterConfiguration previous, ClusterConfiguration next)
     {
-        Invariant.That(_all.Length == former.Groups.Count);
-        _all = [.. next.Groups.Select(group => former.FindGroup(group.Id) is >= 0 and var known ? _all[known] : null)];
+        Invariant.That(_all.Length == previous.Groups.Count);
+        _all = [.. next.Groups.Select(group => previous.FindGroup(group.Id) is >= 0 and var known ? _all[known] : null)];
         for (var i = 0; i < _all.Length; i++)
             if (_all[i] is { } node && !next.AllNodes.Contains(node))
                 _all[i] = null;

@@ -204,7 +204,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         if (round.Request.Action == TicketAction.Release) ReleasedIn = round.Request.Term;
 
         // The lease was released, or a clock has stood still. In the second case this limits the harm.
-        if (IsHeldElsewhere && Lease.Until == round.FormerEnd) Lease = (Lease.Term, default);
+        if (IsHeldElsewhere && Lease.Until == round.PreviousEnd) Lease = (Lease.Term, default);
         if (now >= Lease.Until && IsMajority(each => each.Holder != site)) _hasReserved = false;
         _vacantRounds = IsMajority(each => MayAcquire(each) && each.Term == Term)
             ? Math.Min(_vacantRounds + 1, 4 * ArbitratedTicket.MaxSites)
@@ -272,7 +272,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
 
     private sealed record Round(
         long FirstCall, TicketRequest Request, Instant Deadline, Instant LeaseEnd, IReadOnlyList<ArbiterAddress> Asked,
-        Instant FormerEnd)
+        Instant PreviousEnd)
     {
         public List<TicketAnswer> Answers { get; } = [];
 

@@ -208,20 +208,20 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     /// </summary>
     private void OnReconfigured(ClusterConfiguration next, Effects effects)
     {
-        var former = _tickets;
+        var previous = _tickets;
         cluster = next;
         _tickets = [];
         _shared = [];
         foreach (var ticket in next.ArbitratedTickets)
         {
-            var kept = former.Find(each => each.Client.Ticket.IsSameAs(ticket))
+            var kept = previous.Find(each => each.Client.Ticket.IsSameAs(ticket))
                 ?? new(next.Name, ticket, graceUntil: default, _lessee);
             kept.Client.Ticket = ticket;
-            former.Remove(kept);
+            previous.Remove(kept);
             _tickets.Add(kept);
         }
 
-        foreach (var each in former) each.OnRemoved(effects);
+        foreach (var each in previous) each.OnRemoved(effects);
     }
 
     private void OnShared(NodeId from, TicketsShared shared, Effects effects)

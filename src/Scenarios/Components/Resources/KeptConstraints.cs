@@ -14,21 +14,21 @@ internal sealed class KeptConstraints(IServiceTruth truth) : IChecker
 {
     private readonly UnseenChangeExemption _unseen = new(truth);
     private readonly LeftAloneExemption _leftAlone = new(truth);
-    private readonly List<(ClusterConfiguration File, long ReplacedAt)> _former = [];
+    private readonly List<(ClusterConfiguration File, long ReplacedAt)> _previous = [];
     private ClusterConfiguration _newest = truth.Cluster;
 
     public Aspect Judges => Aspect.Resources | Aspect.Raised;
 
     public bool IsExercised { get; private set; }
 
-    private IEnumerable<ClusterConfiguration> Files => _former.Select(each => each.File).Append(_newest)
+    private IEnumerable<ClusterConfiguration> Files => _previous.Select(each => each.File).Append(_newest)
         .Concat(truth.Nodes.Select(node => truth.Revisions.ElementAtOrDefault(truth.ChangeOn(node)) ?? _newest));
 
     public string? Look()
     {
-        if (!ReferenceEquals(_newest, truth.Cluster)) _former.Add((_newest, truth.Now));
+        if (!ReferenceEquals(_newest, truth.Cluster)) _previous.Add((_newest, truth.Now));
         _newest = truth.Cluster;
-        if (_former is [var oldest, ..] && !truth.Exemptions.Settling.IsRecent(oldest.ReplacedAt)) _former.RemoveAt(0);
+        if (_previous is [var oldest, ..] && !truth.Exemptions.Settling.IsRecent(oldest.ReplacedAt)) _previous.RemoveAt(0);
         _unseen.Observe();
         _leftAlone.Observe();
         foreach (var begun in truth.NewlyBegun)

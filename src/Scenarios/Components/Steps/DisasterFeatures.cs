@@ -21,7 +21,7 @@ internal static class DisasterFeatures
         Disaster("a rolled-back disk", oneIn: 20, draft => draft.Members.Length > 1, AddRollback),
         Disaster("a rebuilt majority", oneIn: 30, draft => draft.Members.Length > 2, AddRebuilding),
         Disaster("two recoveries", oneIn: 30, draft => draft.Members.Length > 1, AddTwoRecoveries),
-        Disaster("a store of a former cluster", oneIn: 20, HasPlainMajority, AddFormerStore) with
+        Disaster("a store of a former cluster", oneIn: 20, HasPlainMajority, AddPreviousStore) with
         {
             Excludes = [.. SwarmEndings.All, "an added quorum rule", "an upgrade", "an upgrade by clean restarts"],
         },
@@ -112,7 +112,7 @@ internal static class DisasterFeatures
     /// Reinstalls all nodes but one, so that they found another cluster. The remaining node then returns with its old
     /// store, and is wiped.
     /// </summary>
-    private static void AddFormerStore(Draft draft)
+    private static void AddPreviousStore(Draft draft)
     {
         var old = draft.OneOf(draft.Members);
         draft.AddStep("at: 160s, power-off: all");

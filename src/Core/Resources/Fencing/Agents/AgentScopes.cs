@@ -47,7 +47,7 @@ internal static class AgentScopes
 
     /// <summary>The devices whose meta-data <see cref="Apply"/> needs.</summary>
     public static IEnumerable<FencingDevice> ToDescribe(ClusterConfiguration next, ClusterConfiguration? running) =>
-        next.Fencing.Where(device => IsAssumed(device) && FormerOf(device, running) is null);
+        next.Fencing.Where(device => IsAssumed(device) && PreviousOf(device, running) is null);
 
     /// <summary>
     /// Returns the configuration with which a node runs, in which devices that unfence are marked as cutting storage.
@@ -67,7 +67,7 @@ internal static class AgentScopes
         };
 
         bool Unfences(FencingDevice device) =>
-            IsAssumed(device) && (FormerOf(device, running)?.LeavesPower ?? describe(device).Unfences);
+            IsAssumed(device) && (PreviousOf(device, running)?.LeavesPower ?? describe(device).Unfences);
 
         FencingDevice Scoped(FencingDevice device) =>
             Unfences(device) ? device with { Cuts = FencingScope.Storage, Origin = ScopeOrigin.MetaData } : device;
@@ -88,7 +88,7 @@ internal static class AgentScopes
             : $"'{level.Id}' leaves a node its power, and '{exposed.Id}' requires more; give it a power switch";
     }
 
-    private static FencingDevice? FormerOf(FencingDevice device, ClusterConfiguration? running) =>
+    private static FencingDevice? PreviousOf(FencingDevice device, ClusterConfiguration? running) =>
         running?.Fencing.FirstOrDefault(each => each.Id == device.Id && each.Agent == device.Agent
             && (IsAssumed(each) || each.Origin == ScopeOrigin.MetaData));
 }

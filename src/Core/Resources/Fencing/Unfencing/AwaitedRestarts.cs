@@ -38,11 +38,11 @@ internal sealed class AwaitedRestarts
     /// At an older protocol level, which has no announcement, treats each of these nodes that has just restarted as if
     /// it had announced another restart (unfencing-ends-during-an-upgrade).
     /// </summary>
-    public void Presume(NodeSet nodes, View former, View view, Effects effects)
+    public void Presume(NodeSet nodes, View previous, View view, Effects effects)
     {
         if (view.Level >= FeatureLevel.StorageRestarts) return;
         foreach (var node in nodes & (view.Nodes | view.Remotes))
-            if (view.LastLifeOf(node) > former.LastLifeOf(node))
+            if (view.LastLifeOf(node) > previous.LastLifeOf(node))
                 OnAnnounced(node, view.LastLifeOf(node), view, effects);
     }
 

@@ -84,14 +84,14 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
         if (IsResetting) return;
         // Do not stop a device that was never armed: with 'nowayout' that would start it, and reset the machine.
         if (device is not null && (IsOpen || IsInherited)) Ask(PowerAction.On, effects);
-        StopFormer(effects);
+        StopPrevious(effects);
     }
 
     /// <summary>Stops a watchdog that the configuration no longer has. No other node may rely on it any more.</summary>
-    public void StopFormer(Effects effects)
+    public void StopPrevious(Effects effects)
     {
-        if (_stored is not { } former || (device is not null && former.File == _own.File)) return;
-        AskToStop(former, effects);
+        if (_stored is not { } previous || (device is not null && previous.File == _own.File)) return;
+        AskToStop(previous, effects);
         _stored = null;
         if (device is null) effects.Delete(new RecordRange(ArmedBoot.Wire.Tag, First: 0, Last: 0));
     }
@@ -102,12 +102,12 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     /// </summary>
     public void KeepStopped(Effects effects)
     {
-        if (_stored is not { } former) return;
+        if (_stored is not { } previous) return;
         if (!IsKeptStopped) _whyNotStopped = "its driver has yet to answer";
-        if (!_isStopping) AskToStop(former, effects);
+        if (!_isStopping) AskToStop(previous, effects);
         IsKeptStopped = true;
         _isStopping = true;
-        effects.After(new WatchdogTimes(former.Terms.Timeout).Period, new DisarmDue());
+        effects.After(new WatchdogTimes(previous.Terms.Timeout).Period, new DisarmDue());
     }
 
     public void OnStopped(PowerReply reply)
@@ -129,7 +129,7 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
         if (isFed ? _reported != _own.Terms : _reported is null)
             effects.Raise(new WatchdogOpened((_reported = isFed ? _own.Terms : default).Value));
         if (!isFed || _stored == _own || level < FeatureLevel.ArmedWatchdogs) return isFed;
-        StopFormer(effects);
+        StopPrevious(effects);
         effects.Write(_stored = _own);
         return true;
     }
@@ -152,9 +152,9 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
             new PowerCall(_awaited, device, self, action, WatchdogTimes.Of(device).Fires) { IsRunning = IsInherited });
     }
 
-    private void AskToStop(ArmedBoot former, Effects effects)
+    private void AskToStop(ArmedBoot previous, Effects effects)
     {
-        var stopped = former.DeviceOf(self);
+        var stopped = previous.DeviceOf(self);
         effects.Ask(new PowerCall(--_lastId, stopped, self, PowerAction.On, WatchdogTimes.Of(stopped).Fires));
     }
 }

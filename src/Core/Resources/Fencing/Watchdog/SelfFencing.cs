@@ -247,7 +247,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
         if (_watchdog is null)
         {
             if (!_device.IsInherited || !IsKnownToLaterQuorums(decided)) return;
-            if (!_configuration.Properties.IsFencingDisarmed) _device.StopFormer(effects);
+            if (!_configuration.Properties.IsFencingDisarmed) _device.StopPrevious(effects);
             else if (!_device.IsKeptStopped) _device.KeepStopped(effects);
             return;
         }

@@ -49,12 +49,12 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
     }
 
     /// <summary>Resets the rounds after a configuration change.</summary>
-    /// <param name="former">The previous configuration.</param>
-    public void OnReconfigured(ClusterConfiguration former)
+    /// <param name="previous">The previous configuration.</param>
+    public void OnReconfigured(ClusterConfiguration previous)
     {
-        Invariant.That(_lost.Length == former.Resources.Count);
+        Invariant.That(_lost.Length == previous.Resources.Count);
         var resources = view.Configuration.Resources;
-        _lost = [.. resources.Select(each => former.FindResource(each.Id) is >= 0 and var i ? _lost[i] : default)];
+        _lost = [.. resources.Select(each => previous.FindResource(each.Id) is >= 0 and var i ? _lost[i] : default)];
         for (var i = 0; i < _lost.Length; i++) _lost[i] &= view.Configuration.AllNodes;
         _transitions.Clear();
         _rounds = new Round?[resources.Count];

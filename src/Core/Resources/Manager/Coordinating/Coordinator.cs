@@ -30,7 +30,7 @@ internal sealed class Coordinator
     private NodeSet _offWithQuorum;
     private bool _awaitsOrphans;
     private bool _isPlanOutdated;
-    private FormerOrder? _formerOrder;
+    private PreviousOrder? _previousOrder;
 
     public Coordinator(ManagerView view, OperatorDecisions decisions)
     {
@@ -122,20 +122,20 @@ internal sealed class Coordinator
 
     private ClusterConfiguration Configuration => _view.Configuration;
 
-    public void OnReconfigured(ClusterConfiguration former, Reconfigured changed, Effects effects)
+    public void OnReconfigured(ClusterConfiguration previous, Reconfigured changed, Effects effects)
     {
         // Only the coordinator sees the cluster settle, so the other nodes keep the order of the last change alone.
-        var unsettled = _view.IsCoordinator ? _formerOrder : null;
-        _formerOrder = unsettled?.Until(Configuration) ?? new FormerOrder(former, Configuration);
-        Regather(former, effects);
+        var unsettled = _view.IsCoordinator ? _previousOrder : null;
+        _previousOrder = unsettled?.Until(Configuration) ?? new PreviousOrder(previous, Configuration);
+        Regather(previous, effects);
         Requests.ForgetDeleted();
         Reprobes.OnReconfigured();
-        Confined.OnReconfigured(former, effects);
+        Confined.OnReconfigured(previous, effects);
         Dates.OnReconfigured(changed, effects);
-        _lastTargets.OnReconfigured(former, Configuration);
+        _lastTargets.OnReconfigured(previous, Configuration);
         _attributes = new(Configuration, _attributes);
         Plan = new(Configuration.Groups.Count);
-        Missing.OnReconfigured(former.AllNodes);
+        Missing.OnReconfigured(previous.AllNodes);
         InvalidatePlan();
         Invariant.That(Actions.Count == 0 && !IsStable);
     }
@@ -144,12 +144,12 @@ internal sealed class Coordinator
     /// Starts over from full reports, as in a new view, because this node or a member has a different configuration. A
     /// revocation voids the actions that are still in transit, as a new view id otherwise would.
     /// </summary>
-    private void Regather(ClusterConfiguration former, Effects effects)
+    private void Regather(ClusterConfiguration previous, Effects effects)
     {
         Reports.Revoke(Actions.LastActionId);
         Reports.OnReconfigured();
         Actions.OnReconfigured();
-        Peers.OnReconfigured(former);
+        Peers.OnReconfigured(previous);
         _lost = new LostNodes(_view);
         if (_view is not { IsHead: true, IsOutdated: false, Current: { } view }) return;
         Reports.AskMissing(view, effects);
@@ -349,7 +349,7 @@ internal sealed class Coordinator
     private void Order(Effects effects)
     {
         _awaitsOrphans = Reports.Orphans.All.Count > 0 && !TrySettleOrphans(effects);
-        _formerOrder?.Delay(Plan.Actions, IsEnding);
+        _previousOrder?.Delay(Plan.Actions, IsEnding);
         Peers.Advance(Plan, effects);
         foreach (var action in Actions.Limits.InTurn(Plan.Actions))
         {
@@ -365,7 +365,7 @@ internal sealed class Coordinator
         Confined.Update(Reports, effects);
         Grants.Advance(effects);
         if (!IsStable) return;
-        _formerOrder = null;
+        _previousOrder = null;
         Requests.ReportSettled(effects);
     }
 

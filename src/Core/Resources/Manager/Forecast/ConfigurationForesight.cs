@@ -57,7 +57,7 @@ internal sealed class ConfigurationForesight(
 
     private IEnumerable<Resource> Deleted => _present.Properties.MaintenanceMode
         ? []
-        : _present.Resources.Reverse().ExceptBy(next.Resources.Select(FormerIndexOf), each => each.Index);
+        : _present.Resources.Reverse().ExceptBy(next.Resources.Select(PreviousIndexOf), each => each.Index);
 
     /// <summary>Treats the steps for <see cref="OrphanRules.UsersToEnd"/> as done, and returns them.</summary>
     private List<PlannedAction> StopUsersOfDeleted(Situation settled)
@@ -99,7 +99,7 @@ internal sealed class ConfigurationForesight(
     /// Returns the resource's index in the current configuration; negative if it is new. A renamed resource is assumed
     /// to be found under its new id.
     /// </summary>
-    private int FormerIndexOf(Resource resource) => _present.FindResource(
+    private int PreviousIndexOf(Resource resource) => _present.FindResource(
         Renames.Restart(resource) ? resource.Id : _renamed[resource.Id].FirstOrDefault(resource.Id));
 
     private NodeSet ManagedOn(Resource resource) =>
@@ -118,15 +118,15 @@ internal sealed class ConfigurationForesight(
             foreach (var resource in next.Resources)
                 table.Set(
                     node, resource.Index,
-                    FormerIndexOf(resource) is >= 0 and var known
+                    PreviousIndexOf(resource) is >= 0 and var known
                         ? Redefine(settled[node, known], node, _present.Resources[known], resource)
                         : ResourceStatus.Unknown with { State = ResourceState.Stopped });
         return table;
 
-        ResourceStatus Redefine(ResourceStatus status, NodeId node, Resource former, Resource resource)
+        ResourceStatus Redefine(ResourceStatus status, NodeId node, Resource previous, Resource resource)
         {
-            if (resource.HasSameDefinition(former)) return status;
-            var restarts = status.State.IsRunning() && toStop.Contains(former.Id) && ManagedOn(former).Contains(node);
+            if (resource.HasSameDefinition(previous)) return status;
+            var restarts = status.State.IsRunning() && toStop.Contains(previous.Id) && ManagedOn(previous).Contains(node);
             return ResourceStatus.Unknown with { State = status.State, Demands = restarts ? OnFail.Restart : default };
         }
     }
@@ -169,7 +169,7 @@ internal sealed class ConfigurationForesight(
                 [.. known.Tickets.All, .. now.Tickets.Where(each => _present.FindArbitrated(each.Id) is not null)],
             Date = date,
             Locks = known.Locks.All,
-            FormerOrder = new FormerOrder(_present, next),
+            PreviousOrder = new PreviousOrder(_present, next),
         };
     }
 
@@ -178,7 +178,7 @@ internal sealed class ConfigurationForesight(
 
     private NodeSet MayRun(Resource resource)
     {
-        if (FormerIndexOf(resource) is not (>= 0 and var known)) return NodeSet.Empty;
+        if (PreviousIndexOf(resource) is not (>= 0 and var known)) return NodeSet.Empty;
         Invariant.That(now.MayRun is null || now.MayRun.Count > known);
         return now.MayRun is { } all ? all[known] : now.Configuration.AllNodes;
     }

@@ -170,7 +170,7 @@ internal sealed class DatabaseOrderCheck(
     {
         { Task: DatabaseTask.Upgrade, Place: { } place } => open.HoldsElections || copies.IsConfiguredFor(place),
         { Task: DatabaseTask.Undo, Place: { } place } =>
-            Record.Former is not { } former || (former.Successor is null && copies.IsConfiguredFor(place)),
+            Record.Former is not { } previous || (previous.Successor is null && copies.IsConfiguredFor(place)),
         _ => false,
     };
 
@@ -298,7 +298,7 @@ internal sealed class DatabaseOrderCheck(
     private OrderVerdict Undo()
     {
         var unfinished = Record.Procedure is { } last && IsUndoable(last) ? last.From : copies.Stranded;
-        if (unfinished is null && Record.Former is { } former) return UndoFinished(former);
+        if (unfinished is null && Record.Former is { } previous) return UndoFinished(previous);
         // An unfinished upgrade has no new data, so no write is at stake, and nothing may block the undo.
         if (unfinished is not null)
             return Begin(UndoTo(unfinished, Record.Primary?.Node ?? default), [RestartWith(unfinished)]);
@@ -307,21 +307,21 @@ internal sealed class DatabaseOrderCheck(
             : OrderVerdict.Refused("the cluster knows of no upgrade");
     }
 
-    private OrderVerdict UndoFinished(FormerDatabase former)
+    private OrderVerdict UndoFinished(FormerDatabase previous)
     {
-        if (former.ProofOn(copies.Present) is [])
+        if (previous.ProofOn(copies.Present) is [])
             return OrderVerdict.Refused(
-                $"only the copy of version {former.Place.Version} on {NameOf(former.Primary.Node)} is sure to have all "
+                $"only the copy of version {previous.Place.Version} on {NameOf(previous.Primary.Node)} is sure to have all "
                 + "commits from before the upgrade; bring that node back, with its copy running");
         var verdict = Begin(
-            UndoTo(former.Place, former.Primary.Node) with { Unchecked = copies.Present },
-            [RestartWith(former.Place), new(Data, "lose all commits since the upgrade", IsHarmful: true)]);
-        if (copies.IsConfiguredFor(former.Place) || verdict.Next is not { } next) return verdict;
+            UndoTo(previous.Place, previous.Primary.Node) with { Unchecked = copies.Present },
+            [RestartWith(previous.Place), new(Data, "lose all commits since the upgrade", IsHarmful: true)]);
+        if (copies.IsConfiguredFor(previous.Place) || verdict.Next is not { } next) return verdict;
 
         // A cancellation returns to these parameters.
         var version = copies.Present.Select(node => copies.CopyOn(node).Version).Max();
         var present = ServerPlace.Of(version, DatabaseSettings.ParametersOf(_resource));
-        return verdict with { Next = next with { Former = former with { Successor = present } } };
+        return verdict with { Next = next with { Former = previous with { Successor = present } } };
     }
 
     private DatabaseProcedure UndoTo(ServerPlace place, NodeId primary) =>

@@ -86,7 +86,7 @@ internal static class Foresight
             for (var i = 0; i < places.Length; i++) places[i] = plan.Targets[i] ?? places[i];
             if (isRefused is not null) plan.Actions.RemoveAll(isRefused);
             var endedOrphans = EndOrphans(next, plan);
-            next.FormerOrder?.Delay(plan.Actions, isEnding: static _ => false);
+            next.PreviousOrder?.Delay(plan.Actions, isEnding: static _ => false);
             if (plan.Actions.Count == 0 && endedOrphans.Length == 0) break;
             if (round < MaxRounds / 2) KeepBatch(next, plan.Actions);
             if (plan.Actions.Count > 0) onOrdered(next, plan);

@@ -114,14 +114,14 @@ internal sealed class SwitchoverCheck(Situation now, OperatorState decisions, Op
     /// Returns the state after the switchover, with the previous primary streaming from the new one. Only then does it
     /// compete for the role.
     /// </summary>
-    private static DatabaseState Following(DatabaseState state, NodeId primary) => state.Serving is not { } former
+    private static DatabaseState Following(DatabaseState state, NodeId primary) => state.Serving is not { } previous
         ? state
-        : state.With(former with { Copy = former.Copy with { Server = ServerState.Standby, IsStreaming = true } }) with
+        : state.With(previous with { Copy = previous.Copy with { Server = ServerState.Standby, IsStreaming = true } }) with
         {
             Record = state.Record with
             {
                 Primary = state.ReportOf(primary)?.Name,
-                Rule = SyncRule.Awaiting([former.Name, .. state.Record.Rule.Awaited.Where(it => it.Node != primary)]),
+                Rule = SyncRule.Awaiting([previous.Name, .. state.Record.Rule.Awaited.Where(it => it.Node != primary)]),
             },
         };
 

@@ -50,11 +50,11 @@ internal sealed partial record Regrouping(
     /// </summary>
     public const int MaxHeirs = 100;
 
-    public static Heir[] HeirsBetween(ClusterConfiguration former, ClusterConfiguration next)
+    public static Heir[] HeirsBetween(ClusterConfiguration previous, ClusterConfiguration next)
     {
-        var renamed = Renames.Between(former.Resources, next.Resources);
+        var renamed = Renames.Between(previous.Resources, next.Resources);
         var moves =
-            from old in former.Groups
+            from old in previous.Groups
             from member in old.Members
             let id = renamed.GetValueOrDefault(member.Id, member.Id)
             where next.FindResource(id) >= 0

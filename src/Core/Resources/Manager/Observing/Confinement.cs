@@ -47,8 +47,8 @@ internal sealed class Confinement(ManagerView view)
         && ZoneQuorum.Of(view.Configuration).ScopedGroups.Length > 0;
 
     /// <summary>Whether each resource with a scope had the same nodes before the change.</summary>
-    public static bool Outlasts(ClusterConfiguration former, ClusterConfiguration next) =>
-        !ScopesOf(next).Except(ScopesOf(former)).Any();
+    public static bool Outlasts(ClusterConfiguration previous, ClusterConfiguration next) =>
+        !ScopesOf(next).Except(ScopesOf(previous)).Any();
 
     public void Begin()
     {
@@ -57,10 +57,10 @@ internal sealed class Confinement(ManagerView view)
         _behind = NodeSet.Empty;
     }
 
-    public void OnReconfigured(ClusterConfiguration former, Effects effects)
+    public void OnReconfigured(ClusterConfiguration previous, Effects effects)
     {
         // A skipped revision may have had any scopes.
-        var keepsScopes = Revision == former.Agreed.Number + 1 && Outlasts(former, view.Configuration);
+        var keepsScopes = Revision == previous.Agreed.Number + 1 && Outlasts(previous, view.Configuration);
         _nodes = keepsScopes ? _nodes & view.Configuration.AllNodes : NodeSet.Empty;
         _behind = view.Members;
         Report(effects);

@@ -44,8 +44,8 @@ internal sealed class DatabaseCopies(
     /// Where the data is, if the undoing of an upgrade was cancelled after it had set the old version's parameters.
     /// </summary>
     public ServerPlace? UndoneInPart =>
-        state.Record is { Former: { } former, Procedure: not { IsOpen: true } } && IsConfiguredFor(former.Place)
-            ? former.Successor
+        state.Record is { Former: { } previous, Procedure: not { IsOpen: true } } && IsConfiguredFor(previous.Place)
+            ? previous.Successor
             : null;
 
     /// <summary>

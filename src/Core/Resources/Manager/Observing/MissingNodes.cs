@@ -93,12 +93,12 @@ internal sealed class MissingNodes(ManagerView view)
     /// An added node gets <c>dc-deadtime</c> from the next view with quorum on, as each node does at the first start
     /// (an-added-node-that-never-shows-up-is-fenced).
     /// </summary>
-    public void OnReconfigured(NodeSet formerNodes)
+    public void OnReconfigured(NodeSet previousNodes)
     {
         IsRegrouping = IsRegrouping || view.IsOutdated;
         Missed &= view.Configuration.AllNodes;
-        Invariant.That(formerNodes.Contains(Missed));
-        if (formerNodes.Contains(view.Configuration.AllNodes)) return;
+        Invariant.That(previousNodes.Contains(Missed));
+        if (previousNodes.Contains(view.Configuration.AllNodes)) return;
         IsDeadtimeOver = false;
         _deadtimeRuns = false;
         _additions++;

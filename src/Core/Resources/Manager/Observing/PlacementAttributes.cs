@@ -8,22 +8,22 @@ namespace Ocf.Resources;
 /// Bundles the attributes that affect placement: promotion scores, node attributes, tickets, earlier failures,
 /// placement locks and disk space. Agents and operators set them.
 /// </summary>
-/// <param name="former">
+/// <param name="previous">
 /// The instance for the previous configuration in this incarnation; null if there was none.
 /// </param>
-internal sealed class PlacementAttributes(ClusterConfiguration configuration, PlacementAttributes? former = null)
+internal sealed class PlacementAttributes(ClusterConfiguration configuration, PlacementAttributes? previous = null)
 {
     public PromotionScores Scores { get; } = new(configuration);
 
     public NodeFacts Facts { get; } = new(configuration);
 
-    public TicketStates Tickets { get; } = former?.Tickets.For(configuration) ?? new(configuration);
+    public TicketStates Tickets { get; } = previous?.Tickets.For(configuration) ?? new(configuration);
 
     public EarlierFailures Failures { get; } = new(configuration);
 
-    public PlacementLocks Locks { get; } = new(configuration, former?.Locks);
+    public PlacementLocks Locks { get; } = new(configuration, previous?.Locks);
 
-    public ShortDisks Disks { get; } = new(configuration, former?.Disks);
+    public ShortDisks Disks { get; } = new(configuration, previous?.Disks);
 
     /// <returns>True if anything that affects placement has changed.</returns>
     public bool Apply(AttributesChanged changed)

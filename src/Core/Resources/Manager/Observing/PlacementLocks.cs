@@ -8,17 +8,17 @@ namespace Ocf.Resources;
 /// Keeps each <see cref="PlacementLock"/> in the replicated state (paper 4.4.5). The coordinator writes and removes
 /// locks, and plans by those that the state has.
 /// </summary>
-/// <param name="former">
+/// <param name="previous">
 /// The instance for the previous configuration in this incarnation, whose timers may still fire.
 /// </param>
-internal sealed class PlacementLocks(ClusterConfiguration configuration, PlacementLocks? former)
+internal sealed class PlacementLocks(ClusterConfiguration configuration, PlacementLocks? previous)
 {
     private const string Scope = "placement-lock";
     private const string NoNode = "-";
 
     // By the id of the group; null while the cluster has had no lock.
     private SortedDictionary<string, Entry>? _entries;
-    private long _lastNumber = former?._lastNumber ?? 0;
+    private long _lastNumber = previous?._lastNumber ?? 0;
 
     public IReadOnlyList<PlacementLock> All { get; private set; } = [];
 

@@ -6,8 +6,8 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>Tracks the nodes that have reported a disk that is low on space or full (<see cref="OwnDisk"/>).</summary>
-/// <param name="former">The instance for the previous configuration in this incarnation.</param>
-internal sealed class ShortDisks(ClusterConfiguration configuration, ShortDisks? former)
+/// <param name="previous">The instance for the previous configuration in this incarnation.</param>
+internal sealed class ShortDisks(ClusterConfiguration configuration, ShortDisks? previous)
 {
     /// <summary>
     /// The name of the status value that counts these nodes. The value is absent while there are none.
@@ -29,20 +29,20 @@ internal sealed class ShortDisks(ClusterConfiguration configuration, ShortDisks?
 
     private static readonly TimeSpan SettleTime = 3 * DiskMeasured.Interval;
 
-    private bool _isKnown = former?._isKnown ?? false;
+    private bool _isKnown = previous?._isKnown ?? false;
     private bool _hasChanged;
-    private long _timer = former?._timer ?? 0;
+    private long _timer = previous?._timer ?? 0;
 
-    public NodeSet Low { get; private set; } = former?.Low ?? NodeSet.Empty;
+    public NodeSet Low { get; private set; } = previous?.Low ?? NodeSet.Empty;
 
-    public NodeSet Full { get; private set; } = former?.Full ?? NodeSet.Empty;
+    public NodeSet Full { get; private set; } = previous?.Full ?? NodeSet.Empty;
 
     /// <summary>
     /// The nodes that resources avoid: <see cref="Full"/>, once that set has stopped changing. Each node measures at a
     /// different moment, so without the delay disks that fill or empty together would drive resources from one node to
     /// the next (no-resource-stops-when-all-disks-are-out-of-space).
     /// </summary>
-    public NodeSet Avoided { get => field & configuration.AllNodes; private set; } = former?.Avoided ?? NodeSet.Empty;
+    public NodeSet Avoided { get => field & configuration.AllNodes; private set; } = previous?.Avoided ?? NodeSet.Empty;
 
     /// <returns>True if a new plan is needed.</returns>
     public bool Apply(AttributesChanged changed)

@@ -5,7 +5,7 @@ namespace Ocf.Resources.Scheduling;
 /// <summary>Reads the attributes of a CIB into the planner's options, with Pacemaker's defaults.</summary>
 internal static class MetaAttributes
 {
-    private static readonly string[] FormerDefaults =
+    private static readonly string[] PreviousDefaults =
         ["resource-stickiness", "is-managed", "migration-threshold", "failure-timeout"];
 
     /// <param name="meta">The meta attributes, including inherited ones.</param>
@@ -67,7 +67,7 @@ internal static class MetaAttributes
         },
         ResourceDefaults =
         [
-            .. from name in FormerDefaults
+            .. from name in PreviousDefaults
                let value = values["default-" + name] ?? values[name + "-default"]
                where value is not null
                select KeyValuePair.Create(name, value),

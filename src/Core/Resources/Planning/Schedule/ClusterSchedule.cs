@@ -210,12 +210,12 @@ internal sealed class ClusterSchedule
             : new(ReasonKind.NotPromotable);
     }
 
-    private Reason ReasonToPrefer(Node? target, ResourceGroup group, NodeId former)
+    private Reason ReasonToPrefer(Node? target, ResourceGroup group, NodeId previous)
     {
         if (target is null) return new(ReasonKind.Surplus);
         if (Attracts(ReasonKind.Move, group, Model.IdOf(target))) return new(ReasonKind.Move, target.Name);
-        return Attracts(ReasonKind.Unsteady, group, Model.IdOf(target)) && !Attracts(ReasonKind.Unsteady, group, former)
-            ? new(ReasonKind.Unsteady, Model.Cluster.NameOf(former))
+        return Attracts(ReasonKind.Unsteady, group, Model.IdOf(target)) && !Attracts(ReasonKind.Unsteady, group, previous)
+            ? new(ReasonKind.Unsteady, Model.Cluster.NameOf(previous))
             : new(ReasonKind.BetterScore, target.Name);
     }
 

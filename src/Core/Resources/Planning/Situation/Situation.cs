@@ -159,7 +159,7 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     internal IReadOnlyCollection<Orphan> Orphans { get; init; } = [];
 
     /// <summary>The order before a change of the configuration. Only the dry run of a change sets it.</summary>
-    internal FormerOrder? FormerOrder { get; init; }
+    internal PreviousOrder? PreviousOrder { get; init; }
 
     /// <summary>Members that run nothing because something failed there (<c>on-fail: standby</c>).</summary>
     public NodeSet StandbyByFailure

@@ -4,7 +4,7 @@ using Ocf.Resources;
 namespace Ocf.PostgreSql;
 
 /// <summary>Saves what a rewind or a copy would destroy. Each method can be repeated after a power loss.</summary>
-internal sealed class FormerData(ServerPaths paths, ServerPrograms programs)
+internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
 {
     public const string SetAside = "set-aside";
 

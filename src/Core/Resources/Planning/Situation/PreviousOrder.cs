@@ -9,10 +9,10 @@ namespace Ocf.Resources;
 /// The running instances were started in that order, so if both ends of it stop, the user stops first. A step waits
 /// only for a stop that is under way or due now, so this cannot conflict with the present orders.
 /// </summary>
-internal sealed class FormerOrder(ClusterConfiguration former, ClusterConfiguration present)
+internal sealed class PreviousOrder(ClusterConfiguration previous, ClusterConfiguration present)
 {
     /// <summary>The order to keep after a further change: that of the last settled configuration.</summary>
-    public FormerOrder Until(ClusterConfiguration next) => new(former, next);
+    public PreviousOrder Until(ClusterConfiguration next) => new(previous, next);
 
     /// <summary>Removes the stops and demotions whose former users are still ending.</summary>
     /// <param name="isEnding">Whether a stop or a demotion of that resource has been ordered or is under way.</param>
@@ -22,18 +22,18 @@ internal sealed class FormerOrder(ClusterConfiguration former, ClusterConfigurat
         if (ends.Count == 0) return;
         var dueToEnd = new SortedSet<int>(ends.Select(step => step.Resource));
         // Orders of different roles can make two resources each other's users. Then neither waits for the other.
-        if (ends.TrueForAll(step => FormerUsers(step).Any(dueToEnd.Contains))) dueToEnd.Clear();
-        due.RemoveAll(step => IsEnd(step) && FormerUsers(step).Any(user => dueToEnd.Contains(user) || isEnding(user)));
+        if (ends.TrueForAll(step => PreviousUsers(step).Any(dueToEnd.Contains))) dueToEnd.Clear();
+        due.RemoveAll(step => IsEnd(step) && PreviousUsers(step).Any(user => dueToEnd.Contains(user) || isEnding(user)));
     }
 
     private static bool IsEnd(PlannedAction step) => step.Action is AgentAction.Stop or AgentAction.Demote;
 
     /// <summary>The configured resources that only the former configuration orders before that step.</summary>
-    private IEnumerable<int> FormerUsers(PlannedAction step)
+    private IEnumerable<int> PreviousUsers(PlannedAction step)
     {
         var resource = present.Resources[step.Resource];
-        if (former.FindResource(resource.Id) is not (>= 0 and var formerIndex)) return [];
-        var dependents = Dependencies.Of(former.Resources[formerIndex], former).Dependents;
+        if (previous.FindResource(resource.Id) is not (>= 0 and var previousIndex)) return [];
+        var dependents = Dependencies.Of(previous.Resources[previousIndex], previous).Dependents;
         var stillOrdered = Dependencies.Of(resource, present).Dependents;
         return dependents.Except(stillOrdered).Select(present.FindResource).Where(index => index >= 0);
     }
