@@ -27,10 +27,10 @@ internal sealed class LabRest(LabCluster lab)
     /// <summary>Updates the state, and returns true if a rest period has just begun or ended.</summary>
     public bool Check()
     {
-        var up = lab.Cluster.AllNodes.Those(lab.Truth.IsUp);
+        var up = lab.Cluster.AllNodes.Where(lab.Truth.IsUp);
         var isBusy = lab.Calls.IsBusy || lab.Truth.SwitchesAtWork > 0 || !lab.Truth.Booting.IsEmpty
             || lab.Changes.IsBusy || (lab.Pacemaker?.Operator.IsAtWork ?? lab.Operator.IsAtWork)
-            || up.Those(node => IsIdle(node, up)) != up;
+            || up.Where(node => IsIdle(node, up)) != up;
         if (isBusy != IsAtRest) return false;
         _since = isBusy ? null : lab.Loop.Age;
         return true;
@@ -47,6 +47,6 @@ internal sealed class LabRest(LabCluster lab)
     /// </summary>
     private bool IsIdle(NodeId node, NodeSet up) =>
         lab.Truth.ViewOf(node) is { } view && !lab[node].IsPaused
-        && view.Nodes == up.Those(other => other == node || lab.Network.Cables.AreConnected(node, other))
+        && view.Nodes == up.Where(other => other == node || lab.Network.Cables.AreConnected(node, other))
         && (lab.Truth.ReportOf(view.Coordinator).IsIdle || (lab.Pacemaker is null && !lab.Truth.Quorate(node)));
 }

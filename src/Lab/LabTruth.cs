@@ -60,9 +60,9 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
     public ServiceAvailability Availability { get; } = new();
 
     public NodeSet Connected =>
-        (Nodes - lab.Network.Cables.Unplugged).Those(node => HasPower(node) && lab.Network.Cables.HasRoute(node));
+        (Nodes - lab.Network.Cables.Unplugged).Where(node => HasPower(node) && lab.Network.Cables.HasRoute(node));
 
-    public NodeSet Hanging => Nodes.Those(node => lab.Nodes[node.Index].IsPaused);
+    public NodeSet Hanging => Nodes.Where(node => lab.Nodes[node.Index].IsPaused);
 
     public NodeSet Booting { get; set; }
 
@@ -154,7 +154,7 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
 
     public NodeSet ActiveOn(int resource) => _resources[resource].ActiveOn;
 
-    public NodeSet OutdatedOn(int resource) => ActiveOn(resource).Those(node =>
+    public NodeSet OutdatedOn(int resource) => ActiveOn(resource).Where(node =>
         LabAgents.StateFilesOn(lab[node], Cluster.Resources[resource])
             .Any(file => !file.EndsWith(lab.StateFileOf(resource), StringComparison.Ordinal)));
 

@@ -59,7 +59,7 @@ internal sealed class PacemakerStack
     public bool Check()
     {
         foreach (var log in _logs) log.ReadNew();
-        var up = _lab.Cluster.AllNodes.Those(_lab.Truth.IsUp);
+        var up = _lab.Cluster.AllNodes.Where(_lab.Truth.IsUp);
         var changed = false;
         foreach (var node in up)
         {
@@ -79,7 +79,7 @@ internal sealed class PacemakerStack
     /// <summary>Returns Corosync's membership as a view with the DC first, or null during an election.</summary>
     private View? ViewOf(PacemakerLog log, NodeSet up)
     {
-        var elected = (log.Members & up).Those(each => _logs[each.Index].IsCoordinator);
+        var elected = (log.Members & up).Where(each => _logs[each.Index].IsCoordinator);
         if (!log.HasJoined || elected.Count != 1) return null;
         Member[] members = [new(elected.Lowest, Incarnation: 0, Born: 0), .. (log.Members - elected).Select(
             it => new Member(it, Incarnation: 0, Born: 0))];

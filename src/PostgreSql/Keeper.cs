@@ -170,7 +170,7 @@ internal sealed class Keeper : IDisposable
             ?? state.Reports.Any(each => each.Copy.Facts is { HasFailoverSlots: true });
         _server.Successors = hasSlots
             ? record.Rule.Awaited.Concat(record.Near).Aggregate(NodeSet.Empty, (nodes, each) => nodes + each.Node)
-                .Those(node => record.Primary?.Node == _self && !IsNeverSync(node))
+                .Where(node => record.Primary?.Node == _self && !IsNeverSync(node))
             : null;
 
         bool IsNeverSync(NodeId node) => _goal.Context.NodesWhere(_goal.Context.Settings.IsNeverSync).Contains(node);

@@ -19,7 +19,7 @@ internal readonly struct RandomSource(IChoices choices, string domain, string ow
 
     public bool CoinFlip() => choices.Choose(_stream, count: 2) == 1;
 
-    public T OneOf<T>(params ReadOnlySpan<T> those) => those[(int)Below(those.Length)];
+    public T OneOf<T>(params ReadOnlySpan<T> items) => items[(int)Below(items.Length)];
 
     public TimeSpan DrawTime(SpanDistribution span) => new(Draw(span));
 

@@ -42,13 +42,13 @@ internal sealed class DatabaseText(ValueReader values, NodeNames nodes, YamlMapp
             if (nodes.Find(name, PlaceOf(DatabaseSettings.NodesKey)) is { } node && nodes.IsRemote(node))
                 Refuse("params", $"remote node '{name}' cannot hold a copy of a database; name only members");
 
-        var holders = nodes.Ids.Those(node => !nodes.IsRemote(node) && settings.Admits(nodes.NameOf(node)));
+        var holders = nodes.Ids.Where(node => !nodes.IsRemote(node) && settings.Admits(nodes.NameOf(node)));
         foreach (var name in settings.NeverSyncNames) nodes.Find(name, PlaceOf(DatabaseSettings.NeverSyncKey));
         if (settings.Mode == ReplicationMode.Strict && holders.Count < 2)
             Refuse("params", $"with one copy, a strict '{database.Id}' would never commit; add a node, or write "
                 + $"'{DatabaseSettings.ModeKey}: sync'");
         else if (settings.Mode == ReplicationMode.Strict
-            && holders.Those(node => !settings.IsNeverSync(nodes.NameOf(node))).Count < 2)
+            && holders.Where(node => !settings.IsNeverSync(nodes.NameOf(node))).Count < 2)
             Refuse("params", $"a strict '{database.Id}' needs two copies that may be synchronous; name fewer in "
                 + $"'{DatabaseSettings.NeverSyncKey}'");
         var scores = group.Scores.ToArray();

@@ -56,7 +56,7 @@ internal sealed class LagHandover(ChangeContext context, RevisionFollower follow
         var heard = nodes & connectivity.Hears;
         var own = context.Configuration;
         return inAnySetting
-            ? heard.Those(node => connectivity.Said[node.Index].Configuration != SettingList.Of(own).Hash)
+            ? heard.Where(node => connectivity.Said[node.Index].Configuration != SettingList.Of(own).Hash)
             : connectivity.Differing(heard, own);
     }
 

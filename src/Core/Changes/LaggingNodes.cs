@@ -104,7 +104,7 @@ internal sealed class LaggingNodes(ChangeContext context, RevisionFollower follo
         if (Connectivity is not { } connectivity || !(connectivity.Hears + context.Self).Contains(lagging)) return true;
         var others = (context.Present - Nodes) & (connectivity.Hears + context.Self);
         var settings = connectivity.Said[lagging.Index].Configuration;
-        return !others.Those(node => connectivity.Said[node.Index].Configuration != settings).IsEmpty;
+        return !others.Where(node => connectivity.Said[node.Index].Configuration != settings).IsEmpty;
     }
 }
 

@@ -80,7 +80,7 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
     }
 
     /// <inheritdoc cref="IRecoveryCheck.AcceptingNodes"/>
-    public NodeSet AcceptingNodes => (context.View?.Nodes ?? NodeSet.Empty).Those(node => PlanOn(node).Refusal == "");
+    public NodeSet AcceptingNodes => (context.View?.Nodes ?? NodeSet.Empty).Where(node => PlanOn(node).Refusal == "");
 
     private RecoveryPlan PlanOn(NodeId node)
     {

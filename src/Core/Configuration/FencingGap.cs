@@ -31,7 +31,7 @@ internal sealed record FencingGap(Resource Resource, FencingLevel Level)
     private static int CountAllowedNodes(ClusterConfiguration cluster, Resource resource)
     {
         var scores = cluster.Groups[cluster.FindGroupWith(resource.Id)].Scores;
-        return cluster.AllNodes.Those(node => scores.ElementAtOrDefault(node.Index) > Score.MinusInfinity).Count;
+        return cluster.AllNodes.Where(node => scores.ElementAtOrDefault(node.Index) > Score.MinusInfinity).Count;
     }
 
     private static bool OnlySeemsToStop(FencingLevel level, Resource resource) =>

@@ -34,7 +34,7 @@ internal static class ZoneTree
             && (path.Length == zone.Length || path[zone.Length] == Separator));
 
     public static NodeSet NodesIn(string zone, IReadOnlyList<NodeConfiguration> nodes) =>
-        NodeSet.FirstNodes(nodes.Count).Those(node => IsWithin(nodes[node.Index].Zone, zone));
+        NodeSet.FirstNodes(nodes.Count).Where(node => IsWithin(nodes[node.Index].Zone, zone));
 
     /// <summary>The nodes of each zone, the largest first. Names play no part, so renaming changes no quorum.</summary>
     public static IReadOnlyList<NodeSet> Of(IReadOnlyList<NodeConfiguration> nodes) =>

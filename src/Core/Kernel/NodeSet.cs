@@ -78,7 +78,7 @@ public readonly record struct NodeSet(ulong Bits) : IPacked<NodeSet>
     /// <summary>
     /// Returns the nodes that pass a test. A closure allocates, so code that runs for each message uses a loop instead.
     /// </summary>
-    internal NodeSet Those(Predicate<NodeId> test)
+    internal NodeSet Where(Predicate<NodeId> test)
     {
         var passed = Empty;
         foreach (var node in this)

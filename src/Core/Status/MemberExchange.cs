@@ -21,7 +21,7 @@ internal sealed class MemberExchange(ManagerView view)
         view.Current is { Level: >= FeatureLevel.MemberWarnings } ? view.Members - view.Self : NodeSet.Empty;
 
     public NodeSet SilentSince(long arrivals) =>
-        Peers.Those(node => (_reports.GetValueOrDefault(node.Index)?.Arrival ?? 0) <= arrivals);
+        Peers.Where(node => (_reports.GetValueOrDefault(node.Index)?.Arrival ?? 0) <= arrivals);
 
     public IReadOnlyList<Report> ReportedSince(long arrivals) =>
         (Peers - SilentSince(arrivals)).Select(node => _reports[node.Index]);

@@ -33,7 +33,7 @@ internal sealed class FencingExport(ClusterConfiguration given)
         foreach (var pill in given.Fencing.Where(each => each.IsPoisonPill))
             yield return $"{pill.Id} became fence_sbd: once Ocf has stopped on all nodes, run "
                 + $"sbd -d {Quote(Parameter(pill, "disk") ?? "")} -1 {Seconds(pill) / 2} -4 {Seconds(pill)} create";
-        var unordered = given.AllNodes.Those(node =>
+        var unordered = given.AllNodes.Where(node =>
             given.Topology.All(level => level.Target != node) && given.LevelsOf(node).Count > 1);
         if (!unordered.IsEmpty)
             yield return $"Pacemaker may try the fence devices of {string.Join(", ", unordered.Select(given.NameOf))} "

@@ -30,7 +30,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
     {
         configuration = next;
         host.ApplyConfiguration(next);
-        Processes?.KeepThoseOf(next);
+        Processes?.ApplyConfiguration(next);
     }
 
     /// <summary>Returns a message for each configured agent that is missing, or that this node may not run.</summary>

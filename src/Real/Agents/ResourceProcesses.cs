@@ -32,7 +32,7 @@ internal sealed class ResourceProcesses(ClusterConfiguration configuration, Acti
     /// <summary>
     /// Ends the watches that the next configuration lacks. Its new watches begin with the next monitor.
     /// </summary>
-    public void KeepThoseOf(ClusterConfiguration next)
+    public void ApplyConfiguration(ClusterConfiguration next)
     {
         lock (_watched)
         {

@@ -76,5 +76,5 @@ internal sealed class ClusterDrawer(IChoices choices, ClusterDraw draw)
         .AddTime("dc-deadtime", Seconds(20, 20, 2, 60), ClusterProperties.Default.DcDeadtime)
         .AddUnless(_options.OneOf(true, true, false), "resource-stickiness", _options.OneOf("1", "100", "INFINITY"));
 
-    private TimeSpan Seconds(params ReadOnlySpan<int> those) => TimeSpan.FromSeconds(_options.OneOf(those));
+    private TimeSpan Seconds(params ReadOnlySpan<int> items) => TimeSpan.FromSeconds(_options.OneOf(items));
 }

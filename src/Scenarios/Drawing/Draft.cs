@@ -85,7 +85,7 @@ internal sealed class Draft
     public bool HasResource(string id) =>
         Cluster.ItemsOf("resources").OfType<YamlMapping>().Any(each => each.TextOf("id") == id);
 
-    public string OneOf(params ReadOnlySpan<string> those) => _random.OneOf(those);
+    public string OneOf(params ReadOnlySpan<string> items) => _random.OneOf(items);
 
     public string Get(string section, string key) => Part(Cluster, section).TextOf(key);
 

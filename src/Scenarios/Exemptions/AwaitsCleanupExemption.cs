@@ -35,6 +35,6 @@ internal static class AwaitsCleanupExemption
     /// </summary>
     private static bool IsBlockedAfterReset(RecoveryCase recovery, Resource resource) =>
         resource.CloneOptions is { IsPromotable: false, Max: not 1 } && recovery.Truth is IExactTruth truth
-        && !recovery.StuckWith([resource]).Those(node => truth.Cluster.WatchdogOf(node) is not null
+        && !recovery.StuckWith([resource]).Where(node => truth.Cluster.WatchdogOf(node) is not null
             && truth.LifeOf(node) > 1 && !truth.ActiveOn(resource.Index).Contains(node)).IsEmpty;
 }

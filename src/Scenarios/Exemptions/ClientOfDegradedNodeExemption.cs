@@ -19,5 +19,5 @@ internal static class ClientOfDegradedNodeExemption
     /// member of the view.
     /// </summary>
     public static bool ExcusesVacancy(IProgramTruth truth, NodeSet members) =>
-        members.Those(truth.OwesAnswers) != members && truth.Exempts(Definition);
+        members.Where(truth.OwesAnswers) != members && truth.Exempts(Definition);
 }

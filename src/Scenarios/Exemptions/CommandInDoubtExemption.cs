@@ -15,10 +15,10 @@ internal static class CommandInDoubtExemption
 
     /// <summary>The nodes on which the start of the group is not demanded.</summary>
     public static NodeSet NodesInDoubt(ITruth truth, ResourceGroup group, NodeSet nodes) =>
-        nodes.Those(node => truth.MayBeStandby(node) || truth.MayBeBanned(group.Members[0].Index, node));
+        nodes.Where(node => truth.MayBeStandby(node) || truth.MayBeBanned(group.Members[0].Index, node));
 
     /// <summary>The nodes on which no stop is demanded.</summary>
-    public static NodeSet NodesInDoubt(ITruth truth, NodeSet nodes) => nodes.Those(truth.MayBeStandby);
+    public static NodeSet NodesInDoubt(ITruth truth, NodeSet nodes) => nodes.Where(truth.MayBeStandby);
 
     /// <summary>Returns whether the group may be disabled.</summary>
     public static bool Covers(ITruth truth, ResourceGroup group) => !truth.IsWanted(group.Index);

@@ -26,7 +26,7 @@ internal static class DegradedMemberExemption
     {
         var formedAt = decidedAt - 2 * (truth.Cluster.Timing.Token + truth.Cluster.Timing.Consensus).Ticks;
         var view = truth.ViewOf(request.By)?.Nodes ?? NodeSet.Empty;
-        var degraded = (view + request.By).Those(member => !(truth.SoundSince(member) < formedAt));
+        var degraded = (view + request.By).Where(member => !(truth.SoundSince(member) < formedAt));
         return !view.Contains(request.Target) && !degraded.IsEmpty && truth.Exempts(Definition);
     }
 

@@ -15,7 +15,7 @@ internal static class DetachedNodeExemption
 
     public static bool HoldsUp(RecoveryCase recovery) => recovery.Truth is IExactTruth truth
         && !(truth.Detached - recovery.Core)
-            .Those(node => !recovery.IsConfirmedByOperator(node) && StaysDetached(truth, node)).IsEmpty;
+            .Where(node => !recovery.IsConfirmedByOperator(node) && StaysDetached(truth, node)).IsEmpty;
 
     private static bool StaysDetached(IExactTruth truth, NodeId node) =>
         truth.IsInMaintenance(node) || !truth.Cluster.Properties.FencingEnabled

@@ -46,9 +46,9 @@ internal static class EmptyDisksExemption
     /// </summary>
     private static bool MayWaitForStalled(ITruth truth, NodeSet core, NodeSet degraded)
     {
-        var inside = core.Those(truth.Quorate);
+        var inside = core.Where(truth.Quorate);
         var joined = truth.Exemptions.Quorums.HadQuorum;
-        return truth is IServiceTruth exact && !degraded.Those(exact.IsDegraded).IsEmpty && !inside.IsEmpty
+        return truth is IServiceTruth exact && !degraded.Where(exact.IsDegraded).IsEmpty && !inside.IsEmpty
             && truth.ViewOf(inside.Lowest)?.Nodes == (inside | degraded) && !MostVotes.Have(inside, truth.Cluster)
             && !(core - inside).Overlaps(joined - exact.ReplacedDisks);
     }
@@ -59,12 +59,12 @@ internal static class EmptyDisksExemption
     /// </summary>
     private static bool NeedsFirstJoin(ITruth truth, NodeSet core)
     {
-        var joined = core.Those(node =>
+        var joined = core.Where(node =>
             truth.ViewOf(node) is { Level: >= FeatureLevel.Identity } view && truth is IServiceTruth exact
                 ? exact.HasEvidence(node) || !view.Newcomers.Contains(node)
                 : truth.Exemptions.Quorums.HadQuorum.Contains(node));
         // A joining node gains evidence of the cluster with the first log entries, but its vote only with the last.
-        var voting = joined - core.Those(node =>
+        var voting = joined - core.Where(node =>
             truth.ViewOf(node) is { Level: >= FeatureLevel.Identity } view && view.Newcomers.Contains(node)
             && truth.Exemptions.Copies.MayBeBehind(node));
         return !joined.IsEmpty && voting != core && core != truth.Cluster.MemberNodes - truth.RemovedNodes

@@ -27,7 +27,7 @@ internal static class FailedStopExemption
             truth.Cluster.Properties.FencingEnabled && new WorkingCore(truth).HasMostVotes(recovery.Core - stuck);
         if (!canFence) return stuck;
         return recovery.StuckWith(truth.Cluster.Resources.Where(each => each.OnFail.Stop != OnFail.Fence))
-            | stuck.Those(node => (truth as IExactTruth)?.IsInMaintenance(node) == true);
+            | stuck.Where(node => (truth as IExactTruth)?.IsInMaintenance(node) == true);
     }
 
     /// <summary>For S16: returns whether a failed stop may have left the resource running on that node.</summary>
@@ -38,6 +38,6 @@ internal static class FailedStopExemption
     /// </summary>
     public static bool ExcusesRevokedLease(ITruth truth, ITruth site) =>
         !(site.Cluster.AllNodes - site.RemovedNodes)
-            .Those(node => site.Quorate(node) && site.Cluster.Resources.Any(each => Covers(site, each, node))).IsEmpty
+            .Where(node => site.Quorate(node) && site.Cluster.Resources.Any(each => Covers(site, each, node))).IsEmpty
         && truth.Exempts(Definition);
 }

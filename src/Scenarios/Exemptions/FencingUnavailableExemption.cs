@@ -24,7 +24,7 @@ internal static class FencingUnavailableExemption
 
     /// <summary>Excuses, for L3, a vacant election that waits for a lost node to be fenced.</summary>
     public static bool ExcusesVacancy(IExactTruth truth, NodeSet members) => truth.Cluster.Properties.FencingEnabled
-        && !(truth.Cluster.MemberNodes - members).Those(node => !IsFenced(truth, node)).IsEmpty
+        && !(truth.Cluster.MemberNodes - members).Where(node => !IsFenced(truth, node)).IsEmpty
         && truth.Exempts(Definition);
 
     /// <summary>
@@ -32,7 +32,7 @@ internal static class FencingUnavailableExemption
     /// </summary>
     public static bool ExcusesRevokedLease(ITruth truth, IServiceTruth site) =>
         !(site.Cluster.AllNodes - site.RemovedNodes)
-            .Those(node => !site.Quorate(node) && !site.Fenced(node) && !site.IsLetGo(node)).IsEmpty
+            .Where(node => !site.Quorate(node) && !site.Fenced(node) && !site.IsLetGo(node)).IsEmpty
         && truth.Exempts(Definition);
 
     private static bool CannotFence(ITruth truth, NodeSet core, FencingDevice device, NodeSet targets)
@@ -42,8 +42,8 @@ internal static class FencingUnavailableExemption
         var members = core - truth.RemoteNodes;
         if (device.IsHeuristic && exact.Unplugged.Contains(members)) return true;
         // A node resets itself by its watchdog or poison pill, so a fault on its own side counts too.
-        return !targets.Those(target => !(device.IsWatchdog ? members + target : members)
-            .Those(requester => exact.FailsRequest(device.Index, requester, target)).IsEmpty).IsEmpty;
+        return !targets.Where(target => !(device.IsWatchdog ? members + target : members)
+            .Where(requester => exact.FailsRequest(device.Index, requester, target)).IsEmpty).IsEmpty;
     }
 
     /// <summary>
@@ -53,8 +53,8 @@ internal static class FencingUnavailableExemption
     private static bool CannotUnfence(ITruth truth, NodeSet core, FencingDevice device)
     {
         if (truth is not IServiceTruth exact) return !truth.IsDeviceHealthy(device.Index);
-        var waiting = (core & device.Targets) - exact.SureOfStorage.Those(truth.HasStorage);
-        return !waiting.Those(node => exact.FailsRequest(device.Index, node, node)).IsEmpty;
+        var waiting = (core & device.Targets) - exact.SureOfStorage.Where(truth.HasStorage);
+        return !waiting.Where(node => exact.FailsRequest(device.Index, node, node)).IsEmpty;
     }
 
     /// <summary>

@@ -21,7 +21,7 @@ internal sealed class LeftAloneExemption(IServiceTruth truth)
     /// <summary>Excuses, for L1, the placement of a group that is tied to an unmanaged one.</summary>
     public static bool ExcusesPlace(IServiceTruth truth, ResourceGroup group) =>
         TiedGroups.Of(group, truth.Cluster)
-            .Exists(each => !truth.Nodes.Those(node => truth.IsLeftAlone(each.Index, node)).IsEmpty)
+            .Exists(each => !truth.Nodes.Where(node => truth.IsLeftAlone(each.Index, node)).IsEmpty)
         && truth.Exempts(Definition);
 
     /// <summary>
@@ -45,7 +45,7 @@ internal sealed class LeftAloneExemption(IServiceTruth truth)
     public void Observe()
     {
         foreach (var ticket in truth.Cluster.Tickets.Where(each => each.LossPolicy == "freeze"))
-            foreach (var node in truth.Cluster.MemberNodes.Those(truth.IsUp))
+            foreach (var node in truth.Cluster.MemberNodes.Where(truth.IsUp))
                 if (new AttributeRules(truth.Cluster, truth.AttributesOn(node), now: null).Lacks(ticket) != false)
                     _ticketMissedAt[ticket.Ticket] = truth.Now;
     }

@@ -19,7 +19,7 @@ internal sealed class LossyLinkExemption(IExactTruth truth)
 
     public bool Excuses(NodeId target)
     {
-        var ends = truth.Cluster.AllNodes.Those(other => truth.LookedAlikeAt(target, other) is { } at
+        var ends = truth.Cluster.AllNodes.Where(other => truth.LookedAlikeAt(target, other) is { } at
             && !truth.HasLasted(at) && !WasAskedFor(other));
         if (ends.IsEmpty || !truth.Exempts(Definition)) return false;
         _last = (target, ends, truth.Now);

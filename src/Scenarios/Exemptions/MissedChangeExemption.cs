@@ -40,6 +40,6 @@ internal static class MissedChangeExemption
     private static bool LacksVotes(ITruth truth, NodeSet core) =>
         truth is IExactTruth exact && !truth.Cluster.Quorum.TwoNode
         && !truth.Exemptions.Quorums.HasRules
-        && core.Those(node => MostVotes.Have(core & exact.FileOn(node).MemberNodes, exact.FileOn(node))).IsEmpty
+        && core.Where(node => MostVotes.Have(core & exact.FileOn(node).MemberNodes, exact.FileOn(node))).IsEmpty
         && (truth.AddedNodes | truth.RemovedNodes).IsEmpty;
 }

@@ -13,7 +13,7 @@ internal static class NoDeciderExemption
 
     /// <summary>Excuses, for S8, a transaction branch that stays prepared.</summary>
     public static bool ExcusesDoubt(IExactTruth truth) =>
-        truth.Cluster.MemberNodes.Those(node => CanDecide(truth, node)).IsEmpty && truth.Exempts(Definition);
+        truth.Cluster.MemberNodes.Where(node => CanDecide(truth, node)).IsEmpty && truth.Exempts(Definition);
 
     /// <summary>Excuses, for L3, an election that stays vacant for a client on that node.</summary>
     public static bool ExcusesVacancy(IExactTruth truth, NodeId node) =>
@@ -36,7 +36,7 @@ internal static class NoDeciderExemption
 
         // A node that leads the log can decide, however it has learnt that its peer is off.
         var absent = truth.Cluster.MemberNodes - truth.RemovedNodes - node;
-        return (truth.AreSwitchesHealthy && absent.Those(each => truth.Fenced(each) && !truth.HasPower(each)) == absent)
+        return (truth.AreSwitchesHealthy && absent.Where(each => truth.Fenced(each) && !truth.HasPower(each)) == absent)
             || truth.StatusOf(node, "state")?.Values
                 .Any(each => each is { Name: ReplicatedState.LeaderKey, Text.Length: > 0 }) == true;
     }

@@ -30,7 +30,7 @@ internal static class PillNotRegisteredExemption
     private static bool NeedsPillForUnstarted(IExactTruth truth, RecoveryCase recovery) =>
         truth.Cluster.Properties.StartupFencing
         && !(truth.Cluster.AllNodes - truth.RemovedNodes - recovery.Core - truth.Exemptions.Quorums.Joined)
-            .Those(node => !recovery.IsConfirmedByOperator(node) && HasOnlyUnreadPill(truth, node)).IsEmpty;
+            .Where(node => !recovery.IsConfirmedByOperator(node) && HasOnlyUnreadPill(truth, node)).IsEmpty;
 
     private static bool HasOnlyUnreadPill(IExactTruth truth, NodeId node) =>
         truth.Cluster.Fencing.Where(device => device.Targets.Contains(node) && !device.IsKdump).ToList()

@@ -13,7 +13,7 @@ internal static class QuorumMovedExemption
     { AwaitsOperator = true };
 
     /// <summary>Excuses, for L1, a core without quorum.</summary>
-    public static bool Excuses(ITruth truth, NodeSet core) => core.Those(truth.Quorate).IsEmpty
+    public static bool Excuses(ITruth truth, NodeSet core) => core.Where(truth.Quorate).IsEmpty
         && truth.Exemptions.Quorums.Winners?.Include(core) == false && truth.Exempts(Definition);
 
     /// <summary>

@@ -50,5 +50,5 @@ internal sealed class RecoveryCase(
             all | (truth is IExactTruth ? truth.Resource(each.Index).FailedOn : core));
 
     public NodeSet StuckWith(IEnumerable<Resource> resources) =>
-        core.Those(node => resources.Any(each => truth.MayBeStuck(each.Index, node)));
+        core.Where(node => resources.Any(each => truth.MayBeStuck(each.Index, node)));
 }

@@ -28,6 +28,6 @@ internal static class ReplicatedStateLostExemption
     /// </summary>
     public static NodeSet NodesInDoubt(ITruth truth, NodeSet nodes) =>
         truth is IServiceTruth { MayHaveLostState: true } exact
-            ? nodes.Those(node => exact.FileOn(node).Agreed != truth.Cluster.Agreed)
+            ? nodes.Where(node => exact.FileOn(node).Agreed != truth.Cluster.Agreed)
             : NodeSet.Empty;
 }

@@ -24,7 +24,7 @@ internal static class StateNotCurrentExemption
 
     /// <summary>The nodes on which no promotion is demanded.</summary>
     public static NodeSet NodesInDoubt(RecoveryCase recovery, ResourceGroup group, NodeSet nodes) =>
-        LacksState(recovery) ? nodes : nodes.Those(node => LacksScore(recovery, group, node));
+        LacksState(recovery) ? nodes : nodes.Where(node => LacksScore(recovery, group, node));
 
     private static bool LacksState(RecoveryCase recovery) =>
         recovery.Truth.Exemptions.Copies.WaitsForAbsent(recovery.Truth, recovery.Member);

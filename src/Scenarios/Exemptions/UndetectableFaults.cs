@@ -48,7 +48,7 @@ internal static class UndetectableFaults
             invariant => invariant.Id is "S1" or "S2" or "S3" or "S7" or "S14" or "S15" or "S16" or "L2" or "L5")
         {
             Name = "lying-fence-device",
-            When = truth => !truth.Nodes.Those(node => truth.FenceAttempts(node) > 0).IsEmpty,
+            When = truth => !truth.Nodes.Where(node => truth.FenceAttempts(node) > 0).IsEmpty,
             IsRepaired = _ => true,
         },
         new(LyingDevice, IsLyingDevice, RestsOnState)

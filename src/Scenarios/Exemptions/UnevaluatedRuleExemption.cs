@@ -15,5 +15,5 @@ internal static class UnevaluatedRuleExemption
         + "version, a score attribute, or `node-attribute`.");
 
     public static NodeSet NodesInDoubt(RecoveryCase recovery, ResourceGroup group, NodeSet nodes, Role role) =>
-        nodes.Those(node => recovery.Rules.Forbid(group, node, role) is null);
+        nodes.Where(node => recovery.Rules.Forbid(group, node, role) is null);
 }

@@ -29,7 +29,7 @@ internal static class UnheardNodeExemption
     /// </summary>
     private static NodeSet Unheard(ITruth truth, StatusAnswer answer)
     {
-        var nodes = answer.Absent.Those(truth.HasPower);
+        var nodes = answer.Absent.Where(truth.HasPower);
         if (answer is { Fact: not "member", Node: { } node }) nodes &= NodeSet.Of(node);
         return answer.Resource >= 0 ? nodes & truth.ActiveOn(answer.Resource) : nodes;
     }

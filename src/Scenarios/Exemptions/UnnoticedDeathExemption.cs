@@ -24,6 +24,6 @@ internal static class UnnoticedDeathExemption
     private static bool MayPassForRunning(ITruth truth, ResourceGroup group) => group.Members.Any(resource =>
         truth.Resource(resource.Index) is { IsDisturbed: true } real
         && ((!resource.IsWatched && !real.PresentOn.Contains(real.MayRunOn))
-            || !real.Unnoticed.Those(node => (truth as IExactTruth)?.IsInMaintenance(node) == true).IsEmpty
+            || !real.Unnoticed.Where(node => (truth as IExactTruth)?.IsInMaintenance(node) == true).IsEmpty
             || (resource.OnFail.Monitor == OnFail.Ignore && truth.FailCount(resource.Index) > 0)));
 }

@@ -21,7 +21,7 @@ internal sealed class UnseenChanges(IServiceTruth truth)
         // A lost node is detected within a token plus a consensus, and a slow disk may delay an action for two tokens.
         var since = (order.At > 0
             ? order.At : truth.Now) - (3 * truth.Cluster.Timing.Token + truth.Cluster.Timing.Consensus).Ticks;
-        return _known[resource].Differing | truth.Nodes.Those(
+        return _known[resource].Differing | truth.Nodes.Where(
             node => _until.TryGetValue((resource, node), out var until)
             && (until >= since || !(truth.FaultlessSince(node) < since && truth.SoundSince(order.From) < since)
                 && truth.Exemptions.Settling.IsRecent(until)));

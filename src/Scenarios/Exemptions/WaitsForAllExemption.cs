@@ -17,7 +17,7 @@ internal static class WaitsForAllExemption
     /// </summary>
     public static bool Excuses(ITruth truth, NodeSet core) =>
         (truth.Cluster.Quorum.WaitForAll || truth.Cluster.Quorum.TwoNode) && core != truth.Cluster.MemberNodes
-        && core.Those(truth.Quorate).IsEmpty && truth.Exempts(Definition);
+        && core.Where(truth.Quorate).IsEmpty && truth.Exempts(Definition);
 
     /// <summary>For L2: returns whether <c>wait-for-all</c> explains why a restarted node lacks quorum.</summary>
     /// <param name="hasRestarted">The node has not had quorum in its present incarnation.</param>

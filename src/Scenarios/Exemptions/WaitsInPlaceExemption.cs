@@ -24,7 +24,7 @@ internal static class WaitsInPlaceExemption
     {
         var truth = recovery.Truth;
         if (!KeepsFirstChoice(truth, group)) return NodeSet.Empty;
-        return nodes.Those(node => !recovery.Runnable.HasRoom(node, group, each =>
+        return nodes.Where(node => !recovery.Runnable.HasRoom(node, group, each =>
             truth.ActiveOn(each.Index) is var active && (active.Contains(node) || active.Count < each.MaxActive)));
     }
 

@@ -124,7 +124,7 @@ internal sealed class StepDriver
         state.IsLast = repeat is null || repeat.Times == state.Runs;
         if (repeat is null || state.RandomSource.Happens(repeat.Chance)) Run(state, node);
         else if (state is { IsLast: true, Open: 0 }) Finish(state);
-        if (state.Runs == 1) ArmThoseThatFollow(state);
+        if (state.Runs == 1) ArmFollowingSteps(state);
         if (!state.IsLast && repeat is not null) Again(state, repeat, node);
     }
 
@@ -144,7 +144,7 @@ internal sealed class StepDriver
         }
     }
 
-    private void ArmThoseThatFollow(StepState state)
+    private void ArmFollowingSteps(StepState state)
     {
         foreach (var other in _steps)
             if (other.IsBoundToAnother && other.Step.Repeat is { Every: { } every } repeat

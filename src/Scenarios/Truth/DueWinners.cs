@@ -75,11 +75,11 @@ internal sealed class DueWinners(ITruth truth)
         HasLostWriteQuorum |= _previousGrants is not null || _views.Exists(IsLost);
 
         var next = _views.FindLast(view =>
-            view.Nodes.Those(node => truth.Quorate(node) && truth.ViewOf(node)?.Id == view.Id) == view.Nodes
+            view.Nodes.Where(node => truth.Quorate(node) && truth.ViewOf(node)?.Id == view.Id) == view.Nodes
             && IsHealthy(view.Nodes));
         if (next is null) _calm = null;
         else if (!ReferenceEquals(next, _calm?.View) || IsChanged()) _calm = (next, truth.Now);
-        var up = Members.Those(truth.IsUp);
+        var up = Members.Where(truth.IsUp);
         Survivors = Survivors.Contains(up) && IsHealthy(up) && !IsChanged() ? up : NodeSet.Empty;
         _revision = truth.Cluster.Agreed.Number;
     }
@@ -95,7 +95,7 @@ internal sealed class DueWinners(ITruth truth)
     public bool Include(NodeSet nodes) => nodes.Contains(Members) || _files.TrueForAll(file => Win(nodes, file));
 
     /// <summary>Returns the given nodes that have been in a settled view with their current disks.</summary>
-    public NodeSet Keepers(NodeSet nodes) => nodes.Those(node => _settledDisks[node.Index] == DiskOf(node));
+    public NodeSet Keepers(NodeSet nodes) => nodes.Where(node => _settledDisks[node.Index] == DiskOf(node));
 
     private static TimeSpan SettlingTime(ClusterConfiguration file) =>
         LinkRecovery * file.Timing.Join + file.Timing.Token + file.Timing.Consensus
@@ -164,7 +164,7 @@ internal sealed class DueWinners(ITruth truth)
     private int DiskOf(NodeId node) => truth.DiskOf(node, ulong.MaxValue);
 
     private NodeSet ReplacedSince(View view) =>
-        view.Nodes.Those(node => DiskOf(node) != truth.DiskOf(node, view.IncarnationOf(node)));
+        view.Nodes.Where(node => DiskOf(node) != truth.DiskOf(node, view.IncarnationOf(node)));
 
     private bool IsLost(View view) => ReplacedSince(view) is { IsEmpty: false } replaced
         && (replaced == view.Nodes || _files.Exists(file => MostVotes.Have(replaced, file)
@@ -214,10 +214,10 @@ internal sealed class DueWinners(ITruth truth)
     private bool GetVote(NodeSet nodes, ClusterConfiguration file)
     {
         if (_settled is not var (settled, since) || Witness is not { } witness) return false;
-        var keepers = Keepers(nodes).Those(node => file.MemberNodes.Contains(node) && file.Nodes[node.Index].Votes > 0);
+        var keepers = Keepers(nodes).Where(node => file.MemberNodes.Contains(node) && file.Nodes[node.Index].Votes > 0);
         return witness.WipedAt <= since && file.Quorum.Witness == _files[0].Quorum.Witness
             && Handovers.Allow(keepers, file)
-            && nodes.Those(witness.Serves) == nodes && _views.TrueForAll(view => view.Nodes.Overlaps(keepers))
+            && nodes.Where(witness.Serves) == nodes && _views.TrueForAll(view => view.Nodes.Overlaps(keepers))
             && witness.Grants.Skip(_previousGrants ?? 0).Except(witness.StolenGrants).All(
                 grant => grant.View.Packed <= settled.Id.Packed || grant.Members.Overlaps(keepers));
     }

@@ -21,7 +21,7 @@ internal sealed class Handovers
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
             if (truth.NewlyRaised[i] is (var node, HandoverWanted wanted) && truth.Quorate(node)
                 && truth.ViewOf(node) is { } view && view.Nodes - wanted.Heirs is var others
-                && (others.Overlaps(truth.Detached) || !others.Those(truth.IsLetGo).IsEmpty))
+                && (others.Overlaps(truth.Detached) || !others.Where(truth.IsLetGo).IsEmpty))
                 _open.Add(wanted);
     }
 
@@ -51,7 +51,7 @@ internal sealed class Handovers
     private static bool IsLms(ClusterConfiguration file) => file.Quorum.Device is { Algorithm: DeviceAlgorithm.Lms };
 
     private static NodeSet VotersAmong(NodeSet nodes, ClusterConfiguration file) =>
-        (nodes & file.MemberNodes).Those(node => file.Nodes[node.Index].Votes > 0);
+        (nodes & file.MemberNodes).Where(node => file.Nodes[node.Index].Votes > 0);
 
     private static bool Has(NodeSet nodes, NodeSet heirs, ClusterConfiguration file)
     {

@@ -33,13 +33,13 @@ public interface ITruth : IFacts
     internal ServiceAvailability Availability => new();
 
     /// <summary>The machines that answer clients on the network: they run, and have their cable and route.</summary>
-    internal NodeSet Connected => Nodes.Those(HasPower);
+    internal NodeSet Connected => Nodes.Where(HasPower);
 
     /// <summary>The nodes that are paused or suspended. They serve no client, but keep what they hold.</summary>
     internal NodeSet Hanging => NodeSet.Empty;
 
     /// <summary>The nodes that are known to be under maintenance.</summary>
-    internal NodeSet InMaintenance => this is IExactTruth exact ? Nodes.Those(exact.IsInMaintenance) : NodeSet.Empty;
+    internal NodeSet InMaintenance => this is IExactTruth exact ? Nodes.Where(exact.IsInMaintenance) : NodeSet.Empty;
 
     /// <summary>The nodes whose daemon is about to start without a further step.</summary>
     NodeSet Booting => NodeSet.Empty;

@@ -36,7 +36,7 @@ internal sealed class KernelLocks(ITruth truth)
     {
         _joined = _controllers is []
             ? truth.Cluster.MemberNodes
-            : _joined.Those(node => !IsResponsive(node) || !truth.Quorate(node));
+            : _joined.Where(node => !IsResponsive(node) || !truth.Quorate(node));
         foreach (var each in _controllers) _joined |= truth.ActiveOn(each.Index);
     }
 
@@ -46,8 +46,8 @@ internal sealed class KernelLocks(ITruth truth)
     /// </summary>
     public bool AreGrantedOn(NodeId node)
     {
-        var lost = _joined.Those(other => !IsResponsive(other) || (other != node && truth.AreCutForGood(node, other)));
-        var knownOff = truth is IServiceTruth exact ? exact.KnownOffOn(node) : lost.Those(truth.Fenced);
+        var lost = _joined.Where(other => !IsResponsive(other) || (other != node && truth.AreCutForGood(node, other)));
+        var knownOff = truth is IServiceTruth exact ? exact.KnownOffOn(node) : lost.Where(truth.Fenced);
         _fenced[node.Index] = (_fenced[node.Index] | knownOff) & lost;
         return _fenced[node.Index] == lost && truth.Quorate(node);
     }

@@ -48,7 +48,7 @@ internal static class MostVotes
     /// <summary>The node that <c>auto-tie-breaker</c> names after a view of these members; empty for none.</summary>
     public static NodeSet TieBreaker(NodeSet members, ClusterConfiguration cluster)
     {
-        var voters = (members & cluster.MemberNodes).Those(node => cluster.Nodes[node.Index].Votes > 0)
+        var voters = (members & cluster.MemberNodes).Where(node => cluster.Nodes[node.Index].Votes > 0)
             .Select(NodeSet.Of);
         return cluster.Quorum.AutoTieBreaker?.Nodes switch
         {
@@ -56,7 +56,7 @@ internal static class MostVotes
             [WitnessOptions.Lowest] => voters.FirstOrDefault(),
             [WitnessOptions.Highest] => voters.LastOrDefault(),
             var names => names.SelectMany(name => voters.Where(each => cluster.NameOf(each.Lowest) == name))
-                .FirstOrDefault(cluster.MemberNodes.Those(node => cluster.NameOf(node) == names[0])),
+                .FirstOrDefault(cluster.MemberNodes.Where(node => cluster.NameOf(node) == names[0])),
         };
     }
 }

@@ -148,7 +148,7 @@ internal sealed class QuorumHistory(StateCopies copies)
             if (view.Nodes.Count == 1) copies.OnAlone(node);
             CheckDisks(truth, view);
             HaveLostNodesServed |= _lost.Contains(view.Nodes) && (truth.Cluster.MemberNodes - _lost)
-                .Those(other => truth.IsUp(other) && truth.AreInContact(node, other)).IsEmpty;
+                .Where(other => truth.IsUp(other) && truth.AreInContact(node, other)).IsEmpty;
         }
 
         if (quorate.Count == 1) _survivors |= quorate;
@@ -183,7 +183,7 @@ internal sealed class QuorumHistory(StateCopies copies)
         foreach (var node in view.Nodes & _rolledBack)
             copies.HasUnnoticedRollback |= !IsNoticed(view, node)
                 && truth.DiskOf(node, view.IncarnationOf(node)) == truth.DiskOf(node, ulong.MaxValue);
-        if (view.Newcomers.Those(node => truth.DiskOf(node, view.IncarnationOf(node)) > 0).IsEmpty) return;
+        if (view.Newcomers.Where(node => truth.DiskOf(node, view.IncarnationOf(node)) > 0).IsEmpty) return;
         var file = truth.Cluster;
         if (view.Newcomers == view.Nodes && view.Nodes.Contains(file.MemberNodes - truth.RemovedNodes))
             _foreign |= _withData - view.Nodes;
@@ -191,6 +191,6 @@ internal sealed class QuorumHistory(StateCopies copies)
             copies.HasLostMajority |= view.Newcomers == view.Nodes || MostVotes.Have(view.Newcomers, file);
         else if (view.Newcomers == view.Nodes)
             IsFoundedAnew |= view.Level < FeatureLevel.Identity
-                || truth is not IServiceTruth exact || view.Nodes.Those(exact.HasEvidence).IsEmpty;
+                || truth is not IServiceTruth exact || view.Nodes.Where(exact.HasEvidence).IsEmpty;
     }
 }

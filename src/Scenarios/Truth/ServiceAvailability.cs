@@ -106,7 +106,7 @@ internal sealed class ServiceAvailability
     {
         var nodes = NodeSet.Empty;
         for (var i = 0; i < service.Replicas.Count; i++) nodes |= NodesOf(service.Replicas[i]);
-        if (service.UsesDlm && _locks is not null) nodes = nodes.Those(_locks.AreGrantedOn);
+        if (service.UsesDlm && _locks is not null) nodes = nodes.Where(_locks.AreGrantedOn);
         if (service.Addresses.Count == 0) return nodes;
 
         // The addresses of a clone may be on different nodes.

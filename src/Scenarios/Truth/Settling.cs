@@ -99,7 +99,7 @@ internal sealed class Settling
         if (IsAgentBroken) AgentBrokenAt = Now;
         IsAgentBroken = truth is IExactTruth exact && exact.IsAnyAgentBroken();
         var nodes = truth.Cluster.AllNodes - truth.RemovedNodes;
-        var up = nodes.Those(truth.IsUp);
+        var up = nodes.Where(truth.IsUp);
         var working = up - FindFencedOutsiders(truth, up);
         var isCalm = !commands.IsAnyUnmanaged && !HasDisturbingDevice(truth) && IsCalm(truth, working, nodes - working);
         var isWhole = isCalm && working == nodes && !IsAgentBroken && truth.AreSwitchesHealthy;
@@ -124,12 +124,12 @@ internal sealed class Settling
     /// </summary>
     private static NodeSet FindFencedOutsiders(ITruth truth, NodeSet up)
     {
-        var quorate = (up - truth.Hanging).Those(truth.Quorate);
+        var quorate = (up - truth.Hanging).Where(truth.Quorate);
         if (truth is not IServiceTruth exact || quorate == up || (quorate - truth.RemoteNodes).IsEmpty)
             return NodeSet.Empty;
         var fenced = (up - quorate) & exact.KnownOffOn((quorate - truth.RemoteNodes).Lowest);
-        return fenced.Those(node =>
-            truth.Hanging.Contains(node) || quorate.Those(other => truth.AreCutForGood(node, other)) == quorate);
+        return fenced.Where(node =>
+            truth.Hanging.Contains(node) || quorate.Where(other => truth.AreCutForGood(node, other)) == quorate);
     }
 
     /// <summary>

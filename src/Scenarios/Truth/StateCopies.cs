@@ -105,7 +105,7 @@ internal sealed class StateCopies(Settling settling)
         var due = truth.Exemptions.Quorums.Winners;
         if (nodes.Contains(truth.Cluster.MemberNodes - truth.RemovedNodes) || due?.Include(due.Keepers(nodes)) == true)
             return false;
-        var behind = nodes.Those(each => IsBehind(truth, each));
+        var behind = nodes.Where(each => IsBehind(truth, each));
         return !nodes.Contains(view.Required) || HasStartedAlone(truth, node)
             || (!behind.IsEmpty && (due is not null || !MostVotes.Have(nodes - behind, truth.Cluster)));
     }
@@ -117,7 +117,7 @@ internal sealed class StateCopies(Settling settling)
     private bool HasStartedAlone(ITruth truth, NodeId node) =>
         (truth.Cluster is { Quorum.TwoNode: true, Properties.FencingEnabled: false } || TrustsAbsence(truth))
         && truth is IExactTruth exact && _currentIn[node.Index] != exact.LifeOf(node)
-        && (truth.Cluster.MemberNodes & truth.Fencing.ByOperator).Those(truth.Fenced).IsEmpty;
+        && (truth.Cluster.MemberNodes & truth.Fencing.ByOperator).Where(truth.Fenced).IsEmpty;
 
     /// <summary>
     /// Returns whether a pair runs without <c>startup-fencing</c> and no node is fenced. A lone node then waits as it
@@ -125,7 +125,7 @@ internal sealed class StateCopies(Settling settling)
     /// </summary>
     private static bool TrustsAbsence(ITruth truth) =>
         truth.Cluster is { Quorum.TwoNode: true, Properties.StartupFencing: false }
-        && truth.Cluster.MemberNodes.Those(truth.Fenced).IsEmpty;
+        && truth.Cluster.MemberNodes.Where(truth.Fenced).IsEmpty;
 
     private bool IsBehind(ITruth truth, NodeId node) =>
         _behind.Contains(node) && _currentIn[node.Index] != (truth as IExactTruth)?.LifeOf(node);

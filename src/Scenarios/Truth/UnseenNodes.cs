@@ -36,7 +36,7 @@ internal sealed class UnseenNodes
             if (!truth.Quorate(node) || truth.ViewOf(node) is not { } view) continue;
             var unseen = truth.Nodes - view.Nodes - view.Remotes;
             foreach (var member in view.Nodes) unseen -= _members[member.Index]?.Seen ?? NodeSet.Empty;
-            if (!unseen.Those(truth.HasPower).IsEmpty) OverlookedAt = truth.Now;
+            if (!unseen.Where(truth.HasPower).IsEmpty) OverlookedAt = truth.Now;
         }
     }
 

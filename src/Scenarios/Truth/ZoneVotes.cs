@@ -40,6 +40,6 @@ internal static class ZoneVotes
 
     private static NodeSet NodesIn(string zone, ClusterConfiguration cluster) => zone == ""
         ? cluster.AllNodes
-        : cluster.AllNodes.Those(
+        : cluster.AllNodes.Where(
             node => $"{cluster.Nodes[node.Index].Zone}/".StartsWith($"{zone}/", StringComparison.Ordinal));
 }

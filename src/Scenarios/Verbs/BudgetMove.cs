@@ -113,7 +113,7 @@ internal sealed record BudgetMove(
     private static bool CanRecover(IStage stage, NodeId node) =>
         stage.Facts.ViewOf(node) is { } view && view.Coordinator == node && !stage.Facts.Quorate(node)
         && stage.Cluster.MemberNodes - view.Nodes is { IsEmpty: false } absent
-        && absent.Those(stage.Facts.HasPower).IsEmpty;
+        && absent.Where(stage.Facts.HasPower).IsEmpty;
 
     private static string? Peers(ClusterConfiguration cluster) =>
         cluster.MemberNodes.Count > 1 ? null : "one node only";
@@ -122,7 +122,7 @@ internal sealed record BudgetMove(
         from each in cluster.Groups where each.Started && each.IsLookedAfter select each.Index;
 
     private static NodeSet Members(IStage stage, Predicate<NodeId> matters) =>
-        stage.Cluster.MemberNodes.Those(matters);
+        stage.Cluster.MemberNodes.Where(matters);
 
     private static NodeSet[] Once(IStage stage, bool isPossible) => isPossible ? [stage.Cluster.MemberNodes] : [];
 

@@ -35,7 +35,7 @@ internal sealed record ClusterStop(NodeSelector Nodes) : DirectVerb
 
     internal override Action Do(IStage stage)
     {
-        var running = stage.Cluster.AllNodes.Those(stage.Facts.IsUp);
+        var running = stage.Cluster.AllNodes.Where(stage.Facts.IsUp);
         foreach (var node in stage.Targets(Nodes, Command))
         {
             if (!stage.IsReachable(node, Command)) continue;

@@ -67,7 +67,7 @@ internal sealed class FaultBudgetRun(StepRun run, FaultBudget budget, Action don
     private void AwaitCalm() => _stage.After(budget.Calm / 4, () =>
     {
         var now = _stage.Now;
-        if (!Members.Those(IsBooting).IsEmpty) _lastUnrest = now;
+        if (!Members.Where(IsBooting).IsEmpty) _lastUnrest = now;
         if (now - _lastUnrest >= budget.Calm || now - _lastMove >= budget.Calm * MaxWait) OnCalm();
         if (_isOver) done();
         else AwaitCalm();
@@ -108,7 +108,7 @@ internal sealed class FaultBudgetRun(StepRun run, FaultBudget budget, Action don
     private bool IsAllowed(BudgetMove kind) =>
         kind == BudgetMove.Rejoin ? _isSplit : kind != BudgetMove.Disable || _disabled is null;
 
-    private T Pick<T>(List<T> those) => those.Count == 1 ? those[0] : those[(int)_moves.Below(those.Count)];
+    private T Pick<T>(List<T> items) => items.Count == 1 ? items[0] : items[(int)_moves.Below(items.Count)];
 
     /// <summary>
     /// Makes the next of the operator's final repairs, one at a time so that the cluster passes through each state.
@@ -117,14 +117,14 @@ internal sealed class FaultBudgetRun(StepRun run, FaultBudget budget, Action don
     private bool TryRepair()
     {
         var facts = _stage.Facts;
-        var dark = Members.Those(node => !facts.HasPower(node));
+        var dark = Members.Where(node => !facts.HasPower(node));
         if (_isSplit || !dark.IsEmpty)
         {
             if (_isSplit) Do(new Heal(NodeSelector.All));
             if (!dark.IsEmpty) Do(new PowerOn(NodeSelector.Of(dark)));
             _isSplit = false;
         }
-        else if (_hasTwoHistories && Members.Those(facts.Quorate) is { IsEmpty: false } serving && serving != Members)
+        else if (_hasTwoHistories && Members.Where(facts.Quorate) is { IsEmpty: false } serving && serving != Members)
         {
             // Nodes with a history that was given up stay out until their disks are empty.
             Do(new DiskFault(NodeSelector.Of(Members - serving), DiskFaultKind.Replaced, SpanDistribution.Zero));

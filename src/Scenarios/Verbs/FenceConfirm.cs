@@ -87,7 +87,7 @@ internal sealed record FenceConfirm(NodeSelector Nodes, ConfirmationBasis How, b
             () => call.Send(FindListener() ?? stage.FindQuorate(other => other != node)));
 
         NodeId? FindListener() => stage.FindQuorate(Lacks)
-            ?? (WithoutQuorum && stage.Cluster.MemberNodes.Those(Lacks) is { IsEmpty: false } any ? any.Lowest : null);
+            ?? (WithoutQuorum && stage.Cluster.MemberNodes.Where(Lacks) is { IsEmpty: false } any ? any.Lowest : null);
 
         bool Lacks(NodeId other) => stage.Facts.ViewOf(other)?.Contains(node) == false;
     }

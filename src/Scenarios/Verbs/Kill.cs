@@ -56,7 +56,7 @@ public sealed record Kill(NodeSelector Nodes, SpanDistribution? DownFor, KilledP
         choose.Up(Nodes), DownFor, (nodes, down) => this with { Nodes = nodes, DownFor = down });
 
     internal override bool? HasEffectOn(IFacts facts) => Process == KilledProcess.Agent && facts is IExactTruth exact
-        ? !Nodes.Named.Those(exact.RunsAgent).IsEmpty
+        ? !Nodes.Named.Where(exact.RunsAgent).IsEmpty
         : null;
 
     internal override Action Do(IStage stage)

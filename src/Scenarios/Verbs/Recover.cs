@@ -36,7 +36,7 @@ internal sealed record Recover(NodeSelector Nodes) : DirectVerb
         foreach (var node in stage.Targets(Nodes, Command))
         {
             var lost = stage.Cluster.MemberNodes - (stage.Facts.ViewOf(node)?.Nodes ?? NodeSet.Empty);
-            var objection = lost.Those(stage.Facts.HasPower).IsEmpty ? null : "an absent member has power";
+            var objection = lost.Where(stage.Facts.HasPower).IsEmpty ? null : "an absent member has power";
             if (!stage.IsReachable(node, Command) || stage.IsRefused(Command, objection)) continue;
             stage.Acts.Recovery.Recover(node, lost, why =>
             {

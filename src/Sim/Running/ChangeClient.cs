@@ -83,7 +83,7 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
         var last = world.Files[^1];
         var recipe = file.Recipe;
         var voteless = (last.MemberNodes & file.Cluster.MemberNodes)
-            .Those(node => last.Nodes[node.Index].Votes == 0 && file.Cluster.Nodes[node.Index].Votes > 0);
+            .Where(node => last.Nodes[node.Index].Votes == 0 && file.Cluster.Nodes[node.Index].Votes > 0);
         return voteless.IsEmpty
             ? file
             : world.Drafts.Add(
@@ -131,7 +131,7 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
     /// could reset a node, or wrongly assume that a node was reset.
     /// </summary>
     private bool KeepsWatchdogs(ClusterConfiguration next) => (world.Files[^1].AllNodes & next.AllNodes)
-        .Those(node => WatchdogTerms.Of(world.Files[^1].WatchdogOf(node)) != WatchdogTerms.Of(next.WatchdogOf(node)))
+        .Where(node => WatchdogTerms.Of(world.Files[^1].WatchdogOf(node)) != WatchdogTerms.Of(next.WatchdogOf(node)))
         .IsEmpty;
 
     private void Ask(SimNode node, ClientRequest request, Action<ClientAnswer?> then)

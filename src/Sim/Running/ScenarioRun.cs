@@ -315,7 +315,7 @@ internal sealed class ScenarioRun
         now - _calmSince >= QuietPeriod || (_advancePrograms is not null && now - _lastIncomplete >= AfterWork);
 
     private bool IsSettled(long now) => IsComplete(now) && HasRested(now) && _judge.AllDecided
-        && _world.Configuration.RemoteNodes.Those(IsAboutToDetach).IsEmpty && !HasLatentFault() && now >= _earliestEnd;
+        && _world.Configuration.RemoteNodes.Where(IsAboutToDetach).IsEmpty && !HasLatentFault() && now >= _earliestEnd;
 
     /// <summary>
     /// Whether a resource has a fault that no monitor has detected yet. A run that ended now would pass only because

@@ -93,7 +93,7 @@ internal sealed class SimAdministrator(World world, IStage stage, Action<Verb> e
     private bool CanFollow(Advice advice) => advice.Kind switch
     {
         AdviceKind.Inquiry or AdviceKind.Grant => false,
-        AdviceKind.Start => NodesOf(advice).Those(node => !stage.Facts.IsUp(node) && stage.Acts.HasBooted(node)
+        AdviceKind.Start => NodesOf(advice).Where(node => !stage.Facts.IsUp(node) && stage.Acts.HasBooted(node)
             || !stage.Facts.HasPower(node)) is { IsEmpty: false },
         AdviceKind.Order => SubjectOf(advice) >= 0,
         _ => true,
@@ -111,13 +111,13 @@ internal sealed class SimAdministrator(World world, IStage stage, Action<Verb> e
                 Do(new FenceByOperator(NodeSelector.Of(nodes)));
                 break;
             case AdviceKind.Confirm:
-                foreach (var node in nodes.Those(stage.Facts.HasPower))
+                foreach (var node in nodes.Where(stage.Facts.HasPower))
                     stage.Acts.CutPower(node, "is switched off by an operator");
                 excuse(new FenceConfirm(NodeSelector.Of(nodes), ConfirmationBasis.PowerOff));
                 new FenceCall(stage, nodes.Lowest, isConfirmation: true).Send(reader);
                 break;
             case AdviceKind.Recover:
-                foreach (var node in nodes.Those(stage.Facts.HasPower))
+                foreach (var node in nodes.Where(stage.Facts.HasPower))
                     stage.Acts.CutPower(node, "is switched off by an operator");
                 Do(new Recover(NodeSelector.Of(NodeSet.Of(Survivor(reader)))));
                 break;
@@ -171,7 +171,7 @@ internal sealed class SimAdministrator(World world, IStage stage, Action<Verb> e
     }
 
     private NodeSet NodesOf(Advice advice) =>
-        Cluster.AllNodes.Those(node => advice.Nodes.Split(',').Contains(Cluster.NameOf(node)));
+        Cluster.AllNodes.Where(node => advice.Nodes.Split(',').Contains(Cluster.NameOf(node)));
 
     /// <summary>The index of the resource or group that the command takes; negative if there is none.</summary>
     private int SubjectOf(Advice advice) => OperatorActionKind.Of(advice.Action).Subject switch

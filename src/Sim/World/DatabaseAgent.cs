@@ -41,7 +41,7 @@ internal sealed class DatabaseAgent(World world, SimNode node, int resource, Sim
     /// Whether this copy was added after the first promotion and has not streamed since. Its data is then unknown.
     /// </summary>
     public bool IsUnrated => Find(StatusOf(node.Id)) is null
-        && !world.Configuration.AllNodes.Those(other => Find(StatusOf(other)) is not (null or Disconnected)).IsEmpty;
+        && !world.Configuration.AllNodes.Where(other => Find(StatusOf(other)) is not (null or Disconnected)).IsEmpty;
 
     private NodeSet Members => world.Truth.Beliefs.ViewOf(node.Id) is { } view ? view.Nodes | view.Remotes
         : world.Truth.Beliefs.IsQuorate(node.Id) ? world.Configuration.AllNodes

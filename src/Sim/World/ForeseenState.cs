@@ -46,7 +46,7 @@ internal sealed class ForeseenState
     /// <summary>The ending nodes that restart by themselves.</summary>
     public NodeSet Restarting { get; private set; }
 
-    private NodeSet Running => _world.Configuration.AllNodes.Those(node => _world.Nodes[node.Index].IsRunning);
+    private NodeSet Running => _world.Configuration.AllNodes.Where(node => _world.Nodes[node.Index].IsRunning);
 
     public bool IsUntouched(int resource, NodeId node) => (_later ?? this)._untouched[resource].Contains(node);
 

@@ -21,7 +21,7 @@ internal static class HistoryAdvice
                where finding.Code is "state-forked" or "peer-before-recovery" or "peer-of-other-recovery"
                select finding.Subject,
         ];
-        return world.Configuration.AllNodes.Those(peer => names.Contains(world.Configuration.NameOf(peer)));
+        return world.Configuration.AllNodes.Where(peer => names.Contains(world.Configuration.NameOf(peer)));
     }
 
     /// <summary>Whether the election of a database waits for <c>force-promote</c>.</summary>

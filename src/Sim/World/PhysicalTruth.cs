@@ -94,7 +94,7 @@ internal sealed class PhysicalTruth
     }
 
     public NodeSet ReplacedDisks =>
-        _world.Configuration.AllNodes.Those(node => _world.Nodes[node.Index].Disk.Number > 0);
+        _world.Configuration.AllNodes.Where(node => _world.Nodes[node.Index].Disk.Number > 0);
 
     public int ResourceCount => _resources.Length;
 

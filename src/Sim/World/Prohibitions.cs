@@ -180,7 +180,7 @@ internal sealed class Prohibitions(World world)
         var cluster = world.Configuration;
         _promotionBans.RemoveAll(each => each.Name == name);
         if (PromotionBan.Read(name, value) is not { } ban) return;
-        var nodes = cluster.AllNodes.Those(node => ban.Covers(cluster.NameOf(node)));
+        var nodes = cluster.AllNodes.Where(node => ban.Covers(cluster.NameOf(node)));
         _promotionBans.Add((name, cluster.Groups[cluster.FindGroup(ban.Group)], nodes, commit));
         AreInUse = true;
     }

@@ -25,7 +25,7 @@ internal sealed class RunningCopies(PhysicalTruth truth, ClusterConfiguration cl
     public bool Has(Resource resource, NodeId node) => On(resource, node).Exists(each => AreSameCopy(each, resource));
 
     public NodeSet OutdatedOn(Resource configured) => truth.Resource(configured.Index).ActiveOn
-        .Those(node => !On(configured, node).TrueForAll(each => AreEqual(each, configured)));
+        .Where(node => !On(configured, node).TrueForAll(each => AreEqual(each, configured)));
 
     /// <summary>Whether the node runs a copy of a resource that this file lacks.</summary>
     public bool HasDeleted(ClusterConfiguration file, NodeId node) => _copies.Any(each => each.Key.Node == node

@@ -30,7 +30,7 @@ internal sealed record FileRecipe(
         if (!(Removed | Added).Overlaps(Edited.MemberNodes)) return change.AppliedTo(Edited);
         var plain = (change with { IsPair = false }).AppliedTo(Edited);
         var isPair = plain is { MemberNodes.Count: 2, Quorum.HasRules: false, Properties.FencingEnabled: true }
-            && plain.MemberNodes.Those(node => plain.Nodes[node.Index] is not { Votes: 1, Zone: "" }).IsEmpty
+            && plain.MemberNodes.Where(node => plain.Nodes[node.Index] is not { Votes: 1, Zone: "" }).IsEmpty
             && plain.Fencing.All(device => device.IsShared);
         return isPair ? (change with { IsPair = true }).AppliedTo(Edited) : plain;
     }

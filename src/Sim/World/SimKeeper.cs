@@ -175,7 +175,7 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
         Server.Details with { Kills = _kills, OwnsArchive = HasCheckedArchive }, _attempt, Node.Now - _since)
     {
         PromotionTimeout = Definition.StartTimeout, Date = world.Simulation.Now / TimeSpan.TicksPerMicrosecond,
-        NeverSync = Node.Program.File.AllNodes.Those(node => settings.IsNeverSync(Node.Program.File.NameOf(node))),
+        NeverSync = Node.Program.File.AllNodes.Where(node => settings.IsNeverSync(Node.Program.File.NameOf(node))),
     };
 
     /// <summary>

@@ -43,7 +43,7 @@ internal sealed class SimKeys(World world, SimNode node)
         file?.KeyFiles.FirstOrDefault(key => !Has(key)) is { } missing ? $"{missing}: there is no key file" : "";
 
     /// <summary>Returns the peers that cannot prove that they have the given key of this node.</summary>
-    public NodeSet FindWithout(int key) => (node.Program.File.AllNodes - node.Id).Those(peer =>
+    public NodeSet FindWithout(int key) => (node.Program.File.AllNodes - node.Id).Where(peer =>
         world.Nodes[peer.Index] is var other && !(other.IsRunning && world.Network.AreConnected(node.Id, peer)
             && other.Keys.InUse.Contains(InUse.ElementAtOrDefault(key))));
 

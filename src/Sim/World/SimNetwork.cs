@@ -126,8 +126,8 @@ internal sealed class SimNetwork
     public NodeSet EndsThatLookAlike(NodeId node)
     {
         var bad = BadLinks(node);
-        return bad.Those(
-            end => (BadLinks(end) - node).Those(other => IsPoor(end, other, many: 500_000)).Count < bad.Count);
+        return bad.Where(
+            end => (BadLinks(end) - node).Where(other => IsPoor(end, other, many: 500_000)).Count < bad.Count);
     }
 
     private void OnCablesChanged()
@@ -147,7 +147,7 @@ internal sealed class SimNetwork
         foreach (var other in _world.Configuration.AllNodes)
             if (other != node && _world.Nodes[other.Index].IsHealthy && !IsHealthy(node, other))
                 bad += other;
-        return bad.IsEmpty || _unplugged.Contains(node) ? bad : bad.Those(other => !IsIsolated(other));
+        return bad.IsEmpty || _unplugged.Contains(node) ? bad : bad.Where(other => !IsIsolated(other));
     }
 
     /// <summary>Whether the node is plainly to blame for its cut links: it is unplugged, or alone in a split.</summary>
@@ -156,10 +156,10 @@ internal sealed class SimNetwork
         if (_unplugged.Contains(node)) return true;
         // With quorum rules or a witness, a single node may win against the others.
         if (_world.Configuration.Quorum is { HasRules: true } or { Witness: not null }) return false;
-        var others = (_world.Configuration.MemberNodes - node).Those(other => _world.Nodes[other.Index].IsHealthy);
+        var others = (_world.Configuration.MemberNodes - node).Where(other => _world.Nodes[other.Index].IsHealthy);
         if (others.Count < 2 || !MostVotes.Have(others, _world.Configuration)) return false;
         foreach (var other in others)
-            if (!AreCutUntilRepaired(node, other) || !(others - other).Those(peer => !IsHealthy(other, peer)).IsEmpty)
+            if (!AreCutUntilRepaired(node, other) || !(others - other).Where(peer => !IsHealthy(other, peer)).IsEmpty)
                 return false;
         return true;
     }

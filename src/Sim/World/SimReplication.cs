@@ -76,7 +76,7 @@ internal sealed class SimReplication : IDatabaseTruth
 
     public NodeSet Repairing { get; private set; }
 
-    public NodeSet OnFullDisks => NodeSet.FirstNodes(Servers.Length).Those(node => Servers[node.Index].IsDiskFull);
+    public NodeSet OnFullDisks => NodeSet.FirstNodes(Servers.Length).Where(node => Servers[node.Index].IsDiskFull);
 
     public bool IsBroken => Array.Exists(Servers, each => each.IsBroken);
 
@@ -91,7 +91,7 @@ internal sealed class SimReplication : IDatabaseTruth
             var cluster = _world.Configuration;
             var nodes = DatabaseSettings.Of(cluster.Resources[_resource]).NodesIn(cluster);
             var running = _world.Truth.Resource(_resource).ActiveOn;
-            return running.Those(node => Keepers[node.Index] is var keeper && (keeper.IsEligible(running)
+            return running.Where(node => Keepers[node.Index] is var keeper && (keeper.IsEligible(running)
                 || (!_wasErased && (running & keeper.Members).Contains(nodes) && Writes.LastPrimary == node)));
         }
     }
@@ -198,10 +198,10 @@ internal sealed class SimReplication : IDatabaseTruth
 
         var nodes = NodeSet.FirstNodes(Servers.Length);
         var before = (Acknowledging, Streaming, Repairing);
-        _writing = nodes.Those(node => Servers[node.Index].IsWriting && IsAwake(node));
-        Acknowledging = _writing.Those(node => Servers[node.Index].IsAcknowledging);
-        Streaming = nodes.Those(node => Servers[node.Index].IsStreaming);
-        Repairing = nodes.Those(node => Servers[node.Index].IsRepairing);
+        _writing = nodes.Where(node => Servers[node.Index].IsWriting && IsAwake(node));
+        Acknowledging = _writing.Where(node => Servers[node.Index].IsAcknowledging);
+        Streaming = nodes.Where(node => Servers[node.Index].IsStreaming);
+        Repairing = nodes.Where(node => Servers[node.Index].IsRepairing);
         if (before != (Acknowledging, Streaming, Repairing)) _world.Truth.DataChanged(_resource);
     }
 

@@ -44,7 +44,7 @@ internal sealed class SimSites : ITicketTruth
     public bool IsAnyClockSlow => _world.Nodes.Any(node => node.IsRunning && (node.Clock.IsFrozen
         || (1_000_000 + node.Clock.DriftPpm) * (100 + ArbitratedTicket.MaxDriftPercent) < 100_000_000));
 
-    public NodeSet HoldersOf(string ticket) => _world.Configuration.AllNodes.Those(
+    public NodeSet HoldersOf(string ticket) => _world.Configuration.AllNodes.Where(
         id => _world.Nodes[id.Index] is { Stack: { } stack } node && stack.Of<TicketKeeper>().Holds(ticket, node.Now));
 
     public bool CanAcquire(ArbitratedTicket ticket, NodeId node)

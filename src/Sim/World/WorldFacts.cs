@@ -26,12 +26,12 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public ServiceAvailability Availability => world.Availability;
 
-    public NodeSet Connected => (Nodes - Unplugged).Those(node =>
+    public NodeSet Connected => (Nodes - Unplugged).Where(node =>
         world.Nodes[node.Index] is { HasPower: true, IsSuspended: false } && world.Network.Cables.HasRoute(node));
 
-    public NodeSet Hanging => Nodes.Those(node => world.Nodes[node.Index].IsFrozen);
+    public NodeSet Hanging => Nodes.Where(node => world.Nodes[node.Index].IsFrozen);
 
-    public NodeSet Booting => Nodes.Those(node => world.Nodes[node.Index].IsBooting);
+    public NodeSet Booting => Nodes.Where(node => world.Nodes[node.Index].IsBooting);
 
     public bool HasWorkloads { get; init; }
 
@@ -271,7 +271,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
             || world.Files.Exists(file => file.Properties.MaintenanceMode);
         return mayBeLeftRunning
             ? NodeSet.Empty
-            : ActiveOn(resource).Those(node => FileOn(node).FindResource(Aliases.In(FileOn(node), id)) < 0);
+            : ActiveOn(resource).Where(node => FileOn(node).FindResource(Aliases.In(FileOn(node), id)) < 0);
     }
 
     public bool IsChanging(int group, NodeId coordinator) =>
@@ -312,7 +312,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public NodeSet SureOfStorage => world.Truth.Beliefs.SureOfStorage;
 
-    public NodeSet Starved => Nodes.Those(node => world.Nodes[node.Index].IsStarved);
+    public NodeSet Starved => Nodes.Where(node => world.Nodes[node.Index].IsStarved);
 
     public long LastFaultAt => world.Truth.LastFaultAt;
 

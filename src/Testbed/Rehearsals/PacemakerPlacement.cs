@@ -20,7 +20,7 @@ internal sealed class PacemakerPlacement(PacemakerOrigin origin, RehearsedCluste
     /// </summary>
     public bool MayStart(RehearsedService service, NodeSet nodes) => Starts(service, nodes)
         || (origin.Files.Primitives.Any(origin.IsPromotable)
-            && !nodes.Those(node => Starts(service, nodes, scored: NodeSet.Of(node))).IsEmpty);
+            && !nodes.Where(node => Starts(service, nodes, scored: NodeSet.Of(node))).IsEmpty);
 
     /// <param name="scored">The nodes on which the instances have a promotion score.</param>
     private bool Starts(RehearsedService service, NodeSet nodes, NodeSet scored)

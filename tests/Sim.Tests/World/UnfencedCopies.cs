@@ -91,7 +91,7 @@ internal sealed class UnfencedCopies
         (machine.IsStalled, machine.IsSlow, machine.IsLate) = (OneIn(6), OneIn(4), OneIn(2));
         (machine.IsClosed, machine.IgnoresReload) = (OneIn(6), OneIn(8));
         machine.IsIncomplete &= OneIn(2);
-        machine.Members = Nodes.Those(_ => !OneIn(5));
+        machine.Members = Nodes.Where(_ => !OneIn(5));
         if (OneIn(8))
         {
             (machine.Attempt, machine.Step, machine.Seen) = (0, null, _history.Count - 1);

@@ -101,7 +101,7 @@ internal sealed class RemovalGuard(ChangeContext context)
     {
         var isStuck = isAwaitingRemoval && UsesProofs && context is { IsQuorate: false, IsRemote: false };
         if (!isStuck && _lost.IsEmpty) return;
-        var lost = isStuck ? (_asked - context.Present).Those(node => MayFence(now, node)) : NodeSet.Empty;
+        var lost = isStuck ? (_asked - context.Present).Where(node => MayFence(now, node)) : NodeSet.Empty;
         if (lost != _lost) effects.Raise(new RemovedNodesLost(lost));
         _lost = lost;
     }
@@ -195,7 +195,7 @@ internal sealed class RemovalGuard(ChangeContext context)
         // Either node of a pair may have run alone with the removed node, so a proof needs what both of them remember.
         if (PairRules.PeerMayWorkUnseen(context.Configuration))
             nodes &= context.View?.Newcomers.Contains(context.Self) == false ? _answered : NodeSet.Empty;
-        return off | (nodes - context.Present).Those(node =>
+        return off | (nodes - context.Present).Where(node =>
             UsesProofs && _over.ElementAtOrDefault(node.Index) >= context.View?.LastLifeOf(node));
     }
 

@@ -80,7 +80,7 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
     /// <summary>Whether the newest revision leaves some node of the view with none of its current addresses.</summary>
     public bool ChangesAddresses => _pending is [.., { File.Cluster: var next }]
         && !(context.Present & next.AllNodes)
-            .Those(node => Moves(context.Configuration.Nodes[node.Index], next.Nodes[node.Index])).IsEmpty;
+            .Where(node => Moves(context.Configuration.Nodes[node.Index], next.Nodes[node.Index])).IsEmpty;
 
     /// <summary>Whether the node can run neither that revision nor a later one.</summary>
     public bool HasFailed(ulong number) =>

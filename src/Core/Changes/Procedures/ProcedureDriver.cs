@@ -197,7 +197,7 @@ internal sealed class ProcedureDriver(ProcedureTools tools)
     {
         // The node being removed drives the procedure only if it is alone, and then only to give it up.
         var all = _context.View?.Nodes ?? NodeSet.Empty;
-        var members = all.Count == 1 ? all : all.Those(node => node != Leaving);
+        var members = all.Count == 1 ? all : all.Where(node => node != Leaving);
         return members.Contains(_context.Self)
             && _context.Self == (members.Contains(procedure.Driver) ? procedure.Driver : members.Lowest);
     }

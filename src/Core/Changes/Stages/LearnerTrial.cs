@@ -17,7 +17,7 @@ internal sealed class LearnerTrial(ChangeContext context, NodeStages stages, Clu
     private int _invited;
     private bool _isOverdue;
 
-    public bool IsOver => _isOverdue || _learners.Those(node => !UnreachedBy(node).IsEmpty).IsEmpty;
+    public bool IsOver => _isOverdue || _learners.Where(node => !UnreachedBy(node).IsEmpty).IsEmpty;
 
     /// <param name="timeout">The timeout of the request. At least half of it is left for the commit.</param>
     public void Begin(TimeSpan timeout, Effects effects)

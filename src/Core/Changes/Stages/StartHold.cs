@@ -54,7 +54,7 @@ internal sealed class StartHold(ChangeContext context, RevisionFollower follower
     public void Advance(Instant now, Effects effects)
     {
         if (!_active.IsEmpty)
-            _active = (_active - context.Configuration.AllNodes).Those(node => now < _activeUntil[node.Index]);
+            _active = (_active - context.Configuration.AllNodes).Where(node => now < _activeUntil[node.Index]);
         _hasApplied |= _wasCurrent
             && (context.Revision >= _storedRevision || (follower.Newest >= _storedRevision && follower.IsAtRest));
         var waitsForRemoved = !_active.IsEmpty || now < _listensUntil;

@@ -190,7 +190,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     }
 
     private NodeSet FindUnrenewedRemotes() => _view is { Level: >= FeatureLevel.RemoteBoots } view
-        ? view.Remotes.Those(node => _renewed.GetValueOrDefault(configuration.NameOf(node)) != view.LastLifeOf(node))
+        ? view.Remotes.Where(node => _renewed.GetValueOrDefault(configuration.NameOf(node)) != view.LastLifeOf(node))
         : NodeSet.Empty;
 
     private void OnGet(GetAttributes get, Effects effects)

@@ -283,7 +283,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
                 _mayHoldForLost |= happened is Reconfigured;
                 break;
             case WatchesDue:
-                _readers.NotifyThoseBehind(effects);
+                _readers.ResyncWatches(effects);
                 break;
             case SnapshotDue:
                 _awaitsSnapshot = false;

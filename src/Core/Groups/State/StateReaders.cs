@@ -109,10 +109,10 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         _watches.Clear();
         Restore(head);
         Invariant.That(_recentAfter > 0, _recentAfter);
-        NotifyThoseBehind(effects);
+        ResyncWatches(effects);
     }
 
-    public void NotifyThoseBehind(Effects effects)
+    public void ResyncWatches(Effects effects)
     {
         foreach (var (call, watch) in _behind.Take(MaxResyncsPerStep).ToArray())
         {

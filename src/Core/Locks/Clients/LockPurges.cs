@@ -16,7 +16,7 @@ internal sealed class LockPurges(OwnLocks locks, LockWishes wishes, PendingRelea
     {
         var parent = locks.TakenBy(asked, asked.Parent) is { Mode: not null } granted ? granted : null;
         var key = asked.Name == "" ? parent?.Stem ?? "" : LockKey.Below(parent?.Stem, asked.Name);
-        var nodes = (view?.Nodes ?? NodeSet.Empty).Those(node =>
+        var nodes = (view?.Nodes ?? NodeSet.Empty).Where(node =>
             asked.Node == "" || context.Configuration.FindNode(asked.Node) == node);
         if (asked.Parent != 0 && parent is null)
             effects.Answer(asked.Call, LockTold.Of(LockOutcome.ParentNotGranted));

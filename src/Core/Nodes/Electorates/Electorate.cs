@@ -68,7 +68,7 @@ public sealed partial record Electorate(
 
     internal static Electorate PlainOf(ClusterConfiguration cluster)
     {
-        var voters = cluster.MemberNodes.Those(node => cluster.Nodes[node.Index].Votes > 0);
+        var voters = cluster.MemberNodes.Where(node => cluster.Nodes[node.Index].Votes > 0);
         var isWeighted = cluster.Nodes.Any(node => node.Votes > 1);
         return new Electorate(voters, isWeighted ? [.. cluster.Nodes.Select(node => node.Votes)] : [], Zones: []);
     }

@@ -245,7 +245,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         var before = _expired;
         foreach (var lost in Members - view.Nodes - before)
         {
-            var reporters = view.Nodes.Those(node =>
+            var reporters = view.Nodes.Where(node =>
                 _peers[node.Index].Request is { } last && last.View == view.Id && last.Expired.Contains(lost));
             if (IsWriteQuorum(reporters, view)) _expired += lost;
         }

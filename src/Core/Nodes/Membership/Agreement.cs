@@ -351,7 +351,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
     {
         var remembering = view.Nodes - view.Newcomers;
         if (!state.Contacts.CanFound(remembering.IsEmpty ? view.Nodes : remembering)) return NodeSet.Empty;
-        return (state.AllNodes - view.Nodes - view.Remotes).Those(node =>
+        return (state.AllNodes - view.Nodes - view.Remotes).Where(node =>
             remembering.IsEmpty || view.LastLifeOf(node) == 0);
     }
 

@@ -47,7 +47,7 @@ internal sealed class ElectorateProposer(View view)
     public void ReportReach(ulong enrolled, Effects effects)
     {
         var reaching =
-            view.Nodes.Those(node => enrolled != 0 && _reports[node.Index] is { } report && Reaches(report, enrolled));
+            view.Nodes.Where(node => enrolled != 0 && _reports[node.Index] is { } report && Reaches(report, enrolled));
         if (reaching != _reaching) effects.Raise(new WitnessReached(view.Id, _reaching = reaching));
     }
 

@@ -82,7 +82,7 @@ internal sealed class Proposal(Propose propose)
         accept.LastPairView != 0 && _accepts.Any(other => other?.PairEndedAfter == accept.LastPairView);
 
     /// <summary>The nodes that have accepted, and have a vote.</summary>
-    public NodeSet FindVoters() => propose.Members.Those(node => _accepts[node.Index] is { IsNew: false });
+    public NodeSet FindVoters() => propose.Members.Where(node => _accepts[node.Index] is { IsNew: false });
 
     private NodeSet FindWentBack()
     {

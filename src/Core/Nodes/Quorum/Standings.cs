@@ -20,7 +20,7 @@ internal readonly record struct Standings(ViewId View, NodeSet Off, NodeSet Fenc
     public Standings CarriedOver(View? last, View next)
     {
         var present = next.Nodes | next.Remotes;
-        var returned = Gone.Those(node => present.Contains(node) || next.LastLifeOf(node) != last?.LastLifeOf(node));
+        var returned = Gone.Where(node => present.Contains(node) || next.LastLifeOf(node) != last?.LastLifeOf(node));
         return new Standings(next.Id, Off - returned, Fenced - returned, Ended - returned);
     }
 }

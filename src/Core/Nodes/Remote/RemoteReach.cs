@@ -54,7 +54,7 @@ internal sealed class RemoteReach(ClusterConfiguration configuration)
         foreach (var remote in configuration.RemoteNodes)
         {
             var contacts = connectivity.Hears.Contains(remote) ? members & connectivity.Said[remote.Index].Hears : members;
-            contacts -= contacts.Those(member => !connectivity.Said[member.Index].Hears.Contains(remote));
+            contacts -= contacts.Where(member => !connectivity.Said[member.Index].Hears.Contains(remote));
             if (votes.IsMajority(contacts) || quorum?.Decide(contacts).IsLost == false) best &= contacts;
         }
 

@@ -13,7 +13,7 @@ internal sealed class VoteContest
     private Reporter[] _reporters = [];
     private NodeSet _connected;
 
-    public NodeSet LiveAt(Instant now) => Those(_connected, each => now < each.ExpiresAt);
+    public NodeSet LiveAt(Instant now) => Where(_connected, each => now < each.ExpiresAt);
 
     public void OnReport(Instant now, NodeId node, PartitionReport report, VoteTerms terms)
     {
@@ -40,10 +40,10 @@ internal sealed class VoteContest
         var verdict = ledger.Check(report, identity);
         if (verdict.Outcome != VoteOutcome.Granted || ledger.HasGranted(report)) return verdict;
 
-        var live = Those(LiveAt(now), each => each.Report.Generation == report.Generation);
-        var isObsolete = !Those(live & report.Members, each => each.Report.View.Packed > report.View.Packed).IsEmpty;
+        var live = Where(LiveAt(now), each => each.Report.Generation == report.Generation);
+        var isObsolete = !Where(live & report.Members, each => each.Report.View.Packed > report.View.Packed).IsEmpty;
         var isOverdue = now - claimedAt >= TimeSpan.FromMilliseconds(terms.TimeoutMs);
-        var own = SideOf(report.Members, Those(live, each => each.Report.View == report.View), pending: 0);
+        var own = SideOf(report.Members, Where(live, each => each.Report.View == report.View), pending: 0);
         var isBest = now >= trustedAt && RivalsOf(report, live, ledger, identity).All(rival => own.Beats(rival, terms));
         return !isObsolete && (isBest || isOverdue) ? verdict : verdict with { Outcome = VoteOutcome.Deferred };
     }
@@ -51,7 +51,7 @@ internal sealed class VoteContest
     /// <summary>Returns the best case for each rival side.</summary>
     private IEnumerable<Side> RivalsOf(PartitionReport own, NodeSet live, GrantLedger ledger, ulong identity)
     {
-        var others = Those(live - own.Members, each => !each.Report.Members.IsEmpty);
+        var others = Where(live - own.Members, each => !each.Report.Members.IsEmpty);
         foreach (var node in others)
         {
             var report = _reporters[node.Index].Report;
@@ -90,8 +90,8 @@ internal sealed class VoteContest
 
     private long WeightOf(NodeSet nodes) => nodes.Select(node => _reporters[node.Index].Report.Weight).Sum();
 
-    private NodeSet Those(NodeSet nodes, Func<Reporter, bool> fits) =>
-        nodes.Those(node => fits(_reporters[node.Index]));
+    private NodeSet Where(NodeSet nodes, Func<Reporter, bool> fits) =>
+        nodes.Where(node => fits(_reporters[node.Index]));
 
     private readonly record struct Reporter(
         PartitionReport Report, Instant ExpiresAt, Instant TrustedAt, Instant ClaimedAt);

@@ -58,16 +58,16 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
                 Record with { Attempt = input.Attempt, Term = Record.Term + 1, IsElecting = true });
 
         // This copy counts at once, since it is frozen itself before it wins.
-        var answered = Reachable.Those(_state.HasAnswered) + input.Self;
+        var answered = Reachable.Where(_state.HasAnswered) + input.Self;
         if (Record.Forced == input.Self && input.Age >= ForcedTimeout && !Local.IsStreaming)
-            answered -= answered.Those(IsAhead);
+            answered -= answered.Where(IsAhead);
         var usable = Succession.WithinReach(_state, answered, input.Self);
         var isForced = Succession.IsForced(_state, input.Nodes, answered, input.Self);
         if (input.Age >= AnswerTimeout && Record.Forced != input.Self && IsAnotherBetter(answered, usable))
             return GiveUp(input);
-        var mayGetProof = input.Age < ForcedTimeout && IsProof(answered | Reachable.Those(_state.Runs));
+        var mayGetProof = input.Age < ForcedTimeout && IsProof(answered | Reachable.Where(_state.Runs));
         if ((!IsProof(usable) && (!isForced || mayGetProof))
-            || (input.Age < AnswerTimeout && !(Reachable - usable).Those(MayBeAhead).IsEmpty))
+            || (input.Age < AnswerTimeout && !(Reachable - usable).Where(MayBeAhead).IsEmpty))
             return Freeze() ?? new CopyStep.Wait();
         if (!isForced && Succession.IsAmbiguous(_state, answered)) return GiveUp(input);
         if (Local.Data == CopyData.Whole) return CatchUp(usable, isForced);

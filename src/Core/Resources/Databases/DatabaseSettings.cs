@@ -99,5 +99,5 @@ internal sealed record DatabaseSettings(ReplicationMode Mode, ulong MaxLagBytes,
     public bool IsNeverSync(string node) => NeverSyncNames.Any(each => NodeName.Same(each, node));
 
     public NodeSet NodesIn(ClusterConfiguration cluster) =>
-        cluster.MemberNodes.Those(node => Admits(cluster.NameOf(node)));
+        cluster.MemberNodes.Where(node => Admits(cluster.NameOf(node)));
 }

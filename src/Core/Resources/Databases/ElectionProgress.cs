@@ -45,7 +45,7 @@ internal sealed class ElectionProgress
         if (input.State is not { } state) return new Milestone(input.Attempt);
         var isOwn = state.Record.Attempt == input.Attempt;
         return isOwn
-            ? new Milestone(input.Attempt, state.Revision, input.Nodes.Those(state.HasAnswered), input.Local.Position)
+            ? new Milestone(input.Attempt, state.Revision, input.Nodes.Where(state.HasAnswered), input.Local.Position)
             : new Milestone(input.Attempt);
     }
 

@@ -43,7 +43,7 @@ internal sealed record KnownWal(ulong System, WalPosition End, NodeId? Holder = 
     public static NodeSet MayBeAheadOf(DatabaseState state, NodeSet nodes, NodeSet present) =>
         state.Record.Primary is null || Succession.Missing(state, nodes, present).IsEmpty
             ? NodeSet.Empty
-            : (nodes - present).Those(node => state.ReportOf(node) is { } report && state.Exists(report.Name));
+            : (nodes - present).Where(node => state.ReportOf(node) is { } report && state.Exists(report.Name));
 
     /// <summary>Whether a replay of that database has stopped short of this history.</summary>
     public bool IsMissedBy(ulong system, RestoreResult? result) =>

@@ -25,7 +25,7 @@ internal static class PrimaryRules
         // replace this primary.
         if (input.Details.Stall > SlowFlush)
             return input.Details.Stall > FlushTimeout
-                && Succession.Missing(state, input.Nodes, input.Members.Those(state.Runs) - input.Self).IsEmpty
+                && Succession.Missing(state, input.Nodes, input.Members.Where(state.Runs) - input.Self).IsEmpty
                     ? new CopyStep.Resign(Resignation.CannotFlush)
                     : new CopyStep.Wait();
         if (local.Rule != record.Rule) return new CopyStep.Apply(record.Rule);

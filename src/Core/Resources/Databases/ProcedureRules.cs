@@ -29,7 +29,7 @@ internal static class ProcedureRules
         { Stage: DatabaseStage.Checking } procedure => procedure.Unchecked,
         { Stage: DatabaseStage.Standbys or DatabaseStage.Following } procedure =>
             Standbys(state, procedure, nodes, members)
-                .Those(node => !state.Streams(node) || IsDue(state, procedure, node)),
+                .Where(node => !state.Streams(node) || IsDue(state, procedure, node)),
         { Stage: DatabaseStage.Ready, Goal.Task: DatabaseTask.Upgrade } when state.Record.Primary is { } primary =>
             NodeSet.Of(primary.Node),
         { Stage: DatabaseStage.Switching or DatabaseStage.Stopping or DatabaseStage.Working } procedure =>
@@ -43,7 +43,7 @@ internal static class ProcedureRules
     /// </summary>
     private static NodeSet Standbys(DatabaseState state, DatabaseProcedure procedure, NodeSet nodes, NodeSet members) =>
         (procedure.Nodes & nodes & (procedure.Stage == DatabaseStage.Following ? members : nodes))
-        .Those(node => node != state.Record.Primary?.Node);
+        .Where(node => node != state.Record.Primary?.Node);
 
     /// <summary>
     /// Whether a standby must still restart in this stage. It restarts a second time to follow a primary that has
@@ -62,8 +62,8 @@ internal static class ProcedureRules
     private static bool IsTurnOf(CopyInput input, DatabaseState state, DatabaseProcedure procedure)
     {
         var standbys = Standbys(state, procedure, input.Nodes, input.Members);
-        return standbys.Those(node => IsDue(state, procedure, node)) is { IsEmpty: false } due
-            && due.Lowest == input.Self && standbys.Those(state.Streams) == standbys
+        return standbys.Where(node => IsDue(state, procedure, node)) is { IsEmpty: false } due
+            && due.Lowest == input.Self && standbys.Where(state.Streams) == standbys
             && input.Local.Position.Lsn >= state.Serving?.Copy.Barrier;
     }
 

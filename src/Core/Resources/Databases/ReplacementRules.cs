@@ -61,7 +61,7 @@ internal static class ReplacementRules
             var end = KnownWal.OfCopies(
                 current, KnownWal.OfCopies(state, atLeast: default, input.Nodes).End, input.Nodes).End;
             if (procedure.Goal.Time != DatabaseGoal.Latest) return Hold(procedure with { FormerEnd = end });
-            var present = (procedure.Nodes & input.Members).Those(state.Runs) + input.Self;
+            var present = (procedure.Nodes & input.Members).Where(state.Runs) + input.Self;
             if (!KnownWal.MayBeAheadOf(current, input.Nodes, present).IsEmpty)
                 return Fail(record, procedure, CopyIsAway);
             var others = record.Primary == input.Name ? NodeSet.Empty : present - input.Self;
@@ -91,9 +91,9 @@ internal static class ReplacementRules
     private static CopyStep Conclude(
         CopyInput input, DatabaseState state, DatabaseProcedure procedure, Replacement made)
     {
-        var unheard = procedure.Unchecked.Those(node => !state.HasAnswered(node));
+        var unheard = procedure.Unchecked.Where(node => !state.HasAnswered(node));
         if (!unheard.IsEmpty)
-            return input.Members.Those(state.Runs).Contains(unheard)
+            return input.Members.Where(state.Runs).Contains(unheard)
                 ? new CopyStep.Wait()
                 : Fail(state.Record, procedure, CopyIsAway);
         var known = KnownWal.Of(state, procedure, input.Nodes);

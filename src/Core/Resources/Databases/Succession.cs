@@ -23,7 +23,7 @@ internal static class Succession
     {
         var record = state.Record;
         if (record.Primary is not { } primary)
-            return nodes - present.Those(node => state.ReportOf(node) is not { Copy.IsIncomplete: true });
+            return nodes - present.Where(node => state.ReportOf(node) is not { Copy.IsIncomplete: true });
         if (IsPresent(primary) || (record.Holders.Count > 0 && record.Holders.All(IsPresent))
             || record.Near.Any(IsPresent))
             return NodeSet.Empty;
@@ -49,7 +49,7 @@ internal static class Succession
     {
         if (state.ReportOf(node) is not { Copy: { IsFinal: true } own }) return present;
         var reach = CopiesOn(state, present).Where(each => each.IsSource).Append(own).Max(each => each.Position.Rank);
-        return present.Those(each => state.ReportOf(each) is not { Copy: { IsFinal: true } copy }
+        return present.Where(each => state.ReportOf(each) is not { Copy: { IsFinal: true } copy }
             || copy.Position.Rank.CompareTo(reach) <= 0);
     }
 

@@ -49,7 +49,7 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
     /// <summary>The remote nodes whose files this member compares.</summary>
     private NodeSet WatchedRemoteNodes =>
         _level >= FeatureLevel.RemoteWatchdogs && Cluster.MemberNodes.Contains(off.Self)
-            ? Cluster.RemoteNodes.Those(node => Cluster.WatchdogOf(node) is not null)
+            ? Cluster.RemoteNodes.Where(node => Cluster.WatchdogOf(node) is not null)
             : NodeSet.Empty;
 
     public void OnStarted(Started started, Effects effects)
@@ -201,7 +201,7 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
     private bool CompareRemoteNodes()
     {
         if (_contacts is not { } contacts) return false;
-        var heard = (WatchedRemoteNodes & contacts.Reachable).Those(node => contacts.LifeOf(node) > Of(node).Compared);
+        var heard = (WatchedRemoteNodes & contacts.Reachable).Where(node => contacts.LifeOf(node) > Of(node).Compared);
         foreach (var node in heard) MarkCompared(node, contacts.LifeOf(node));
         return !heard.IsEmpty;
     }

@@ -43,7 +43,7 @@ internal sealed class DetachedNodes
 
     /// <summary>The nodes on which all these resources were stopped.</summary>
     public NodeSet Without(IReadOnlyList<Resource> resources) =>
-        Described.Those(node => resources.All(resource => StateOf(node, resource.Id) == ResourceState.Stopped));
+        Described.Where(node => resources.All(resource => StateOf(node, resource.Id) == ResourceState.Stopped));
 
     public override string ToString() => Nodes.ToString();
 }

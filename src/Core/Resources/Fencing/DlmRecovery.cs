@@ -27,7 +27,7 @@ internal static class DlmRecovery
 
         // The resource manager fences a lost node, with its delays and limits. It has no reason to fence a member, so
         // that is requested here.
-        var members = (view.Nodes - off.Self).Those(node => (ulong)node.Index == request.Number);
+        var members = (view.Nodes - off.Self).Where(node => (ulong)node.Index == request.Number);
         if (members.IsEmpty) return response;
         var target = members.Lowest;
         var incarnation = view.IncarnationOf(members.Lowest);

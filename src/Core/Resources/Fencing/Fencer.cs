@@ -308,7 +308,7 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
         _reachable = contacts.Reachable;
         _off.Watchdogs.OnContacts(contacts, effects);
         _attempts.Impaired.OnContacts(contacts);
-        returned = returned.Those(node => contacts.LifeOf(node) == _off.View?.IncarnationOf(node));
+        returned = returned.Where(node => contacts.LifeOf(node) == _off.View?.IncarnationOf(node));
         if (returned.IsEmpty) return;
         _off.Watchdogs.Notify(returned, effects);
         _off.Notify(returned, effects);

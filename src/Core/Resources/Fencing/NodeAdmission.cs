@@ -55,7 +55,7 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
     /// <param name="pending">The nodes that this one wants fenced.</param>
     public IEnumerable<Finding> Findings(NodeSet pending)
     {
-        var retried = (pending & (off.View?.Nodes ?? NodeSet.Empty)).Those(
+        var retried = (pending & (off.View?.Nodes ?? NodeSet.Empty)).Where(
             node => off.Configuration.Fencing.Any(device => device.LeavesPower && device.Targets.Contains(node)));
         return (Cutting | retried).Select(node => FencingOpen.About(off.Configuration.NameOf(node)));
     }

@@ -201,7 +201,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
     private NodeSet UnsureOfStorage => !Configuration.Fencing.Any(device => device.LeavesPower)
         ? NodeSet.Empty
         : ((_snapshot.Reports.Reported & _view.Members) - _view.Self)
-            .Those(node => Configuration.Resources.Any(each => StatusOf(node, each.Index).MayBeFenced));
+            .Where(node => Configuration.Resources.Any(each => StatusOf(node, each.Index).MayBeFenced));
 
     private NodeSet ShortOfSpace => (((_coordinator.Disks.Low | _coordinator.Disks.Full) & _view.Members) - _view.Self)
         | (_disk.Level == DiskLevel.Roomy ? NodeSet.Empty : NodeSet.Of(_view.Self));

@@ -42,7 +42,7 @@ internal sealed class Explanations(ClusterSchedule schedule, ResourceTable table
 
     public string WhyNowhere(ResourceGroup group)
     {
-        var otherwiseFree = Cluster.AllNodes.Those(node => schedule.BanOn(group, node).Kind == ReasonKind.Colocation);
+        var otherwiseFree = Cluster.AllNodes.Where(node => schedule.BanOn(group, node).Kind == ReasonKind.Colocation);
         var scores = FollowedPrimaries(group).SelectMany(primary => LowerScoresOf(primary, otherwiseFree));
         var clauses = BansOn(group, Cluster.AllNodes).Concat(scores);
         return $"no node may run it: {string.Join("; ", clauses)}".TrimEnd(':', ' ');
@@ -119,7 +119,7 @@ internal sealed class Explanations(ClusterSchedule schedule, ResourceTable table
         var id = Cluster.Resources[primary.Resource].Id;
         var home = promoted.Lowest;
         var replicas = (schedule.ActiveOn(primary.Resource) & nodes) - promoted;
-        var weaker = replicas.Those(node => ScoreOn(node) < ScoreOn(home));
+        var weaker = replicas.Where(node => ScoreOn(node) < ScoreOn(home));
         return weaker.Select(node => $"{id} has a lower promotion score on {Cluster.NameOf(node)} ({ScoreOn(node)}) "
             + $"than on {Cluster.NameOf(home)} ({ScoreOn(home)}), so it is not promoted there");
 

@@ -87,7 +87,7 @@ internal sealed class ScheduledPlan
 
     /// <summary>Whether a stop or demotion of the resource has been sent, or is under way, on any member.</summary>
     public bool IsEnding(int resource) => !BusyWith(resource)
-        .Those(node => _situation.UnderWay(resource, node) is AgentAction.Stop or AgentAction.Demote).IsEmpty;
+        .Where(node => _situation.UnderWay(resource, node) is AgentAction.Stop or AgentAction.Demote).IsEmpty;
 
     /// <summary>Where the schedule has yet to complete that action.</summary>
     public NodeSet NodesAwaiting(AgentAction action, int resource) => _steps.NodesAwaiting(action, resource);
@@ -260,7 +260,7 @@ internal sealed class ScheduledPlan
     /// </summary>
     private NodeSet ProbedOn(int resource) =>
         (_situation.Table.In(resource, ResourceState.Unknown) & _situation.Members)
-        .Those(node => _situation.Table[node, resource].IsBeingProbed);
+        .Where(node => _situation.Table[node, resource].IsBeingProbed);
 
     /// <summary>
     /// Whether the step frees capacity for a resource that is still being probed, and may prove to run elsewhere

@@ -57,7 +57,7 @@ internal sealed class ServiceTargets(ClusterConfiguration cluster)
     public IEnumerable<ServiceTarget> List(ClusterSchedule? schedule) =>
         from each in cluster.Groups
         where each.CloneOptions is not null || each.IsPromotable || _toStart[each.Index] != TicketLack.None
-        let allowed = cluster.AllNodes.Those(node => schedule?.OwnBanOn(each, node)
+        let allowed = cluster.AllNodes.Where(node => schedule?.OwnBanOn(each, node)
             is not ({ IsConfigured: true } or { Kind: ReasonKind.Colocation or ReasonKind.Rule }))
         select new ServiceTarget(
             each.Id, Math.Min(each.CloneOptions?.Max ?? 1, Math.Max(1, allowed.Count)),

@@ -198,12 +198,12 @@ internal sealed class Waits(
         if (copies.Stranded is { Version: var version })
             return WaitOf(group.Id, $"its data is of version {version}, and its parameters are not", [end]);
         var isMoved = open.Stage == DatabaseStage.Ready
-            && !copies.Present.Those(node => open.Concerns(copies.CopyOn(node))).IsEmpty;
+            && !copies.Present.Where(node => open.Concerns(copies.CopyOn(node))).IsEmpty;
         if (!open.HoldsElections && !isMoved) return null;
         var needed = open.Goal.Task == DatabaseTask.Undo ? NodeSet.Of(open.Node) & cluster.AllNodes : copies.Awaited;
         var absent = needed - copies.Present - copies.Starting;
         var isStuck = open.Failure != "" || !absent.IsEmpty || needed.IsEmpty
-            || !(needed & copies.Present).Those(node => !open.Concerns(copies.CopyOn(node))).IsEmpty;
+            || !(needed & copies.Present).Where(node => !open.Concerns(copies.CopyOn(node))).IsEmpty;
         return WaitOf(
             group.Id, $"{summary.Name}: {summary.Activity}",
             absent.Select(node => ForNode(group, node, now)).SelectMany(each => each).Concat(isStuck ? [end] : []));

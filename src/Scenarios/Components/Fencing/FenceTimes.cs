@@ -16,7 +16,7 @@ internal static class FenceTimes
     public static IReadOnlyList<long> WithOpenOnes(ITruth truth)
     {
         var (times, asked) = Measure(truth);
-        var open = truth.Nodes.Those(node => asked[node.Index] >= 0 && !truth.Fenced(node) && !truth.Quorate(node));
+        var open = truth.Nodes.Where(node => asked[node.Index] >= 0 && !truth.Fenced(node) && !truth.Quorate(node));
         return [.. times, .. Enumerable.Repeat(OpenOutage.Duration, open.Count)];
     }
 

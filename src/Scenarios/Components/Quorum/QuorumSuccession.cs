@@ -69,7 +69,7 @@ internal sealed class QuorumSuccession(ITruth truth)
     /// cluster reuses view ids.
     /// </summary>
     private int PlaceOf(View view) => _views.FindLastIndex(each => each.Id == view.Id && each.Nodes == view.Nodes
-        && view.Nodes.Those(node => DiskIn(each, node) != DiskIn(view, node)).IsEmpty);
+        && view.Nodes.Where(node => DiskIn(each, node) != DiskIn(view, node)).IsEmpty);
 
     /// <returns>The index at which the view was inserted; null if it was already known.</returns>
     private int? Add(View view)
@@ -89,7 +89,7 @@ internal sealed class QuorumSuccession(ITruth truth)
     /// newer disk. Ids restart below a view that no remaining disk remembers.
     /// </summary>
     private bool IsForgotten(View known, View view) => known.Id.Packed >= view.Id.Packed
-        && !(known.Nodes & view.Nodes).Those(node => DiskIn(known, node) < DiskIn(view, node)).IsEmpty;
+        && !(known.Nodes & view.Nodes).Where(node => DiskIn(known, node) < DiskIn(view, node)).IsEmpty;
 
     private bool MayForget() => FoundedAnewExemption.Excuses(truth)
         || SurvivorGivenUpExemption.ExcusesForgottenView(truth) || ReplicatedStateLostExemption.Excuses(truth);

@@ -14,7 +14,7 @@ internal sealed class ReportedQuorum(ITruth truth) : IChecker
     public string? Look()
     {
         if (truth.Cluster.Quorum.Waits) truth.NoteUnjudged("that a node which has started waits for all");
-        var lacksQuorum = truth.Nodes.Those(node => truth.ViewOf(node) is not null && !truth.Quorate(node));
+        var lacksQuorum = truth.Nodes.Where(node => truth.ViewOf(node) is not null && !truth.Quorate(node));
         if (!lacksQuorum.IsEmpty && truth.ResourceCount > 0)
             truth.NoteUnjudged("that a node without quorum starts nothing");
         return _partitions.Look();

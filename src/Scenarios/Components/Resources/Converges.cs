@@ -28,7 +28,7 @@ internal sealed class Converges(ITruth truth) : IChecker
     {
         if (!truth.Cluster.Properties.ShutdownLock) return null;
         var exact = truth.ExactFor("which nodes hold a shutdown lock");
-        _mayHoldLock |= truth.Cluster.AllNodes.Those(node => exact?.IsLetGo(node) != false);
+        _mayHoldLock |= truth.Cluster.AllNodes.Where(node => exact?.IsLetGo(node) != false);
         return null;
     }
 
@@ -61,9 +61,9 @@ internal sealed class Converges(ITruth truth) : IChecker
 
         // Several views could be right, so the cluster's own choice is judged.
         var chosen = truth.Members();
-        var missing = chosen.Those(truth.Quorate).IsEmpty
+        var missing = chosen.Where(truth.Quorate).IsEmpty
             ? "the nodes have not come together in one view with quorum"
-            : FindMissing(chosen | truth.RemoteNodes.Those(truth.Quorate), NodeSet.Empty, groups);
+            : FindMissing(chosen | truth.RemoteNodes.Where(truth.Quorate), NodeSet.Empty, groups);
         return missing is null || UnclearCoreExemption.Excuses(truth, _core) ? null : missing;
     }
 
@@ -99,7 +99,7 @@ internal sealed class Converges(ITruth truth) : IChecker
         (Placers.Of(truth.Cluster, group) & (PlacedBy.Ticket | PlacedBy.Attributes)) != 0;
 
     private bool IsConstrained(ResourceGroup group) => TiedGroups.Of(group, truth.Cluster).Count > 1
-        || !truth.Nodes.Those(node => NamedNodes.Forbid(truth.Cluster, group, node)).IsEmpty;
+        || !truth.Nodes.Where(node => NamedNodes.Forbid(truth.Cluster, group, node)).IsEmpty;
 
     /// <summary>
     /// Reports a group whose plan never finishes. A plan may be stuck or loop while everything runs, so that a
@@ -174,7 +174,7 @@ internal sealed class Converges(ITruth truth) : IChecker
         if (database.Unfinished is { IsEmpty: false } needed && (primary | standbys).Contains(needed))
             return $"the procedure of {resource.Id} does not end";
         var settings = DatabaseSettings.Of(resource);
-        var mustWait = standbys.Those(node => !settings.IsNeverSync(truth.Cluster.NameOf(node))).IsEmpty
+        var mustWait = standbys.Where(node => !settings.IsNeverSync(truth.Cluster.NameOf(node))).IsEmpty
             && settings.Mode == ReplicationMode.Strict;
         return mustWait || database.Acknowledging.Overlaps(primary) ? null : $"{resource.Id} acknowledges no write";
     }

@@ -57,7 +57,7 @@ public sealed class FailoverWatch(int nodes, int resources)
     internal int CountUnfinished(IFacts facts)
     {
         var count = 0;
-        var lacksQuorum = facts.Nodes.Those(facts.Quorate).IsEmpty && !facts.Nodes.Those(facts.IsUp).IsEmpty;
+        var lacksQuorum = facts.Nodes.Where(facts.Quorate).IsEmpty && !facts.Nodes.Where(facts.IsUp).IsEmpty;
         foreach (var node in facts.Nodes)
         {
             var loss = _recoveries[node.Index] ?? (_lost.Contains(node) || lacksQuorum ? _losses[node.Index] : null);

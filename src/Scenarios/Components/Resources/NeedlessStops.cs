@@ -109,7 +109,7 @@ internal sealed class NeedlessStops(IServiceTruth truth, StopCauses causes)
     private bool HasAnythingChanged() => causes.MayCauseMove || truth.Exemptions.Settling.IsRecent(causes.ChangedAt);
 
     private bool HasHadToMove(ResourceGroup group) => causes.MayHaveMoved(group)
-        || !causes.Of(group).Places.Those(node => causes.HasReason(group, node)).IsEmpty;
+        || !causes.Of(group).Places.Where(node => causes.HasReason(group, node)).IsEmpty;
 
     private NodeSet FindHealthy()
     {
@@ -150,9 +150,9 @@ internal sealed class NeedlessStops(IServiceTruth truth, StopCauses causes)
     private bool MayLoseQuorum(NodeId node, NodeSet healthy)
     {
         var quorums = truth.Exemptions.Quorums;
-        if (quorums.Winners is { } due && due.Survivors.Those(each => !truth.IsLetGo(each)) is var survivors
+        if (quorums.Winners is { } due && due.Survivors.Where(each => !truth.IsLetGo(each)) is var survivors
             && survivors.Contains(node) && due.Include(survivors)) return IsBeingFenced(node);
-        var counted = healthy.Those(each => DiskOf(each) == _countedDisk[each.Index]);
+        var counted = healthy.Where(each => DiskOf(each) == _countedDisk[each.Index]);
         return !healthy.Contains(node) || !MostVotes.Have(counted, truth.Cluster)
             || quorums.Winners?.Include(counted) == false || IsBeingFenced(node);
     }

@@ -66,7 +66,7 @@ internal sealed class ClaimedFaults(IServiceTruth truth)
     {
         var side = NodeSet.Of(first);
         foreach (var node in members - first)
-            if (side.Those(other => truth.AreInContact(node, other)) == side)
+            if (side.Where(other => truth.AreInContact(node, other)) == side)
                 side += node;
         return side;
     }).Distinct();

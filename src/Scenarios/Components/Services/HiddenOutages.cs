@@ -56,7 +56,7 @@ internal sealed class HiddenOutages(IServiceTruth truth) : IPeriodicChecker
             var due = truth.Now - TimeToNotice(group, resource).Ticks;
             if (since > due) continue;
             IsExercised = true;
-            content ??= truth.Nodes.Those(node => truth.HealthOn(node) == HealthLevel.Ok);
+            content ??= truth.Nodes.Where(node => truth.HealthOn(node) == HealthLevel.Ok);
             foreach (var node in content.Value) offence ??= Judge(node, resource, since, due);
         }
 

@@ -119,7 +119,7 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
     /// </summary>
     private bool IsDrawnAway(ResourceGroup group, NodeId node) =>
         (truth.OrderedOff(group.Index) | _causes.Of(group).FailedOn | _causes.Of(group).OutOfScope).Contains(node)
-        || (!_causes.Nodes.Present.Those(other => group.Scores[other.Index] > group.Scores[node.Index]).IsEmpty
+        || (!_causes.Nodes.Present.Where(other => group.Scores[other.Index] > group.Scores[node.Index]).IsEmpty
             && _causes.MayCauseMove)
         || (_causes.Of(group).IsDisturbed && group.Members.Any(each => truth.Resource(each.Index) is var known
             && (known.IsHopeless || known.MostCopies > each.MaxActive

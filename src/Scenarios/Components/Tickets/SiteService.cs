@@ -21,7 +21,7 @@ internal sealed class SiteService
     {
         var cluster = site.Cluster;
         _site = site;
-        _core = site.Nodes.Those(site.Quorate);
+        _core = site.Nodes.Where(site.Quorate);
         var member = HasQuorum ? (_core & cluster.MemberNodes).Lowest : cluster.MemberNodes.Lowest;
         var granted = new AttributeValue(AttributeName.Ticket(ticket.Id), AttributeName.Granted);
         var rules = new AttributeRules(
@@ -44,7 +44,7 @@ internal sealed class SiteService
     /// ticket too.
     /// </summary>
     public bool IsUnderMaintenance =>
-        _site.Cluster.Properties.MaintenanceMode || !_core.Those(_site.IsInMaintenance).IsEmpty;
+        _site.Cluster.Properties.MaintenanceMode || !_core.Where(_site.IsInMaintenance).IsEmpty;
 
     /// <summary>
     /// The id of a wanted resource that runs nowhere because failures, bans or standby exclude every node; null if
@@ -54,7 +54,7 @@ internal sealed class SiteService
         from owner in _groups
         from member in owner.Members.Take(owner.StartedMembers)
         where _site.IsWanted(owner.Index) && _site.ActiveOn(member.Index).IsEmpty
-        where _core == _core.Those(node =>
+        where _core == _core.Where(node =>
             _site.IsBarred(member.Index, node) || _site.IsBanned(member.Index, node) || _site.IsStandby(node))
         select member.Id).FirstOrDefault();
 

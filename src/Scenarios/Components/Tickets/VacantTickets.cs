@@ -36,10 +36,10 @@ internal sealed class VacantTickets(ITruth truth) : IChecker
     /// must be the coordinator.
     /// </summary>
     public static bool IsCandidate(ArbitratedTicket ticket, IServiceTruth site) =>
-        !site.Cluster.MemberNodes.Those(node => site.ViewOf(node) is { } view && site.HaveOneView(view.Nodes)
+        !site.Cluster.MemberNodes.Where(node => site.ViewOf(node) is { } view && site.HaveOneView(view.Nodes)
             && (view.Level >= FeatureLevel.TicketRelays || node == view.Coordinator)
             && site.Tickets?.CanAcquire(ticket, node) == true
-            && view.Nodes.Those(each => site.Quorate(each) && site.OwesAnswers(each) && !site.IsLetGo(each))
+            && view.Nodes.Where(each => site.Quorate(each) && site.OwesAnswers(each) && !site.IsLetGo(each))
                 == view.Nodes).IsEmpty
         && new SiteService(ticket, site).CanStart;
 

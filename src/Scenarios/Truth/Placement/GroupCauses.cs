@@ -93,14 +93,14 @@ internal sealed class GroupCauses(IServiceTruth truth, int index)
     {
         if (_isExpiryPaused) _expiringUntil = truth.Now + group.Members.Max(each => each.FailureTimeout.Ticks);
         _isExpiryPaused = truth.Now < _expiringUntil && group.Members.Any(
-            each => !truth.Resource(each.Index).FailedOn.Those(node => truth.HasPower(node) && !truth.Quorate(node))
+            each => !truth.Resource(each.Index).FailedOn.Where(node => truth.HasPower(node) && !truth.Quorate(node))
                 .IsEmpty);
     }
 
     private static TimeSpan LongestInterval(Resource resource) =>
         resource.Watch.Monitors.Select(each => each.Interval).Append(resource.Monitor).Max();
 
-    private NodeSet FindOutOfScope(ResourceGroup group, NodeSet places) => places.Those(node =>
+    private NodeSet FindOutOfScope(ResourceGroup group, NodeSet places) => places.Where(node =>
         truth.ViewOf(node) is { } view
         && !ZoneVotes.Admitted(group, view.Nodes, truth.Quorate(node), truth.FileOn(node)).Contains(node));
 

@@ -65,7 +65,7 @@ internal sealed class NodeCauses(IServiceTruth truth)
     /// <summary>
     /// The nodes that have put themselves on probation, provided that their faults and fencings justify it.
     /// </summary>
-    public NodeSet OnProbation => _onProbation.Nodes.Those(MayBeOnProbation);
+    public NodeSet OnProbation => _onProbation.Nodes.Where(MayBeOnProbation);
 
     /// <summary>The nodes that were fenced so often within an hour that resources prefer others.</summary>
     public NodeSet Unsteady => _unsteady;
@@ -114,10 +114,10 @@ internal sealed class NodeCauses(IServiceTruth truth)
     public NodeSet? StayingBeside(NodeId node)
     {
         if (truth.ViewOf(node) is not { } view || !HasWatchdog()) return null;
-        var leaving = (view.Nodes - view.Remotes).Those(truth.IsLetGo);
+        var leaving = (view.Nodes - view.Remotes).Where(truth.IsLetGo);
         return leaving.IsEmpty || truth.Cluster.WatchdogOf(node) is not { IsPoisonPill: false }
             ? null
-            : (view.Nodes - leaving - truth.Exemptions.Commands.Leaving).Those(truth.IsWell);
+            : (view.Nodes - leaving - truth.Exemptions.Commands.Leaving).Where(truth.IsWell);
     }
 
     public void MarkArrival(NodeSet nodes, TimeSpan within) => _arrived.Mark(nodes, within);
@@ -166,7 +166,7 @@ internal sealed class NodeCauses(IServiceTruth truth)
         truth.Exemptions.Settling.IsRecent(_deviceFaultyAt)
         || truth.Fencing.Entries.Any(each => each.Kind == FencingKind.Asked && each.Target == node
             && truth.Now - each.Time <= truth.Cluster.Properties.FencingTimeout.Ticks)
-        || !truth.Cluster.MemberNodes.Those(each => truth.IsUp(each) && truth.WellSince(each) is null).IsEmpty;
+        || !truth.Cluster.MemberNodes.Where(each => truth.IsUp(each) && truth.WellSince(each) is null).IsEmpty;
 
     /// <summary>
     /// Returns whether probation is justified. It follows a fencing and lasts ten tokens after the fault, doubled by

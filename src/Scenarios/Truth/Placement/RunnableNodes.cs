@@ -38,7 +38,7 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet core, AttributeRules r
     /// Returns the nodes that would accept the group, regardless of its dependencies on other resources.
     /// </summary>
     public NodeSet Admitting(ResourceGroup group) =>
-        ZoneVotes.Admitted(group, core, isQuorate: true, truth.Cluster).Those(node => Admits(node, group));
+        ZoneVotes.Admitted(group, core, isQuorate: true, truth.Cluster).Where(node => Admits(node, group));
 
     /// <summary>Returns the nodes on which the group can be promoted.</summary>
     /// <param name="nodes">The nodes on which the group can run.</param>
@@ -48,7 +48,7 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet core, AttributeRules r
         var active = nodes & truth.ActiveOn(group.Members[^1].Index);
         // An outdated copy of a database is rightly not promoted.
         if (truth is IServiceTruth services) active &= services.Candidates(group);
-        return Colocated(group, Role.Promoted, active.Those(node => rules.Forbid(group, node, Role.Promoted) != true));
+        return Colocated(group, Role.Promoted, active.Where(node => rules.Forbid(group, node, Role.Promoted) != true));
     }
 
     public NodeSet PlacesOfFirst(OrderConstraint order) => order.Firsts.Aggregate(
@@ -73,7 +73,7 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet core, AttributeRules r
     /// </summary>
     public IEnumerable<Resource> MembersOn(NodeSet home, ResourceGroup group) =>
         group.Members.Take(group.StartedMembers).TakeWhile(
-            (member, place) => place < group.CriticalMembers || home.Those(node => IsBanned(member, node)).IsEmpty);
+            (member, place) => place < group.CriticalMembers || home.Where(node => IsBanned(member, node)).IsEmpty);
 
     /// <summary>
     /// Returns whether the group runs at least partly on a node in maintenance. It may then be neither completed nor
@@ -81,7 +81,7 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet core, AttributeRules r
     /// </summary>
     private bool IsHeldByMaintenance(ResourceGroup group) =>
         group.CloneOptions is null && _exact is { } exact
-        && group.Members.Any(each => !truth.ActiveOn(each.Index).Those(exact.IsInMaintenance).IsEmpty);
+        && group.Members.Any(each => !truth.ActiveOn(each.Index).Where(exact.IsInMaintenance).IsEmpty);
 
     private bool IsBanned(Resource member, NodeId node) =>
         _exact?.IsBarred(member.Index, node) == true || truth.IsBanned(member.Index, node);

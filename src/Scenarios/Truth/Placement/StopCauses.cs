@@ -82,7 +82,7 @@ internal sealed class StopCauses(IServiceTruth truth)
     /// Returns whether the group may have had to start, stop or move, which affects the placement of other groups.
     /// </summary>
     public bool MayHaveMoved(ResourceGroup group) => IsChanged(group) || Of(group).HadBannedPrimary
-        || !Of(group).Places.Those(node => Nodes.Lost.Contains(node) || HasOwnReason(group, node)).IsEmpty;
+        || !Of(group).Places.Where(node => Nodes.Lost.Contains(node) || HasOwnReason(group, node)).IsEmpty;
 
     /// <summary>
     /// Returns whether a command, an edit, a failure, a ticket or a rule has changed where the group can run.
@@ -129,9 +129,9 @@ internal sealed class StopCauses(IServiceTruth truth)
     {
         if (group.Members[0].MaxActive >= truth.Cluster.AllNodes.Count) return false;
         var kept = Math.Min(ScoreOf(group, node) + group.TotalStickiness, Score.Infinity);
-        var rivals = (Nodes.Present - node).Those(other => ScoreOf(group, other) >= kept);
+        var rivals = (Nodes.Present - node).Where(other => ScoreOf(group, other) >= kept);
         var fresh = IsChanged(group) ? rivals : rivals & Nodes.Arrived;
-        if (!fresh.Those(other => ScoreOf(group, other) > kept || kept == Score.Infinity).IsEmpty) return true;
+        if (!fresh.Where(other => ScoreOf(group, other) > kept || kept == Score.Infinity).IsEmpty) return true;
         var others = truth.Cluster.Groups.Where(each => each.Index != group.Index).ToList();
         return !rivals.IsEmpty && others.Count > 0
             && (!fresh.IsEmpty || !Nodes.Arrived.IsEmpty || others.Exists(MayHaveMoved));

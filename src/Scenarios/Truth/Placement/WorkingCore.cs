@@ -24,9 +24,9 @@ internal sealed class WorkingCore(ITruth truth)
     /// </summary>
     public bool IsPossible()
     {
-        var up = (truth.Cluster.MemberNodes - truth.RemovedNodes).Those(truth.IsUp);
+        var up = (truth.Cluster.MemberNodes - truth.RemovedNodes).Where(truth.IsUp);
         foreach (var node in up)
-            if (ClaimOf(up.Those(other => other == node || !truth.AreCutForGood(node, other))) != Claim.None)
+            if (ClaimOf(up.Where(other => other == node || !truth.AreCutForGood(node, other))) != Claim.None)
                 return true;
         return !Find().IsEmpty;
     }
@@ -89,7 +89,7 @@ internal sealed class WorkingCore(ITruth truth)
     /// </summary>
     public bool MissesClearMajority()
     {
-        NodeId[] up = [.. (truth.Cluster.MemberNodes - truth.RemovedNodes).Those(truth.IsUp).Select(node => node)];
+        NodeId[] up = [.. (truth.Cluster.MemberNodes - truth.RemovedNodes).Where(truth.IsUp).Select(node => node)];
         return up.All(node => truth.IsWell(node) && up.All(other => other == node || IsClear(node, other)))
             && up.Any(node => HasMostVotes(
                 up.Aggregate(NodeSet.Of(node), (group, other) => IsClique(group + other) ? group + other : group)))

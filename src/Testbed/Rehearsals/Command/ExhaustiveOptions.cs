@@ -59,7 +59,7 @@ internal sealed class ExhaustiveOptions
             throw new CommandFailure(
                 ExitCode.Usage, "no service runs even without a fault; a rehearsal without --exhaustive says why");
         var given = input.Source.Cluster;
-        var unfenceable = given.AllNodes.Those(node => !given.LevelsOf(node).Any()).Select(given.NameOf);
+        var unfenceable = given.AllNodes.Where(node => !given.LevelsOf(node).Any()).Select(given.NameOf);
         string[] assumptions =
         [
             .. given.Properties.FencingEnabled && unfenceable.Length > 0

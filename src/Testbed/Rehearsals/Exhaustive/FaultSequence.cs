@@ -138,7 +138,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
         _observer.Observe(world, changed);
         if (_run is null) return;
         if ((changed & (Aspect.Machines | Aspect.Resources | Aspect.Views)) != 0) _lastChange = Stage.Now;
-        if ((changed & Aspect.Machines) != 0 && !_keptOff.Those(Stage.Facts.HasPower).IsEmpty)
+        if ((changed & Aspect.Machines) != 0 && !_keptOff.Where(Stage.Facts.HasPower).IsEmpty)
             Stage.After(Tick, KeepOff);
         if (_moments.Observe(world, Stage.Facts, changed) is not { } transition) return;
         _lastChange = _lastNewTransition = Stage.Now;
@@ -147,7 +147,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
 
     private void KeepOff()
     {
-        if (_keptOff.Those(Stage.Facts.HasPower) is { IsEmpty: false } revived)
+        if (_keptOff.Where(Stage.Facts.HasPower) is { IsEmpty: false } revived)
             Do(new PowerOff(NodeSelector.Of(revived)), $"power-off: {List(revived)}");
     }
 
@@ -219,7 +219,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
             || space.Cluster.Cluster.Resources.Any(each => !World.Truth.Resource(each.Index).Unnoticed.IsEmpty);
         // Use the longest wait before concluding that a command is needed: a hung device call may outlast the repair.
         if (isPending && _repairs > 0 && _steps.TrueForAll(each => each.Undo is null)
-            && Stage.Cluster.AllNodes.Those(Stage.Facts.IsUp) == Stage.Cluster.AllNodes) return false;
+            && Stage.Cluster.AllNodes.Where(Stage.Facts.IsUp) == Stage.Cluster.AllNodes) return false;
         var wait = IsLastingFaultAlone ? waits.Busy
             : !_observer.Unconfirmed.IsEmpty ? waits.Unfenced
             : isPending || _observer.MayFenceLater ? waits.Down
@@ -264,7 +264,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
     {
         _keptOff = NodeSet.Empty;
         var mayStart = _repairs++ < MostRepairs
-            && Stage.Cluster.AllNodes.Those(Stage.Facts.IsUp) != Stage.Cluster.AllNodes;
+            && Stage.Cluster.AllNodes.Where(Stage.Facts.IsUp) != Stage.Cluster.AllNodes;
         var hasRepaired = TryUndo(commands: false);
         if (mayStart) Stage.After(Tick, StartNodes);
         return hasRepaired || mayStart || TryUndo(commands: true);
@@ -281,9 +281,9 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
     {
         var all = Stage.Cluster.AllNodes;
         var facts = Stage.Facts;
-        if (all.Those(node => !facts.HasPower(node)) is { IsEmpty: false } dark)
+        if (all.Where(node => !facts.HasPower(node)) is { IsEmpty: false } dark)
             Do(new PowerOn(NodeSelector.Of(dark)), $"power-on: {List(dark)}");
-        if (all.Those(node => Stage.Acts.HasBooted(node) && !facts.IsUp(node)) is { IsEmpty: false } dead)
+        if (all.Where(node => Stage.Acts.HasBooted(node) && !facts.IsUp(node)) is { IsEmpty: false } dead)
             Do(
                 new Restart(NodeSelector.Of(dead), SpanDistribution.Zero) { JoinTimeout = PollInterval },
                 $"restart: {{node: {List(dead)}, down-for: 0s, join-timeout: {TimeText.Write(PollInterval)}}}");

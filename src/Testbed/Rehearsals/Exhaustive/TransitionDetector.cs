@@ -50,8 +50,8 @@ internal sealed class TransitionDetector(bool tellsNodesApart)
             if (IsNew(Verb(action), node, resource))
                 found ??= $"{cluster.NameOf(node)} begins to {Verb(action)} {cluster.Resources[resource].Id}";
         if ((changed & Aspect.Machines) == 0) return found;
-        var started = cluster.AllNodes.Those(facts.IsUp) - _up;
-        _up = cluster.AllNodes.Those(facts.IsUp);
+        var started = cluster.AllNodes.Where(facts.IsUp) - _up;
+        _up = cluster.AllNodes.Where(facts.IsUp);
         foreach (var node in started)
             if (IsNew("boot", node, subject: 0))
                 found ??= $"the cluster process of {cluster.NameOf(node)} starts";

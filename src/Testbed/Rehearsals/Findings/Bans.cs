@@ -31,14 +31,14 @@ internal sealed class Bans(ClusterConfiguration cluster)
     }
 
     /// <summary>The nodes to which an <c>avoid</c> or a location gives that score or less.</summary>
-    public NodeSet Avoided(RehearsedService service, int score = -1) => cluster.AllNodes.Those(node =>
+    public NodeSet Avoided(RehearsedService service, int score = -1) => cluster.AllNodes.Where(node =>
         service.Groups.All(group => group.Scores[node.Index] <= score
             || LocationsOf(group).Any(each => ScoreOf(each) <= score && NodesOf(each).Contains(node))));
 
     /// <summary>
     /// Returns the nodes that are excluded because the cluster is opt-in (not symmetric) and no location admits them.
     /// </summary>
-    public NodeSet NotAdmitted(RehearsedService service) => cluster.AllNodes.Those(node =>
+    public NodeSet NotAdmitted(RehearsedService service) => cluster.AllNodes.Where(node =>
         !cluster.Properties.SymmetricCluster && service.Groups.All(group => group.Scores[node.Index] <= 0
             && !LocationsOf(group).Any(each => ScoreOf(each) >= 0
                 && (NodesOf(each).Contains(node) || !each.Rules.All(FixedFacts.Decide)))));
@@ -70,6 +70,6 @@ internal sealed class Bans(ClusterConfiguration cluster)
     /// Returns the nodes that a location applies to. A rule on changing values, such as connectivity, yields none,
     /// because it is not a fixed ban.
     /// </summary>
-    private NodeSet NodesOf(LocationConstraint location) => cluster.AllNodes.Those(
+    private NodeSet NodesOf(LocationConstraint location) => cluster.AllNodes.Where(
         node => location.Rules.All(FixedFacts.Decide) && FixedFacts.Fit(location, cluster.Nodes[node.Index]));
 }

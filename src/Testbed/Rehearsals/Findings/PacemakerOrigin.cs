@@ -90,7 +90,7 @@ internal sealed class PacemakerOrigin
         var ids = PartsOf(service).Select(IdOf).ToList();
         return from location in Input.Locations
                where location.Resources.SelectMany(Files.ResourcesOf).Any(ids.Contains)
-               let nodes = Cluster.AllNodes.Those(node => Bans(location, node))
+               let nodes = Cluster.AllNodes.Where(node => Bans(location, node))
                where !nodes.IsEmpty
                select (location, nodes);
     }
@@ -101,7 +101,7 @@ internal sealed class PacemakerOrigin
     public NodeSet LeftoverBans(string service)
     {
         var bans = BansOf(service).ToList();
-        return Cluster.AllNodes.Those(node => bans.FindAll(each => each.Nodes.Contains(node)) is [_, ..] own
+        return Cluster.AllNodes.Where(node => bans.FindAll(each => each.Nodes.Contains(node)) is [_, ..] own
             && own.TrueForAll(each => IsLeftover(each.Ban)));
     }
 

@@ -14,7 +14,7 @@ internal sealed class RunObserver(IReadOnlyList<RehearsedService> services)
     public TimeSpan LastActivity => new(_lastActivity);
 
     /// <summary>The reachable nodes that have quorum.</summary>
-    public NodeSet Quorate => Reachable.Those(World.Truth.Beliefs.IsQuorate);
+    public NodeSet Quorate => Reachable.Where(World.Truth.Beliefs.IsQuorate);
 
     /// <summary>The nodes that a reachable, quorate node has lost and does not know to be fenced.</summary>
     public NodeSet Unconfirmed => Quorate.Select(node => World.Truth.Beliefs.ViewOf(node) is { } view
@@ -22,7 +22,7 @@ internal sealed class RunObserver(IReadOnlyList<RehearsedService> services)
             : NodeSet.Empty)
         .Aggregate(NodeSet.Empty, (all, each) => all | each);
 
-    public bool IsUnpluggedQuorate => !World.Network.Cables.Unplugged.Those(World.Truth.Beliefs.IsQuorate).IsEmpty;
+    public bool IsUnpluggedQuorate => !World.Network.Cables.Unplugged.Where(World.Truth.Beliefs.IsQuorate).IsEmpty;
 
     public NodeSet Reachable => World.Availability.Responsive;
 
@@ -35,8 +35,8 @@ internal sealed class RunObserver(IReadOnlyList<RehearsedService> services)
         get
         {
             var beliefs = World.Truth.Beliefs;
-            var running = World.Configuration.MemberNodes.Those(node => World.Nodes[node.Index].IsHealthy);
-            var quorate = running.Those(beliefs.IsQuorate);
+            var running = World.Configuration.MemberNodes.Where(node => World.Nodes[node.Index].IsHealthy);
+            var quorate = running.Where(beliefs.IsQuorate);
             return quorate.Select(node => beliefs.ViewOf(node)?.Nodes).Distinct().Count() > 1;
         }
     }

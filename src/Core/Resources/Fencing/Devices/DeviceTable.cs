@@ -74,7 +74,7 @@ internal sealed class DeviceTable(ClusterConfiguration configuration)
     private NodeSet DoubtersOf(FencingDevice device)
     {
         Invariant.That(device.Index < _answered.Length);
-        return configuration.AllNodes.Those(node => _problems[device.Index, node.Index] is { Length: > 0 });
+        return configuration.AllNodes.Where(node => _problems[device.Index, node.Index] is { Length: > 0 });
     }
 
     private IEnumerable<string> ProblemsOf(FencingDevice device)

@@ -67,7 +67,7 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     private NodeSet Audible => _connectivity is null ? NodeSet.Empty : _connectivity.Hears | _connectivity.Returning;
 
     private NodeSet Serving => (Audible & configuration.MemberNodes)
-        .Those(peer => _connectivity?.Said[peer.Index].History?.State == ServiceState.Serving);
+        .Where(peer => _connectivity?.Said[peer.Index].History?.State == ServiceState.Serving);
 
     /// <summary>Updates the probation. Called after each step of the component.</summary>
     public void Step(in Input input, StorageAccess storage, Effects effects)

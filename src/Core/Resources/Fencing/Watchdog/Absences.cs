@@ -138,7 +138,7 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
         if (device.IsPoisonPill && (absence.PillAge ?? TimeSpan.Zero) < timeout) return false;
         if (_view?.Electorates is not null) return absence.WithoutLease[self.Index] >= timeout;
         var mayHaveGranted = configuration.MemberNodes;
-        mayHaveGranted -= (absence.Reporters + self).Those(member => absence.WithoutLease[member.Index] >= timeout);
+        mayHaveGranted -= (absence.Reporters + self).Where(member => absence.WithoutLease[member.Index] >= timeout);
         var votes = new Votes(configuration.Nodes);
         if (configuration.Agreed.Number == 0) return !votes.IsMajority(mayHaveGranted);
         // The lost node may count its lease by the previous or the next votes. Half of the current votes need not block

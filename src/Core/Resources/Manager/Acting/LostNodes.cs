@@ -33,7 +33,7 @@ internal sealed class LostNodes(ManagerView view)
         Invariant.That(_last is null || _last.Nodes.Contains(reports.Reported));
         var reported = _last is null ? NodeSet.Empty : _last.Nodes & reports.Reported;
         // An orphan may be any resource under a previous id.
-        var withOrphans = reported.Those(reports.Orphans.AreOn);
+        var withOrphans = reported.Where(reports.Orphans.AreOn);
         var staying = NodeSet.Empty;
         foreach (var node in begun.Nodes)
             if (_last?.IncarnationOf(node) == begun.IncarnationOf(node))

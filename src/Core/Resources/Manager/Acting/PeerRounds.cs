@@ -261,7 +261,7 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
             ? Active(resource) | (round.Subjects & reports.Table.In(resource, ResourceState.Failed))
             : Active(resource);
 
-    private NodeSet Promoted(int resource) => view.Members.Those(
+    private NodeSet Promoted(int resource) => view.Members.Where(
         node => reports.Table[node, resource] is { State: ResourceState.Promoted } or { IsFailedPrimary: true });
 
     private NodeSet Active(int resource)

@@ -103,7 +103,7 @@ internal sealed class DatabaseOrderCheck(
         if (now.Configuration.Properties.MaintenanceMode || !now.IsManaged[group]) return OperatorCommands.Unmanaged;
         if ((copies.Present & now.Maintenance) is { IsEmpty: false } held) return $"{Names(held)} is in maintenance";
         var level = goal.Target is null ? 0 : FeatureLevel.VerifiedRestores;
-        var old = copies.Present.Those(node =>
+        var old = copies.Present.Where(node =>
             copies.State.ReportOf(node) is { Copy: var copy } && (copy.Version == 0 || copy.Level < level));
         return old.IsEmpty ? null
             : $"the agent on {Names(old)} is of an earlier release; restart it by 'ocf node standby' and 'unstandby'";
@@ -279,7 +279,7 @@ internal sealed class DatabaseOrderCheck(
             .FirstOrDefault(each => each is [not "config", not ""]);
         if (shared is [var key, _])
             return OrderVerdict.Refused($"the old version keeps its '{key}' for the way back; add {key}=PATH");
-        if (WhyNotStreaming((copies.Nodes - primary).Those(copies.State.Runs) | (copies.Present - primary)) is { } why)
+        if (WhyNotStreaming((copies.Nodes - primary).Where(copies.State.Runs) | (copies.Present - primary)) is { } why)
             return Refused(why);
         return Begin(
             new(order.Id, asked with { Place = to }, DatabaseStage.Checking, primary, copies.Present, copies.Present,

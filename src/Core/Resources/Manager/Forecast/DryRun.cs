@@ -181,7 +181,7 @@ internal sealed class DryRun : IForecastLog
     }
 
     private NodeSet WithWatchdogs(NodeSet nodes) =>
-        nodes.Those(node => Cluster.WatchdogOf(node) is { IsPoisonPill: false });
+        nodes.Where(node => Cluster.WatchdogOf(node) is { IsPoisonPill: false });
 
     /// <summary>
     /// Simulates a node's leave. If that ends the quorum, the nodes with watchdogs restart (see
@@ -213,13 +213,13 @@ internal sealed class DryRun : IForecastLog
         }
 
         // Without quorum no coordinator grants a leave. The node stops by itself once it runs nothing.
-        if (After.Leaving.Those(node => !GroupsOn(node).Any()) is { IsEmpty: false } empty && !_isQuorate)
+        if (After.Leaving.Where(node => !GroupsOn(node).Any()) is { IsEmpty: false } empty && !_isQuorate)
         {
             Add(PreviewStep.StopNode, empty);
             _forecast.Lose(empty);
         }
 
-        Detached = After.Leaving.Those(node => Cluster.Properties.MaintenanceMode || After.Maintenance.Contains(node)
+        Detached = After.Leaving.Where(node => Cluster.Properties.MaintenanceMode || After.Maintenance.Contains(node)
             || GroupsOn(node).All(group => !After.IsManaged[group.Index]));
         if (Detached.IsEmpty) return this;
         Add(PreviewStep.DetachNode, Detached);

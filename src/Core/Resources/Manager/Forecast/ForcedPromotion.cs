@@ -40,15 +40,15 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
             if ((Lacking(copies.Present) & copies.Starting) is { IsEmpty: false } starting)
                 return $"the election waits for its start on {Names(starting)}";
             if (!State.Record.IsElecting) return null;
-            var fetching = copies.Promoting.Those(node => copies.CopyOn(node).Upstream is not null);
-            var answered = copies.Present.Those(State.HasAnswered) | fetching;
+            var fetching = copies.Promoting.Where(node => copies.CopyOn(node).Upstream is not null);
+            var answered = copies.Present.Where(State.HasAnswered) | fetching;
             if ((Lacking(answered) & copies.Present) is { IsEmpty: false } silent)
                 return $"the election waits for an answer from {Names(silent)}";
             if (!fetching.IsEmpty) return $"the election waits for {Names(fetching)} to fetch WAL from another copy";
-            var eligible = copies.Present.Those(
+            var eligible = copies.Present.Where(
                 node => Succession.ScoreOf(State, copies.Nodes, copies.Present, node) > 0);
             var next = copies.Promoting.IsEmpty ? eligible : copies.Promoting;
-            return !next.IsEmpty && next.Those(node => copies.CopyOn(node).IsReplaying) == next
+            return !next.IsEmpty && next.Where(node => copies.CopyOn(node).IsReplaying) == next
                 ? $"the election waits for the replay of WAL on {Names(next)}"
                 : null;
         }

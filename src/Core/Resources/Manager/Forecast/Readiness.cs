@@ -37,7 +37,7 @@ internal sealed class Readiness(ManagerView view)
     /// stand down, or form a second cluster, so no remedy may simply start them. A pair keeps its votes in a recovery.
     /// </summary>
     public NodeSet GivenUp => (_declaredLost & view.Configuration.MemberNodes)
-        .Those(node =>
+        .Where(node =>
             PairRules.RecoveryKeepsVotes(view.Configuration) || view.Configuration.Nodes[node.Index].Votes == 0);
 
     public void Step(in Input input, Effects effects)

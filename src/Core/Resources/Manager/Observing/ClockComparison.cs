@@ -89,7 +89,7 @@ internal sealed class ClockComparison(ManagerView view)
         _offsets[view.Self] = 0;
         var offsets = _offsets.Select(it => new ClockOffset(it.Key, Math.Max(0, it.Value), Math.Max(0, -it.Value)));
         effects.Send(view.Members - view.Self, new ClockWanted(view.Id, _round.Number, [.. offsets]));
-        var unknown = view.Members.Those(node => !_offsets.ContainsKey(node));
+        var unknown = view.Members.Where(node => !_offsets.ContainsKey(node));
         effects.After(unknown.IsEmpty ? Interval : RetryInterval, new ClockRoundDue(_round.Number));
     }
 

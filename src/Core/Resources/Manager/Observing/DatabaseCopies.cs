@@ -25,12 +25,12 @@ internal sealed class DatabaseCopies(
     public NodeSet Nodes => Settings.NodesIn(cluster);
 
     /// <summary>The nodes whose copies would answer an election.</summary>
-    public NodeSet Present => (members & Nodes).Those(node => stateOn(node) is
+    public NodeSet Present => (members & Nodes).Where(node => stateOn(node) is
         ResourceState.Started or ResourceState.Promoting or ResourceState.Promoted or ResourceState.Demoting);
 
-    public NodeSet Starting => (members & Nodes).Those(node => stateOn(node) == ResourceState.Starting);
+    public NodeSet Starting => (members & Nodes).Where(node => stateOn(node) == ResourceState.Starting);
 
-    public NodeSet Promoting => Present.Those(node => stateOn(node) == ResourceState.Promoting);
+    public NodeSet Promoting => Present.Where(node => stateOn(node) == ResourceState.Promoting);
 
     public NodeSet Awaited => ProcedureRules.Awaited(state, Nodes, members) & cluster.AllNodes;
 
@@ -79,7 +79,7 @@ internal sealed class DatabaseCopies(
 
     public DatabaseSummary Summarize() => new(
         resource.Id, Settings.Mode.ToString().ToLowerInvariant(),
-        (Present | Nodes.Those(node => state.ReportOf(node) is not null)).Select(On),
+        (Present | Nodes.Where(node => state.ReportOf(node) is not null)).Select(On),
         IsBlocked: Primary is { Rule: { IsAlone: false } rule }
             && !rule.Awaited.Any(each => PhaseOf(each.Node) == CopyPhase.Streaming),
         CannotFlush: Primary is { CannotFlush: true }, IsUnreachable: Primary is { IsUnreachable: true },
@@ -118,7 +118,7 @@ internal sealed class DatabaseCopies(
     public LocalCopy CopyOn(NodeId node) => state.ReportOf(node)?.Copy ?? LocalCopy.Empty;
 
     private ServerPlace? IfLeft(ServerPlace place) =>
-        Present.Those(node => CopyOn(node).Version > place.Version).IsEmpty ? null : place;
+        Present.Where(node => CopyOn(node).Version > place.Version).IsEmpty ? null : place;
 
     private CopyPhase PhaseOf(NodeId node) => !members.Contains(node) ? CopyPhase.Offline : stateOn(node) switch
     {

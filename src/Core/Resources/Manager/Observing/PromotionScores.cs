@@ -140,7 +140,7 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
         resource.Agent.EndsWith(":pgsql", StringComparison.Ordinal) && status switch
         {
             null or "" => !configuration.AllNodes
-                .Those(node => _reported?[resource.Index, node.Index].Status is not (null or "" or "DISCONNECT"))
+                .Where(node => _reported?[resource.Index, node.Index].Status is not (null or "" or "DISCONNECT"))
                 .IsEmpty,
             "LATEST" or "STREAMING|SYNC" => false,
             "STREAMING|ASYNC" => resource.Parameters.Any(each => each is { Key: "rep_mode", Value: "sync" }),

@@ -90,7 +90,7 @@ internal sealed class PlanningInput
     public Copy this[int resource, NodeId node] => _copies[resource * Nodes.Length + node.Index];
 
     /// <summary>Where the role runs now without a failure.</summary>
-    public NodeSet RunningOn(ResourceRole role) => Model.Cluster.AllNodes.Those(node =>
+    public NodeSet RunningOn(ResourceRole role) => Model.Cluster.AllNodes.Where(node =>
         this[role.Resource, node].State is var state
         && (state == CopyState.Promoted || (state == CopyState.Started && !role.IsPromoted)));
 

@@ -113,7 +113,7 @@ internal readonly struct Wishes(SchedulerModel model, Situation situation, Losse
         if (!situation.Leaving.Contains(situation.Members & cluster.MemberNodes)) return NodeSet.Empty;
         var remotes = situation.Members & cluster.RemoteNodes;
         return cluster.Properties.NoQuorumPolicy is NoQuorumPolicy.Freeze or NoQuorumPolicy.Ignore
-            ? remotes.Those(node => cluster.WatchdogOf(node) is { IsPoisonPill: false })
+            ? remotes.Where(node => cluster.WatchdogOf(node) is { IsPoisonPill: false })
             : remotes;
     }
 

@@ -18,7 +18,7 @@ internal static class MigrationDeadlock
     {
         var model = input.Model;
         if (!steps.Any(step => step.Action == AgentAction.MigrateFrom)) return null;
-        var crowded = model.Cluster.AllNodes.Those(node => IsCrowded(input, steps, node));
+        var crowded = model.Cluster.AllNodes.Where(node => IsCrowded(input, steps, node));
         if (!steps.Any(MigratesWithRival)) return null;
         var open = Enumerable.Range(0, steps.Length).ToList();
         while (open.FindIndex(CanBeTaken) is >= 0 and var next) open.RemoveAt(next);

@@ -94,7 +94,7 @@ internal sealed class PlacementOptions
     {
         null => _model.Cluster.AllNodes,
         PlacementRule.SameNode => NodeSet.Of(node),
-        _ => _model.Cluster.AllNodes.Those(other => _schedule.AreAlike(node, other, attribute)),
+        _ => _model.Cluster.AllNodes.Where(other => _schedule.AreAlike(node, other, attribute)),
     };
 
     private static int MaxInstances(ResourceRole role, SchedulerModel model) => role.IsPromoted
@@ -123,11 +123,11 @@ internal sealed class PlacementOptions
         var group = schedule.Input.Model.GroupOf(role.Resource);
         // A better placement may keep an instance that this schedule would stop.
         var active = schedule.ActiveOn(role.Resource) | schedule.Input.RunningOn(role with { IsPromoted = false });
-        var candidates = (nodes & active).Those(node => AgentScore(node) is { } score
+        var candidates = (nodes & active).Where(node => AgentScore(node) is { } score
             && Score.Add(score, schedule.PromotionPreferenceOn(role.Resource, node)) >= 0);
         var best = candidates.Select(AgentScore).OrderDescending().Take(group.Members[0].MaxPromoted);
         var lowest = best.Concat(schedule.NodesAfter(role).Select(AgentScore)).Min();
-        return candidates.Those(node => AgentScore(node) >= lowest);
+        return candidates.Where(node => AgentScore(node) >= lowest);
 
         int? AgentScore(NodeId node)
         {
