@@ -10,7 +10,7 @@ internal sealed class LabActs(LabCluster lab) : IActs
 {
     public Cables Cables => lab.Network.Cables;
 
-    public OperatorWishes Wishes => lab.Truth.Wishes;
+    public OperatorIntent Intents => lab.Truth.Intents;
 
     public IClusterEditor Editor { get; } = new EditedCluster(lab.Cluster, lab.Changes.Apply, lab.Changes.Kill);
 

@@ -57,25 +57,25 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
 
     private void Run()
     {
-        if (_wanted is not { } wish || FindContactNode() is not { } speaker) return;
+        if (_wanted is not { } intent || FindContactNode() is not { } speaker) return;
         _wanted = null;
         var file = Path.Combine(folder, "next.yaml");
-        var next = lab.Deploy(wish.Edited, wish.Change);
-        File.WriteAllText(file, LabClusterFile.Write(next) + Comment(wish.Change));
+        var next = lab.Deploy(intent.Edited, intent.Change);
+        File.WriteAllText(file, LabClusterFile.Write(next) + Comment(intent.Change));
         File.Delete(PidFile);
         _runs = true;
         var command = lab.Pacemaker?.CommandToApply(next, speaker)
             ?? $"{LabProgram.Ours.ForShell} {Command} {file} --socket {speaker.ControlSocket}";
-        shell.Start($"echo $$ > {PidFile}; exec {command}", result => lab.Loop.Post(() => OnEnded(wish, result)));
+        shell.Start($"echo $$ > {PidFile}; exec {command}", result => lab.Loop.Post(() => OnEnded(intent, result)));
     }
 
-    private void OnEnded(Wish wish, ChildResult result)
+    private void OnEnded(Wish intent, ChildResult result)
     {
         _runs = false;
         if (result.End == ChildEnd.Signalled)
         {
             // The command prints the difference only after the cluster has committed the change.
-            if (result.Output != "") JudgeBy(wish);
+            if (result.Output != "") JudgeBy(intent);
             StartNextChange();
             return;
         }
@@ -83,7 +83,7 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
         if (result.Output.Contains(" is in force\n", StringComparison.Ordinal)
             || result is { End: ChildEnd.Exited, Code: 0 })
         {
-            JudgeBy(wish);
+            JudgeBy(intent);
             lab.Report(node: null, new Told("reconfigure", $"'{Command}' is done: {LastLine(result.Output)}"));
             StartNextChange();
             return;
@@ -93,7 +93,7 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
         var isRefused = lab.Pacemaker is not null
             || result.Error.Contains("nothing was changed", StringComparison.Ordinal);
         lab.Report(node: null, isRefused ? CommandStory.NoEffect(Command, why) : CommandStory.InDoubt(Command, why));
-        if (wish.Attempts + 1 < MaxAttempts) _wanted ??= wish with { Attempts = wish.Attempts + 1 };
+        if (intent.Attempts + 1 < MaxAttempts) _wanted ??= intent with { Attempts = intent.Attempts + 1 };
         else Failure = $"a change of the configuration was not applied: {why}";
         lab.Loop.After(RetryDelay, StartNextChange);
     }
@@ -102,16 +102,16 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
     /// Makes the checkers judge by the applied change. <c>LabTruth</c> keeps the scenario's indexes, so a removed group
     /// counts as disabled.
     /// </summary>
-    private void JudgeBy(Wish wish)
+    private void JudgeBy(Wish intent)
     {
-        lab.Deployed = lab.Deploy(wish.Edited, wish.Change);
-        var judged = wish.Change with { Removed = null, IsReversed = false, Devices = [], Alias = null, Groups = [] };
-        lab.Cluster = judged.AppliedTo(wish.Edited);
+        lab.Deployed = lab.Deploy(intent.Edited, intent.Change);
+        var judged = intent.Change with { Removed = null, IsReversed = false, Devices = [], Alias = null, Groups = [] };
+        lab.Cluster = judged.AppliedTo(intent.Edited);
         if (_removed is { } back && lab.Cluster.Groups[back].Started)
-            lab.Truth.Wishes.Add(OperatorAction.Enable, node: default, back, overtakes: false);
-        _removed = wish.Change.Removed;
+            lab.Truth.Intents.Add(OperatorAction.Enable, node: default, back, overtakes: false);
+        _removed = intent.Change.Removed;
         lab.Truth.HasDeletedResource = _removed is not null;
-        if (_removed is { } gone) lab.Truth.Wishes.Add(OperatorAction.Disable, node: default, gone, overtakes: false);
+        if (_removed is { } gone) lab.Truth.Intents.Add(OperatorAction.Disable, node: default, gone, overtakes: false);
     }
 
     private static string LastLine(string text) => text.Trim().Split('\n')[^1];

@@ -27,7 +27,7 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken ending)
 
     public void Command(OperatorAction action, NodeId node, int subject, TimeSpan lifetime)
     {
-        lab.Truth.Wishes.Add(action, node, subject, overtakes: _open > 0, hasLifetime: lifetime != default);
+        lab.Truth.Intents.Add(action, node, subject, overtakes: _open > 0, hasLifetime: lifetime != default);
         var kind = OperatorActionKind.Of(action);
         var about = kind.Subject;
         var name = about is OperatorSubject.Node or OperatorSubject.GroupAndNode ? lab.Cluster.NameOf(node) : null;

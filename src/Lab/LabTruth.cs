@@ -133,17 +133,17 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
 
     public int FenceAttempts(NodeId node) => Fencing.AttemptsOn(node);
 
-    public OperatorWishes Wishes { get; } = new(lab.Cluster);
+    public OperatorIntent Intents { get; } = new(lab.Cluster);
 
-    public bool IsStandby(NodeId node) => Wishes.IsStandby(node);
+    public bool IsStandby(NodeId node) => Intents.IsStandby(node);
 
-    public bool MayBeStandby(NodeId node) => Wishes.MayBeStandby(node);
+    public bool MayBeStandby(NodeId node) => Intents.MayBeStandby(node);
 
-    public bool IsBanned(int resource, NodeId node) => Wishes.IsBanned(resource, node);
+    public bool IsBanned(int resource, NodeId node) => Intents.IsBanned(resource, node);
 
-    public bool MayBeBanned(int resource, NodeId node) => Wishes.MayBeBanned(resource, node);
+    public bool MayBeBanned(int resource, NodeId node) => Intents.MayBeBanned(resource, node);
 
-    public bool IsWanted(int group) => Wishes.IsWanted(group);
+    public bool IsWanted(int group) => Intents.IsWanted(group);
 
     /// <summary>
     /// Returns null (unknown) once the resource has failed, because only the node knows whether it may still run.

@@ -21,7 +21,7 @@ internal sealed class PacemakerOperator(LabCluster lab, LabShell shell, string s
 
     public void Command(OperatorAction action, NodeId node, int subject, TimeSpan lifetime)
     {
-        lab.Truth.Wishes.Add(action, node, subject, overtakes: IsAtWork, hasLifetime: lifetime != default);
+        lab.Truth.Intents.Add(action, node, subject, overtakes: IsAtWork, hasLifetime: lifetime != default);
         var speaker = action == OperatorAction.Leave
             ? lab[node]
             : lab.Nodes.FirstOrDefault(each => lab.Truth.OwesAnswers(each.Id))

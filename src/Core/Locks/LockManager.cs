@@ -40,7 +40,7 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
     private readonly DelegatedNames _delegated = new();
     private readonly MasterSearch _search;
     private readonly OwnLocks _locks = new();
-    private readonly LockWishes _wishes;
+    private readonly PendingLockRequests _pendingRequests;
     private readonly LockClients _clients;
     private readonly PendingReleases _releases;
     private readonly LockPurges _purges;
@@ -60,10 +60,10 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
         _tenure = new Tenure(_node);
         _post = new LockPost(self);
         _search = new MasterSearch();
-        _wishes = new LockWishes(_locks, _post, _search, _delegated, _tenure, configuration.Timing.Token);
+        _pendingRequests = new PendingLockRequests(_locks, _post, _search, _delegated, _tenure, configuration.Timing.Token);
         _releases = new PendingReleases(_post);
-        _clients = new LockClients(_locks, _wishes, _releases, _node);
-        _purges = new LockPurges(_locks, _wishes, _releases, _node);
+        _clients = new LockClients(_locks, _pendingRequests, _releases, _node);
+        _purges = new LockPurges(_locks, _pendingRequests, _releases, _node);
         _report = new LockReport(self, _locks, _delegated, _node);
     }
 
@@ -96,7 +96,7 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
     public IEnumerable<StatusValue> Status =>
     [
         LocksGauge.Of(Locks),
-        GrantsGauge.Of(_wishes.Grants),
+        GrantsGauge.Of(_pendingRequests.Grants),
         DeadlocksGauge.Of(_report.Deadlocks),
         MasteredGauge.Of(_term?.Names ?? 0),
         new("names delegated to this node", _delegated.Count),
@@ -109,7 +109,7 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
         : !_tenure.IsValid ? [AwaitsLease.Of()]
         : [];
 
-    private int Waiting => _locks.All.Count(each => each.Wish is not null);
+    private int Waiting => _locks.All.Count(each => each.Pending is not null);
 
     /// <summary>
     /// The nodes outside the view whose clients may have locks. A node that never was in a view has none.
@@ -129,7 +129,7 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
 
     public bool IsCongested => _post.IsCongested;
 
-    public bool IsStale(Alarm alarm) => alarm is LockPatienceOver over && _wishes.IsStale(over);
+    public bool IsStale(Alarm alarm) => alarm is LockPatienceOver over && _pendingRequests.IsStale(over);
 
     public void Step(in Input input, Effects effects)
     {
@@ -144,7 +144,7 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
                 break;
             case Reconfigured changed:
                 _node.Configuration = changed.Next;
-                _wishes.SetTimeout(changed.Next.Timing.Token);
+                _pendingRequests.SetTimeout(changed.Next.Timing.Token);
                 break;
             case LockPostDue:
                 _term?.Send(effects);
@@ -188,7 +188,7 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
         foreach (var own in _locks.All)
             state.Add(
                 $"lock {own.Number}{(own.Taken.Owner == "" ? "" : " of ")}{own.Taken.Owner}",
-                $"{own.Taken.Name}: has {own.Mode}, wants {own.Wish?.Mode}, token {own.Token}");
+                $"{own.Taken.Name}: has {own.Mode}, wants {own.Pending?.Mode}, token {own.Token}");
     }
 
     private void OnTenure(TenureChange change, Instant now, Effects effects)
@@ -196,11 +196,11 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
         switch (change)
         {
             case TenureChange.Ended:
-                _wishes.Revoke(effects);
+                _pendingRequests.Revoke(effects);
                 _term?.ForgetEarlierValues();
                 break;
             case TenureChange.Confirmed:
-                _wishes.SendWaiting(_locks.All, now, effects);
+                _pendingRequests.SendWaiting(_locks.All, now, effects);
                 HandleEarlyMessages(now, effects);
                 break;
         }
@@ -214,7 +214,7 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
         {
             Invariant.That(orders.Length + update.Length > 0);
             foreach (var order in orders) term.OnOrder(order, effects);
-            foreach (var each in update) _wishes.OnUpdate(each, effects);
+            foreach (var each in update) _pendingRequests.OnUpdate(each, effects);
         }
     }
 
@@ -228,7 +228,7 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
         var legacy = _clients.IsLeaving || !_tenure.IsValid ? [] : _term?.Legacy ?? [];
         _delegated.Clear();
         _term = new LockTerm(view, legacy, _post, _delegated, _node.Configuration.Timing.Join);
-        _wishes.Begin(view, now, effects);
+        _pendingRequests.Begin(view, now, effects);
         _purges.Abort(effects);
         _lists.Begin(view, effects);
         HandleEarlyMessages(now, effects);
@@ -258,7 +258,7 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
                 break;
             case MasterOpen:
                 _search.OnOpen(from);
-                _wishes.OnMasterOpen(from, now, effects);
+                _pendingRequests.OnMasterOpen(from, now, effects);
                 break;
             case LocksDecided decided:
                 OnDecided(from, decided, _term, now, effects);
@@ -276,11 +276,11 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
                 _lists.OnAnswer(from, response, NamesOf(Awaited), effects);
                 break;
             case DeadlockFound found:
-                if (_wishes.Waiting(found.Number, found.Turn) is not { } victim) break;
+                if (_pendingRequests.Waiting(found.Number, found.Turn) is not { } victim) break;
                 Invariant.That(from == _term.View.Coordinator);
                 _report.AddVictim(victim, found.Cycle, now);
                 effects.Raise(new DeadlockEnded(found.Cycle));
-                _wishes.Withdraw(victim, LockOutcome.Deadlock, effects);
+                _pendingRequests.Withdraw(victim, LockOutcome.Deadlock, effects);
                 break;
             case PurgeWanted wanted:
                 _purges.OnWanted(from, wanted, effects);
@@ -315,7 +315,7 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
             _ => true,
         };
         if (!isSound) effects.Reject(from, message);
-        else if (!term.Fits(from, message) || (message is DeadlockFound found && !_wishes.HasIssuedTurn(found.Turn)))
+        else if (!term.Fits(from, message) || (message is DeadlockFound found && !_pendingRequests.HasIssuedTurn(found.Turn)))
             effects.Dispute(from, message);
         else return true;
         return false;
@@ -328,7 +328,7 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
     {
         foreach (var update in decided.News)
         {
-            if (!_wishes.Fits(from, update) || (update.Outcome == LockOutcome.Granted && !term.Fits(update)))
+            if (!_pendingRequests.Fits(from, update) || (update.Outcome == LockOutcome.Granted && !term.Fits(update)))
             {
                 _post.Dispute(from, decided, effects);
                 return;
@@ -341,9 +341,9 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
     private void OnUpdate(in LockNews update, LockTerm term, Instant now, Effects effects)
     {
         Invariant.That(update.Delegated == "" || update.Outcome == LockOutcome.Granted);
-        _wishes.OnUpdate(update, effects);
+        _pendingRequests.OnUpdate(update, effects);
         if (update.Outcome == LockOutcome.Granted) term.OnGranted(update, _locks, effects);
-        if (update.Delegated != "") _wishes.Follow(update.Delegated, now, effects);
+        if (update.Delegated != "") _pendingRequests.Follow(update.Delegated, now, effects);
     }
 
     private void OnClient(Instant now, Event happened, Effects effects)
@@ -360,10 +360,10 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
                 _lists.Begin(list, effects);
                 break;
             case LockPatienceOver over:
-                _wishes.OnTimeout(over, effects);
+                _pendingRequests.OnTimeout(over, effects);
                 break;
             case LongWaitDue due:
-                _wishes.OnLongWait(due, now, effects);
+                _pendingRequests.OnLongWait(due, now, effects);
                 break;
             case CallEnded ended:
                 _clients.End(ended, effects);

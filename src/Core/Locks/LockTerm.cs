@@ -39,7 +39,7 @@ internal sealed class LockTerm(
 
     private LockHandover Handover => _handover ??= new LockHandover(view, values);
 
-    private DeadlockSearch Deadlocks => field ??= new DeadlockSearch(view, LockWishes.LongWait);
+    private DeadlockSearch Deadlocks => field ??= new DeadlockSearch(view, PendingLockRequests.LongWait);
 
     /// <summary>
     /// Discards the values from earlier views, because other masters may have granted these names since.
@@ -137,11 +137,11 @@ internal sealed class LockTerm(
 
     private static IReadOnlyList<OwnedLock> Owned(IEnumerable<OwnLock> locks, Instant now) =>
     [
-        .. locks.Where(own => own.Wish is not null || IsOfTransaction(own))
-            .OrderBy(own => (own.Wish is null, own.Blocked is null))
+        .. locks.Where(own => own.Pending is not null || IsOfTransaction(own))
+            .OrderBy(own => (own.Pending is null, own.Blocked is null))
             .Take(WaitsTold.MaxWaits)
             .Select(own => new OwnedLock(
-                own.Number, own.Wish is { Withdrawn: null } wish ? wish.Turn : 0, own.Taken.Owner, own.Taken.Priority,
+                own.Number, own.Pending is { Withdrawn: null } request ? request.Turn : 0, own.Taken.Owner, own.Taken.Priority,
                 now - own.Since)),
     ];
 

@@ -40,8 +40,8 @@ internal sealed class BarrierWorkload(IClientStage stage, Workload workload) : C
             // A withdrawal sent right after the entry races with the release. It has no timeout, which would hide a
             // missing answer.
             TimeSpan? timeout = RandomSource.Below(6) == 0 ? null : TimeSpan.FromMilliseconds(RandomSource.OneOf(0, 300, 2000, 5000));
-            var wish = RandomSource.Below(20) == 0 ? BarrierTimeout.Break : BarrierTimeout.Withdraw;
-            _entry = Ask(new EnterBarrier(FirstCall, new BarrierArrival($"{++_arrivals}", timeout, wish)));
+            var expired = RandomSource.Below(20) == 0 ? BarrierTimeout.Break : BarrierTimeout.Withdraw;
+            _entry = Ask(new EnterBarrier(FirstCall, new BarrierArrival($"{++_arrivals}", timeout, expired)));
             if (timeout is null) Ask(new WithdrawFromBarrier(_entry));
         }
 

@@ -14,7 +14,7 @@ internal interface IActs
     /// <summary>The links between the nodes, and their current faults.</summary>
     Cables Cables { get; }
 
-    OperatorWishes Wishes { get; }
+    OperatorIntent Intents { get; }
 
     IClusterEditor Editor { get; }
 

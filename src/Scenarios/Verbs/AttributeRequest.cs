@@ -12,7 +12,7 @@ internal sealed class AttributeRequest(IStage stage, string command, SetAttribut
 {
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
 
-    private readonly Func<bool> _isNewest = stage.Acts.Wishes.NoteChangeOf(request.Name.Key);
+    private readonly Func<bool> _isNewest = stage.Acts.Intents.NoteChangeOf(request.Name.Key);
     private Told? _lastReported;
 
     public void SendOnce(NodeId node)

@@ -53,13 +53,13 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
 
     internal override Action Do(IStage stage)
     {
-        stage.Acts.Wishes.Grants.Add(Ticket);
+        stage.Acts.Intents.Grants.Add(Ticket);
         Set(stage, AttributeName.Granted);
         return () =>
         {
-            stage.Acts.Wishes.Grants.Remove(Ticket);
+            stage.Acts.Intents.Grants.Remove(Ticket);
             // Undoing a swarm's grant must not revoke a ticket that another step has granted for longer.
-            if (!IsAnywhere || !stage.Acts.Wishes.Grants.Contains(Ticket)) Set(stage, state: null);
+            if (!IsAnywhere || !stage.Acts.Intents.Grants.Contains(Ticket)) Set(stage, state: null);
         };
     }
 

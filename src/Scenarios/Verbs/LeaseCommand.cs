@@ -12,7 +12,7 @@ internal sealed class LeaseCommand(IStage stage, string command, ChangeTicket re
 {
     private const int MaxRetries = 15;
 
-    private readonly Func<bool> _isNewest = stage.Acts.Wishes.NoteChangeOf($"lease/{request.Ticket}");
+    private readonly Func<bool> _isNewest = stage.Acts.Intents.NoteChangeOf($"lease/{request.Ticket}");
 
     /// <param name="at">
     /// The node to ask once. Null asks any member with quorum, and retries every second until success or the retry

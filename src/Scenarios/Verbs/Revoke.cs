@@ -53,7 +53,7 @@ internal sealed record Revoke(Grant Of, bool IsStandby) : DirectVerb
         Of.Set(stage, IsStandby ? "standby" : null);
         return () =>
         {
-            if (stage.Acts.Wishes.Grants.Contains(Of.Ticket)) Of.Set(stage, AttributeName.Granted);
+            if (stage.Acts.Intents.Grants.Contains(Of.Ticket)) Of.Set(stage, AttributeName.Granted);
             else if (IsStandby) Of.Set(stage, state: null);
         };
     }

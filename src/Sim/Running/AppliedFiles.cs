@@ -8,16 +8,16 @@ namespace Ocf.Sim;
 /// Tracks the revisions of the cluster file, and updates what the checkers expect as soon as the first node applies a
 /// new one.
 /// </summary>
-internal sealed class AppliedFiles(World world, OperatorWishes wishes)
+internal sealed class AppliedFiles(World world, OperatorIntent intents)
 {
     private ClusterChange _last = new();
 
     /// <summary>The group that the newest file lacks.</summary>
     public int? Removed => _last.Removed;
 
-    public static AppliedFiles Of(World world, OperatorWishes wishes)
+    public static AppliedFiles Of(World world, OperatorIntent intents)
     {
-        var applied = new AppliedFiles(world, wishes);
+        var applied = new AppliedFiles(world, intents);
         world.Drafts.Applied = (next, recipe) => applied.Add(next, recipe.Edited, recipe.Change);
         return applied;
     }
@@ -43,8 +43,8 @@ internal sealed class AppliedFiles(World world, OperatorWishes wishes)
         if (number < world.Files.Count - 1) return;
         // The ground truth keeps the scenario's indexes, so a removed group counts as disabled.
         if (Removed is { } back && back != change.Removed && edited.Groups[back].Started)
-            wishes.Add(OperatorAction.Enable, node: default, back, overtakes: false);
-        if (change.Removed is { } gone) wishes.Add(OperatorAction.Disable, node: default, gone, overtakes: false);
+            intents.Add(OperatorAction.Enable, node: default, back, overtakes: false);
+        if (change.Removed is { } gone) intents.Add(OperatorAction.Disable, node: default, gone, overtakes: false);
         _last = change;
         world.JudgeBy(next);
     }

@@ -45,7 +45,7 @@ internal sealed class ManualActions(World world, WorldFacts facts)
     private bool IsLeftAlone(int resource, NodeId source)
     {
         var id = world.Configuration.Resources[resource].Id;
-        var isWanted = facts.Wishes.IsLeftAlone(world.Configuration.FindGroupWith(id), source)
+        var isWanted = facts.OperatorIntent.IsLeftAlone(world.Configuration.FindGroupWith(id), source)
             || world.Configuration.Properties.MaintenanceMode;
         return isWanted && facts.Stable && world.Exemptions.Commands.Leaving.IsEmpty && world.Nodes.All(node =>
             node is { IsHealthy: true, Stack: { Context.Configuration: var file } stack } && facts.Quorate(node.Id)

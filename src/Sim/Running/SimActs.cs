@@ -11,12 +11,12 @@ namespace Ocf.Sim;
 internal sealed class SimActs(World world, WorldFacts facts, Script script) : IActs
 {
     private readonly SimOperator _orders = new(world, facts, script);
-    private readonly AppliedFiles _applied = AppliedFiles.Of(world, facts.Wishes);
+    private readonly AppliedFiles _applied = AppliedFiles.Of(world, facts.OperatorIntent);
     private readonly ProcedureClients _procedures = new(world, script);
 
     public Cables Cables => world.Network.Cables;
 
-    public OperatorWishes Wishes => facts.Wishes;
+    public OperatorIntent Intents => facts.OperatorIntent;
 
     public IClusterEditor Editor =>
         field ??= new EditedCluster(world.Edited[0], Changes.Apply, () => Changes.Kill() | _procedures.Kill());

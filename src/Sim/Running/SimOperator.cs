@@ -17,10 +17,10 @@ internal sealed class SimOperator(World world, WorldFacts facts, Script script)
 
     public void Give(OperatorAction action, NodeId node, int subject = 0, TimeSpan lifetime = default)
     {
-        var about = OperatorWishes.SettingKeyOf(action, node, subject);
+        var about = OperatorIntent.SettingKeyOf(action, node, subject);
         if (!_matters.TryGetValue(about, out var matter)) _matters.Add(about, matter = new SubjectCommands());
         matter.Open.RemoveAll(given => given.IsOver);
-        facts.Wishes.Add(action, node, subject, overtakes: matter.Open.Count > 0, hasLifetime: lifetime != default);
+        facts.OperatorIntent.Add(action, node, subject, overtakes: matter.Open.Count > 0, hasLifetime: lifetime != default);
         if (OperatorActionKind.Of(action) is { Change: not null, IsSwitchover: false }) facts.Lost.OnGiven(about);
         var seconds = (long)Math.Ceiling(lifetime.TotalSeconds);
         var until = seconds == 0 ? 0 : world.Nodes[node.Index].Date + seconds;
@@ -33,7 +33,7 @@ internal sealed class SimOperator(World world, WorldFacts facts, Script script)
 
         matter.Wanted.Add(order);
         if (action is OperatorAction.Enable or OperatorAction.Manage)
-            facts.Wishes.NoteEnable(subject, () => order.IsWanted && order.Last?.Outcome != OperatorOutcome.Done);
+            facts.OperatorIntent.NoteEnable(subject, () => order.IsWanted && order.Last?.Outcome != OperatorOutcome.Done);
         if (FindListener(order) is null) world.Report(node: null, CommandStory.Waits(TextOf(order)));
         Give(order);
     }
@@ -57,8 +57,8 @@ internal sealed class SimOperator(World world, WorldFacts facts, Script script)
             var matter = order.SubjectCommands;
             if (!order.IsWanted || FindListener(order) is not { } listener) return;
             // Since the first attempt the resource may have been removed and added again, which enables it.
-            if (command.Action == OperatorAction.Disable && facts.Wishes.IsWanted(command.Resource))
-                facts.Wishes.Add(command.Action, command.Node, command.Resource, overtakes: true);
+            if (command.Action == OperatorAction.Disable && facts.OperatorIntent.IsWanted(command.Resource))
+                facts.OperatorIntent.Add(command.Action, command.Node, command.Resource, overtakes: true);
             var overtaken = matter.Open.FindAll(each => !each.IsOver && each.Listener != listener);
             // Only the first attempt is a plain move; the operator forces a retry.
             var isMove = command.Action == OperatorAction.Move && order.Last is null;
@@ -78,7 +78,7 @@ internal sealed class SimOperator(World world, WorldFacts facts, Script script)
                 else if (overtaken.Count > 0)
                     script.When(() => overtaken.All(each => each.IsOver), () => Repeat(order));
                 else if (matter.Wanted[^1] == order)
-                    facts.Wishes.Add(
+                    facts.OperatorIntent.Add(
                         command.Action, command.Node, command.Resource, overtakes: false, command.Until != 0);
             });
         });

@@ -40,7 +40,7 @@ internal sealed class LostCommands(World world)
         state.WordOn(Aliases.GroupIn(world.Files[^1], world.Configuration.Groups[group].Id));
 
     private bool IsInForceAgain(OperatorAction action, NodeId node, int group, Func<OperatorState, bool> isIn) =>
-        _lossesBefore.TryGetValue(OperatorWishes.SettingKeyOf(action, node, group), out var before)
+        _lossesBefore.TryGetValue(OperatorIntent.SettingKeyOf(action, node, group), out var before)
         && before < Losses && MayHaveLostCommits
         && world.Nodes.Any(each => each.Stack?.Of<IManager>() is { IsCoordinator: true } head && isIn(head.Decisions));
 }

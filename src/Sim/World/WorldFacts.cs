@@ -14,7 +14,7 @@ namespace Ocf.Sim;
 internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     : IServiceTruth, ITransitionTruth, IDryRunTruth, IConditionTruth
 {
-    public OperatorWishes Wishes { get; } = new(world.Configuration);
+    public OperatorIntent OperatorIntent { get; } = new(world.Configuration);
 
     public LostCommands Lost { get; } = new(world);
 
@@ -117,9 +117,9 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public int FenceAttempts(NodeId node) => world.Truth.Fencing.AttemptsOn(node);
 
-    public bool IsStandby(NodeId node) => Wishes.IsStandby(node);
+    public bool IsStandby(NodeId node) => OperatorIntent.IsStandby(node);
 
-    public bool MayBeStandby(NodeId node) => Wishes.MayBeStandby(node) || Lost.KeepEmpty(node);
+    public bool MayBeStandby(NodeId node) => OperatorIntent.MayBeStandby(node) || Lost.KeepEmpty(node);
 
     public ResourceTruth Resource(int resource) => world.Truth.Resource(resource);
 
@@ -157,12 +157,12 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public bool AreCutForGood(NodeId left, NodeId right) => world.Network.AreCutUntilRepaired(left, right);
 
-    public bool IsBanned(int resource, NodeId node) => Wishes.IsBanned(resource, node);
+    public bool IsBanned(int resource, NodeId node) => OperatorIntent.IsBanned(resource, node);
 
     public bool MayBeBanned(int resource, NodeId node) =>
-        Wishes.MayBeBanned(resource, node) || Lost.KeepBan(resource, node);
+        OperatorIntent.MayBeBanned(resource, node) || Lost.KeepBan(resource, node);
 
-    public bool IsWanted(int group) => Wishes.IsWanted(group) && !Lost.KeepDown(group);
+    public bool IsWanted(int group) => OperatorIntent.IsWanted(group) && !Lost.KeepDown(group);
 
     /// <summary>
     /// Returns whether the resource can be expected to run on the node. It cannot while its agent gives false results
@@ -195,7 +195,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     public bool IsDeviceHealthy(int device) => world.Power[device].IsHealthy;
 
     public bool IsWantedInDoubt(int group) =>
-        Wishes.IsWantedInDoubt(group) || Wishes.IsWanted(group) != IsWanted(group);
+        OperatorIntent.IsWantedInDoubt(group) || OperatorIntent.IsWanted(group) != IsWanted(group);
 
     public long? DateOn(NodeId node) => world.Nodes[node.Index].Date;
 
@@ -204,7 +204,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public IReadOnlyList<ClusterConfiguration> Revisions => world.Edited;
 
-    public bool IsLeftAlone(int group, NodeId node) => Wishes.IsLeftAlone(group, node)
+    public bool IsLeftAlone(int group, NodeId node) => OperatorIntent.IsLeftAlone(group, node)
         || world.Exemptions.Commands.WasLeftAlone(group, node);
 
     public long? DisabledSince(ResourceGroup group) => world.Truth.Prohibitions.DisabledSince(group);
@@ -219,7 +219,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public NodeSet Detached => world.Truth.Beliefs.Detached;
 
-    public bool IsInMaintenance(NodeId node) => Wishes.IsInMaintenance(node);
+    public bool IsInMaintenance(NodeId node) => OperatorIntent.IsInMaintenance(node);
 
     bool IExactTruth.IsClusterInMaintenance =>
         world.Nodes.Any(node => node.Stack is { Context.Configuration.Properties.MaintenanceMode: true });
@@ -329,7 +329,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public IWitnessTruth Witness => world.Witnesses;
 
-    public bool IsEnablePending(int group) => Wishes.IsEnablePending(group);
+    public bool IsEnablePending(int group) => OperatorIntent.IsEnablePending(group);
 
     public HealthLevel? HealthOn(NodeId node) =>
         world.Nodes[node.Index] is { HasManager: true, Stack: { } stack } machine

@@ -92,7 +92,7 @@ public sealed class RequestBurstTests
             return false;
         };
         for (var i = 0; i < 20; i++) Ask(new TakeLock("x", LockMode.Exclusive, Timeout.InfiniteTimeSpan, "", $"t{i}"));
-        _cluster.Run(2.5 * LockWishes.LongWait);
+        _cluster.Run(2.5 * PendingLockRequests.LongWait);
         Assert.Equal(2, count);
     }
 

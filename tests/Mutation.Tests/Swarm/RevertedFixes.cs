@@ -9,7 +9,7 @@ internal static class RevertedFixes
 {
     private const string Sessions = "Groups/State/Machine/ClientSessions.cs";
     private const string Wait = "Resources/Manager/Observing/StateWait.cs";
-    private const string Wishes = "Resources/Planning/Input/Wishes.cs";
+    private const string Wishes = "Resources/Planning/Input/DynamicScoreBuilder.cs";
     private const string Lease = "Nodes/Leases/ClientLease.cs";
 
     public static IReadOnlyList<SwarmMutant> All { get; } =

@@ -16,7 +16,7 @@ public sealed class OperatorWishesTests
     [Fact]
     public void Of_two_orders_under_way_at_once_either_may_come_last()
     {
-        var wishes = new OperatorWishes(Sample.Read(Sample.Text()).Cluster);
+        var wishes = new OperatorIntent(Sample.Read(Sample.Text()).Cluster);
         wishes.Add(OperatorAction.Standby, Node, 0, overtakes: false);
         wishes.Add(OperatorAction.Unstandby, Node, 0, overtakes: true);
         Assert.False(wishes.IsStandby(Node));

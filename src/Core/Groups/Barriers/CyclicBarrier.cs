@@ -70,11 +70,11 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
     protected override void OnTimer(Party member, bool areNodesOff)
     {
         Invariant.That(member.Data.Arrival is not null && (!areNodesOff || member.Id == Head.Accuser));
-        var wish = member.Data.Arrival.OnTimeout;
+        var timeout = member.Data.Arrival.OnTimeout;
         var stragglers = Stragglers;
         if (areNodesOff) OnFenced(member);
-        else if (wish == BarrierTimeout.Withdraw) EndWait(member, CreateAnswer(BarrierOutcome.Withdrawn, member, stragglers));
-        else if (wish == BarrierTimeout.Break || member.Id == Head.Accuser) Break(BarrierOutcome.TimedOut, stragglers);
+        else if (timeout == BarrierTimeout.Withdraw) EndWait(member, CreateAnswer(BarrierOutcome.Withdrawn, member, stragglers));
+        else if (timeout == BarrierTimeout.Break || member.Id == Head.Accuser) Break(BarrierOutcome.TimedOut, stragglers);
         else if (!Head.Condemned.IsEmpty) SetTimer(member, FenceTimeout);
         else Condemn(member, stragglers);
     }

@@ -68,8 +68,8 @@ public sealed class GroupQueues : IComponent
                 effects.Raise(new SessionRequest(join.Call, prefix + join.Queue, Session: null, Data: default));
                 break;
             case TakeFromQueue take:
-                var wish = new WorkerAct(Finished: null).Pack();
-                effects.Raise(new SessionRequest(take.Call, prefix, take.Worker, wish) { CanUndo = true });
+                var intent = new WorkerAct(Finished: null).Pack();
+                effects.Raise(new SessionRequest(take.Call, prefix, take.Worker, intent) { CanUndo = true });
                 break;
             case ReturnToQueue unseen:
                 effects.Raise(new SessionUndo(unseen.Call with { Number = unseen.Take }));

@@ -9,12 +9,12 @@ namespace Ocf.Locks;
 /// </summary>
 /// <remarks>
 /// This folder holds the lock manager's work for the clients of this node. <c>LockClients</c> handles their requests,
-/// <c>LockRules</c> validates them, and <c>OwnLocks</c> records their locks. <c>LockWishes</c> sends pending requests
+/// <c>LockRules</c> validates them, and <c>OwnLocks</c> records their locks. <c>PendingLockRequests</c> sends pending requests
 /// to the masters, unless <c>DelegatedNames</c> can grant them here. <c>LockHandover</c> gives the locks to the masters
 /// of a new view.
 /// </remarks>
 internal sealed class LockClients(
-    OwnLocks locks, LockWishes wishes, PendingReleases releases, ComponentContext context)
+    OwnLocks locks, PendingLockRequests requests, PendingReleases releases, ComponentContext context)
 {
     private static readonly TimeSpan Forever = TimeSpan.FromTicks(-1);
 
@@ -49,17 +49,17 @@ internal sealed class LockClients(
             return;
         }
 
-        Invariant.That(own.Wish is not null && own.Wish.Call == ended.Call);
-        own.Wish.Call = null;
+        Invariant.That(own.Pending is not null && own.Pending.Call == ended.Call);
+        own.Pending.Call = null;
         locks.Unbind(ended.Call);
-        wishes.Withdraw(own, LockOutcome.Cancelled, effects);
+        requests.Withdraw(own, LockOutcome.Cancelled, effects);
     }
 
     /// <summary>Releases all locks and refuses new ones, because this node is about to leave.</summary>
     public void Leave(Effects effects)
     {
         IsLeaving = true;
-        foreach (var own in locks.All.ToArray()) wishes.Drop(own, isClean: false, effects);
+        foreach (var own in locks.All.ToArray()) requests.Drop(own, isClean: false, effects);
         Invariant.That(locks.Count == 0);
     }
 
@@ -79,15 +79,15 @@ internal sealed class LockClients(
         if (LockRules.FaultOf(take, key) is { } fault) return LockTold.Of(LockOutcome.Invalid, fault);
         if (flags.HasAny(LockFlags.Adopt)) return Adopt(take, key, parent, effects);
         if (!locks.HasRoomFor(key)) return LockTold.Of(LockOutcome.Full);
-        var wish = new LockWish(take.Mode, flags, take.Patience, null, now) { Call = take.Call };
-        wishes.Want(locks.Add(key, take, parent, now), wish, effects);
+        var request = new LockWish(take.Mode, flags, take.Patience, null, now) { Call = take.Call };
+        requests.Want(locks.Add(key, take, parent, now), request, effects);
         return null;
     }
 
     private LockTold? Adopt(TakeLock take, string key, OwnLock? parent, Effects effects)
     {
         var orphans = Array.FindAll(locks.Of(key), each => each.IsOrphan && each.Taken.Range == take.Range);
-        if (Array.Find(orphans, each => each.Mode == take.Mode && each.Wish is null) is not { } own)
+        if (Array.Find(orphans, each => each.Mode == take.Mode && each.Pending is null) is not { } own)
             return LockTold.Of(orphans.Length == 0 ? LockOutcome.NotFound : LockOutcome.Busy);
         Invariant.That(own.Token > 0 && !own.IsSpace);
         var previous = own.Parent;
@@ -95,9 +95,9 @@ internal sealed class LockClients(
         own.IsOrphan = false;
         own.MoveBelow(parent);
         locks.Bind(take.Call, own);
-        wishes.DropIfUnneeded(previous, effects);
+        requests.DropIfUnneeded(previous, effects);
         effects.Answer(take.Call, own.ToAnswer(LockOutcome.Granted), isLast: false);
-        LockWishes.Notify(own, effects);
+        PendingLockRequests.Notify(own, effects);
         return null;
     }
 
@@ -111,45 +111,45 @@ internal sealed class LockClients(
         var take = new TakeLock(open.Name, LockMode.Null, Forever, open.Text, Owner: "") { Call = open.Call };
         var own = locks.Add(key, take, parent: null, now);
         own.IsPrivileged = open.Needs == ClientAccess.Administer;
-        var wish = new LockWish(take.Mode, Flags: default, Forever, terms?.Content, now)
+        var request = new LockWish(take.Mode, Flags: default, Forever, terms?.Content, now)
         {
             Call = open.Call, IsTry = open.IsNew,
         };
-        wishes.Want(own, wish, effects);
+        requests.Want(own, request, effects);
         return null;
     }
 
     private LockTold? Convert(ConvertLock convert, Instant now, Effects effects)
     {
         if (locks.TakenBy(convert, convert.Lock) is not { } own) return LockTold.Of(LockOutcome.NotFound);
-        if (own is not { Mode: { } held, Wish: null }) return own.ToAnswer(LockOutcome.InProgress);
+        if (own is not { Mode: { } held, Pending: null }) return own.ToAnswer(LockOutcome.InProgress);
         if (LockRules.FaultOf(convert, own, held) is { } fault)
             return own.ToAnswer(LockOutcome.Invalid) with { Why = fault };
         var flags = (LockFlags)convert.Flags;
         if (own.Terms.IsFair && !convert.Mode.IsWithin(held)) flags |= LockFlags.QueueConversion;
         Invariant.That(!own.IsSpace && own.Parent?.IsOver != true);
         locks.Bind(convert.Call, own);
-        var wish = new LockWish(convert.Mode, flags, convert.Patience, convert.Value, now) { Call = convert.Call };
-        wishes.Want(own, wish, effects);
+        var request = new LockWish(convert.Mode, flags, convert.Patience, convert.Value, now) { Call = convert.Call };
+        requests.Want(own, request, effects);
         return null;
     }
 
     private LockTold Cancel(CancelLock cancel, Effects effects)
     {
         if (locks.TakenBy(cancel, cancel.Lock) is not { } own) return LockTold.Of(LockOutcome.NotFound);
-        wishes.Withdraw(own, cancel.IsDeadlock ? LockOutcome.Deadlock : LockOutcome.Cancelled, effects);
-        Invariant.That(own.Wish is null or { Withdrawn: not null } or { IsBinding: true });
+        requests.Withdraw(own, cancel.IsDeadlock ? LockOutcome.Deadlock : LockOutcome.Cancelled, effects);
+        Invariant.That(own.Pending is null or { Withdrawn: not null } or { IsBinding: true });
         return LockTold.Of(LockOutcome.Done);
     }
 
     private LockTold Release(ReleaseLock release, Effects effects)
     {
         if (locks.TakenBy(release, release.Lock) is not { } own) return LockTold.Of(LockOutcome.NotFound);
-        if (release.Scope == ReleaseScope.Alone && (own.HasChildren || own.Wish is not null))
+        if (release.Scope == ReleaseScope.Alone && (own.HasChildren || own.Pending is not null))
             return own.ToAnswer(own.HasChildren ? LockOutcome.HasChildren : LockOutcome.InProgress);
         Invariant.That(release.Scope <= ReleaseScope.Children && !own.IsOrphan);
         foreach (var each in release.Scope is ReleaseScope.Alone or ReleaseScope.All ? [own] : own.CopyChildren())
-            wishes.Drop(each, isClean: !each.IsOrphan, effects);
+            requests.Drop(each, isClean: !each.IsOrphan, effects);
         return LockTold.Of(LockOutcome.Done);
     }
 
@@ -162,11 +162,11 @@ internal sealed class LockClients(
         if (own.IsOrphan) return;
         foreach (var child in own.CopyChildren()) Close(child, ended, effects);
         var isMeant = own.Taken.Call == ended.Call;
-        wishes.Detach(own, isMeant || ended.HasDied ? null : LockOutcome.Released, effects);
+        requests.Detach(own, isMeant || ended.HasDied ? null : LockOutcome.Released, effects);
         if (own.HasChildren || own is { IsPersistent: true, Mode: not null } && (ended.HasDied || !isMeant))
-            wishes.Withdraw(own, LockOutcome.Cancelled, effects);
+            requests.Withdraw(own, LockOutcome.Cancelled, effects);
         else
-            wishes.Drop(own, isClean: !ended.HasDied, effects);
+            requests.Drop(own, isClean: !ended.HasDied, effects);
         Invariant.That(own.IsOrphan && locks.Find(own.Taken.Call) is null);
     }
 }

@@ -5,7 +5,7 @@ using Ocf.Nodes;
 namespace Ocf.Locks;
 
 /// <summary>Makes the members release orphan locks at a client's request (paper 4.5).</summary>
-internal sealed class LockPurges(OwnLocks locks, LockWishes wishes, PendingReleases releases, ComponentContext context)
+internal sealed class LockPurges(OwnLocks locks, PendingLockRequests requests, PendingReleases releases, ComponentContext context)
 {
     private const int MaxOpen = 64;
 
@@ -53,7 +53,7 @@ internal sealed class LockPurges(OwnLocks locks, LockWishes wishes, PendingRelea
                where LockKey.IsBelow(own.Key, wanted.Key) || own.Key == wanted.Key && !wanted.IsOnlyBelow
                select own,
         ];
-        foreach (var orphan in orphans) wishes.Drop(orphan, isClean: false, effects);
+        foreach (var orphan in orphans) requests.Drop(orphan, isClean: false, effects);
         Invariant.That(orphans.All(orphan => orphan.IsOver));
         releases.Send(from, new PurgeDone(wanted.View, wanted.Number, orphans.Length));
     }

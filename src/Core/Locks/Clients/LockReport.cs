@@ -18,7 +18,7 @@ internal sealed class LockReport(NodeId self, OwnLocks locks, DelegatedNames del
 
     public void AddVictim(OwnLock own, string cycle, Instant now)
     {
-        Invariant.That(own.Wish is not null && _victims.Count <= MaxVictims);
+        Invariant.That(own.Pending is not null && _victims.Count <= MaxVictims);
         Deadlocks++;
         if (_victims.Count == MaxVictims) _victims.Dequeue();
         _victims.Enqueue((Describe(own, now) with { Cycle = cycle }, now));
@@ -41,14 +41,14 @@ internal sealed class LockReport(NodeId self, OwnLocks locks, DelegatedNames del
 
     private static bool IsMeant(OwnLock own, LockFilter filter) =>
         own.IsSpace == (filter.Selection == LockSelection.Spaces)
-        && (filter.Selection != LockSelection.Contended || own.Wish is not null || own.Blocked is not null)
+        && (filter.Selection != LockSelection.Contended || own.Pending is not null || own.Blocked is not null)
         && (filter.Name == "" || filter.Name == own.Taken.Name)
         && (filter.Space is null || filter.Space == LockKey.Split(own.Key).Space)
         && LockRange.Compete(filter.Range, own.Taken.Range);
 
     private LockSeen Describe(OwnLock own, Instant now) => new(
-        own.Key, context.Configuration.NameOf(self), own.Number, own.Mode, own.Wish?.Mode, own.Token,
-        own.Wish is { } wish ? now - wish.Since : TimeSpan.Zero, own.Taken.Text, own.Taken.Owner, own.IsOrphan,
+        own.Key, context.Configuration.NameOf(self), own.Number, own.Mode, own.Pending?.Mode, own.Token,
+        own.Pending is { } request ? now - request.Since : TimeSpan.Zero, own.Taken.Text, own.Taken.Owner, own.IsOrphan,
         context.Configuration.NameOf(delegated.Contains(own.Key) ? self : own.Master ?? self),
         own.IsSpace || own.Terms.IsRestricted ? LockValue.None : own.Value, own.Taken.Range);
 }

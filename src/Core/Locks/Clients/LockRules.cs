@@ -32,7 +32,7 @@ internal static class LockRules
     public static string? FaultOf(ConvertLock convert, OwnLock own, LockMode held)
     {
         var flags = (LockFlags)convert.Flags;
-        Invariant.That(own.Mode == held && own.Wish is null);
+        Invariant.That(own.Mode == held && own.Pending is null);
         var isDown = convert.Mode.IsWithin(held);
         if (own.IsSpace) return "a lockspace has no mode";
         if (flags.HasAny(Expedite | Adopt | Persistent | NotifyOfEach))

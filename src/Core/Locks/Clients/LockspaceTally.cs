@@ -27,6 +27,6 @@ internal sealed class LockspaceTally(string name)
         }
 
         if (own.Mode is not null) Granted += sign;
-        if (own.Wish is not null) Waiting += sign;
+        if (own.Pending is not null) Waiting += sign;
     }
 }

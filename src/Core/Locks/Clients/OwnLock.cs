@@ -66,7 +66,7 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant 
     public LockValue? Newest => Mode > LockMode.ConcurrentRead ? Value : Witnessed;
 
     /// <summary>The pending request to acquire or convert the lock; null if there is none.</summary>
-    public LockWish? Wish { get; set => Recount(ref field, value); }
+    public LockWish? Pending { get; set => Recount(ref field, value); }
 
     /// <summary>The tally that counts this lock until it is removed.</summary>
     public LockspaceTally? Tally { get; set => Recount(ref field, value); }
@@ -93,9 +93,9 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant 
 
     public void Grant(LockNews update)
     {
-        Invariant.That(update.Token > Token && Wish is not null);
-        (Mode, Token, Value, Flags, Blocked) = (update.Mode, update.Token, update.Value, Wish.Flags, null);
-        Invariant.That(update.Mode == Wish.Mode || update.Mode == Wish.Flags.AlternativeTo(Wish.Mode));
+        Invariant.That(update.Token > Token && Pending is not null);
+        (Mode, Token, Value, Flags, Blocked) = (update.Mode, update.Token, update.Value, Pending.Flags, null);
+        Invariant.That(update.Mode == Pending.Mode || update.Mode == Pending.Flags.AlternativeTo(Pending.Mode));
         Witnessed = update.IsWitness ? update.Value : null;
         // The value is older than the lockspace, which may have existed with other masters in between.
         if (Value.Version > 0 && Value.Version < Space?.Value.Version) Value = Value with { IsStale = true };
@@ -104,8 +104,8 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant 
     /// <summary>Lowers the held mode while a conversion waits.</summary>
     public void Demote(LockMode mode)
     {
-        Invariant.That(Wish is not null && Mode is { } held && mode.IsWithin(held));
-        Wish.WasDemoted |= mode != Mode && mode != Wish.Mode;
+        Invariant.That(Pending is not null && Mode is { } held && mode.IsWithin(held));
+        Pending.WasDemoted |= mode != Mode && mode != Pending.Mode;
         Mode = mode;
     }
 
@@ -116,12 +116,12 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant 
     /// </summary>
     public void DemoteForViewChange()
     {
-        if (Mode is not { } mode || Wish is not { IsSent: true } wish) return;
-        Invariant.That(mode.IsWriting() || !wish.ChangesValue || wish.IsBinding);
-        if (mode.IsWriting()) Value = Value.After(wish.Value, wish.Flags, Token);
-        if (wish.Mode.IsWithin(mode)) Demote(wish.Mode);
-        else if (wish.Flags.HasAny(LockFlags.DemoteOnDeadlock)) Demote(LockMode.Null);
-        else Demote(LockModes.Common(LockModes.Common(mode, wish.Mode), wish.Flags.AlternativeTo(wish.Mode)));
+        if (Mode is not { } mode || Pending is not { IsSent: true } request) return;
+        Invariant.That(mode.IsWriting() || !request.ChangesValue || request.IsBinding);
+        if (mode.IsWriting()) Value = Value.After(request.Value, request.Flags, Token);
+        if (request.Mode.IsWithin(mode)) Demote(request.Mode);
+        else if (request.Flags.HasAny(LockFlags.DemoteOnDeadlock)) Demote(LockMode.Null);
+        else Demote(LockModes.Common(LockModes.Common(mode, request.Mode), request.Flags.AlternativeTo(request.Mode)));
     }
 
     private void Recount<T>(ref T counted, T value)

@@ -131,7 +131,7 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
         Invariant.That(!_names.ContainsKey(update.Delegated));
         // Drop unsent requests for the name. If it were recalled before they left, the master would get each twice.
         post.Forget(LockPlace.MasterOf(update.Delegated, view), update.Delegated);
-        Invariant.That(own is null || own.Key == update.Delegated && own.Wish is null);
+        Invariant.That(own is null || own.Key == update.Delegated && own.Pending is null);
         delegated.Add(update.Delegated, update.Token);
         if (own is not null)
         {

@@ -107,7 +107,7 @@ public sealed partial record NodeReportWanted(ViewId View) : Message
 /// The link can skip messages, and a report may predate the request. So requests are numbered from one in each view,
 /// and each report carries the last number that its node has applied. At protocol level 1 all numbers are zero.
 /// </remarks>
-internal interface IResourceWish
+internal interface IResourceRequest
 {
     ViewId View { get; }
 
@@ -117,7 +117,7 @@ internal interface IResourceWish
 /// <summary>An operator wants a resource to be stopped and started again, wherever it runs.</summary>
 [Wire(6, 3), Since(2)]
 public sealed partial record RestartWanted(ViewId View, [Max(WireBounds.Id)] string Resource, ulong Number = 0)
-    : Message, IResourceWish
+    : Message, IResourceRequest
 {
     public override Channel Channel => Channel.Reliable;
 }
@@ -125,7 +125,7 @@ public sealed partial record RestartWanted(ViewId View, [Max(WireBounds.Id)] str
 /// <summary>The parameters of a resource have changed, and its agent can apply them while it runs.</summary>
 [Wire(6, 4), Since(2)]
 public sealed partial record ReloadWanted(ViewId View, [Max(WireBounds.Id)] string Resource, ulong Number = 0)
-    : Message, IResourceWish
+    : Message, IResourceRequest
 {
     public override Channel Channel => Channel.Reliable;
 }
@@ -135,7 +135,7 @@ public sealed partial record ReloadWanted(ViewId View, [Max(WireBounds.Id)] stri
 [Wire(6, 2)]
 public sealed partial record ForgetFailures(
     ViewId View, [Max(WireBounds.Id)] string Resource, [Since(2)] bool LooksAlways = false,
-    [Since(2)] ulong Number = 0) : Message, IResourceWish
+    [Since(2)] ulong Number = 0) : Message, IResourceRequest
 {
     public override Channel Channel => Channel.Reliable;
 }

@@ -185,10 +185,10 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     /// Accepts an operator's request if it is the next in sequence. After a gap none is accepted; the view is then
     /// renewed, and the operator's node asks again.
     /// </summary>
-    public bool TryAcceptRequest(NodeId from, IResourceWish wish)
+    public bool TryAcceptRequest(NodeId from, IResourceRequest intent)
     {
-        if (!IsFromCoordinator(from, wish.View) || wish.Number > _heard + 1) return false;
-        _heard = wish.Number;
+        if (!IsFromCoordinator(from, intent.View) || intent.Number > _heard + 1) return false;
+        _heard = intent.Number;
         return true;
     }
 

@@ -26,7 +26,7 @@ internal sealed class OperatorRequests(
     private readonly List<Unconfirmed> _unconfirmed = [];
     private long[] _acceptedUpTo = new long[view.Configuration.Nodes.Count];
     private NodeSet _awaitingSettled;
-    private ulong _lastWish;
+    private ulong _lastRequestNumber;
 
     public void Forget()
     {
@@ -34,7 +34,7 @@ internal sealed class OperatorRequests(
         Array.Clear(_acceptedUpTo);
         view.Members.MakeRoomIn(ref _acceptedUpTo);
         _awaitingSettled = NodeSet.Empty;
-        _lastWish = 0;
+        _lastRequestNumber = 0;
     }
 
     /// <summary>
@@ -100,7 +100,7 @@ internal sealed class OperatorRequests(
             if (isKept) decisions.Change(request, effects);
             foreach (var each in resources)
                 effects.Send(view.Members,
-                    OrderFor(request, each.Id, view.Current?.Level < FeatureLevel.CommandKeys ? 0 : ++_lastWish));
+                    OrderFor(request, each.Id, view.Current?.Level < FeatureLevel.CommandKeys ? 0 : ++_lastRequestNumber));
             if (request.Once != "") effects.Raise(new OrderTaken(request.Once, view.Id.Packed));
         }
 
@@ -117,7 +117,7 @@ internal sealed class OperatorRequests(
         _unconfirmed.Add(new Unconfirmed(from, request.Id, subject, request.Action)
         {
             Asked = asked,
-            Wish = isToBeDone ? _lastWish : first?.Wish ?? 0,
+            RequestNumber = isToBeDone ? _lastRequestNumber : first?.RequestNumber ?? 0,
             Once = request.Once,
             IsInState = isKept || request.Once != "",
             WasSoAlready = isDecision && decisions.State.DecidesAs(before, request.Subject),
@@ -131,7 +131,7 @@ internal sealed class OperatorRequests(
     {
         Invariant.That(view.IsHead);
         foreach (var each in _unconfirmed)
-            if (each.Subject == report.Resource && report.Heard >= each.Wish && HasHeard(each.Action, report.Status))
+            if (each.Subject == report.Resource && report.Heard >= each.RequestNumber && HasHeard(each.Action, report.Status))
                 each.Asked -= from;
     }
 
@@ -193,7 +193,7 @@ internal sealed class OperatorRequests(
         public NodeSet Asked { get; set; }
 
         /// <summary>The sequence number of the request that was sent to the members.</summary>
-        public ulong Wish { get; init; }
+        public ulong RequestNumber { get; init; }
 
         /// <summary>The command's idempotency key until it is stored in the operator state; otherwise empty.</summary>
         public string Once { get; set; } = "";

@@ -26,13 +26,13 @@ internal readonly record struct GroupInput(ReasonKind Stop, int EnabledMembers, 
 
 /// <summary>
 /// Everything that a schedule depends on besides the configuration (paper 4.4.5). Placement reads the situation only
-/// through this class, so equal inputs give equal schedules. A new fact needs only a rule in <see cref="Wishes"/>, in
+/// through this class, so equal inputs give equal schedules. A new fact needs only a rule in <see cref="DynamicScores"/>, in
 /// <see cref="Copy"/>, or here; change detection, the explanations and the exported CIB follow from that.
 /// </summary>
 /// <remarks>
 /// This folder translates a running cluster into the scheduler's input. <c>SchedulerModel</c> has what depends on the
 /// configuration alone, and <c>PlanningInput</c> has the rest, with a <c>Copy</c> for a resource on a node.
-/// <c>InitialState</c> builds the working model from both, and <c>Wishes</c> adds the dynamic location scores.
+/// <c>InitialState</c> builds the working model from both, and <c>DynamicScores</c> adds the dynamic location scores.
 /// </remarks>
 internal sealed class PlanningInput
 {
@@ -71,11 +71,11 @@ internal sealed class PlanningInput
                 copy = copy.WithRestart(user.IsPromoted);
             }
 
-        var wishes = new Wishes(model, situation, losses, Wishes);
+        var intents = new DynamicScoreBuilder(model, situation, losses, DynamicScores);
         foreach (var group in model.Groups)
         {
             Groups[group.Index] = OfGroup(situation, group);
-            wishes.Add(group);
+            intents.Add(group);
         }
     }
 
@@ -85,7 +85,7 @@ internal sealed class PlanningInput
 
     public GroupInput[] Groups { get; }
 
-    public List<Wish> Wishes { get; } = [];
+    public List<Wish> DynamicScores { get; } = [];
 
     public Copy this[int resource, NodeId node] => _copies[resource * Nodes.Length + node.Index];
 
@@ -106,18 +106,18 @@ internal sealed class PlanningInput
 
     public bool IsSameAs(PlanningInput other) => _cluster == other._cluster && _copies.SequenceEqual(other._copies)
         && Nodes.SequenceEqual(other.Nodes) && Groups.SequenceEqual(other.Groups)
-        && Wishes.SequenceEqual(other.Wishes) && _tickets.SequenceEqual(other._tickets);
+        && DynamicScores.SequenceEqual(other.DynamicScores) && _tickets.SequenceEqual(other._tickets);
 
     /// <summary>The resources and constraints that are in force, without the state of any node.</summary>
     /// <param name="grounded">Groups that must not migrate after all.</param>
-    /// <param name="wishes">The dynamic location scores to apply; null for <see cref="Wishes"/>.</param>
-    public SchedulerInput Configuration(List<int>? grounded = null, IEnumerable<Wish>? wishes = null)
+    /// <param name="intents">The dynamic location scores to apply; null for <see cref="DynamicScores"/>.</param>
+    public SchedulerInput Configuration(List<int>? grounded = null, IEnumerable<Wish>? intents = null)
     {
         var configured = _cluster.IsStale ? StalePolicy.Restrict(Model.Input) : Model.Input;
         var locations = configured.Locations.ToList();
-        foreach (var wish in wishes ?? Wishes)
-            foreach (var node in wish.Nodes)
-                locations.Add(Model.LocationOf(wish, node));
+        foreach (var intent in intents ?? DynamicScores)
+            foreach (var node in intent.Nodes)
+                locations.Add(Model.LocationOf(intent, node));
         var definitions = Array.ConvertAll(Model.Groups, each => Define(each, grounded?.Contains(each.Index) == true));
         return configured with
         {

@@ -127,12 +127,12 @@ internal sealed class SchedulerModel
     /// Converts a score on a node into a location constraint. In an opt-in cluster only a configured score, or a
     /// substitute for a rule, admits the resource to the node.
     /// </summary>
-    public LocationConstraint LocationOf(in Wish wish, NodeId node) => new(
-        Id: "", wish.Member < 0 ? _names[wish.Group] : [Cluster.Resources[wish.Member].Id], Cluster.NameOf(node),
-        wish.Score, wish.Role,
-        Cluster.Properties.SymmetricCluster || wish.Reason.Kind is ReasonKind.NegativeScore or ReasonKind.StaleState
+    public LocationConstraint LocationOf(in Wish intent, NodeId node) => new(
+        Id: "", intent.Member < 0 ? _names[intent.Group] : [Cluster.Resources[intent.Member].Id], Cluster.NameOf(node),
+        intent.Score, intent.Role,
+        Cluster.Properties.SymmetricCluster || intent.Reason.Kind is ReasonKind.NegativeScore or ReasonKind.StaleState
             ? LocationConstraint.Always
-            : LocationConstraint.ScoreOnly, Rules: []) { Reason = wish.Reason };
+            : LocationConstraint.ScoreOnly, Rules: []) { Reason = intent.Reason };
 
     public NodeId IdOf(Node node) => _nodes[node.Index];
 

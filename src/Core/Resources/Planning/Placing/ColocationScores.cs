@@ -66,11 +66,11 @@ internal sealed class ColocationScores(ClusterState state)
     /// <summary>
     /// Adjusts the dependent's scores to prefer or avoid the nodes on which the primary has been placed.
     /// </summary>
-    /// <param name="isWish">
+    /// <param name="isIntent">
     /// Whether an optional colocation is dropped if it would leave no node. Such a colocation never keeps a resource
     /// from running, but it may keep an instance from being promoted.
     /// </param>
-    public void Follow(Colocation colocation, int[] scores, bool isWish = true)
+    public void Follow(Colocation colocation, int[] scores, bool isIntent = true)
     {
         Invariant.That(scores.Length == state.Nodes.Count);
         // In a cycle of colocations the first one decides.
@@ -78,12 +78,12 @@ internal sealed class ColocationScores(ClusterState state)
         // An optional positive colocation has no effect on a clone that has an instance for every node.
         if (colocation.Dependent.IsEverywhere && colocation.DependentRole != Role.Promoted
             && colocation.Score is > 0 and < Score.Infinity) return;
-        if (state.Has(Quirk.EachInstanceCounts) && isWish && Math.Abs(colocation.Score) < Score.Infinity
+        if (state.Has(Quirk.EachInstanceCounts) && isIntent && Math.Abs(colocation.Score) < Score.Infinity
             && colocation is { Primary.Clone: not null, PrimaryRole: Role.Unknown })
         {
             foreach (var each in colocation.Primary.PlacingOrder.Select(First))
                 if (each.Target is not null || colocation.Score > 0)
-                    Follow(colocation, each.Target, scores, isWish);
+                    Follow(colocation, each.Target, scores, isIntent);
             return;
         }
 
@@ -93,15 +93,15 @@ internal sealed class ColocationScores(ClusterState state)
             and { Primary.Target: not { IsRemote: true } })
         {
             colocation = colocation with { Score = 10_000 };
-            isWish = false;
+            isIntent = false;
         }
-        if (hosts.Count == 0 && !isWish && colocation.Score < Score.Infinity) return;
+        if (hosts.Count == 0 && !isIntent && colocation.Score < Score.Infinity) return;
         if (hosts.Count == 0 && colocation.Score > 0)
         {
             var before = (int[])scores.Clone();
             foreach (var node in state.Nodes)
                 scores[node.Index] = Score.Add(scores[node.Index], -colocation.Score);
-            if (isWish && colocation.Score < Score.Infinity && !IsPossible(scores) && IsPossible(before))
+            if (isIntent && colocation.Score < Score.Infinity && !IsPossible(scores) && IsPossible(before))
                 before.CopyTo(scores, 0);
         }
         else if (colocation.Score >= Score.Infinity)
@@ -111,7 +111,7 @@ internal sealed class ColocationScores(ClusterState state)
             foreach (var node in state.Nodes)
                 if (!hosts.Exists(host => AreAlike(host, node, attribute)))
                     scores[node.Index] = Score.MinusInfinity;
-            if (isWish && colocation is { Primary.Clone: not null, PrimaryRole: var role }
+            if (isIntent && colocation is { Primary.Clone: not null, PrimaryRole: var role }
                 && (role == Role.Promoted || (role == Role.Unpromoted && state.Has(Quirk.RoleColocationsPlace))))
                 PreferBestInstance(colocation.Primary, scores);
         }
@@ -119,7 +119,7 @@ internal sealed class ColocationScores(ClusterState state)
         {
             // Several hosts with the same value of the attribute count once.
             foreach (var host in hosts.DistinctBy(each => each.Attributes[colocation.Attribute]))
-                Follow(colocation, host, scores, isWish);
+                Follow(colocation, host, scores, isIntent);
         }
     }
 
@@ -135,14 +135,14 @@ internal sealed class ColocationScores(ClusterState state)
                 scores[node] = Score.Add(scores[node], instance.Scores[node]);
     }
 
-    private void Follow(Colocation colocation, Node? host, int[] scores, bool isWish)
+    private void Follow(Colocation colocation, Node? host, int[] scores, bool isIntent)
     {
         Invariant.That(colocation.Score < Score.Infinity);
         var before = (int[])scores.Clone();
         foreach (var node in state.Nodes)
             if (host is null || AreAlike(host, node, colocation.Attribute))
                 scores[node.Index] = Score.Add(scores[node.Index], host is null ? -colocation.Score : colocation.Score);
-        if (isWish && colocation.Score > Score.MinusInfinity && IsVoid(before, scores)) before.CopyTo(scores, 0);
+        if (isIntent && colocation.Score > Score.MinusInfinity && IsVoid(before, scores)) before.CopyTo(scores, 0);
     }
 
     /// <summary>
@@ -192,7 +192,7 @@ internal sealed class ColocationScores(ClusterState state)
         Array.Clear(scores);
         foreach (var colocation in (instance.EnclosingClone ?? instance).Primaries)
             if (colocation.DependentRole == Role.Promoted)
-                Follow(colocation, scores, isWish: false);
+                Follow(colocation, scores, isIntent: false);
         return Score.Add(sum, scores[node.Index]);
     }
 
@@ -218,7 +218,7 @@ internal sealed class ColocationScores(ClusterState state)
         var next = (int[])scores.Clone();
         foreach (var node in state.Nodes)
             next[node.Index] = Score.Add(
-                next[node.Index], Scale(Wish(dependent, node, colocation), sign * colocation.Score));
+                next[node.Index], Scale(DependentScoreOn(dependent, node, colocation), sign * colocation.Score));
         if (IsVoid(scores, next)) return;
         dependent.IsMergingScores = true;
         next.CopyTo(scores, 0);
@@ -237,7 +237,7 @@ internal sealed class ColocationScores(ClusterState state)
     /// Returns the dependent's score for the node. For a colocation by attribute, that is the best score among the
     /// nodes with the same value.
     /// </summary>
-    private int Wish(Instance dependent, Node node, Colocation colocation) => colocation.Attribute == "#uname"
+    private int DependentScoreOn(Instance dependent, Node node, Colocation colocation) => colocation.Attribute == "#uname"
         ? dependent.Scores[node.Index]
         : state.Nodes.Where(other => other.IsAvailable && AreAlike(other, node, colocation.Attribute))
             .Select(other => dependent.Scores[other.Index]).DefaultIfEmpty(Score.MinusInfinity).Max();
@@ -253,13 +253,13 @@ internal sealed class ColocationScores(ClusterState state)
     private static Instance First(Instance instance) =>
         instance.Kind == ResourceKind.Group && instance.Children.Length > 0 ? First(instance.Children[0]) : instance;
 
-    public static int Scale(int wish, int score)
+    public static int Scale(int intent, int score)
     {
-        Invariant.That(Math.Abs(wish) <= Score.Infinity);
-        if (wish == 0 || (wish < 0 && score < 0)) return 0;
-        if (Math.Abs(score) >= Score.Infinity) return score > 0 ? wish : -wish;
+        Invariant.That(Math.Abs(intent) <= Score.Infinity);
+        if (intent == 0 || (intent < 0 && score < 0)) return 0;
+        if (Math.Abs(score) >= Score.Infinity) return score > 0 ? intent : -intent;
         // Pacemaker rounds away from zero towards the sign of the colocation, even if the wish is to avoid a node.
-        var scaled = (int)((long)wish * score / Score.Infinity);
+        var scaled = (int)((long)intent * score / Score.Infinity);
         return scaled != 0 ? scaled : Math.Sign(score);
     }
 

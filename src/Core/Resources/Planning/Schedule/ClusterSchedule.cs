@@ -29,10 +29,10 @@ internal sealed class ClusterSchedule
     private readonly NodeSet[] _nodesAfter;
     private ILookup<int, Instance>? _instances;
 
-    private ClusterSchedule(PlanningInput input, List<int> grounded, IEnumerable<Wish> wishes)
+    private ClusterSchedule(PlanningInput input, List<int> grounded, IEnumerable<Wish> intents)
     {
         Input = input;
-        _initial = new InitialState(input, input.Configuration(grounded, wishes));
+        _initial = new InitialState(input, input.Configuration(grounded, intents));
         new Preferences(State).Apply();
         new TicketRules(State).Apply();
         _preferences = OwnPreference.Read(State, Model);
@@ -67,19 +67,19 @@ internal sealed class ClusterSchedule
 
     private ILookup<int, Instance> Instances => _instances ??= State.Primitives.ToLookup(each => each.Definition.Index);
 
-    private ILookup<int, Wish> Wishes => field ??= Input.Wishes.ToLookup(each => each.Group);
+    private ILookup<int, Wish> DynamicScores => field ??= Input.DynamicScores.ToLookup(each => each.Group);
 
     public static ClusterSchedule Of(PlanningInput input)
     {
-        var schedule = ComputeWithSearch(input, input.Wishes);
-        var bans = VanishingScores.FindBans(schedule, next => ComputeWithSearch(next, next.Wishes));
-        return bans.Count == 0 ? schedule : ComputeWithSearch(input, input.Wishes.Concat(bans).ToList());
+        var schedule = ComputeWithSearch(input, input.DynamicScores);
+        var bans = VanishingScores.FindBans(schedule, next => ComputeWithSearch(next, next.DynamicScores));
+        return bans.Count == 0 ? schedule : ComputeWithSearch(input, input.DynamicScores.Concat(bans).ToList());
     }
 
     private static ClusterSchedule ComputeWithSearch(PlanningInput input, List<Wish> all)
     {
-        var (original, wishes) = ComputeWithAvoidances(input, all);
-        var better = BetterPlacement.Find(original, bans => Compute(input, wishes.Concat(bans)));
+        var (original, intents) = ComputeWithAvoidances(input, all);
+        var better = BetterPlacement.Find(original, bans => Compute(input, intents.Concat(bans)));
         if (better != original) better.Original = original;
         return better;
     }
@@ -90,12 +90,12 @@ internal sealed class ClusterSchedule
     /// (a-unit-that-keeps-dying-stays-if-it-has-no-other-node).
     /// </summary>
     /// <returns>The schedule, and the dynamic scores that it has applied.</returns>
-    private static (ClusterSchedule, List<Wish>) ComputeWithAvoidances(PlanningInput input, List<Wish> wishes)
+    private static (ClusterSchedule, List<Wish>) ComputeWithAvoidances(PlanningInput input, List<Wish> intents)
     {
-        var avoiding = Compute(input, wishes);
-        if (!wishes.Exists(IsAvoidance)) return (avoiding, wishes);
+        var avoiding = Compute(input, intents);
+        if (!intents.Exists(IsAvoidance)) return (avoiding, intents);
 
-        var others = wishes.FindAll(static each => !IsAvoidance(each));
+        var others = intents.FindAll(static each => !IsAvoidance(each));
         var staying = Compute(input, others);
         var related = input.Model.Related;
         int[] harmed =
@@ -104,19 +104,19 @@ internal sealed class ClusterSchedule
                where avoiding.ActiveOn(resource).Count < staying.ActiveOn(resource).Count
                select related[resource],
         ];
-        var harmless = wishes.FindAll(each =>
+        var harmless = intents.FindAll(each =>
             !IsAvoidance(each) || !harmed.Contains(related[input.Model.Groups[each.Group].Members[0].Index]));
-        if (harmless.Count == wishes.Count) return (avoiding, wishes);
+        if (harmless.Count == intents.Count) return (avoiding, intents);
         return harmless.Count == others.Count ? (staying, others) : (Compute(input, harmless), harmless);
 
-        static bool IsAvoidance(Wish wish) => wish.Reason.Kind == ReasonKind.RepeatedFailures;
+        static bool IsAvoidance(Wish intent) => intent.Reason.Kind == ReasonKind.RepeatedFailures;
     }
 
-    private static ClusterSchedule Compute(PlanningInput input, IEnumerable<Wish> wishes)
+    private static ClusterSchedule Compute(PlanningInput input, IEnumerable<Wish> intents)
     {
         for (List<int> grounded = [];;)
         {
-            var schedule = new ClusterSchedule(input, grounded, wishes);
+            var schedule = new ClusterSchedule(input, grounded, intents);
             if (MigrationDeadlock.Find(input, schedule.Steps) is not { } stuck) return schedule;
             Invariant.That(!grounded.Contains(stuck.Index));
             grounded.Add(stuck.Index);
@@ -177,7 +177,7 @@ internal sealed class ClusterSchedule
 
     /// <summary>Whether a preference of that kind has drawn the group to the node.</summary>
     public bool Attracts(ReasonKind why, ResourceGroup group, NodeId node) =>
-        Wishes[group.Index].Any(each => each.Reason.Kind == why && each.Nodes.Contains(node));
+        DynamicScores[group.Index].Any(each => each.Reason.Kind == why && each.Nodes.Contains(node));
 
     /// <summary>Why a resource is stopped, demoted or migrated on that node.</summary>
     public Reason ReasonToEnd(int resource, NodeId node)

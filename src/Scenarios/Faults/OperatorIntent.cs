@@ -8,7 +8,7 @@ namespace Ocf.Scenarios;
 /// Records the state that operators have requested by their commands so far, whether or not the cluster has applied
 /// them. The checkers of both the simulator and the lab judge by it.
 /// </summary>
-internal sealed class OperatorWishes(ClusterConfiguration cluster)
+internal sealed class OperatorIntent(ClusterConfiguration cluster)
 {
     private readonly bool _isEachNodeNeeded =
         cluster.Colocations.Count > 0 || cluster.Groups.Any(group => group.CloneOptions is not null);

@@ -14,7 +14,7 @@ internal readonly record struct Wish(int Group, int Member, NodeSet Nodes, int S
 /// Computes the dynamic location scores: the bans and preferences that commands, failures and lost nodes add to the
 /// configured ones.
 /// </summary>
-internal readonly struct Wishes(SchedulerModel model, Situation situation, Losses losses, List<Wish> all)
+internal readonly struct DynamicScoreBuilder(SchedulerModel model, Situation situation, Losses losses, List<Wish> all)
 {
     /// <summary>
     /// The bonus for steady nodes. It outweighs any usual preference, but not what an operator or a constraint demands.

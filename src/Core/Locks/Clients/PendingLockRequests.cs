@@ -8,7 +8,7 @@ namespace Ocf.Locks;
 /// decisions to the clients (paper 4.5). After a view change, unanswered requests are sent again to the new masters.
 /// </summary>
 /// <param name="timeout">How long a try-lock waits for its master.</param>
-internal sealed class LockWishes(
+internal sealed class PendingLockRequests(
     OwnLocks locks, LockPost post, MasterSearch masters, DelegatedNames delegated, Tenure tenure, TimeSpan timeout)
 {
     /// <summary>The wait after which a transaction is suspected of being deadlocked.</summary>
@@ -23,13 +23,13 @@ internal sealed class LockWishes(
 
     public void SetTimeout(TimeSpan nextTimeout) => timeout = nextTimeout;
 
-    public void Want(OwnLock own, LockWish wish, Effects effects)
+    public void Want(OwnLock own, LockWish request, Effects effects)
     {
-        Invariant.That(own is { Wish: null, IsOrphan: false });
-        (own.Wish, wish.Turn, wish.TriesFor) = (wish, ++_turn, timeout);
+        Invariant.That(own is { Pending: null, IsOrphan: false });
+        (own.Pending, request.Turn, request.TriesFor) = (request, ++_turn, timeout);
         if (_view is not null) own.Master ??= LockPlace.MasterOf(own.Key, _view);
         if (own.Taken.Owner != "") effects.After(LongWait, new LongWaitDue(own.Number, _turn));
-        SendToMaster(own, wish.Since, effects);
+        SendToMaster(own, request.Since, effects);
     }
 
     /// <summary>
@@ -38,10 +38,10 @@ internal sealed class LockWishes(
     /// </summary>
     public void Withdraw(OwnLock own, LockOutcome why, Effects effects)
     {
-        if (own.Wish is not { Withdrawn: null, IsBinding: false } wish) return;
+        if (own.Pending is not { Withdrawn: null, IsBinding: false } request) return;
         Invariant.That(why != LockOutcome.Granted && !own.IsOver);
-        wish.Withdrawn = why;
-        if (wish.IsSent) Order(own, new LockOrder(LockOrderKind.Cancel, own.Number, own.Key), effects);
+        request.Withdrawn = why;
+        if (request.IsSent) Order(own, new LockOrder(LockOrderKind.Cancel, own.Number, own.Key), effects);
         else Answer(own, why, effects);
     }
 
@@ -54,8 +54,8 @@ internal sealed class LockWishes(
         own.IsOrphan = true;
         locks.Unbind(own.Taken.Call);
         if (outcome is { } last) effects.Answer(own.Taken.Call, own.ToAnswer(last));
-        if (own.Wish is not { Call: { } call } wish) return;
-        wish.Call = null;
+        if (own.Pending is not { Call: { } call } request) return;
+        request.Call = null;
         if (call == own.Taken.Call) return;
         locks.Unbind(call);
         effects.Answer(call, own.ToAnswer(outcome ?? LockOutcome.Lost));
@@ -89,20 +89,20 @@ internal sealed class LockWishes(
 
     public void OnTimeout(LockPatienceOver over, Effects effects)
     {
-        if (Unanswered(over) is not { Wish: { } wish } own) return;
-        Invariant.That(wish.Deadline() is not null);
-        if (wish.Deadline() != over.Deadline) return; // A recovery has moved the deadline.
+        if (Unanswered(over) is not { Pending: { } request } own) return;
+        Invariant.That(request.Deadline() is not null);
+        if (request.Deadline() != over.Deadline) return; // A recovery has moved the deadline.
         if (over.IsAfterGrace)
         {
             // The master may be dead, which takes a token timeout to detect. The release undoes any grant in flight.
             Detach(own, LockOutcome.TimedOut, effects);
             Drop(own, isClean: true, effects);
         }
-        else if (wish.Withdrawn is null)
+        else if (request.Withdrawn is null)
         {
             // A conversion must wait for the master's answer, because its client must know which mode it holds.
-            if (wish.IsSent && own.Mode is null) effects.After(LockWish.Grace, over with { IsAfterGrace = true });
-            Withdraw(own, wish.IsSent ? LockOutcome.TimedOut : LockOutcome.Unavailable, effects);
+            if (request.IsSent && own.Mode is null) effects.After(LockWish.Grace, over with { IsAfterGrace = true });
+            Withdraw(own, request.IsSent ? LockOutcome.TimedOut : LockOutcome.Unavailable, effects);
         }
     }
 
@@ -125,7 +125,7 @@ internal sealed class LockWishes(
     public OwnLock? Waiting(ulong number, ulong turn)
     {
         Invariant.That(turn <= _turn);
-        return locks.Find(number) is { Wish.Withdrawn: null } own && own.Wish.Turn == turn ? own : null;
+        return locks.Find(number) is { Pending.Withdrawn: null } own && own.Pending.Turn == turn ? own : null;
     }
 
     /// <summary>
@@ -164,8 +164,8 @@ internal sealed class LockWishes(
     /// <summary>Sends those pending requests of the given locks that no master has yet.</summary>
     public void SendWaiting(IEnumerable<OwnLock> some, Instant now, Effects effects)
     {
-        var waiting = some.Where(own => own.Wish is { IsSent: false });
-        foreach (var own in waiting.OrderBy(own => (own.Mode is null, own.Wish?.Turn))) SendToMaster(own, now, effects);
+        var waiting = some.Where(own => own.Pending is { IsSent: false });
+        foreach (var own in waiting.OrderBy(own => (own.Mode is null, own.Pending?.Turn))) SendToMaster(own, now, effects);
     }
 
     /// <summary>
@@ -175,7 +175,7 @@ internal sealed class LockWishes(
     {
         Invariant.That(!tenure.IsValid);
         foreach (var own in locks.All.ToArray())
-            if (own is not { Mode: null, Wish.IsSent: false })
+            if (own is not { Mode: null, Pending.IsSent: false })
                 Drop(own, isClean: false, effects);
     }
 
@@ -186,21 +186,21 @@ internal sealed class LockWishes(
     {
         if (locks.Find(update.Number) is not { } own) return true;
         if (own.Master != master || delegated.Contains(own.Key)) return false;
-        return (update.Outcome, own.Wish) switch
+        return (update.Outcome, own.Pending) switch
         {
             (LockOutcome.Wanted, _) => own.Mode is not null,
             (LockOutcome.Appointed, _) => own.Mode <= LockMode.ConcurrentRead,
             (LockOutcome.Dismissed or LockOutcome.Lost, _) => true,
             (_, null or { IsSent: false }) => false,
-            (LockOutcome.Granted, var wish) => update.Token > own.Token
+            (LockOutcome.Granted, var request) => update.Token > own.Token
                 && (update.Delegated == "" || update.Delegated == own.Key)
-                && (update.Mode == wish.Mode || update.Mode == wish.Flags.AlternativeTo(wish.Mode))
+                && (update.Mode == request.Mode || update.Mode == request.Flags.AlternativeTo(request.Mode))
                 && (!update.IsWitness || (own.Taken.Range is null && update.Mode <= LockMode.ConcurrentRead))
                 && (!own.IsSpace || new SpaceTerms(update.Value.Content).IsPlausible),
-            (LockOutcome.Demoted, var wish) => wish.Flags.HasAny(LockFlags.DemoteOnDeadlock),
-            (LockOutcome.Cancelled, var wish) => wish.Withdrawn is not null,
-            (LockOutcome.Busy, var wish) => wish is { IsTry: true, IsBinding: false },
-            (_, var wish) => !wish.IsBinding,
+            (LockOutcome.Demoted, var request) => request.Flags.HasAny(LockFlags.DemoteOnDeadlock),
+            (LockOutcome.Cancelled, var request) => request.Withdrawn is not null,
+            (LockOutcome.Busy, var request) => request is { IsTry: true, IsBinding: false },
+            (_, var request) => !request.IsBinding,
         };
     }
 
@@ -234,16 +234,16 @@ internal sealed class LockWishes(
                 Order(own, new LockOrder(LockOrderKind.Resign, own.Number, own.Key), effects);
                 break;
             case LockOutcome.Demoted:
-                Invariant.That(own.Wish?.Flags.HasAny(LockFlags.DemoteOnDeadlock) == true);
+                Invariant.That(own.Pending?.Flags.HasAny(LockFlags.DemoteOnDeadlock) == true);
                 own.Demote(LockMode.Null);
                 break;
             case LockOutcome.Lost:
                 Drop(own, isClean: false, effects);
                 break;
             default:
-                Invariant.That(update.Outcome != LockOutcome.Cancelled || own.Wish?.Withdrawn is not null);
-                Invariant.That(update.Outcome != LockOutcome.Busy || own.Wish?.IsTry == true);
-                Answer(own, own.Wish?.Withdrawn ?? update.Outcome, effects);
+                Invariant.That(update.Outcome != LockOutcome.Cancelled || own.Pending?.Withdrawn is not null);
+                Invariant.That(update.Outcome != LockOutcome.Busy || own.Pending?.IsTry == true);
+                Answer(own, own.Pending?.Withdrawn ?? update.Outcome, effects);
                 break;
         }
     }
@@ -264,8 +264,8 @@ internal sealed class LockWishes(
     private void SendRelease(OwnLock own, bool isClean, Effects effects)
     {
         Invariant.That(own.IsOver);
-        var leavesValue = own is { IsSpace: false, Wish.ChangesValue: true };
-        if (leavesValue && own.Wish is { IsSent: false }) isClean = false;
+        var leavesValue = own is { IsSpace: false, Pending.ChangesValue: true };
+        if (leavesValue && own.Pending is { IsSent: false }) isClean = false;
         var isSpoilt = !isClean && own.Mode?.IsWriting() == true;
         if (isSpoilt || leavesValue) locks.Spoil(own);
         var newest = own.Master is { } master && !masters.IsOpen(master) && tenure.IsValid ? own.Newest : null;
@@ -275,14 +275,14 @@ internal sealed class LockWishes(
     }
 
     private OwnLock? Unanswered(LockPatienceOver over) =>
-        locks.Find(over.Number) is { } own && own.Wish?.Turn == over.Turn ? own : null;
+        locks.Find(over.Number) is { } own && own.Pending?.Turn == over.Turn ? own : null;
 
     private void Resend(OwnLock own, Instant now, Effects effects)
     {
-        if (own.Wish is not { } wish) return;
-        Invariant.That(!wish.IsBinding || wish.Withdrawn is null);
-        wish.Pause(now);
-        if (wish.Withdrawn is { } why) Answer(own, why, effects);
+        if (own.Pending is not { } request) return;
+        Invariant.That(!request.IsBinding || request.Withdrawn is null);
+        request.Pause(now);
+        if (request.Withdrawn is { } why) Answer(own, why, effects);
         else SendToMaster(own, now, effects);
     }
 
@@ -291,24 +291,24 @@ internal sealed class LockWishes(
     /// </summary>
     private void SendToMaster(OwnLock own, Instant now, Effects effects)
     {
-        var wish = own.Wish;
-        Invariant.That(wish is { IsSent: false });
+        var request = own.Pending;
+        Invariant.That(request is { IsSent: false });
         if (own.Master is { } master && !masters.IsOpen(master) && !delegated.Contains(own.Key))
         {
             masters.Want(master, effects);
         }
         else if (own.Master is not null && tenure.IsValid)
         {
-            wish.Resume(now);
-            wish.IsBinding = !own.IsSpace && wish.ChangesValue;
+            request.Resume(now);
+            request.IsBinding = !own.IsSpace && request.ChangesValue;
             var order = new LockOrder(
-                LockOrderKind.Ask, own.Number, own.Key, wish.Mode, wish.IsTry, wish.Value,
-                (uint)(wish.Flags | own.Lasting), own.Taken.Range, own.Taken.Signal);
+                LockOrderKind.Ask, own.Number, own.Key, request.Mode, request.IsTry, request.Value,
+                (uint)(request.Flags | own.Lasting), own.Taken.Range, own.Taken.Signal);
             Order(own, order, effects);
         }
 
-        if (wish.Deadline() is { } end)
-            effects.After(end > now ? end - now : TimeSpan.Zero, new LockPatienceOver(own.Number, wish.Turn, end));
+        if (request.Deadline() is { } end)
+            effects.After(end > now ? end - now : TimeSpan.Zero, new LockPatienceOver(own.Number, request.Turn, end));
     }
 
     private void Order(OwnLock own, in LockOrder order, Effects effects)
@@ -323,23 +323,23 @@ internal sealed class LockWishes(
     /// </summary>
     private void Answer(OwnLock own, LockOutcome outcome, Effects effects)
     {
-        var wish = own.Wish;
-        Invariant.That(wish is not null);
-        Invariant.That(outcome == LockOutcome.Granted || !wish.IsBinding);
-        own.Wish = null;
+        var request = own.Pending;
+        Invariant.That(request is not null);
+        Invariant.That(outcome == LockOutcome.Granted || !request.IsBinding);
+        own.Pending = null;
         if (own.Mode is null)
         {
             Detach(own, outcome, effects);
             locks.Remove(own);
         }
-        else if (wish.Call == own.Taken.Call)
+        else if (request.Call == own.Taken.Call)
         {
             effects.Answer(own.Taken.Call, own.ToAnswer(outcome), isLast: false);
         }
-        else if (wish.Call is { } conversion)
+        else if (request.Call is { } conversion)
         {
             locks.Unbind(conversion);
-            effects.Answer(conversion, own.ToAnswer(outcome) with { WasDemoted = wish.WasDemoted });
+            effects.Answer(conversion, own.ToAnswer(outcome) with { WasDemoted = request.WasDemoted });
         }
     }
 }
