@@ -10,7 +10,7 @@ namespace Ocf.LockFiles;
 /// </summary>
 internal sealed class ByteLocks
 {
-    private readonly List<Piece> _pieces = [];
+    private readonly List<Piece> _chunks = [];
 
     // Serializes the splitting of locks, because several threads of one process may split the same one.
     private readonly SemaphoreSlim _cutting = new(1);
@@ -34,9 +34,9 @@ internal sealed class ByteLocks
             await _cutting.WaitAsync(signal);
             try
             {
-                foreach (var piece in _pieces.FindAll(each => each.IsCutBy(range)))
-                    await CutAsync(piece, range, options, signal);
-                if (added is not null) _pieces.Add(added);
+                foreach (var chunk in _chunks.FindAll(each => each.IsCutBy(range)))
+                    await CutAsync(chunk, range, options, signal);
+                if (added is not null) _chunks.Add(added);
                 return true;
             }
             finally
@@ -48,40 +48,40 @@ internal sealed class ByteLocks
         {
             // Keep the new lock, because it may cover ranges that were already cut from old ones. Closing the file
             // releases it.
-            _pieces.Add(added);
+            _chunks.Add(added);
             throw;
         }
     }
 
     /// <param name="isMeant">Selects the locks to release, given each lock's open file and owner.</param>
     public Task ReleaseAsync(Func<OpenLockFile, ulong, bool> isMeant) =>
-        Task.WhenAll(_pieces.FindAll(each => isMeant(each.File, each.Range.Holder)).Select(ReleaseAsync));
+        Task.WhenAll(_chunks.FindAll(each => isMeant(each.File, each.Range.Holder)).Select(ReleaseAsync));
 
-    private Task ReleaseAsync(Piece piece)
+    private Task ReleaseAsync(Piece chunk)
     {
-        _pieces.Remove(piece);
-        return piece.File.ReleaseAsync(piece.Hold);
+        _chunks.Remove(chunk);
+        return chunk.File.ReleaseAsync(chunk.Hold);
     }
 
-    private async Task CutAsync(Piece piece, LockRange cut, LockOptions options, CancellationToken signal)
+    private async Task CutAsync(Piece chunk, LockRange cut, LockOptions options, CancellationToken signal)
     {
         LockRange?[] rests =
         [
-            piece.Range.First < cut.First ? piece.Range with { Last = cut.First - 1 } : null,
-            piece.Range.Last > cut.Last ? piece.Range with { First = cut.Last + 1 } : null,
+            chunk.Range.First < cut.First ? chunk.Range with { Last = cut.First - 1 } : null,
+            chunk.Range.Last > cut.Last ? chunk.Range with { First = cut.Last + 1 } : null,
         ];
         foreach (var range in rests.OfType<LockRange>())
         {
-            if (!_pieces.Contains(piece) || piece.Hold.Lost.IsCancellationRequested) break;
-            if (await AcquireAsync(piece.File, range, piece.Hold.Mode, mayWait: true, options, signal) is not { } rest)
+            if (!_chunks.Contains(chunk) || chunk.Hold.Lost.IsCancellationRequested) break;
+            if (await AcquireAsync(chunk.File, range, chunk.Hold.Mode, mayWait: true, options, signal) is not { } rest)
                 continue;
             // Another thread may have closed the file meanwhile.
-            if (_pieces.Contains(piece)) _pieces.Add(rest);
+            if (_chunks.Contains(chunk)) _chunks.Add(rest);
             else await ReleaseAsync(rest);
         }
 
-        if (piece.File.IsLost) throw new FuseError(Errno.InputOutput);
-        await ReleaseAsync(piece);
+        if (chunk.File.IsLost) throw new FuseError(Errno.InputOutput);
+        await ReleaseAsync(chunk);
     }
 
     private static async Task<Piece?> AcquireAsync(

@@ -25,7 +25,7 @@ internal sealed class BackupSource(ChangeContext context)
             var (snapshot, entries) = request.Host.Stack.Of<ReplicatedState>().Log;
             var date = request.Host.Date;
             var head = new BackupHead(date, context.EpochAt(date), context.Revision, view.LastSeen, snapshot.Head);
-            _parts = new(Split(snapshot.Pieces, SizeOf).Select(some => new BackupPart(head, some, Entries: []))
+            _parts = new(Split(snapshot.Chunks, SizeOf).Select(some => new BackupPart(head, some, Entries: []))
                 .Concat(Split(entries, SizeOf).Select(some => new BackupPart(head, Pieces: [], some))));
         }
 
@@ -35,8 +35,8 @@ internal sealed class BackupSource(ChangeContext context)
         return new BackupTold(Refusal: "", _parts.Dequeue(), _next);
     }
 
-    private static int SizeOf(StatePiece piece) => StatePiece.Length + piece.Entries.Sum(each => each.CountBytes())
-        + piece.Audit.Bytes.Length;
+    private static int SizeOf(StatePiece chunk) => StatePiece.Length + chunk.Entries.Sum(each => each.CountBytes())
+        + chunk.Audit.Bytes.Length;
 
     private static int SizeOf(LogEntry entry) => StateLimits.Overhead + entry.Command.CountBytes();
 

@@ -40,7 +40,7 @@ internal sealed class Restoration(IReadOnlyList<BackupPart> backup, long date, u
 
     /// <summary>Whether the backup's snapshot has audit records, or its log entries will create some.</summary>
     public static bool HasAuditRecords(IReadOnlyList<BackupPart> backup) => backup.Any(part =>
-        part.Pieces.Any(piece => !piece.Audit.Bytes.IsEmpty)
+        part.Pieces.Any(chunk => !chunk.Audit.Bytes.IsEmpty)
         || part.Entries.Any(entry => entry is { Level: >= FeatureLevel.AuditRecords, Command.Author: not null }));
 
     public IEnumerable<Record> RecordsOf(NodeId node, ClusterConfiguration cluster)
@@ -60,8 +60,8 @@ internal sealed class Restoration(IReadOnlyList<BackupPart> backup, long date, u
         else if (_head.Snapshot.Cluster is not null || Entries.Any(entry => entry.Cluster is not null))
             yield return new LevelRecord(FeatureLevel.Identity);
         yield return new SnapshotRecord(Generation: 1, _head.Snapshot with { Cluster = null });
-        foreach (var (index, piece) in backup.SelectMany(part => part.Pieces).Index())
-            yield return new SnapshotPieceRecord(Generation: 1, (ulong)index, piece);
+        foreach (var (index, chunk) in backup.SelectMany(part => part.Pieces).Index())
+            yield return new SnapshotPieceRecord(Generation: 1, (ulong)index, chunk);
         foreach (var entry in Entries) yield return new LogRecord(entry with { Cluster = null });
     }
 }

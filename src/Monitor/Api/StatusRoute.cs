@@ -23,7 +23,7 @@ internal sealed class StatusRoute(IClusterObserver observer)
         var json = JsonOf(snapshot);
         context.Response.ContentType = "application/json";
         context.Response.ContentLength = json.Length;
-        await context.Response.Body.WriteInPiecesAsync(json, context.RequestAborted);
+        await context.Response.Body.WriteInChunksAsync(json, context.RequestAborted);
     }
 
     private ReadOnlyMemory<byte> JsonOf(Snapshot snapshot)

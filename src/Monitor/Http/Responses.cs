@@ -19,7 +19,7 @@ internal static class Responses
     /// Writes a large body in chunks. Kestrel copies a whole write before it waits, and would keep that copy for each
     /// slow reader.
     /// </summary>
-    public static async Task WriteInPiecesAsync(this Stream body, ReadOnlyMemory<byte> bytes, CancellationToken aborted)
+    public static async Task WriteInChunksAsync(this Stream body, ReadOnlyMemory<byte> bytes, CancellationToken aborted)
     {
         for (var at = 0; at < bytes.Length; at += HttpLimits.BufferBytes)
             await body.WriteAsync(bytes[at..Math.Min(at + HttpLimits.BufferBytes, bytes.Length)], aborted);

@@ -41,7 +41,7 @@ internal sealed class MetricsRoute(IClusterObserver observer, IReadOnlyList<Fami
         var shared = snapshot.IsAnswering ? await RenderOnceAsync(snapshot, cancellation) : [];
         var fresh = await RenderAsync(
             [.. own, .. ExporterMetrics.OfScrape(clock.GetElapsedTime(began))], snapshot, last: []);
-        foreach (var text in fresh.Concat(shared)) await output.WriteInPiecesAsync(text.Bytes, cancellation);
+        foreach (var text in fresh.Concat(shared)) await output.WriteInChunksAsync(text.Bytes, cancellation);
     }
 
     private async Task<FamilyText[]> RenderOnceAsync(Snapshot snapshot, CancellationToken cancellation)

@@ -52,8 +52,8 @@ internal sealed class MessageBundles(MessageBundles.Sender send)
         var place = message is Data data ? (data.Stream, data.Sequence) : default;
         var isNew = place.CompareTo(_sent[to.Index]) > 0;
         if (isNew) _sent[to.Index] = place;
-        var isTaken = (isNew || message is Acknowledge) && 1 + LengthBytes + bytes.Length <= SecureChannel.MaxPiece;
-        if (!isTaken || _open[to.Index].Length + LengthBytes + bytes.Length > SecureChannel.MaxPiece) Release(to);
+        var isTaken = (isNew || message is Acknowledge) && 1 + LengthBytes + bytes.Length <= SecureChannel.MaxChunk;
+        if (!isTaken || _open[to.Index].Length + LengthBytes + bytes.Length > SecureChannel.MaxChunk) Release(to);
         if (isTaken) Add(to, bytes);
         return isTaken;
     }
@@ -67,7 +67,7 @@ internal sealed class MessageBundles(MessageBundles.Sender send)
     {
         ref var open = ref _open[to.Index];
         var at = Math.Max(1, open.Length);
-        open.Bytes ??= new byte[SecureChannel.MaxPiece];
+        open.Bytes ??= new byte[SecureChannel.MaxChunk];
         BinaryPrimitives.WriteUInt16LittleEndian(open.Bytes.AsSpan(at), (ushort)message.Length);
         message.CopyTo(open.Bytes.AsSpan(at + LengthBytes));
         open.Length = at + LengthBytes + message.Length;

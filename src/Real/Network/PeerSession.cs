@@ -49,7 +49,7 @@ internal sealed class PeerSession : IDisposable
     /// <summary>By key: whether this incarnation of the peer has proved that it has the key.</summary>
     public bool[] HasShown { get; private set; }
 
-    public Reassembly Reassembly { get; } = new(SecureChannel.MaxPiece);
+    public Reassembly Reassembly { get; } = new(SecureChannel.MaxChunk);
 
     /// <summary>Writes the next packet. Its counter is part of its nonce.</summary>
     public void Seal(Span<byte> frame, ReadOnlySpan<byte> plain)

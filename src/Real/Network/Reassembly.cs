@@ -6,15 +6,15 @@ namespace Ocf.Real;
 /// Reassembles the long messages of one sender from their pieces (fragments). At most <see cref="MaxOpen"/> messages
 /// can be incomplete at once. Beyond that the oldest is dropped, as if the network had lost it.
 /// </summary>
-/// <param name="pieceLength">The length of each piece but the last.</param>
-internal sealed class Reassembly(int pieceLength)
+/// <param name="chunkLength">The length of each piece but the last.</param>
+internal sealed class Reassembly(int chunkLength)
 {
     public const int MaxOpen = 8;
 
     /// <summary>
     /// The maximum number of pieces in a message, chosen so that a set of pieces fits in one 64-bit word.
     /// </summary>
-    public const int MaxPieces = 64;
+    public const int MaxChunks = 64;
 
     private readonly List<Partial> _open = [];
     private readonly Stack<Partial> _spare = new();
@@ -24,14 +24,14 @@ internal sealed class Reassembly(int pieceLength)
     /// valid only until the next call, because its buffer is reused: allocating one per message costs more than
     /// decrypting it.
     /// </summary>
-    public ReadOnlyMemory<byte>? Add(uint message, int index, int count, ReadOnlySpan<byte> piece)
+    public ReadOnlyMemory<byte>? Add(uint message, int index, int count, ReadOnlySpan<byte> chunk)
     {
-        Invariant.That(index < count && count <= MaxPieces);
-        Invariant.That(piece.Length == pieceLength || (index == count - 1 && piece.Length < pieceLength));
+        Invariant.That(index < count && count <= MaxChunks);
+        Invariant.That(chunk.Length == chunkLength || (index == count - 1 && chunk.Length < chunkLength));
         var partial = Find(message, count) ?? Begin(message, count);
-        piece.CopyTo(partial.Bytes.AsSpan(index * pieceLength));
+        chunk.CopyTo(partial.Bytes.AsSpan(index * chunkLength));
         partial.Missing &= ~(1UL << index);
-        if (index == count - 1) partial.Length = index * pieceLength + piece.Length;
+        if (index == count - 1) partial.Length = index * chunkLength + chunk.Length;
         if (partial.Missing != 0) return null;
         _open.Remove(partial);
         _spare.Push(partial);
@@ -55,7 +55,7 @@ internal sealed class Reassembly(int pieceLength)
         }
 
         var partial = _spare.TryPop(out var spare) ? spare : new Partial();
-        partial.Begin(message, count, count * pieceLength);
+        partial.Begin(message, count, count * chunkLength);
         _open.Add(partial);
         return partial;
     }
@@ -78,7 +78,7 @@ internal sealed class Reassembly(int pieceLength)
             Message = message;
             Count = count;
             Length = 0;
-            Missing = ulong.MaxValue >> (MaxPieces - count);
+            Missing = ulong.MaxValue >> (MaxChunks - count);
             if (Bytes.Length < length) Bytes = new byte[length];
         }
     }

@@ -12,10 +12,10 @@ namespace Ocf.Real;
 /// </remarks>
 internal sealed class SecureChannel : IDisposable
 {
-    private const int PieceHeader = 6;
+    private const int ChunkHeader = 6;
 
     /// <summary>The length of each piece of a message but the last.</summary>
-    public const int MaxPiece = FrameHeader.MaxFrame - FrameHeader.Length - PeerSession.TagLength - PieceHeader;
+    public const int MaxChunk = FrameHeader.MaxFrame - FrameHeader.Length - PeerSession.TagLength - ChunkHeader;
 
     private readonly NodeId _self;
     private readonly Transmit _transmit;
@@ -23,8 +23,8 @@ internal sealed class SecureChannel : IDisposable
 
     // Every peer created so far, including removed ones, so that their sessions continue if they are added again.
     private readonly Peer?[] _made = new Peer?[NodeSet.Capacity];
-    private readonly byte[] _frames = new byte[FrameHeader.MaxFrame * Reassembly.MaxPieces];
-    private readonly byte[] _piece = new byte[FrameHeader.MaxFrame];
+    private readonly byte[] _frames = new byte[FrameHeader.MaxFrame * Reassembly.MaxChunks];
+    private readonly byte[] _chunk = new byte[FrameHeader.MaxFrame];
     private readonly byte[] _opened = new byte[FrameHeader.MaxFrame];
     private ClusterKey _key;
 
@@ -240,7 +240,7 @@ internal sealed class SecureChannel : IDisposable
         }
 
         var length = frame.Length - FrameHeader.Length - PeerSession.TagLength;
-        if (length < PieceHeader) return FrameFault.Forged;
+        if (length < ChunkHeader) return FrameFault.Forged;
         var plain = _opened.AsSpan();
         var fault = session.TryOpen(frame, header, plain);
         // The peer may have missed that the former key was dropped. A greeting shows it which key this node has.
@@ -248,31 +248,31 @@ internal sealed class SecureChannel : IDisposable
         if (fault != FrameFault.None) return fault;
         var index = plain[0];
         var count = plain[1];
-        if (count is 0 or > Reassembly.MaxPieces || index >= count) return FrameFault.Undecodable;
-        var piece = plain[PieceHeader..length];
-        if (piece.Length > MaxPiece || (index < count - 1 && piece.Length != MaxPiece)) return FrameFault.Undecodable;
+        if (count is 0 or > Reassembly.MaxChunks || index >= count) return FrameFault.Undecodable;
+        var chunk = plain[ChunkHeader..length];
+        if (chunk.Length > MaxChunk || (index < count - 1 && chunk.Length != MaxChunk)) return FrameFault.Undecodable;
         var number = BinaryPrimitives.ReadUInt32LittleEndian(plain[2..]);
         message = count == 1
-            ? _opened.AsMemory(PieceHeader, piece.Length)
-            : session.Reassembly.Add(number, index, count, piece);
+            ? _opened.AsMemory(ChunkHeader, chunk.Length)
+            : session.Reassembly.Add(number, index, count, chunk);
         return FrameFault.None;
     }
 
     private void Send(Peer peer, PeerSession session, ReadOnlySpan<byte> message, int? network)
     {
-        var pieces = Math.Max(1, (message.Length + MaxPiece - 1) / MaxPiece);
-        Invariant.That(pieces <= Reassembly.MaxPieces);
+        var chunks = Math.Max(1, (message.Length + MaxChunk - 1) / MaxChunk);
+        Invariant.That(chunks <= Reassembly.MaxChunks);
         var number = unchecked(peer.NextMessage++);
         var length = 0;
-        for (var i = 0; i < pieces; i++)
+        for (var i = 0; i < chunks; i++)
         {
-            var part = message[(i * MaxPiece)..Math.Min(message.Length, (i + 1) * MaxPiece)];
-            _piece[0] = (byte)i;
-            _piece[1] = (byte)pieces;
-            BinaryPrimitives.WriteUInt32LittleEndian(_piece.AsSpan(2), number);
-            part.CopyTo(_piece.AsSpan(PieceHeader));
-            session.Seal(_frames.AsSpan(length), _piece.AsSpan(0, PieceHeader + part.Length));
-            length += FrameHeader.Length + PieceHeader + part.Length + PeerSession.TagLength;
+            var part = message[(i * MaxChunk)..Math.Min(message.Length, (i + 1) * MaxChunk)];
+            _chunk[0] = (byte)i;
+            _chunk[1] = (byte)chunks;
+            BinaryPrimitives.WriteUInt32LittleEndian(_chunk.AsSpan(2), number);
+            part.CopyTo(_chunk.AsSpan(ChunkHeader));
+            session.Seal(_frames.AsSpan(length), _chunk.AsSpan(0, ChunkHeader + part.Length));
+            length += FrameHeader.Length + ChunkHeader + part.Length + PeerSession.TagLength;
         }
 
         _transmit(peer.Node, network, _frames.AsSpan(0, length));

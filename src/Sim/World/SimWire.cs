@@ -24,7 +24,7 @@ internal sealed class SimWire(World world, string name)
     /// <summary>
     /// The most message bytes that one packet carries, chosen so that a frame has at most 1232 bytes.
     /// </summary>
-    public const int MaxPiece = 1232 + 28 - Overhead;
+    public const int MaxPayloadBytes = 1232 + 28 - Overhead;
 
     private RandomSource? _random;
     private long _freeAt;
@@ -41,11 +41,11 @@ internal sealed class SimWire(World world, string name)
         var left = message.Length;
         do
         {
-            var size = Math.Min(left, MaxPiece) + Overhead;
+            var size = Math.Min(left, MaxPayloadBytes) + Overhead;
             if (quality.Bandwidth > 0 && !Enqueue(size, quality, now)) fate = WireFate.Lost;
             else if (quality.DropLarger > 0 && size > quality.DropLarger) fate = WireFate.Lost;
             else if (fate == WireFate.Arrives && Own().Happens(quality.Corrupt)) fate = WireFate.Corrupted;
-            left -= MaxPiece;
+            left -= MaxPayloadBytes;
         }
         while (left > 0);
 

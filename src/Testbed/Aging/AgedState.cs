@@ -50,10 +50,10 @@ internal sealed class AgedState
         var state = new AgedState(ConfigurationApplier.Read(text, file).Cluster);
         state.FillTopics();
         state.FillTables();
-        var (snapshot, pieces) = state._machine.Snapshot();
+        var (snapshot, chunks) = state._machine.Snapshot();
         var head = new BackupHead(
             state._date, Epoch: 1, Revision: 0, [.. state._cluster.Nodes.Select(_ => 1UL)], snapshot);
-        BackupPart[] parts = [.. pieces.Chunk(16).Select(some => new BackupPart(head, some, Entries: []))];
+        BackupPart[] parts = [.. chunks.Chunk(16).Select(some => new BackupPart(head, some, Entries: []))];
         return (new BackupFile(text, parts), state._cluster);
     }
 

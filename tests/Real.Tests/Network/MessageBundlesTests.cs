@@ -14,9 +14,9 @@ public sealed class MessageBundlesTests
     [Theory]
     [InlineData(1, 10)]
     [InlineData(1, 10, 20, 30)]
-    [InlineData(1, 500, SecureChannel.MaxPiece - 505)]
-    [InlineData(2, 500, SecureChannel.MaxPiece - 504)]
-    [InlineData(3, 10, SecureChannel.MaxPiece - 2, 10)]
+    [InlineData(1, 500, SecureChannel.MaxChunk - 505)]
+    [InlineData(2, 500, SecureChannel.MaxChunk - 504)]
+    [InlineData(3, 10, SecureChannel.MaxChunk - 2, 10)]
     [InlineData(3, 10, 10, 30_000, 10, 10)]
     public void Messages_arrive_in_order_and_share_a_packet_while_they_fit(int packets, params int[] lengths)
     {
@@ -54,7 +54,7 @@ public sealed class MessageBundlesTests
     private static List<byte[]> Open(byte[] packet)
     {
         if (!MessageBundles.IsBundle(packet)) return [packet];
-        Assert.InRange(packet.Length, 1, SecureChannel.MaxPiece);
+        Assert.InRange(packet.Length, 1, SecureChannel.MaxChunk);
         List<byte[]> messages = [];
         for (ReadOnlySpan<byte> rest = packet.AsSpan(1); MessageBundles.TryTake(ref rest, out var message);)
             messages.Add(message.ToArray());

@@ -78,7 +78,7 @@ public sealed class SecureChannelTests
         wire.Connect();
         var text = new string([.. Enumerable.Range(0, WireWriter.MaxLength).Select(i => (char)('a' + i % 26))]);
         wire.Send(0, 1, text);
-        Assert.InRange(wire.InFlight.Count, 50, Reassembly.MaxPieces);
+        Assert.InRange(wire.InFlight.Count, 50, Reassembly.MaxChunks);
         Assert.All(wire.InFlight, packet => Assert.InRange(packet.Frame.Length, 1, FrameHeader.MaxFrame));
         wire.InFlight.Reverse();
         wire.Settle();

@@ -46,8 +46,8 @@ internal sealed class LocalState(ComponentContext node)
                 _incarnation = started.Incarnation;
                 _level = started.Level;
                 for (var i = 0; i < started.Records.Count; i++)
-                    if (started.Records[i] is LocalRecord(var head, var piece))
-                        Restore(new StateSnapshot(head, [piece]));
+                    if (started.Records[i] is LocalRecord(var head, var chunk))
+                        Restore(new StateSnapshot(head, [chunk]));
                 return false;
             case ViewInstalled installed:
                 _level = Math.Max(_level, installed.View.Level);
@@ -108,12 +108,12 @@ internal sealed class LocalState(ComponentContext node)
         foreach (var change in changes) localEffects.Answer(change.Call, new StateChanged(Apply(change.ToCommand(), localEffects)));
         Invariant.That(localEffects.Count >= changes.Count, localEffects.Count, changes.Count);
         Readers.BeforeSnapshot(keepsRemovals: false, localEffects);
-        var (head, pieces) = Machine.Snapshot();
+        var (head, chunks) = Machine.Snapshot();
         Invariant.That(Machine.Bytes <= StateLimits.LocalTotal, Machine.Bytes);
         var whole = new StatePiece(
-            [.. pieces.SelectMany(piece => piece.Entries)],
-            [.. pieces.SelectMany(piece => piece.Results).TakeLast(MaxResults)],
-            pieces.Select(piece => piece.Sessions).OfType<SessionPiece>().SingleOrDefault());
+            [.. chunks.SelectMany(chunk => chunk.Entries)],
+            [.. chunks.SelectMany(chunk => chunk.Results).TakeLast(MaxResults)],
+            chunks.Select(chunk => chunk.Sessions).OfType<SessionPiece>().SingleOrDefault());
         effects.Write(new LocalRecord(head with { Pieces = 1 }, whole));
         for (var i = 0; i < localEffects.Count; i++)
         {
@@ -131,7 +131,7 @@ internal sealed class LocalState(ComponentContext node)
         Invariant.That(_incarnation > 0 && _level >= FeatureLevel.ReplicatedState, _incarnation, _level);
         if (Machine.Recall(command) is { } known) return known;
         if (BytesAfter(command) > StateLimits.LocalTotal) return new StateResult(StateOutcome.Full, Revision: 0);
-        command = command with { MaxSessions = ClientSessions.InPiece };
+        command = command with { MaxSessions = ClientSessions.InChunk };
         var position = Machine.At.Position + 1;
         var entry =
             new LogEntry(new LogPoint(Term: 0, position), new ProgramCall(node.Self, _incarnation, position), command);

@@ -190,7 +190,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
                 _requests.OnNewestIs(newest, effects);
                 break;
             case PieceWanted wanted when wanted.View == _member.View?.Id:
-                _member.Leading?.OnPieceWanted(from, wanted, effects);
+                _member.Leading?.OnChunkWanted(from, wanted, effects);
                 break;
             case SnapshotOffered or PieceGiven:
                 if (_member.OnSnapshot(from, (Message)input.Event, effects)) OnReplaced(effects);
@@ -407,8 +407,8 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
     {
         if (_machine.At.Position <= _log.Snapshot.At.Position) return;
         var removals = _readers.BeforeSnapshot(keepsRemovals: _level >= FeatureLevel.RemovalMarks, effects);
-        var (head, pieces) = _machine.Snapshot();
-        _log.Fold(new StateSnapshot(head with { Removals = removals }, pieces), effects);
+        var (head, chunks) = _machine.Snapshot();
+        _log.Fold(new StateSnapshot(head with { Removals = removals }, chunks), effects);
     }
 
     private void Apply(LogEntry entry, Effects effects)

@@ -45,7 +45,7 @@ public sealed class ReplicatedLogTests
                 new SnapshotPieceRecord(1, 0, own), new SnapshotPieceRecord(1, 1, leftOver),
             ],
             new Effects());
-        Assert.Same(own, Assert.Single(_log.Snapshot.Pieces));
+        Assert.Same(own, Assert.Single(_log.Snapshot.Chunks));
     }
 
     private void AppendUpTo(ulong last)

@@ -199,13 +199,13 @@ internal sealed class LogLeader
     }
 
     /// <summary>A member asks for a piece of the snapshot, which may have been replaced by a newer one.</summary>
-    public void OnPieceWanted(NodeId from, PieceWanted wanted, Effects effects)
+    public void OnChunkWanted(NodeId from, PieceWanted wanted, Effects effects)
     {
         Invariant.That(from != _self && wanted.View == _view.Id, from, _self, wanted.View, _view.Id);
         var snapshot = _log.Snapshot;
         if (wanted.At != snapshot.At) effects.Send(from, new SnapshotOffered(_view.Id, snapshot.Head));
-        else if (wanted.Index < snapshot.Pieces.Count)
-            effects.Send(from, new PieceGiven(_view.Id, wanted.At, wanted.Index, snapshot.Pieces[wanted.Index]));
+        else if (wanted.Index < snapshot.Chunks.Count)
+            effects.Send(from, new PieceGiven(_view.Id, wanted.At, wanted.Index, snapshot.Chunks[wanted.Index]));
     }
 
     private void Append(ProgramCall? caller, StateCommand command, Effects effects)

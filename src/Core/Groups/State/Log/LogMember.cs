@@ -190,8 +190,8 @@ internal sealed class LogMember(
         while (machine.At.Position < log.Last.Position) machine.Apply(log[machine.At.Position + 1], editor);
         if (log.Last.Term >= _generation) DropDatabaseRecords();
         var at = new LogPoint(view.Id.Packed, log.Last.Position + EpochsBefore(view) * EpochGaps.RevisionsPerEpoch);
-        var (head, pieces) = machine.Snapshot();
-        log.Fold(new StateSnapshot(head with { At = at }, pieces), effects);
+        var (head, chunks) = machine.Snapshot();
+        log.Fold(new StateSnapshot(head with { At = at }, chunks), effects);
         machine.Restore(log.Snapshot);
         Lead(view, effects);
         return true;
@@ -265,7 +265,7 @@ internal sealed class LogMember(
         var snapshot = message switch
         {
             SnapshotOffered offered when offered.View == View.Id => _intake.OnOffered(from, offered, effects),
-            PieceGiven given when given.View == View.Id => _intake.OnPiece(from, given, effects),
+            PieceGiven given when given.View == View.Id => _intake.OnChunk(from, given, effects),
             _ => null,
         };
         if (message is SnapshotOffered { View: var view } && view == View.Id)

@@ -63,13 +63,13 @@ internal sealed class ReplicatedLog
             _generation = snapshot.Generation;
             // Ignore extra pieces of a longer, interrupted snapshot of the same generation. The next snapshot deletes
             // them.
-            StatePiece[] pieces =
+            StatePiece[] chunks =
             [
                 .. from record in records.OfType<SnapshotPieceRecord>()
                    where record.Generation == _generation && record.Index < (ulong)snapshot.Head.Pieces
                    select record.Piece,
             ];
-            Snapshot = new StateSnapshot(snapshot.Head, pieces);
+            Snapshot = new StateSnapshot(snapshot.Head, chunks);
         }
 
         foreach (var record in records.OfType<LogRecord>())
@@ -135,12 +135,12 @@ internal sealed class ReplicatedLog
     public void Fold(StateSnapshot snapshot, Effects effects)
     {
         Invariant.That(
-            snapshot.At.Position > Snapshot.At.Position && snapshot.Pieces.Count == snapshot.Head.Pieces,
-            snapshot.At.Position, Snapshot.At.Position, snapshot.Pieces.Count, snapshot.Head.Pieces);
+            snapshot.At.Position > Snapshot.At.Position && snapshot.Chunks.Count == snapshot.Head.Pieces,
+            snapshot.At.Position, Snapshot.At.Position, snapshot.Chunks.Count, snapshot.Head.Pieces);
         var isPart = Contains(snapshot.At);
         _generation++;
-        for (var i = 0; i < snapshot.Pieces.Count; i++)
-            effects.Write(new SnapshotPieceRecord(_generation, (ulong)i, snapshot.Pieces[i]));
+        for (var i = 0; i < snapshot.Chunks.Count; i++)
+            effects.Write(new SnapshotPieceRecord(_generation, (ulong)i, snapshot.Chunks[i]));
         effects.Write(new SnapshotRecord(_generation, snapshot.Head));
         effects.Delete(RecordRange.Before(
             SnapshotPieceRecord.Wire.Tag, _generation << SnapshotPieceRecord.IndexBits));

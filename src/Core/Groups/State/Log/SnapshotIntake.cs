@@ -10,14 +10,14 @@ namespace Ocf.Groups;
 /// </summary>
 internal sealed class SnapshotIntake
 {
-    private readonly List<StatePiece> _pieces = [];
+    private readonly List<StatePiece> _chunks = [];
     private SnapshotHead? _head;
 
     /// <summary>Discards a partial download, such as when its view ends.</summary>
     public void Forget()
     {
         _head = null;
-        _pieces.Clear();
+        _chunks.Clear();
     }
 
     /// <returns>The snapshot, if it is complete already.</returns>
@@ -30,24 +30,24 @@ internal sealed class SnapshotIntake
     }
 
     /// <returns>The snapshot, if this was its last piece.</returns>
-    public StateSnapshot? OnPiece(NodeId from, PieceGiven given, Effects effects)
+    public StateSnapshot? OnChunk(NodeId from, PieceGiven given, Effects effects)
     {
-        if (_head is not { } head || given.At != head.At || given.Index != _pieces.Count) return null;
-        Invariant.That(_pieces.Count < head.Pieces, _pieces.Count, head.Pieces);
-        _pieces.Add(given.Piece);
+        if (_head is not { } head || given.At != head.At || given.Index != _chunks.Count) return null;
+        Invariant.That(_chunks.Count < head.Pieces, _chunks.Count, head.Pieces);
+        _chunks.Add(given.Piece);
         return RequestNextOrFinish(from, given.View, head, effects);
     }
 
     private StateSnapshot? RequestNextOrFinish(NodeId from, ViewId view, SnapshotHead head, Effects effects)
     {
-        Invariant.That(_pieces.Count <= head.Pieces, _pieces.Count, head.Pieces);
-        if (_pieces.Count < head.Pieces)
+        Invariant.That(_chunks.Count <= head.Pieces, _chunks.Count, head.Pieces);
+        if (_chunks.Count < head.Pieces)
         {
-            effects.Send(from, new PieceWanted(view, head.At, _pieces.Count));
+            effects.Send(from, new PieceWanted(view, head.At, _chunks.Count));
             return null;
         }
 
-        var snapshot = new StateSnapshot(head, [.. _pieces]);
+        var snapshot = new StateSnapshot(head, [.. _chunks]);
         Forget();
         return snapshot;
     }

@@ -106,18 +106,18 @@ internal sealed class AuditTrail
 
     public IEnumerable<AuditPiece> Snapshot()
     {
-        var piece = new List<AuditRecord>();
+        var chunk = new List<AuditRecord>();
         var bytes = 0;
         foreach (var record in After(0))
         {
-            piece.Add(record);
+            chunk.Add(record);
             if ((bytes += record.CountBytes()) < AuditPiece.Length) continue;
-            yield return new AuditPiece(piece);
-            piece = [];
+            yield return new AuditPiece(chunk);
+            chunk = [];
             bytes = 0;
         }
 
-        if (piece.Count > 0) yield return new AuditPiece(piece);
+        if (chunk.Count > 0) yield return new AuditPiece(chunk);
     }
 
     private sealed class Ring

@@ -15,7 +15,7 @@ namespace Ocf.Groups;
 /// </remarks>
 internal sealed class ClientSessions
 {
-    public const int InPiece = 128;
+    public const int InChunk = 128;
 
     private static readonly StateResult Expired = new(StateOutcome.SessionExpired, Revision: 0);
 
@@ -67,15 +67,15 @@ internal sealed class ClientSessions
     }
 
     public IEnumerable<SessionPiece> Snapshot() =>
-        _byRevision.Chunk(InPiece).Select(results => new SessionPiece(_horizon, results));
+        _byRevision.Chunk(InChunk).Select(results => new SessionPiece(_horizon, results));
 
-    public void Restore(IEnumerable<SessionPiece> pieces)
+    public void Restore(IEnumerable<SessionPiece> chunks)
     {
         _byId.Clear();
         _byRevision.Clear();
         _horizon = 0;
         _digest = 0;
-        foreach (var (horizon, results) in pieces)
+        foreach (var (horizon, results) in chunks)
         {
             _horizon = horizon;
             foreach (var result in results) Put(result);

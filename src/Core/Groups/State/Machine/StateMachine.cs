@@ -21,7 +21,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     private const int MaxResultsAtLevel2 = 1000;
 
     /// <summary>The most snapshot pieces for entries. The rest are for results, sessions and audit records.</summary>
-    private const int MaxEntryPieces = SnapshotHead.MaxPieces - 1024;
+    private const int MaxEntryChunks = SnapshotHead.MaxPieces - 1024;
 
     private readonly StateProcedure[] _procedures = [.. procedures];
     private readonly ClientSessions _sessions = new();
@@ -180,42 +180,42 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
 
     public StateSnapshot Snapshot()
     {
-        var pieces = new List<StatePiece>();
+        var chunks = new List<StatePiece>();
         var entries = new List<StateEntry>();
         var bytes = 0;
-        var length = Math.Max(StatePiece.Length, Bytes / MaxEntryPieces);
+        var length = Math.Max(StatePiece.Length, Bytes / MaxEntryChunks);
         foreach (var entry in _entries.All)
         {
             entries.Add(entry);
             bytes += entry.CountBytes();
             if (bytes < length && entries.Count < StatePiece.MaxParts) continue;
-            pieces.Add(new StatePiece([.. entries], Results: []));
+            chunks.Add(new StatePiece([.. entries], Results: []));
             entries.Clear();
             bytes = 0;
         }
 
-        if (entries.Count > 0) pieces.Add(new StatePiece([.. entries], Results: []));
+        if (entries.Count > 0) chunks.Add(new StatePiece([.. entries], Results: []));
         foreach (var results in _resultsInOrder.Chunk(StatePiece.Length / StateLimits.Overhead / 2))
-            pieces.Add(new StatePiece(Entries: [], results));
-        foreach (var sessions in _sessions.Snapshot()) pieces.Add(new StatePiece(Entries: [], Results: [], sessions));
+            chunks.Add(new StatePiece(Entries: [], results));
+        foreach (var sessions in _sessions.Snapshot()) chunks.Add(new StatePiece(Entries: [], Results: [], sessions));
         foreach (var records in Trail.Snapshot())
-            pieces.Add(new StatePiece(Entries: [], Results: [], Sessions: null, records.Pack()));
-        Invariant.That(pieces.Count <= SnapshotHead.MaxPieces, pieces.Count);
-        Invariant.That(pieces.Sum(piece => piece.Entries.Count) == Count, pieces.Count, Count);
+            chunks.Add(new StatePiece(Entries: [], Results: [], Sessions: null, records.Pack()));
+        Invariant.That(chunks.Count <= SnapshotHead.MaxPieces, chunks.Count);
+        Invariant.That(chunks.Sum(chunk => chunk.Entries.Count) == Count, chunks.Count, Count);
         ProgramCall[] callers = [.. _callers.Where(each => each.Life > 0)];
         // The size decides when the next snapshot is due. Count the results, so that a few small commands do not cause
         // all of them to be rewritten.
         var size = Bytes + Trail.Bytes
             + StateLimits.Overhead * (Sessions + Math.Max(0, _results.Count - MaxResultsAtLevel2));
-        return new StateSnapshot(new SnapshotHead(At, Digest, pieces.Count, size, callers, Cluster), pieces);
+        return new StateSnapshot(new SnapshotHead(At, Digest, chunks.Count, size, callers, Cluster), chunks);
     }
 
     /// <summary>Replaces the whole state with the contents of a snapshot.</summary>
     public void Restore(StateSnapshot snapshot)
     {
         Invariant.That(
-            snapshot.At.Position >= At.Position && snapshot.Pieces.Count == snapshot.Head.Pieces,
-            snapshot.At.Position, At.Position, snapshot.Pieces.Count, snapshot.Head.Pieces);
+            snapshot.At.Position >= At.Position && snapshot.Chunks.Count == snapshot.Head.Pieces,
+            snapshot.At.Position, At.Position, snapshot.Chunks.Count, snapshot.Head.Pieces);
         _entries.Clear();
         _results.Clear();
         _resultsInOrder.Clear();
@@ -225,17 +225,17 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         Trail = new AuditTrail();
         Array.Clear(_callers);
         Room.Clear();
-        _sessions.Restore(snapshot.Pieces.Select(piece => piece.Sessions).OfType<SessionPiece>());
+        _sessions.Restore(snapshot.Chunks.Select(chunk => chunk.Sessions).OfType<SessionPiece>());
         _digest = 0;
         At = snapshot.At;
         _held = 0;
         Cluster = snapshot.Head.Cluster;
         foreach (var caller in snapshot.Head.Callers) NoteCaller(caller);
-        foreach (var piece in snapshot.Pieces)
+        foreach (var chunk in snapshot.Chunks)
         {
-            foreach (var entry in piece.Entries) Replace(entry);
-            foreach (var result in piece.Results) Keep(result);
-            foreach (var record in piece.Audit.Unpack<AuditPiece>().Records) Trail.Add(record);
+            foreach (var entry in chunk.Entries) Replace(entry);
+            foreach (var result in chunk.Results) Keep(result);
+            foreach (var record in chunk.Audit.Unpack<AuditPiece>().Records) Trail.Add(record);
         }
 
         Invariant.That(Digest == snapshot.Head.Digest, Digest, snapshot.Head.Digest);

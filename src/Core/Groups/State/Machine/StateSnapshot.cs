@@ -3,10 +3,10 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>The whole state as it was at one point of the log, in pieces that fit a message.</summary>
-internal sealed record StateSnapshot(SnapshotHead Head, IReadOnlyList<StatePiece> Pieces)
+internal sealed record StateSnapshot(SnapshotHead Head, IReadOnlyList<StatePiece> Chunks)
 {
     public static StateSnapshot Empty { get; } = new(
-        new SnapshotHead(At: default, Digest: 0, Pieces: 0, Bytes: 0, Callers: []), Pieces: []);
+        new SnapshotHead(At: default, Digest: 0, Pieces: 0, Bytes: 0, Callers: []), Chunks: []);
 
     public LogPoint At => Head.At;
 
@@ -17,7 +17,7 @@ internal sealed record StateSnapshot(SnapshotHead Head, IReadOnlyList<StatePiece
     {
         var keys = new SortedSet<string>(StringComparer.Ordinal);
         var digest = 0UL;
-        foreach (var entry in Pieces.SelectMany(piece => piece.Entries))
+        foreach (var entry in Chunks.SelectMany(chunk => chunk.Entries))
         {
             if (!keys.Add(entry.Key) || entry.Created > entry.Changed || entry.Changed > At.Position) return false;
             if (entry.Waiting.Count > 0 && entry is not { Holder: not null, IsExclusive: true }) return false;
@@ -25,17 +25,17 @@ internal sealed record StateSnapshot(SnapshotHead Head, IReadOnlyList<StatePiece
         }
 
         keys.Clear();
-        if (!Pieces.SelectMany(piece => piece.Results).All(result => keys.Add(result.Once))) return false;
-        SessionPiece[] sessions = [.. Pieces.Select(piece => piece.Sessions).OfType<SessionPiece>()];
-        foreach (var result in sessions.SelectMany(piece => piece.Results))
+        if (!Chunks.SelectMany(chunk => chunk.Results).All(result => keys.Add(result.Once))) return false;
+        SessionPiece[] sessions = [.. Chunks.Select(chunk => chunk.Sessions).OfType<SessionPiece>()];
+        foreach (var result in sessions.SelectMany(chunk => chunk.Results))
         {
             if (result.Revision > At.Position) return false;
             digest ^= StateDigest.Of(result);
         }
 
-        if (!Pieces.All(piece => piece.Audit.Holds<AuditPiece>(_ => true))) return false;
+        if (!Chunks.All(chunk => chunk.Audit.Holds<AuditPiece>(_ => true))) return false;
         var trail = new AuditTrail();
-        foreach (var record in Pieces.SelectMany(piece => piece.Audit.Unpack<AuditPiece>().Records))
+        foreach (var record in Chunks.SelectMany(chunk => chunk.Audit.Unpack<AuditPiece>().Records))
         {
             if (record.Number <= trail.Last || record.Number >= LogPoint.Limit || record.Revision > At.Position)
                 return false;
