@@ -59,9 +59,9 @@ internal static class GroupCommand
     {
         await using (place)
         {
-            await foreach (var happened in place.ReadAsync(stop))
+            await foreach (var groupEvent in place.ReadAsync(stop))
             {
-                terminal.Output.WriteLine(happened switch
+                terminal.Output.WriteLine(groupEvent switch
                 {
                     GroupMessage { From: { } from } message => $"{NameOf(from)}: {message.Text}",
                     GroupMessage message => $"(no member): {message.Text}",
@@ -69,7 +69,7 @@ internal static class GroupCommand
                     GroupTransition end => $"going on together: {string.Join(", ", end.Together.Select(NameOf))}",
                     GroupQuorumChanged quorum => quorum.HasQuorum ? "the group has quorum" : "the group has no quorum",
                     GroupApplication asks => $"wants to join: {NameOf(asks.Program)}",
-                    _ => $"{happened}",
+                    _ => $"{groupEvent}",
                 });
                 terminal.Output.Flush();
             }

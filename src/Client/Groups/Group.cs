@@ -189,9 +189,9 @@ public sealed class Group : IGroup
         try
         {
             while (await _inbox.WaitToTakeAsync(cancellation).ConfigureAwait(false))
-                while (_inbox.Take() is { } happened)
-                    if (!TryAnswer(happened))
-                        yield return happened;
+                while (_inbox.Take() is { } groupEvent)
+                    if (!TryAnswer(groupEvent))
+                        yield return groupEvent;
         }
         finally
         {
@@ -267,19 +267,19 @@ public sealed class Group : IGroup
     /// <summary>
     /// Answers a request for the group's state. Returns false for any other event, which goes to the application.
     /// </summary>
-    private bool TryAnswer(GroupEvent happened)
+    private bool TryAnswer(GroupEvent groupEvent)
     {
-        if (happened is not StateAsked asked) return false;
+        if (groupEvent is not StateAsked asked) return false;
         // Send in the background: the state goes in parts, which are confirmed while the client keeps reading.
         if (_state is not null) _ = GiveStateAsync(asked, _state());
         return true;
     }
 
-    private void Handle(Action<Group, GroupEvent> handler, GroupEvent happened)
+    private void Handle(Action<Group, GroupEvent> handler, GroupEvent groupEvent)
     {
         try
         {
-            if (!TryAnswer(happened)) handler(this, happened);
+            if (!TryAnswer(groupEvent)) handler(this, groupEvent);
         }
         catch (Exception fault)
         {
@@ -317,9 +317,9 @@ public sealed class Group : IGroup
                 }
 
                 if (response.Answer is GroupStateTold) _stateWait?.Pause();
-                foreach (var happened in _reader.Read(response.Answer))
-                    if (_handler is not null) Handle(_handler, happened);
-                    else if (!_isSendOnly) _inbox.Add(happened);
+                foreach (var groupEvent in _reader.Read(response.Answer))
+                    if (_handler is not null) Handle(_handler, groupEvent);
+                    else if (!_isSendOnly) _inbox.Add(groupEvent);
                 if (_inbox.IsFull) await WaitForReaderAsync().ConfigureAwait(false);
                 _stateWait?.Check();
                 if (_handler is not null && !_place.HasAnswer) _sender.Flush();

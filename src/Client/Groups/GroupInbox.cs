@@ -29,10 +29,10 @@ internal sealed class GroupInbox(TimeSpan timeout)
     /// <summary>Events were dropped, and no later one is kept.</summary>
     public bool IsDiscarding => _isDiscarding;
 
-    public void Add(GroupEvent happened)
+    public void Add(GroupEvent groupEvent)
     {
-        if (!_events.Writer.TryWrite(happened)) return;
-        Interlocked.Add(ref _bytes, GroupReader.SizeOf(happened));
+        if (!_events.Writer.TryWrite(groupEvent)) return;
+        Interlocked.Add(ref _bytes, GroupReader.SizeOf(groupEvent));
         Interlocked.Increment(ref _count);
     }
 
@@ -48,11 +48,11 @@ internal sealed class GroupInbox(TimeSpan timeout)
     public GroupEvent? Take()
     {
         // The event before this one may have been discarded.
-        if (!_events.Reader.TryRead(out var happened) || _isDiscarding) return null;
-        Interlocked.Add(ref _bytes, -GroupReader.SizeOf(happened));
+        if (!_events.Reader.TryRead(out var groupEvent) || _isDiscarding) return null;
+        Interlocked.Add(ref _bytes, -GroupReader.SizeOf(groupEvent));
         Interlocked.Decrement(ref _count);
         Wake();
-        return happened;
+        return groupEvent;
     }
 
     /// <summary>Wakes the wait for room, after an event was removed or a send began to wait.</summary>

@@ -32,8 +32,8 @@ internal static class GroupListing
         var reader = new GroupReader(group, skipsOwn: false);
         IReadOnlyList<GroupMember> members = [];
         while (await connection.ReadAsync(cancellation).ConfigureAwait(false) is { } response)
-            foreach (var happened in reader.Read(response.Answer))
-                if (happened is GroupMembers part) members = part.Members;
+            foreach (var groupEvent in reader.Read(response.Answer))
+                if (groupEvent is GroupMembers part) members = part.Members;
                 else return members;
         throw new NodeUnavailableException(connection.WhyUnanswered);
     }

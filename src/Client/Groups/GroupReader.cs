@@ -51,10 +51,10 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
         var events = EventsOf(answer);
         if (_heldEvents is null) return events;
         // A reply is for this client alone, and changes no state of the group.
-        foreach (var happened in events.Where(happened => happened is not GroupReply))
+        foreach (var groupEvent in events.Where(groupEvent => groupEvent is not GroupReply))
         {
-            _heldEvents.Add(happened);
-            Backlog += SizeOf(happened);
+            _heldEvents.Add(groupEvent);
+            Backlog += SizeOf(groupEvent);
         }
 
         return events.OfType<GroupReply>();
@@ -72,7 +72,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
         _state.TrimExcess();
     }
 
-    public static long SizeOf(GroupEvent happened) => Overhead + happened switch
+    public static long SizeOf(GroupEvent groupEvent) => Overhead + groupEvent switch
     {
         GroupMessage message => message.Content.Length,
         GroupMembers members => Overhead * (members.Joined.Count + members.Gone.Count),
@@ -139,7 +139,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
                 return [new StateAsked(response.Member, response.Request)];
             case GroupStateStep.Coming or GroupStateStep.Begins:
                 // Drop the messages held so far, because the state will include their effects.
-                var before = DrainHeldEvents().Where(happened => happened is not GroupMessage);
+                var before = DrainHeldEvents().Where(groupEvent => groupEvent is not GroupMessage);
                 _heldEvents = [];
                 Donor = Find(response.Member);
                 _state.Clear();

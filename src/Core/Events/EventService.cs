@@ -221,10 +221,10 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
             effects.Raise(new ProgramCommand(back.ToCommand(_now)));
     }
 
-    private void Publish(Event happened, Effects effects)
+    private void Publish(Event @event, Effects effects)
     {
-        if (happened is CommandAudited command) Audit(command, effects);
-        if (AnnouncementOf(happened) is not { } announcement) return;
+        if (@event is CommandAudited command) Audit(command, effects);
+        if (AnnouncementOf(@event) is not { } announcement) return;
         Invariant.That(IsOpen(announcement.Topic)); // Otherwise the event would open the topic.
         if (announcement.Topic == Topics.Nodes) (_own ??= new()).Add(announcement.ToCommand(_now), effects);
         else effects.Raise(new ProgramCommand(announcement.ToCommand(_now)));
@@ -248,7 +248,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     /// Returns the line that this node publishes about itself for an event. Null if there is none, or its topic is not
     /// open.
     /// </summary>
-    private Announcement? AnnouncementOf(Event happened) => happened switch
+    private Announcement? AnnouncementOf(Event @event) => @event switch
     {
         TopicNews update when IsOpen(update.TopicName) => update.Announce(node),
         LeaveBegun when IsOpen(Topics.Nodes) => Announcement.OfPart(node, "daemon", name: "", "leaving"),

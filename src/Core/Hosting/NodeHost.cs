@@ -225,11 +225,11 @@ public sealed class NodeHost
     /// Steps a component for an external event, and then the subscribers of the events that it raises. The inbox is
     /// empty at this point, so the first event bypasses it.
     /// </summary>
-    private void Run(int component, NodeId from, Event happened)
+    private void Run(int component, NodeId from, Event @event)
     {
         if (IsHalted) return;
         Invariant.That(_hasStarted[component] && _inbox.Count == 0);
-        Step(component, from, happened, cause: 0);
+        Step(component, from, @event, cause: 0);
         if (_inbox.Count > 0) Drain();
     }
 
@@ -250,19 +250,19 @@ public sealed class NodeHost
     /// Queues a local event for a component. For a component that hears late, the event is held until its cause is
     /// durable, and also waits behind earlier held events so that the order is preserved.
     /// </summary>
-    private void Dispatch(int component, Event happened, long cause)
+    private void Dispatch(int component, Event @event, long cause)
     {
         if (_routes.Kinds[component].HearsLate)
         {
             cause = _hearsLateUpTo[component] = Math.Max(cause, _hearsLateUpTo[component]);
             if (cause > _durable)
             {
-                Hold(component, cause, new Effect(EffectKind.Raise, happened, To: default, Delay: default));
+                Hold(component, cause, new Effect(EffectKind.Raise, @event, To: default, Delay: default));
                 return;
             }
         }
 
-        _inbox.Enqueue(new Pending(component, Self, happened, cause));
+        _inbox.Enqueue(new Pending(component, Self, @event, cause));
     }
 
     private bool IsActive(int component) => _lastActive < 0 || _lastActive == component;
@@ -276,20 +276,20 @@ public sealed class NodeHost
         }
     }
 
-    private void Step(int component, NodeId from, Event happened, long cause)
+    private void Step(int component, NodeId from, Event @event, long cause)
     {
         if (!IsActive(component)) return;
         // Refresh the date: components pair it with this step's instant, and earlier components may have taken seconds
         // to start.
-        if (happened is Started { Date: not 0 } started) happened = started with { Date = _ports.Clock.Date };
-        if (happened is HostedMessage hosted) happened = hosted with { Host = Facts };
-        var input = new Input(_ports.Clock.Now, from, happened);
+        if (@event is Started { Date: not 0 } started) @event = started with { Date = _ports.Clock.Date };
+        if (@event is HostedMessage hosted) @event = hosted with { Host = Facts };
+        var input = new Input(_ports.Clock.Now, from, @event);
         Steps++;
         _observer?.OnStep(Self, component, input);
-        if (happened is Started) _hasStarted[component] = true;
+        if (@event is Started) _hasStarted[component] = true;
         if (cause > _dependsOn[component]) _dependsOn[component] = cause;
         if (cause > _firmlyDependsOn[component]) _firmlyDependsOn[component] = cause;
-        if (from != Self && happened is Message { IsPlausible: false } wrong) _effects.Reject(from, wrong);
+        if (from != Self && @event is Message { IsPlausible: false } wrong) _effects.Reject(from, wrong);
         else _stack.Components[component].Step(input, _effects);
         for (var i = 0; i < _effects.Count && !IsHalted; i++) CarryOut(component, _effects[i]);
         _effects.Clear();

@@ -346,9 +346,9 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
         if (update.Delegated != "") _pendingRequests.Follow(update.Delegated, now, effects);
     }
 
-    private void OnClient(Instant now, Event happened, Effects effects)
+    private void OnClient(Instant now, Event @event, Effects effects)
     {
-        switch (happened)
+        switch (@event)
         {
             case PurgeLocks purge:
                 _purges.Begin(purge, _term?.View, effects);

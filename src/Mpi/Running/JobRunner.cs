@@ -76,11 +76,11 @@ internal sealed class JobRunner
 
     private async Task ReadAsync(CancellationToken ending)
     {
-        await foreach (var happened in _group.ReadAsync(ending))
+        await foreach (var groupEvent in _group.ReadAsync(ending))
         {
-            if (happened is GroupApplication application) OnApplication(application.Program);
-            if (happened is GroupMembers members) OnMembers(members);
-            if (happened is GroupMessage { From: { } from } sent && _channel.Decrypt(sent) is { } message)
+            if (groupEvent is GroupApplication application) OnApplication(application.Program);
+            if (groupEvent is GroupMembers members) OnMembers(members);
+            if (groupEvent is GroupMessage { From: { } from } sent && _channel.Decrypt(sent) is { } message)
                 OnMessage(from, message);
             if (_outcome.IsKnown && !_isStopping) _tasks.Start(StopAsync);
             if (_isStopping && _active.Count == 0) _streams.EndOutput();

@@ -36,17 +36,17 @@ internal sealed class JobProxy(JobChannel channel, MpiJob job, string node, Rank
         {
             await using var group = await JobChannel.JoinAsync(cluster, job.Id, job.TicketOf(node), ending);
             var proxy = new JobProxy(new JobChannel(group, job), job, node, user, tasks);
-            await foreach (var happened in group.ReadAsync(ending)) proxy.OnEvent(happened);
+            await foreach (var groupEvent in group.ReadAsync(ending)) proxy.OnEvent(groupEvent);
         });
         await tasks.Completion;
     }
 
     private static void StartThread(ThreadStart blocking) => new Thread(blocking) { IsBackground = true }.Start();
 
-    private void OnEvent(GroupEvent happened)
+    private void OnEvent(GroupEvent groupEvent)
     {
-        if (happened is GroupMessage sent && channel.Decrypt(sent) is { } message) OnMessage(message);
-        if (happened is not GroupMembers members) return;
+        if (groupEvent is GroupMessage sent && channel.Decrypt(sent) is { } message) OnMessage(message);
+        if (groupEvent is not GroupMembers members) return;
         if (members.Gone.Any(each => each.Member.Id == job.Runner)) tasks.Complete();
     }
 

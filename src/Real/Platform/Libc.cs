@@ -199,6 +199,6 @@ internal static partial class Libc
     {
         public int Descriptor;
         public short Wanted;
-        public short Happened;
+        public short ReturnedEvents;
     }
 }

@@ -142,7 +142,7 @@ internal sealed class ChildRunner : IDisposable
         foreach (var child in _givenUp) Watch(child.Handle, Libc.Readable);
         var polled = CollectionsMarshal.AsSpan(_polled);
         _ = Libc.Poll(polled, (nuint)polled.Length, timeout);
-        if (polled[0].Happened != 0) _ = Libc.Read(_wakeRead, _buffer, (nuint)_buffer.Length);
+        if (polled[0].ReturnedEvents != 0) _ = Libc.Read(_wakeRead, _buffer, (nuint)_buffer.Length);
         // Reap the abandoned children first, because serving the running ones can add to that list.
         ReapGivenUp(polled[(1 + _running.Count * EntriesOfRunning)..]);
         Serve(polled[1..]);
@@ -159,10 +159,10 @@ internal sealed class ChildRunner : IDisposable
         {
             var (child, done) = _running[i];
             var entries = polled.Slice(i * EntriesOfRunning, EntriesOfRunning);
-            if (entries[1].Happened != 0) child.OnOutput(_buffer);
-            if (entries[2].Happened != 0) child.OnError(_buffer);
-            if (entries[3].Happened != 0) child.OnWritable();
-            if (entries[0].Happened != 0)
+            if (entries[1].ReturnedEvents != 0) child.OnOutput(_buffer);
+            if (entries[2].ReturnedEvents != 0) child.OnError(_buffer);
+            if (entries[3].ReturnedEvents != 0) child.OnWritable();
+            if (entries[0].ReturnedEvents != 0)
             {
                 _running.RemoveAt(i);
                 done(Prologue.Judge(child.Finish(_buffer)));
@@ -180,7 +180,7 @@ internal sealed class ChildRunner : IDisposable
     {
         for (var i = _givenUp.Count - 1; i >= 0; i--)
         {
-            if (polled[i].Happened == 0) continue;
+            if (polled[i].ReturnedEvents == 0) continue;
             _ = _givenUp[i].Reap();
             _givenUp.RemoveAt(i);
         }

@@ -59,13 +59,13 @@ internal sealed class CausalWalk(RecordedRun run)
         while (_open.TryDequeue(out var start))
         {
             var effect = default(RecordedEvent);
-            foreach (var happened in run.Recording.CausesOf(start))
+            foreach (var recorded in run.Recording.CausesOf(start))
             {
-                if (!_passed.Add(happened.Number)) break;
-                if (!IsPlainBeat(happened, effect) && Note(happened)) break;
+                if (!_passed.Add(recorded.Number)) break;
+                if (!IsPlainBeat(recorded, effect) && Note(recorded)) break;
                 // An action of the scenario is a root cause, whatever it waited for.
-                if (_actions.Contains(happened.Number)) break;
-                effect = happened;
+                if (_actions.Contains(recorded.Number)) break;
+                effect = recorded;
             }
         }
     }
@@ -74,39 +74,39 @@ internal sealed class CausalWalk(RecordedRun run)
     /// Whether the event is a heartbeat that only caused another heartbeat event. Such an event explains nothing,
     /// unless it changed the node's connectivity.
     /// </summary>
-    private bool IsPlainBeat(RecordedEvent happened, RecordedEvent effect) =>
-        EventWords.IsBeat(happened.Content) && EventWords.IsBeat(effect.Content)
-        && !run.StepsIn(happened.Number).Any(step => step.Happened is ConnectivityChanged);
+    private bool IsPlainBeat(RecordedEvent recorded, RecordedEvent effect) =>
+        EventWords.IsBeat(recorded.Content) && EventWords.IsBeat(effect.Content)
+        && !run.StepsIn(recorded.Number).Any(step => step.Happened is ConnectivityChanged);
 
     /// <summary>
     /// Adds the clues of one event. Returns true if the walk should stop here, because the event is a timer that
     /// detected a silent peer, and the events before it did not cause that silence.
     /// </summary>
-    private bool Note(RecordedEvent happened)
+    private bool Note(RecordedEvent recorded)
     {
-        foreach (var change in run.KeyEventsIn(happened.Number)) NoteKeyEvent(change);
+        foreach (var change in run.KeyEventsIn(recorded.Number)) NoteKeyEvent(change);
         var isSilence = false;
-        foreach (var step in run.StepsIn(happened.Number))
+        foreach (var step in run.StepsIn(recorded.Number))
         {
             switch (step.Happened)
             {
                 case RunAction action:
-                    NoteOrder(happened, step, action);
+                    NoteOrder(recorded, step, action);
                     break;
                 case FencingChanged changed:
-                    NoteBelief(happened, step, changed);
+                    NoteBelief(recorded, step, changed);
                     break;
                 case FenceWanted { Targets.IsEmpty: false } wanted:
                     var text = $"wants {run.NamesOf(wanted.Targets)} fenced: {wanted.Reason}";
-                    _facts.Add(new Clue(step.Number, happened.Time, step.Node, text, Weights.Order));
+                    _facts.Add(new Clue(step.Number, recorded.Time, step.Node, text, Weights.Order));
                     break;
                 case ConnectivityChanged changed:
-                    isSilence |= NoteSilence(happened, step, changed);
+                    isSilence |= NoteSilence(recorded, step, changed);
                     break;
             }
         }
 
-        NoteInput(happened);
+        NoteInput(recorded);
         return isSilence;
     }
 
@@ -146,16 +146,16 @@ internal sealed class CausalWalk(RecordedRun run)
         return last is null || (last.Until > last.From && last.Until <= run.EventAt(number).Time) ? null : last;
     }
 
-    private void NoteOrder(RecordedEvent happened, RecordedStep step, RunAction action)
+    private void NoteOrder(RecordedEvent recorded, RecordedStep step, RunAction action)
     {
-        var by = happened.Kind == RecordedKind.Message ? happened.From ?? step.Node : step.Node;
+        var by = recorded.Kind == RecordedKind.Message ? recorded.From ?? step.Node : step.Node;
         var what = $"{action.Action.ToString().ToLowerInvariant()} {action.Resource}";
         var text = by == step.Node ? $"decides to {what}" : $"is told by {run.NameOf(by)} to {what}";
-        _facts.Add(new Clue(step.Number, happened.Time, step.Node, text, Weights.Order));
+        _facts.Add(new Clue(step.Number, recorded.Time, step.Node, text, Weights.Order));
         if (action.Action != AgentAction.Start) return;
         var resource = run.Scenario.Cluster.FindResource(Aliases.Original(action.Resource, run.Scenario.Cluster));
-        _facts.AddRange(Rivals.OfStart(run, happened.Number, step.Node, resource));
-        ExplainBelief(happened.Number, by);
+        _facts.AddRange(Rivals.OfStart(run, recorded.Number, step.Node, resource));
+        ExplainBelief(recorded.Number, by);
     }
 
     private void NoteRivals(long number, NodeId node, QuorumDecided decided)
@@ -189,7 +189,7 @@ internal sealed class CausalWalk(RecordedRun run)
         if (since > 0) _open.Enqueue(since);
     }
 
-    private void NoteBelief(RecordedEvent happened, RecordedStep step, FencingChanged changed)
+    private void NoteBelief(RecordedEvent recorded, RecordedStep step, FencingChanged changed)
     {
         var before = run.StepsUpTo(step.Number - 1, step.Node)
             .Where(earlier => earlier.Component == step.Component)
@@ -203,10 +203,10 @@ internal sealed class CausalWalk(RecordedRun run)
         var text = $"takes {run.NamesOf(off)} for off"
             + (alive.IsEmpty ? "" : $", although {run.NamesOf(alive)} {(alive.Count == 1 ? "has" : "have")} power");
         var weight = alive.IsEmpty ? Weights.Fencing : Weights.WrongBelief;
-        _facts.Add(new Clue(step.Number, happened.Time, step.Node, text, weight));
+        _facts.Add(new Clue(step.Number, recorded.Time, step.Node, text, weight));
     }
 
-    private bool NoteSilence(RecordedEvent happened, RecordedStep step, ConnectivityChanged changed)
+    private bool NoteSilence(RecordedEvent recorded, RecordedStep step, ConnectivityChanged changed)
     {
         var before = run.StepsUpTo(step.Number - 1, step.Node)
             .Where(earlier => earlier.Component == step.Component)
@@ -215,32 +215,32 @@ internal sealed class CausalWalk(RecordedRun run)
         var lost = before.Connectivity.Reachable - changed.Connectivity.Reachable;
         if (lost.IsEmpty) return false;
         var text = $"is no longer in contact with {run.NamesOf(lost)}";
-        _facts.Add(new Clue(step.Number, happened.Time, step.Node, text, Weights.Silence));
+        _facts.Add(new Clue(step.Number, recorded.Time, step.Node, text, Weights.Silence));
         foreach (var node in lost)
             if (Silence.CauseOf(run, step.Number, step.Node, node) is { } cause)
                 _open.Enqueue(cause);
-        return happened.Content is BeatDue or SilenceDue;
+        return recorded.Content is BeatDue or SilenceDue;
     }
 
-    private void NoteInput(RecordedEvent happened)
+    private void NoteInput(RecordedEvent recorded)
     {
-        var content = EventWords.Inner(happened.Content);
+        var content = EventWords.Inner(recorded.Content);
         var text = content switch
         {
             Heartbeat or Acknowledge or RunAction or BeatDue or SilenceDue or KeepAlive or KeepAliveDue => "",
-            Message message => $"gets {message.GetType().Name} from {run.NameOf(happened.From ?? default)}",
-            Alarm timer => Waited(happened, timer),
+            Message message => $"gets {message.GetType().Name} from {run.NameOf(recorded.From ?? default)}",
+            Alarm timer => Waited(recorded, timer),
             _ => "",
         };
         if (text == "") return;
         var weight = content is Alarm ? Weights.Waiting : Weights.Message;
-        _facts.Add(new Clue(happened.Number, happened.Time, happened.Node, text, weight));
+        _facts.Add(new Clue(recorded.Number, recorded.Time, recorded.Node, text, weight));
     }
 
-    private string Waited(RecordedEvent happened, Alarm timer)
+    private string Waited(RecordedEvent recorded, Alarm timer)
     {
-        if (happened.Cause == 0) return "";
-        var waited = happened.Time - run.EventAt(happened.Cause).Time;
+        if (recorded.Cause == 0) return "";
+        var waited = recorded.Time - run.EventAt(recorded.Cause).Time;
         return waited < LongWait.Ticks
             ? ""
             : $"is woken by {timer.GetType().Name}, set {waited / TimeSpan.TicksPerMillisecond / 1000m:F3} s before";

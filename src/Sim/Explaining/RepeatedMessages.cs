@@ -18,12 +18,12 @@ internal static class RepeatedMessages
         var counts = new SortedDictionary<string, (int Count, RecordedEvent Last)>(StringComparer.Ordinal);
         for (var number = after + 1; number <= until; number++)
         {
-            var happened = run.EventAt(number);
-            if (happened.Kind != RecordedKind.Message || happened.Node is null) continue;
-            var content = EventWords.Inner(happened.Content);
+            var recorded = run.EventAt(number);
+            if (recorded.Kind != RecordedKind.Message || recorded.Node is null) continue;
+            var content = EventWords.Inner(recorded.Content);
             if (content is Heartbeat or KeepAlive or Acknowledge or SizeProbe or ProbesAsked or null) continue;
-            var key = $"{content.GetType().Name} {happened.From} {happened.Node}";
-            counts[key] = (counts.GetValueOrDefault(key).Count + 1, happened);
+            var key = $"{content.GetType().Name} {recorded.From} {recorded.Node}";
+            counts[key] = (counts.GetValueOrDefault(key).Count + 1, recorded);
         }
 
         var most = counts.Values.DefaultIfEmpty().MaxBy(each => each.Count);

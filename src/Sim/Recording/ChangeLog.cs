@@ -21,15 +21,15 @@ internal sealed class ChangeLog(World world, Recorder recorder)
     /// <summary>Records the changes made by the event that has just finished.</summary>
     public void Note()
     {
-        if (_changes.Count >= MaxChanges || recorder.Last is not { } happened) return;
+        if (_changes.Count >= MaxChanges || recorder.Last is not { } recorded) return;
         foreach (var node in world.Nodes)
         {
             // An event of the world or the scenario may change any machine; a node's event changes only that node.
-            if (happened.Node is { } own && own != node.Id) continue;
+            if (recorded.Node is { } own && own != node.Id) continue;
             var now = MomentCamera.Capture(world, node);
             foreach (var change in _last[node.Id].ChangesTo(now))
                 if (change.Name != MomentCamera.ClockLine)
-                    _changes.Add(new RecordedChange(happened.Number, change));
+                    _changes.Add(new RecordedChange(recorded.Number, change));
             _last[node.Id] = now;
         }
     }

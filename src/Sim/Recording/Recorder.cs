@@ -27,7 +27,7 @@ internal sealed class Recorder(World world) : IRecorder
 
     private bool IsFull => _events.Count >= MaxEvents;
 
-    public void Happened(in Occurrence occurrence, long cause)
+    public void Record(in Occurrence occurrence, long cause)
     {
         if (IsFull) return;
         var code = occurrence.Part is SimNode ? occurrence.Code : -1;
@@ -43,9 +43,9 @@ internal sealed class Recorder(World world) : IRecorder
             occurrence.Content as Event));
     }
 
-    public void Stepped(NodeId node, int component, Event happened)
+    public void Stepped(NodeId node, int component, Event @event)
     {
-        if (!IsFull) _steps.Add(new RecordedStep(_simulation.Events, node, component, happened));
+        if (!IsFull) _steps.Add(new RecordedStep(_simulation.Events, node, component, @event));
     }
 
     public void Lost(NodeId from, NodeId to, Message message, bool wasCut)

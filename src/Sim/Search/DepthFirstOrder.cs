@@ -19,7 +19,7 @@ internal sealed class DepthFirstOrder(bool reduce) : IDeliveryOrder
 
     public int Next(IReadOnlyList<DueInput> due, long now, bool shared)
     {
-        if (_depth > 0 && _depth <= _path.Count) _path[_depth - 1].Happened(shared);
+        if (_depth > 0 && _depth <= _path.Count) _path[_depth - 1].RecordShared(shared);
         if (!Window.HasBegun(now)) return 0;
         if (Window.IsOver(now))
         {
@@ -67,7 +67,7 @@ internal sealed class DepthFirstOrder(bool reduce) : IDeliveryOrder
         /// <summary>Whether every choice here leads to an order equivalent to one that was already tried.</summary>
         public bool IsExhausted => Chosen < 0;
 
-        public void Happened(bool shared) => _shared = shared;
+        public void RecordShared(bool shared) => _shared = shared;
 
         public bool Advance(bool reduce)
         {

@@ -7,9 +7,9 @@ namespace Ocf.Sim;
 internal interface IRecorder
 {
     /// <param name="cause">The number of the event that scheduled it.</param>
-    void Happened(in Occurrence occurrence, long cause);
+    void Record(in Occurrence occurrence, long cause);
 
-    void Stepped(NodeId node, int component, Event happened);
+    void Stepped(NodeId node, int component, Event @event);
 
     void Lost(NodeId from, NodeId to, Message message, bool wasCut);
 

@@ -83,7 +83,7 @@ internal sealed class Simulation(SlotOrder? order = null)
     private void Happen(in Occurrence occurrence, long cause)
     {
         Events++;
-        Recorder?.Happened(occurrence, cause);
+        Recorder?.Record(occurrence, cause);
         occurrence.Part.Happen(occurrence);
     }
 

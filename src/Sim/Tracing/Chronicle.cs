@@ -16,10 +16,10 @@ internal sealed class Chronicle
 
     public event Action<KeyEvent>? EventAdded;
 
-    public void Add(KeyEvent happened)
+    public void Add(KeyEvent change)
     {
-        EventAdded?.Invoke(happened);
-        if (_events.Count < MaxEvents) _events.Add(happened);
+        EventAdded?.Invoke(change);
+        if (_events.Count < MaxEvents) _events.Add(change);
         else DroppedCount++;
     }
 }

@@ -21,17 +21,17 @@ internal sealed class EventTypes(Testbed testbed)
     // result.
     private readonly EventType?[] _recent = new EventType?[1 << RecentBits];
 
-    public EventType Of(Event happened)
+    public EventType Of(Event @event)
     {
-        var type = happened.GetType();
+        var type = @event.GetType();
         ref var recent = ref _recent[unchecked((ulong)type.TypeHandle.Value * 0x9e3779b97f4a7c15) >> 64 - RecentBits];
-        return ReferenceEquals(recent?.Type, type) ? recent : recent = Find(type, happened);
+        return ReferenceEquals(recent?.Type, type) ? recent : recent = Find(type, @event);
     }
 
-    private EventType Find(Type type, Event happened)
+    private EventType Find(Type type, Event @event)
     {
         if (_all.TryGetValue(type, out var known)) return known;
-        var tag = happened is Message message ? message.Tag : -1;
+        var tag = @event is Message message ? message.Tag : -1;
         var probes = testbed.Observed.GetValueOrDefault(type);
         return _all[type] = new EventType(type, StableHash.Of(type.Name), tag, probes);
     }

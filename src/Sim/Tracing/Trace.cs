@@ -26,10 +26,10 @@ public sealed class Trace
     public IReadOnlyList<ulong> Checkpoints => _checkpoints;
 
     /// <summary>Adds an entry for a component's step on a node.</summary>
-    internal void Step(long time, NodeId node, int component, string role, Event happened, ulong kind, ulong digest)
+    internal void Step(long time, NodeId node, int component, string role, Event @event, ulong kind, ulong digest)
     {
         if (_window is not null && _window.Wants(Entries))
-            _window.Step(Entries, time, node, role, happened, digest);
+            _window.Step(Entries, time, node, role, @event, digest);
         Add(time, (ulong)node.Index << 8 | (uint)component, kind, digest);
     }
 

@@ -104,10 +104,10 @@ internal sealed class ClusterCopy(World world, NodeId self, ClusterConfiguration
         return view;
     }
 
-    private void Step(Event happened)
+    private void Step(Event @event)
     {
         if (_isOff) return;
-        _client.Step(new Input(new Instant(world.Simulation.Now), self, happened), _effects);
+        _client.Step(new Input(new Instant(world.Simulation.Now), self, @event), _effects);
         for (var i = 0; i < _effects.Count; i++)
         {
             var (kind, effect, _, delay) = _effects[i];

@@ -312,9 +312,9 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
 
     private bool DrawEffect(AgentRun run)
     {
-        var hasHappened = run.HasEffect && _random.CoinFlip();
-        if (hasHappened) ApplyEffect(run);
-        return hasHappened;
+        var hasOccurred = run.HasEffect && _random.CoinFlip();
+        if (hasOccurred) ApplyEffect(run);
+        return hasOccurred;
     }
 
     private void ApplyEffect(AgentRun run)

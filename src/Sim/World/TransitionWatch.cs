@@ -26,9 +26,9 @@ internal sealed class TransitionWatch(World world)
     }
 
     /// <summary>Records an event that a component of the node receives or raises.</summary>
-    public void Note(NodeId node, Event happened)
+    public void Note(NodeId node, Event @event)
     {
-        if (_asked == 0 || Of(happened) is not { Index: var index } || (_asked & (1 << index)) == 0) return;
+        if (_asked == 0 || Of(@event) is not { Index: var index } || (_asked & (1 << index)) == 0) return;
         _asked &= ~(1 << index);
         _nodes[index] += node;
         world.Truth.Changed |= Aspect.Scenario;
@@ -40,7 +40,7 @@ internal sealed class TransitionWatch(World world)
     /// </summary>
     public void Observed() => Array.Clear(_nodes);
 
-    private static Transition? Of(Event happened) => happened switch
+    private static Transition? Of(Event @event) => @event switch
     {
         ViewInstalled => Transition.View,
         Propose or Accept or VoteWanted or VoteGranted => Transition.Vote,

@@ -3,8 +3,8 @@ using Ocf.Scenarios;
 namespace Ocf.Cli;
 
 /// <summary>The demo's cluster in one moment of virtual time, and what has just happened.</summary>
-/// <param name="What">The kind of the latest event; null if <c>Happened</c> is empty.</param>
-internal sealed record DemoFrame(TimeSpan At, IReadOnlyList<DemoNode> Nodes, Happening? What, string Happened);
+/// <param name="What">The kind of the latest event; null if <c>Description</c> is empty.</param>
+internal sealed record DemoFrame(TimeSpan At, IReadOnlyList<DemoNode> Nodes, Happening? What, string Description);
 
 /// <summary>What the demo shows of a node.</summary>
 /// <param name="View">The names of the members of its view.</param>

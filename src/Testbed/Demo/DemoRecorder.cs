@@ -13,21 +13,21 @@ internal sealed class DemoRecorder(Scenario scenario)
 
     public IReadOnlyList<DemoFrame> Frames => _frames;
 
-    public void OnKeyEvent(KeyEvent happened, IFacts facts)
+    public void OnKeyEvent(KeyEvent change, IFacts facts)
     {
-        var subject = happened.Node is { } node ? $"{scenario.Cluster.NameOf(node)} " : "";
-        var text = subject + happened.Text;
+        var subject = change.Node is { } node ? $"{scenario.Cluster.NameOf(node)} " : "";
+        var text = subject + change.Text;
         // A power cut is reported for the machine and then for its daemon. Keep only the second frame, whose state is
         // complete.
-        if (_frames.Count > 0 && _frames[^1].Happened == text) _frames.RemoveAt(_frames.Count - 1);
-        Add(TimeSpan.FromTicks(happened.Time), facts, happened.What, text);
+        if (_frames.Count > 0 && _frames[^1].Description == text) _frames.RemoveAt(_frames.Count - 1);
+        Add(TimeSpan.FromTicks(change.Time), facts, change.What, text);
     }
 
     /// <summary>Extends the last frame until the end of the run.</summary>
     public void Finish(TimeSpan end)
     {
         if (_frames.Count == 0 || _frames[^1].At >= end) return;
-        _frames.Add(_frames[^1] with { At = end, What = null, Happened = "" });
+        _frames.Add(_frames[^1] with { At = end, What = null, Description = "" });
     }
 
     private void Add(TimeSpan at, IFacts facts, Happening what, string text)

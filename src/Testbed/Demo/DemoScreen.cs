@@ -41,9 +41,9 @@ internal static class DemoScreen
         var table = new Table().Border(TableBorder.Rounded).Title("[bold]three nodes, one address[/]");
         foreach (var header in (string[])["node", "state", "members it sees", "runs"]) table.AddColumn(header);
         foreach (var node in frames[shown].Nodes) table.AddRow(Cells(node));
-        var events = frames.Take(shown + 1).Where(frame => frame.Happened != "").TakeLast(Lines);
+        var events = frames.Take(shown + 1).Where(frame => frame.Description != "").TakeLast(Lines);
         var eventText = string.Join('\n', events.Select(frame =>
-            Markup.Escape($"{Words.Moment(frame.At),11}  {frame.Happened}")).DefaultIfEmpty(" "));
+            Markup.Escape($"{Words.Moment(frame.At),11}  {frame.Description}")).DefaultIfEmpty(" "));
         return new Rows(
             table,
             new Markup($"[dim]virtual time {Markup.Escape(Words.Moment(now))}[/]"),

@@ -8,7 +8,7 @@ internal static class DemoText
         DemoFrame? last = null;
         foreach (var frame in frames)
         {
-            if (frame.Happened != "") writer.WriteLine($"{Words.Moment(frame.At),11}  {frame.Happened}");
+            if (frame.Description != "") writer.WriteLine($"{Words.Moment(frame.At),11}  {frame.Description}");
             last = frame;
         }
 

@@ -93,7 +93,7 @@ internal static class DemoTimeline
         svg.WriteEndElement();
         var y = axis + 44 + index * LineHeight;
         Text(svg, Left, y, Words.Moment(frame.At), "end");
-        Text(svg, Left + 14, y, frame.Happened, "start");
+        Text(svg, Left + 14, y, frame.Description, "start");
     }
 
     private static string ColorOf(DemoNode node) => node switch

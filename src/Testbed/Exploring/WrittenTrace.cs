@@ -8,8 +8,8 @@ internal sealed class WrittenTrace(TextWriter writer) : ITraceWindow
 {
     public bool Wants(long entry) => true;
 
-    public void Step(long entry, long time, NodeId node, string role, Event happened, ulong digest) =>
-        writer.WriteLine(TraceRecorder.Line(entry, time, node, role, happened, digest));
+    public void Step(long entry, long time, NodeId node, string role, Event @event, ulong digest) =>
+        writer.WriteLine(TraceRecorder.Line(entry, time, node, role, @event, digest));
 
     public void World(long entry, long time, string kind, NodeId? node, string text) =>
         writer.WriteLine(TraceRecorder.Line(entry, time, kind, node, text));

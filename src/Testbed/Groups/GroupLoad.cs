@@ -50,10 +50,10 @@ internal sealed class GroupLoad(int size, int window, int rate, TimeSpan time)
         return ((long)(_measured / time.TotalSeconds), _delays[_delays.Count / 2], _delays[_delays.Count * 99 / 100]);
     }
 
-    private void Receive(Group place, GroupEvent happened)
+    private void Receive(Group place, GroupEvent groupEvent)
     {
         if (_start == 0 && place.Own is not null) Begin(place);
-        if (happened is not GroupMessage message || !ReferenceEquals(message.From, place.Own)) return;
+        if (groupEvent is not GroupMessage message || !ReferenceEquals(message.From, place.Own)) return;
         var now = Stopwatch.GetTimestamp();
         var measured = Stopwatch.GetElapsedTime(_start, now) - WarmUp;
         if (measured > time + CoolDown) _over.TrySetResult();

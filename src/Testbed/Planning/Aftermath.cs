@@ -69,16 +69,16 @@ internal sealed class Aftermath : IAftermath
         json.WriteEndObject();
     }
 
-    private void OnKeyEvent(KeyEvent happened, IFacts facts)
+    private void OnKeyEvent(KeyEvent change, IFacts facts)
     {
-        var at = TimeSpan.FromTicks(happened.Time);
+        var at = TimeSpan.FromTicks(change.Time);
         if (at >= SupposedScenario.End) return;
         if (at >= SupposedScenario.EventsAt)
         {
             CountTo(at);
-            var subject = happened.Node is { } node ? $"{_cluster.NameOf(node)} " : "";
+            var subject = change.Node is { } node ? $"{_cluster.NameOf(node)} " : "";
             // A power cut is reported for both the machine and its process, so skip the duplicate.
-            var line = (at - SupposedScenario.EventsAt, subject + happened.Text);
+            var line = (at - SupposedScenario.EventsAt, subject + change.Text);
             if (_events.Count < MaxEvents && _events.LastOrDefault() != line) _events.Add(line);
             foreach (var each in facts.Nodes)
                 if (facts.Fenced(each))

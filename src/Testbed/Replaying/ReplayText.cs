@@ -50,9 +50,9 @@ internal sealed class ReplayText(TimeMachine machine, Scenario scenario, Termina
         RecordedEvent? shown = null;
         var alike = 0;
         var lines = 0;
-        foreach (var happened in machine.Recording.CausesOf(machine.Event))
+        foreach (var recorded in machine.Recording.CausesOf(machine.Event))
         {
-            if (shown is { } last && AreAlike(last, happened))
+            if (shown is { } last && AreAlike(last, recorded))
             {
                 alike++;
                 continue;
@@ -60,8 +60,8 @@ internal sealed class ReplayText(TimeMachine machine, Scenario scenario, Termina
 
             ShowAlike(alike);
             if (++lines > CausesShown) break;
-            _output.WriteLine($"{(shown is null ? "" : "because ")}{Describe(happened)}");
-            shown = happened;
+            _output.WriteLine($"{(shown is null ? "" : "because ")}{Describe(recorded)}");
+            shown = recorded;
             alike = 0;
         }
     }
@@ -85,19 +85,19 @@ internal sealed class ReplayText(TimeMachine machine, Scenario scenario, Termina
         _output.WriteLine($"  {subject}{change.Text}");
     }
 
-    private string Describe(in RecordedEvent happened)
+    private string Describe(in RecordedEvent recorded)
     {
-        var at = $"event {Words.Number(happened.Number)} at {Words.Moment(new TimeSpan(happened.Time))}";
-        var subject = happened.Node is { } node ? scenario.Cluster.NameOf(node) : "";
-        var what = EventWords.NameOf(happened.Content);
-        var part = happened.Component < 0 ? "" : machine.Recording.Roles[happened.Component];
-        return happened.Kind switch
+        var at = $"event {Words.Number(recorded.Number)} at {Words.Moment(new TimeSpan(recorded.Time))}";
+        var subject = recorded.Node is { } node ? scenario.Cluster.NameOf(node) : "";
+        var what = EventWords.NameOf(recorded.Content);
+        var part = recorded.Component < 0 ? "" : machine.Recording.Roles[recorded.Component];
+        return recorded.Kind switch
         {
-            RecordedKind.Message => $"{at}: {subject} receives {what} from {NameOf(happened.From)}",
+            RecordedKind.Message => $"{at}: {subject} receives {what} from {NameOf(recorded.From)}",
             RecordedKind.Alarm => $"{at}: {subject} {part} is woken by {what}",
             RecordedKind.Durable => $"{at}: {subject} has its write on disk",
-            RecordedKind.Reply => $"{at}: {subject} {part} is answered {happened.Content}",
-            RecordedKind.Command => $"{at}: {subject} is commanded {happened.Content}",
+            RecordedKind.Reply => $"{at}: {subject} {part} is answered {recorded.Content}",
+            RecordedKind.Command => $"{at}: {subject} is commanded {recorded.Content}",
             RecordedKind.Boot => $"{at}: {subject} has booted",
             RecordedKind.Scenario => $"{at}: the scenario goes on",
             _ => $"{at}: a disk, a power switch or an agent goes on",

@@ -15,7 +15,7 @@ internal static class EventLines
     {
         var writer = new Lines(results, stream);
         writer.Begin();
-        foreach (var happened in results.Recording.Events) writer.Add(happened);
+        foreach (var recorded in results.Recording.Events) writer.Add(recorded);
         writer.Finish();
     }
 
@@ -69,22 +69,22 @@ internal static class EventLines
             json.WriteString("traceHash", SimulatedRun.Hash(results.Shown.TraceHash));
         });
 
-        public void Add(RecordedEvent happened)
+        public void Add(RecordedEvent recorded)
         {
-            AddKeyEvents(happened.Number - 1);
-            CountBeats(happened.Time);
-            if (!IsWritten(happened.Number)) _beats++;
+            AddKeyEvents(recorded.Number - 1);
+            CountBeats(recorded.Time);
+            if (!IsWritten(recorded.Number)) _beats++;
             else
-                Write(happened.Time, EventWords.KindOf(happened), json =>
+                Write(recorded.Time, EventWords.KindOf(recorded), json =>
                 {
-                    json.WriteNumber("event", happened.Number);
-                    if (happened.Cause > 0 && IsWritten(happened.Cause)) json.WriteNumber("cause", happened.Cause);
-                    if (happened.Node is { } node) json.WriteString("node", NameOf(node));
-                    if (happened.From is { } from) json.WriteString("from", NameOf(from));
-                    if (happened.Content is not null) json.WriteString("what", EventWords.NameOf(happened.Content));
+                    json.WriteNumber("event", recorded.Number);
+                    if (recorded.Cause > 0 && IsWritten(recorded.Cause)) json.WriteNumber("cause", recorded.Cause);
+                    if (recorded.Node is { } node) json.WriteString("node", NameOf(node));
+                    if (recorded.From is { } from) json.WriteString("from", NameOf(from));
+                    if (recorded.Content is not null) json.WriteString("what", EventWords.NameOf(recorded.Content));
                 });
-            AddLost(happened.Number);
-            AddKeyEvents(happened.Number);
+            AddLost(recorded.Number);
+            AddKeyEvents(recorded.Number);
         }
 
         public void Finish()
@@ -153,9 +153,9 @@ internal static class EventLines
         private static HashSet<long> CausesIn(Recording recording)
         {
             var causes = new HashSet<long>();
-            foreach (var happened in recording.Events)
-                if (!EventWords.IsBeat(happened.Content))
-                    causes.Add(happened.Cause);
+            foreach (var recorded in recording.Events)
+                if (!EventWords.IsBeat(recorded.Content))
+                    causes.Add(recorded.Cause);
             return causes;
         }
     }

@@ -15,9 +15,9 @@ internal sealed record MessageRates(
         var beats = new long[seconds];
         var others = new long[seconds];
         var lost = new long[seconds];
-        foreach (var happened in recording.Events)
-            if (happened.Content is Message)
-                (happened.Content is Nodes.Heartbeat ? beats : others)[happened.Time / TimeSpan.TicksPerSecond]++;
+        foreach (var recorded in recording.Events)
+            if (recorded.Content is Message)
+                (recorded.Content is Nodes.Heartbeat ? beats : others)[recorded.Time / TimeSpan.TicksPerSecond]++;
         foreach (var packet in recording.Lost) lost[packet.Time / TimeSpan.TicksPerSecond]++;
         return new MessageRates(beats, others, lost);
     }

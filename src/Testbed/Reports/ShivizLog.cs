@@ -41,20 +41,20 @@ internal static class ShivizLog
         if (first == 1)
             foreach (var key in changes[0])
                 yield return Entry(clocks, key.Number, HostOf(results, key), key.Time, key.Text);
-        foreach (var happened in results.Recording.Events.Skip((int)first - 1))
+        foreach (var recorded in results.Recording.Events.Skip((int)first - 1))
         {
-            if (IsShown(happened, sendings) && happened.Node is { } node)
+            if (IsShown(recorded, sendings) && recorded.Node is { } node)
             {
-                if (EventWords.IsTelling(happened.Content) && happened.From is { } from)
-                    clocks.Receive(NameOf(results, node), NameOf(results, from), happened.Cause);
+                if (EventWords.IsTelling(recorded.Content) && recorded.From is { } from)
+                    clocks.Receive(NameOf(results, node), NameOf(results, from), recorded.Cause);
                 yield return Entry(
-                    clocks, happened.Number, NameOf(results, node), happened.Time, Describe(results, happened));
+                    clocks, recorded.Number, NameOf(results, node), recorded.Time, Describe(results, recorded));
             }
 
-            foreach (var key in changes[happened.Number])
+            foreach (var key in changes[recorded.Number])
                 yield return Entry(clocks, key.Number, HostOf(results, key), key.Time, key.Text);
-            foreach (var sender in sendings.GetValueOrDefault(happened.Number, NodeSet.Empty))
-                clocks.Remember(NameOf(results, sender), happened.Number);
+            foreach (var sender in sendings.GetValueOrDefault(recorded.Number, NodeSet.Empty))
+                clocks.Remember(NameOf(results, sender), recorded.Number);
         }
     }
 
@@ -65,9 +65,9 @@ internal static class ShivizLog
     private static Dictionary<long, NodeSet> SendingsIn(Recording recording)
     {
         var sendings = new Dictionary<long, NodeSet>();
-        foreach (var happened in recording.Events)
-            if (EventWords.IsTelling(happened.Content) && happened.From is { } from)
-                sendings[happened.Cause] = sendings.GetValueOrDefault(happened.Cause) + from;
+        foreach (var recorded in recording.Events)
+            if (EventWords.IsTelling(recorded.Content) && recorded.From is { } from)
+                sendings[recorded.Cause] = sendings.GetValueOrDefault(recorded.Cause) + from;
         return sendings;
     }
 
@@ -75,9 +75,9 @@ internal static class ShivizLog
     /// Returns whether to log an event. Timers, answers and disk events are logged only if they caused a message to be
     /// sent.
     /// </summary>
-    private static bool IsShown(RecordedEvent happened, Dictionary<long, NodeSet> sendings) =>
-        EventWords.IsTelling(happened.Content)
-        || (happened.Node is { } node && sendings.GetValueOrDefault(happened.Number).Contains(node));
+    private static bool IsShown(RecordedEvent recorded, Dictionary<long, NodeSet> sendings) =>
+        EventWords.IsTelling(recorded.Content)
+        || (recorded.Node is { } node && sendings.GetValueOrDefault(recorded.Number).Contains(node));
 
     private static long FirstEvent(ScenarioResults results, Dictionary<long, NodeSet> sendings)
     {
@@ -93,12 +93,12 @@ internal static class ShivizLog
         return 1;
     }
 
-    private static string Describe(ScenarioResults results, RecordedEvent happened)
+    private static string Describe(ScenarioResults results, RecordedEvent recorded)
     {
-        var name = EventWords.NameOf(happened.Content);
-        return happened.From is { } from
+        var name = EventWords.NameOf(recorded.Content);
+        return recorded.From is { } from
             ? $"gets {name} from {NameOf(results, from)}"
-            : name == "" ? EventWords.KindOf(happened) : $"{EventWords.KindOf(happened)} {name}";
+            : name == "" ? EventWords.KindOf(recorded) : $"{EventWords.KindOf(recorded)} {name}";
     }
 
     private static string HostOf(ScenarioResults results, KeyEvent change) =>

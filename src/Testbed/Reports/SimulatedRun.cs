@@ -39,9 +39,9 @@ internal static class SimulatedRun
     private static IEnumerable<StoryLine> Story(Scenario scenario, RunResult run)
     {
         KeyEvent? last = null;
-        foreach (var happened in run.Story)
-            if (happened.Text != last?.Text || happened.Node != last.Node)
-                yield return StoryLine.Of(last = happened, scenario.Cluster);
+        foreach (var change in run.Story)
+            if (change.Text != last?.Text || change.Node != last.Node)
+                yield return StoryLine.Of(last = change, scenario.Cluster);
     }
 
     private static ClaimOutcome Outcome(ClaimResult result) => new(

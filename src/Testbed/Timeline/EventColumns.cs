@@ -118,10 +118,10 @@ internal sealed class EventColumns
     private IEnumerable<long> Differences(Func<RecordedEvent, long> of) =>
         _kept.Select((at, index) => of(Event(at)) - (index == 0 ? 0 : of(Event(_kept[index - 1]))));
 
-    private long Flight(RecordedEvent happened)
+    private long Flight(RecordedEvent recorded)
     {
-        if (happened.Kind != RecordedKind.Message || happened.Cause == 0) return 0;
-        return happened.Time - Event((int)happened.Cause - 1).Time;
+        if (recorded.Kind != RecordedKind.Message || recorded.Cause == 0) return 0;
+        return recorded.Time - Event((int)recorded.Cause - 1).Time;
     }
 
     private static bool IsBeat(Event? content) => PageWords.Class(content) == PageWords.Heartbeat;
@@ -143,7 +143,7 @@ internal sealed class EventColumns
         return _actions.Place(text.ToString()) + 1;
     }
 
-    private static string TypeOf(RecordedEvent happened) => TypeOf(happened.Kind, happened.Content);
+    private static string TypeOf(RecordedEvent recorded) => TypeOf(recorded.Kind, recorded.Content);
 
     private static string TypeOf(RecordedKind kind, Event? content) =>
         $"{kind.ToString().ToLowerInvariant()} {PageWords.Class(content)} {PageWords.Name(kind, content)}";

@@ -49,7 +49,7 @@ public sealed class DemoTests
         console.Write(DemoScreen.Draw(frames, frames.Count - 1, frames[^1].At));
         Assert.Contains("three nodes, one address", text.ToString());
         Assert.Matches("│ alice +│ quorate +│ alice bob carol +│ vip +│", text.ToString());
-        Assert.Contains(frames.Last(frame => frame.Happened != "").Happened, text.ToString());
+        Assert.Contains(frames.Last(frame => frame.Description != "").Description, text.ToString());
     }
 
     [Fact]

@@ -77,16 +77,16 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
     /// </summary>
     public NodeSet AbsentSinceOff { get; private set; }
 
-    public void Identify(Event happened)
+    public void Identify(Event @event)
     {
-        if (happened is Started started)
+        if (@event is Started started)
         {
             Cluster = started.Cluster;
             Generation = started.Generation;
         }
-        else if (happened is ClusterIdentified identified) Cluster = identified.Cluster;
-        else if (happened is RivalsChanged rivals) Rivals = rivals;
-        else if (happened is StateCurrent current) _currentIn = current.View;
+        else if (@event is ClusterIdentified identified) Cluster = identified.Cluster;
+        else if (@event is RivalsChanged rivals) Rivals = rivals;
+        else if (@event is StateCurrent current) _currentIn = current.View;
     }
 
     public void Apply(QuorumDecided decided)

@@ -70,9 +70,9 @@ internal abstract class ProcedureRound(ProcedureTools tools, Procedure procedure
 
     protected bool HasObjection => Remarks.Exists(each => !each.CanBeForced || !procedure.IsForced);
 
-    public virtual void Handle(Event happened)
+    public virtual void Handle(Event @event)
     {
-        if (happened is Reply reply && reply.Id == _call) _reply = reply;
+        if (@event is Reply reply && reply.Id == _call) _reply = reply;
     }
 
     public void Advance(Effects effects)

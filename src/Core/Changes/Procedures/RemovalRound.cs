@@ -24,11 +24,11 @@ internal sealed class RemovalRound(ProcedureTools tools, Procedure procedure, St
     private string QuorumLoss => $"the others would have no quorum without {Goal.Name}; bring back what 'ocf quorum' "
         + $"shows as missing, or first run: ocf node votes {Goal.Name} 0";
 
-    public override void Handle(Event happened)
+    public override void Handle(Event @event)
     {
-        base.Handle(happened);
-        if (happened is RemovalForeseen foreseen && foreseen.Question == _question) _foreseen ??= foreseen;
-        if (happened is RemovalLeaveEnded ended && ReferenceEquals(ended.Leave, _leave)) _ended = ended;
+        base.Handle(@event);
+        if (@event is RemovalForeseen foreseen && foreseen.Question == _question) _foreseen ??= foreseen;
+        if (@event is RemovalLeaveEnded ended && ReferenceEquals(ended.Leave, _leave)) _ended = ended;
     }
 
     protected override RoundEnd? Run(ParsedFile running, Effects effects)

@@ -25,10 +25,10 @@ internal sealed class RotationRound(ProcedureTools tools, Procedure procedure, b
         cluster.ArbitratedTickets.SelectMany(ticket => ticket.Arbiters).Append(cluster.Quorum.Device?.Arbiter)
             .OfType<ArbiterAddress>().Select(each => $"{each.Host}:{each.Port}");
 
-    public override void Handle(Event happened)
+    public override void Handle(Event @event)
     {
-        base.Handle(happened);
-        if (happened is KeyMade made && made.Id == _making) _made = made;
+        base.Handle(@event);
+        if (@event is KeyMade made && made.Id == _making) _made = made;
     }
 
     protected override RoundEnd? Run(ParsedFile running, Effects effects)

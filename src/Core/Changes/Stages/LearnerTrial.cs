@@ -26,10 +26,10 @@ internal sealed class LearnerTrial(ChangeContext context, NodeStages stages, Clu
         effects.After(new TimeSpan(Math.Min(timeout.Ticks / 2, MaxWait.Ticks)), new ChangeTimer(_timer));
     }
 
-    public void Handle(Event happened)
+    public void Handle(Event @event)
     {
-        if (happened is ComponentCommandDone done && done.Purpose == this) _invited++;
-        _isOverdue |= happened is ChangeTimer timer && timer.Id == _timer;
+        if (@event is ComponentCommandDone done && done.Purpose == this) _invited++;
+        _isOverdue |= @event is ChangeTimer timer && timer.Id == _timer;
     }
 
     public IEnumerable<Objection> Judge(bool canBeForced) =>

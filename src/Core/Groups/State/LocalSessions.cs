@@ -18,12 +18,12 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
 
     public int Count => _calls.Count;
 
-    public void Handle(Event happened, bool isAvailable, Effects effects)
+    public void Handle(Event @event, bool isAvailable, Effects effects)
     {
-        Invariant.That(happened is SessionRequest or SessionWithdrawal or SessionDue, happened.GetType());
-        if (happened is SessionRequest request) Ask(request, isAvailable, effects);
-        if (happened is SessionWithdrawal withdrawal) Withdraw(withdrawal, effects);
-        if (happened is SessionDue due) OnDue(due, effects);
+        Invariant.That(@event is SessionRequest or SessionWithdrawal or SessionDue, @event.GetType());
+        if (@event is SessionRequest request) Ask(request, isAvailable, effects);
+        if (@event is SessionWithdrawal withdrawal) Withdraw(withdrawal, effects);
+        if (@event is SessionDue due) OnDue(due, effects);
     }
 
     /// <summary>A client wants no more answers, or has ended.</summary>

@@ -38,9 +38,9 @@ internal sealed class LocalState(ComponentContext node)
     public static bool IsMeant(string key) => key.StartsWith(StateLimits.LocalPrefix, StringComparison.Ordinal);
 
     /// <returns>True if the event is fully handled, and needs no further processing.</returns>
-    public bool TryHandle(Event happened, Effects effects)
+    public bool TryHandle(Event @event, Effects effects)
     {
-        switch (happened)
+        switch (@event)
         {
             case Started started:
                 _incarnation = started.Incarnation;

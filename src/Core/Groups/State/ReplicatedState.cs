@@ -230,10 +230,10 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
         state.Add("programs that watch or hold", Programs);
     }
 
-    private void OnNode(Event happened, Effects effects)
+    private void OnNode(Event @event, Effects effects)
     {
-        _authority.Handle(happened);
-        switch (happened)
+        _authority.Handle(@event);
+        switch (@event)
         {
             case Started started:
                 _requests.Incarnation = started.Incarnation;
@@ -278,9 +278,9 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
                 _components.Submit(asked, effects);
                 break;
             case Reconfigured or VotesChanged:
-                if (happened is Reconfigured changed) _node.Configuration = changed.Next;
-                _member.OnChanged(happened);
-                _mayHoldForLost |= happened is Reconfigured;
+                if (@event is Reconfigured changed) _node.Configuration = changed.Next;
+                _member.OnChanged(@event);
+                _mayHoldForLost |= @event is Reconfigured;
                 break;
             case WatchesDue:
                 _readers.ResyncWatches(effects);
@@ -295,10 +295,10 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
         }
     }
 
-    private void OnClient(Event happened, Effects effects)
+    private void OnClient(Event @event, Effects effects)
     {
         Invariant.That(_requests.Incarnation > 0, _requests.Incarnation);
-        switch (happened)
+        switch (@event)
         {
             case OpenClientSession open:
                 effects.Answer(open.Call, new ClientSessionOpened(MaxSessions > 0 ? _machine.At.Position : null));
@@ -328,7 +328,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
                 _holds.Begin(permit, effects);
                 break;
             case SessionRequest or SessionWithdrawal or SessionDue:
-                _sessions.Handle(happened, AcceptsSessions && !_authority.IsLeaving, effects);
+                _sessions.Handle(@event, AcceptsSessions && !_authority.IsLeaving, effects);
                 break;
             case SessionUndo undo:
                 _sessions.Undo(undo.Call, effects);

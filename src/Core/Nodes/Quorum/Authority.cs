@@ -61,9 +61,9 @@ internal sealed class Authority(ClusterConfiguration votes)
     public static bool MayHaveRival(ClusterConfiguration cluster) =>
         PairRules.HalfHasQuorum(cluster) || IgnoresQuorum(cluster);
 
-    public void Handle(Event happened)
+    public void Handle(Event @event)
     {
-        switch (happened)
+        switch (@event)
         {
             case QuorumDecided decided:
                 if (decided.View.Id != _decided?.View.Id) Quorum = ViewQuorum.Of(decided.View, votes);

@@ -30,10 +30,10 @@ internal sealed class VoteWait
         return _since is not null;
     }
 
-    public void Handle(Event happened, ViewId? view)
+    public void Handle(Event @event, ViewId? view)
     {
-        if (happened is VoteOverdue overdue && overdue.Since == _since) _since = null;
-        if (happened is VoteMissed missed && missed.View == view) _since = null;
+        if (@event is VoteOverdue overdue && overdue.Since == _since) _since = null;
+        if (@event is VoteMissed missed && missed.View == view) _since = null;
     }
 }
 

@@ -13,7 +13,7 @@ internal sealed class RivalAttachments(ClusterConfiguration configuration)
 {
     private readonly Authority _authority = new(configuration);
 
-    public void Handle(Event happened) => _authority.Handle(happened);
+    public void Handle(Event @event) => _authority.Handle(@event);
 
     /// <summary>Returns the remote nodes that this half must leave to the other half.</summary>
     public NodeSet FindTaken(NodeSet remotes, Connectivity connectivity, View view)

@@ -80,8 +80,8 @@ internal sealed class CpgMember
         Outbox.IsDeliveryDue = false;
         if (HasJoined && response is { IsLast: true, Answer: not SaidInGroup { Outcome: GroupOutcome.Expelled } })
             throw new CsException(CsError.Library, $"the node has removed this process from '{Group}'");
-        foreach (var happened in _reader.Read(response.Answer))
-            switch (happened)
+        foreach (var groupEvent in _reader.Read(response.Answer))
+            switch (groupEvent)
             {
                 case GroupMessage message:
                     Post(message);

@@ -89,9 +89,9 @@ internal sealed class DepartureGrants(
         Grant(effects);
     }
 
-    public void OnHandover(Event happened, Effects effects)
+    public void OnHandover(Event @event, Effects effects)
     {
-        if (_handover.TryEnd(happened)) Grant(effects);
+        if (_handover.TryEnd(@event)) Grant(effects);
     }
 
     private void Grant(Effects effects)

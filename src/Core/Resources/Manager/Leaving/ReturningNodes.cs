@@ -33,10 +33,10 @@ internal sealed class ReturningNodes(ManagerView view)
                 effects.After(Timeout, each);
     }
 
-    public void Handle(NodeId from, Event happened)
+    public void Handle(NodeId from, Event @event)
     {
-        if (happened is ReturnOverdue overdue) _awaited.Remove(overdue);
-        if (happened is not ReturnAnnounced announced) return;
+        if (@event is ReturnOverdue overdue) _awaited.Remove(overdue);
+        if (@event is not ReturnAnnounced announced) return;
         _awaited.RemoveAll(each => each.Node == from);
         _awaited.Add(new ReturnOverdue(from, announced.Incarnation));
     }

@@ -35,10 +35,10 @@ internal sealed class VoteHandover(ManagerView view)
     }
 
     /// <summary>True if the event ends the wait.</summary>
-    public bool TryEnd(Event happened)
+    public bool TryEnd(Event @event)
     {
-        if (happened is HandoverDone done && done.View == view.Id) _isUnderWay = false;
-        else if (happened is HandoverOverdue overdue && overdue.View == view.Id) _isOverdue = true;
+        if (@event is HandoverDone done && done.View == view.Id) _isUnderWay = false;
+        else if (@event is HandoverOverdue overdue && overdue.View == view.Id) _isOverdue = true;
         else return false;
         return true;
     }

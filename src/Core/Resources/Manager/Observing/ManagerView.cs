@@ -75,12 +75,12 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
         return isNew;
     }
 
-    public bool TryUpdateQuorum(Event happened)
+    public bool TryUpdateQuorum(Event @event)
     {
         var before = Quorum;
-        if (happened is ElectorateEstablished established && established.View == Id)
+        if (@event is ElectorateEstablished established && established.View == Id)
             Quorum = Quorum with { Rules = Quorum.Rules?.After(established.Electorate) };
-        if (happened is WitnessReached reached && reached.View == Id) Quorum = Quorum with { Claimants = reached.By };
+        if (@event is WitnessReached reached && reached.View == Id) Quorum = Quorum with { Claimants = reached.By };
         return Quorum != before;
     }
 

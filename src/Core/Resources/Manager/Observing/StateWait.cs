@@ -43,13 +43,13 @@ internal sealed class StateWait(ManagerView view)
         effects.After(cluster.Timing.Token * TimeoutTokens, new StateOverdue(_armedIn = view.Id));
     }
 
-    public void Apply(Event happened)
+    public void Apply(Event @event)
     {
-        if (happened is AttributesCurrent attributes) _current = attributes.State;
-        else if (happened is StateBehind behind) _isBehind = behind.IsBehind;
-        else if (happened is StartsHeld held) _isHeld = held.AreHeld;
-        else if (happened is RivalsChanged rivals) _hasRivals = !rivals.Serving.IsEmpty;
-        else if (happened is StateOverdue overdue && overdue.View == view.Id) _overdueIn = overdue.View;
+        if (@event is AttributesCurrent attributes) _current = attributes.State;
+        else if (@event is StateBehind behind) _isBehind = behind.IsBehind;
+        else if (@event is StartsHeld held) _isHeld = held.AreHeld;
+        else if (@event is RivalsChanged rivals) _hasRivals = !rivals.Serving.IsEmpty;
+        else if (@event is StateOverdue overdue && overdue.View == view.Id) _overdueIn = overdue.View;
     }
 
     /// <param name="wasCurrent">The copy has been current in some view of this incarnation.</param>
