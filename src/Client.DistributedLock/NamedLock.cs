@@ -63,14 +63,16 @@ internal sealed class NamedLock(ILockScope locks, string name, ProviderRules rul
         new(AcquireHandleAsync<IHandle>(Read, rules.Checked(timeout), cancellationToken));
 
     public IUpgradeable? TryAcquireUpgradeableReadLock(TimeSpan timeout, CancellationToken cancellationToken) =>
-        TryAcquireHandleAsync<IUpgradeable>(Upgradeable, rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+        TryAcquireHandleAsync<IUpgradeable>(Upgradeable, rules.Checked(timeout), cancellationToken).GetAwaiter()
+            .GetResult();
 
     public ValueTask<IUpgradeable?> TryAcquireUpgradeableReadLockAsync(
         TimeSpan timeout, CancellationToken cancellationToken) =>
         new(TryAcquireHandleAsync<IUpgradeable>(Upgradeable, rules.Checked(timeout), cancellationToken));
 
     public IUpgradeable AcquireUpgradeableReadLock(TimeSpan? timeout, CancellationToken cancellationToken) =>
-        AcquireHandleAsync<IUpgradeable>(Upgradeable, rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+        AcquireHandleAsync<IUpgradeable>(Upgradeable, rules.Checked(timeout), cancellationToken).GetAwaiter()
+            .GetResult();
 
     public ValueTask<IUpgradeable> AcquireUpgradeableReadLockAsync(
         TimeSpan? timeout, CancellationToken cancellationToken) =>
@@ -90,7 +92,8 @@ internal sealed class NamedLock(ILockScope locks, string name, ProviderRules rul
 
     private async Task<T> AcquireHandleAsync<T>(LockMode mode, TimeSpan? timeout, CancellationToken cancellation)
         where T : class, IHandle =>
-        await TryAcquireHandleAsync<T>(mode, timeout, cancellation).ConfigureAwait(false) ?? throw TimedOut(Name, timeout);
+        await TryAcquireHandleAsync<T>(mode, timeout, cancellation).ConfigureAwait(false)
+            ?? throw TimedOut(Name, timeout);
 
     private async Task<T?> TryAcquireHandleAsync<T>(LockMode mode, TimeSpan? timeout, CancellationToken cancellation)
         where T : class, IHandle

@@ -27,8 +27,10 @@ internal sealed class DeclarationReader
         var syntax = _type.DeclaringSyntaxReferences.Select(each => each.GetSyntax()).OfType<RecordDeclarationSyntax>();
         if (!_type.IsRecord || !syntax.Any(each => each.Modifiers.Any(word => word.Text == "partial")))
             ReportFault(_type, "must be a partial record, so that its encoder can be generated");
-        if (_type.ContainingType is not null) ReportFault(_type, "must stand in its namespace, not within another type");
-        if (_type.ContainingNamespace.IsGlobalNamespace) ReportFault(_type, "must stand in a namespace; add one to its file");
+        if (_type.ContainingType is not null)
+            ReportFault(_type, "must stand in its namespace, not within another type");
+        if (_type.ContainingNamespace.IsGlobalNamespace)
+            ReportFault(_type, "must stand in a namespace; add one to its file");
         var retired = AttributesOf(_type, "RetiredAttribute").Select(each => (int)ValueOf(each)).ToList();
         var fields = FieldsOf(retired);
         foreach (var number in retired)

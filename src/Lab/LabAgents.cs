@@ -152,7 +152,8 @@ internal sealed class LabAgents
         {
             var subject = $"{_lab.Cluster.NameOf(node)}.{_lab.Cluster.Resources[fault.Resource].Id}";
             var path = Path.Combine(Faults, $"{subject}.{action}.{kind}{_tokens++}");
-            var seconds = _lab.RandomSource.DrawTime(fault.Takes).TotalSeconds.ToString("0.000", CultureInfo.InvariantCulture);
+            var seconds = _lab.RandomSource.DrawTime(
+                fault.Takes).TotalSeconds.ToString("0.000", CultureInfo.InvariantCulture);
             File.WriteAllText(path, $"{how} {fault.ExitCode} {seconds}\n");
             files.Add(path);
         }

@@ -72,8 +72,10 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken ending)
             lab.Loop.Post(
                 () => lab.Loop.After(Timeout + Grace, () => CheckAnswered(answer, speaker, request, wasPaused: false)));
             var controlAnswer = await answer.ConfigureAwait(false);
-            var outcome = controlAnswer.Outcome ?? (controlAnswer.Error is null ? OperatorOutcome.Done : OperatorOutcome.Refused);
-            Send(CommandStory.Of(text, outcome, controlAnswer.Error ?? "", controlAnswer.WasSoAlready, controlAnswer.Shortfall));
+            var outcome = controlAnswer.Outcome
+                ?? (controlAnswer.Error is null ? OperatorOutcome.Done : OperatorOutcome.Refused);
+            Send(CommandStory.Of(
+                text, outcome, controlAnswer.Error ?? "", controlAnswer.WasSoAlready, controlAnswer.Shortfall));
         }
         catch (Exception end) when (end is IOException or OperationCanceledException)
         {

@@ -78,7 +78,8 @@ internal sealed class PacemakerOperator(LabCluster lab, LabShell shell, string s
         $"crm_resource --resource {Aliases.GroupIn(lab.Deployed, lab.Cluster.Groups[index].Id)}"
         + (lab.Cluster.Groups[index].CloneOptions is null ? "" : SchedulerModel.CloneEnding);
 
-    private string ResourceCommand(int index) => lab.Cluster.FindGroup(lab.Cluster.Resources[index].Id) is >= 0 and var group
+    private string ResourceCommand(
+        int index) => lab.Cluster.FindGroup(lab.Cluster.Resources[index].Id) is >= 0 and var group
         ? GroupCommand(group)
         : $"crm_resource --resource {Aliases.In(lab.Deployed, lab.Cluster.Resources[index].Id)}";
 

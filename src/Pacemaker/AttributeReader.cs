@@ -80,7 +80,9 @@ internal sealed class AttributeReader
         var end = element.Value("end", Durations.Date);
         if (element.Child("duration") is { } duration && start is { } since)
             end = Durations.Add(since, duration.IgnoreAttributes("id"));
-        var specification = element.Child("date_spec") is { } parts ? Specification(parts.IgnoreAttributes("id")) : null;
+        var specification = element.Child("date_spec") is { } parts
+            ? Specification(parts.IgnoreAttributes("id"))
+            : null;
         return new DateCondition(
             element.Word("operation", "in_range", "gt", "lt", "date_spec") ?? "in_range",
             start?.ToUnixTimeSeconds(), end?.ToUnixTimeSeconds(), specification);

@@ -71,7 +71,10 @@ public static class CibReader
     [
         .. from level in configuration?.Child("fencing-topology")?.Children("fencing-level") ?? []
            select new CibFencingLevel(
-               level.IgnoreAttributes("id"), level.Value("index", CibValue.Count) ?? 0, level["target"], level["target-pattern"],
+               level.IgnoreAttributes("id"),
+               level.Value("index", CibValue.Count) ?? 0,
+               level["target"],
+               level["target-pattern"],
                (level["target-attribute"], level["target-value"]),
                level.Text("devices").Split([',', ' '], StringSplitOptions.RemoveEmptyEntries)),
     ];

@@ -88,7 +88,9 @@ internal sealed class ResourceReader(AttributeReader sets, CibElement? configura
     }
 
     private List<OperationDefinition> Operations(CibElement? element) =>
-        element?.Child("operations") is not { } list ? [] : [.. list.IgnoreAttributes("id").Children("op").Select(Operation)];
+        element?.Child("operations") is not { } list
+            ? []
+            : [.. list.IgnoreAttributes("id").Children("op").Select(Operation)];
 
     private OperationDefinition Operation(CibElement element) => sets.From(element, new OperationDefinition(
         element.IgnoreAttributes("description", "start-delay", "interval-origin", "record-pending").Id,

@@ -26,7 +26,8 @@ internal sealed class GeneratedScenario(YamlMapping file, ClusterDraw draw, Sour
     public Draft DraftOf(ulong seed)
     {
         var choices = new SeededChoices(seed);
-        if (draw.HasArchitectures && ReferenceArchitecture.Of(seed) is { } defaultValue) return defaultValue.Draft(file, choices);
+        if (draw.HasArchitectures && ReferenceArchitecture.Of(seed) is { } defaultValue)
+            return defaultValue.Draft(file, choices);
         return new Draft(file.With("cluster", draw.Draw(choices)), choices, Features);
     }
 

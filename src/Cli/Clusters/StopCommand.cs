@@ -18,7 +18,11 @@ internal static class StopCommand
         var dryRun = ChangeCommand.DryRunOption();
         var all = new Option<bool>("--all") { Description = "Confirm that every node is meant, not only this one" };
         var timeout = NumberOption.Create(
-            "--timeout", "SECONDS", "Seconds to wait", defaultValue: 600, most: (int)OrderGiven.MaxPatience.TotalSeconds);
+            "--timeout",
+            "SECONDS",
+            "Seconds to wait",
+            defaultValue: 600,
+            most: (int)OrderGiven.MaxPatience.TotalSeconds);
         var command = new Command("stop", "Stop all managed resources in their order, and then all nodes")
         {
             all, socket, dryRun, timeout,

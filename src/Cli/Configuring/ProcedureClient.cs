@@ -38,5 +38,6 @@ internal sealed class ProcedureClient(RunningCluster cluster, ProcedureGoal goal
     public bool Stands(Objection objection) => !objection.CanBeForced || !isForced;
 
     private Task<ChangeDecided> SendAsync(bool isDryRun) =>
-        cluster.Client.Configuration.RunAsync(new RunProcedure(goal, cluster.RemainingTime, isForced, isDryRun), cluster.Stop);
+        cluster.Client.Configuration.RunAsync(
+            new RunProcedure(goal, cluster.RemainingTime, isForced, isDryRun), cluster.Stop);
 }

@@ -22,7 +22,8 @@ internal sealed class RunningCluster(string? socket, TimeSpan timeout, Cancellat
     /// <summary>
     /// The remaining time of the timeout, but at least one second, so that one more answer can arrive.
     /// </summary>
-    public TimeSpan RemainingTime => new(Math.Max(TimeSpan.TicksPerSecond, (timeout - Stopwatch.GetElapsedTime(_began)).Ticks));
+    public TimeSpan RemainingTime =>
+        new(Math.Max(TimeSpan.TicksPerSecond, (timeout - Stopwatch.GetElapsedTime(_began)).Ticks));
 
     /// <summary>Restarts the timeout, so that the time a user spent at a prompt does not count.</summary>
     public void RestartTimeout() => _began = Stopwatch.GetTimestamp();

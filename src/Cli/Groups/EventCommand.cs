@@ -87,7 +87,8 @@ internal static class EventCommand
                     Priority = parsed.GetValue(priority),
                 };
                 await foreach (var topicEvent in cluster.Topic(names[0]).ReadAsync(wanted, stop))
-                    Print(topicEvent, names.Length > 1 ? $"{topicEvent.Topic} " : "", parsed.GetValue(isLong), terminal);
+                    Print(
+                        topicEvent, names.Length > 1 ? $"{topicEvent.Topic} " : "", parsed.GetValue(isLong), terminal);
                 return ExitCode.Success;
             });
         return command.With(after, cursor, subjects, priority, isLong);
@@ -98,8 +99,11 @@ internal static class EventCommand
 
     private static void Print(TopicEvent topicEvent, string topic, bool isLong, Terminal terminal)
     {
-        if (topicEvent.Missed > 0) terminal.Output.WriteLine($"{topic}({Words.Count((long)topicEvent.Missed, "event")} not kept)");
-        var header = $" {topicEvent.At:u} {topicEvent.Publisher}@{topicEvent.Node} p{topicEvent.Priority} {topicEvent.Subject}".TrimEnd();
+        if (topicEvent.Missed > 0)
+            terminal.Output.WriteLine($"{topic}({Words.Count((long)topicEvent.Missed, "event")} not kept)");
+        var header =
+            $" {topicEvent.At:u} {topicEvent.Publisher}@{topicEvent.Node} p{topicEvent.Priority} {topicEvent.Subject}"
+                .TrimEnd();
         var text = topicEvent.IsBinary ? $"base64:{Convert.ToBase64String(topicEvent.Data.Span)}" : topicEvent.Text;
         terminal.Output.WriteLine($"{topic}{topicEvent.Number}{(isLong ? header : "")}: {text}");
         terminal.Output.Flush();

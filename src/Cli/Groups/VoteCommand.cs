@@ -109,7 +109,8 @@ internal static class VoteCommand
             await foreach (var response in place.ReadAsync(stop))
             {
                 if (response is VoteDecided decided) Print(decided, terminal);
-                if (response is VoteAsked asked) await place.VoteAsync(asked, await AskAsync(command, asked, stop), stop);
+                if (response is VoteAsked asked)
+                    await place.VoteAsync(asked, await AskAsync(command, asked, stop), stop);
             }
         }
         catch (OutcomeUnknownException lost)

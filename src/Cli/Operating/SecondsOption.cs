@@ -9,5 +9,6 @@ internal static class SecondsOption
     private const int DefaultSeconds = 60;
 
     public static Option<int> Create(string name, string description) =>
-        NumberOption.Create(name, "SECONDS", description, DefaultSeconds, most: (int)OrderGiven.MaxPatience.TotalSeconds);
+        NumberOption.Create(
+            name, "SECONDS", description, DefaultSeconds, most: (int)OrderGiven.MaxPatience.TotalSeconds);
 }

@@ -210,7 +210,8 @@ public sealed class Orders : IOrders
         limit.CancelAfter(timeout + Grace);
         try
         {
-            var responses = await _link.TryCallAsync<OrderAnswered>(request, limit.Token, timeout).ConfigureAwait(false);
+            var responses = await _link.TryCallAsync<OrderAnswered>(request, limit.Token, timeout)
+                .ConfigureAwait(false);
             return responses?.Parts[0] ?? throw new OutcomeUnknownException(_link.WhyUnanswered);
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)

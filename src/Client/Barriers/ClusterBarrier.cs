@@ -48,7 +48,8 @@ public sealed class ClusterBarrier : IClusterBarrier
         var late = $"the time at the barrier '{_name}' is over" + (nodes == "" ? "" : $"; missing: {nodes}");
         return response.Outcome switch
         {
-            BarrierOutcome.Released => new BarrierPass(response.Generation, response.Parties[0].Id == response.Party, response.Parties),
+            BarrierOutcome.Released =>
+                new BarrierPass(response.Generation, response.Parties[0].Id == response.Party, response.Parties),
             BarrierOutcome.Withdrawn => throw new TimeoutException(late),
             BarrierOutcome.TimedOut => throw new BarrierBrokenException(late),
             _ => throw new BarrierBrokenException($"the barrier '{_name}' has lost a party on {nodes}"),

@@ -109,7 +109,8 @@ internal sealed class ChangeSender(INodeLink link, SessionScope scope)
             var response = await connection.ReadAnyAsync(cancellation).ConfigureAwait(false);
             if (response is null or { Status: ClientStatus.Lost }) return null;
             // A node of an earlier release finds the request invalid, and gets the change without a session.
-            if (response.Status != ClientStatus.Invalid && Connection.Accept(response)?.Answer is ClientSessionOpened opened)
+            if (response.Status != ClientStatus.Invalid
+                && Connection.Accept(response)?.Answer is ClientSessionOpened opened)
                 retry.OnOpened(opened, ClientEnvironment.NewNumber());
         }
 

@@ -125,7 +125,8 @@ internal sealed class Connection : IDisposable
     {
         null or { Status: ClientStatus.Lost } => null,
         { Status: ClientStatus.Answered } => response,
-        _ => throw new RequestRefusedException(response.Why) { IsForbidden = response.Status == ClientStatus.Forbidden },
+        _ =>
+            throw new RequestRefusedException(response.Why) { IsForbidden = response.Status == ClientStatus.Forbidden },
     };
 
     /// <summary>The next answer, also if it refuses a request; null if the connection has ended.</summary>

@@ -94,7 +94,8 @@ internal sealed class ServiceSession : IAsyncDisposable
             await SendAsync(request, call).ConfigureAwait(false);
             onSent?.Invoke(call);
             while (true)
-                if ((T)await NextAsync(answers, stop).ConfigureAwait(false) is var response && goesOn?.Invoke(response) != true)
+                if ((T)await NextAsync(answers, stop).ConfigureAwait(false) is var response
+                    && goesOn?.Invoke(response) != true)
                     return response;
         }
         finally

@@ -21,7 +21,8 @@ internal static class WholeCall
         using var connection = await link.Node.OpenAsync(timeout ?? TimeSpan.MaxValue, cancellation)
             .ConfigureAwait(false);
         await connection.AskAsync(request, cancellation).ConfigureAwait(false);
-        for (var parts = new List<T>(); await connection.ReadAnyAsync(cancellation).ConfigureAwait(false) is { } response;)
+        for (var parts = new List<T>(); await connection.ReadAnyAsync(cancellation)
+            .ConfigureAwait(false) is { } response;)
         {
             // A node that cannot decode a request does not know the number of its call either.
             if (response is { Call: 0, Status: ClientStatus.Invalid }) throw RequestRefusedException.ByEarlierRelease();

@@ -197,7 +197,8 @@ public sealed class Topic : ITopic
         return answer is ProgramRefused refused ? throw new RequestRefusedException(refused.Why) : answer as EventsTold;
     }
 
-    internal async Task<ulong> UseWithRetryAsync(TopicAct act, string cursor, ulong? number, CancellationToken cancellation)
+    internal async Task<ulong> UseWithRetryAsync(
+        TopicAct act, string cursor, ulong? number, CancellationToken cancellation)
     {
         var node = _state.Link.Node;
         var answers = node.Answers;

@@ -148,7 +148,9 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
                 return DrainHeldEvents();
             default:
                 _state.AddRange(response.Content.Bytes.Span);
-                return response.Step == GroupStateStep.Part ? [] : [new GroupState(_state.ToArray()), .. DrainHeldEvents()];
+                return response.Step == GroupStateStep.Part
+                    ? []
+                    : [new GroupState(_state.ToArray()), .. DrainHeldEvents()];
         }
     }
 

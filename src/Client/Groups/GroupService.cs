@@ -37,7 +37,8 @@ public sealed record GroupService(int LargestAtomic, long MaxWaiting, long Waiti
         using var connection = await link.ConnectAsync(cancellation).ConfigureAwait(false);
         await connection.AskAsync(new AskGroupService(), cancellation).ConfigureAwait(false);
         return await connection.ReadAsync(cancellation).ConfigureAwait(false) is { Answer: GroupServiceTold response }
-            ? new GroupService(response.LargestAtomic, (long)response.MaxWaiting, (long)response.Waiting, response.IsBusy)
+            ? new GroupService(
+                response.LargestAtomic, (long)response.MaxWaiting, (long)response.Waiting, response.IsBusy)
             : throw new NodeUnavailableException(connection.WhyUnanswered);
     }
 }

@@ -154,7 +154,8 @@ public sealed class Hold : IHold
             _call = (await _line.AskAsync(request, OnAnswer).ConfigureAwait(false)).Number;
             if (waited.CanBeCanceled && await TryGiveUpAsync(waited, cancellation).ConfigureAwait(false)) return false;
             var answer = Connection.Accept(await _decided.Task.WaitAsync(cancellation).ConfigureAwait(false))?.Answer;
-            if (answer is HoldTold { State: HoldState.Ended } response && RefusalOf(request, response.Outcome) is { } why)
+            if (answer is HoldTold { State: HoldState.Ended } response
+                && RefusalOf(request, response.Outcome) is { } why)
                 throw new RequestRefusedException($"'{_key}' cannot be held: {why}");
             if (answer is HoldTold { State: HoldState.Held } held) Token = held.Token;
             return Token > 0;

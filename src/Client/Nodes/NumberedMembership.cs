@@ -44,7 +44,8 @@ public sealed record NumberedMembership(ulong Sequence, IReadOnlyList<Member> Me
                 next = views.MoveNextAsync().AsTask();
                 var lost = now.Members.Count == 0 ? MembershipEvent.Evicted : MembershipEvent.NotPrimary;
                 if (now.IsQuorate)
-                    await foreach (var each in UntilAsync(next, FollowAsync(state, now, membership)).ConfigureAwait(false))
+                    await foreach (var each in UntilAsync(next, FollowAsync(state, now, membership))
+                        .ConfigureAwait(false))
                         yield return membership = each;
                 else if (membership is { Event: not MembershipEvent.Evicted } && membership.Event != lost)
                     yield return membership = membership with { Event = lost };
@@ -65,8 +66,10 @@ public sealed record NumberedMembership(ulong Sequence, IReadOnlyList<Member> Me
     {
         // Compare the sequence too: even with equal members, the others may have continued without this node meanwhile.
         var topic = new Topic(state, Topics.Lives);
-        var last = await topic.UseWithRetryAsync(TopicAct.Open, cursor: "", number: null, cancellation).ConfigureAwait(false);
-        if (membership is { Event: MembershipEvent.NotPrimary or MembershipEvent.Evicted } && membership.Sequence == last
+        var last = await topic.UseWithRetryAsync(TopicAct.Open, cursor: "", number: null, cancellation)
+            .ConfigureAwait(false);
+        if (membership is { Event: MembershipEvent.NotPrimary or MembershipEvent.Evicted }
+            && membership.Sequence == last
             && now.Members.ToHashSet().SetEquals(membership.Members))
             yield return membership with { Event = MembershipEvent.PrimaryRestored };
         var after = membership?.Sequence ?? Math.Max(last, 1) - 1;

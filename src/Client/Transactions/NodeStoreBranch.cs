@@ -64,6 +64,8 @@ public sealed class NodeStoreBranch : ITransactionBranch
         _mayBeCommitted |= isAlone;
         var response = await _store.AskAsync<BranchTold>(request, cancellation).ConfigureAwait(false);
         if (response.State == BranchState.Unreachable) throw new OutcomeUnknownException(response.Why);
-        return response.State != BranchState.Refused ? response.State : throw new TransactionRolledBackException(response.Why);
+        return response.State != BranchState.Refused
+            ? response.State
+            : throw new TransactionRolledBackException(response.Why);
     }
 }

@@ -65,7 +65,8 @@ internal sealed class OptionsReader(ValueReader values)
         bool? isFast = timing.Get("fast-detection") is { } fast
             ? values.Flag(fast, "'fast-detection'", otherwise: false)
             : null;
-        timing.MarkUnsupported("token-retransmits-before-loss-const", "merge", "hold", "knet-ping-interval", "max-messages");
+        timing.MarkUnsupported(
+            "token-retransmits-before-loss-const", "merge", "hold", "knet-ping-interval", "max-messages");
         timing.Finish();
         return new TimingOptions(token, consensus, join) { FastDetection = isFast };
     }
@@ -90,7 +91,8 @@ internal sealed class OptionsReader(ValueReader values)
             values.Time(properties.Get("fencing-timeout"), "'fencing-timeout'", defaultValue.FencingTimeout),
             values.Flag(properties.Get("startup-fencing"), "'startup-fencing'", defaultValue.StartupFencing),
             values.Time(properties.Get("dc-deadtime"), "'dc-deadtime'", defaultValue.DcDeadtime),
-            ScoreText.Read(values, properties.Get("resource-stickiness"), "'resource-stickiness'", defaultValue.Stickiness))
+            ScoreText.Read(
+                values, properties.Get("resource-stickiness"), "'resource-stickiness'", defaultValue.Stickiness))
         {
             PlacementStrategy = ReadStrategy(properties.Get("placement-strategy")),
             NodeHealthStrategy = health,
@@ -117,7 +119,10 @@ internal sealed class OptionsReader(ValueReader values)
                 properties.Get("impaired-node-waits"), "'impaired-node-waits'", otherwise: true),
             PriorityFencingDelay = TimeOrZero("priority-fencing-delay"),
             FenceLoopWindow = values.Time(
-                properties.Get("fence-loop-window"), "'fence-loop-window'", defaultValue.FenceLoopWindow, zeroAllowed: true),
+                properties.Get("fence-loop-window"),
+                "'fence-loop-window'",
+                defaultValue.FenceLoopWindow,
+                zeroAllowed: true),
             BatchLimit = Limit("batch-limit", otherwise: 0, least: 0),
             NodeActionLimit = Limit("node-action-limit", defaultValue.NodeActionLimit, least: 1),
             MigrationLimit = Limit("migration-limit", otherwise: 0, least: 0),

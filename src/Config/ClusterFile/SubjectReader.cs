@@ -42,7 +42,8 @@ internal sealed class SubjectReader(ValueReader values, GroupIndex groups, Resou
     {
         if (words.Length is 0 or > 2)
         {
-            ReportInvalid(text, $"name one resource, with or without one of the words {string.Join(", ", known)} before it");
+            ReportInvalid(
+                text, $"name one resource, with or without one of the words {string.Join(", ", known)} before it");
             return null;
         }
 

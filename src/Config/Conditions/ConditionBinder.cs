@@ -54,7 +54,8 @@ internal sealed class ConditionBinder
         NotSyntax not => new NotNode(BindBoolean(not.Operand)),
         BinarySyntax { Operator: "and" } and => new AndNode(BindBoolean(and.Left), BindBoolean(and.Right)),
         BinarySyntax { Operator: "or" } or => new OrNode(BindBoolean(or.Left), BindBoolean(or.Right)),
-        BinarySyntax { Operator: "implies" } implies => new ImpliesNode(BindBoolean(implies.Left), BindBoolean(implies.Right)),
+        BinarySyntax { Operator: "implies" } implies =>
+            new ImpliesNode(BindBoolean(implies.Left), BindBoolean(implies.Right)),
         BinarySyntax comparison => Compare(comparison),
         NameSyntax name => Name(name),
         ListSyntax list => List(list),

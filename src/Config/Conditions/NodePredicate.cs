@@ -17,7 +17,8 @@ internal enum Quantifier
 /// <summary>
 /// A predicate applied to a set of nodes: <c>up(alice)</c>, <c>fenced(any)</c>, <c>quorate(majority)</c>.
 /// </summary>
-internal sealed class NodePredicate(Func<IFacts, NodeId, bool?> ask, Quantifier quantifier, NodesNode nodes) : BooleanNode
+internal sealed class NodePredicate(Func<IFacts, NodeId, bool?> ask, Quantifier quantifier, NodesNode nodes)
+    : BooleanNode
 {
     public override bool? Holds(in Scope scope)
     {

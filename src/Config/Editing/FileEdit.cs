@@ -15,7 +15,9 @@ public abstract record FileEdit
         if (YamlTree.Read(source, new Diagnostics(source)) is not YamlMapping file) return null;
         var changed = file;
         fault = Change(ref changed);
-        return fault is not null ? null : ReferenceEquals(changed, file) ? text : FormatPreservingWriter.Write(text, file, changed);
+        return fault is not null
+            ? null
+            : ReferenceEquals(changed, file) ? text : FormatPreservingWriter.Write(text, file, changed);
     }
 
     /// <summary>Notes for the administrator about the last change, such as that a timeout is shared.</summary>

@@ -44,7 +44,8 @@ internal sealed record ReplaceResource(string Id, string Shown, string Edited, s
         if (read.Value is not { } edited || edited.TextOf("id") != Id)
             return EditFault.Misread($"{FileName}: keep 'id: {Id}'; to rename a resource, delete and create it");
         if (ResourceTree.Find(file, Id) is not { } present) return ResourceTree.Unknown(file, Id);
-        if (ClusterList.Read(Shown) is not { } shown || shown.ContentEquals(edited) || present.ContentEquals(edited)) return null;
+        if (ClusterList.Read(Shown) is not { } shown || shown.ContentEquals(edited) || present.ContentEquals(edited))
+            return null;
         if (ClusterList.Read(YamlWriter.Write(present))?.ContentEquals(shown) != true)
             return new EditFault(EditFaultKind.Exists, $"another change of '{Id}' came first; edit it again");
         file = ResourceTree.Replace(file, Id, old => (YamlMapping)Graft(old, edited)) ?? file;

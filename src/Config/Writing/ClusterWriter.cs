@@ -138,9 +138,11 @@ internal sealed class ClusterWriter(
             .AddFlag("impaired-node-waits", given.ImpairedNodeWaits, defaultValue.ImpairedNodeWaits)
             .AddTime("priority-fencing-delay", given.PriorityFencingDelay)
             .AddTime("fence-loop-window", given.FenceLoopWindow, defaultValue.FenceLoopWindow)
-            .AddUnless(given.ClientSessions == defaultValue.ClientSessions, "client-sessions", $"{given.ClientSessions}")
+            .AddUnless(
+                given.ClientSessions == defaultValue.ClientSessions, "client-sessions", $"{given.ClientSessions}")
             .AddUnless(given.BatchLimit == 0, "batch-limit", $"{given.BatchLimit}")
-            .AddUnless(given.NodeActionLimit == defaultValue.NodeActionLimit, "node-action-limit", $"{given.NodeActionLimit}")
+            .AddUnless(
+                given.NodeActionLimit == defaultValue.NodeActionLimit, "node-action-limit", $"{given.NodeActionLimit}")
             .AddUnless(given.MigrationLimit == 0, "migration-limit", $"{given.MigrationLimit}");
         foreach (var (name, score) in given.HealthScores.Given) text.Add(name, ScoreText.Write(score));
         return text;
@@ -151,7 +153,8 @@ internal sealed class ClusterWriter(
         var text = new MappingBuilder().Add("id", device.Id).Add("agent", device.Agent);
         if (device.Targets == _cluster.AllNodes) text.Add("targets", "all");
         else text.Add("targets", MappingBuilder.Words(device.Targets.Select(_cluster.NameOf)));
-        var isDefault = device.CutsByFile == FencingScopes.Of(device.Agent) && device.Origin != ScopeOrigin.ExplicitPower;
+        var isDefault = device.CutsByFile == FencingScopes.Of(device.Agent)
+            && device.Origin != ScopeOrigin.ExplicitPower;
         text
             .AddUnless(isDefault, "cuts", device.Cuts.ToString().ToLowerInvariant())
             .AddUnless(!device.Reboots, "action", "reboot")

@@ -14,7 +14,9 @@ internal sealed class AliasFolding
     private YamlNode FoldNode(YamlNode node)
     {
         if (node.Alias is { } alias)
-            return _anchors.GetValueOrDefault(alias)?.ContentEquals(node) == true ? new YamlAlias(node.Place, alias) : node;
+            return _anchors.GetValueOrDefault(alias)?.ContentEquals(node) == true
+                ? new YamlAlias(node.Place, alias)
+                : node;
         var folded = node switch
         {
             YamlSequence list => list with { Items = [.. list.Items.Select(FoldNode)] },

@@ -118,7 +118,8 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
             Submit(StateCommand.Nothing, view, effects);
         }
 
-        while (_underWay < Window && _due.TryDequeue(out var announcement)) Submit(announcement.ToCommand(date), view, effects);
+        while (_underWay < Window && _due.TryDequeue(out var announcement))
+            Submit(announcement.ToCommand(date), view, effects);
     }
 
     private static bool IsEventOf(string topic, StateEntry entry) =>

@@ -58,9 +58,11 @@ internal static class StoreOwner
         foreach (var node in configuration.AllNodes)
         {
             var name = configuration.NameOf(node);
-            if (node.Index >= last.Members.Count || last.Members[node.Index] is var previous && previous == "") continue;
+            if (node.Index >= last.Members.Count || last.Members[node.Index] is var previous && previous == "")
+                continue;
             if (previous != name)
-                return $"number {node.Index} was that of node {previous} and is now that of {name}: give {name} another "
+                return $"number {node.Index} was that of node {previous} and is now that of {name}: give {name} "
+                    + $"another "
                     + "'number' in the cluster file, or start this node once with a file in which no node has it";
         }
 

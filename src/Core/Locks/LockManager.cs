@@ -60,7 +60,8 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
         _tenure = new Tenure(_node);
         _post = new LockPost(self);
         _search = new MasterSearch();
-        _pendingRequests = new PendingLockRequests(_locks, _post, _search, _delegated, _tenure, configuration.Timing.Token);
+        _pendingRequests = new PendingLockRequests(
+            _locks, _post, _search, _delegated, _tenure, configuration.Timing.Token);
         _releases = new PendingReleases(_post);
         _clients = new LockClients(_locks, _pendingRequests, _releases, _node);
         _purges = new LockPurges(_locks, _pendingRequests, _releases, _node);
@@ -315,7 +316,8 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
             _ => true,
         };
         if (!isSound) effects.Reject(from, message);
-        else if (!term.Fits(from, message) || (message is DeadlockFound found && !_pendingRequests.HasIssuedTurn(found.Turn)))
+        else if (!term.Fits(from, message)
+            || (message is DeadlockFound found && !_pendingRequests.HasIssuedTurn(found.Turn)))
             effects.Dispute(from, message);
         else return true;
         return false;

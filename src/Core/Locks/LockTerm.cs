@@ -141,7 +141,10 @@ internal sealed class LockTerm(
             .OrderBy(own => (own.Pending is null, own.Blocked is null))
             .Take(WaitsTold.MaxWaits)
             .Select(own => new OwnedLock(
-                own.Number, own.Pending is { Withdrawn: null } request ? request.Turn : 0, own.Taken.Owner, own.Taken.Priority,
+                own.Number,
+                own.Pending is { Withdrawn: null } request ? request.Turn : 0,
+                own.Taken.Owner,
+                own.Taken.Priority,
                 now - own.Since)),
     ];
 

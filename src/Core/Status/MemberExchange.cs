@@ -49,7 +49,8 @@ internal sealed class MemberExchange(ManagerView view)
                 StoreReport(input.From, report.Findings, report.Facts with { Node = input.From }, report.Notices);
                 break;
             case WarningsReport report:
-                StoreReport(input.From, [.. report.Warnings.Select(ReleasedTexts.OfSentence)], facts: null, notices: []);
+                StoreReport(
+                    input.From, [.. report.Warnings.Select(ReleasedTexts.OfSentence)], facts: null, notices: []);
                 break;
         }
     }
@@ -77,7 +78,8 @@ internal sealed class MemberExchange(ManagerView view)
                 [.. findings.Report(view.Members, WarningsReport.MaxWarnings).Select(ReleasedTexts.ToSentence)]);
     }
 
-    private void StoreReport(NodeId from, IReadOnlyList<Finding> findings, MemberFacts? facts, IReadOnlyList<Finding> notices)
+    private void StoreReport(
+        NodeId from, IReadOnlyList<Finding> findings, MemberFacts? facts, IReadOnlyList<Finding> notices)
     {
         _reports[from.Index] = new(++Arrivals, findings, facts, notices);
         _awaited.Nodes -= from;

@@ -110,7 +110,9 @@ internal sealed class VerdictChanges(TimeProvider time)
     /// </summary>
     private Change[] Settle(Topic topic, Change change, TimeSpan lasting)
     {
-        topic.DiffersSince = ComparisonKeyOf(change) == topic.Reported ? null : topic.DiffersSince ?? time.GetTimestamp();
+        topic.DiffersSince = ComparisonKeyOf(change) == topic.Reported
+            ? null
+            : topic.DiffersSince ?? time.GetTimestamp();
         if (topic.DiffersSince is not { } since || time.GetElapsedTime(since) < lasting) return [];
         topic.Reported = ComparisonKeyOf(change);
         topic.DiffersSince = null;

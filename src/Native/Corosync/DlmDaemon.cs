@@ -81,7 +81,8 @@ internal static class DlmDaemon
         {
             try
             {
-                var response = (await cluster.CallAsync<DlmRecoveryTold>(request, ended).ConfigureAwait(false)).Parts[0];
+                var response = (await cluster.CallAsync<DlmRecoveryTold>(request, ended).ConfigureAwait(false)).Parts[
+                    0];
                 if (response.MayRecover || response.Member > request.Fence) break;
             }
             catch (Exception)

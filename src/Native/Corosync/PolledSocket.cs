@@ -87,7 +87,8 @@ internal sealed class PolledSocket : IDisposable
         var end = ClientFrames.HeaderLength + (ClientFrames.LengthOf(rest, ClientFrames.MaxTold) ?? throw Ended());
         if (rest.Length < end) return null;
         _begin += end;
-        return ClientFrames.TryDecode<ClientTold>(rest[ClientFrames.HeaderLength..end], Composition.Codec, out var response)
+        return ClientFrames.TryDecode<ClientTold>(
+            rest[ClientFrames.HeaderLength..end], Composition.Codec, out var response)
             ? response
             : throw Ended();
     }

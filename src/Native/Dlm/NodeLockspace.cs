@@ -89,7 +89,8 @@ internal sealed class NodeLockspace(Cluster cluster, LockspaceClient client)
 
     private async Task PurgeAsync(string node, string program)
     {
-        var response = await client.AskAsync(new PurgeLocks(client.Root, Name: "", node, program)).ConfigureAwait(false);
+        var response = await client.AskAsync(new PurgeLocks(client.Root, Name: "", node, program))
+            .ConfigureAwait(false);
         if (LockFaults.Of(response, node) is { } fault) throw fault;
     }
 

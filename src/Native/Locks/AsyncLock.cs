@@ -44,7 +44,8 @@ internal sealed class AsyncLock(LockspaceClient space, string name, string owner
         space.Add(this);
         _isPersistent = operation.Flags.HasFlag(LockFlags.Persistent);
         Begin(operation);
-        _call = SendAcquire(operation.Mode, operation.WaitTimeout, operation.Flags, response => OnAnswer(operation, response));
+        _call = SendAcquire(
+            operation.Mode, operation.WaitTimeout, operation.Flags, response => OnAnswer(operation, response));
     }
 
     public void Convert(LockOperation operation)

@@ -77,7 +77,8 @@ internal sealed class LockspaceClient : IDisposable
         lock (Gate)
             Channel.Ask(request, response =>
             {
-                if (!first.TrySetResult(response) && LockFaults.Of(response, Name) is { Errno: Errno.ENOLCK } loss) Fail(loss);
+                if (!first.TrySetResult(response) && LockFaults.Of(response, Name) is { Errno: Errno.ENOLCK } loss)
+                    Fail(loss);
             });
         return Task.WhenAny(first.Task, _failed.Task).Unwrap();
     }

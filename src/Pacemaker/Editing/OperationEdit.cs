@@ -269,7 +269,8 @@ internal sealed class OperationEdit(
             next = next with { Watch = next.Watch with { StartGrace = previous.Watch.StartGrace } };
         return change == OperationChange.Remove || typed.Exists(each => each.Text("name") is "monitor" or "notify")
             ? next
-            : next with { Monitor = previous.Monitor, MonitorTimeout = previous.MonitorTimeout, Watch = previous.Watch };
+            : next with { Monitor =
+                previous.Monitor, MonitorTimeout = previous.MonitorTimeout, Watch = previous.Watch };
     }
 
     private static YamlMapping WithWatch(YamlMapping entry, Resource next, Resource written)

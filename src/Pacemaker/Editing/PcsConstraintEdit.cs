@@ -22,7 +22,8 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
     /// <summary>
     /// Whether the command uses syntax that only pcs has. If so, the pcs reader's error is the one to report.
     /// </summary>
-    private bool UsesPcsOnlySyntax => Words is ["set", ..] or [_, "rule", ..] || (Kind == "location" && Words is ["add", ..])
+    private bool UsesPcsOnlySyntax => Words is ["set", ..] or [_, "rule", ..]
+        || (Kind == "location" && Words is ["add", ..])
         || Words.Any(word => word.Split('=') is ["id" or "rsc-role" or "with-rsc-role", _]);
 
     internal override EditFault? Change(ref YamlMapping file)

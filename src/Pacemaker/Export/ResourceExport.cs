@@ -22,7 +22,8 @@ internal static class ResourceExport
             ResourceDefaults = defaultValue == 0 ? [] : [ExportedCluster.Block([(Stickiness, $"{defaultValue}")])],
             Resources = [.. input.Resources.Select(each => Adapt(each, cluster))],
             Colocations =
-                [.. input.Colocations.Zip(cluster.Colocations, (constraint, own) => constraint with { Influence = own.Influence })],
+                [.. input.Colocations.Zip(
+                    cluster.Colocations, (constraint, own) => constraint with { Influence = own.Influence })],
             // Omit the generated orders. For an order after any of several resources, Pacemaker derives the stops
             // itself.
             Orders = [.. input.Orders.Where(each => each.Id != ""), .. InstanceLimits.Orders(cluster.Groups)],

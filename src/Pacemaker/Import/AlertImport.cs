@@ -64,7 +64,10 @@ internal sealed class AlertImport(ImportLedger ledger)
         // The ledger reports any parameter that is not imported here.
         var parameters = new Attributes(ledger, given.Parameters);
         return new AlertOptions(
-            meta.Flag("enabled", otherwise: true), timeout, meta.Consume("timestamp-format") ?? inherited.TimestampFormat,
-            parameters.ConsumeAll(parameters.Names.Where(name => ParameterText.IsName(name) && !Alert.IsReserved(name))));
+            meta.Flag("enabled", otherwise: true),
+            timeout,
+            meta.Consume("timestamp-format") ?? inherited.TimestampFormat,
+            parameters.ConsumeAll(
+                parameters.Names.Where(name => ParameterText.IsName(name) && !Alert.IsReserved(name))));
     }
 }

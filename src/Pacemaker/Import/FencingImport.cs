@@ -102,7 +102,8 @@ internal sealed class FencingImport(
 
     private bool Fits(CibFencingLevel level, NodeId node) =>
         level.Target is { } name ? nodes.Find(name) == node
-        : level.Pattern is { } pattern ? CibValue.Match(level.Element, pattern, nodes.PacemakerNames[node.Index]).Success
+        : level.Pattern is { } pattern
+            ? CibValue.Match(level.Element, pattern, nodes.PacemakerNames[node.Index]).Success
         : nodes.All[node.Index].Attributes.Any(each => (each.Key, each.Value) == level.Attribute);
 
     private FencingLevel? Level(NodeId node, CibFencingLevel[] parts)

@@ -104,7 +104,11 @@ internal sealed class ImportLedger(string file, CibTree tree)
                 section.File, section.Line, defaultValue,
                 $"'{section.Name}' has no closing brace, so settings may be missing: check that the file is complete");
         foreach (var line in section.Skipped)
-            Add(section.File, line, defaultValue, "this line is left out: it is no setting, or a later line replaces it");
+            Add(
+                section.File,
+                line,
+                defaultValue,
+                "this line is left out: it is no setting, or a later line replaces it");
         foreach (var (key, value) in section.Values.Where(each => !section.ConsumedKeys.Contains(each.Key)))
             if (Leftovers.Judge($"{{{section.Name}}}", key, value, defaultValue) is var (impact, why))
                 Add(section, key, impact, $"{key} of '{section.Name}' is left out: {why}");

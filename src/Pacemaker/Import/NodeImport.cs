@@ -174,7 +174,8 @@ internal sealed class NodeImport
             Name = name,
             Port = NodeConfiguration.DefaultPort,
             Utilization = new Attributes(_ledger, source?.Utilization ?? []).ConsumeAmounts(),
-            Attributes = attributes.ConsumeAll(attributes.Names.Where(it => NodeAttributesText.Check(name, it) is null)),
+            Attributes = attributes.ConsumeAll(
+                attributes.Names.Where(it => NodeAttributesText.Check(name, it) is null)),
         });
     }
 }

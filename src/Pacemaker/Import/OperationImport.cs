@@ -113,7 +113,8 @@ internal sealed class OperationImport(
         };
         var element = ledger.ElementOf(source);
         var own = element?.Value("timeout", CibValue.Timeout) ?? CibValue.Timeout(source.Timeout ?? "");
-        return new Operation(source, element, meta, meta.OwnOrConsume(own, "timeout", CibValue.Timeout) ?? defaultTimeout);
+        return new Operation(
+            source, element, meta, meta.OwnOrConsume(own, "timeout", CibValue.Timeout) ?? defaultTimeout);
     }
 
     /// <summary>

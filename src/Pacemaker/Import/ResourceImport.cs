@@ -95,7 +95,8 @@ internal sealed class ResourceImport(
         }
     }
 
-    private ResourceGroup Movable(ResourceGroup group) => group.MigrationObstacle is null ? group : WithoutMigration(group, group);
+    private ResourceGroup Movable(ResourceGroup group) =>
+        group.MigrationObstacle is null ? group : WithoutMigration(group, group);
 
     /// <summary>
     /// Returns the group with <c>allow-migrate</c> turned off, and reports why <paramref name="running"/> cannot

@@ -82,7 +82,8 @@ internal sealed class SbdImport(
     /// Returns the watchdog timeout, or null without watchdog fencing. A negative value means that it is derived from
     /// SBD's own setting.
     /// </summary>
-    private TimeSpan? Wait() => options.Consume(WatchdogTimeout, it => it is ['-', ..] ? DefaultWait() : CibValue.Time(it))
+    private TimeSpan? Wait() => options.Consume(
+        WatchdogTimeout, it => it is ['-', ..] ? DefaultWait() : CibValue.Time(it))
         is { Ticks: > 0 } wait ? wait : null;
 
     private TimeSpan DefaultWait() =>

@@ -32,7 +32,8 @@ internal sealed partial class PcsConfig
         var draft = reader._draft;
         if (reader._name is { Text: not "" } name)
             draft.DefaultSet("crm_config", name).Put(name.With($"cluster-name={name.Text}"));
-        foreach (var (index, _) in Paste.Lines(text).Index().Where(it => PcsScript.Recognizes(it.Item, orCommented: true)))
+        foreach (var (index, _) in Paste.Lines(text).Index()
+            .Where(it => PcsScript.Recognizes(it.Item, orCommented: true)))
             draft.Remark(
                 new CibWord(Text: "", index + 1, Column: 1, Unquoted: 0),
                 Placement,
@@ -116,7 +117,8 @@ internal sealed partial class PcsConfig
 
     private void Levels(PcsLine section)
     {
-        foreach (var target in section.Consume("Node", "Target", "Target (node)", "Target (regexp)", "Target (attribute)"))
+        foreach (var target in section.Consume(
+            "Node", "Target", "Target (node)", "Target (regexp)", "Target (attribute)"))
         foreach (var level in target.Consume(each => Level().IsMatch(each.Whole.Text)))
         {
             var name = target.Rest.Text;

@@ -22,7 +22,8 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
     public static XElement Rule(PcsLine line)
     {
         var rule = Finish(line, line.Words(), line.Whole.Element("rule"));
-        rule.Add(line.Consume("Rule", "Expression").Select(each => each.Label == "Rule" ? Rule(each) : Expression(each)));
+        rule.Add(
+            line.Consume("Rule", "Expression").Select(each => each.Label == "Rule" ? Rule(each) : Expression(each)));
         return rule.HasElements ? rule : throw line.Whole.Fault("no expression is indented below this rule");
     }
 

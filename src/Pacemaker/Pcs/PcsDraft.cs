@@ -103,7 +103,11 @@ internal sealed class PcsDraft
         return new CibText(_configuration, _remarks)
         {
             Corosync = Setup.Corosync(Section("nodes").Elements().Where(each => each.Text("type") == "")),
-            Sbd = Setup.Sbd, Booth = Setup.Booth, SkippedChecks = SkippedChecks, IsPart = isPart, HasLeftOut = HasLeftOut,
+            Sbd = Setup.Sbd,
+            Booth = Setup.Booth,
+            SkippedChecks = SkippedChecks,
+            IsPart = isPart,
+            HasLeftOut = HasLeftOut,
         };
     }
 }

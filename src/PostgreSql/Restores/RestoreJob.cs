@@ -65,7 +65,8 @@ internal sealed class RestoreJob(
         foreach (var segment in prepared.Supply.UnarchivedBefore(end)) queue.Add(segment);
         queue.MarkDone(queue.Ready);
         var historyFile = Path.Combine(paths.Wal, WalFolder.HistoryName(timeline));
-        ServerFiles.WriteIfChanged(historyFile, WalText.WithRestoreAsReason(File.ReadAllText(historyFile), DateTime.UtcNow));
+        ServerFiles.WriteIfChanged(
+            historyFile, WalText.WithRestoreAsReason(File.ReadAllText(historyFile), DateTime.UtcNow));
         queue.MarkReady(WalFolder.HistoryName(timeline));
         EndSegment();
         var endOfWal = StopsAtEndOfWal(prepared.Search) ? prepared.Search.End : (WalPosition?)null;
@@ -103,7 +104,8 @@ internal sealed class RestoreJob(
         server.StartRecovery(end.Timeline, command, prepared, () => history.WriteFiles(paths.Wal, end.Timeline, used));
         if (!work.TryReplayUntil(() => server.HasEnded || postmaster.IsReady, onOutOfWal: () => { }))
             throw new IOException($"the replay stands still; see {paths.Log}");
-        if (server.HasEnded) throw new IOException($"the recovery has failed: {postmaster.LastLogMessage}; see {paths.Log}");
+        if (server.HasEnded)
+            throw new IOException($"the recovery has failed: {postmaster.LastLogMessage}; see {paths.Log}");
         server.Stop(NewData.SilenceTimeout);
 
         var begun = ControlFile.Read(paths).Checkpoint;

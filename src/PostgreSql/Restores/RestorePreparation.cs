@@ -39,7 +39,8 @@ internal sealed class RestorePreparation(ServerPaths paths, Task cleanUp)
     public StagedData Stage(Dictionary<string, string> tablespaces)
     {
         DiscardBackup(paths);
-        ServerFiles.WriteIfChanged(NoteOf(paths), string.Concat(tablespaces.Values.Select(folder => $"{Staged}{folder}\n")));
+        ServerFiles.WriteIfChanged(
+            NoteOf(paths), string.Concat(tablespaces.Values.Select(folder => $"{Staged}{folder}\n")));
         return new StagedData(paths, tablespaces, StagedData.ForRestore);
     }
 

@@ -71,7 +71,8 @@ internal sealed partial class ArchiveReader(
     public void CheckAreAbsent(List<ArchiveRefusal> refusals)
     {
         var failed =
-            refusals.Find(IsError) ?? FindOutlier(refusals, each => $"{each.ExitCode}") ?? FindOutlier(refusals, NormalizedOutputOf);
+            refusals.Find(IsError)
+                ?? FindOutlier(refusals, each => $"{each.ExitCode}") ?? FindOutlier(refusals, NormalizedOutputOf);
         if (failed is not null) throw new IOException($"{failed.Name} cannot be fetched from the archive ({failed})");
     }
 
@@ -106,7 +107,8 @@ internal sealed partial class ArchiveReader(
         return defaultValue is null
             ? null
             : refusals.Find(each =>
-                answerOf(each) != defaultValue && (Fetch(each.Name) is not { } again || answerOf(again) != defaultValue));
+                answerOf(each) != defaultValue
+                    && (Fetch(each.Name) is not { } again || answerOf(again) != defaultValue));
     }
 
     [GeneratedRegex(@"repo\d+: \[\w+Error\]")]

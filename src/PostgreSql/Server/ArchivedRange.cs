@@ -33,7 +33,8 @@ internal sealed record ArchivedRange(string From, string To, string[] Refused)
     /// <summary>
     /// Whether a restore along that history reads the file. A range makes no statement about any other file.
     /// </summary>
-    public static bool BelongsToHistory(TimelineHistory history, ulong segmentSize, string name) => history.Ends.Any(end =>
+    public static bool BelongsToHistory(
+        TimelineHistory history, ulong segmentSize, string name) => history.Ends.Any(end =>
         name == WalFolder.HistoryName(end.Timeline) || (WalFolder.IsSegment(name) && name[..8] == $"{end.Timeline:X8}"
             && string.CompareOrdinal(name, NameOf(end, segmentSize)) < 0));
 

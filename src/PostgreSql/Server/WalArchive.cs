@@ -164,7 +164,8 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
             && WalFolder.IsSegment(name) && WalText.Hex(name[..8]) < (ulong)history.End.Timeline
             && !_queue.IsDone(name));
         var byNeed = earlier.ToLookup(
-            each => ArchivedRange.BelongsToHistory(history, segmentSize, Path.GetFileName(each)) && ArchiveQueue.IsIntact(each),
+            each => ArchivedRange.BelongsToHistory(history, segmentSize, Path.GetFileName(each))
+                && ArchiveQueue.IsIntact(each),
             each => Path.GetFileName(each));
         _queue.Inherit(byNeed[true]);
         _queue.MarkDone([.. byNeed[false], .. byNeed[true].Except(_queue.Ready)]);

@@ -258,7 +258,9 @@ internal sealed class RealNode : IClusterFile, IDisposable
             "/bin/sh", ["-c", ":"], Environment: [], Input: "", TimeSpan.FromSeconds(30), IsUrgent: true);
         var result = await _children.RunAsync(nothing).ConfigureAwait(false);
         if (result is { End: ChildEnd.Exited, Code: 0 }) return;
-        var why = result.LastErrorLine is "" ? $"/bin/sh does not end as it should ({result.End})" : result.LastErrorLine;
+        var why = result.LastErrorLine is ""
+            ? $"/bin/sh does not end as it should ({result.End})"
+            : result.LastErrorLine;
         throw new ConfigurationFault($"this node cannot run agents, so it does not start: {why}");
     }
 

@@ -67,7 +67,8 @@ internal sealed class NetworkPaths : IDisposable
     /// <param name="now">In milliseconds, as all times here.</param>
     public void ForgetPrevious(long now)
     {
-        if (_previous.Length > 0 && now >= _previousUntil && Volatile.Read(ref _prepared) == 0) Keep(_current, previous: []);
+        if (_previous.Length > 0 && now >= _previousUntil && Volatile.Read(ref _prepared) == 0)
+            Keep(_current, previous: []);
     }
 
     /// <summary>Binds the new addresses of this node. Null if no node has another address.</summary>

@@ -3,7 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>A client that makes its next request in the turn after an answer, whatever the answer was.</summary>
-internal sealed class AskingClient(ClientWorkload workload, NodeId node, RandomSource random, Func<RandomSource, ClientRequest> next)
+internal sealed class AskingClient(
+    ClientWorkload workload, NodeId node, RandomSource random, Func<RandomSource, ClientRequest> next)
     : JudgedClient(workload, node, random)
 {
     private bool _isAnswered;

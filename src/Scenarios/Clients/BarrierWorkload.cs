@@ -26,7 +26,8 @@ internal sealed class BarrierWorkload(IClientStage stage, Workload workload) : C
         new Party(this, node, random).Begin(join);
     }
 
-    private sealed class Party(BarrierWorkload workload, NodeId node, RandomSource random) : JudgedClient(workload, node, random)
+    private sealed class Party(BarrierWorkload workload, NodeId node, RandomSource random)
+        : JudgedClient(workload, node, random)
     {
         private bool _hasJoined;
         private int _arrivals;
@@ -39,7 +40,9 @@ internal sealed class BarrierWorkload(IClientStage stage, Workload workload) : C
             IsWaiting = true;
             // A withdrawal sent right after the entry races with the release. It has no timeout, which would hide a
             // missing answer.
-            TimeSpan? timeout = RandomSource.Below(6) == 0 ? null : TimeSpan.FromMilliseconds(RandomSource.OneOf(0, 300, 2000, 5000));
+            TimeSpan? timeout = RandomSource.Below(6) == 0
+                ? null
+                : TimeSpan.FromMilliseconds(RandomSource.OneOf(0, 300, 2000, 5000));
             var expired = RandomSource.Below(20) == 0 ? BarrierTimeout.Break : BarrierTimeout.Withdraw;
             _entry = Ask(new EnterBarrier(FirstCall, new BarrierArrival($"{++_arrivals}", timeout, expired)));
             if (timeout is null) Ask(new WithdrawFromBarrier(_entry));

@@ -25,7 +25,8 @@ internal sealed class ClusterTopicWorkload(IClientStage stage, Workload workload
         new Reader(this, node, random, topic, first).Begin(first);
     }
 
-    private sealed class Reader(ClusterTopicWorkload workload, NodeId node, RandomSource random, string topic, UseTopic first)
+    private sealed class Reader(
+        ClusterTopicWorkload workload, NodeId node, RandomSource random, string topic, UseTopic first)
         : ChainingClient(workload, node, random)
     {
         protected override ClientRequest After(ClientAnswer answer) => answer switch

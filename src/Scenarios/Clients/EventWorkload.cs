@@ -33,7 +33,12 @@ internal sealed class EventWorkload(IClientStage stage, Workload workload) : Cli
         }
 
         var open = new UseTopic(
-            DrawTopic(random), TopicAct.Open, random.OneOf("", "c"), random.Below(2) == 0 ? 0 : null, Once: "", Timeout);
+            DrawTopic(random),
+            TopicAct.Open,
+            random.OneOf("", "c"),
+            random.Below(2) == 0 ? 0 : null,
+            Once: "",
+            Timeout);
         new Reader(this, node, random, open).Begin(open);
     }
 
@@ -45,7 +50,14 @@ internal sealed class EventWorkload(IClientStage stage, Workload workload) : Cli
         var text = $"{Id}/{++_published}";
         TimeSpan? retention = random.Below(5) == 0 ? TimeSpan.FromSeconds(random.Below(5)) : null;
         return _last = new PublishEvent(
-            DrawTopic(random), text, random.OneOf("a", "b"), Publisher: "", (int)random.Below(4), retention, text, Timeout);
+            DrawTopic(random),
+            text,
+            random.OneOf("a", "b"),
+            Publisher: "",
+            (int)random.Below(4),
+            retention,
+            text,
+            Timeout);
     }
 
     private sealed class TwoTopicReader(EventWorkload workload, NodeId node, RandomSource random, ReadEvents first)
@@ -66,7 +78,8 @@ internal sealed class EventWorkload(IClientStage stage, Workload workload) : Cli
         {
             _isAnswered = true;
             IsWaiting = false;
-            if (answer is EventsTold response) _places[response.Place] = _places[response.Place] with { After = response.Last };
+            if (answer is EventsTold response)
+                _places[response.Place] = _places[response.Place] with { After = response.Last };
         }
     }
 
@@ -77,7 +90,8 @@ internal sealed class EventWorkload(IClientStage stage, Workload workload) : Cli
 
         protected override ClientRequest After(ClientAnswer answer) => answer switch
         {
-            EventsTold response when open.Cursor != "" => open with { Act = TopicAct.Acknowledge, Number = response.Last },
+            EventsTold response when open.Cursor != "" =>
+                open with { Act = TopicAct.Acknowledge, Number = response.Last },
             EventsTold response => new ReadEvents(open.Topic, response.Last, _subjects),
             StateChanged { Result: (StateOutcome.Done, var after, _) } => new ReadEvents(open.Topic, after, _subjects),
             _ => open,

@@ -22,7 +22,8 @@ internal sealed class FailingQueueWorkload(IClientStage stage, Workload workload
 
     protected override void BeginOn(NodeId node, RandomSource random)
     {
-        if (_auditor is null) (_auditor = new Auditor(this, new RandomSource(Stage.Choices, "workload", $"{Id}/audit"))).OnWake();
+        if (_auditor is null)
+            (_auditor = new Auditor(this, new RandomSource(Stage.Choices, "workload", $"{Id}/audit"))).OnWake();
         if (random.Below(4) == 0) new AskingClient(this, node, random, NextMessage).Begin(NextMessage(random));
         else if (random.Below(4) == 0) new Operator(this, node, random).Begin(new ListQueue(Id, After: 0));
         else new Worker(this, node, random).Begin(new JoinQueue(Id));
@@ -41,7 +42,8 @@ internal sealed class FailingQueueWorkload(IClientStage stage, Workload workload
             Id, text + Ordered, priority, order, random.Below(3) == 0 ? null : attempts, Once: "", Timeout);
     }
 
-    private sealed class Worker(ClientWorkload queue, NodeId node, RandomSource random) : ChainingClient(queue, node, random)
+    private sealed class Worker(ClientWorkload queue, NodeId node, RandomSource random)
+        : ChainingClient(queue, node, random)
     {
         protected override ClientRequest? After(ClientAnswer answer)
         {
@@ -59,12 +61,14 @@ internal sealed class FailingQueueWorkload(IClientStage stage, Workload workload
         }
     }
 
-    private sealed class Operator(ClientWorkload queue, NodeId node, RandomSource random) : ChainingClient(queue, node, random)
+    private sealed class Operator(ClientWorkload queue, NodeId node, RandomSource random)
+        : ChainingClient(queue, node, random)
     {
         private readonly string _queue = queue.Id;
 
         protected override ClientRequest? After(ClientAnswer answer) => answer is QueueListed([_, ..] all, _)
-            ? new EditQueue(_queue, all[(int)RandomSource.Below(all.Count)].Number, RandomSource.Below(2) == 0, Once: "", Timeout)
+            ? new EditQueue(
+                _queue, all[(int)RandomSource.Below(all.Count)].Number, RandomSource.Below(2) == 0, Once: "", Timeout)
             : new ListQueue(_queue, After: 0);
     }
 

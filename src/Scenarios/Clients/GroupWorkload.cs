@@ -129,7 +129,8 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
                 for (var i = 0; i < delivered.Messages.Count; i++) Receive(delivered.Messages[i]);
             }
 
-            if (!_replica.Receive(answer)) stage.ReportWrongAnswer("a client has another state of its group than others have");
+            if (!_replica.Receive(answer))
+                stage.ReportWrongAnswer("a client has another state of its group than others have");
         }
 
         private void Receive(MessageTold message)

@@ -14,7 +14,8 @@ internal sealed class LeaseWorkload(IClientStage stage, Workload workload) : Cli
 
     protected override void BeginOn(NodeId node, RandomSource random)
     {
-        var terms = new LeaseTerms($"{Id}/{random.Below(Keys)}", TimeSpan.FromMilliseconds(random.OneOf(400, 1000, 2000)));
+        var terms = new LeaseTerms(
+            $"{Id}/{random.Below(Keys)}", TimeSpan.FromMilliseconds(random.OneOf(400, 1000, 2000)));
         new Candidate(this, node, random, terms).Begin();
     }
 

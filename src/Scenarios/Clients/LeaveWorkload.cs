@@ -20,7 +20,8 @@ internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : Cli
         else new Watcher(this, node, random).Begin(new WatchLeave("watcher", OfAllMembers: random.Below(4) == 0));
     }
 
-    private sealed class Operator(LeaveWorkload workload, NodeId node, RandomSource random) : JudgedClient(workload, node, random)
+    private sealed class Operator(LeaveWorkload workload, NodeId node, RandomSource random)
+        : JudgedClient(workload, node, random)
     {
         private bool _hasOrdered;
 
@@ -71,7 +72,8 @@ internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : Cli
             if (_hangs || _open is not [var response, ..]) return;
             _open.RemoveAt(0);
             if (response.Node == "") _worksUntil = 0;
-            Ask(new FinishLeaveStep(FirstCall, response.Number, RandomSource.Below(3) == 0 ? "it is busy" : "", response.Node));
+            Ask(new FinishLeaveStep(
+                FirstCall, response.Number, RandomSource.Below(3) == 0 ? "it is busy" : "", response.Node));
         }
 
         protected override void Receive(ClientAnswer answer)
@@ -84,7 +86,8 @@ internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : Cli
             _last[response.Node] = response;
             _open.RemoveAll(each => each.Node == response.Node);
             if (response.Step is LeaveStep.Validate or LeaveStep.Start) _open.Add(response);
-            if (last is not null && !MayFollow(last.Step, response)) Blame($"is told {response.Step} after {last.Step}");
+            if (last is not null && !MayFollow(last.Step, response))
+                Blame($"is told {response.Step} after {last.Step}");
             if (response.Node != "") return;
 
             if (last is null) Ask(new WatchMembership());
@@ -105,6 +108,7 @@ internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : Cli
             _ => false,
         };
 
-        private void Blame(string what) => _stage.ReportWrongAnswer($"a client on {_stage.Cluster.NameOf(_node)} {what}");
+        private void Blame(string what) =>
+            _stage.ReportWrongAnswer($"a client on {_stage.Cluster.NameOf(_node)} {what}");
     }
 }

@@ -29,11 +29,13 @@ internal sealed class QueueWorkload(IClientStage stage, Workload workload) : Cli
         return _last = new PutInQueue(DrawQueue(random), text, (int)random.Below(4), text, Timeout);
     }
 
-    private sealed class Worker(QueueWorkload queues, NodeId node, RandomSource random) : ChainingClient(queues, node, random)
+    private sealed class Worker(QueueWorkload queues, NodeId node, RandomSource random)
+        : ChainingClient(queues, node, random)
     {
         protected override ClientRequest? After(ClientAnswer answer)
         {
-            if (answer is QueuedMessage got && RandomSource.Below(8) > 0) return new FinishInQueue(FirstCall, got.Token);
+            if (answer is QueuedMessage got && RandomSource.Below(8) > 0)
+                return new FinishInQueue(FirstCall, got.Token);
             if (answer is not ProgramRefused) return new TakeFromQueue(FirstCall);
             Ended();
             return null;

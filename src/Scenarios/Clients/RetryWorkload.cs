@@ -57,7 +57,11 @@ internal sealed class RetryWorkload(IClientStage stage, Workload workload) : Cli
     private ulong NextSession() => unchecked(++_sessions + (Id.Aggregate(0UL, (sum, each) => sum * 131 + each) << 24));
 
     private sealed class Client(
-        RetryWorkload workload, RandomSource random, ChangeRetry retry, string key, Func<SessionSequence?, ClientRequest> request)
+        RetryWorkload workload,
+        RandomSource random,
+        ChangeRetry retry,
+        string key,
+        Func<SessionSequence?, ClientRequest> request)
         : IWorker
     {
         private readonly long _end = workload.Stage.Now + Timeouts * workload._timeout.Ticks;

@@ -21,7 +21,10 @@ internal sealed class TransientKeyWorkload(IClientStage stage, Workload workload
             new Expiring(this, node, random, held).Begin(Read(held, isWatch: true));
         else if (random.Below(4) > 0) new Expiring(this, node, random, key).Begin(Write(key, random));
         else new AskingClient(
-            this, node, random, _ => Read(key, isWatch: false)).Begin(new HoldEntry(_held = key, "", IsExclusive: false));
+            this,
+            node,
+            random,
+            _ => Read(key, isWatch: false)).Begin(new HoldEntry(_held = key, "", IsExclusive: false));
     }
 
     private static ReadState Read(string key, bool isWatch) =>

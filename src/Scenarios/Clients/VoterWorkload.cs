@@ -20,7 +20,8 @@ internal sealed class VoterWorkload(IClientStage stage, Workload workload) : Cli
         member.Join(new JoinVoting($"g{group}", Text: "", (int)random.Below(4), quorum, Admission: admission));
     }
 
-    private sealed class Member(VoterWorkload workload, NodeId node, RandomSource random) : JudgedClient(workload, node, random)
+    private sealed class Member(VoterWorkload workload, NodeId node, RandomSource random)
+        : JudgedClient(workload, node, random)
     {
         private IReadOnlyList<Voter> _voters = [];
         private VoteAsked? _asked;
@@ -37,7 +38,9 @@ internal sealed class VoterWorkload(IClientStage stage, Workload workload) : Cli
             var state = RandomSource.Below(3) == 0 ? $"s{RandomSource.Below(1000)}" : null;
             if (_asked is { } asked)
             {
-                var vote = RandomSource.Below(4) > 0 ? Vote.Approve : RandomSource.OneOf(Vote.Reject, Vote.Continue, Vote.Continue);
+                var vote = RandomSource.Below(4) > 0
+                    ? Vote.Approve
+                    : RandomSource.OneOf(Vote.Reject, Vote.Continue, Vote.Continue);
                 bool? byDefault = RandomSource.Below(8) == 0 ? RandomSource.Below(2) == 0 : null;
                 var ballot = new Ballot(asked.Number, asked.Phase, vote, Message: "", state, byDefault);
                 if (RandomSource.Below(10) > 0) Ask(new CastVote(FirstCall, ballot));

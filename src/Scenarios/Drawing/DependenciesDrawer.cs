@@ -29,7 +29,8 @@ internal sealed class DependenciesDrawer
     private YamlMapping MaybeClone(YamlMapping resource, string id)
     {
         if (_random.OneOf(false, true, true)) return resource;
-        var clone = new MappingBuilder().AddFlag("interleave", _random.CoinFlip()).AddFlag("ordered", _random.CoinFlip());
+        var clone = new MappingBuilder().AddFlag("interleave", _random.CoinFlip())
+            .AddFlag("ordered", _random.CoinFlip());
         if (_random.CoinFlip())
         {
             _promotable.Add(id);

@@ -28,7 +28,8 @@ internal sealed class CommandClients(IStage stage, IReadOnlyList<Workload> workl
             for (var i = 0; i < workload.Clients; i++)
             {
                 var random = new RandomSource(stage.Choices, "workload", $"{workload.Id}/{i}");
-                stage.After(workload.From + random.DrawTime(workload.Think), () => SendCommand(workload, command, random));
+                stage.After(
+                    workload.From + random.DrawTime(workload.Think), () => SendCommand(workload, command, random));
             }
         }
     }

@@ -16,7 +16,8 @@ internal sealed class StepDriver
     {
         _stage = stage;
         _judge = judge;
-        _steps = [.. steps.Select(step => new StepState(step, new RandomSource(stage.Choices, "step", $"{step.Index}")))];
+        _steps =
+            [.. steps.Select(step => new StepState(step, new RandomSource(stage.Choices, "step", $"{step.Index}")))];
     }
 
     /// <summary>The last time at which a step started or ended.</summary>

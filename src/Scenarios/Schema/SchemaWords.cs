@@ -33,7 +33,8 @@ internal sealed class SchemaWords(JsonElement root)
     public string Meaning(JsonElement element, bool isVerb = false)
     {
         var meaning = Text(element, "description") ?? Inherited(element);
-        if (element.TryGetProperty("default", out var defaultValue)) meaning += $" The default is `{Plain(defaultValue)}`.";
+        if (element.TryGetProperty("default", out var defaultValue))
+            meaning += $" The default is `{Plain(defaultValue)}`.";
         if (!isVerb && element.TryGetProperty("examples", out var examples))
             meaning += $" Such as {string.Join(", ", examples.EnumerateArray().Select(each => $"`{Plain(each)}`"))}.";
         return meaning.Trim() + Words(element);

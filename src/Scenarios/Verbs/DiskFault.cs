@@ -215,7 +215,8 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
         var how = reading.Values.Word(disk.Require("how"), "'how'", DiskFaultKind.Slow, Kinds);
         var takes = how is DiskFaultKind.LoseSync or DiskFaultKind.NoSpace or DiskFaultKind.NoInodes || Changes(how)
             ? reading.Values.Span(disk.Get("takes"), "'takes'") ?? SpanDistribution.Zero
-            : reading.ReadSlowDuration(disk, how == DiskFaultKind.Slow, "'how: slow', 'how: lose-sync' and 'how: replaced'");
+            : reading.ReadSlowDuration(
+                disk, how == DiskFaultKind.Slow, "'how: slow', 'how: lose-sync' and 'how: replaced'");
         disk.Finish();
         if (nodes is null) return null;
         var fault = new DiskFault(nodes, how, takes);

@@ -192,7 +192,8 @@ public sealed record FailResource(
         var how = reading.Values.Word(fault.Get("how"), "'how'", ResourceFaultKind.Fail, Kinds);
         var action = ReadAction(reading, fault, how);
         var takes = reading.ReadSlowDuration(fault, how == ResourceFaultKind.Slow, "'how: slow'");
-        var exitCode = reading.Values.Number(fault.Get("rc"), "'rc'", DefaultExitCode(how, action), least: 0, most: 255);
+        var exitCode = reading.Values.Number(
+            fault.Get("rc"), "'rc'", DefaultExitCode(how, action), least: 0, most: 255);
         var count = reading.ReadCount(fault);
         fault.Finish();
         return resource is { } found ? new FailResource(found, nodes, how, action, exitCode, count, takes) : null;

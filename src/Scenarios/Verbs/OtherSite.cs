@@ -55,7 +55,8 @@ internal sealed record OtherSite(RivalAct Does) : DirectVerb
         return () =>
         {
             end();
-            if (Does != RivalAct.AcquireTicket) stage.Report(node: null, new Healed("this fault of the other sites ends"));
+            if (Does != RivalAct.AcquireTicket)
+                stage.Report(node: null, new Healed("this fault of the other sites ends"));
         };
     }
 }

@@ -73,7 +73,8 @@ internal sealed class WorkloadReader(ReadContext context, Testbed testbed)
         return (via.Value, []);
     }
 
-    private static SpanDistribution ExponentialWithMean(TimeSpan mean) => new(DistributionKind.Exponential, mean, TimeSpan.Zero);
+    private static SpanDistribution ExponentialWithMean(TimeSpan mean) =>
+        new(DistributionKind.Exponential, mean, TimeSpan.Zero);
 
     /// <summary>
     /// Reads the think time from <c>think</c> or <c>rate</c>. A rate applies to all clients together, and gives

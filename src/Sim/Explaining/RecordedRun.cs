@@ -62,7 +62,8 @@ internal sealed class RecordedRun(Scenario scenario, RunResult run)
     }
 
     public bool HasPower(NodeId node, long number) =>
-        LastKeyEvent(number, change => change.Node == node && change.What is PowerChanged)?.What is PowerChanged { IsOn: true };
+        LastKeyEvent(
+            number, change => change.Node == node && change.What is PowerChanged)?.What is PowerChanged { IsOn: true };
 
     /// <summary>Returns the newest action of the scenario up to that event whose verb matches, or null.</summary>
     public RecordedDeed? LastAction(long number, Predicate<Verb> chosen) =>

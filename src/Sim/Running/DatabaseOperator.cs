@@ -55,7 +55,8 @@ internal sealed class DatabaseOperator(
         {
             if (answer is StateTold response)
             {
-                var last = DatabaseKeys.Parse<DatabaseRecord>(response.Entries.Select(each => each.Value).FirstOrDefault());
+                var last = DatabaseKeys.Parse<DatabaseRecord>(
+                    response.Entries.Select(each => each.Value).FirstOrDefault());
                 if (task is null && last is { Former.Successor: { } upgraded, Procedure: not { IsOpen: true } })
                     editor.Add($"resource update {_id} {upgraded.Parameters[0]}");
                 if (last?.Procedure is not { } open || open.Goal.Task != task) return;

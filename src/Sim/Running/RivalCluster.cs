@@ -31,7 +31,8 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     private bool _hasMattered;
 
     /// <param name="actions">The run's log of actions.</param>
-    public RivalCluster(World home, ClusterParts parts, Func<ClusterConfiguration, NodeId, Stack> build, ActionLog actions)
+    public RivalCluster(
+        World home, ClusterParts parts, Func<ClusterConfiguration, NodeId, Stack> build, ActionLog actions)
     {
         (_home, _arbiters) = (home, new SharedArbiters(home, this));
         var cluster = parts.Configuration;

@@ -20,7 +20,8 @@ internal sealed class SimOperator(World world, WorldFacts facts, Script script)
         var about = OperatorIntent.SettingKeyOf(action, node, subject);
         if (!_matters.TryGetValue(about, out var matter)) _matters.Add(about, matter = new SubjectCommands());
         matter.Open.RemoveAll(given => given.IsOver);
-        facts.OperatorIntent.Add(action, node, subject, overtakes: matter.Open.Count > 0, hasLifetime: lifetime != default);
+        facts.OperatorIntent.Add(
+            action, node, subject, overtakes: matter.Open.Count > 0, hasLifetime: lifetime != default);
         if (OperatorActionKind.Of(action) is { Change: not null, IsSwitchover: false }) facts.Lost.OnGiven(about);
         var seconds = (long)Math.Ceiling(lifetime.TotalSeconds);
         var until = seconds == 0 ? 0 : world.Nodes[node.Index].Date + seconds;
@@ -33,7 +34,8 @@ internal sealed class SimOperator(World world, WorldFacts facts, Script script)
 
         matter.Wanted.Add(order);
         if (action is OperatorAction.Enable or OperatorAction.Manage)
-            facts.OperatorIntent.NoteEnable(subject, () => order.IsWanted && order.Last?.Outcome != OperatorOutcome.Done);
+            facts.OperatorIntent.NoteEnable(
+                subject, () => order.IsWanted && order.Last?.Outcome != OperatorOutcome.Done);
         if (FindListener(order) is null) world.Report(node: null, CommandStory.Waits(TextOf(order)));
         Give(order);
     }
@@ -90,7 +92,8 @@ internal sealed class SimOperator(World world, WorldFacts facts, Script script)
     private void Repeat(Order order)
     {
         var count = order.Command.Action == OperatorAction.Unmove ? int.MaxValue : 1;
-        foreach (var each in order.SubjectCommands.Wanted.SkipWhile(each => each != order).Take(count).ToArray()) Give(each);
+        foreach (var each in order.SubjectCommands.Wanted.SkipWhile(each => each != order).Take(count).ToArray())
+            Give(each);
     }
 
     private string TextOf(Order order) => CommandStory.TextOf(order.Command, world.Configuration);

@@ -9,7 +9,11 @@ namespace Ocf.Sim;
 /// commands of the transaction monitor. Its client may die before any of these steps.
 /// </summary>
 internal sealed class AppendTransaction(
-    AppendWorkload workload, SimNode node, RandomSource random, string value, IReadOnlyList<AppendPart> parts) : IWorkingClient
+    AppendWorkload workload,
+    SimNode node,
+    RandomSource random,
+    string value,
+    IReadOnlyList<AppendPart> parts) : IWorkingClient
 {
     private readonly Queue<BranchOrder> _orders = [];
     private readonly List<BranchReport> _reports = [];

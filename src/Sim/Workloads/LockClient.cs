@@ -115,7 +115,9 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
         }
         else
         {
-            var flags = _isOrphan ? LockFlags.Adopt : Draw(AcquireFlags) | (_sentinel is null ? 0 : LockFlags.Persistent);
+            var flags = _isOrphan
+                ? LockFlags.Adopt
+                : Draw(AcquireFlags) | (_sentinel is null ? 0 : LockFlags.Persistent);
             var mode = _mode ?? plan.DrawMode(random);
             var timeout = random.Below(4) == 0 ? TimeSpan.Zero : DrawTimeout();
             if (random.Below(3) == 0) flags |= LockFlags.NotifyOfEach;
@@ -196,7 +198,8 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
         node.Clients.Disconnect(_call);
     }
 
-    private LockFlags Draw(LockFlags[] flags) => random.Below(3) == 0 ? flags[random.Below(flags.Length)] : LockFlags.None;
+    private LockFlags Draw(LockFlags[] flags) =>
+        random.Below(3) == 0 ? flags[random.Below(flags.Length)] : LockFlags.None;
 
     private TimeSpan DrawTimeout() =>
         random.Below(2) == 0 ? LockPlan.Forever : TimeSpan.FromMilliseconds(random.Between(1, 3000));

@@ -8,7 +8,8 @@ namespace Ocf.Sim;
 /// A client of a <see cref="LockWorkload"/> that needs several locks at once, and acquires them one by one. Such
 /// transactions can deadlock, unless one of them is told to give up its locks.
 /// </summary>
-internal sealed class LockTransaction(LockWorkload workload, SimNode node, RandomSource random, IReadOnlyList<string> names)
+internal sealed class LockTransaction(
+    LockWorkload workload, SimNode node, RandomSource random, IReadOnlyList<string> names)
     : ILockClient
 {
     private ClientCall _call;

@@ -32,7 +32,8 @@ internal sealed class LockWorkload(World world, Workload workload) : SimWorkload
         var first = random.Below(Keys);
         ILockClient client = Keys > 1 && random.Below(4) == 0
             ? new LockTransaction(this, node, random, [$"l{first}", $"l{(first + 1 + random.Below(Keys - 1)) % Keys}"])
-            : new LockClient(this, node, random, LockPlan.Draw($"l{first}", World.Configuration.NameOf(node.Id), random));
+            : new LockClient(
+                this, node, random, LockPlan.Draw($"l{first}", World.Configuration.NameOf(node.Id), random));
         client.Begin();
     }
 }

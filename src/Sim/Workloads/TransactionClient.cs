@@ -49,7 +49,8 @@ internal sealed class TransactionClient(
             return;
         }
 
-        if (response.Outcome == TransactionOutcome.Prepared) workload.Superior.Decide(_id, isCommit: random.Below(2) == 0);
+        if (response.Outcome == TransactionOutcome.Prepared)
+            workload.Superior.Decide(_id, isCommit: random.Below(2) == 0);
         var mayCommit = response.Outcome == TransactionOutcome.Prepared
             || response.Orders.Any(order => order.Action is BranchAction.Commit or BranchAction.CommitAtOnce);
         if (mayCommit && group == TransactionWorkload.EmptyGroup)

@@ -23,7 +23,8 @@ internal sealed class LostCommands(World world)
 
     public bool KeepDown(int group) =>
         IsInForceAgain(OperatorAction.Disable, node: default, group, state => WordOn(group, state).IsWanted == false)
-        || IsInForceAgain(OperatorAction.Unmanage, node: default, group, state => WordOn(group, state).IsManaged == false);
+        || IsInForceAgain(
+            OperatorAction.Unmanage, node: default, group, state => WordOn(group, state).IsManaged == false);
 
     public bool KeepEmpty(NodeId node) =>
         IsInForceAgain(OperatorAction.Standby, node, group: 0, state => state.Standby.Contains(node))

@@ -28,7 +28,8 @@ internal sealed class MembershipWatcher(World world, NodeId id) : IClient
             world.ReportWrongAnswer($"a client on {name} is told what it did not ask");
         else if (response.View < _last?.View)
             world.ReportWrongAnswer($"a client on {name} is told of an earlier view after a later one");
-        else if (world.Truth.Beliefs.ViewOf(id) is { } view && view.Id.Packed == response.View && !MatchesView(response, view))
+        else if (world.Truth.Beliefs.ViewOf(id) is { } view && view.Id.Packed == response.View
+            && !MatchesView(response, view))
             world.ReportWrongAnswer($"a client on {name} is told other members than those of {view}");
         _last = response;
     }

@@ -46,7 +46,8 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
         }
 
         var slot = SlotFor(session, how);
-        var takes = random.Draw(how is DeviceFaultKind.Slow or DeviceFaultKind.Late ? fault?.Takes ?? DefaultLatency : DefaultLatency);
+        var takes = random.Draw(
+            how is DeviceFaultKind.Slow or DeviceFaultKind.Late ? fault?.Takes ?? DefaultLatency : DefaultLatency);
         _underWay.Add((session, world.Simulation.Now + takes, how == DeviceFaultKind.Hang ? fault : null));
         var reply = new PowerReply(call.Id, PowerOutcome.On, Reason: "");
         if (call.Action == PowerAction.ReadSentence)

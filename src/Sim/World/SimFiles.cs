@@ -77,7 +77,8 @@ internal sealed class SimFiles(ClusterConfiguration first)
         {
             EditInNode add => file.Recipe.With(add.Node.Id),
             EditOutNode remove when file.Cluster.FindNode(remove.Node) is { } node => file.Recipe.Without(node),
-            EditKeys keys => file.Recipe with { Keys = keys.PreviousKey == "" ? [keys.Key] : [keys.Key, keys.PreviousKey] },
+            EditKeys keys =>
+                file.Recipe with { Keys = keys.PreviousKey == "" ? [keys.Key] : [keys.Key, keys.PreviousKey] },
             _ => throw new InvariantViolation($"a simulated file takes no {call.GetType().Name}"),
         };
         if (!_edits.TryGetValue(recipe, out var edited)) _edits.Add(recipe, edited = Add(recipe));

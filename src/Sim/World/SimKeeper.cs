@@ -9,7 +9,8 @@ namespace Ocf.Sim;
 /// Simulates the keeper process that manages one copy of a database while its instance runs. Like the real keeper, it
 /// leaves all decisions to <see cref="CopyRules"/>. A step takes effect some time after it was decided.
 /// </summary>
-internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int resource, RandomSource random) : IWorldPart
+internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int resource, RandomSource random)
+    : IWorldPart
 {
     private const int PollMs = 250, UrgentPollMs = 20, RetryMs = 1000, CalmMs = 15_000, StartMs = 5000;
 

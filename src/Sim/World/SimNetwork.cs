@@ -72,7 +72,8 @@ internal sealed class SimNetwork
     public void AnswerClosed(NodeId machine, NodeId sender)
     {
         var link = _links[machine.Index * _world.Configuration.Nodes.Count + sender.Index];
-        if ((link.IsCut && link.State.Rejecting != NodeSet.Of(machine)) || link.RandomSource.Happens(link.Quality.Loss)) return;
+        if ((link.IsCut && link.State.Rejecting != NodeSet.Of(machine)) || link.RandomSource.Happens(link.Quality.Loss))
+            return;
         foreach (var loss in link.State.Losses)
             if (link.RandomSource.Happens(loss))
                 return;

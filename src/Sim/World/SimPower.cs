@@ -41,7 +41,8 @@ internal sealed class SimPower
     public DeviceFault? ConsumeDriverFault(NodeId node)
     {
         foreach (var device in _devices)
-            if ((device.ConsumeFault(node, DeviceFaultKind.DriverError) ?? device.ConsumeFault(node, DeviceFaultKind.DriverSlow))
+            if ((device.ConsumeFault(node, DeviceFaultKind.DriverError)
+                ?? device.ConsumeFault(node, DeviceFaultKind.DriverSlow))
                 is { } fault)
                 return fault;
         return null;

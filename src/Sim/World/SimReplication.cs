@@ -128,7 +128,8 @@ internal sealed class SimReplication : IDatabaseTruth
     /// detect.
     /// </summary>
     public void OnForked(NodeId node) =>
-        _world.ReportWrongAnswer($"{_world.Configuration.NameOf(node)} resumes a timeline that another copy has continued");
+        _world.ReportWrongAnswer(
+            $"{_world.Configuration.NameOf(node)} resumes a timeline that another copy has continued");
 
     /// <summary>Returns a unique id in place of a random number.</summary>
     public ulong NextId() => ++_lastId << 32;

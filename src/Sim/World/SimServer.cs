@@ -11,7 +11,8 @@ namespace Ocf.Sim;
 /// synchronous replication rule takes effect after a delay. An interrupted job leaves unusable data.
 /// </summary>
 /// <param name="faults">The database faults of the node, shared by its copies of all major versions.</param>
-internal sealed class SimServer(SimReplication all, NodeId node, RandomSource random, int version, List<DatabaseFault> faults)
+internal sealed class SimServer(
+    SimReplication all, NodeId node, RandomSource random, int version, List<DatabaseFault> faults)
 {
     /// <summary>The number of writes that a replication slot retains.</summary>
     private const int KeptWrites = 45_000;

@@ -18,7 +18,11 @@ internal static class DeterminismCommand
     {
         var files = ScenarioFiles.Argument("FILE|DIR", "Scenario files, or folders of them");
         var runs = NumberOption.Create(
-            "--runs", "N", $"Take the seeds 1..N of each scenario (default: {DefaultRuns})", DefaultRuns, most: MostRuns);
+            "--runs",
+            "N",
+            $"Take the seeds 1..N of each scenario (default: {DefaultRuns})",
+            DefaultRuns,
+            most: MostRuns);
         var jobs = NumberOption.Jobs();
         var command = new Command("check-determinism", "Make every run in two processes and compare them")
         {

@@ -46,7 +46,8 @@ internal static class ExploreCommand
                 parsed.GetValue(jobs), folder is not null);
             var enough = parsed.GetValue(minutes) is { } limit ? TimeSpan.FromMinutes(limit) : (TimeSpan?)null;
             var defaultValue = parsed.GetValue(runs) ?? (enough is null ? DefaultRuns : MostSeeds);
-            var asked = parsed.GetValue(seed) ?? parsed.GetValue(seeds) ?? First(campaign.Search.SeedsFor(defaultValue));
+            var asked = parsed.GetValue(seed)
+                ?? parsed.GetValue(seeds) ?? First(campaign.Search.SeedsFor(defaultValue));
             var report = Run(campaign, scenarios, asked, enough, terminal, stop);
             report = report with { IsStrict = parsed.GetValue(strict) };
             if (folder is not null)

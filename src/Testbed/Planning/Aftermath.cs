@@ -25,7 +25,8 @@ internal sealed class Aftermath : IAftermath
     {
         _cluster = scenario.Cluster;
         _services = new (NodeSet, TimeSpan)[_cluster.Groups.Count];
-        var run = ScenarioRunner.Run(scenario, seed: 1, new RunOptions { StopAtFailure = false, OnKeyEvent = OnKeyEvent });
+        var run = ScenarioRunner.Run(
+            scenario, seed: 1, new RunOptions { StopAtFailure = false, OnKeyEvent = OnKeyEvent });
         if (run.Bug != "") throw new InvalidOperationException(run.Bug);
         CountTo(SupposedScenario.End);
     }

@@ -332,7 +332,8 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
 
     private static IEnumerable<Remedy> ShorterMonitors(IReadOnlyList<RehearsedService> services) => OfMembers(
         services, "'monitor: 10s'",
-        (service, each) => service.Victims.Contains(each) && service.MonitorOf(each) > DefaultMonitor, WithDefaultMonitor,
+        (service, each) =>
+            service.Victims.Contains(each) && service.MonitorOf(each) > DefaultMonitor, WithDefaultMonitor,
         id => new Fix.Monitor(id));
 
     private static Resource WithDefaultMonitor(Resource resource) => resource with { Monitor = DefaultMonitor };

@@ -105,7 +105,8 @@ internal sealed class ReplaySession(TimeMachine machine, Scenario scenario, Repl
                 machine.GoTo(long.MaxValue);
                 break;
             case "next":
-                machine.GoToNext(change => argument is null || change.What.Kind == argument || IsAbout(change, argument));
+                machine.GoToNext(
+                    change => argument is null || change.What.Kind == argument || IsAbout(change, argument));
                 break;
             default:
                 var near = Spelling.Nearest(command, Words);

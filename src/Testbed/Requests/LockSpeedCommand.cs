@@ -25,7 +25,8 @@ internal static class LockSpeedCommand
             HelpName = "DIR",
             DefaultValueFactory = _ => "reports",
         };
-        var rounds = NumberOption.Create("--rounds", "N", $"How often {Turns} locks of each kind are taken", defaultValue: 10);
+        var rounds = NumberOption.Create(
+            "--rounds", "N", $"How often {Turns} locks of each kind are taken", defaultValue: 10);
         var locks = NumberOption.Create(
             "--recover", "N", "How many locks the node masters that is killed in the end", defaultValue: 100_000,
             least: 0, most: LockLimits.OnNode);

@@ -94,7 +94,8 @@ internal static class ClaimBands
         }
 
         if (claim.Window.During >= 0)
-            return RunsOf(claim.Window.During, run).Select(action => (action.From, action.Until < 0 ? run.End : action.Until));
+            return RunsOf(claim.Window.During, run)
+                .Select(action => (action.From, action.Until < 0 ? run.End : action.Until));
         var from = Edge(claim.Window.From, otherwise: 0, run);
         var until = Edge(claim.Window.Until, run.End, run);
         return from < until ? [(from, until)] : [];

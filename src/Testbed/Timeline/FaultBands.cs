@@ -44,7 +44,8 @@ internal static class FaultBands
     {
         var name = Name(action.Verb);
         var id = action.Step.Id == "" ? "" : $"{action.Step.Id}: ";
-        var changes = run.Result.Story.Where(one => one.Number == action.Number && one.What is not PromiseBroken).ToArray();
+        var changes = run.Result.Story.Where(one => one.Number == action.Number && one.What is not PromiseBroken)
+            .ToArray();
         if (Array.Find(changes, one => one.Node is null) is { } general) return id + general.Text;
         if (changes is not [{ Node: { } node } first, ..]) return id + name;
         return $"{id}{run.Scenario.Cluster.NameOf(node)} {first.Text}";

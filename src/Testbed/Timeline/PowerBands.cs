@@ -37,9 +37,11 @@ internal static class PowerBands
             var by = run.Scenario.Cluster.NameOf(asked.By);
             var target = run.Scenario.Cluster.NameOf(asked.Target);
             var number = run.Result.Story.FirstOrDefault(
-                change => change.Time == asked.Time && change.Node == asked.By && change.What is FenceAsked)?.Number ?? 0;
+                change => change.Time == asked.Time && change.Node == asked.By && change.What is FenceAsked)?.Number
+                ?? 0;
             var died = run.Result.Story.FirstOrDefault(
-                change => change.Node == asked.By && change.Time >= asked.Time && change.What is PowerChanged { IsOn: false });
+                change => change.Node == asked.By && change.Time >= asked.Time
+                    && change.What is PowerChanged { IsOn: false });
             if (died is not null && (end is null || end.Time > died.Time))
             {
                 yield return new Band(asked.Time, died.Time, "order-open", $"{by} → {target}: dies with {by}", number);

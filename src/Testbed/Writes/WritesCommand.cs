@@ -20,8 +20,10 @@ internal static class WritesCommand
             Description = "The program etcd to compare with, such as /usr/bin/etcd of Debian's etcd-server",
             HelpName = "FILE",
         }.AcceptExistingOnly();
-        var clients = NumberOption.Create("--clients", "N", "How many clients write at once", defaultValue: 64, most: 1000);
-        var rounds = NumberOption.Create("--rounds", "N", "How often each store is measured", defaultValue: 5, most: 100);
+        var clients = NumberOption.Create(
+            "--clients", "N", "How many clients write at once", defaultValue: 64, most: 1000);
+        var rounds = NumberOption.Create(
+            "--rounds", "N", "How often each store is measured", defaultValue: 5, most: 100);
         var seconds = NumberOption.Create("--seconds", "SECONDS", "How long a round lasts", defaultValue: 5, most: 60);
         var command = new Command("writes", "Measure durable writes to the replicated state, beside etcd")
         {

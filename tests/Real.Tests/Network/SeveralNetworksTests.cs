@@ -39,7 +39,8 @@ public sealed class SeveralNetworksTests
             for (var i = 0; i < 3; i++)
             {
                 var node = cluster[i];
-                node.ApplyConfiguration(node.Configuration with { Networks = names }, node.Network.PrepareFor(endPoints));
+                node.ApplyConfiguration(
+                    node.Configuration with { Networks = names }, node.Network.PrepareFor(endPoints));
                 await cluster.PassAsync(node.Configuration.Timing.Token / 5);
             }
         }

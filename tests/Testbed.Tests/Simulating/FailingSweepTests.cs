@@ -72,7 +72,8 @@ public sealed class FailingSweepTests : IDisposable
     public async Task A_log_gets_the_progress_and_each_failing_seed(string command)
     {
         var (output, log) = (new StringWriter(), new StringWriter());
-        var terminal = new Terminal(output, log) { Testbed = new TestbedCommands(), ProgressLogInterval = TimeSpan.Zero };
+        var terminal = new Terminal(
+            output, log) { Testbed = new TestbedCommands(), ProgressLogInterval = TimeSpan.Zero };
         await CommandLine.RunAsync(["sim", command, Scenario, "--seeds", "1..3", "-j", "1"], terminal);
         Assert.Contains("66 % (2/3)", log.ToString());
         Assert.Contains("late, seed 2: recovered: not true 10s after", log.ToString());

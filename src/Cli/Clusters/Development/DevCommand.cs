@@ -21,7 +21,8 @@ internal static class DevCommand
             defaultValue: 15415,
             least: 1024,
             ushort.MaxValue - MaxNodes);
-        var token = NumberOption.Create("--token", "SECONDS", "Silence after which a node is lost", defaultValue: 3, most: 60);
+        var token = NumberOption.Create(
+            "--token", "SECONDS", "Silence after which a node is lost", defaultValue: 3, most: 60);
         var noMonitor = new Option<bool>("--no-monitor") { Description = "Start no monitors, and so no live page" };
         var machine = new Option<string?>("--machine") { Description = "Be the process of one machine", Hidden = true };
         var command = new Command("dev", "Run a real cluster with fencing on this machine, without root, until Ctrl-C")

@@ -135,7 +135,8 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
             if (bytes >= PageBytes)
             {
                 effects.Send(
-                    node, new AttributesRelayed(_coordinatedView.Id, ++_sent[node.Index], isWhole, IsLast: false, page));
+                    node,
+                    new AttributesRelayed(_coordinatedView.Id, ++_sent[node.Index], isWhole, IsLast: false, page));
                 page = [];
                 bytes = 0;
             }
@@ -145,7 +146,8 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
         }
 
         Invariant.That(page.Count <= AttributesRelayed.MaxEntries);
-        effects.Send(node, new AttributesRelayed(_coordinatedView.Id, ++_sent[node.Index], isWhole, IsLast: true, page));
+        effects.Send(
+            node, new AttributesRelayed(_coordinatedView.Id, ++_sent[node.Index], isWhole, IsLast: true, page));
     }
 
     /// <param name="revision">The expected revision of the node's marker entry.</param>

@@ -73,8 +73,10 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
         var timeout = member.Data.Arrival.OnTimeout;
         var stragglers = Stragglers;
         if (areNodesOff) OnFenced(member);
-        else if (timeout == BarrierTimeout.Withdraw) EndWait(member, CreateAnswer(BarrierOutcome.Withdrawn, member, stragglers));
-        else if (timeout == BarrierTimeout.Break || member.Id == Head.Accuser) Break(BarrierOutcome.TimedOut, stragglers);
+        else if (timeout == BarrierTimeout.Withdraw)
+            EndWait(member, CreateAnswer(BarrierOutcome.Withdrawn, member, stragglers));
+        else if (timeout == BarrierTimeout.Break || member.Id == Head.Accuser)
+            Break(BarrierOutcome.TimedOut, stragglers);
         else if (!Head.Condemned.IsEmpty) SetTimer(member, FenceTimeout);
         else Condemn(member, stragglers);
     }
@@ -161,7 +163,8 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
             .. from party in parties
                select new BarrierParty(party.Id, State.NameOf(party.Call.Node), party.Data.Arrival?.Text ?? ""),
         ];
-        foreach (var party in parties) EndWait(party, CreateAnswer(BarrierOutcome.Released, party) with { Parties = all });
+        foreach (var party in parties)
+            EndWait(party, CreateAnswer(BarrierOutcome.Released, party) with { Parties = all });
         Head = Head with { Generation = Head.Generation + 1, Begun = 0 };
     }
 

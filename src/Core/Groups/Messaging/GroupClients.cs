@@ -103,7 +103,8 @@ internal sealed class GroupClients
         if (_introductions.HaveEnded()) Unite(effects);
         Quorum.Renew(_view, place: 0, effects);
         foreach (var subscription in _subscriptions.All)
-            if (subscription is { IsMember: false, IsIn: false }) subscription.ReportAll(view, _table.MembersOf(subscription.Group), effects);
+            if (subscription is { IsMember: false, IsIn: false })
+                subscription.ReportAll(view, _table.MembersOf(subscription.Group), effects);
             // Ask again, because members that were not asked before may admit the client.
             else if (subscription.Deciders is not null && together != view.Nodes) _members.AskAgain(subscription);
     }

@@ -48,7 +48,9 @@ internal sealed class GroupSenders(GroupTable table, SubscriptionList subscripti
                 Process: process,
                 Quorum: check.GetValueOrDefault());
             own.Add(item, speech);
-            subscription?.Unfinished = isPart ? (speech, (subscription.Unfinished?.Bytes ?? 0) + content.Bytes.Length) : null;
+            subscription?.Unfinished = isPart
+                ? (speech, (subscription.Unfinished?.Bytes ?? 0) + content.Bytes.Length)
+                : null;
         }
 
         Invariant.That(say.IsPart == subscription is { IsWithinMessage: true });
@@ -80,7 +82,14 @@ internal sealed class GroupSenders(GroupTable table, SubscriptionList subscripti
 
         if (act.Kind == GroupItemKind.Changed) subscription.Text = act.Content;
         var item = new GroupItem(
-            act.Kind, act.Group, subscription.Id, Number: 0, act.Content, IsPart: act.IsPart, To: act.To, About: act.About,
+            act.Kind,
+            act.Group,
+            subscription.Id,
+            Number: 0,
+            act.Content,
+            IsPart: act.IsPart,
+            To: act.To,
+            About: act.About,
             Quorum: check.Value);
         own.Add(item, new PendingSend(act.Call, messages: 1, needsQuorum));
     }
@@ -118,7 +127,8 @@ internal sealed class GroupSenders(GroupTable table, SubscriptionList subscripti
     {
         Invariant.That(refusal != GroupOutcome.Done);
         if (subscription.IsWithinMessage)
-            own.Add(new GroupItem(GroupItemKind.Abandoned, subscription.Group, subscription.Id, Number: 0, Content: default));
+            own.Add(new GroupItem(
+                GroupItemKind.Abandoned, subscription.Group, subscription.Id, Number: 0, Content: default));
         subscription.Unfinished = null;
         subscription.Refusal = refusal;
     }
@@ -135,7 +145,8 @@ internal sealed class GroupSenders(GroupTable table, SubscriptionList subscripti
         if (subscription?.Refusal is { } refusal) return refusal;
         // The previous part failed after it was accepted, so no client will receive this message.
         if (subscription?.Unfinished?.Last.Outcome is { } failed and not GroupOutcome.Done) return failed;
-        var lacksSubscription = subscription is null && (say.IsPart || say.Member > 0); // It may be the last part of a long message.
+        var lacksSubscription = subscription is null
+            && (say.IsPart || say.Member > 0); // It may be the last part of a long message.
         if (say.Group == "" || say.Messages.Count == 0 || lacksSubscription) return GroupOutcome.Invalid;
         if (say.Once != "" && (say.IsPart || subscription is { IsWithinMessage: true })) return GroupOutcome.Invalid;
         if (subscription?.Unfinished?.Bytes is { } unfinishedBytes)
@@ -144,7 +155,8 @@ internal sealed class GroupSenders(GroupTable table, SubscriptionList subscripti
         if (table.RulesOf(say.Group) is not { IsClosed: true } rules) return null;
         // A message may follow its join at once, unless that join can fail.
         var isMember = subscription is { IsMember: true }
-            && (subscription.IsIn || (!rules.AsksMembers && (subscription.Rules == default || subscription.Rules == rules)));
+            && (subscription.IsIn
+            || (!rules.AsksMembers && (subscription.Rules == default || subscription.Rules == rules)));
         return isMember ? null : GroupOutcome.NoMember;
     }
 }

@@ -138,7 +138,8 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
     }
 
     public void ReportJoined(ulong view, ProgramCall joined, MemberEntry member, bool wasThere, Effects effects) =>
-        Send(new GroupChanged(view, [DescribeMember(joined, member.Text, member.Process, wasThere)], Gone: []), effects);
+        Send(
+            new GroupChanged(view, [DescribeMember(joined, member.Text, member.Process, wasThere)], Gone: []), effects);
 
     /// <summary>Reports the end of a view to the client, at most once per view.</summary>
     public void ReportEnds(GroupViewEnds ends, Effects effects)
@@ -153,7 +154,8 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
     public void ReportAsked(GroupItem item, Effects effects)
     {
         Invariant.That(item.Kind == GroupItemKind.Joined && item.Group == Group);
-        if (IsMember) Send(new GroupAsked(DescribeMember(item.From, item.Content, item.Process, wasThere: false)), effects);
+        if (IsMember)
+            Send(new GroupAsked(DescribeMember(item.From, item.Content, item.Process, wasThere: false)), effects);
     }
 
     /// <summary>Sends an answer to the client, after all buffered messages.</summary>
@@ -211,6 +213,7 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
         else _held.Add(answer);
     }
 
-    private MemberJoined DescribeMember(ProgramCall member, Payload text, ProgramProcess? process, bool wasThere) => new(
+    private MemberJoined DescribeMember(
+        ProgramCall member, Payload text, ProgramProcess? process, bool wasThere) => new(
         member, node.Configuration.NameOf(member.Node), Encoding.UTF8.GetString(text.Bytes.Span), wasThere, process);
 }

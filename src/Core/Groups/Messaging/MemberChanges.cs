@@ -8,7 +8,12 @@ namespace Ocf.Groups;
 /// clients on this node.
 /// </summary>
 internal sealed class MemberChanges(
-    GroupTable table, SubscriptionList subscriptions, OwnItems own, LongMessages messages, StateTransfers states, QuorumRules quorum,
+    GroupTable table,
+    SubscriptionList subscriptions,
+    OwnItems own,
+    LongMessages messages,
+    StateTransfers states,
+    QuorumRules quorum,
     GroupSenders speakers)
 {
     public void OnJoined(GroupItem item, View view, Effects effects)
@@ -48,7 +53,8 @@ internal sealed class MemberChanges(
         effects.Raise(new GroupSizeChanged(item.Group, table.MembersOf(item.Group).Count));
         foreach (var subscription in subscriptions.Of(item.Group))
             if (subscription != mine || subscription.IsIn)
-                subscription.ReportJoined(view.Id.Packed, item.From, member, item.Kind == GroupItemKind.Present, effects);
+                subscription.ReportJoined(
+                    view.Id.Packed, item.From, member, item.Kind == GroupItemKind.Present, effects);
         if (mine is not { IsIn: false }) return;
         mine.IsAllowed = false;
         mine.ReportAll(view, table.MembersOf(item.Group), effects);
@@ -95,7 +101,8 @@ internal sealed class MemberChanges(
         foreach (var member in gone)
         {
             messages.Abandon(group, member, effects);
-            if (subscriptions.Find(group, member) is { } subscription) Refuse(subscription, GroupOutcome.OtherRules, effects);
+            if (subscriptions.Find(group, member) is { } subscription)
+                Refuse(subscription, GroupOutcome.OtherRules, effects);
         }
 
         // Clients that were let in ask again, because the member that has decided may be gone.

@@ -84,6 +84,7 @@ internal sealed class QuorumRules(GroupTable table, SubscriptionList subscriptio
     private void Report(string group, bool isQuorate, Effects effects)
     {
         Invariant.That(isQuorate == (IsQuorate(group) == true));
-        foreach (var subscription in subscriptions.Of(group)) subscription.Send(new GroupQuorumTold(isQuorate), effects);
+        foreach (var subscription in subscriptions.Of(group))
+            subscription.Send(new GroupQuorumTold(isQuorate), effects);
     }
 }

@@ -11,7 +11,8 @@ namespace Ocf.Groups;
 /// A long message spans several positions. A client that joins in the middle of one asks only after that message has
 /// ended, so that the state includes what the client has missed.
 /// </remarks>
-internal sealed class StateTransfers(GroupTable table, SubscriptionList subscriptions, OwnItems own, LongMessages messages)
+internal sealed class StateTransfers(
+    GroupTable table, SubscriptionList subscriptions, OwnItems own, LongMessages messages)
 {
     public void OnJoined(GroupSubscription subscription)
     {

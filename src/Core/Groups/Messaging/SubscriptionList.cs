@@ -19,7 +19,8 @@ internal sealed class SubscriptionList
     /// </summary>
     public List<GroupSubscription> Of(string group) => _groups.GetValueOrDefault(group, Nobody);
 
-    public GroupSubscription? Find(string group, ProgramCall id) => Of(group).FirstOrDefault(subscription => subscription.Id == id);
+    public GroupSubscription? Find(string group, ProgramCall id) =>
+        Of(group).FirstOrDefault(subscription => subscription.Id == id);
 
     public GroupSubscription? Find(ClientCall call) => _calls.GetValueOrDefault((call.Session, call.Number));
 
@@ -31,7 +32,8 @@ internal sealed class SubscriptionList
 
     public void Add(GroupSubscription subscription)
     {
-        if (!_groups.TryGetValue(subscription.Group, out var subscriptions)) _groups.Add(subscription.Group, subscriptions = []);
+        if (!_groups.TryGetValue(subscription.Group, out var subscriptions))
+            _groups.Add(subscription.Group, subscriptions = []);
         subscriptions.Add(subscription);
         _calls.Add((subscription.Call.Session, subscription.Call.Number), subscription);
         Invariant.That(_calls.Count >= _groups.Count);

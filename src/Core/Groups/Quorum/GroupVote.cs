@@ -115,7 +115,8 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
     /// <returns>The primary, if this node now knows that it is formed.</returns>
     public GroupPrimary? Receive(NodeId from, PrimaryKnown report, Effects effects)
     {
-        Invariant.That(report.From == from && report.Group == known.Group, report.From, from, report.Group, known.Group);
+        Invariant.That(
+            report.From == from && report.Group == known.Group, report.From, from, report.Group, known.Group);
         // Keep a report that is ahead until this node reaches the same position in the order.
         if (!_known.TryGetValue(from, out var last) || !last.Nodes.IsAfter(report.Nodes)) _known[from] = report;
         return Advance(effects);

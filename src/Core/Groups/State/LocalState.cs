@@ -105,7 +105,8 @@ internal sealed class LocalState(ComponentContext node)
         var localEffects = new Effects();
         var changes = _waiting.GetRange(0, Math.Min(_waiting.Count, MaxResults / 2));
         _waiting.RemoveRange(0, changes.Count);
-        foreach (var change in changes) localEffects.Answer(change.Call, new StateChanged(Apply(change.ToCommand(), localEffects)));
+        foreach (var change in changes)
+            localEffects.Answer(change.Call, new StateChanged(Apply(change.ToCommand(), localEffects)));
         Invariant.That(localEffects.Count >= changes.Count, localEffects.Count, changes.Count);
         Readers.BeforeSnapshot(keepsRemovals: false, localEffects);
         var (head, chunks) = Machine.Snapshot();

@@ -18,8 +18,8 @@ namespace Ocf.Groups;
 /// <para>
 /// This folder connects the replicated state to a node's clients and components; its subfolders have the log and the
 /// state machine. <c>RequestsUnderWay</c> sends commands to the leader, <c>StateReaders</c> serves reads and watches,
-/// and <c>StateHolds</c> tracks held entries. <c>StateNotifier</c> notifies other components, and <c>CatchUp</c> decides
-/// when this copy is current. <c>LocalState</c> keeps the entries that are not replicated.
+/// and <c>StateHolds</c> tracks held entries. <c>StateNotifier</c> notifies other components, and <c>CatchUp</c>
+/// decides when this copy is current. <c>LocalState</c> keeps the entries that are not replicated.
 /// </para>
 /// </remarks>
 public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBacklog

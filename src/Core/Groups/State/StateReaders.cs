@@ -64,7 +64,8 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     {
         foreach (var watch in _watches.Values)
         {
-            if (!watch.Read.IsPrefix || watch.LastSent >= (keepsRemovals ? _removed.LastUnder(watch.Read.Key) : _applied))
+            if (!watch.Read.IsPrefix
+                || watch.LastSent >= (keepsRemovals ? _removed.LastUnder(watch.Read.Key) : _applied))
                 continue;
             watch.LastSent = _applied;
             Send(watch.Read, _applied, isWhole: false, entries: [], gone: [], effects);
@@ -191,7 +192,8 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         foreach (var entry in entries)
         {
             MakeRoom(entry.CountBytes());
-            there.Add(StateValue.ToClientEntry(entry, entry.Holder is { } by ? node.Configuration.NameOf(by.Node) : ""));
+            there.Add(
+                StateValue.ToClientEntry(entry, entry.Holder is { } by ? node.Configuration.NameOf(by.Node) : ""));
         }
 
         foreach (var each in gone)

@@ -9,9 +9,9 @@ namespace Ocf.Locks;
 /// </summary>
 /// <remarks>
 /// This folder holds the lock manager's work for the clients of this node. <c>LockClients</c> handles their requests,
-/// <c>LockRules</c> validates them, and <c>OwnLocks</c> records their locks. <c>PendingLockRequests</c> sends pending requests
-/// to the masters, unless <c>DelegatedNames</c> can grant them here. <c>LockHandover</c> gives the locks to the masters
-/// of a new view.
+/// <c>LockRules</c> validates them, and <c>OwnLocks</c> records their locks. <c>PendingLockRequests</c> sends pending
+/// requests to the masters, unless <c>DelegatedNames</c> can grant them here. <c>LockHandover</c> gives the locks to
+/// the masters of a new view.
 /// </remarks>
 internal sealed class LockClients(
     OwnLocks locks, PendingLockRequests requests, PendingReleases releases, ComponentContext context)

@@ -5,7 +5,8 @@ using Ocf.Nodes;
 namespace Ocf.Locks;
 
 /// <summary>Makes the members release orphan locks at a client's request (paper 4.5).</summary>
-internal sealed class LockPurges(OwnLocks locks, PendingLockRequests requests, PendingReleases releases, ComponentContext context)
+internal sealed class LockPurges(
+    OwnLocks locks, PendingLockRequests requests, PendingReleases releases, ComponentContext context)
 {
     private const int MaxOpen = 64;
 

@@ -165,7 +165,8 @@ internal sealed class PendingLockRequests(
     public void SendWaiting(IEnumerable<OwnLock> some, Instant now, Effects effects)
     {
         var waiting = some.Where(own => own.Pending is { IsSent: false });
-        foreach (var own in waiting.OrderBy(own => (own.Mode is null, own.Pending?.Turn))) SendToMaster(own, now, effects);
+        foreach (var own in waiting.OrderBy(own => (own.Mode is null, own.Pending?.Turn)))
+            SendToMaster(own, now, effects);
     }
 
     /// <summary>

@@ -88,7 +88,8 @@ internal sealed class LockPost(NodeId self)
         {
             var box = BoxOf(node);
             Invariant.That(box.Ready.Count == 0 || box.Sent - box.Received == Window);
-            foreach (var update in box.Updates.Chunk(LockLimits.Parts)) box.Ready.Enqueue(new LocksDecided(view, update));
+            foreach (var update in box.Updates.Chunk(LockLimits.Parts))
+                box.Ready.Enqueue(new LocksDecided(view, update));
             foreach (var message in box.Others) box.Ready.Enqueue(message);
             foreach (var some in box.Orders.Chunk(LockLimits.Parts))
                 box.Ready.Enqueue(new LocksOrdered(view, some, last));

@@ -388,7 +388,8 @@ public sealed class HeartbeatLiveness(
         var history = _beacon.Level >= FeatureLevel.Identity ? _histories.Report : null;
         if (!ReferenceEquals(heartbeat.History, history) || heartbeat.Round != round
             || heartbeat.Hears != Hears || heartbeat.Doubts != Doubts || heartbeat.HasSlowProcessor != isSlow
-            || heartbeat.Narrow != narrow || heartbeat.HasStalled != _probes.HasStalled || !ReferenceEquals(_sentBeacon, _beacon))
+            || heartbeat.Narrow != narrow || heartbeat.HasStalled != _probes.HasStalled
+            || !ReferenceEquals(_sentBeacon, _beacon))
             _heard[self.Index] = new Heartbeat(
                 _incarnation, _fitness.Configuration, Hears, _beacon.Value, _fitness.Speaks.Oldest,
                 _fitness.Speaks.Newest, _beacon.Level, round, Doubts, _beacon.Refuses, isSlow, Echo: null, narrow,

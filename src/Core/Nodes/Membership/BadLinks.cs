@@ -64,10 +64,12 @@ internal readonly struct BadLinks(Connectivity connectivity, NodeSet heard, Majo
     public NodeSet WorseOf(NodeSet ends, NodeSet members)
     {
         Invariant.That(heard.Contains(ends), heard, ends);
-        if (ends.Count != 2 || !(members & (connectivity.Hears + connectivity.Self)).Contains(ends)) return NodeSet.Empty;
+        if (ends.Count != 2 || !(members & (connectivity.Hears + connectivity.Self)).Contains(ends))
+            return NodeSet.Empty;
         var one = ends.Lowest;
         var other = (ends - ends.Lowest).Lowest;
-        var more = (connectivity.Said[one.Index].Hears - members).Count - (connectivity.Said[other.Index].Hears - members).Count;
+        var more = (connectivity.Said[
+            one.Index].Hears - members).Count - (connectivity.Said[other.Index].Hears - members).Count;
         return more == 0 ? NodeSet.Empty : NodeSet.Of(more > 0 ? other : one);
     }
 
@@ -130,5 +132,7 @@ internal readonly struct BadLinks(Connectivity connectivity, NodeSet heard, Majo
     }
 
     private NodeSet HeardInFullBy(NodeId node) =>
-        connectivity.Said[node.Index] is var heartbeat && heartbeat.HasStalled ? heartbeat.Hears - heartbeat.Narrow : heartbeat.Hears;
+        connectivity.Said[node.Index] is var heartbeat && heartbeat.HasStalled
+            ? heartbeat.Hears - heartbeat.Narrow
+            : heartbeat.Hears;
 }

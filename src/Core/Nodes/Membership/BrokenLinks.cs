@@ -38,7 +38,12 @@ internal sealed class BrokenLinks
     /// Each node's contacts, by node index. Updated so that the ends of a link that may still heal count as in contact.
     /// </param>
     public void Update(
-        Instant now, Connectivity connectivity, NodeSet members, NodeSet[] contacts, TimingOptions timing, Effects effects)
+        Instant now,
+        Connectivity connectivity,
+        NodeSet members,
+        NodeSet[] contacts,
+        TimingOptions timing,
+        Effects effects)
     {
         (_breaks, _earlier) = (_earlier, _breaks);
         _breaks.Clear();

@@ -52,7 +52,8 @@ internal sealed class Complaints(MembershipState state)
     {
         get
         {
-            if (_open.Count == 0 || state is not { View: { } view, Connectivity: { } connectivity }) return NodeSet.Empty;
+            if (_open.Count == 0 || state is not { View: { } view, Connectivity: { } connectivity })
+                return NodeSet.Empty;
             var nodes = NodeSet.Empty;
             foreach (var each in _open)
                 if (each.ExcludedUntil is not null && each.Incarnation == state.IncarnationOf(each.Node))

@@ -73,7 +73,8 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     /// </summary>
     /// <param name="refused">The nodes that the owner refuses.</param>
     /// <param name="isSpent">Contact with a member was lost since the view was installed.</param>
-    public void Update(Instant now, Connectivity connectivity, View? view, NodeSet refused, bool isSpent, Effects effects)
+    public void Update(
+        Instant now, Connectivity connectivity, View? view, NodeSet refused, bool isSpent, Effects effects)
     {
         _heard = _nodes = connectivity.HeardBy(connectivity.Reachable) + self;
         _nodes.MakeRoomIn(ref _of);
@@ -101,7 +102,8 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         _nodes = (_isExcluded ? NodeSet.Empty : others) + self;
         // For a node that only others hear, derive its contacts from the reports of those others.
         foreach (var node in _nodes)
-            _of[node.Index] = _nodes & (connectivity.Hears.Contains(node) ? connectivity.Said[node.Index].Hears : _nodes - node);
+            _of[node.Index] =
+                _nodes & (connectivity.Hears.Contains(node) ? connectivity.Said[node.Index].Hears : _nodes - node);
         _of[self.Index] = connectivity.Hears & _nodes;
         foreach (var node in _nodes)
             foreach (var other in _of[node.Index])

@@ -50,7 +50,8 @@ internal sealed class Promise(NodeSet configured)
     /// <summary>
     /// The newest incarnation of each node, as a copy that messages and records share until an incarnation changes.
     /// </summary>
-    public IReadOnlyList<ulong> LastSeen => _sharedLastSeen.AsSpan().SequenceEqual(_lastSeen) ? _sharedLastSeen : _sharedLastSeen = [.. _lastSeen];
+    public IReadOnlyList<ulong> LastSeen =>
+        _sharedLastSeen.AsSpan().SequenceEqual(_lastSeen) ? _sharedLastSeen : _sharedLastSeen = [.. _lastSeen];
 
     /// <summary>The newest protocol level that this node promised to speak.</summary>
     public int Level { get; private set; }

@@ -56,7 +56,8 @@ internal sealed class VotesInForce(ClusterConfiguration first)
     }
 
     /// <summary>The new votes, if all nodes in contact have applied them and no view here has them yet.</summary>
-    public Votes? DueIn(Connectivity connectivity) => _next is { } next && AreDue(connectivity.Reachable - connectivity.Self, connectivity)
+    public Votes? DueIn(Connectivity connectivity) => _next is { } next
+        && AreDue(connectivity.Reachable - connectivity.Self, connectivity)
         ? new Votes(next.Configuration.Nodes)
         : null;
 

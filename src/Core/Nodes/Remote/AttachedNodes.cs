@@ -96,7 +96,8 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
         Invariant.That(view.Coordinator == self && _deadline is not null);
         var behind = NodeSet.Empty;
         foreach (var node in view.Remotes)
-            if (ViewId.FromPacked(_connectivity?.Said.ElementAtOrDefault(node.Index)?.Beacon ?? 0).CompareTo(view.Id) < 0)
+            if (ViewId.FromPacked(_connectivity?.Said.ElementAtOrDefault(node.Index)?.Beacon ?? 0)
+                .CompareTo(view.Id) < 0)
                 behind += node;
         if (behind.IsEmpty) return;
         effects.Send(behind, new Attach(view));
@@ -114,9 +115,11 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
             nodes -= connectivity.UnknownTo(own.Nodes | own.Remotes, configuration) - own.Remotes;
         if (headed is not null) nodes -= _rivals.FindTaken(nodes, connectivity, headed);
         foreach (var node in nodes)
-            if (connectivity.Said[node.Index].Incarnation < _decided?.View.LastLifeOf(node) || IsGivenUp(node, connectivity))
+            if (connectivity.Said[node.Index].Incarnation < _decided?.View.LastLifeOf(node)
+                || IsGivenUp(node, connectivity))
                 nodes -= node;
-        var wanted = _reported with { Nodes = nodes, Yielding = _reach.FindYielding(now, connectivity, headed, effects) };
+        var wanted =
+            _reported with { Nodes = nodes, Yielding = _reach.FindYielding(now, connectivity, headed, effects) };
         var isOutdated = headed is { Level: >= FeatureLevel.RemoteNodes }
             && (_isSpent || nodes != headed.Remotes || !wanted.Yielding.IsEmpty);
         var outdated = isOutdated ? headed : FindViewWithLostRemote(connectivity);

@@ -38,7 +38,8 @@ internal sealed class RemoteReach(ClusterConfiguration configuration)
         _lacksSince ??= now;
         if (now - _lacksSince.Value < configuration.Timing.Token) return NodeSet.Empty;
         _mayYieldAt = now + new TimeSpan(TokensBetween * configuration.Timing.Token.Ticks);
-        Invariant.That(headed.Nodes.Contains(better) && !better.Contains(connectivity.Self)); // Else it would lead again.
+        Invariant.That(
+            headed.Nodes.Contains(better) && !better.Contains(connectivity.Self)); // Else it would lead again.
         return headed.Nodes - better;
     }
 
@@ -53,11 +54,15 @@ internal sealed class RemoteReach(ClusterConfiguration configuration)
         var quorum = ViewQuorum.Of(headed, configuration);
         foreach (var remote in configuration.RemoteNodes)
         {
-            var contacts = connectivity.Hears.Contains(remote) ? members & connectivity.Said[remote.Index].Hears : members;
+            var contacts = connectivity.Hears.Contains(remote)
+                ? members & connectivity.Said[remote.Index].Hears
+                : members;
             contacts -= contacts.Where(member => !connectivity.Said[member.Index].Hears.Contains(remote));
             if (votes.IsMajority(contacts) || quorum?.Decide(contacts).IsLost == false) best &= contacts;
         }
 
-        return best.Contains(connectivity.Self) ? NodeSet.Empty : best - connectivity.SlowDisks - connectivity.NarrowAmong(members);
+        return best.Contains(connectivity.Self)
+            ? NodeSet.Empty
+            : best - connectivity.SlowDisks - connectivity.NarrowAmong(members);
     }
 }

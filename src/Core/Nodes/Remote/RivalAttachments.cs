@@ -35,7 +35,8 @@ internal sealed class RivalAttachments(ClusterConfiguration configuration)
     /// one.
     /// </summary>
     public bool HasOvertaken(Heartbeat heartbeat, View view) =>
-        !_authority.ExcludesRivals && IsWithRival(heartbeat, view) && ViewId.FromPacked(heartbeat.Beacon).CompareTo(view.Id) > 0;
+        !_authority.ExcludesRivals && IsWithRival(heartbeat, view)
+            && ViewId.FromPacked(heartbeat.Beacon).CompareTo(view.Id) > 0;
 
     private static bool IsWithRival(Heartbeat heartbeat, View view) =>
         ViewId.FromPacked(heartbeat.Beacon) is { Epoch: > 0, Founder: var founder } && !view.Contains(founder);

@@ -68,7 +68,8 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
         var last = _open.GetValueOrDefault(from);
         if (_clients.Count == 0 || last?.NumberAtPeer >= progress.Number) return;
         _open.Remove(from);
-        if (last is not null && progress.Step != LeaveStep.Start) Send(LeaveStep.Aborted, last.Notification.Node, effects);
+        if (last is not null && progress.Step != LeaveStep.Start)
+            Send(LeaveStep.Aborted, last.Notification.Node, effects);
         if (progress.Step is not (LeaveStep.Validate or LeaveStep.Start)) return;
         var response = Send(progress.Step, node.Configuration.NameOf(from), effects);
         _open.Add(from, new OpenStep(response, progress.Number, [.. _clients.Keys]));

@@ -15,7 +15,8 @@ internal sealed class NotificationSteps(ActionGraph graph, FencingSteps fencing,
         {
             var recipients = Array.FindAll(steps.Instance.RunningOn, node => (node.IsOnline || node.IsAvailable)
                 && Placement.IsManaged(steps.Instance) && !fencing.WillFence(node));
-            foreach (var node in recipients) graph.Add("notify", steps.Instance, node, isRequired: true, "peers change");
+            foreach (var node in recipients)
+                graph.Add("notify", steps.Instance, node, isRequired: true, "peers change");
             if (steps.Start is { IsPlanned: true, Node: { } entered } && !recipients.Contains(entered))
                 graph.Add("notify", steps.Instance, entered, isRequired: true, "peers have changed");
         }

@@ -51,7 +51,9 @@ internal static class ReplacementRules
             (DatabaseStage.Ready, DatabaseTask.Undo) when record.Former is null =>
                 new CopyStep.Commit(record.In(DatabaseStage.Following)),
             (DatabaseStage.Ready, DatabaseTask.Undo) =>
-                isServing || GoBack(input, state) is not { } previous ? new CopyStep.Wait() : new CopyStep.Commit(previous),
+                isServing || GoBack(input, state) is not { } previous
+                    ? new CopyStep.Wait()
+                    : new CopyStep.Commit(previous),
             _ => null,
         };
 

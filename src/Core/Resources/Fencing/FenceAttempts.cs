@@ -216,7 +216,9 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         var detached = off.Detachments.Away;
         var inView = off.FencedMembers;
         var isNew = LastReported.Standings != standings || LastReported.Detached != detached;
-        if (!isNew && (LastReported.Pending, LastReported.Unsteady, LastReported.Members) == (pending, rate.Unsteady, inView)) return;
+        if (!isNew
+            && (LastReported.Pending, LastReported.Unsteady, LastReported.Members) == (pending, rate.Unsteady, inView))
+            return;
         LastReported = new FencingChanged(standings.View, standings.Off, pending)
         {
             Fenced = standings.Fenced, Ended = standings.Ended, Unsteady = rate.Unsteady, Detached = detached,

@@ -26,7 +26,8 @@ internal sealed class PeerNotices(LocalResources resources, AgentCalls calls)
         Invariant.That(!resource.State.IsChanging());
         if (resource.AdvanceNotice() is { } update)
         {
-            calls.Call(resource, AgentAction.Notify, TimeSpan.Zero, resource.Definition.MonitorTimeout, effects, update);
+            calls.Call(
+                resource, AgentAction.Notify, TimeSpan.Zero, resource.Definition.MonitorTimeout, effects, update);
         }
         else if (notice.View == resources.View?.Id && notice.ActionId > resource.LastActionIn(notice.View))
         {

@@ -9,7 +9,8 @@ internal static class Renames
     /// <summary>
     /// Returns a map from old ids to new ones. Resources with equal definitions are paired in their order.
     /// </summary>
-    public static SortedDictionary<string, string> Between(IReadOnlyList<Resource> previous, IReadOnlyList<Resource> next)
+    public static SortedDictionary<string, string> Between(
+        IReadOnlyList<Resource> previous, IReadOnlyList<Resource> next)
     {
         var renamed = new SortedDictionary<string, string>(StringComparer.Ordinal);
         var created = Without(next, previous).ToLookup(each => each.Digest());

@@ -21,7 +21,8 @@ internal sealed class LastTargets(int groups)
     public void OnReconfigured(ClusterConfiguration previous, ClusterConfiguration next)
     {
         Invariant.That(_all.Length == previous.Groups.Count);
-        _all = [.. next.Groups.Select(group => previous.FindGroup(group.Id) is >= 0 and var known ? _all[known] : null)];
+        _all =
+            [.. next.Groups.Select(group => previous.FindGroup(group.Id) is >= 0 and var known ? _all[known] : null)];
         for (var i = 0; i < _all.Length; i++)
             if (_all[i] is { } node && !next.AllNodes.Contains(node))
                 _all[i] = null;

@@ -155,7 +155,8 @@ public sealed partial record PreviewAttribute(
         if (cluster.FindNode(name.Owner) is null) return Previewed.Refusal("there is no such node");
         var present = Host.Stack.Of<IAttributes>().All;
         var supposed = present with { Changes = [.. present.Changes, new AttributeValue(name, Value)] };
-        return Describe(Manager.Foresee(cluster, supposed, Host.Date, toStop: []), cluster, cluster, ChangesNothing(name));
+        return Describe(
+            Manager.Foresee(cluster, supposed, Host.Date, toStop: []), cluster, cluster, ChangesNothing(name));
     }
 
     private bool ChangesNothing(AttributeName name) => Value == Host.Stack.Of<IAttributes>().All.Changes

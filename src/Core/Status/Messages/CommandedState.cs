@@ -69,7 +69,8 @@ internal sealed class CommandedState
         OperatorAction.Unstandby when _node.IsStandby => $"{_node.Name} is locked; run: ocf node unlock {_node.Name}",
         OperatorAction.Unmaintenance when _node.IsInMaintenance =>
             "the whole cluster is in maintenance mode, or has fencing disarmed",
-        OperatorAction.Enable when _affectedResources is [var first, ..] && Array.TrueForAll(_affectedResources, each => each.IsDisabled) =>
+        OperatorAction.Enable when _affectedResources is [var first, ..]
+            && Array.TrueForAll(_affectedResources, each => each.IsDisabled) =>
             $"{first.Id} stays disabled with its group, or with a member of that; see 'ocf why {first.Id}'",
         OperatorAction.Manage when Array.Find(_affectedResources, IsUnmanagedEverywhere) is { } left =>
             $"{left.Id} stays unmanaged while it or the cluster is in maintenance, or fencing is disarmed",
@@ -86,7 +87,8 @@ internal sealed class CommandedState
          select $"{resource.Id} has not stopped on {instance.Node}").FirstOrDefault();
 
     private bool LacksStart => _action is OperatorAction.Enable or OperatorAction.Restart
-        && (Obstacle ?? LeftAlone) is not null && Array.Exists(_affectedResources, each => !each.IsDisabled && !each.RunsOn.Any());
+        && (Obstacle ?? LeftAlone) is not null
+        && Array.Exists(_affectedResources, each => !each.IsDisabled && !each.RunsOn.Any());
 
     /// <summary>
     /// Whether a disabled group may not have stopped. Such a group has an obstacle only while it may still run, for

@@ -50,7 +50,8 @@ internal readonly record struct CVoteMembers(ulong OwnId, nint State, nint Voter
     public static unsafe CVoteMembers* Write(VotersTold response, Arena arena)
     {
         var voters = (nint)arena.Copy<CVoter>([.. response.Voters.Select(voter => CVoter.Of(voter, arena))]);
-        return arena.Copy<CVoteMembers>([new(response.Own, (nint)arena.Text(response.State), voters, response.Voters.Count)]);
+        return arena.Copy<CVoteMembers>(
+            [new(response.Own, (nint)arena.Text(response.State), voters, response.Voters.Count)]);
     }
 }
 

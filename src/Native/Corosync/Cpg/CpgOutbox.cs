@@ -50,7 +50,8 @@ internal sealed class CpgOutbox(CorosyncHandle handle, string group, ulong membe
         var request = new SayInGroup(group, member, messages, first.IsSafe, isPart);
         _isAsking = true;
         _wasRefused = false;
-        handle.Begin(request, response => OnAnswer(request, (Connection.Accept(response)?.Answer as SaidInGroup)?.Outcome));
+        handle.Begin(
+            request, response => OnAnswer(request, (Connection.Accept(response)?.Answer as SaidInGroup)?.Outcome));
     }
 
     private List<Payload> Batch(bool isSafe)

@@ -38,7 +38,9 @@ internal static partial class MetaDataReader
             : $"it follows version {version} of the standard, and this program follows 1.1";
         if (foreign is not null) faults.Add(foreign);
         return new AgentDescription(
-            Text(root, "version"), OneLine(LocalizedText(root, "shortdesc")), Paragraphs(LocalizedText(root, "longdesc")),
+            Text(root, "version"),
+            OneLine(LocalizedText(root, "shortdesc")),
+            Paragraphs(LocalizedText(root, "longdesc")),
             [.. parameters.Select(each => ReadParameter(each, faults))],
             [.. actions.Select(each => ReadAction(each, faults))]) { VersionFault = foreign };
     }

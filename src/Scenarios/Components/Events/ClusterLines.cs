@@ -31,7 +31,8 @@ internal sealed class ClusterLines(ITruth truth)
         var published = Schemas[Topics.Lives].Match(last.Text).Groups["lives"].Value.Split(',').ToHashSet();
         foreach (var node in truth.Nodes)
             if (truth.ViewOf(node) is { } view
-                && published.SetEquals(view.Members.Select(each => $"{truth.Cluster.NameOf(each.Node)}:{each.Incarnation}")))
+                && published.SetEquals(
+                    view.Members.Select(each => $"{truth.Cluster.NameOf(each.Node)}:{each.Incarnation}")))
                 return false;
         return true;
     }
@@ -67,7 +68,8 @@ internal sealed class ClusterLines(ITruth truth)
         if (!_events.TryGetValue((topic, published.Number - 1), out var before)) return null;
         var isStale = topic == Topics.Membership
             ? ViewOf(published).CompareTo(ViewOf(before)) <= 0
-            : topic == Topics.Lives && published.Text.Split('=', ',').ToHashSet().SetEquals(before.Text.Split('=', ','));
+            : topic == Topics.Lives
+                && published.Text.Split('=', ',').ToHashSet().SetEquals(before.Text.Split('=', ','));
         return isStale ? $"is told '{published.Text}' after '{before.Text}'" : null;
     }
 

@@ -90,7 +90,9 @@ internal sealed class EventOrder(IProgramTruth truth) : ClientChecker<EventOrder
             if (isKept || ++skipped > response.Lost) return $"misses event {number} of '{read.Topic}'";
         }
 
-        return next < response.Events.Count ? $"is told event {response.Events[next].Number} again or out of order" : null;
+        return next < response.Events.Count
+            ? $"is told event {response.Events[next].Number} again or out of order"
+            : null;
     }
 
     internal sealed class User

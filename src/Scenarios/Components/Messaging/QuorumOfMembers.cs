@@ -69,12 +69,15 @@ internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
             var nodes = side.Aggregate(NodeSet.Empty, (all, member) => all + member.Node);
             var rules = side.Select(member => member.Join.Rules).FirstOrDefault(named => named != default);
             var due = Due(side.Key.Group, rules, nodes, view);
-            GroupQuorumRule? openRule = due is null && side.All(member => member.ReportedQuorum == false) ? rules.Quorum : null;
+            GroupQuorumRule? openRule = due is null && side.All(member => member.ReportedQuorum == false)
+                ? rules.Quorum
+                : null;
             IsExercised |= due is not null || rules.Quorum == GroupQuorumRule.LastView;
 
             // If either answer could be right, "no" needs an exemption. Only a group without a rule may receive
             // nothing.
-            if (rules.Quorum == GroupQuorumRule.LastView || side.Any(member => member.ReportedQuorum is not null)) due ??= true;
+            if (rules.Quorum == GroupQuorumRule.LastView || side.Any(member => member.ReportedQuorum is not null))
+                due ??= true;
             if (side.FirstOrDefault(member => member.ReportedQuorum != due) is not { } wrong) continue;
             yield return _differences.Find(
                     old => (old.Member, old.View.Id, old.Nodes, old.Due, old.OpenRule)
@@ -125,7 +128,8 @@ internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
 
     private string Describe(Difference difference) =>
         $"a member of '{difference.Member.Join.Group}' on {truth.Cluster.NameOf(difference.Member.Node)} is still told "
-        + $"{Words(difference.Member.ReportedQuorum)} of its quorum, where {Words(difference.Due)} is due: the group has members "
+        + $"{Words(difference.Member.ReportedQuorum)} of its quorum, where {Words(difference.Due)} is due: the group "
+        + $"has members "
         + $"on {truth.Cluster.NamesOf(difference.Nodes)}";
 
     private static string Words(bool? isQuorate) => isQuorate is { } known ? known ? "yes" : "no" : "nothing";

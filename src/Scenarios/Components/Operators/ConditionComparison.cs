@@ -54,7 +54,8 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth f
         }
     }
 
-    private bool Agree(Question question, object reported, object? real, bool isWaiting) => (question.Name, reported) switch
+    private bool Agree(
+        Question question, object reported, object? real, bool isWaiting) => (question.Name, reported) switch
     {
         // The ground truth counts all failures, but a node only those since its start and the last expiry.
         ("failcount", int count) => count <= (int?)real,

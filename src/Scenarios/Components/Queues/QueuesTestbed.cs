@@ -27,6 +27,7 @@ public static class QueuesTestbed
         Promises = [Delivery],
         Observes = [typeof(ProgramTalked)],
         Workloads = [Users, Failing],
-        Probes = [ProgramTalked.Probe<QueuedMessage>("queues: a message is given again", message => message.Attempt > 1)],
+        Probes =
+            [ProgramTalked.Probe<QueuedMessage>("queues: a message is given again", message => message.Attempt > 1)],
     };
 }

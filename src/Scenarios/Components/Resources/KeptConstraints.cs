@@ -28,7 +28,8 @@ internal sealed class KeptConstraints(IServiceTruth truth) : IChecker
     {
         if (!ReferenceEquals(_newest, truth.Cluster)) _previous.Add((_newest, truth.Now));
         _newest = truth.Cluster;
-        if (_previous is [var oldest, ..] && !truth.Exemptions.Settling.IsRecent(oldest.ReplacedAt)) _previous.RemoveAt(0);
+        if (_previous is [var oldest, ..] && !truth.Exemptions.Settling.IsRecent(oldest.ReplacedAt))
+            _previous.RemoveAt(0);
         _unseen.Observe();
         _leftAlone.Observe();
         foreach (var begun in truth.NewlyBegun)

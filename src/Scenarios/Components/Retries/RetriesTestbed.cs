@@ -34,5 +34,6 @@ internal static class RetriesTestbed
 
     private static Probe Retry(string name, StateOutcome outcome) => Probe.Of<ProgramTalked>(
         name,
-        talked => talked is (ChangeRetry { IsInDoubt: true }, StateChanged changed) && changed.Result.Outcome == outcome);
+        talked =>
+            talked is (ChangeRetry { IsInDoubt: true }, StateChanged changed) && changed.Result.Outcome == outcome);
 }

@@ -49,7 +49,8 @@ internal static class RecoveryBound
             [AgentAction.Monitor, AgentAction.Demote, AgentAction.Stop, AgentAction.Start, AgentAction.Promote];
         var defaultValue = new TimeSpan(2 * actions.Sum(action => model.Of(action).High.Ticks));
         return truth.IsAgentBroken(resource.Index)
-            ? defaultValue + resource.MonitorTimeout + resource.StopTimeout + resource.StartTimeout + resource.StopTimeout
+            ? defaultValue + resource.MonitorTimeout + resource.StopTimeout + resource.StartTimeout
+            + resource.StopTimeout
             : defaultValue;
     }
 }

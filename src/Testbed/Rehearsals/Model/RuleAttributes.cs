@@ -91,7 +91,8 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
     {
         var multiplier = Number(Parameter("multiplier"), defaultValue: 1);
         var hosts = (Parameter("host_list") ?? "router").Split(' ', StringSplitOptions.RemoveEmptyEntries).Length;
-        var dampen = TimeSpan.FromSeconds(Math.Clamp(Number(Parameter("dampen")?.TrimEnd('s'), defaultValue: 5), 0, 3600));
+        var dampen = TimeSpan.FromSeconds(
+            Math.Clamp(Number(Parameter("dampen")?.TrimEnd('s'), defaultValue: 5), 0, 3600));
         var hana = $"hana_{Parameter("SID")?.ToLowerInvariant()}";
         return resource.AgentType switch
         {

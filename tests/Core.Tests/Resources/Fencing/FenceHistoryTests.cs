@@ -35,7 +35,8 @@ public sealed class FenceHistoryTests
     public void No_name_of_a_device_ends_the_node_that_shows_it(string device, int lines)
     {
         var entry = new FenceEntry(default, default, default, device, 1, FenceOutcome.Confirmed, default, "off");
-        Assert.Equal(lines, FenceHistory.Read(FenceAnnouncements.Of(entry, new MiniCluster(1).Configuration).Text).Length);
+        Assert.Equal(
+            lines, FenceHistory.Read(FenceAnnouncements.Of(entry, new MiniCluster(1).Configuration).Text).Length);
     }
 
     [Fact]

@@ -59,6 +59,7 @@ public sealed class LostNodesTests
     {
         _reports.Table.Set(Silent, 0, _reports.Table[Silent, 0] with { State = state });
         _reports.RecordPart(Silent, new NodeReport(_view.Id, 0, [default]));
-        if (isComplete) _reports.ApplyMemberReport(Silent, new MemberReport(_view.Id, default, false, OperatorState.Initial));
+        if (isComplete)
+            _reports.ApplyMemberReport(Silent, new MemberReport(_view.Id, default, false, OperatorState.Initial));
     }
 }

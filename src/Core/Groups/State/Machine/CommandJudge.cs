@@ -38,7 +38,8 @@ internal static class CommandJudge
     /// Predicts the effect of a command on space: returns each entry that it names, before and at its largest possible
     /// size after.
     /// </summary>
-    public static List<(StateEntry? Before, StateEntry? After)> PredictChanges(StateMachine machine, StateCommand command)
+    public static List<(StateEntry? Before, StateEntry? After)> PredictChanges(
+        StateMachine machine, StateCommand command)
     {
         var changes = new List<(StateEntry?, StateEntry?)>();
         foreach (var action in Enumerable.Reverse(command.Actions).DistinctBy(action => action.Key))

@@ -85,7 +85,8 @@ public static class ClusterDescription
         Resources = [.. input.Resources.Select(definition => Complete(definition, configuration))],
         TicketConstraints =
         [
-            .. input.TicketConstraints.Zip(configuration.Tickets, (constraint, own) => own with { Resource = constraint.Resource }),
+            .. input.TicketConstraints.Zip(
+                configuration.Tickets, (constraint, own) => own with { Resource = constraint.Resource }),
         ],
     };
 

@@ -38,7 +38,9 @@ internal static class AgentScopes
     /// See <see cref="UnfencingLearned"/>. It overrules the agent, or the node would restart in a loop.
     /// </param>
     public static FenceAbilities OrRemembered(FenceAbilities read, bool hasUnfenced, bool isReported) =>
-        isReported || (hasUnfenced && ReferenceEquals(read, FenceAbilities.Unknown)) ? read with { Unfences = true } : read;
+        isReported || (hasUnfenced && ReferenceEquals(read, FenceAbilities.Unknown))
+            ? read with { Unfences = true }
+            : read;
 
     /// <summary>Whether a device is only assumed to be a power switch, because no meta-data say otherwise.</summary>
     public static bool IsAssumed(FencingDevice device) =>

@@ -104,7 +104,8 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
     {
         if (device.IsHeuristic && !sharesLevel)
             return new FenceStep("off", Refusal: "a heuristic fences no node; add a device that does to its level");
-        var off = _parameters.WordFor("off") ?? (abilities.SupportsAction("off") || !abilities.SupportsAction("reboot") ? "off" : "reboot");
+        var off = _parameters.WordFor("off")
+            ?? (abilities.SupportsAction("off") || !abilities.SupportsAction("reboot") ? "off" : "reboot");
         // Two power supplies that each reboot by themselves may never be off at the same time.
         if (off == "reboot" && sharesLevel)
             return new FenceStep(off, Refusal: "it reboots instead of switching off; give it a level of its own");

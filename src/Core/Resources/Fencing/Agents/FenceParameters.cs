@@ -94,7 +94,8 @@ public sealed class FenceParameters(FencingDevice device)
     /// <summary>The parameter that names the plug; null if the agent is to get none.</summary>
     internal string? PlugNameFor(FenceAbilities abilities, bool isMapped) => PlugNames.Length == 0
         ? null
-        : this[HostArgument] ?? PlugNames.FirstOrDefault(abilities.AcceptsParameter) ?? (isMapped ? PlugNames[0] : null);
+        : this[HostArgument]
+            ?? PlugNames.FirstOrDefault(abilities.AcceptsParameter) ?? (isMapped ? PlugNames[0] : null);
 
     private string? WhyOwnIsIgnored(string name, string value) => name.Split('_') switch
     {

@@ -207,7 +207,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
         var obstacle = !_device.IsArmed && _device.Problem != "" ? "its watchdog cannot be used"
             : LacksPill && _pill is { Problem: not "" } ? "no poison pill can reach it"
             : "";
-        if (_lastReported?.IsReady != isReady || _lastReported.Obstacle != obstacle) effects.Raise(_lastReported = new(isReady, obstacle));
+        if (_lastReported?.IsReady != isReady || _lastReported.Obstacle != obstacle)
+            effects.Raise(_lastReported = new(isReady, obstacle));
     }
 
     private void OnStarted(Started started, Effects effects)

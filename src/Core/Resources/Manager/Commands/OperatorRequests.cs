@@ -100,7 +100,8 @@ internal sealed class OperatorRequests(
             if (isKept) decisions.Change(request, effects);
             foreach (var each in resources)
                 effects.Send(view.Members,
-                    OrderFor(request, each.Id, view.Current?.Level < FeatureLevel.CommandKeys ? 0 : ++_lastRequestNumber));
+                    OrderFor(
+                        request, each.Id, view.Current?.Level < FeatureLevel.CommandKeys ? 0 : ++_lastRequestNumber));
             if (request.Once != "") effects.Raise(new OrderTaken(request.Once, view.Id.Packed));
         }
 
@@ -131,7 +132,8 @@ internal sealed class OperatorRequests(
     {
         Invariant.That(view.IsHead);
         foreach (var each in _unconfirmed)
-            if (each.Subject == report.Resource && report.Heard >= each.RequestNumber && HasHeard(each.Action, report.Status))
+            if (each.Subject == report.Resource && report.Heard >= each.RequestNumber
+                && HasHeard(each.Action, report.Status))
                 each.Asked -= from;
     }
 

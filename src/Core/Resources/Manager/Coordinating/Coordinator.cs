@@ -216,7 +216,8 @@ internal sealed class Coordinator
         var before = Reports.Table[from, resource];
         Absorb(from, resource, report.Status, report.Refused);
         Invariant.That(Reports.Table.In(resource, report.Status.State).Contains(from));
-        if (!report.Refused && Plan.Scheduled?.TryAdvance(resource, from, before, report.Status) == true) Order(effects);
+        if (!report.Refused && Plan.Scheduled?.TryAdvance(resource, from, before, report.Status) == true)
+            Order(effects);
         else InvalidatePlan();
         Invariant.That(Actions.Count == 0 || _askAgain.IsArmed); // Otherwise a lost request would never be resent.
         Requests.ConfirmKept(effects);

@@ -126,7 +126,8 @@ internal sealed class ConfigurationForesight(
         ResourceStatus Redefine(ResourceStatus status, NodeId node, Resource previous, Resource resource)
         {
             if (resource.HasSameDefinition(previous)) return status;
-            var restarts = status.State.IsRunning() && toStop.Contains(previous.Id) && ManagedOn(previous).Contains(node);
+            var restarts = status.State.IsRunning() && toStop.Contains(previous.Id)
+                && ManagedOn(previous).Contains(node);
             return ResourceStatus.Unknown with { State = status.State, Demands = restarts ? OnFail.Restart : default };
         }
     }

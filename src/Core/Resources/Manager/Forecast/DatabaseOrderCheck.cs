@@ -311,7 +311,8 @@ internal sealed class DatabaseOrderCheck(
     {
         if (previous.ProofOn(copies.Present) is [])
             return OrderVerdict.Refused(
-                $"only the copy of version {previous.Place.Version} on {NameOf(previous.Primary.Node)} is sure to have all "
+                $"only the copy of version {previous.Place.Version} on {NameOf(previous.Primary.Node)} is sure to "
+                    + $"have all "
                 + "commits from before the upgrade; bring that node back, with its copy running");
         var verdict = Begin(
             UndoTo(previous.Place, previous.Primary.Node) with { Unchecked = copies.Present },

@@ -116,7 +116,8 @@ internal sealed class SwitchoverCheck(Situation now, OperatorState decisions, Op
     /// </summary>
     private static DatabaseState Following(DatabaseState state, NodeId primary) => state.Serving is not { } previous
         ? state
-        : state.With(previous with { Copy = previous.Copy with { Server = ServerState.Standby, IsStreaming = true } }) with
+        : state.With(
+            previous with { Copy = previous.Copy with { Server = ServerState.Standby, IsStreaming = true } }) with
         {
             Record = state.Record with
             {

@@ -26,8 +26,9 @@ internal readonly record struct GroupInput(ReasonKind Stop, int EnabledMembers, 
 
 /// <summary>
 /// Everything that a schedule depends on besides the configuration (paper 4.4.5). Placement reads the situation only
-/// through this class, so equal inputs give equal schedules. A new fact needs only a rule in <see cref="DynamicScores"/>, in
-/// <see cref="Copy"/>, or here; change detection, the explanations and the exported CIB follow from that.
+/// through this class, so equal inputs give equal schedules. A new fact needs only a rule in
+/// <see cref="DynamicScores"/>, in <see cref="Copy"/>, or here; change detection, the explanations and the exported CIB
+/// follow from that.
 /// </summary>
 /// <remarks>
 /// This folder translates a running cluster into the scheduler's input. <c>SchedulerModel</c> has what depends on the

@@ -58,7 +58,8 @@ internal sealed class StalePolicy
     public bool Confines(ResourceGroup group) => _isConfined[group.Index];
 
     /// <summary>
-    /// Drops the constraints that read attributes. <see cref="DynamicScoreBuilder"/> pins the resources that they would place.
+    /// Drops the constraints that read attributes. <see cref="DynamicScoreBuilder"/> pins the resources that they would
+    /// place.
     /// </summary>
     public static SchedulerInput Restrict(SchedulerInput input) => input with
     {

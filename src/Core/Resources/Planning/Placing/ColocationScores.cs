@@ -237,7 +237,8 @@ internal sealed class ColocationScores(ClusterState state)
     /// Returns the dependent's score for the node. For a colocation by attribute, that is the best score among the
     /// nodes with the same value.
     /// </summary>
-    private int DependentScoreOn(Instance dependent, Node node, Colocation colocation) => colocation.Attribute == "#uname"
+    private int DependentScoreOn(
+        Instance dependent, Node node, Colocation colocation) => colocation.Attribute == "#uname"
         ? dependent.Scores[node.Index]
         : state.Nodes.Where(other => other.IsAvailable && AreAlike(other, node, colocation.Attribute))
             .Select(other => dependent.Scores[other.Index]).DefaultIfEmpty(Score.MinusInfinity).Max();

@@ -214,7 +214,8 @@ internal sealed class ClusterSchedule
     {
         if (target is null) return new(ReasonKind.Surplus);
         if (Attracts(ReasonKind.Move, group, Model.IdOf(target))) return new(ReasonKind.Move, target.Name);
-        return Attracts(ReasonKind.Unsteady, group, Model.IdOf(target)) && !Attracts(ReasonKind.Unsteady, group, previous)
+        return Attracts(ReasonKind.Unsteady, group, Model.IdOf(target))
+            && !Attracts(ReasonKind.Unsteady, group, previous)
             ? new(ReasonKind.Unsteady, Model.Cluster.NameOf(previous))
             : new(ReasonKind.BetterScore, target.Name);
     }

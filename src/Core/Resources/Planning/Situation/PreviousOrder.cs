@@ -23,7 +23,8 @@ internal sealed class PreviousOrder(ClusterConfiguration previous, ClusterConfig
         var dueToEnd = new SortedSet<int>(ends.Select(step => step.Resource));
         // Orders of different roles can make two resources each other's users. Then neither waits for the other.
         if (ends.TrueForAll(step => PreviousUsers(step).Any(dueToEnd.Contains))) dueToEnd.Clear();
-        due.RemoveAll(step => IsEnd(step) && PreviousUsers(step).Any(user => dueToEnd.Contains(user) || isEnding(user)));
+        due.RemoveAll(
+            step => IsEnd(step) && PreviousUsers(step).Any(user => dueToEnd.Contains(user) || isEnding(user)));
     }
 
     private static bool IsEnd(PlannedAction step) => step.Action is AgentAction.Stop or AgentAction.Demote;
